@@ -4,7 +4,7 @@
  * See CONTRIBUTING.md, "One registration, from the command line to disk".
  */
 import { bytesToHex } from '../proto/basics/bytes.js'
-import { RefusedError, catchRefusal } from '../proto/errors.js'
+import { catchRefusal, RefusedError } from '../proto/errors.js'
 import type { ManifestChain } from '../proto/members/manifest.js'
 import type { Voucher } from '../proto/members/voucher.js'
 import { type DriverInput, InputQueue, type SingletonInput } from './input-queue.js'
@@ -16,8 +16,8 @@ import type {
   DriverDeps,
   DriverStatus,
   EpochWork,
-  NameLookupResult,
   NameContest,
+  NameLookupResult,
   NodeId,
   VotingKeys,
   Writes,
@@ -112,7 +112,11 @@ class DriverLoop implements Driver {
       : known
   }
 
-  submit(claim: ValidClaim, answer: (answer: ClaimOutcome) => void, voucher?: Voucher | undefined): void {
+  submit(
+    claim: ValidClaim,
+    answer: (answer: ClaimOutcome) => void,
+    voucher?: Voucher | undefined,
+  ): void {
     if (this.#stopped !== undefined) {
       answer({ outcome: 'faulted', fault: this.#stopped.fault })
     } else if (this.#closing !== undefined) {
@@ -329,7 +333,8 @@ class DriverLoop implements Driver {
    * which begins again after the next start.
    */
   #queuePendingWork(): void {
-    if (!this.#member.hasWork || this.#pendingSingletons.has('work') || this.#closing !== undefined) return
+    if (!this.#member.hasWork || this.#pendingSingletons.has('work') || this.#closing !== undefined)
+      return
     this.#pendingSingletons.add('work')
     this.#queue.add({ kind: 'work' })
   }

@@ -116,7 +116,9 @@ export class InputQueue {
     const share = this.#deps.queueMax / senderQuotaDivisor
     const isFree = (quotaKey: QuotaKey, most: number) => (this.#messages.get(quotaKey) ?? 0) < most
     if (this.#deps.wasMemberLately(from)) return isFree(from, share) ? [from] : undefined
-    return isFree(from, share / nonMemberQuotaDivisor) && isFree(nonMembersKey, share) ? [from, nonMembersKey] : undefined
+    return isFree(from, share / nonMemberQuotaDivisor) && isFree(nonMembersKey, share)
+      ? [from, nonMembersKey]
+      : undefined
   }
 
   #adjustUsage(quotaKeys: readonly QuotaKey[], change: number): void {

@@ -28,8 +28,8 @@ import type {
 import type { Hex, Polka, RoundTimer, ValidClaim } from './rules/slot.js'
 import { ClaimTiming } from './slots/claim-timing.js'
 import { IncomingClaims } from './slots/incoming-claims.js'
-import { RestartCheck } from './slots/last-votes.js'
 import { OpenSlots } from './slots/open-slots.js'
+import { RestartCheck } from './slots/restart-check.js'
 import { SlotMessages } from './slots/slot-messages.js'
 import { VoteRecipients } from './slots/vote-recipients.js'
 import { WaitingOwners } from './slots/waiting-owners.js'
@@ -39,9 +39,9 @@ import { EvidencePool } from './state/evidence-pool.js'
 import { OwnMembership } from './state/own-membership.js'
 import type { Turn } from './state/turn.js'
 import { Vouchers } from './state/vouchers.js'
-import { SyncResponder } from './sync/comparison-answers.js'
 import { IncomingCertificates } from './sync/incoming-certificates.js'
 import { Reconciler } from './sync/reconciler.js'
+import { SyncResponder } from './sync/sync-responder.js'
 
 export class Member {
   readonly #deps: DriverDeps

@@ -4,7 +4,7 @@
  * docs/protocol/peer-wire.md, "Messages".
  */
 
-import type { EpochClose, CloseContent } from '../proto/decisions/closing.js'
+import type { CloseContent, EpochClose } from '../proto/decisions/epoch-close.js'
 import type { Evidence } from '../proto/decisions/evidence.js'
 import type { ProposalOffer } from '../proto/decisions/proposal.js'
 import type { RoundId } from '../proto/decisions/rounds.js'
@@ -12,7 +12,7 @@ import type { ProvenVote, VoteBatch, VoteProof } from '../proto/decisions/votes.
 import type { CertifiedManifest } from '../proto/members/manifest.js'
 import type { NymNodeList } from '../proto/members/nym-node-list.js'
 import type { Presence } from '../proto/members/presence.js'
-import type { QualityReport } from '../proto/members/quality.js'
+import type { QualityReport } from '../proto/members/quality-report.js'
 import type { Voucher } from '../proto/members/voucher.js'
 import type { Certificate } from '../proto/names/certificate.js'
 import type { Claim } from '../proto/names/claim.js'

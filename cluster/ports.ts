@@ -3,7 +3,12 @@
  * CONTRIBUTING.md, "One registration, from the command line to disk".
  */
 
-import type { CertifiedList, CertifiedSlot, EpochClose, CloseContent } from '../proto/decisions/closing.js'
+import type {
+  CertifiedList,
+  CertifiedSlot,
+  CloseContent,
+  EpochClose,
+} from '../proto/decisions/epoch-close.js'
 import type { Evidence } from '../proto/decisions/evidence.js'
 import type { ProvenVote } from '../proto/decisions/votes.js'
 import type { RefusedError } from '../proto/errors.js'
@@ -372,7 +377,11 @@ export interface Driver {
    * called exactly once.
    * @param voucher The voucher for a first claim, if names are by invitation.
    */
-  submit(claim: ValidClaim, answer: (answer: ClaimOutcome) => void, voucher?: Voucher | undefined): void
+  submit(
+    claim: ValidClaim,
+    answer: (answer: ClaimOutcome) => void,
+    voucher?: Voucher | undefined,
+  ): void
   /**
    * Queues a message from a peer.
    * @returns `ignore` if it does not fit the queue, so that gossip does not forward it.

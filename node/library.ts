@@ -17,9 +17,8 @@ import {
   oneOf,
   options as optionsOf,
   text,
-} from '../proto/basics/input-kinds.js'
-import { createMixnetAccess } from './cli/mixnet.js'
-import { type RunningNode, startNode } from './compose.js'
+} from '../proto/basics/input-validators.js'
+import { createMixnetAccess } from './cli/mixnet-options.js'
 import { dataPaths } from './keys/data-directory.js'
 import { type LogLevel, logLevels } from './log-levels.js'
 import { createLoggers } from './loggers.js'
@@ -29,6 +28,7 @@ import { usableSocketPath } from './operator/protocol.js'
 import { expectTcpMultiaddr } from './peers/multiaddrs.js'
 import { nodeOfMultiaddr } from './peers/peer-address.js'
 import { defaultSettings, type NodeSettings } from './settings.js'
+import { type RunningNode, startNode } from './start-node.js'
 
 export type { CarrierConfiguration } from '../client/mixnet/open-carrier.js'
 export type { LogLevel } from './log-levels.js'
@@ -135,7 +135,9 @@ export async function openNode(given: DiscoveryNodeOptions): Promise<DiscoveryNo
     overlay,
     clock: Date.now,
     // As in the command, cover traffic is off by default: a node's address is public, so it would hide nothing.
-    ...createMixnetAccess(mixnet.kind === 'nym-client' ? mixnet : { coverTraffic: false, ...mixnet }),
+    ...createMixnetAccess(
+      mixnet.kind === 'nym-client' ? mixnet : { coverTraffic: false, ...mixnet },
+    ),
     settings: { ...defaultSettings, ...settings },
     loggers: createLoggers(onLog ? logLevel : 'silent', {
       write: (line) => onLog?.(line.trimEnd()),

@@ -1,8 +1,8 @@
 #!/usr/bin/env -S node --no-parallel-scavenge --min-semi-space-size=16 --max-semi-space-size=16
+import { exitOnOutputError } from './cli/output-errors.js'
 /** The executable rookery-node, which runs cli/program.ts. */
 import { processTerminal } from './cli/process-terminal.js'
 import { run } from './cli/program.js'
-import { exitOnOutputError } from './cli/readers.js'
 
 exitOnOutputError('rookery-node')
 process.exitCode = await run(process.argv.slice(2), processTerminal)

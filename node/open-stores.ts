@@ -3,12 +3,12 @@ import { existsSync } from 'node:fs'
 import { pathExists } from '../client/platform/files/folders.js'
 import type { NymNodeList } from '../proto/members/nym-node-list.js'
 import type { Signer } from '../proto/signatures/signatures.js'
-import { type SavedAddresses, readAddresses } from './addresses/kept-addresses.js'
+import { readAddresses, type SavedAddresses } from './addresses/saved-addresses.js'
 import { openBlobDatabase } from './blobs/database.js'
 import type { DataPaths } from './keys/data-directory.js'
 import { openKeyFileWithSeed } from './keys/key-file.js'
 import { nodeSignatures } from './keys/signatures.js'
-import { type VotingKeyFiles, openVotingKeyFiles } from './keys/voting-keys.js'
+import { openVotingKeyFiles, type VotingKeyFiles } from './keys/voting-keys.js'
 import { type MailboxDatabase, openMailboxDatabase } from './mailboxes/database.js'
 import {
   assertKeysMatchChain,
@@ -17,7 +17,7 @@ import {
   openFederation,
 } from './membership/federation.js'
 import { missingNodeMessage } from './membership/new-data-directory.js'
-import { readNymNodeLists } from './nym-api/kept-lists.js'
+import { readNymNodeLists } from './nym-api/nym-node-lists-file.js'
 import { openReplyKey } from './nymchat/reply-key.js'
 import { openPushDatabase } from './push/database.js'
 import { openPushKey, type PushKey } from './push/push-key.js'
@@ -64,7 +64,11 @@ export interface OpenStoresOptions {
  * @throws LockedError, StoreFault, KeyFileError, FederationError, RefusedError (a broken manifest chain), CarrierError
  *   (a damaged list of mixnet addresses)
  */
-export function openStores(paths: DataPaths, options: OpenStoresOptions, shutdown: Shutdown): NodeStores {
+export function openStores(
+  paths: DataPaths,
+  options: OpenStoresOptions,
+  shutdown: Shutdown,
+): NodeStores {
   if (!pathExists(paths.store, '--data')) {
     throw new FederationError(missingNodeMessage(paths))
   }

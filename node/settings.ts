@@ -2,7 +2,7 @@
 
 import type { DriverSettings } from '../cluster/ports.js'
 import { defaultTimeouts } from '../cluster/rules/round-timeouts.js'
-import { defaultBlobStoreSettings, type BlobStoreSettings } from './blobs/settings.js'
+import { type BlobStoreSettings, defaultBlobStoreSettings } from './blobs/settings.js'
 import { defaultMailboxSettings, type MailboxSettings } from './mailboxes/settings.js'
 import { defaultPushSettings, type PushSettings } from './push/settings.js'
 

@@ -14,7 +14,12 @@ export interface SweepOptions {
 }
 
 /** Starts the periodic sweeps. Returns a function that stops them, and resolves when the current step has finished. */
-export function startSweeping({ timers, sweepMs, sweep, onFault }: SweepOptions): () => Promise<void> {
+export function startSweeping({
+  timers,
+  sweepMs,
+  sweep,
+  onFault,
+}: SweepOptions): () => Promise<void> {
   let isStopped = false
   let step = Promise.resolve()
   let cancel = timers.after(sweepMs, run)

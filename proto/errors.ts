@@ -2,7 +2,7 @@
  * The protocol's single error type, for input or requests that are refused. Codes are stable, but error messages may
  * change.
  */
-import { truncateErrorMessage } from './basics/brief.js'
+import { truncateErrorMessage } from './basics/truncate.js'
 
 /**
  * How gossip treats a refused message. Both verdicts drop it, and `reject` also penalises the sending peer

@@ -2,7 +2,7 @@
  * A small table-driven protobuf codec. The build of the chat page uses such tables in place of the generated code,
  * which runs faster but takes ten times as long to load (tools/short-messages.mjs).
  */
-import { decodeText, encodeText } from './basics/text-coding.js'
+import { decodeText, encodeText } from './basics/utf8.js'
 
 /**
  * A field's type: a scalar, or the codec of a nested message. `uint64` loses precision beyond 2^53, which

@@ -285,7 +285,7 @@ t.test('the chat page uses only the public interface of the library', async (t) 
   t.strictSame(privateUsesByPage('client/web/page/sample.ts', sample), [
     'client/messaging/events.js',
     'proto/limits.js',
-    'client/library/devices/owner-words.js',
+    'client/library/devices/recovery-phrase.js',
     'messenger(',
   ])
   const files = tracked.filter((file) => /^client\/web\/page\/.*\.tsx?$/.test(file))

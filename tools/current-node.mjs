@@ -54,7 +54,10 @@ export function become(node, args, options = {}, isParentGone = undefined) {
   })
   child.stdio[3].on('error', () => {})
   if (isParentGone !== undefined) {
-    setInterval(() => isParentGone() && process.exit(128 + constants.signals.SIGTERM), pollIntervalMs)
+    setInterval(
+      () => isParentGone() && process.exit(128 + constants.signals.SIGTERM),
+      pollIntervalMs,
+    )
   }
   // The child decides when it is done. A terminal sends Ctrl-C to the child directly, so it is not forwarded: the child
   // would take it for a second Ctrl-C, which forces an immediate exit.
@@ -85,7 +88,8 @@ export function runNpm(args, options) {
 function currentNode() {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
   const needs = `Rookery needs Node.js 22.14 or newer; this is ${process.versions.node}.`
-  if (major < oldestVersion[0] || (major === oldestVersion[0] && minor < oldestVersion[1])) fail(needs)
+  if (major < oldestVersion[0] || (major === oldestVersion[0] && minor < oldestVersion[1]))
+    fail(needs)
   const cache = join(
     process.env.XDG_CACHE_HOME || join(homedir() || userInfo().homedir, '.cache'),
     'rookery',

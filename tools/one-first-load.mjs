@@ -22,8 +22,12 @@ export async function oneFirstLoad(main, options) {
   // imports, and not the entry itself.
   lazyChunks.delete(main)
   const [, { imports }] = Object.entries(metafile.inputs).find(([file]) => resolve(file) === main)
-  const staticImports = imports.filter(({ kind, external }) => kind === 'import-statement' && !external)
-  const contents = staticImports.map(({ path }) => `import ${JSON.stringify(resolve(path))}`).join('\n')
+  const staticImports = imports.filter(
+    ({ kind, external }) => kind === 'import-statement' && !external,
+  )
+  const contents = staticImports
+    .map(({ path }) => `import ${JSON.stringify(resolve(path))}`)
+    .join('\n')
   return {
     name: firstLoad,
     setup({ onResolve, onLoad }) {

@@ -41,5 +41,6 @@ function run(program) {
   ensureInstalled()
   // `npm start` is a newcomer's first command, and needs neither the tests nor a type check.
   if (command !== 'packages') ensureBuilt(command === 'start' ? 'programs' : 'whole')
-  if (program !== undefined) become(process.execPath, [...program, ...args], { cwd: root }, isParentGone)
+  if (program !== undefined)
+    become(process.execPath, [...program, ...args], { cwd: root }, isParentGone)
 }

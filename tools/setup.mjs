@@ -5,7 +5,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
-import { fail, runNpm, printNotice } from './current-node.mjs'
+import { fail, printNotice, runNpm } from './current-node.mjs'
 
 export const root = fileURLToPath(new URL('..', import.meta.url))
 

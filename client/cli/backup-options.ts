@@ -1,5 +1,5 @@
 /** Defines `--backup-passphrase-file`, for every command that reads or writes a backup. */
-import { type Environment, coercePath } from './global-options.js'
+import { coercePath, type Environment } from './global-options.js'
 
 export function backupPassphraseOption(env: Environment) {
   return {

@@ -2,7 +2,7 @@
 import { createInterface } from 'node:readline/promises'
 import { ClientError } from '../library/helpers.js'
 import { sanitiseLine } from '../tui/text/plain-text.js'
-import type { CommandContext } from './running.js'
+import type { CommandContext } from './command-context.js'
 
 type PromptContext = Pick<CommandContext, 'feedback' | 'signal'>
 
@@ -29,7 +29,10 @@ export async function confirm(
  * Prompts for one line of input.
  * @throws ClientError `aborted` on Ctrl-C, or if stdin ends without an answer
  */
-export async function promptLine({ feedback, signal }: PromptContext, question: string): Promise<string> {
+export async function promptLine(
+  { feedback, signal }: PromptContext,
+  question: string,
+): Promise<string> {
   feedback.done()
   const asking = createInterface({ input: process.stdin, output: process.stderr })
   const ended = new AbortController()

@@ -90,6 +90,7 @@ export function exitCodeOf(error: unknown): ExitCode {
 }
 
 function exitCodeByName(code: string): ExitCode {
-  if (Object.hasOwn(exitCodeByClientError, code)) return exitCodeByClientError[code as ClientErrorCode]
+  if (Object.hasOwn(exitCodeByClientError, code))
+    return exitCodeByClientError[code as ClientErrorCode]
   return usageCodes.includes(code) ? exitCodes.usage : exitCodes.failed
 }

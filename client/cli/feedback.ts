@@ -3,7 +3,7 @@
  */
 
 import type { RookeryEvent } from '../library/index.js'
-import { type Told, progressUpdateOf } from '../rpc/progress.js'
+import { progressUpdateOf, type Told } from '../rpc/progress.js'
 import { sanitiseLine } from '../tui/text/plain-text.js'
 
 export interface Feedback {
@@ -102,5 +102,13 @@ export function createFeedback({ stream, verbose }: FeedbackOptions): Feedback {
     }
   }
 
-  return { show, doing, progress, tell, onEvent: (event) => tell(progressUpdateOf(event)), done, redirect: divert }
+  return {
+    show,
+    doing,
+    progress,
+    tell,
+    onEvent: (event) => tell(progressUpdateOf(event)),
+    done,
+    redirect: divert,
+  }
 }

@@ -80,7 +80,8 @@ export function globalOptionDefinitions(env: Environment) {
         `${mixnetKinds.join(', ')} (default: as chosen at init, otherwise nym)`,
       ),
       choices: mixnetKinds,
-      coerce: (value: string | readonly string[] | undefined) => parseMixnetKind(lastOptionValue(value)),
+      coerce: (value: string | readonly string[] | undefined) =>
+        parseMixnetKind(lastOptionValue(value)),
     },
     'mixnet-api': {
       ...text(
@@ -103,7 +104,8 @@ export function globalOptionDefinitions(env: Environment) {
         'how much cover traffic to send (default: as chosen at init, otherwise balanced)',
       ),
       choices: trafficModes,
-      coerce: (value: string | readonly string[] | undefined) => parseTrafficMode(lastOptionValue(value)),
+      coerce: (value: string | readonly string[] | undefined) =>
+        parseTrafficMode(lastOptionValue(value)),
     },
     'nym-client': text('ROOKERY_NYM_CLIENT', 'websocket URL of a running nym-client'),
     'passphrase-file': {

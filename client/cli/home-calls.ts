@@ -2,29 +2,33 @@
  * Lets a command make requests to its home. They are the same requests that programs send to `rookery serve`. If
  * another process has the home open, that process answers them.
  */
-import { ClientError, statesEndingWait, normaliseName, unlessAborted } from '../library/helpers.js'
+import { ClientError, normaliseName, statesEndingWait, unlessAborted } from '../library/helpers.js'
 import {
-  type Home,
-  type HomeWithRookery,
-  type HomeUse,
   chooseInvite,
+  type Home,
+  type HomeUse,
+  type HomeWithRookery,
   mixnetFor,
   namesIn,
   openForCommand,
 } from '../library/home.js'
 import type { RookeryEvent } from '../library/index.js'
-import { runLocallyOrRemotely, exclusiveAccessError, openWhenUnlocked } from '../rpc/connection/home-elsewhere.js'
+import {
+  exclusiveAccessError,
+  openWhenUnlocked,
+  runLocallyOrRemotely,
+} from '../rpc/connection/locked-home.js'
 import type { RemoteCalls } from '../rpc/connection/remote-calls.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
-import { createContextOpener } from '../rpc/server/answering.js'
-import { reportProgressToCaller } from '../rpc/server/asker.js'
-import { subscribeToHome, type HomeEvent } from '../rpc/server/home-events.js'
-import { type ResultOf, type Method, requests } from '../rpc/server/methods.js'
-import { selectOwnName, deviceNotListedError } from '../rpc/server/own-names.js'
-import { keyChangeWarningOf, warningOf } from '../tui/text/show-messages.js'
+import { reportProgressToCaller } from '../rpc/server/current-caller.js'
+import { type HomeEvent, subscribeToHome } from '../rpc/server/home-events.js'
+import { type Method, type ResultOf, requests } from '../rpc/server/methods.js'
+import { deviceNotListedError, selectOwnName } from '../rpc/server/own-names.js'
+import { createContextOpener } from '../rpc/server/register-methods.js'
+import { keyChangeWarningOf, warningOf } from '../tui/text/format-messages.js'
+import type { CommandContext } from './command-context.js'
 import { resolveMixnet } from './mixnet.js'
 import { inviteFaults, recordFailure } from './open-home.js'
-import type { CommandContext } from './running.js'
 
 export interface HomeCallsOptions {
   /** The user's name to act as. If undefined, the home must have exactly one name. */

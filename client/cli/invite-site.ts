@@ -7,14 +7,14 @@ import { isLoopback } from '../../proto/basics/loopback.js'
 import { chunksOf } from '../../proto/basics/stream-chunks.js'
 import {
   describeFetchError,
-  parseEnteredInvite,
   type Invite,
   inviteFilePath,
+  parseEnteredInvite,
   RefusedError,
 } from '../library/helpers.js'
 import { FileError } from '../platform/files/errors.js'
-import { readStream } from '../platform/files/reading.js'
-import { decodeText } from '../platform/files/text.js'
+import { readStream } from '../platform/files/read-bytes.js'
+import { decodeText } from '../platform/files/text-encoding.js'
 import { UsageError } from '../rpc/failures.js'
 
 const pageBytesMax = 262_144
@@ -80,7 +80,11 @@ type Answer = { readonly invite: Invite } | { readonly next: string }
 
 async function fetchOnce(url: URL, { fetch, signal }: FetchOptions): Promise<Answer> {
   const headers = { accept: 'text/plain, text/html;q=0.5' }
-  const { status, headers: responseHeaders, body } = await fetch(url, { redirect: 'manual', signal, headers })
+  const {
+    status,
+    headers: responseHeaders,
+    body,
+  } = await fetch(url, { redirect: 'manual', signal, headers })
   const next = responseHeaders.get('location')
   if (status === 200 && body !== null) return { invite: await readInviteFromBody(body, url) }
   await body?.cancel()
@@ -101,7 +105,10 @@ function resolveRedirect(next: string, from: URL): URL {
 }
 
 /** Reads the invite from a response body, which is either a plain invite file or a page that contains an invite. */
-async function readInviteFromBody(body: ReadableStream<Uint8Array>, { href }: URL): Promise<Invite> {
+async function readInviteFromBody(
+  body: ReadableStream<Uint8Array>,
+  { href }: URL,
+): Promise<Invite> {
   const what = `The content of ${href}`
   const page = await readStream(chunksOf(body), { what, bytesMax: pageBytesMax })
   try {

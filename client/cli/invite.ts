@@ -2,11 +2,11 @@
 import { formatInvite, formatShortInvite, HomeError, parseInvite } from '../library/helpers.js'
 import { qrCodeLines, qrCodeWidth } from '../platform/files/qr-code.js'
 import { UsageError } from '../rpc/failures.js'
+import type { CommandContext } from './command-context.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
 import { withHomeCalls } from './home-calls.js'
 import { friendLink } from './inviter.js'
 import { readHomeSettings } from './open-home.js'
-import type { CommandContext } from './running.js'
 
 /**
  * The number of node addresses in a short invite. With one, that node might be down; with more than two, the QR code

@@ -3,8 +3,8 @@
  */
 import { ClientError } from '../library/helpers.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
+import type { CommandContext } from './command-context.js'
 import { canPrompt, confirm } from './confirm.js'
-import type { CommandContext } from './running.js'
 
 /**
  * Returns a warning if the peer of a direct conversation has a name that looks like a contact's, and otherwise
@@ -17,7 +17,10 @@ export async function findLookAlikeWarning(
   if (!conversation.startsWith('@')) return undefined
   const name = conversation.slice(1)
   const [similarContact] = (await ask('contacts.lookAlikes', { name })).names
-  return similarContact && `'${name}' looks like your contact '${similarContact}', but is a different name.`
+  return (
+    similarContact &&
+    `'${name}' looks like your contact '${similarContact}', but is a different name.`
+  )
 }
 
 const actions = {
@@ -37,7 +40,8 @@ export async function warnAboutLookAlikes(
 ): Promise<void> {
   const warning = await findLookAlikeWarning(calls, `@${name}`)
   if (warning === undefined) return
-  if (context.options.json || !canPrompt(context)) return context.feedback.show(`Warning: ${warning}`)
+  if (context.options.json || !canPrompt(context))
+    return context.feedback.show(`Warning: ${warning}`)
   const { question, refusal } = actions[action]
   if (await confirm(context, `${warning} ${question} '${name}'`)) return
   throw new ClientError('aborted', refusal)

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { isDerivingKey } from '../library/helpers.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
 import { openOutput } from './output.js'
-import { runToExitCode } from './reporting.js'
+import { runToExitCode } from './run-to-exit-code.js'
 import { createProcessTerminal } from './terminal.js'
 
 /** The maximum time for a graceful shutdown after Ctrl-C. */

@@ -1,27 +1,27 @@
 /** Opens the home for a command, with or without a connection, and closes it afterwards. */
-import { parseEnteredInvite, HomeError } from '../library/helpers.js'
+import { HomeError, parseEnteredInvite } from '../library/helpers.js'
 import {
-  type HomeConnectOptions,
+  chooseInvite,
   defaultHome,
   type Home,
+  type HomeConnectOptions,
   hasHome,
+  homeSettingsOf,
   type InviteErrors,
-  chooseInvite,
   mixnetFor,
-  recordProblem,
   type OpenedHome,
   openHomeForCommand,
-  homeSettingsOf,
+  recordProblem,
 } from '../library/home.js'
 import type { Client } from '../library/index.js'
-import { withDiskErrors } from '../platform/files/disk.js'
-import { runLocallyOrRemotely, openWhenUnlocked } from '../rpc/connection/home-elsewhere.js'
+import { withDiskErrors } from '../platform/files/disk-errors.js'
+import { openWhenUnlocked, runLocallyOrRemotely } from '../rpc/connection/locked-home.js'
 import { UsageError } from '../rpc/failures.js'
-import { reportProgressToCaller } from '../rpc/server/asker.js'
-import { warningOf } from '../tui/text/show-messages.js'
+import { reportProgressToCaller } from '../rpc/server/current-caller.js'
+import { warningOf } from '../tui/text/format-messages.js'
+import type { CommandContext } from './command-context.js'
 import { exitCodeOf, exitCodes } from './exit-codes.js'
 import { resolveMixnet } from './mixnet.js'
-import type { CommandContext } from './running.js'
 
 /**
  * Opens the home without connecting, runs `work`, and closes the home.
@@ -162,7 +162,9 @@ export function inviteFaults({ folder }: Home): InviteErrors {
 /**
  * Reads the stored invite and mixnet configuration, even if another process has the home open. It needs no passphrase.
  */
-export function readHomeSettings(running: CommandContext): Promise<ReturnType<typeof homeSettingsOf>> {
+export function readHomeSettings(
+  running: CommandContext,
+): Promise<ReturnType<typeof homeSettingsOf>> {
   return runLocallyOrRemotely(
     running,
     () => withHome(running, { create: false }, async (home) => homeSettingsOf(home)),

@@ -71,7 +71,10 @@ function readFile(file: string): FilePassphrase {
 }
 
 /** Prompts for a passphrase. The prompt code is imported lazily, because most commands do not need it. */
-async function promptForPassphrase({ input, output }: PassphraseOptions, question: string): Promise<string> {
-  const { readSecret } = await import('./secret-line.js')
+async function promptForPassphrase(
+  { input, output }: PassphraseOptions,
+  question: string,
+): Promise<string> {
+  const { readSecret } = await import('./secret-prompt.js')
   return readSecret({ input, output, question })
 }

@@ -1,8 +1,8 @@
 /** `serve --schema`: prints the OpenRPC document of the server. */
 
 import { serviceSchema } from '../rpc/server/schema.js'
+import type { CommandContext } from './command-context.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
-import type { CommandContext } from './running.js'
 
 /** Prints the document. It does not open a home. */
 export async function printSchema({ print }: Pick<CommandContext, 'print'>): Promise<ExitCode> {

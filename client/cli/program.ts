@@ -1,24 +1,29 @@
 /** Assembles the commands of `rookery`, and runs a command line. */
 import yargs from 'yargs'
-import { completionHint, completionCommand } from '../platform/command-line/completion.js'
+import { completionCommand, completionHint } from '../platform/command-line/completion.js'
 import { readPrefixedVariables } from '../platform/files/environment.js'
 import { HomeElsewhere } from '../rpc/failures.js'
-import { runCommandLine } from './command-line.js'
-import type { DefinitionContext } from './commands-context.js'
-import type { ExitCode } from './exit-codes.js'
 import {
-  parseReceiptDelayMs,
-  parseTimeoutMs,
+  type CommandContext,
+  type CommandEnvironment,
+  createCommandContext,
+  type ProgramOptions,
+} from './command-context.js'
+import { runCommandLine } from './command-line.js'
+import type { DefinitionContext } from './definition-context.js'
+import type { ExitCode } from './exit-codes.js'
+import { moveOptionsBeforeText, type SplitCommandLine } from './free-text.js'
+import {
   type GlobalArguments,
   globalOptions,
+  parseReceiptDelayMs,
+  parseTimeoutMs,
 } from './global-options.js'
-import { defineMessagingCommands } from './messaging-program.js'
-import { defineNameCommands } from './names-program.js'
-import { findHomeOption } from './next-steps.js'
-import { createCommandContext, type ProgramOptions, type CommandContext, type CommandEnvironment } from './running.js'
+import { defineMessagingCommands } from './messaging-definitions.js'
+import { defineNameCommands } from './name-definitions.js'
 import { splitCommandLine } from './send-options.js'
-import { moveOptionsBeforeText, type SplitCommandLine } from './typed-text.js'
-import { defineWebCommand } from './web-program.js'
+import { findHomeOption } from './suggested-commands.js'
+import { defineWebCommand } from './web-definitions.js'
 
 const epilogue = `Exit codes: 0 done, 1 refused or failed, 2 wrong usage, 3 name not found,
 4 name taken, 5 no answer in time, 6 verification failed, 7 saved and sent
@@ -50,7 +55,9 @@ export async function runProgram(
       return await runNymchatProgram(line, options)
     } catch (error) {
       if (!(error instanceof HomeElsewhere)) throw error
-      const { runInLegacyProcess: runElsewhere } = await import('./whole-commands/run-there.js')
+      const { runInLegacyProcess: runElsewhere } = await import(
+        './whole-commands/legacy-command-client.js'
+      )
       const exitCode = await runElsewhere(error.socket, moveOptionsBeforeText(argv, line), options)
       if (exitCode !== undefined) return exitCode
     }

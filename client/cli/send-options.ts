@@ -3,11 +3,11 @@
  * global option is part of the text.
  */
 
-import { rewriteHelpAndVersion } from '../platform/command-line/questions.js'
+import { rewriteHelpAndVersion } from '../platform/command-line/help-and-version.js'
 import { lastOptionValue } from '../platform/command-line/repeated-option.js'
 import { UsageError } from '../rpc/failures.js'
+import { type SplitCommandLine, splitFreeText } from './free-text.js'
 import { type Environment, flag, globalOptionDefinitions } from './global-options.js'
-import { type SplitCommandLine, splitFreeText } from './typed-text.js'
 
 /** The same values as in `messaging/send.ts`, repeated here so that the messaging code need not be loaded. */
 const waitChoices = ['stored', 'delivered'] as const

@@ -6,20 +6,20 @@ import { pipeline } from 'node:stream/promises'
 import { HomeError, unlessAborted } from '../library/helpers.js'
 import { defaultHome, type Home } from '../library/home.js'
 import { expandTilde } from '../platform/files/folders.js'
-import { runLocallyOrRemotely } from '../rpc/connection/home-elsewhere.js'
 import {
+  describeSocketPathProblem,
   homeSocketPath,
   type OpenSocket,
   openSocket,
-  describeSocketPathProblem,
 } from '../rpc/connection/home-socket.js'
+import { runLocallyOrRemotely } from '../rpc/connection/locked-home.js'
 import { socketStreams } from '../rpc/connection/rpc-connection.js'
 import { HomeElsewhere, UsageError } from '../rpc/failures.js'
 import type { HomeServer } from '../rpc/server/home-server.js'
 import { resolveOwnName } from '../rpc/server/own-names.js'
+import type { CommandContext } from './command-context.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
 import { withClient } from './open-home.js'
-import type { CommandContext } from './running.js'
 import { shareHome } from './share-home.js'
 import { stdioStreams } from './terminal.js'
 import { untilAborted } from './waiting.js'
@@ -55,7 +55,10 @@ export async function serve(context: CommandContext, options: ServeOptions): Pro
   )
 }
 
-function serveHome(context: CommandContext, { as, socket, stdio }: ServeOptions): Promise<ExitCode> {
+function serveHome(
+  context: CommandContext,
+  { as, socket, stdio }: ServeOptions,
+): Promise<ExitCode> {
   const needs = {
     keys: true,
     contacts: true,

@@ -74,7 +74,9 @@ export function createProcessTerminal(output: Output): Terminal {
     passphrase({ isNew, file, question, newQuestion }) {
       const feedback = createFeedback({ stream: stderr, verbose: false })
       const questions = { ...(question && { question }), ...(newQuestion && { newQuestion }) }
-      return createPassphraseSource({ ...questions, file, feedback, input: stdin, output: stderr })(isNew)
+      return createPassphraseSource({ ...questions, file, feedback, input: stdin, output: stderr })(
+        isNew,
+      )
     },
     screen:
       stdin.isTTY && stdout.isTTY

@@ -2,16 +2,16 @@
 import { resolve } from 'node:path'
 import { formatInvite, parseEnteredInvite } from '../library/helpers.js'
 import { hasHome, parseStoredMixnet } from '../library/home.js'
-import { withDiskErrors } from '../platform/files/disk.js'
+import { withDiskErrors } from '../platform/files/disk-errors.js'
 import { exportSite } from '../web/export-site.js'
 import { openBrowser } from '../web/open-browser.js'
 import type { SiteMixnet } from '../web/policies.js'
 import { PortError, type ServingOptions, serveSite } from '../web/serve-site.js'
 import { readSite, type SiteConfiguration } from '../web/site-files.js'
+import type { CommandContext } from './command-context.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
 import { resolveMixnet } from './mixnet.js'
 import { readHomeSettings } from './open-home.js'
-import type { CommandContext } from './running.js'
 import { untilAborted } from './waiting.js'
 
 export interface WebOptions extends Required<ServingOptions> {
@@ -84,16 +84,23 @@ async function resolveSiteConfiguration(
   context: CommandContext,
   inviteInput: string | undefined,
 ): Promise<SiteConfiguration> {
-  const given = inviteInput === undefined ? undefined : formatInvite(parseEnteredInvite(inviteInput))
+  const given =
+    inviteInput === undefined ? undefined : formatInvite(parseEnteredInvite(inviteInput))
   const isFullyConfigured = given !== undefined && context.options.mixnet !== undefined
   const { home: folder, typedHome } = context.options
   const hasSettings = !isFullyConfigured && (typedHome !== undefined || hasHome(folder))
   const home = hasSettings ? await readHomeSettings(context) : undefined
   const invite = given ?? home?.invite
-  return { ...(invite !== undefined && { invite }), mixnet: resolveSiteMixnet(context, home?.mixnet) }
+  return {
+    ...(invite !== undefined && { invite }),
+    mixnet: resolveSiteMixnet(context, home?.mixnet),
+  }
 }
 
-function resolveSiteMixnet({ options, feedback }: CommandContext, stored: string | undefined): SiteMixnet {
+function resolveSiteMixnet(
+  { options, feedback }: CommandContext,
+  stored: string | undefined,
+): SiteMixnet {
   const found = resolveMixnet(options, stored === undefined ? undefined : parseStoredMixnet(stored))
   if (found.kind === 'nym-client') {
     feedback.show(

@@ -8,13 +8,15 @@ import type { ManifestChain } from '../../proto/members/manifest.js'
 import type { Presence } from '../../proto/members/presence.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import type { Signatures, Verified } from '../../proto/signatures/signatures.js'
-import type { TransportState } from '../mixnet/carrier.js'
+import type { TransportState } from '../mixnet/transport.js'
 import { contextOf, registerContext } from './client-context.js'
 import type { Context } from './context.js'
 import { createContext, type OpenLane } from './create-context.js'
+import { backgroundDeadline, type Deadline, deadlineIn } from './deadlines.js'
 import { nodeShareMsDefault, timeoutMsDefault } from './default-timeouts.js'
 import { ClientError } from './errors.js'
 import type { ClientEvent, Tell } from './events.js'
+import { createKeyedMutex } from './keyed-mutex.js'
 import type { ClaimWishes, NameChangeResult, ServiceWishes } from './names/change-name.js'
 import { storeInvitation } from './names/invitation.js'
 import { type FriendInvites, inviteFriends } from './names/invite-friends.js'
@@ -22,7 +24,7 @@ import { type Assurance, type LookupResult, lookup, normaliseName } from './name
 import { followPushedCertificates } from './names/pushed-certificates.js'
 import { createMemberDiscovery, followMovedNode } from './nodes/discover-members.js'
 import { Federation } from './nodes/federation.js'
-import { fetchPresences } from './nodes/nodes.js'
+import { fetchPresences } from './nodes/fetch-presences.js'
 import {
   type Clock,
   type Keys,
@@ -35,12 +37,14 @@ import {
 } from './ports.js'
 import { type Exchange, openExchange } from './requests/exchange.js'
 import { createPushListeners } from './requests/pushed-messages.js'
-import { type RetransmissionTiming, retransmissionTimingDefault, RoundTripEstimator } from './requests/round-trips.js'
+import {
+  type RetransmissionTiming,
+  RoundTripEstimator,
+  retransmissionTimingDefault,
+} from './requests/round-trips.js'
 import { login, logout, type Pong, ping, type Session } from './requests/sessions.js'
 import { shuffled } from './shuffled.js'
 import { createInMemoryKeys, createInMemoryStore } from './store-in-memory.js'
-import { createKeyedMutex } from './turns.js'
-import { backgroundDeadline, type Deadline, deadlineIn } from './waiting.js'
 
 export interface ConnectOptions {
   /** The federation's invite, as text (`rookery:<federation id>@<address>,…`) or parsed. */
@@ -301,7 +305,9 @@ function createClient(context: Context, { exchange, until, assurance, close }: C
     },
     retire: async (text, call) => {
       const name = normaliseName(text)
-      return runExclusive(name, async () => (await loadNameChanges()).retire(context, name, until(call)))
+      return runExclusive(name, async () =>
+        (await loadNameChanges()).retire(context, name, until(call)),
+      )
     },
     inviteFriends: async (name, call = {}) =>
       inviteFriends(context, normaliseName(name), call.count ?? 1, until(call)),

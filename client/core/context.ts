@@ -1,8 +1,8 @@
 import type { ResponseBody } from '../../proto/requests/requests.js'
+import type { Deadline } from './deadlines.js'
 import type { Tell } from './events.js'
 import type { Federation } from './nodes/federation.js'
 import type { Clock, Keys, Memory, RandomBytes } from './ports.js'
-import type { Deadline } from './waiting.js'
 
 type PushedKind = 'decided' | 'expiring' | 'arrived'
 export type Pushed<Kind extends PushedKind = PushedKind> = Extract<ResponseBody, { kind: Kind }>

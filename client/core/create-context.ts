@@ -3,17 +3,17 @@
  * further name of ours, and short-lived lanes for other users' names.
  */
 import type { Context, DedicatedLane } from './context.js'
+import type { Deadline } from './deadlines.js'
 import { createOnlineNames } from './names/online-names.js'
 import { isOwnName } from './names/own-keys.js'
 import type { Federation } from './nodes/federation.js'
 import type { Exchange, ExchangeOptions } from './requests/exchange.js'
+import { LanePool } from './requests/lane-pool.js'
 import {
   createPushListeners,
-  subscriptionsTo,
   type PushListeners,
+  subscriptionsTo,
 } from './requests/pushed-messages.js'
-import { LanePool } from './requests/separate-clients.js'
-import type { Deadline } from './waiting.js'
 
 /**
  * Opens an additional lane.
@@ -56,7 +56,10 @@ export function createContext(deps: ContextDeps): OpenContext {
     new LanePool({
       clock,
       async open() {
-        const laneExchange = await openAnother({ onUnasked: () => {}, onForeign: () => {} }, deps.until())
+        const laneExchange = await openAnother(
+          { onUnasked: () => {}, onForeign: () => {} },
+          deps.until(),
+        )
         return { federation: federation.onLane(laneExchange), close: () => laneExchange.close() }
       },
     })

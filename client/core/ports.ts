@@ -5,7 +5,7 @@ import type { Presence } from '../../proto/members/presence.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import type { Registration } from '../../proto/names/registration.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import type { ClientTransport, TransportEvents } from '../mixnet/carrier.js'
+import type { ClientTransport, TransportEvents } from '../mixnet/transport.js'
 import type { Opener } from './hpke.js'
 
 /** Opens the transport into the mixnet (`carrier` in public names). The client closes it. */
@@ -15,7 +15,10 @@ export type OpenCarrier = (events: TransportEvents) => Promise<ClientTransport>
  * Opens a lane: a transport with new sender tags, whose address may equal that of the main transport.
  * @param ownAddress The address of the main transport.
  */
-export type OpenSeparateCarrier = (events: TransportEvents, ownAddress: string) => Promise<ClientTransport>
+export type OpenSeparateCarrier = (
+  events: TransportEvents,
+  ownAddress: string,
+) => Promise<ClientTransport>
 
 /** Returns `length` cryptographically secure random bytes. */
 export type RandomBytes = (length: number) => Uint8Array

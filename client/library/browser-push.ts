@@ -4,14 +4,14 @@
  */
 import { type CallOptions, contextOf } from '../core/connect.js'
 import type { Context } from '../core/context.js'
+import { type Deadline, deadlineIn } from '../core/deadlines.js'
 import { timeoutMsDefault } from '../core/default-timeouts.js'
 import { ClientError } from '../core/errors.js'
 import { systemClock } from '../core/ports.js'
-import { type Deadline, deadlineIn } from '../core/waiting.js'
 import {
+  pushTargetOf,
   registerPushAddress,
   renewPushAddress,
-  pushTargetOf,
   withdrawPushAddress,
 } from '../messaging/mail/push-address.js'
 import type { Rookery } from './rookery.js'

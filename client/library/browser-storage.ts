@@ -1,7 +1,7 @@
 /** The entry `rookery/browser/storage`: durable storage for a web client's own settings. It is small enough for a service worker. */
 import { type KeyValueRow, openPageDatabase, read, write } from './page/database.js'
 
-export { isQuotaExceeded, onStorageFullChange } from './page/disk-room.js'
+export { isQuotaExceeded, onStorageFullChange } from './page/storage-quota.js'
 
 /** Unencrypted values in an IndexedDB database. The store reconnects if the browser closes the database of a background tab. */
 export interface KeyValueStore {
@@ -26,7 +26,8 @@ export async function openKeyValueStore(
   const opened = await openPageDatabase(indexedDB, database, initialRows)
   return {
     async get(key) {
-      return (await read<KeyValueRow | undefined>(opened, 'facts', (store) => store.get(key)))?.content
+      return (await read<KeyValueRow | undefined>(opened, 'facts', (store) => store.get(key)))
+        ?.content
     },
     async entries(prefix) {
       const range = prefix === undefined ? undefined : IDBKeyRange.bound(prefix, `${prefix}\uffff`)

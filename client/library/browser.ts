@@ -2,31 +2,31 @@
  * The entry point `rookery/browser`, which offers the same `Rookery` interface in a web page. docs/library.md is the
  * manual.
  */
-import { text } from '../../proto/basics/input-kinds.js'
+import { text } from '../../proto/basics/input-validators.js'
 import { ClientError } from '../core/errors.js'
 import { databaseName } from '../mixnet/browser-messages.js'
 import { removeDatabase } from '../mixnet/indexed-db-content.js'
 import { TrafficControl } from '../mixnet/traffic-modes.js'
 import type { ScryptCost } from '../store/cipher.js'
-import { validateInput, validateOptions } from './checked-calls.js'
-import { parseEnteredInvite } from './homes/given-invite.js'
-import { resolveInvite, openInPlace, readInvite } from './homes/open-in-place.js'
+import { parseEnteredInvite } from './homes/entered-invite.js'
+import { openInPlace, readInvite, resolveInvite } from './homes/open-in-place.js'
 import { createInMemoryStorage } from './homes/storage-location.js'
-import { openOptionsSchema, pageMixnetSchema } from './option-kinds.js'
-import { openPageHome, homeDatabaseName } from './page/home.js'
+import { openOptionsSchema, pageMixnetSchema } from './option-schemas.js'
+import { homeDatabaseName, openPageHome } from './page/home.js'
 import {
+  browserTransports,
   clientIdOf,
   mixnetSetting,
   type PageMixnet,
   pageTrafficMode,
-  browserTransports,
-} from './page/ways.js'
+} from './page/transports.js'
 import type { CommonOptions, Rookery } from './rookery.js'
+import { validateInput, validateOptions } from './validate-calls.js'
 
 export type { ManifestChain, Member } from '../../proto/members/manifest.js'
 export type { FriendInvites } from '../core/names/invite-friends.js'
-export type { TransportState } from '../mixnet/carrier.js'
 export { isTrafficMode, TrafficControl, trafficModes } from '../mixnet/traffic-modes.js'
+export type { TransportState } from '../mixnet/transport.js'
 export type { Vault } from '../store/vault.js'
 export * from './common.js'
 export {
@@ -51,7 +51,7 @@ export { type RestorePageOptions, restoreHome } from './page/restore-home.js'
 
 export { smallPicture } from './page/small-picture.js'
 
-export { type PageMixnet, pageTrafficMode } from './page/ways.js'
+export { type PageMixnet, pageTrafficMode } from './page/transports.js'
 
 export { countPollFile } from './polls/count-poll-file.js'
 export { recordProblem } from './report/problems.js'
@@ -102,7 +102,10 @@ export async function openRookery(given: PageOptions): Promise<Rookery> {
     throw new ClientError('invalid-input', 'In a web page, openRookery needs the option mixnet.')
   }
   const trafficControl = new TrafficControl(pageTrafficMode(options.mixnet))
-  const ways = browserTransports(options.mixnet, home, { trafficControl, timeoutMs: options.timeoutMs })
+  const ways = browserTransports(options.mixnet, home, {
+    trafficControl,
+    timeoutMs: options.timeoutMs,
+  })
   if (options.invite !== undefined) readInvite(options.invite, parseEnteredInvite)
   const storage =
     home === undefined

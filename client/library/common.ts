@@ -8,7 +8,7 @@ export {
   type ReasonTranslations,
   reasonTemplates,
 } from '../../proto/reasons.js'
-export type { RingPlace } from '../../proto/requests/rings.js'
+export type { RingPlace } from '../../proto/requests/push.js'
 export type { Verified } from '../../proto/signatures/signatures.js'
 export type { CallOptions, Client, LookupOptions } from '../core/connect.js'
 export {
@@ -30,7 +30,7 @@ export type {
 } from '../core/names/lookup.js'
 export type { ProfileChange } from '../messaging/contacts/own-profile.js'
 export type { AttachedFile } from '../messaging/content/attached-file.js'
-export type { GroupEntry } from '../messaging/content/group-door.js'
+export type { GroupEntry } from '../messaging/content/group-link-content.js'
 export {
   type OpenChoice,
   type OpenPoll,
@@ -56,9 +56,9 @@ export type {
   Reaction,
   WarningCode,
 } from '../messaging/events.js'
+export { fileSizeMax } from '../messaging/files/encrypted-chunks.js'
 export { mediaTypeOf } from '../messaging/files/media-type.js'
 export type { FileProgress } from '../messaging/files/progress.js'
-export { fileSizeMax } from '../messaging/files/sealed-pieces.js'
 export type { GroupOptions } from '../messaging/groups/change-group.js'
 export type { LinkChange } from '../messaging/groups/join-links/group-link.js'
 export type { RoleChange } from '../messaging/groups/roles/role-changes.js'
@@ -77,10 +77,10 @@ export type {
 export type { TrafficMode } from '../mixnet/traffic-modes.js'
 export type { ScryptCost } from '../store/cipher.js'
 export { HomeError, type HomeErrorCode } from '../store/errors.js'
-export type { NewDevice } from '../store/restoring.js'
+export type { NewDevice } from '../store/restore.js'
 export { newMessageId } from './chats/message-id.js'
-export type { Answer } from './home-nodes/nodes.js'
-export type { BackupFile, RestoredHome } from './homes/restoring.js'
+export type { Answer } from './home-nodes/node-info.js'
+export type { BackupFile, RestoredHome } from './homes/read-backup.js'
 export type { CountOptions } from './polls/count-poll-file.js'
 export type * from './polls/passes.js'
 export type * from './polls/polls.js'

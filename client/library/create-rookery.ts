@@ -12,24 +12,24 @@ import type { HomeState } from '../messaging/mail/mail.js'
 import type { Messenger } from '../messaging/messenger.js'
 import { historyPageMax } from '../messaging/runtime/limits.js'
 import { createContactsApi } from './chats/contacts.js'
-import { createFileApi } from './chats/file-calls.js'
+import { createFileApi } from './chats/files.js'
 import { createGroupsApi } from './chats/groups.js'
+import { MessageSender } from './chats/message-sender.js'
 import { createProfilesApi } from './chats/profiles.js'
-import { MessageSender } from './chats/text-sender.js'
-import { withMessageValidation, withValidation } from './checked-calls.js'
 import { createDevicesApi } from './devices/devices.js'
-import { nameOfKey, recoveryPhraseOf, recoverName } from './devices/recovery.js'
+import { nameOfKey, recoverName, recoveryPhraseOf } from './devices/recovery.js'
 import { replaceDevices } from './devices/replace-devices.js'
 import { createHomeNodesApi } from './home-nodes/home-nodes.js'
-import { waitForHomeNodes, isTemporaryError } from './home-nodes/homes.js'
+import { isTemporaryError, waitForHomeNodes } from './home-nodes/wait-for-home-nodes.js'
 import { ActiveName, type ActiveNameDeps } from './messenger/active-name.js'
-import { fetchAllWaiting } from './messenger/fetching.js'
-import type { YieldedMessage } from './messenger/incoming.js'
+import { fetchAllWaiting } from './messenger/fetch-all.js'
+import type { YieldedMessage } from './messenger/incoming-queue.js'
 import { ownNames } from './messenger/own-names.js'
-import { createPassesApi } from './polls/passes-of.js'
-import { createPollsApi } from './polls/polls-of.js'
+import { createPassesApi } from './polls/passes-api.js'
+import { createPollsApi } from './polls/polls-api.js'
 import type { IncomingMessage, Rookery } from './rookery.js'
 import { createTrafficApi } from './traffic.js'
+import { withMessageValidation, withValidation } from './validate-calls.js'
 
 /** Creates a Rookery. Closing it also closes the client and the storage. */
 export async function createRookery(deps: ActiveNameDeps): Promise<Rookery> {
@@ -60,7 +60,11 @@ export function buildRookery(deps: ActiveNameDeps, names: readonly string[]): Ro
   const { sendGroupFile, ...files } = createFileApi(activeName, sender)
   const messenger = () => activeName.messenger()
   const readOnlyMessenger = async () => (await activeName.reading()).messenger
-  const { backgroundTask: companion, whileOpen, ...polls } = createPollsApi({
+  const {
+    backgroundTask: companion,
+    whileOpen,
+    ...polls
+  } = createPollsApi({
     activeName,
     place: storage,
     client,
@@ -110,14 +114,18 @@ export function buildRookery(deps: ActiveNameDeps, names: readonly string[]): Ro
     edit: async (key, text) => (await messenger()).edit(key, text),
     deleteForAll: async (key) => (await messenger()).deleteForAll(key),
     retry: async (key) => (await messenger()).retry(key),
-    checkDeliveries: async (input) => (await messenger()).checkDeliveries(normalConversationKey(input)),
+    checkDeliveries: async (input) =>
+      (await messenger()).checkDeliveries(normalConversationKey(input)),
     acceptRequest: async (input) => (await messenger()).acceptRequest(normalConversationKey(input)),
     async *messages({ notes = false, signal } = {}) {
       activeName.assertOpen()
       const { messenger: activeMessenger, incoming } = await activeName.messaging()
       for await (const yielded of incoming.each(signal)) {
         if (!notes && yielded.message.kind !== 'text') continue
-        yield withMessageValidation(toIncomingMessage(yielded, activeMessenger, sender), noteActivity)
+        yield withMessageValidation(
+          toIncomingMessage(yielded, activeMessenger, sender),
+          noteActivity,
+        )
       }
     },
     groups: createGroupsApi({
@@ -138,9 +146,14 @@ export function buildRookery(deps: ActiveNameDeps, names: readonly string[]): Ro
     async archive(input, { stays = false } = {}) {
       const activeMessenger = await readOnlyMessenger()
       const key = normalConversationKey(input)
-      return setArchived(activeMessenger, key, stays || activeMessenger.conversation(key)?.isMuted ? 'always' : 'until-text')
+      return setArchived(
+        activeMessenger,
+        key,
+        stays || activeMessenger.conversation(key)?.isMuted ? 'always' : 'until-text',
+      )
     },
-    unarchive: async (input) => setArchived(await readOnlyMessenger(), normalConversationKey(input), undefined),
+    unarchive: async (input) =>
+      setArchived(await readOnlyMessenger(), normalConversationKey(input), undefined),
     async mark(input, marks = {}) {
       const activeMessenger = await readOnlyMessenger()
       const key = normalConversationKey(input)
@@ -155,8 +168,10 @@ export function buildRookery(deps: ActiveNameDeps, names: readonly string[]): Ro
     },
     deleteConversation: async (input) =>
       (await readOnlyMessenger()).deleteConversation(normalConversationKey(input)),
-    history: async (input, page) => (await readOnlyMessenger()).history(normalConversationKey(input), page),
-    texts: async (input, page) => (await readOnlyMessenger()).texts(normalConversationKey(input), page),
+    history: async (input, page) =>
+      (await readOnlyMessenger()).history(normalConversationKey(input), page),
+    texts: async (input, page) =>
+      (await readOnlyMessenger()).texts(normalConversationKey(input), page),
     message: async (key) => (await readOnlyMessenger()).message(key),
     unread: async (input) => (await activeName.reading()).marks.count(normalConversationKey(input)),
     async newMessages(input, { after, limit = 50 } = {}) {
@@ -167,7 +182,7 @@ export function buildRookery(deps: ActiveNameDeps, names: readonly string[]): Ro
     async *backup(passphrase) {
       activeName.assertOpen()
       try {
-        const { backupFile } = await import('./homes/backing-up.js')
+        const { backupFile } = await import('./homes/backup.js')
         yield* backupFile(storage, passphrase)
       } catch (error) {
         // If the Rookery was closed during the backup, throw `closed` instead of the resulting read error.
@@ -181,7 +196,7 @@ export function buildRookery(deps: ActiveNameDeps, names: readonly string[]): Ro
     },
     async recover(words, { name: input, ...call } = {}) {
       const onlineClient = activeName.requireClient()
-      const { parseRecoveryPhrase: keyOfWords } = await import('./devices/owner-words.js')
+      const { parseRecoveryPhrase: keyOfWords } = await import('./devices/recovery-phrase.js')
       const privateKey = keyOfWords(words)
       const name = input === undefined ? await nameOfKey(storage, privateKey) : normaliseName(input)
       if (name === undefined)
@@ -234,7 +249,10 @@ function requireConversation(activeMessenger: Messenger, key: string): Conversat
  * Logs in after a registration, and returns the state of the home nodes. It ignores temporary failures, because the
  * name is registered in any case.
  */
-async function loginAfterRegistration(rookery: Rookery, call: CallOptions): Promise<readonly HomeState[]> {
+async function loginAfterRegistration(
+  rookery: Rookery,
+  call: CallOptions,
+): Promise<readonly HomeState[]> {
   try {
     return await rookery.login(call)
   } catch (error) {
@@ -257,7 +275,9 @@ function toIncomingMessage(
     done,
     reply(text, call) {
       const replyOptions = { ...call, replyTo: id }
-      return group ? sender.sendGroup(key, text, replyOptions) : sender.send(writer, text, replyOptions)
+      return group
+        ? sender.sendGroup(key, text, replyOptions)
+        : sender.send(writer, text, replyOptions)
     },
   }
 }

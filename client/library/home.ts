@@ -3,25 +3,26 @@
  * command loads this file, so large modules must stay behind `import()`.
  */
 import type {
-  StoredNymchatAccount,
   NymchatConnection,
   NymchatServer,
   OnlineAccount,
+  StoredNymchatAccount,
 } from './nymchat/online-account.js'
 
 // Its settings.
 export { checkCarrierConfiguration } from '../mixnet/open-carrier.js'
 // Finding and opening a home.
-export { defaultHome, assertNoHome, type Home, hasHome } from '../store/home.js'
+export { assertNoHome, defaultHome, type Home, hasHome } from '../store/home.js'
 // Its accounts at nymCHAT servers.
 export type {
   NymchatAccount,
   NymchatContact,
   NymchatMemory,
   NymchatText,
-} from '../store/nymchat-memory.js'
+} from '../store/nymchat-store.js'
 // Its passphrase.
-export { tryPassphrases, type Passphrase, passphraseTextOf } from '../store/passphrase.js'
+export { type Passphrase, passphraseTextOf, tryPassphrases } from '../store/passphrase.js'
+export { chooseInvite, type InviteErrors } from './homes/choose-invite.js'
 // Backups and problem reports.
 export {
   type BackupSummary,
@@ -41,26 +42,25 @@ export {
   namesIn,
   requestedCode,
 } from './homes/home-names.js'
-export { mixnetFor, homeSettingsOf } from './homes/home-settings.js'
-export { type InviteErrors, chooseInvite } from './homes/invite-for.js'
+export { homeSettingsOf, mixnetFor } from './homes/home-settings.js'
 export { parseStoredMixnet, type TransportFactories } from './homes/mixnet.js'
 export {
-  type HomeWithRookery,
   type HomeUse,
+  type HomeWithRookery,
   type OpenForCommandOptions,
   openForCommand,
 } from './homes/open-for-command.js'
 export {
-  type HomeConnectOptions,
   type CommandHomeOptions,
+  type HomeConnectOptions,
   type OpenedHome,
   openHomeForCommand,
 } from './homes/opened-home.js'
 export type {
-  StoredNymchatAccount,
   NymchatConnection,
   NymchatServer,
   OnlineAccount,
+  StoredNymchatAccount,
 } from './nymchat/online-account.js'
 export { recordProblem } from './report/problems.js'
 

@@ -1,9 +1,9 @@
 import {
+  captionLengthMax,
   choiceLengthMax,
   choicesMax,
   choicesMin,
   displayNameLengthMax,
-  captionLengthMax,
   homeNodesMax,
   pollDaysMax,
   questionLengthMax,

@@ -3,24 +3,24 @@
  * use, though not at the same time.
  */
 
-import { textOrCallback, yesOrNo } from '../../proto/basics/input-kinds.js'
+import { textOrCallback, yesOrNo } from '../../proto/basics/input-validators.js'
+import { unlessAborted } from '../core/deadlines.js'
 import { ClientError } from '../core/errors.js'
-import { unlessAborted } from '../core/waiting.js'
-import { CarrierError } from '../mixnet/carrier.js'
 import { type CarrierConfiguration, checkCarrierConfiguration } from '../mixnet/open-carrier.js'
+import { CarrierError } from '../mixnet/transport.js'
 import type { ScryptCost } from '../store/cipher.js'
 import { HomeError } from '../store/errors.js'
 import { type Home, hasHome, openHome } from '../store/home.js'
 import type { PassphraseSource } from '../store/sealed-keys.js'
 import { nativeCipher } from '../store/sealing.js'
-import { validateOptions } from './checked-calls.js'
-import { parseEnteredInvite } from './homes/given-invite.js'
-import { parseStoredMixnet, createTransportFactories } from './homes/mixnet.js'
-import { resolveInvite, openInPlace, readInvite } from './homes/open-in-place.js'
+import { parseEnteredInvite } from './homes/entered-invite.js'
+import { createTransportFactories, parseStoredMixnet } from './homes/mixnet.js'
+import { openInPlace, readInvite, resolveInvite } from './homes/open-in-place.js'
 import { createInMemoryStorage, type HomeStorage } from './homes/storage-location.js'
-import { openOptionsSchema } from './option-kinds.js'
+import { openOptionsSchema } from './option-schemas.js'
 import { loadNativeChecks } from './polls/count-natively.js'
 import type { CommonOptions, Rookery } from './rookery.js'
+import { validateOptions } from './validate-calls.js'
 
 /** The options of `openRookery` in Node.js: where it stores keys and messages, and how it connects to the mixnet. */
 export interface RookeryOptions extends CommonOptions {

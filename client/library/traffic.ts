@@ -1,8 +1,8 @@
 /** Implements `rookery.traffic`, which controls the cover traffic and counts the data used. */
-import { oneOf, yesOrNo } from '../../proto/basics/input-kinds.js'
+import { oneOf, yesOrNo } from '../../proto/basics/input-validators.js'
 import { type TrafficControl, trafficModes } from '../mixnet/traffic-modes.js'
-import { validateInput } from './checked-calls.js'
 import type { Traffic } from './rookery.js'
+import { validateInput } from './validate-calls.js'
 
 export function createTrafficApi(control: TrafficControl): Traffic {
   return {

@@ -6,8 +6,8 @@ import type { Invite } from '../../proto/invites/invite.js'
 import { newestManifestOf } from '../../proto/members/manifest.js'
 import type { NameGrammar } from '../../proto/names/names.js'
 import type { Client } from '../core/connect.js'
-import { parseShowableGroupLink } from '../messaging/content/shown-group-link.js'
-import { parseEnteredInvite } from './homes/given-invite.js'
+import { parseShowableGroupLink } from '../messaging/content/showable-group-link.js'
+import { parseEnteredInvite } from './homes/entered-invite.js'
 import { readInvite } from './homes/open-in-place.js'
 
 /** Finds an invite in a text, which may have line breaks, quotes or other words around it. @throws ClientError `invalid-input` */
@@ -39,7 +39,8 @@ export function previewGroupLink(
 ): GroupLinkPreview | undefined {
   try {
     const { title, names, secret, mark } = parseShowableGroupLink(federationId, link)
-    const leadsTo = (group: string): boolean => equalBytes(groupMarkOf(secret, hexToBytes(group)), mark)
+    const leadsTo = (group: string): boolean =>
+      equalBytes(groupMarkOf(secret, hexToBytes(group)), mark)
     return { title, names, joiningKey: bytesToHex(mark), leadsTo }
   } catch (error) {
     if (error instanceof RefusedError) return undefined

@@ -2,22 +2,22 @@
 
 export { formatInvite, type Invite } from '../../proto/invites/invite.js'
 export {
+  cleanTypedName,
   defaultNameGrammar,
   findNameFault,
-  cleanTypedName,
   type NameFault,
   type NameGrammar,
   widestNameGrammar,
 } from '../../proto/names/names.js'
 export { normaliseName } from '../core/names/lookup.js'
 export {
-  findLookAlike,
   type DisplayNameFault,
   displayNameFault,
+  findLookAlike,
   normalizeDisplayName,
 } from '../messaging/contacts/display-names.js'
 export { type ContactLookup, lookAlikesOf } from '../messaging/contacts/look-alikes.js'
-export { groupEntries } from '../messaging/content/group-door.js'
+export { groupEntries } from '../messaging/content/group-link-content.js'
 export {
   isWithinPixelLimit,
   type PictureSize,
@@ -25,6 +25,7 @@ export {
 } from '../messaging/files/picture-size.js'
 export type { Action } from '../messaging/groups/roles/permissions.js'
 export { memberRights } from '../messaging/mls/roles.js'
+export { durationOf, shownAtMs, titleOf } from './chats/display.js'
 export { type PictureLimits, pictureLimits } from './chats/picture-limits.js'
 export {
   isAdminOf,
@@ -33,7 +34,6 @@ export {
   needsSuccessor,
   type WithRoles,
 } from './chats/roles.js'
-export { durationOf, shownAtMs, titleOf } from './chats/titles.js'
 export { type DeviceCode, parseDeviceCode } from './devices/device-code.js'
 export { inputLimits } from './input-limits.js'
 export {

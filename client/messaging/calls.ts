@@ -5,45 +5,72 @@ import {
   acceptContact,
   contactOf,
   listVisibleContacts,
-  syncOwnDevices,
   safetyNumberWith,
+  syncOwnDevices,
 } from './contacts/contacts.js'
-import { readOwnProfile, type ProfileChange, setProfile } from './contacts/own-profile.js'
-import { listVisibleProfiles, readVisiblePicture } from './contacts/shown-profiles.js'
+import { type ProfileChange, readOwnProfile, setProfile } from './contacts/own-profile.js'
+import { listVisibleProfiles, readVisiblePicture } from './contacts/visible-profiles.js'
 import type { AttachedFile } from './content/attached-file.js'
 import { validateGroupTitle } from './content/sendable-text.js'
-import { setArchived, deleteConversation, setConversationMarks } from './conversations/delete-conversation.js'
-import { startExpiryAfterUpload, hasExpired, startExpiryOnRead, expiryClock } from './conversations/endings.js'
+import { conversationOf } from './conversations/conversation-view.js'
+import {
+  deleteConversation,
+  setArchived,
+  setConversationMarks,
+} from './conversations/delete-conversation.js'
 import { messageOf, putUpload } from './conversations/history.js'
-import { validateLifetime, setLifetime } from './conversations/set-lifetime.js'
-import { conversationOf } from './conversations/views.js'
+import {
+  expiryClock,
+  hasExpired,
+  startExpiryAfterUpload,
+  startExpiryOnRead,
+} from './conversations/message-expiry.js'
+import { setLifetime, validateLifetime } from './conversations/set-lifetime.js'
 import type { ConversationMarks, Message } from './events.js'
 import * as grouping from './groups/change-group.js'
-import { hasCurrentDevices } from './groups/current-pair.js'
+import { hasCurrentDevices } from './groups/check-direct-devices.js'
 import { changeLink, type LinkChange, readJoinLink } from './groups/join-links/group-link.js'
+import {
+  approveJoinRequest,
+  declineJoinRequest,
+} from './groups/join-links/incoming-join-requests.js'
 import {
   findConversationByLink,
   forgetJoining,
   joiningOf,
-  sendJoinRequest,
   parseJoinLink,
-} from './groups/join-links/joining.js'
-import { approveJoinRequest, declineJoinRequest } from './groups/join-links/knocks.js'
+  sendJoinRequest,
+} from './groups/join-links/outgoing-join-requests.js'
 import { currentGroupOf } from './groups/membership.js'
 import { changeRoles, type RoleChange } from './groups/roles/role-changes.js'
-import { blockName, dismissMessageRequest, acceptMessageRequest, unblockName } from './receive/strangers.js'
+import {
+  acceptMessageRequest,
+  blockName,
+  dismissMessageRequest,
+  unblockName,
+} from './receive/requests-and-blocking.js'
 import { historyPageMax } from './runtime/limits.js'
-import { callDeadline, type MessengerDeps, directConversationKey, messageKeyOf } from './runtime/messenger-parts.js'
-import { stepWithLookups } from './runtime/step-asking.js'
-import { deleteForAll, edit, react } from './send/amend-text.js'
+import {
+  callDeadline,
+  directConversationKey,
+  type MessengerDeps,
+  messageKeyOf,
+} from './runtime/messenger-deps.js'
+import { stepWithLookups } from './runtime/step-with-lookups.js'
+import { deleteForAll, edit, react } from './send/edit-react-delete.js'
 import { checkDeliveries } from './send/outbox.js'
-import { flushReactions } from './send/outgoing-amendments.js'
+import { flushReactions } from './send/outgoing-message-updates.js'
 import { flushCopies } from './send/own-copies.js'
-import { retryFailedMessage, type MessageInput, sendGroupMessage, sendDirectMessage } from './send/send-text.js'
-import { requestCopies } from './send/wanted-copies.js'
+import { requestCopies } from './send/request-copies.js'
+import {
+  type MessageInput,
+  retryFailedMessage,
+  sendDirectMessage,
+  sendGroupMessage,
+} from './send/send-message.js'
 import type { TextsOptions } from './store/bare-texts.js'
 import type { HistoryRow, Upload } from './store/message-store.js'
-import { expectEmoji, expectName, expectReason, expectMessageInput } from './user-input.js'
+import { expectEmoji, expectMessageInput, expectName, expectReason } from './user-input.js'
 
 /** Options for sending a message. */
 export interface WriteOptions {
@@ -85,14 +112,16 @@ export function createSendMethods(deps: MessengerDeps, retryHomeNodes: () => voi
       }
       const input = expectMessageInput(text, options)
       const written =
-        (await findAlreadySent(directConversationKey(peer), input)) ?? (await sendDirectMessage(deps, peer, input))
+        (await findAlreadySent(directConversationKey(peer), input)) ??
+        (await sendDirectMessage(deps, peer, input))
       retryHomeNodes()
       return messageOf(written)
     },
     async sendGroup(conversation: string, text: string, options: WriteOptions = {}) {
       const input = expectMessageInput(text, options)
       const written =
-        (await findAlreadySent(conversation, input)) ?? (await sendGroupMessage(deps, conversation, input))
+        (await findAlreadySent(conversation, input)) ??
+        (await sendGroupMessage(deps, conversation, input))
       retryHomeNodes()
       return messageOf(written)
     },
@@ -198,7 +227,8 @@ export function createContactMethods(deps: MessengerDeps) {
     dismissRequest: (conversation: string) => dismissMessageRequest(deps, conversation),
     archive: (conversation: string, archived: 'until-text' | 'always' | undefined) =>
       setArchived(deps, conversation, archived),
-    mark: (conversation: string, marks: ConversationMarks) => setConversationMarks(deps, conversation, marks),
+    mark: (conversation: string, marks: ConversationMarks) =>
+      setConversationMarks(deps, conversation, marks),
     deleteConversation: (conversation: string) => deleteConversation(deps, conversation),
     setLifetime: async (conversation: string, lifetimeMs: number) =>
       setLifetime(deps, conversation, validateLifetime(lifetimeMs)),
@@ -225,7 +255,13 @@ export function createGroupMethods(deps: MessengerDeps) {
       title: string,
       members: readonly string[],
       options?: grouping.GroupOptions,
-    ) => grouping.createGroupConversation(deps, validateGroupTitle(title), members.map(expectName), options),
+    ) =>
+      grouping.createGroupConversation(
+        deps,
+        validateGroupTitle(title),
+        members.map(expectName),
+        options,
+      ),
     changeRoles: async (conversation: string, change: RoleChange) =>
       changeRoles(deps, conversation, {
         ...change,

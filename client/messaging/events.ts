@@ -1,6 +1,6 @@
 /** The types that a messenger exposes to its user: conversations, messages, contacts, and the events about them. */
 import type { AttachedFile } from './content/attached-file.js'
-import type { GroupEntry } from './content/group-door.js'
+import type { GroupEntry } from './content/group-link-content.js'
 import type { HomeState } from './mail/mail.js'
 import type { MemberRight } from './mls/roles.js'
 import type {

@@ -3,23 +3,23 @@
  * assembles it. README.md describes the layout of this folder. docs/library.md has an example, under "Conversations:
  * `openMessenger`".
  */
-import type { RingPlace } from '../../proto/requests/rings.js'
+import type { RingPlace } from '../../proto/requests/push.js'
 import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
+import { raceTimeout, remainingMs } from '../core/deadlines.js'
 import type { Opener } from '../core/hpke.js'
 import type { Clock, RandomBytes } from '../core/ports.js'
-import { remainingMs, raceTimeout } from '../core/waiting.js'
 import {
-  createGroupMethods,
-  type HistoryOptions,
   createContactMethods,
+  createGroupMethods,
   createReadMethods,
-  type WriteOptions,
   createSendMethods,
+  type HistoryOptions,
+  type WriteOptions,
 } from './calls.js'
-import { createOwnTokenStore } from './contacts/contact-words.js'
+import { createOwnTokenStore } from './contacts/contact-tokens.js'
 import type { ProfileChange } from './contacts/own-profile.js'
-import { recheckExpiries } from './conversations/endings.js'
 import { type HasTransfers, transfersOf } from './conversations/history-transfers.js'
+import { recheckExpiries } from './conversations/message-expiry.js'
 import type {
   Contact,
   Conversation,
@@ -34,13 +34,13 @@ import type { GroupOptions } from './groups/change-group.js'
 import { scheduleLeafUpdates } from './groups/commits/leaf-updates.js'
 import type { LinkChange } from './groups/join-links/group-link.js'
 import { createKeyPackageSupply } from './groups/key-packages.js'
-import { recordMailboxRead, initializeLastRead } from './groups/resync/absence.js'
+import { initializeLastRead, recordMailboxRead } from './groups/resync/absence.js'
 import type { RoleChange } from './groups/roles/role-changes.js'
-import { handleLookupResult } from './groups/unknown-members.js'
+import { handleLookupResult } from './groups/unchecked-members.js'
 import type { HomeState, Mail, Mailbox, MailboxOptions } from './mail/mail.js'
 import { openEngine } from './mls/engine.js'
 import { handleEnvelope } from './receive/inbox.js'
-import { callDeadline, isOnline, type MessengerDeps } from './runtime/messenger-parts.js'
+import { callDeadline, isOnline, type MessengerDeps } from './runtime/messenger-deps.js'
 import { NameCache } from './runtime/name-cache.js'
 import { defaultTimings, type Timings } from './runtime/timings.js'
 import { retryNow } from './send/retry-now.js'
@@ -343,7 +343,12 @@ export async function openMessenger(options: MessengerOptions): Promise<Messenge
   let wakeWorkers = () => {}
   const transactions = await Transactions.open(options.memory, emit, () => wakeWorkers())
   let mailbox: Mailbox | undefined
-  const deps = await createMessengerDeps(options, transactions, closing.signal, () => mailbox?.homes ?? [])
+  const deps = await createMessengerDeps(
+    options,
+    transactions,
+    closing.signal,
+    () => mailbox?.homes ?? [],
+  )
   const workers = openWorkers(deps, emit)
   await initializeLastRead(deps)
   const opened = await options.openMailbox({
@@ -424,7 +429,9 @@ function watchHomeNodes(
     live = countLive()
     // A failure of the store is reported by the next operation that uses it.
     if (live > before)
-      transactions.step(async (transaction) => resumePostponedWork(deps, transaction)).catch(() => {})
+      transactions
+        .step(async (transaction) => resumePostponedWork(deps, transaction))
+        .catch(() => {})
   })
   return {
     close,

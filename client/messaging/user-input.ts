@@ -7,10 +7,10 @@ import { ClientError } from '../core/errors.js'
 import type { AttachedFile } from './content/attached-file.js'
 import { encodeContent } from './content/content.js'
 import { isEmoji } from './content/emoji.js'
-import { sanitiseFileName } from './content/harmless-name.js'
+import { sanitiseFileName } from './content/safe-file-name.js'
 import { expectSendable } from './content/sendable-text.js'
 import { expectShowable } from './content/showable.js'
-import type { MessageInput } from './send/send-text.js'
+import type { MessageInput } from './send/send-message.js'
 import type { Upload } from './store/message-store.js'
 
 /**
@@ -33,7 +33,10 @@ interface MessageInputOptions {
  * Validates an outgoing message, and converts its ids to bytes.
  * @throws ClientError `invalid-input`
  */
-export function expectMessageInput(text: string, { replyTo, id, file, upload }: MessageInputOptions): MessageInput {
+export function expectMessageInput(
+  text: string,
+  { replyTo, id, file, upload }: MessageInputOptions,
+): MessageInput {
   if (text !== '' || file === undefined) expectSendable(text)
   const bytesOf = (hex: string | undefined) =>
     hex === undefined ? undefined : asClientError('invalid-input', () => hexToBytes(hex))

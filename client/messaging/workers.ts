@@ -2,27 +2,27 @@
 
 import { ClientError } from '../core/errors.js'
 import { syncOwnDevices } from './contacts/contacts.js'
-import { dueExpiries, runExpiries } from './conversations/endings.js'
+import { dueExpiries, runExpiries } from './conversations/message-expiry.js'
 import type { MessengerEvent } from './events.js'
 import { dueRemovals, runRemovals } from './groups/announced-removals.js'
-import { dueCommitConfirmations, runCommitConfirmation } from './groups/commits/commit-proofs.js'
+import { dueCommitConfirmations, runCommitConfirmation } from './groups/commits/confirm-commits.js'
 import { dueLeafUpdates, runLeafUpdate } from './groups/commits/leaf-updates.js'
 import { dueGroupChanges, runGroupChanges } from './groups/commits/own-commits.js'
 import { dueSuccessors, runSuccessors } from './groups/commits/successors.js'
-import { dueJoinTimeouts, runJoinTimeout } from './groups/join-links/joining.js'
-import { dueJoinRequests, runJoinRequest } from './groups/join-links/knocks.js'
-import { dueDrafts, runDrafts } from './groups/new-pair.js'
-import { dueResyncs, runResync } from './groups/resync/doubts.js'
+import { dueJoinRequests, runJoinRequest } from './groups/join-links/incoming-join-requests.js'
+import { dueJoinTimeouts, runJoinTimeout } from './groups/join-links/outgoing-join-requests.js'
+import { dueDrafts, runDrafts } from './groups/new-direct-conversation.js'
+import { dueResyncs, runResync } from './groups/resync/stale-groups.js'
 import { dueAdminSuccessions, runAdminSuccession } from './groups/roles/role-changes.js'
 import { dueWaitingMessages, runWaitingMessages } from './receive/inbox.js'
 import { dueReceipts, runReceipts } from './receive/receipts.js'
 import {
   callDeadline,
+  errorMessageOf,
   isRetryable,
   type MessengerDeps,
-  errorMessageOf,
-} from './runtime/messenger-parts.js'
-import { stepWithLookups } from './runtime/step-asking.js'
+} from './runtime/messenger-deps.js'
+import { stepWithLookups } from './runtime/step-with-lookups.js'
 import { randomBelow } from './runtime/timings.js'
 import { type WorkQueue, WorkQueues } from './runtime/work-queues.js'
 import { dueAddressAnnouncements, runAddressAnnouncement } from './send/direct-mode.js'
@@ -60,18 +60,24 @@ export interface Workers {
 export function openWorkers(deps: MessengerDeps, emit: (event: MessengerEvent) => void): Workers {
   const { clock, timings } = deps
   const onFault = (fault: unknown) => {
-    const isStoreFailure = fault instanceof ClientError && fault.code === 'memory' && !isDiskFullError(fault)
+    const isStoreFailure =
+      fault instanceof ClientError && fault.code === 'memory' && !isDiskFullError(fault)
     const code = isStoreFailure ? 'memory' : 'trouble'
     emit({ kind: 'warning', code, sentence: errorMessageOf(fault) })
   }
-  const pauseMs = (fault: unknown) => (isDiskFullError(fault) ? timings.noRoomMs : timings.repeatMaxMs)
+  const pauseMs = (fault: unknown) =>
+    isDiskFullError(fault) ? timings.noRoomMs : timings.repeatMaxMs
   const common = { clock, pauseMs, onFault }
   const queuesOf = ({ runningMax, due, run }: WorkKind) => {
     const work = { due: () => due(deps), run: (queue: string) => run(deps, queue) }
     return new WorkQueues({ ...common, runningMax, ...work })
   }
   const waiting = queuesOf({ runningMax: 4, due: dueWaitingMessages, run: runWaitingMessages })
-  const proofs = queuesOf({ runningMax: 4, due: dueCommitConfirmations, run: runCommitConfirmation })
+  const proofs = queuesOf({
+    runningMax: 4,
+    due: dueCommitConfirmations,
+    run: runCommitConfirmation,
+  })
   const joinRequests = queuesOf({ runningMax: 2, due: dueJoinRequests, run: runJoinRequest })
   const successions = queuesOf({ runningMax: 1, due: dueAdminSuccessions, run: runAdminSuccession })
   const queues = [waiting, proofs, joinRequests, successions, ...workKinds.map(queuesOf)]

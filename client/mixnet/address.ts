@@ -1,6 +1,6 @@
 import { base58 } from '@scure/base'
 import { mixnetAddressOf, mixnetKeysOf } from '../../proto/invites/mixnet-address.js'
-import { CarrierError, type SenderTag } from './carrier.js'
+import { CarrierError, type SenderTag } from './transport.js'
 
 /** The length of a sender tag. See docs/protocol/nym.md, "Addresses and sender tags". */
 export const senderTagBytes = 16

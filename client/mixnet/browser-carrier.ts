@@ -1,10 +1,10 @@
 /** Implements the mixnet transport for browsers: Nym's SDK runs in web workers, and keeps its identity in IndexedDB. */
 import type { BrowserWorkerStart } from './browser-messages.js'
-import { type ClientTransport, CarrierError, type TransportEvents } from './carrier.js'
 import { openConnected } from './early-frames.js'
 import { bestGateway } from './gateway-choice.js'
-import type { StartThreads } from './nym-wasm-messages.js'
-import { SdkTransport, type SdkTransportOptions } from './sdk-carrier.js'
+import { SdkTransport, type SdkTransportOptions } from './sdk-transport.js'
+import { CarrierError, type ClientTransport, type TransportEvents } from './transport.js'
+import type { StartThreads } from './worker-messages.js'
 
 export interface BrowserCarrierOptions extends SdkTransportOptions {
   /** The URL of the bundled browser-worker.ts, relative to the page. */

@@ -1,5 +1,5 @@
 /** Defines the start message and the names that the browser transport shares with its worker script. */
-import type { WorkerStart } from './nym-wasm-messages.js'
+import type { WorkerStart } from './worker-messages.js'
 
 /** The first message to a worker. Without `start`, the worker is the pacer. */
 export interface BrowserWorkerStart {

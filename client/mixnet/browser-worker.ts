@@ -4,9 +4,9 @@
  */
 import { type BrowserWorkerStart, sdkParameter, sdkWorkerDefault } from './browser-messages.js'
 import type { PlainSocket } from './gateway-websocket.js'
-import type { FromWorker, ToWorker } from './nym-wasm-messages.js'
 import { servePacerAt } from './stream/pacer-service.js'
 import { runStreamWorker } from './stream/stream-worker.js'
+import type { FromWorker, ToWorker } from './worker-messages.js'
 
 declare function importScripts(url: string): void
 

@@ -1,6 +1,6 @@
 import { parseAddress } from './address.js'
-import { CarrierError } from './carrier.js'
 import { replySurbsMax } from './settings.js'
+import { CarrierError } from './transport.js'
 
 /**
  * Validates the arguments of a send. Every transport calls this first.

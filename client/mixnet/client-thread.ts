@@ -1,6 +1,6 @@
 /** Starts the worker threads of an SDK transport in Node.js. */
 import { MessageChannel, type MessagePort, type ResourceLimits, Worker } from 'node:worker_threads'
-import type { StartThreads } from './nym-wasm-messages.js'
+import type { StartThreads } from './worker-messages.js'
 
 /**
  * The heap limits for a user's threads, which handle few packets. With V8's default size, their young generations would

@@ -1,6 +1,6 @@
-import type { TransportEvents, TransportState, Frame } from './carrier.js'
 import { closedError } from './checks.js'
 import { earlyBytesMax, earlyFramesMax } from './settings.js'
+import type { Frame, TransportEvents, TransportState } from './transport.js'
 
 /**
  * Buffers incoming frames until the caller has received the transport. A gateway delivers queued messages as soon as we
@@ -16,7 +16,8 @@ export function bufferEarlyFrames(events: TransportEvents) {
           events.onFrame(frame)
           return
         }
-        if (buffered.length >= earlyFramesMax || bufferedBytes + frame.bytes.length > earlyBytesMax) return
+        if (buffered.length >= earlyFramesMax || bufferedBytes + frame.bytes.length > earlyBytesMax)
+          return
         bufferedBytes += frame.bytes.length
         buffered.push(frame)
       },

@@ -3,8 +3,8 @@ import { chmod, type FileHandle, mkdir, open, readFile, rename, rm } from 'node:
 import { dirname } from 'node:path'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
-import { CarrierError, type IdentityStore } from './carrier.js'
 import { corruptIdentityError } from './checks.js'
+import { CarrierError, type IdentityStore } from './transport.js'
 
 /** Only the file's owner may read it, because anyone with the identity can receive our messages. */
 const privateMode = 0o600
@@ -57,7 +57,8 @@ function frame(identity: Uint8Array): Uint8Array {
 }
 
 function unframe(path: string, content: Uint8Array): Uint8Array {
-  if (content.length > fileBytesMax) throw unusableFileError(path, `${content.length} bytes are too many`)
+  if (content.length > fileBytesMax)
+    throw unusableFileError(path, `${content.length} bytes are too many`)
   const head = new TextDecoder().decode(content.subarray(0, headBytes))
   if (!head.startsWith(`${header}\n`)) {
     throw unusableFileError(path, 'it does not begin as an identity does')

@@ -1,6 +1,6 @@
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
-import { CarrierError } from './carrier.js'
 import type { ListedGateway, NetworkDirectory } from './network-directory.js'
+import { CarrierError } from './transport.js'
 
 /** The criteria by which a client chooses its gateway. */
 export interface GatewayCriteria {
@@ -110,7 +110,8 @@ function chooseGateway(
     return tls && gateway?.tlsUrl === undefined ? undefined : gateway
   }
   const own = usable(registered)
-  if (registered !== undefined && !mayMove) return own ?? describeMissingGateway(directory, registered)
+  if (registered !== undefined && !mayMove)
+    return own ?? describeMissingGateway(directory, registered)
   if (own !== undefined && attempt < ownGatewayAttempts) return own
   // An empty list means that the network is just starting.
   if (directory.gateways().length === 0) return 'nym-api lists no gateway at the moment'

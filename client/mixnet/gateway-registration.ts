@@ -4,7 +4,7 @@ import { blake3 } from '@noble/hashes/blake3.js'
 import { hkdf } from '@noble/hashes/hkdf.js'
 import { base58 } from '@scure/base'
 import type { GatewayKeys } from './gateway-authentication.js'
-import type { GatewayText } from './gateway-texts.js'
+import type { GatewayText } from './gateway-text-frames.js'
 
 const keyBytes = 32
 const saltBytes = 16

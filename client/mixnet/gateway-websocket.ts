@@ -1,5 +1,5 @@
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
-import { authenticationFrame, type GatewayKeys, decryptFrame } from './gateway-authentication.js'
+import { authenticationFrame, decryptFrame, type GatewayKeys } from './gateway-authentication.js'
 import { explainRefusal } from './gateway-refusal.js'
 import { createGatewayHandshake, type GatewayHandshake } from './gateway-registration.js'
 import {
@@ -7,7 +7,7 @@ import {
   type GatewayText,
   parseGatewayText,
   unlimitedBandwidth,
-} from './gateway-texts.js'
+} from './gateway-text-frames.js'
 
 /**
  * The part of the standard WebSocket interface that we use. Both `ws` in Node.js and the browser's WebSocket fit it.
@@ -187,7 +187,8 @@ export class GatewayWebSocket {
   }
 
   #claimIfLow(bytesLeft: number): void {
-    if (bytesLeft < bandwidthMin && this.#pendingRequest === undefined) this.#sendRequest(claimBandwidthFrame, false)
+    if (bytesLeft < bandwidthMin && this.#pendingRequest === undefined)
+      this.#sendRequest(claimBandwidthFrame, false)
   }
 
   #open(): PlainSocket {

@@ -1,5 +1,5 @@
-import type { SenderTag } from './carrier.js'
 import { senderTagsMax } from './settings.js'
+import type { SenderTag } from './transport.js'
 
 /**
  * A bounded set of the sender tags that a transport has received, which evicts the least recently seen tag. We must

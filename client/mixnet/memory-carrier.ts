@@ -1,18 +1,18 @@
 import { formatAddress, senderTagFromBytes } from './address.js'
-import {
-  type ServerTransport,
-  CarrierError,
-  type TransportEvents,
-  type TransportState,
-  type TransportTraffic,
-  type IdentityStore,
-  type SenderTag,
-} from './carrier.js'
 import { checkSend, checkSize, closedError, unknownTagError } from './checks.js'
 import { KnownTags } from './known-tags.js'
 import { Outbox } from './outbox.js'
 import { type SeededRandom, seededRandom } from './seeded-random.js'
 import { messageBytesMaxDefault, replySurbsMax, waitMsMaxDefault } from './settings.js'
+import {
+  CarrierError,
+  type IdentityStore,
+  type SenderTag,
+  type ServerTransport,
+  type TransportEvents,
+  type TransportState,
+  type TransportTraffic,
+} from './transport.js'
 
 export interface MemoryNetworkOptions {
   /** The seed for addresses, sender tags and injected faults. The same seed and the same calls give the same run. */
@@ -52,7 +52,11 @@ export interface MemoryNetwork {
    * Opens a transport on this network. The identity store keeps its address across restarts.
    * @param pace Limits the transport's speed. Without it, messages are accepted immediately.
    */
-  open(events: TransportEvents, identityStore?: IdentityStore, pace?: MemoryPace): Promise<ServerTransport>
+  open(
+    events: TransportEvents,
+    identityStore?: IdentityStore,
+    pace?: MemoryPace,
+  ): Promise<ServerTransport>
   /**
    * Makes the network unreachable for all transports. Messages that are already in flight are delivered after
    * `restore`.

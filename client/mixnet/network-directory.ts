@@ -2,7 +2,7 @@
  * Downloads the network's topology from the first nym-api that responds. It does so on a timer, once for all Nym
  * clients of a stream: a download for each new client would reveal to nym-api when we send to a contact.
  */
-import { describeFetchError } from './fetch-reason.js'
+import { describeFetchError } from './fetch-errors.js'
 
 export interface NetworkDirectoryDeps {
   /** The base URLs of nym-api, tried in this order. */

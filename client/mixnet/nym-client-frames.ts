@@ -75,14 +75,24 @@ const addressBytes = 96
 export function encodeRequest(request: NymClientRequest): Uint8Array {
   switch (request.kind) {
     case 'send':
-      return buildFrame(0, addressToBytes(request.recipient), u64(request.connectionId), lengthPrefixed(request))
+      return buildFrame(
+        0,
+        addressToBytes(request.recipient),
+        u64(request.connectionId),
+        lengthPrefixed(request),
+      )
     case 'sendAnonymous': {
       const surbs = u32(request.replySurbs)
       const recipient = addressToBytes(request.recipient)
       return buildFrame(1, surbs, recipient, u64(request.connectionId), lengthPrefixed(request))
     }
     case 'reply':
-      return buildFrame(2, tagToBytes(request.senderTag), u64(request.connectionId), lengthPrefixed(request))
+      return buildFrame(
+        2,
+        tagToBytes(request.senderTag),
+        u64(request.connectionId),
+        lengthPrefixed(request),
+      )
     case 'selfAddress':
       return Uint8Array.of(3)
     case 'closedConnection':

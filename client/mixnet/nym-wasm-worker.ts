@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { parentPort, workerData } from 'node:worker_threads'
 import 'fake-indexeddb/auto'
-import type { WorkerStart } from './nym-wasm-messages.js'
 import { runStreamWorker } from './stream/stream-worker.js'
+import type { WorkerStart } from './worker-messages.js'
 
 const { start, pacerPort } = workerData as { start: WorkerStart; pacerPort?: MessagePort }
 const wasmFile = createRequire(import.meta.url).resolve(

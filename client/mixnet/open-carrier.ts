@@ -1,10 +1,9 @@
 import { base58 } from '@scure/base'
-import { truncateMiddle, quoted } from '../../proto/basics/brief.js'
+import { quoted, truncateMiddle } from '../../proto/basics/truncate.js'
 import { gatewayOf } from './address.js'
-import { type ServerTransport, CarrierError, type TransportEvents, type IdentityStore } from './carrier.js'
 import { bestGateway } from './gateway-choice.js'
-import { type NymWasmTransportOptions, openNymWasmTransport } from './nym-wasm-carrier.js'
-import { openLaneAt } from './sdk-carrier.js'
+import { type NymWasmTransportOptions, openNymWasmTransport } from './nym-wasm-transport.js'
+import { openLaneAt } from './sdk-transport.js'
 import {
   localAckWaitMs,
   messageBytesMaxDefault,
@@ -20,6 +19,12 @@ import {
   trafficModeOf,
   trafficModes,
 } from './traffic-modes.js'
+import {
+  CarrierError,
+  type IdentityStore,
+  type ServerTransport,
+  type TransportEvents,
+} from './transport.js'
 
 export { nymApiUrls }
 
@@ -115,7 +120,9 @@ export async function openCarrier(
   checkCarrierConfiguration(configuration)
   if (configuration.kind === 'nym-client') {
     // This is loaded on demand, so that commands start without the WebSocket library.
-    const { openNymClientTransport: openNymClientCarrier } = await import('./nym-client-carrier.js')
+    const { openNymClientTransport: openNymClientCarrier } = await import(
+      './nym-client-transport.js'
+    )
     return openNymClientCarrier(
       { ...configuration, url: configuration.url ?? nymClientUrlDefault },
       events,
@@ -265,7 +272,9 @@ export function isGatewayName(value: unknown): boolean {
 
 function checkGateway(value: unknown): void {
   if (value === undefined || isGatewayName(value)) return
-  throw configurationError(`preferredGateway must be ${bestGateway} or base58 of 32 bytes, not ${quoted(value)}`)
+  throw configurationError(
+    `preferredGateway must be ${bestGateway} or base58 of 32 bytes, not ${quoted(value)}`,
+  )
 }
 
 function configurationError(text: string): CarrierError {

@@ -1,5 +1,5 @@
-import { CarrierError } from './carrier.js'
 import { queueBytesMax, queueMessagesMax } from './settings.js'
+import { CarrierError } from './transport.js'
 
 interface Entry<Job> {
   readonly id: number

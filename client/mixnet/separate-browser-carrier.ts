@@ -6,9 +6,9 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { gatewayOf } from './address.js'
 import { type BrowserCarrierOptions, identityLock, openBrowserCarrier } from './browser-carrier.js'
 import { databaseName } from './browser-messages.js'
-import type { ClientTransport, TransportEvents } from './carrier.js'
 import { removeDatabase } from './indexed-db-content.js'
-import { openLaneAt } from './sdk-carrier.js'
+import { openLaneAt } from './sdk-transport.js'
+import type { ClientTransport, TransportEvents } from './transport.js'
 
 const idPrefix = 'rookery-separate-'
 

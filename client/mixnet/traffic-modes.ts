@@ -2,7 +2,7 @@
  * The traffic modes, which set how much cover traffic a client sends. docs/who-can-see-what.md says what each mode
  * hides and costs.
  */
-import type { TransportTraffic } from './carrier.js'
+import type { TransportTraffic } from './transport.js'
 
 /** All values of `TrafficMode`. */
 export const trafficModes = ['balanced', 'save-data', 'maximum'] as const

@@ -18,12 +18,12 @@ import { signText } from '../../proto/nymchat/signature.js'
 import { textOf } from '../../proto/nymchat/text.js'
 import { p256PrivateKey } from '../../proto/signatures/portable-signatures.js'
 import type { RandomBytes } from '../core/ports.js'
-import type { Frame } from '../mixnet/carrier.js'
-import { type DeliveryConfirmer, createDeliveryConfirmer } from './confirming.js'
+import type { Frame } from '../mixnet/transport.js'
+import { createDeliveryConfirmer, type DeliveryConfirmer } from './delivery-confirmer.js'
 import { IncomingMessages } from './incoming.js'
 import { type NymchatClientDeps, NymchatError } from './ports.js'
 import { createServerKey, type ServerKey } from './server-key.js'
-import { encodeFrame, tryParse, replySurbs, ServerRequests } from './server-requests.js'
+import { encodeFrame, replySurbs, ServerRequests, tryParse } from './server-requests.js'
 
 export interface NymchatClient {
   /** Handles a frame from the transport. */

@@ -18,7 +18,7 @@ import { keyOfPem } from '../../proto/nymchat/public-key.js'
 import { isSignedText } from '../../proto/nymchat/signature.js'
 import { utf8Of } from '../../proto/nymchat/text.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
-import { createInMemorySeen } from './memory.js'
+import { createInMemorySeen } from './in-memory-stores.js'
 import {
   type NymchatClientDeps,
   NymchatError,
@@ -128,7 +128,8 @@ export class IncomingMessages {
     if (firstContact === 'look-up') {
       const found = await this.#keyAtServer(sender, attachedKey)
       if (found !== undefined) {
-        if (attachedKey !== undefined && !equalBytes(attachedKey, found)) throw new MessageProblem('key-changed')
+        if (attachedKey !== undefined && !equalBytes(attachedKey, found))
+          throw new MessageProblem('key-changed')
         return { key: found, isRemembered: false, isVerified: true }
       }
     }
@@ -140,7 +141,10 @@ export class IncomingMessages {
    * Asks the server for a sender's key. Returns undefined if the server cannot be asked and the message has a key
    * attached, which is used unverified in the meantime.
    */
-  async #keyAtServer(sender: string, attachedKey: Uint8Array | undefined): Promise<Uint8Array | undefined> {
+  async #keyAtServer(
+    sender: string,
+    attachedKey: Uint8Array | undefined,
+  ): Promise<Uint8Array | undefined> {
     try {
       const found = await this.#lookUp(sender)
       if (found === undefined) throw new MessageProblem('unknown-sender')

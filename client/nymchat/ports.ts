@@ -1,9 +1,9 @@
 /** The dependencies, callbacks and errors of a nymCHAT client. */
-import { truncateErrorMessage } from '../../proto/basics/brief.js'
+import { truncateErrorMessage } from '../../proto/basics/truncate.js'
 import type { MessageSecrets } from '../../proto/nymchat/encryption.js'
 import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
 import type { Clock } from '../core/ports.js'
-import type { ClientTransport } from '../mixnet/carrier.js'
+import type { ClientTransport } from '../mixnet/transport.js'
 
 /** The store of contacts: the key that was first verified for each, and whether messages were exchanged with them. */
 export interface NymchatContacts {

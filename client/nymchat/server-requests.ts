@@ -6,16 +6,17 @@ import { parseJsonObject } from '../../proto/nymchat/json.js'
 import { keyOfPem, pemOfKey } from '../../proto/nymchat/public-key.js'
 import { signText } from '../../proto/nymchat/signature.js'
 import { utf8Of } from '../../proto/nymchat/text.js'
+import {
+  createPendingRequests,
+  type PendingRequests,
+  type ReplyMatcher,
+} from './pending-requests.js'
 import { type NymchatClientDeps, NymchatError } from './ports.js'
-import { createPendingRequests, type ReplyMatcher, type PendingRequests } from './replies.js'
 
 /** The number of reply blocks sent with each frame, the same as nymCHAT's own clients send. */
 export const replySurbs = 10
 
-type Parts = Pick<
-  NymchatClientDeps,
-  'asker' | 'server' | 'name' | 'signer' | 'clock' | 'timeoutMs'
->
+type Parts = Pick<NymchatClientDeps, 'asker' | 'server' | 'name' | 'signer' | 'clock' | 'timeoutMs'>
 
 export class ServerRequests {
   /** The requests that wait for an answer. */
@@ -57,7 +58,9 @@ export class ServerRequests {
    * @throws NymchatError `timeout`, `closed`
    */
   query(name: string): Promise<ReceivedReply> {
-    return this.#queries(() => this.#request(clientFrames.query(name), matchQueryAnswer(name), name))
+    return this.#queries(() =>
+      this.#request(clientFrames.query(name), matchQueryAnswer(name), name),
+    )
   }
 
   /**
@@ -77,7 +80,9 @@ export class ServerRequests {
    */
   async send(content: string, signature: string): Promise<void> {
     const frame = clientFrames.send(content, signature)
-    const answer = await this.#sends(() => this.#request(frame, matchContext('chat', ['sendResponse'])))
+    const answer = await this.#sends(() =>
+      this.#request(frame, matchContext('chat', ['sendResponse'])),
+    )
     if (answer.content !== success) throw refusedError(answer.content)
   }
 
@@ -100,7 +105,10 @@ export class ServerRequests {
     response: (name: string, signature: string) => string,
   ): Promise<void> {
     const { name, signer } = this.#deps
-    const first = await this.#request(request, matchContext(context, ['challenge', 'challengeResponse']))
+    const first = await this.#request(
+      request,
+      matchContext(context, ['challenge', 'challengeResponse']),
+    )
     if (first.action !== 'challenge') throw refusedError(first.content)
     const answer = response(name, signText(signer, nonceOf(first.content)))
     const last = await this.#request(answer, matchContext(context, ['challengeResponse']))

@@ -1,8 +1,8 @@
 /** Describes an error by a stable code and a sentence. JSON-RPC answers, commands and the chat all report errors this way. */
 
 import type { Socket } from 'node:net'
-import { truncateErrorMessage } from '../../proto/basics/brief.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
+import { truncateErrorMessage } from '../../proto/basics/truncate.js'
 import {
   CarrierError,
   ClientError,
@@ -80,7 +80,8 @@ export function failureOf(error: unknown): Failure | undefined {
   }
   if (error instanceof ClientError) {
     const { cause } = error
-    if (error.code === 'unreachable' && cause instanceof CarrierError) return transportFailure(cause)
+    if (error.code === 'unreachable' && cause instanceof CarrierError)
+      return transportFailure(cause)
     const { code, message } = error
     return { code, message, details: detailsOf(error) }
   }

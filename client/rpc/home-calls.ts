@@ -1,7 +1,7 @@
 /** The client interface of a home. It is the same whether this process or another one has the home open. */
 import { failureOf } from './failures.js'
 import type { HomeEvent } from './server/home-events.js'
-import type { ResultOf, Method, ParametersOf } from './server/methods.js'
+import type { Method, ParametersOf, ResultOf } from './server/methods.js'
 
 export interface HomeCalls {
   /** The active name, or an empty string if there is none. */

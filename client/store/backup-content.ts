@@ -6,24 +6,24 @@
  * everything in a single line.
  */
 import type { AttachedFile } from '../messaging/content/attached-file.js'
-import type { MessageLifetime } from '../messaging/content/text-lifetime.js'
+import type { MessageLifetime } from '../messaging/content/message-lifetime.js'
 import { deliveryStates } from '../messaging/conversations/delivery-states.js'
 import type {
   ContactRow,
   ConversationRow,
   Delivery,
   HistoryRow,
+  MessageVersion,
   NoteKind,
   Reactions,
   StoredProfile,
-  MessageVersion,
 } from '../messaging/store/message-store.js'
 import type { SealedBackup } from './backup-format.js'
 import { joinBytes } from './byte-source.js'
 import { decodeBytesJson, encodeBytesJson } from './bytes-json.js'
 import { HomeError } from './errors.js'
 import { JsonReader } from './json-reader.js'
-import type { NymchatContact, NymchatText } from './nymchat-memory.js'
+import type { NymchatContact, NymchatText } from './nymchat-store.js'
 
 export interface OwnerKey {
   readonly name: string
@@ -145,7 +145,8 @@ export async function* decodeBackup(
   label: string,
 ): AsyncGenerator<BackupPart, void, undefined> {
   if (format === '1') {
-    for await (const whole of content) yield* partsOfFormat1(parseJsonPart(whole, 'content', label, readFormat1Content))
+    for await (const whole of content)
+      yield* partsOfFormat1(parseJsonPart(whole, 'content', label, readFormat1Content))
     return
   }
   let number = 0

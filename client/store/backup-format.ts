@@ -87,7 +87,12 @@ export async function readBackupWith(
   return {
     format,
     async open(passphrase) {
-      const key = await deriveBackupKey(cipher, { passphrase, salt: head.subarray(-saltBytes), cost, what })
+      const key = await deriveBackupKey(cipher, {
+        passphrase,
+        salt: head.subarray(-saltBytes),
+        cost,
+        what,
+      })
       const unseal = (sealed: Uint8Array, label: string) => cipher.unseal(key, sealed, label)
       if (unseal(probe, probeLabel(head)) === undefined) {
         const errorMessage = `${what} cannot be opened: wrong passphrase, or the file is damaged.`
@@ -153,7 +158,8 @@ async function* decryptFormat1(
     const errorMessage = `${what} is damaged: it is longer than ${format1BytesMax} bytes.`
     throw new HomeError('backup', errorMessage)
   }
-  if (sealed.length < sealOverheadBytes) throw truncatedError(what, headBytes + probeBytes + sealed.length)
+  if (sealed.length < sealOverheadBytes)
+    throw truncatedError(what, headBytes + probeBytes + sealed.length)
   const content = unseal(sealed, format1Label(head, probe))
   if (content === undefined) throw damagedError(what)
   yield content

@@ -30,7 +30,9 @@ export function scryptMemoryBytesOf({ costLog2, blockSize, parallelism }: Scrypt
  */
 export function isAcceptableCost(cost: ScryptCost): boolean {
   const { costLog2, blockSize, parallelism } = cost
-  return Math.min(costLog2, blockSize, parallelism) >= 1 && scryptMemoryBytesOf(cost) <= backupMemoryMax
+  return (
+    Math.min(costLog2, blockSize, parallelism) >= 1 && scryptMemoryBytesOf(cost) <= backupMemoryMax
+  )
 }
 
 export const saltBytes = 16

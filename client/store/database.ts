@@ -122,7 +122,8 @@ function ignoringDiskErrors(scrub: () => void): void {
   try {
     scrub()
   } catch (error) {
-    const isDiskError = error instanceof Error && ('syscall' in error || error.name === 'SqliteError')
+    const isDiskError =
+      error instanceof Error && ('syscall' in error || error.name === 'SqliteError')
     if (!isDiskError) throw error
   }
 }

@@ -1,5 +1,5 @@
 /** The errors of a home. Their codes are stable, but their messages may change. */
-import { truncateErrorMessage } from '../../proto/basics/brief.js'
+import { truncateErrorMessage } from '../../proto/basics/truncate.js'
 
 /** The reason why an operation on a home failed, in the `code` property of a `HomeError`. */
 export type HomeErrorCode =

@@ -20,12 +20,12 @@ import type { ScryptCost } from './cipher.js'
 import { openDatabase, scrubUntilClosed } from './database.js'
 import { HomeError } from './errors.js'
 import { nymchatArchive } from './nymchat-archive.js'
-import { type NymchatAccounts, nymchatAccounts, nymchatServers } from './nymchat-memory.js'
+import { type NymchatAccounts, nymchatAccounts, nymchatServers } from './nymchat-store.js'
 import type { PortableHome } from './portable-home.js'
-import { type PassphraseSource, type SealedKeys, createSealedKeys } from './sealed-keys.js'
+import { createSealedKeys, type PassphraseSource, type SealedKeys } from './sealed-keys.js'
 import { nativeCipher } from './sealing.js'
-import { createSqliteClientStore } from './sqlite-memory.js'
-import { createSqliteMessageStore } from './sqlite-message-memory.js'
+import { createSqliteClientStore } from './sqlite-client-store.js'
+import { createSqliteMessageStore } from './sqlite-message-store.js'
 
 export interface HomeOptions {
   /** The folder of the home. The default is `defaultHome()`. */
@@ -150,7 +150,8 @@ export async function createHomeAtomically<Made>(
     assertNoHome(folder)
     const others = readdirSync(stagingFolder).filter((name) => name !== databaseName)
     // Move the database last, because its presence is what makes the folder a home.
-    for (const name of [...others, databaseName]) renameSync(join(stagingFolder, name), join(folder, name))
+    for (const name of [...others, databaseName])
+      renameSync(join(stagingFolder, name), join(folder, name))
     rmSync(stagingFolder, { recursive: true })
     return made
   } catch (error) {

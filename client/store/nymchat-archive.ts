@@ -2,7 +2,7 @@
 import { p256Signer } from '../../proto/signatures/portable-signatures.js'
 import type { NymchatBackup } from './backup-content.js'
 import type { HomeDatabase } from './database.js'
-import { type NymchatAccounts, nymchatAccounts, nymchatServers } from './nymchat-memory.js'
+import { type NymchatAccounts, nymchatAccounts, nymchatServers } from './nymchat-store.js'
 import type { HomeKeys, NymchatArchive } from './portable-home.js'
 
 export function nymchatArchive(

@@ -6,7 +6,7 @@ import type { KeyLabel, Keys, Memory } from '../core/ports.js'
 import type { MessageStore } from '../messaging/store/message-store.js'
 import type { NymchatBackup } from './backup-content.js'
 import type { Cipher } from './cipher.js'
-import type { NymchatText } from './nymchat-memory.js'
+import type { NymchatText } from './nymchat-store.js'
 import type { Vault } from './vault.js'
 
 export interface HomeKeys extends Keys {

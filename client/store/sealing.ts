@@ -1,6 +1,6 @@
 /** The cipher for homes on disk, which uses the native crypto module of Node.js. */
 import { createCipheriv, createDecipheriv, randomBytes, scrypt } from 'node:crypto'
-import { unlessAborted } from '../core/waiting.js'
+import { unlessAborted } from '../core/deadlines.js'
 import { type Cipher, nonceBytes, type ScryptCost, sealingKeyBytes, tagBytes } from './cipher.js'
 
 export const nativeCipher: Cipher = { deriveKey: deriveSealingKey, seal, unseal }

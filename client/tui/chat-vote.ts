@@ -1,7 +1,7 @@
 /** The `/vote` command of the terminal chat: shows a poll whose link was sent in a message, and votes in it. */
 import { withUsageErrors } from '../rpc/failures.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
-import { formatPollCard, resolveChoice, formatOwnVote } from './text/poll-lines.js'
+import { formatOwnVote, formatPollCard, resolveChoice } from './text/poll-lines.js'
 
 /**
  * Creates the handler of `/vote`. It takes the message with the link and the typed choice, if any, and returns the text

@@ -9,22 +9,22 @@ import {
   titleOf,
 } from '../library/helpers.js'
 import { UsageError } from '../rpc/failures.js'
-import { type HomeCalls, awaitIgnoringAbort } from '../rpc/home-calls.js'
+import { awaitIgnoringAbort, type HomeCalls } from '../rpc/home-calls.js'
 import type { HomeEvent } from '../rpc/server/home-events.js'
 import type { ResultOf } from '../rpc/server/methods.js'
-import { conversationHelp, runConversationCommand } from './conversation-tools.js'
+import { conversationHelp, runConversationCommand } from './conversation-commands.js'
 import {
   actionsOf,
   type Command,
   type MessageCommands,
   type MessageCommandsHost,
   messageCommandsHelp,
-} from './message-tools.js'
-import { parseChatInput } from './terminal/typed.js'
-import type { SubmissionTarget, ChatItem, ChatPort, SubmitResult } from './terminal/view.js'
-import { pollHintOf, formatReactions, formatMessageBody } from './text/message-words.js'
-import { splitSafetyNumber, formatSystemMessage, formatRemarks } from './text/show-messages.js'
-import { formatLifetime, parseLifetimeMs } from './text/typed-lifetime.js'
+} from './message-commands.js'
+import type { ChatItem, ChatPort, SubmissionTarget, SubmitResult } from './terminal/chat-port.js'
+import { parseChatInput } from './terminal/parse-input.js'
+import { formatMessageBody, formatReactions, pollHintOf } from './text/format-message-parts.js'
+import { formatRemarks, formatSystemMessage, splitSafetyNumber } from './text/format-messages.js'
+import { formatLifetime, parseLifetimeMs } from './text/lifetime.js'
 
 export interface ConversationView {
   readonly port: ChatPort
@@ -83,7 +83,10 @@ class ConversationViewModel implements ConversationView {
   /** The peer's display name, in a direct conversation. */
   #displayName: string | undefined
   /** The notices about new messages in other conversations. There is one per conversation, with a count. */
-  readonly #otherConversationNotices = new Map<string, { readonly notice: ChatItem; readonly texts: number }>()
+  readonly #otherConversationNotices = new Map<
+    string,
+    { readonly notice: ChatItem; readonly texts: number }
+  >()
   readonly #tools: MessageCommands | undefined
   /** The cached list of items. It is reset to undefined by every change. */
   #cachedItems: readonly ChatItem[] | undefined
@@ -169,7 +172,11 @@ class ConversationViewModel implements ConversationView {
   }
 
   async #loadOlder(): Promise<void> {
-    const wanted = { conversation: this.#conversation, before: this.#oldestPosition, limit: pageRows }
+    const wanted = {
+      conversation: this.#conversation,
+      before: this.#oldestPosition,
+      limit: pageRows,
+    }
     const { messages: page } = await this.#calls.ask('history', wanted)
     this.#oldestPosition = page[0]?.place ?? this.#oldestPosition
     for (const message of page) {

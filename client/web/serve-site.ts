@@ -4,7 +4,11 @@ import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { isLoopback } from '../../proto/basics/loopback.js'
-import { describePortError, type ListenAddress, localServerUrl } from '../platform/files/ports.js'
+import {
+  describePortError,
+  type ListenAddress,
+  localServerUrl,
+} from '../platform/files/listen-address.js'
 import { commonHeaders } from './policies.js'
 import { pageFile, type SiteFile, type SiteFiles } from './site-files.js'
 
@@ -74,7 +78,8 @@ function handleRequest(files: SiteFiles, request: IncomingMessage, response: Ser
   // Guards against DNS rebinding: a web site could point its own host name at this address, and then read the
   // responses.
   if (!isLoopback(headers.host ?? '')) {
-    const errorMessage = 'This page is served to its own machine only: http://127.0.0.1, with the port.'
+    const errorMessage =
+      'This page is served to its own machine only: http://127.0.0.1, with the port.'
     sendError(response, 421, errorMessage)
   } else if (method !== 'GET' && method !== 'HEAD') {
     response.setHeader('allow', 'GET, HEAD')

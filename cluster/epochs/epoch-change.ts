@@ -3,19 +3,19 @@
  * See docs/protocol/epochs.md.
  */
 import {
-  type EpochClose,
-  type UnsignedEpochClose,
   type CloseContent,
-  summariseCloseContent,
+  type EpochClose,
   type Lock,
   signEpochClose,
+  summariseCloseContent,
   summariseHashedContent,
-} from '../../proto/decisions/closing.js'
+  type UnsignedEpochClose,
+} from '../../proto/decisions/epoch-close.js'
 
 import { type CertifiedManifest, type Manifest, manifestOf } from '../../proto/members/manifest.js'
 import { verified } from '../../proto/signatures/signatures.js'
 import type { CloseWithContent, DriverDeps, EpochWork, NodeId } from '../ports.js'
-import { closeContentOf, highestLocks, settleSlots } from '../rules/membership.js'
+import { closeContentOf, highestLocks, settleSlots } from '../rules/close-and-settle.js'
 import type { Slot } from '../rules/slot.js'
 import type { ClaimTiming } from '../slots/claim-timing.js'
 import type { OpenSlots } from '../slots/open-slots.js'
@@ -24,10 +24,15 @@ import type { CertifiedNames } from '../state/certified-names.js'
 import type { EvidencePool } from '../state/evidence-pool.js'
 import type { OwnMembership } from '../state/own-membership.js'
 import type { Turn } from '../state/turn.js'
-import { createReadAheadLookup, buildOwnCloseContent, type SliceSizes, sliceSizesOf } from './closing-covers.js'
-import { PeerCloses } from './closings-of-others.js'
+import {
+  buildOwnCloseContent,
+  createReadAheadLookup,
+  type SliceSizes,
+  sliceSizesOf,
+} from './close-content.js'
+import { type IncrementalTask, IncrementalTaskQueue } from './incremental-tasks.js'
+import { PeerCloses } from './peer-closes.js'
 import { Settling } from './settling.js'
-import { IncrementalTaskQueue, type IncrementalTask } from './work-in-slices.js'
 
 export interface EpochChangeDeps {
   readonly driver: DriverDeps
@@ -159,7 +164,12 @@ export class EpochChange {
     const names = certified.slots(turn, this.#sliceSizes.perTurn)
     const cover = closeContentOf(names ?? [], openSlots.all)
     if (names !== undefined) {
-      this.#sign(closed, { epoch: closed.epoch, member, ...summariseCloseContent(cover) }, cover, turn)
+      this.#sign(
+        closed,
+        { epoch: closed.epoch, member, ...summariseCloseContent(cover) },
+        cover,
+        turn,
+      )
       return
     }
     this.#epochBeingClosed = closed.epoch
@@ -172,7 +182,12 @@ export class EpochChange {
    * @param locked The member's locks when the task was created.
    * @param startTurn The turn in which the task was created.
    */
-  *#buildAndSignClose(closed: Manifest, member: number, locked: readonly Lock[], startTurn: Turn): IncrementalTask {
+  *#buildAndSignClose(
+    closed: Manifest,
+    member: number,
+    locked: readonly Lock[],
+    startTurn: Turn,
+  ): IncrementalTask {
     const { store } = this.#deps.driver
     const { epoch } = closed
     const onNames = (names: number) => {
@@ -240,7 +255,11 @@ export class EpochChange {
    * Stores a verified epoch close and counts it towards settling.
    * @param isHere Whether all its names are known to be certified on this node.
    */
-  #storeClose(covered: CloseWithContent, { isHere }: { readonly isHere: boolean }, turn: Turn): void {
+  #storeClose(
+    covered: CloseWithContent,
+    { isHere }: { readonly isHere: boolean },
+    turn: Turn,
+  ): void {
     this.#settling.add(covered, isHere)
     turn.closings.push(covered)
   }

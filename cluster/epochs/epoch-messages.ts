@@ -4,7 +4,7 @@
  */
 import { type CertifiedManifest, extendChain } from '../../proto/members/manifest.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
-import type { MessageOf, EpochStatusMessage } from '../messages.js'
+import type { EpochStatusMessage, MessageOf } from '../messages.js'
 import type { NodeId } from '../ports.js'
 import type { OwnMembership } from '../state/own-membership.js'
 import type { Turn } from '../state/turn.js'

@@ -3,7 +3,7 @@
  * every certificate that it lists. See docs/protocol/epochs.md, "Settling".
  */
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
-import type { CertifiedSlot } from '../../proto/decisions/closing.js'
+import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import type { CloseWithContent } from '../ports.js'
 import type { Hex } from '../rules/slot.js'
 
@@ -70,7 +70,10 @@ export class Settling {
   compare(idOf: CertifiedIdLookup, namesMax: number): void {
     const collected = this.#nextToCompare
     if (collected === undefined) return
-    const names = collected.covered.cover.certified.slice(collected.compared, collected.compared + namesMax)
+    const names = collected.covered.cover.certified.slice(
+      collected.compared,
+      collected.compared + namesMax,
+    )
     // An epoch close whose names cannot be read never becomes complete.
     if (names.length === 0) collected.compared = Number.POSITIVE_INFINITY
     for (const { slot, id } of names) {

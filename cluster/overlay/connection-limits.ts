@@ -15,7 +15,8 @@ export const strangerConnectionsMax = 32
 const connectionsPerNodeMax = 4
 /** The maximum number of inbound handshakes in progress, in which the peer's identity is not known yet. */
 export const pendingHandshakesMax = 64
-export const connectionsMax = strangerConnectionsMax + connectionsPerNodeMax * membersMax + pendingHandshakesMax
+export const connectionsMax =
+  strangerConnectionsMax + connectionsPerNodeMax * membersMax + pendingHandshakesMax
 
 export interface ConnectionLimitsDeps {
   /** Whether the node is a member, or one that this node dials itself. */

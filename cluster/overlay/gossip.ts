@@ -165,7 +165,11 @@ export function subscribeToTopics(
  * Subscribes a mirror to the `certificates` topic, and unsubscribes a member.
  * @param isMember Whether this node makes certificates itself. A member requests those that it misses.
  */
-export function updateCertificateSubscription(gossip: GossipSub, federationId: Uint8Array, isMember: boolean): void {
+export function updateCertificateSubscription(
+  gossip: GossipSub,
+  federationId: Uint8Array,
+  isMember: boolean,
+): void {
   const name = topicName(federationId, mirrorsOnlyTopic)
   if (isMember) gossip.unsubscribe(name)
   else gossip.subscribe(name)

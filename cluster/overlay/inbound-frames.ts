@@ -4,8 +4,8 @@
  */
 import { RefusedError } from '../../proto/errors.js'
 import { gossipFrameBytesMax, streamFrameBytesMax } from '../../proto/limits.js'
+import { decodePushFrame } from '../../proto/requests/push.js'
 import { decodeRelayFrame, type RelayFrame } from '../../proto/requests/relay.js'
-import { decodePushFrame } from '../../proto/requests/rings.js'
 import { decodePeerFrame } from '../wire/peer-frame.js'
 import type { WireMessage } from '../wire/peer-message.js'
 import { type Topic, topicOf } from '../wire/topics.js'
@@ -18,7 +18,7 @@ import {
   createTokenBucket,
   messageCostBytes,
   type TokenBucket,
-} from './stranger-limits.js'
+} from './stranger-rate-limits.js'
 
 export interface InboundFramesDeps
   extends Pick<OverlayOptions, 'federationId' | 'isMember' | 'receive' | 'log'> {

@@ -10,13 +10,17 @@ import { tcp } from '@libp2p/tcp'
 import { yamux } from '@libp2p/yamux'
 import { createLibp2p } from 'libp2p'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { connectionsMax, createConnectionLimits, pendingHandshakesMax } from './connection-limits.js'
+import {
+  connectionsMax,
+  createConnectionLimits,
+  pendingHandshakesMax,
+} from './connection-limits.js'
 import { gossipService } from './gossip.js'
 import { privateKeyOf } from './identity.js'
+import { type LibP2P, Libp2pOverlay } from './libp2p-overlay.js'
 import { patchYamuxWindowUpdates, withNoisePatches } from './libp2p-patches.js'
 import type { OpenOverlay, OverlayOptions } from './options.js'
 import { createPeerScores } from './peer-scores.js'
-import { type LibP2P, Libp2pOverlay } from './running-overlay.js'
 
 export type {
   KnownNode,

@@ -4,7 +4,7 @@
  */
 import { votesMax } from '../../proto/limits.js'
 import type { EncodedCertificate, MessageOf, PeerMessage } from '../messages.js'
-import { splitCloseContent } from '../wire/cover-parts.js'
+import { splitCloseContent } from '../wire/close-content-parts.js'
 import { encodePeerMessage, type WireMessage } from '../wire/peer-message.js'
 
 export interface OutboundMessage {

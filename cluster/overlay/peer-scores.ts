@@ -40,10 +40,7 @@ export interface PeerScores {
  * Creates an empty table of peer scores.
  * @param banMs Returns how long a node is banned after one fault too many.
  */
-export function createPeerScores(
-  now: () => number,
-  banMs: (node: NodeId) => number,
-): PeerScores {
+export function createPeerScores(now: () => number, banMs: (node: NodeId) => number): PeerScores {
   const records = new Map<NodeId, PeerRecord>()
 
   function recordOf(node: NodeId): PeerRecord {

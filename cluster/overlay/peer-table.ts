@@ -1,9 +1,9 @@
 /** The table of connected peers, with the state that is kept for each. */
 import type { Connection, PeerId } from '@libp2p/interface'
 import type { NodeId } from '../ports.js'
-import { type CloseContentJoiner, createCloseContentJoiner } from '../wire/cover-parts.js'
+import { type CloseContentJoiner, createCloseContentJoiner } from '../wire/close-content-parts.js'
 import { nodeIdOf } from './identity.js'
-import { createTokenBucket, type TokenBucket, strangerRate } from './stranger-limits.js'
+import { createTokenBucket, strangerRate, type TokenBucket } from './stranger-rate-limits.js'
 
 export interface Peer {
   readonly node: NodeId

@@ -13,8 +13,8 @@ import {
 import type { NodeId } from '../ports.js'
 import { withLengthPrefix } from './framing.js'
 import type { Peer } from './peer-table.js'
-import { openStream, readFrames, acceptStreams } from './protocol-streams.js'
-import { receiveRelayStream } from './relay-intake.js'
+import { acceptStreams, openStream, readFrames } from './protocol-streams.js'
+import { receiveRelayStream } from './relay-receiver.js'
 
 /**
  * The maximum number of messages, and of bytes, in flight to one peer: about a second's worth at a stranger's share of

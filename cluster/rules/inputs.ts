@@ -1,6 +1,6 @@
 /** The inputs to a slot, and how each is recorded. rounds.ts derives their consequences. */
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { type MutableSlot, keptProposals } from './draft.js'
+import { keptProposals, type MutableSlot } from './mutable-slot.js'
 import { adoptPolka, castVote, enterRound } from './rounds.js'
 import {
   type KnownProposal,
@@ -113,7 +113,8 @@ function onTimeout(state: MutableSlot, { epoch, round, step: timedOutStep }: Rou
   const { votes } = state.context.epoch
   if (!votes || epoch !== state.before.epoch || round !== state.round) return
   if (timedOutStep === 'propose' && state.step === 'propose') castVote(state, 'prevote', undefined)
-  if (timedOutStep === 'prevote' && state.step === 'prevote') castVote(state, 'precommit', undefined)
+  if (timedOutStep === 'prevote' && state.step === 'prevote')
+    castVote(state, 'precommit', undefined)
   if (timedOutStep === 'precommit') enterRound(state, round + 1)
 }
 

@@ -8,8 +8,8 @@
 import { assert } from '../../proto/basics/assert.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
 import type { Phase } from '../../proto/decisions/votes.js'
-import type { MutableSlot, StepOutput } from './draft.js'
-import type { SlotDecision, EpochInfo, Hex, Slot, Step } from './slot.js'
+import type { MutableSlot, StepOutput } from './mutable-slot.js'
+import type { EpochInfo, Hex, Slot, SlotDecision, Step } from './slot.js'
 
 const stepOrder: Record<Step, number> = { propose: 0, prevote: 1, precommit: 2 }
 

@@ -2,7 +2,7 @@
  * Sets of certified (slot, id) pairs, and digests over ranges of them. Digests are hashes over sorted content, never an
  * XOR or sum of ids, because owners choose their ids. See docs/protocol/peer-wire.md, "Digest of a range".
  */
-import { type CertifiedSlot, certifiedLeaf } from '../../proto/decisions/closing.js'
+import { type CertifiedSlot, certifiedLeaf } from '../../proto/decisions/epoch-close.js'
 import { merkleRoot } from '../../proto/decisions/merkle.js'
 import { hashBytes } from '../../proto/limits.js'
 import type { Hex } from './slot.js'

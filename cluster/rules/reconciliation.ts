@@ -12,7 +12,7 @@
  */
 import { assert } from '../../proto/basics/assert.js'
 import { bytesToHex, compareBytes, equalBytes } from '../../proto/basics/bytes.js'
-import type { CertifiedSlot } from '../../proto/decisions/closing.js'
+import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import { RefusedError } from '../../proto/errors.js'
 import {
   askedRangesMax,

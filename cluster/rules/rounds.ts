@@ -5,11 +5,11 @@
 import { assert } from '../../proto/basics/assert.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
 import type { Phase } from '../../proto/decisions/votes.js'
-import { type MutableSlot, keptProposals } from './draft.js'
 import { assertCast } from './invariants.js'
+import { keptProposals, type MutableSlot } from './mutable-slot.js'
 import { proposerOf } from './proposer.js'
-import type { UnsignedVote, Hex, KnownVote, Polka } from './slot.js'
-import { countVotesFor, precommitQuorum, prevoteQuorum, countVoters } from './tally.js'
+import type { Hex, KnownVote, Polka, UnsignedVote } from './slot.js'
+import { countVoters, countVotesFor, precommitQuorum, prevoteQuorum } from './tally.js'
 
 /**
  * Applies the rules until none fires. The loop ends because each iteration advances the round, the step or the valid

@@ -3,11 +3,12 @@
  * is a pure function. The driver makes its output durable, signs the votes that it casts, and feeds them back as
  * inputs. See docs/protocol/deciding.md, "The rules".
  */
-import { MutableSlot, type StepOutput } from './draft.js'
-import { type SlotInput, applyInput } from './inputs.js'
+
+import { applyInput, type SlotInput } from './inputs.js'
 import { assertStep } from './invariants.js'
+import { MutableSlot, type StepOutput } from './mutable-slot.js'
 import { advance } from './rounds.js'
-import type { StepContext, Slot } from './slot.js'
+import type { Slot, StepContext } from './slot.js'
 
 /**
  * Applies one input to a slot, and then every rule that fires as a result.

@@ -4,7 +4,7 @@
  */
 import { assert } from '../../proto/basics/assert.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { RefusedError, catchRefusal } from '../../proto/errors.js'
+import { catchRefusal, RefusedError } from '../../proto/errors.js'
 import type { Claim } from '../../proto/names/claim.js'
 import type { DriverDeps, StoredCertificate } from '../ports.js'
 import { expectLiveEpoch, expectQuarantineOver, isFormerOwner } from '../rules/validity.js'

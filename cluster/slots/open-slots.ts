@@ -14,20 +14,20 @@ import { type Claim, claimSlot } from '../../proto/names/claim.js'
 import { verified } from '../../proto/signatures/signatures.js'
 import type { DriverDeps, NameContest, NodeId } from '../ports.js'
 import type { SlotInput } from '../rules/inputs.js'
-import { hasNoViableClaim, openSlot, acceptsClaim } from '../rules/opening.js'
-import { messagesToResend, missingClaimRequests } from '../rules/repeated-messages.js'
+import { messagesToResend, missingClaimRequests } from '../rules/retransmission.js'
 import {
-  type UnsignedVote,
-  type StepContext,
-  type SlotDecision,
   type Hex,
   type KnownVote,
   type Polka,
-  type Slot,
   type RoundTimer,
+  type Slot,
+  type SlotDecision,
+  type StepContext,
+  type UnsignedVote,
   type ValidClaim,
   valueOfClaim,
 } from '../rules/slot.js'
+import { acceptsClaim, hasNoViableClaim, openSlot } from '../rules/slot-opening.js'
 import { step } from '../rules/step.js'
 import type { BatchNumbers } from '../state/batch-numbers.js'
 import type { EvidencePool } from '../state/evidence-pool.js'
@@ -427,7 +427,9 @@ export class OpenSlots {
       }
     }
     const toResend = messagesToResend(slot, this.#context(slot.epoch, turn))
-    const votes = toResend.votes.map((vote) => toProvenVote(vote, slot.slot, slot.epoch, federationId))
+    const votes = toResend.votes.map((vote) =>
+      toProvenVote(vote, slot.slot, slot.epoch, federationId),
+    )
     if (votes.length > 0) turn.send({ kind: 'votes', votes }, to)
     for (const claim of toResend.claims) turn.send({ kind: 'claim', claim }, to)
     const { polka, proposal } = toResend

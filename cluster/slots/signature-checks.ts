@@ -11,7 +11,7 @@ import {
   type ProvenVote,
   type VoteBatch,
 } from '../../proto/decisions/votes.js'
-import { RefusedError, catchRefusal } from '../../proto/errors.js'
+import { catchRefusal, RefusedError } from '../../proto/errors.js'
 import {
   expectFederation,
   expectQuorum,
@@ -48,7 +48,10 @@ export function verifyPeerBatch(batch: VoteBatch, { chain, signatures }: CheckDe
  * Verifies a single vote by its proof.
  * @throws RefusedError `wrong-federation`, `unknown-epoch` or `bad-signature`
  */
-export function verifyPeerVote({ vote, proof }: ProvenVote, { chain, signatures }: CheckDeps): void {
+export function verifyPeerVote(
+  { vote, proof }: ProvenVote,
+  { chain, signatures }: CheckDeps,
+): void {
   expectFederation(vote.federationId, chain, 'vote')
   const key = votingKeyOf(manifestOf(chain, vote.epoch), proof.member)
   if (key === undefined) throw noVotingKeyError(proof.member, vote.epoch)
@@ -116,7 +119,12 @@ export function validateClaim(
   else {
     const { registration } = claim
     expectFederation(registration.federationId, chain, 'registration')
-    expectValidRegistration(registration, manifestOf(chain, registration.epoch), superseded, signatures)
+    expectValidRegistration(
+      registration,
+      manifestOf(chain, registration.epoch),
+      superseded,
+      signatures,
+    )
   }
   return verified(claim)
 }

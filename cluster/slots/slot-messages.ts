@@ -24,12 +24,12 @@ import type { Vouchers } from '../state/vouchers.js'
 import type { ClaimTiming } from './claim-timing.js'
 import type { OpenSlots } from './open-slots.js'
 import {
-  verifyPeerVote,
   toKnownVote,
-  verifyPeerBatch,
   validateClaim,
+  verifyPeerBatch,
   verifyPeerPolka,
   verifyPeerProposal,
+  verifyPeerVote,
 } from './signature-checks.js'
 import { WaitingClaims } from './waiting-claims.js'
 

@@ -17,10 +17,10 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { ProvenVote, Vote } from '../../proto/decisions/votes.js'
 import type { PolkaMessage } from '../messages.js'
 import type { NodeId } from '../ports.js'
-import type { UnsignedVote, Hex, Slot } from '../rules/slot.js'
+import type { Hex, Slot, UnsignedVote } from '../rules/slot.js'
+import { AdaptiveTimeout, SilentMembers } from './adaptive-timeout.js'
 import { type FirstQuorumDeps, firstQuorum, selectVotersToAsk } from './first-quorum.js'
 import type { OpenSlots } from './open-slots.js'
-import { AdaptiveTimeout, SilentMembers } from './patience.js'
 
 /** With more open slots than this, everything is broadcast, because the votes for many slots then share a frame. */
 const slotsOpenMax = 8
@@ -91,7 +91,10 @@ export class VoteRecipients {
   readonly #withoutPolka = new Set<NodeId>()
   readonly #silent = new SilentMembers()
   readonly #askMoreTimeout = new AdaptiveTimeout(askMoreTimeoutBounds.min, askMoreTimeoutBounds.max)
-  readonly #broadcastTimeout = new AdaptiveTimeout(broadcastTimeoutBounds.min, broadcastTimeoutBounds.max)
+  readonly #broadcastTimeout = new AdaptiveTimeout(
+    broadcastTimeoutBounds.min,
+    broadcastTimeoutBounds.max,
+  )
 
   constructor(deps: VoteRecipientsDeps) {
     this.#deps = deps
@@ -136,7 +139,11 @@ export class VoteRecipients {
   follow(slot: Uint8Array, coordinator: NodeId): void {
     if (this.#isBusy) return
     const { membership } = this.#deps
-    if (this.#gathersVotes && membership.isMember(coordinator) && !this.#withoutPolka.has(coordinator)) {
+    if (
+      this.#gathersVotes &&
+      membership.isMember(coordinator) &&
+      !this.#withoutPolka.has(coordinator)
+    ) {
       this.#add(slot, coordinator, { isGathered: true })
       return
     }

@@ -1,6 +1,6 @@
 /** A view of the certified slots within a turn: it consults the turn's own decisions first, and then the store. */
 import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
-import type { CertifiedSlot } from '../../proto/decisions/closing.js'
+import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import { type CertifiedManifest, manifestSlot } from '../../proto/members/manifest.js'
 import type { EncodedCertificate, PeerMessage } from '../messages.js'
 import type { MemberStore, StoredCertificate } from '../ports.js'

@@ -4,14 +4,18 @@
  */
 
 import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
-import type { CertifiedList, EpochClose, CloseContent } from '../../proto/decisions/closing.js'
-import { type Evidence, buildHiddenLockEvidence, verifyEvidence } from '../../proto/decisions/evidence.js'
+import type { CertifiedList, CloseContent, EpochClose } from '../../proto/decisions/epoch-close.js'
+import {
+  buildHiddenLockEvidence,
+  type Evidence,
+  verifyEvidence,
+} from '../../proto/decisions/evidence.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
 import { catchRefusal } from '../../proto/errors.js'
 import { type Certificate, certifiedVote } from '../../proto/names/certificate.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
 import type { MemberStore, NodeId } from '../ports.js'
-import type { Equivocation } from '../rules/draft.js'
+import type { Equivocation } from '../rules/mutable-slot.js'
 import type { Hex, Slot } from '../rules/slot.js'
 import type { OwnMembership } from './own-membership.js'
 import { toProvenVote } from './signed-votes.js'
@@ -82,7 +86,10 @@ export class EvidencePool {
   onConflict({ slot, epoch }: Slot, conflict: Equivocation, turn: Turn): void {
     if (conflict.kind === 'proposals') {
       const { first, second } = conflict
-      this.#addOwnFinding({ kind: 'proposals', first: first.proposal, second: second.proposal }, turn)
+      this.#addOwnFinding(
+        { kind: 'proposals', first: first.proposal, second: second.proposal },
+        turn,
+      )
       return
     }
     const { federationId } = this.#membership

@@ -12,7 +12,7 @@ import {
 import type { Signer } from '../../proto/signatures/signatures.js'
 import type { EpochStatusMessage } from '../messages.js'
 import type { DriverDeps, NodeId, NotVoting } from '../ports.js'
-import { epochOf } from '../rules/membership.js'
+import { epochOf } from '../rules/close-and-settle.js'
 import type { EpochInfo } from '../rules/slot.js'
 import { RestartCheckState } from './batch-numbers.js'
 import type { Turn } from './turn.js'

@@ -1,6 +1,6 @@
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import type { ProvenVote } from '../../proto/decisions/votes.js'
-import type { UnsignedVote, Hex, KnownVote } from '../rules/slot.js'
+import type { Hex, KnownVote, UnsignedVote } from '../rules/slot.js'
 
 /** Converts a vote from the rules' representation back to its signed form, with its proof. */
 export function toProvenVote(

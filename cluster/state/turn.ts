@@ -9,14 +9,14 @@ import type { Voucher } from '../../proto/members/voucher.js'
 import type { PeerMessage } from '../messages.js'
 import type {
   BatchNumber,
-  CloseWithContent,
   CloseContentPage,
+  CloseWithContent,
   NodeId,
   StoredCertificate,
   Writes,
   WrittenCertificate,
 } from '../ports.js'
-import type { UnsignedVote, Hex, UnsignedProposal, Slot, RoundTimer } from '../rules/slot.js'
+import type { Hex, RoundTimer, Slot, UnsignedProposal, UnsignedVote } from '../rules/slot.js'
 
 /** An output of the rules (an unsigned vote, a proposal or a timer) with the slot and epoch to which it belongs. */
 export interface ForSlot<Statement> {

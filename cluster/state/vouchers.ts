@@ -16,7 +16,12 @@ import type { Signatures } from '../../proto/signatures/signatures.js'
 import type { MemberStore, NodeId, VouchersOfMember } from '../ports.js'
 import type { PlantedFault } from '../rules/planted-faults.js'
 import type { Hex } from '../rules/slot.js'
-import { expectVoucher, expectVoucherDay, notInvited, voucherDays } from '../rules/vouching.js'
+import {
+  expectVoucher,
+  expectVoucherDay,
+  notInvited,
+  voucherDays,
+} from '../rules/voucher-validity.js'
 import type { OwnMembership } from './own-membership.js'
 import type { Turn } from './turn.js'
 

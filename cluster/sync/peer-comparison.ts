@@ -107,7 +107,8 @@ export class PeerComparison {
   step(turn: Turn): void {
     if (this.state !== 'under-way') return
     while (this.#awaited.size <= wantedSlotsMax && this.#askForPage(turn)) {}
-    if (this.#rangeRequest === undefined && this.#wanted.size < wantedMax) this.#askAboutRanges(turn)
+    if (this.#rangeRequest === undefined && this.#wanted.size < wantedMax)
+      this.#askAboutRanges(turn)
     if (this.#rangeRequest === undefined && this.missing === 0) this.state = 'completed'
   }
 

@@ -10,7 +10,11 @@ import { faultsTolerated } from '../../proto/decisions/quorum.js'
 import type { EpochStatusMessage } from '../messages.js'
 import type { DriverStatus, MemberStore, NodeId, PeerStatus } from '../ports.js'
 import type { RangePrefix, RangeSet } from '../rules/range-set.js'
-import { buildRangeRequest, type RangeFindings, type RangeMessage } from '../rules/reconciliation.js'
+import {
+  buildRangeRequest,
+  type RangeFindings,
+  type RangeMessage,
+} from '../rules/reconciliation.js'
 import type { CertifiedNames } from '../state/certified-names.js'
 import type { OwnMembership } from '../state/own-membership.js'
 import type { Turn } from '../state/turn.js'
@@ -86,7 +90,11 @@ export class Reconciler {
     }
     // After one interval, move on to the next queued peer. Otherwise a slow peer could hold up the others for ever.
     const comparison = this.#comparison
-    if (comparison !== undefined && this.#queue.size > 0 && this.#isOld(comparison.startedAtMs, turn.nowMs)) {
+    if (
+      comparison !== undefined &&
+      this.#queue.size > 0 &&
+      this.#isOld(comparison.startedAtMs, turn.nowMs)
+    ) {
       comparison.giveUp()
       this.#queue.add(comparison.peer)
       this.#advance(turn)
@@ -146,7 +154,14 @@ export class Reconciler {
     lateAnswers: number,
   ): PeerComparison {
     const number = this.#comparisonCount++
-    return new PeerComparison({ peer, set: this.#set, question: request, askedAtMs, number, strays: lateAnswers })
+    return new PeerComparison({
+      peer,
+      set: this.#set,
+      question: request,
+      askedAtMs,
+      number,
+      strays: lateAnswers,
+    })
   }
 
   #onAgreed(from: NodeId, peer: PeerSyncState, askedAtMs: number): void {

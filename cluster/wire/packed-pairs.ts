@@ -2,7 +2,7 @@
  * A list of certified (slot, id) pairs packed into a few large buffers, so that each takes 64 bytes instead of about
  * 300.
  */
-import type { CertifiedList, CertifiedSlot } from '../../proto/decisions/closing.js'
+import type { CertifiedList, CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import { hashBytes } from '../../proto/limits.js'
 
 const pairBytes = 2 * hashBytes

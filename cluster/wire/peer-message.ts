@@ -6,11 +6,11 @@
 import { decodeExact, encode, expectLength, expectPresent, expectTime } from '../../proto/codec.js'
 import {
   type CloseContentPart,
-  decodeEpochClose,
   decodeCloseContentPart,
-  encodeEpochClose,
+  decodeEpochClose,
   encodeCloseContentPart,
-} from '../../proto/decisions/closing.js'
+  encodeEpochClose,
+} from '../../proto/decisions/epoch-close.js'
 import { decodeEvidence, encodeEvidence } from '../../proto/decisions/evidence.js'
 import { decodeProposalOffer, encodeProposalOffer } from '../../proto/decisions/proposal.js'
 import {
@@ -35,7 +35,7 @@ import {
 import { decodeCertifiedManifest, encodeCertifiedManifest } from '../../proto/members/manifest.js'
 import { decodeNymNodeList, encodeNymNodeList } from '../../proto/members/nym-node-list.js'
 import { decodePresence, encodePresence } from '../../proto/members/presence.js'
-import { decodeQualityReport, encodeQualityReport } from '../../proto/members/quality.js'
+import { decodeQualityReport, encodeQualityReport } from '../../proto/members/quality-report.js'
 import { decodeVoucher, encodeVoucher } from '../../proto/members/voucher.js'
 import { decodeCertificate, encodeCertificate } from '../../proto/names/certificate.js'
 import { decodeClaim, encodeClaim } from '../../proto/names/claim.js'
@@ -178,10 +178,19 @@ const readers: Record<Body, (one: wire.PeerMessage) => WireMessage> = {
     manifest: decodeCertifiedManifest(expectBody(manifest)),
   }),
   closing: ({ closing }) => readServedClosing(closing),
-  evidence: ({ evidence }) => ({ kind: 'evidence', evidence: decodeEvidence(expectBody(evidence)) }),
-  presence: ({ presence }) => ({ kind: 'presence', presence: decodePresence(expectBody(presence)) }),
+  evidence: ({ evidence }) => ({
+    kind: 'evidence',
+    evidence: decodeEvidence(expectBody(evidence)),
+  }),
+  presence: ({ presence }) => ({
+    kind: 'presence',
+    presence: decodePresence(expectBody(presence)),
+  }),
   quality: ({ quality }) => ({ kind: 'quality', report: decodeQualityReport(expectBody(quality)) }),
-  nymNodes: ({ nymNodes }) => ({ kind: 'nym-nodes', list: decodeNymNodeList(expectBody(nymNodes)) }),
+  nymNodes: ({ nymNodes }) => ({
+    kind: 'nym-nodes',
+    list: decodeNymNodeList(expectBody(nymNodes)),
+  }),
   voucher: ({ voucher }) => ({ kind: 'voucher', voucher: decodeVoucher(expectBody(voucher)) }),
   standing({ standing }) {
     const { epoch, settled } = expectPresent(standing, 'Standing')

@@ -1,7 +1,7 @@
 /** Converts the range messages of set reconciliation to and from their wire form. */
 
 import { expectInteger, expectLength, expectPresent } from '../../proto/codec.js'
-import { readCertifiedSlot } from '../../proto/decisions/closing.js'
+import { readCertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import { RefusedError } from '../../proto/errors.js'
 import { hashBytes, messagePairsMax, messageRangesMax, rangePairsMax } from '../../proto/limits.js'
 import type * as wire from '../../proto/wire.js'

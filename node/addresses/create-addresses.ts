@@ -5,17 +5,13 @@ import { writeDurably } from '../keys/durable-file.js'
 import type { Loggers } from '../loggers.js'
 import type { ReplyRoutes } from '../mixnet/reply-routes.js'
 import { RequestLoop, type RequestLoopDeps } from '../mixnet/request-loop.js'
-import {
-  createOwnPresence,
-  type OwnPresence,
-  type OwnPresenceDeps,
-} from '../peers/own-presence.js'
+import { createOwnPresence, type OwnPresence, type OwnPresenceDeps } from '../peers/own-presence.js'
 import type { FrameHandler } from '../requests/handle-frame.js'
 import type { NodeSettings } from '../settings.js'
-import type { ChooseGateway } from './another-gateway.js'
-import { type SavedAddresses, writeAddresses } from './kept-addresses.js'
+import type { ChooseGateway } from './connect-new-gateway.js'
 import type { MixnetAddress, OpenCarrier } from './mixnet-address.js'
 import { MixnetAddresses } from './mixnet-addresses.js'
+import { type SavedAddresses, writeAddresses } from './saved-addresses.js'
 
 /** The sources of a presence's content, except for the mixnet address and its loop probes, which differ per address. */
 export type PresenceContent = Omit<OwnPresenceDeps, 'mixnetAddress' | 'loopProbes'>
@@ -77,7 +73,10 @@ export function createAddresses(deps: CreateAddressesDeps): MixnetAddresses {
  * Creates the presence for one address. Each address needs its own, because clients distrust a node whose presence
  * names a different address from the one they contacted.
  */
-function createAddressPresence(address: MixnetAddress, presenceContent: PresenceContent): OwnPresence {
+function createAddressPresence(
+  address: MixnetAddress,
+  presenceContent: PresenceContent,
+): OwnPresence {
   return createOwnPresence({
     ...presenceContent,
     mixnetAddress: () => address.address ?? '',

@@ -2,16 +2,16 @@
 
 import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { fileIdentityStore } from '../../client/mixnet/file-identity-store.js'
 import type {
-  ServerTransport,
-  TransportEvents,
   IdentityStore,
   SenderTag,
-} from '../../client/mixnet/carrier.js'
-import { fileIdentityStore } from '../../client/mixnet/file-identity-store.js'
+  ServerTransport,
+  TransportEvents,
+} from '../../client/mixnet/transport.js'
 import { gatewayOf } from '../../proto/invites/mixnet-address.js'
 import type { RequestLoop } from '../mixnet/request-loop.js'
-import type { SavedAddress, Departure } from './kept-addresses.js'
+import type { Departure, SavedAddress } from './saved-addresses.js'
 
 export interface TransportOpenOptions {
   /**

@@ -5,21 +5,26 @@
 
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { CarrierError } from '../../client/mixnet/carrier.js'
 import { bestGateway } from '../../client/mixnet/gateway-choice.js'
+import { CarrierError } from '../../client/mixnet/transport.js'
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import type { Loggers } from '../loggers.js'
 import { OperatorError } from '../operator/protocol.js'
 import type { AddressSettings } from '../settings.js'
-import { type ChooseGateway, pollUntil, connectToNewGateway, type GatewayAttemptOptions } from './another-gateway.js'
-import { dayMs, keepDaysDefault, keepDaysMax } from './keep-days.js'
 import {
-  type FormerAddress,
-  type SavedAddresses,
-  type Departure,
-  nextIdentityFileName,
-} from './kept-addresses.js'
+  type ChooseGateway,
+  connectToNewGateway,
+  type GatewayAttemptOptions,
+  pollUntil,
+} from './connect-new-gateway.js'
+import { dayMs, keepDaysDefault, keepDaysMax } from './keep-days.js'
 import { MixnetAddress, type MixnetAddressDeps } from './mixnet-address.js'
+import {
+  type Departure,
+  type FormerAddress,
+  nextIdentityFileName,
+  type SavedAddresses,
+} from './saved-addresses.js'
 
 export interface MixnetAddressesDeps extends MixnetAddressDeps {
   readonly kept: SavedAddresses
@@ -129,7 +134,9 @@ export class MixnetAddresses {
     if (this.#closing.signal.aborted) return
     for (const one of this.all) one.note()
     const nowMs = this.#deps.steadyMs()
-    this.#discardAddresses(this.#former.filter((one) => !one.hasIdentity || nowMs >= one.servedUntilMs))
+    this.#discardAddresses(
+      this.#former.filter((one) => !one.hasIdentity || nowMs >= one.servedUntilMs),
+    )
     for (const one of this.#former) this.#retryFormerAddress(one)
     if (!this.#current.isOpen && !this.#current.isOpening) void this.#connect(this.#current)
     if (this.#isMoveDue()) this.#moveAutomatically()
@@ -306,7 +313,10 @@ export class MixnetAddresses {
     const { awayMs, requestLoop } = this.#current
     const isFound = requestLoop.reachability.isListed || this.#former.some(isForClients)
     const { unlistedPatienceMs } = this.#deps.settings
-    return awayMs >= (isFound ? this.#gatewayTimeoutMs : Math.min(this.#gatewayTimeoutMs, unlistedPatienceMs))
+    return (
+      awayMs >=
+      (isFound ? this.#gatewayTimeoutMs : Math.min(this.#gatewayTimeoutMs, unlistedPatienceMs))
+    )
   }
 
   #moveAutomatically(): void {
@@ -334,7 +344,10 @@ export class MixnetAddresses {
     const keepDays = left.requestLoop.reachability.isListed ? keepDaysDefault : keepDaysMax
     this.#switchTo(next, keepDays * dayMs, reason)
     const logContext = { left: gateway, gateway: next.gateway, reason }
-    log.warn(logContext, 'this node has a new mixnet address at another gateway: publish its new invite')
+    log.warn(
+      logContext,
+      'this node has a new mixnet address at another gateway: publish its new invite',
+    )
   }
 
   /**
@@ -345,7 +358,11 @@ export class MixnetAddresses {
     const { log, elapsedMs } = this.#deps
     const { signal } = this.#closing
     try {
-      const next = await this.#connectToNewGateway({ gateway: bestGateway, onStep: () => undefined, signal })
+      const next = await this.#connectToNewGateway({
+        gateway: bestGateway,
+        onStep: () => undefined,
+        signal,
+      })
       const isBack = () => left.requestLoop.reachability.isReachable
       if (!(await pollUntil(isBack, graceMs, { elapsedMs, signal }))) return next
       log.info({ gateway: left.gateway }, 'the gateway works again: the node stays there')

@@ -15,7 +15,7 @@
  */
 import { createCipheriv, createDecipheriv, randomBytes, scrypt } from 'node:crypto'
 import type { FileHandle } from 'node:fs/promises'
-import { PathError } from '../../client/platform/files/disk.js'
+import { PathError } from '../../client/platform/files/disk-errors.js'
 
 const magic = 'rookery node backup 1\n'
 const magicAnyVersion = /^rookery node backup (\d{1,9})\n/
@@ -53,7 +53,12 @@ export async function* sealBackup(
   passphrase: Uint8Array | undefined,
   costLog2 = costLog2Default,
 ): AsyncGenerator<Uint8Array> {
-  const parameters = Uint8Array.of(passphrase === undefined ? 0 : 1, costLog2, blockSize, parallelism)
+  const parameters = Uint8Array.of(
+    passphrase === undefined ? 0 : 1,
+    costLog2,
+    blockSize,
+    parallelism,
+  )
   const header = Buffer.concat([Buffer.from(magic), parameters, randomBytes(saltBytes)])
   const key = await deriveKey(passphrase, header)
   yield Buffer.concat([header, keyCheckOf(key, header)])
@@ -63,7 +68,12 @@ export async function* sealBackup(
     buffered = Buffer.concat([buffered, part])
     // A full chunk is never the last one. The last chunk may be empty.
     while (buffered.length >= backupChunkBytes) {
-      yield sealChunk(key, header, { number, isLast: false }, buffered.subarray(0, backupChunkBytes))
+      yield sealChunk(
+        key,
+        header,
+        { number, isLast: false },
+        buffered.subarray(0, backupChunkBytes),
+      )
       number += 1
       buffered = buffered.subarray(backupChunkBytes)
     }
@@ -125,7 +135,11 @@ async function readHeader(file: FileHandle, label: string): Promise<Buffer> {
   }
   const [, costLog2 = 0, ...others] = header.subarray(magic.length, headerBytes - saltBytes)
   const isCostAllowed = costLog2 >= 1 && costLog2 <= costLog2Max
-  if (!isCostAllowed || others.join() !== `${blockSize},${parallelism}` || header.length < headerBytes) {
+  if (
+    !isCostAllowed ||
+    others.join() !== `${blockSize},${parallelism}` ||
+    header.length < headerBytes
+  ) {
     throw new BackupError(`${label} is damaged or incomplete: its header is not valid.`)
   }
   return header
@@ -175,7 +189,12 @@ function keyCheckOf(key: Uint8Array, header: Uint8Array): Buffer {
   return cipher.getAuthTag()
 }
 
-function sealChunk(key: Uint8Array, header: Uint8Array, position: ChunkPosition, chunk: Uint8Array): Buffer {
+function sealChunk(
+  key: Uint8Array,
+  header: Uint8Array,
+  position: ChunkPosition,
+  chunk: Uint8Array,
+): Buffer {
   const cipher = createCipheriv(cipherName, key, nonceOf(position)).setAAD(header)
   return Buffer.concat([cipher.update(chunk), cipher.final(), cipher.getAuthTag()])
 }

@@ -128,7 +128,9 @@ export class ContentReader {
 
 function isBackupMetadata(value: unknown): value is BackupMetadata {
   if (typeof value !== 'object' || value === null) return false
-  const { files, isOnlyMember, ...metadata } = value as Partial<Record<keyof BackupMetadata, unknown>>
+  const { files, isOnlyMember, ...metadata } = value as Partial<
+    Record<keyof BackupMetadata, unknown>
+  >
   const isNumbered = [metadata.madeAtMs, metadata.epoch, metadata.names].every(Number.isSafeInteger)
   const isNamed = [metadata.program, metadata.federationId, metadata.nodeKey].every(
     (one) => typeof one === 'string',
@@ -145,5 +147,7 @@ function isBackedUpFile(value: unknown): value is BackedUpFile {
   if (typeof value !== 'object' || value === null) return false
   const { name, bytes } = value as Partial<Record<keyof BackedUpFile, unknown>>
   if (typeof name !== 'string' || !Number.isSafeInteger(bytes) || Number(bytes) < 0) return false
-  return databaseNames.includes(name) || smallFilePattern.test(name) || votingKeyFilePattern.test(name)
+  return (
+    databaseNames.includes(name) || smallFilePattern.test(name) || votingKeyFilePattern.test(name)
+  )
 }

@@ -27,7 +27,7 @@ import {
   smallFilePattern,
   storeName,
 } from './content.js'
-import { type OnProgress, createProgressReporter } from './progress.js'
+import { createProgressReporter, type OnProgress } from './progress.js'
 
 /** The number of 4 KiB database pages to copy between checks of the abort signal. */
 const pagesPerStep = 4_096
@@ -57,7 +57,8 @@ export interface MadeBackup extends BackupMetadata {
  */
 export async function makeBackup(options: MakeBackupOptions): Promise<MadeBackup> {
   const { paths, file, passphrase } = options
-  if (!isKeyFileUnencrypted(paths.nodeKey, 'node key')) openKeyFile(paths.nodeKey, 'node key', passphrase)
+  if (!isKeyFileUnencrypted(paths.nodeKey, 'node key'))
+    openKeyFile(paths.nodeKey, 'node key', passphrase)
   await assertTargetWritable(options)
   const tempDirectory = await withWriteErrors(file, () => mkdtemp(`${file}.new-`))
   try {
@@ -83,14 +84,18 @@ export async function makeBackup(options: MakeBackupOptions): Promise<MadeBackup
 async function assertTargetWritable({ file, replace }: MakeBackupOptions): Promise<void> {
   const existing = await lstat(file).catch(() => undefined)
   if (existing === undefined) return
-  if (!existing.isFile()) throw new BackupError(`${file} is not a regular file. Nothing was changed.`)
+  if (!existing.isFile())
+    throw new BackupError(`${file} is not a regular file. Nothing was changed.`)
   if (!replace) {
     throw new BackupError(`${file} already exists. To overwrite it, add --force.`)
   }
 }
 
 /** Runs `write`, and turns a system error into a BackupError that names the backup file. */
-async function withWriteErrors<Result>(file: string, write: () => Promise<Result>): Promise<Result> {
+async function withWriteErrors<Result>(
+  file: string,
+  write: () => Promise<Result>,
+): Promise<Result> {
   try {
     return await write()
   } catch (cause) {
@@ -182,7 +187,11 @@ interface BackupEntry extends BackedUpFile {
 }
 
 /** Lists the files to back up. The small files are read right away, so that they too are from a single moment. */
-function collectEntries({ directory }: DataPaths, tempDirectory: string, votingKeys: readonly string[]): BackupEntry[] {
+function collectEntries(
+  { directory }: DataPaths,
+  tempDirectory: string,
+  votingKeys: readonly string[],
+): BackupEntry[] {
   const names = readdirSync(directory).filter((name) => smallFilePattern.test(name))
   // Sorting reads the list of mixnet addresses before their identities. A moving node writes the identity first, so
   // every listed identity exists.
@@ -224,7 +233,10 @@ async function writeBackup(
   }
 }
 
-async function* contentOf(metadata: BackupMetadata, entries: readonly BackupEntry[]): AsyncGenerator<Uint8Array> {
+async function* contentOf(
+  metadata: BackupMetadata,
+  entries: readonly BackupEntry[],
+): AsyncGenerator<Uint8Array> {
   yield encodeBackupMetadata(metadata)
   for (const { content } of entries) yield* content()
 }

@@ -23,7 +23,7 @@ import {
   pollsName,
   storeName,
 } from './content.js'
-import { type OnProgress, createProgressReporter } from './progress.js'
+import { createProgressReporter, type OnProgress } from './progress.js'
 
 export interface RestoreOptions {
   readonly file: string
@@ -166,7 +166,11 @@ function prepareRestoredData(stagingDirectory: string, { passphrase }: RestoreOp
  * Moves the restored files into the data directory. The store comes last, because a directory counts as a node's only
  * once it has a store.
  */
-function moveIntoDataDirectory({ files }: BackupMetadata, stagingDirectory: string, directory: string): void {
+function moveIntoDataDirectory(
+  { files }: BackupMetadata,
+  stagingDirectory: string,
+  directory: string,
+): void {
   const names = new Set([
     ...files.map(({ name }) => name),
     mailboxesName,

@@ -16,8 +16,8 @@ import {
   readPassphraseCandidates,
   UsageError,
 } from './options.js'
+import { reportWrittenFile } from './report-written-file.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
-import { reportWrittenFile } from './written-file.js'
 
 /**
  * Writes a backup of the node.
@@ -84,7 +84,8 @@ export async function restore(
     }),
   )
   const { names, epoch, madeAtMs, isOnlyMember } = metadata
-  if (json) terminal.data(JSON.stringify({ dataDirectory: directory, ...toPrintableMetadata(metadata) }))
+  if (json)
+    terminal.data(JSON.stringify({ dataDirectory: directory, ...toPrintableMetadata(metadata) }))
   else {
     terminal.notice(
       `${countWithNoun(names, 'name')} up to epoch ${epoch}, as of ${new Date(madeAtMs).toISOString()}, in ${directory}. ` +

@@ -4,8 +4,8 @@ import { expandTilde } from '../../client/platform/files/folders.js'
 import {
   type CliOptions,
   environmentName,
-  type OptionSpec,
   type OptionName,
+  type OptionSpec,
   optionSpecs,
   placeholder,
 } from './options.js'
@@ -119,7 +119,10 @@ export function addCommands(
 }
 
 /** Adds the commands that create, run and inspect a node. */
-function addLifecycleCommands(parser: Argv, { terminal, wrap, choose, onHealthCheck }: CommandDeps): Argv {
+function addLifecycleCommands(
+  parser: Argv,
+  { terminal, wrap, choose, onHealthCheck }: CommandDeps,
+): Argv {
   return parser
     .command(
       'init',
@@ -145,7 +148,9 @@ function addLifecycleCommands(parser: Argv, { terminal, wrap, choose, onHealthCh
       withOptions([]),
       (flags: Flags) => {
         onHealthCheck()
-        choose(async (cliOptions, json) => (await status()).health(cliOptions, json, terminal))(flags)
+        choose(async (cliOptions, json) => (await status()).health(cliOptions, json, terminal))(
+          flags,
+        )
       },
     )
 }
@@ -211,7 +216,8 @@ function addNameCommands(parser: Argv, { terminal, choose, onFile }: CommandDeps
       'Export all names to a file that anybody can verify',
       withFile([]),
       onFile(
-        (file) => async (cliOptions, json) => (await names()).exportNames(cliOptions, file, json, terminal),
+        (file) => async (cliOptions, json) =>
+          (await names()).exportNames(cliOptions, file, json, terminal),
       ),
     )
     .command(
@@ -219,7 +225,8 @@ function addNameCommands(parser: Argv, { terminal, choose, onFile }: CommandDeps
       'Import names from an exported file; the node must be stopped',
       withFile([]),
       onFile(
-        (file) => async (cliOptions, json) => (await names()).importNames(cliOptions, file, json, terminal),
+        (file) => async (cliOptions, json) =>
+          (await names()).importNames(cliOptions, file, json, terminal),
       ),
     )
 }
@@ -232,7 +239,8 @@ function addBackupCommands(parser: Argv, { terminal, onFile }: CommandDeps): Arg
       'Back up names, mailboxes, keys and addresses to a file; also works while the node is running',
       withFile(['passphrase-file', 'force']),
       onFile(
-        (file) => async (cliOptions, json) => (await backup()).backup(cliOptions, file, json, terminal),
+        (file) => async (cliOptions, json) =>
+          (await backup()).backup(cliOptions, file, json, terminal),
       ),
     )
     .command(
@@ -240,7 +248,8 @@ function addBackupCommands(parser: Argv, { terminal, onFile }: CommandDeps): Arg
       'Restore the data directory from a backup',
       withFile(['passphrase-file', 'only-member']),
       onFile(
-        (file) => async (cliOptions, json) => (await backup()).restore(cliOptions, file, json, terminal),
+        (file) => async (cliOptions, json) =>
+          (await backup()).restore(cliOptions, file, json, terminal),
       ),
     )
 }
@@ -283,7 +292,8 @@ function addMembershipCommands(parser: Argv, { terminal, choose, onFile }: Comma
       'Join a new federation as a founder, once all founders have approved the genesis',
       withFile([]),
       onFile(
-        (file) => async (cliOptions, json) => (await membership()).join(cliOptions, file, json, terminal),
+        (file) => async (cliOptions, json) =>
+          (await membership()).join(cliOptions, file, json, terminal),
       ),
     )
     .command(

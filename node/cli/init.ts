@@ -4,7 +4,7 @@ import type { Presence } from '../../proto/members/presence.js'
 import { dataPaths } from '../keys/data-directory.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import { type CardContent, formatCard, signCard } from '../membership/card.js'
-import { initialiseFounder } from '../membership/founding.js'
+import { initialiseFounder } from '../membership/found-from-cards.js'
 import { readGenesisFile } from '../membership/genesis-file.js'
 import {
   type FollowOptions,
@@ -20,7 +20,7 @@ import {
   readPassphrase,
   UsageError,
 } from './options.js'
-import { announcedAddresses } from './overlay.js'
+import { announcedAddresses } from './overlay-options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
 export function init(cliOptions: CliOptions, json: boolean, terminal: Terminal): ExitCode {
@@ -29,7 +29,8 @@ export function init(cliOptions: CliOptions, json: boolean, terminal: Terminal):
   if (cliOptions.flag('member') && cliOptions.flag('mirror')) {
     throw new UsageError('Use either --member or --mirror, not both.')
   }
-  if (cliOptions.flag('member') || cliOptions.flag('mirror')) return initFollower(cliOptions, json, terminal)
+  if (cliOptions.flag('member') || cliOptions.flag('mirror'))
+    return initFollower(cliOptions, json, terminal)
   rejectOptions(cliOptions, ['genesis', 'announce'], 'without --member or --mirror')
   return initSoleMember(cliOptions, json, terminal)
 }
@@ -67,7 +68,12 @@ function initFollower(cliOptions: CliOptions, json: boolean, terminal: Terminal)
   return initCandidateMember(cliOptions, file, json, terminal)
 }
 
-function initMirror(cliOptions: CliOptions, file: string, json: boolean, terminal: Terminal): ExitCode {
+function initMirror(
+  cliOptions: CliOptions,
+  file: string,
+  json: boolean,
+  terminal: Terminal,
+): ExitCode {
   const dataDirectory = dataDirectoryOf(cliOptions)
   const passphrase = readPassphrase(cliOptions)
   const chain = readGenesisFile(file, nodeSignatures)
@@ -135,7 +141,11 @@ function createFollowerWithCard(
   return signCard({ ...content, ...reachable }, nodeKey)
 }
 
-function rejectOptions(cliOptions: CliOptions, options: readonly OptionName[], where: string): void {
+function rejectOptions(
+  cliOptions: CliOptions,
+  options: readonly OptionName[],
+  where: string,
+): void {
   const wrong = options.find((name) => cliOptions.has(name))
   if (wrong !== undefined) throw new UsageError(`--${wrong} does not work ${where}.`)
 }

@@ -106,7 +106,11 @@ interface InvitationCard {
  * Builds the link and the QR code text for an invitation code.
  * @param page The URL of a chat page that the link should open, if any.
  */
-function buildInvitationCard(invite: string, code: string, page: string | undefined): InvitationCard {
+function buildInvitationCard(
+  invite: string,
+  code: string,
+  page: string | undefined,
+): InvitationCard {
   const long = withInvitationCode(invite, code)
   if (page !== undefined) {
     const link = `${page.replace(/#.*$/, '')}#/?${long}`
@@ -155,10 +159,15 @@ export async function reserve(
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const answer = await askRunningNode(initialisedPaths(cliOptions), 'reserve', { names }, (progress) => {
-    const { name, outcome } = progress as ReservedName
-    if (!json) terminal.notice(`${name}: ${outcome}`)
-  })
+  const answer = await askRunningNode(
+    initialisedPaths(cliOptions),
+    'reserve',
+    { names },
+    (progress) => {
+      const { name, outcome } = progress as ReservedName
+      if (!json) terminal.notice(`${name}: ${outcome}`)
+    },
+  )
   const reserved = (answer.reserved as readonly ReservedName[]).map(({ privateKey, ...one }) => ({
     ...one,
     ...(privateKey && { words: entropyToMnemonic(hexToBytes(privateKey), wordlist) }),

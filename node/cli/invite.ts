@@ -19,7 +19,11 @@ import { initialisedPaths, withStore } from './node-directory.js'
 import { type CliOptions, UsageError } from './options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
-export async function invite(cliOptions: CliOptions, json: boolean, terminal: Terminal): Promise<ExitCode> {
+export async function invite(
+  cliOptions: CliOptions,
+  json: boolean,
+  terminal: Terminal,
+): Promise<ExitCode> {
   const paths = initialisedPaths(cliOptions)
   const running = await askOperatorJson(paths.operatorSocket, 'invite')
   const text = running ? String(running.invite) : storedInvite(paths)

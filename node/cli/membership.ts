@@ -1,10 +1,10 @@
 /** The membership commands: `card`, `propose`, `approve`, `join` and `manifest`. See docs/protocol/epochs.md. */
 import { existsSync } from 'node:fs'
-import { quoteForShell } from '../../client/platform/command-line/shell-words.js'
+import { quoteForShell } from '../../client/platform/command-line/shell-commands.js'
 import { dataPaths } from '../keys/data-directory.js'
 import { writeDurably } from '../keys/durable-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
-import { approveGenesis, joinAsFounder } from '../membership/founding.js'
+import { approveGenesis, joinAsFounder } from '../membership/found-from-cards.js'
 import {
   formatGenesisFile,
   readCardFile,
@@ -16,11 +16,15 @@ import {
 import { MembershipError } from '../membership/members-count.js'
 import type { MembershipAnswer } from '../membership/membership.js'
 import { askOperatorJson } from '../operator/client.js'
-import { askRunningNode, initialisedPaths, formatDataOption, withStore } from './node-directory.js'
+import { askRunningNode, formatDataOption, initialisedPaths, withStore } from './node-directory.js'
 import { type CliOptions, dataDirectoryOf, readExistingPassphrase, UsageError } from './options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
-export async function card(cliOptions: CliOptions, json: boolean, terminal: Terminal): Promise<ExitCode> {
+export async function card(
+  cliOptions: CliOptions,
+  json: boolean,
+  terminal: Terminal,
+): Promise<ExitCode> {
   const output = await askRunningNode(initialisedPaths(cliOptions), 'card')
   terminal.data(JSON.stringify(output, undefined, json ? 0 : 2))
   return exitCodes.done
@@ -137,7 +141,11 @@ function approveFounding(
   if (genesis === undefined || later.length > 0 || genesis.manifest.epoch !== 0) {
     throw new MembershipError(`${file} is not a genesis awaiting approval.`)
   }
-  const approved = approveGenesis(dataDirectoryOf(cliOptions), genesis, readExistingPassphrase(cliOptions))
+  const approved = approveGenesis(
+    dataDirectoryOf(cliOptions),
+    genesis,
+    readExistingPassphrase(cliOptions),
+  )
   writeGenesisFile(file, [approved], { replace: true })
   const needed = approved.manifest.members.length
   const approvals = approved.approvals.length
@@ -154,7 +162,12 @@ function approveFounding(
 }
 
 /** Installs a genesis that all founders have approved in this member's store. */
-export function join(cliOptions: CliOptions, file: string, json: boolean, terminal: Terminal): ExitCode {
+export function join(
+  cliOptions: CliOptions,
+  file: string,
+  json: boolean,
+  terminal: Terminal,
+): ExitCode {
   const directory = dataDirectoryOf(cliOptions)
   const { nodeKey } = dataPaths(directory)
   if (!existsSync(nodeKey)) {
@@ -167,7 +180,9 @@ export function join(cliOptions: CliOptions, file: string, json: boolean, termin
   const federationId = joinAsFounder(directory, genesis)
   terminal.data(json ? JSON.stringify({ federationId, dataDirectory: directory }) : federationId)
   if (!json)
-    terminal.notice(`The node is a member. Start it: rookery-node start ${formatDataOption(cliOptions)}`)
+    terminal.notice(
+      `The node is a member. Start it: rookery-node start ${formatDataOption(cliOptions)}`,
+    )
   return exitCodes.done
 }
 

@@ -1,15 +1,24 @@
 /** The `move` command. It moves the node to another gateway, which gives it a new mixnet address. */
-import type { MoveProgress } from '../addresses/another-gateway.js'
-import type { FormerAddressStatus } from '../addresses/former-status.js'
-import { parseGatewayOption } from './mixnet.js'
+import type { MoveProgress } from '../addresses/connect-new-gateway.js'
+import type { FormerAddressStatus } from '../addresses/former-address-status.js'
+import { parseGatewayOption } from './mixnet-options.js'
 import { askRunningNode, initialisedPaths } from './node-directory.js'
 import type { CliOptions } from './options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
 /** Moves the running node, and returns when its new address works. */
-export async function move(cliOptions: CliOptions, json: boolean, terminal: Terminal): Promise<ExitCode> {
+export async function move(
+  cliOptions: CliOptions,
+  json: boolean,
+  terminal: Terminal,
+): Promise<ExitCode> {
   const request = { gateway: parseGatewayOption(cliOptions), keepDays: cliOptions.get('keep-days') }
-  const moved = await askRunningNode(initialisedPaths(cliOptions), 'move', request, createProgressPrinter(terminal))
+  const moved = await askRunningNode(
+    initialisedPaths(cliOptions),
+    'move',
+    request,
+    createProgressPrinter(terminal),
+  )
   if (json) {
     terminal.data(JSON.stringify(moved))
     return exitCodes.done

@@ -3,7 +3,7 @@
 import { createReadStream, existsSync } from 'node:fs'
 import { open, rename, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { withDiskErrors } from '../../client/platform/files/disk.js'
+import { withDiskErrors } from '../../client/platform/files/disk-errors.js'
 import { readFileOrStdin, writeFileOrStdout } from '../../client/platform/files/piped-file.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
@@ -20,8 +20,8 @@ import { takeLock } from '../store/lock.js'
 import { openStore, type Store } from '../store/store.js'
 import { initialisedPaths, withStore } from './node-directory.js'
 import { type CliOptions, UsageError } from './options.js'
+import { reportWrittenFile } from './report-written-file.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
-import { reportWrittenFile } from './written-file.js'
 
 /**
  * Exports all names as a snapshot. The file appears only once it is complete and verified, including its hash.
@@ -42,7 +42,8 @@ export async function exportNames(
   reportWrittenFile(terminal, file, {
     json,
     facts: { certificates, epoch, federationId: bytesToHex(federationId) },
-    sentence: (destination) => `${countWithNoun(certificates, 'certificate')}, all verified, in ${destination}`,
+    sentence: (destination) =>
+      `${countWithNoun(certificates, 'certificate')}, all verified, in ${destination}`,
   })
   return exitCodes.done
 }
@@ -91,7 +92,9 @@ export async function importNames(
   const nodeKey = readPublicKey(paths.nodeKey, 'node key')
   const read = (path: string) =>
     withStoppedStore(paths, (store) => {
-      const { members } = newestManifestOf(verifyStoredChain(store.manifests(), nodeSignatures)).manifest
+      const { members } = newestManifestOf(
+        verifyStoredChain(store.manifests(), nodeSignatures),
+      ).manifest
       return importSnapshot({
         store,
         signatures: nodeSignatures,
@@ -149,7 +152,8 @@ export function verify(cliOptions: CliOptions, json: boolean, terminal: Terminal
   else {
     for (const fault of faults) terminal.data(fault)
     if (faultsCount > faults.length) terminal.data(`and ${faultsCount - faults.length} more`)
-    const missing = gaps === 0 ? '' : `; ${countWithNoun(gaps, 'has', 'have')} no predecessor here yet`
+    const missing =
+      gaps === 0 ? '' : `; ${countWithNoun(gaps, 'has', 'have')} no predecessor here yet`
     if (faultsCount === 0) {
       const all = countWithNoun(certificates, 'certificate')
       terminal.data(`${all} up to epoch ${epoch}, all valid${missing}`)

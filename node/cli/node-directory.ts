@@ -1,6 +1,6 @@
 /** Helpers for commands that work on the data directory of an existing node, running or not. */
 
-import { quoteForShell } from '../../client/platform/command-line/shell-words.js'
+import { quoteForShell } from '../../client/platform/command-line/shell-commands.js'
 import { pathExists } from '../../client/platform/files/folders.js'
 import { type DataPaths, dataPaths } from '../keys/data-directory.js'
 import { missingNodeMessage } from '../membership/new-data-directory.js'

@@ -6,12 +6,15 @@
 
 import { existsSync } from 'node:fs'
 import { bestGateway } from '../../client/mixnet/gateway-choice.js'
-import { isServiceDiscoveryVariable, readPrefixedVariables } from '../../client/platform/files/environment.js'
+import {
+  isServiceDiscoveryVariable,
+  readPrefixedVariables,
+} from '../../client/platform/files/environment.js'
 import { FileError } from '../../client/platform/files/errors.js'
 import { expandTilde } from '../../client/platform/files/folders.js'
 import { readPassphraseFile } from '../../client/platform/files/passphrase-file.js'
 import { readJson } from '../../client/platform/files/text-file.js'
-import { truncateErrorMessage, quoted } from '../../proto/basics/brief.js'
+import { quoted, truncateErrorMessage } from '../../proto/basics/truncate.js'
 import { admissionBitsMax, durationMsMax } from '../../proto/limits.js'
 import { keepDaysDefault, keepDaysMax } from '../addresses/keep-days.js'
 import { dataPaths } from '../keys/data-directory.js'
@@ -323,7 +326,9 @@ export function parseCliOptions(
   for (const name of optionNames) {
     if (flags[name] !== undefined) setIfAbsent(name, flags[name], `--${name}`)
   }
-  for (const [variable, value] of Object.entries(readPrefixedVariables(environment, environmentPrefix))) {
+  for (const [variable, value] of Object.entries(
+    readPrefixedVariables(environment, environmentPrefix),
+  )) {
     const name = optionNames.find((candidate) => environmentName(candidate) === variable)
     if (name === undefined && isServiceDiscoveryVariable(variable)) continue
     if (name === undefined) throw new UsageError(`Unknown option: ${variable}`)
@@ -358,7 +363,9 @@ const configurationBytesMax = 1_048_576
 
 function readConfiguration(path: string): Record<string, unknown> {
   const what = `The configuration file ${path}`
-  const parsed = withFileUsageErrors(() => readJson(path, { what, bytesMax: configurationBytesMax }))
+  const parsed = withFileUsageErrors(() =>
+    readJson(path, { what, bytesMax: configurationBytesMax }),
+  )
   if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed)) {
     throw new UsageError(`${path} is not a JSON object of options.`)
   }
@@ -460,7 +467,8 @@ export function readExistingPassphrase(cliOptions: CliOptions): Uint8Array | und
   const { nodeKey } = dataPaths(dataDirectoryOf(cliOptions))
   if (path === undefined || !existsSync(nodeKey)) return readPassphrase(cliOptions)
   const all = readPassphraseCandidates(cliOptions)
-  if (all.length === 1 || isKeyFileUnencrypted(nodeKey, 'node key')) return readPassphrase(cliOptions)
+  if (all.length === 1 || isKeyFileUnencrypted(nodeKey, 'node key'))
+    return readPassphrase(cliOptions)
   return all.find((one) => isOpenedBy(nodeKey, one)) ?? readPassphrase(cliOptions)
 }
 

@@ -1,5 +1,5 @@
 /** The `mixnet` command. It lists, adds and removes the mix nodes and gateways of the federation's own mixnet. */
-import type { MixnetAnswer, NymNodeLine } from '../nym-api/operator-answers.js'
+import type { MixnetAnswer, NymNodeLine } from '../nym-api/mixnet-command.js'
 import { askRunningNode, initialisedPaths } from './node-directory.js'
 import { type CliOptions, UsageError } from './options.js'
 import { formatTable } from './table.js'

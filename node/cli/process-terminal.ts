@@ -1,4 +1,4 @@
-import { ignoreOutputErrors } from './readers.js'
+import { ignoreOutputErrors } from './output-errors.js'
 import type { Terminal } from './terminal.js'
 
 /** Implements `Terminal` with the standard streams and signals of this process. */

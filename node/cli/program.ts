@@ -1,13 +1,10 @@
 /** The command line of rookery-node. */
 import yargs, { type Argv } from 'yargs'
-import {
-  completionHint,
-  completionCommand,
-} from '../../client/platform/command-line/completion.js'
-import { rewriteHelpAndVersion } from '../../client/platform/command-line/questions.js'
+import { completionCommand, completionHint } from '../../client/platform/command-line/completion.js'
+import { rewriteHelpAndVersion } from '../../client/platform/command-line/help-and-version.js'
 import { explainUsageError } from '../../client/platform/command-line/suggestions.js'
 import { disableHelpCache } from '../../client/platform/command-line/yargs.js'
-import { describeDiskError } from '../../client/platform/files/disk.js'
+import { describeDiskError } from '../../client/platform/files/disk-errors.js'
 import { BackupError } from '../backup/backup-file.js'
 import { SocketPathError } from '../operator/protocol.js'
 import { programVersion } from '../version.js'
@@ -105,7 +102,10 @@ function parse(parser: Argv, args: readonly string[]): Promise<string> {
 /**
  * Runs a command, and maps its error to an exit code. Errors are printed in one line, and only bugs get a stack trace.
  */
-async function withErrorReporting(terminal: Terminal, run: () => Promise<ExitCode>): Promise<ExitCode> {
+async function withErrorReporting(
+  terminal: Terminal,
+  run: () => Promise<ExitCode>,
+): Promise<ExitCode> {
   try {
     return await run()
   } catch (error) {

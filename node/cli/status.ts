@@ -1,6 +1,6 @@
 /** The `status` and `health` commands, with output for people or as JSON. */
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import type { FormerAddressStatus } from '../addresses/former-status.js'
+import type { FormerAddressStatus } from '../addresses/former-address-status.js'
 import type { DataPaths } from '../keys/data-directory.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import { verifyStoredChain } from '../membership/federation.js'
@@ -15,7 +15,11 @@ import type { CliOptions } from './options.js'
 import { formatTable } from './table.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
-export async function status(cliOptions: CliOptions, json: boolean, terminal: Terminal): Promise<ExitCode> {
+export async function status(
+  cliOptions: CliOptions,
+  json: boolean,
+  terminal: Terminal,
+): Promise<ExitCode> {
   const paths = initialisedPaths(cliOptions)
   const running = await askOperatorJson(paths.operatorSocket, 'status')
   const inUse = running === undefined && isLockHeld(paths.lock)
@@ -106,7 +110,11 @@ const peerColumns: readonly (readonly [string, (peer: PeerStatus) => string | nu
 /** The timeout for the node's answer. It is shorter than the timeout of a container's health check. */
 const healthTimeoutMs = 10_000
 
-export async function health(cliOptions: CliOptions, json: boolean, terminal: Terminal): Promise<ExitCode> {
+export async function health(
+  cliOptions: CliOptions,
+  json: boolean,
+  terminal: Terminal,
+): Promise<ExitCode> {
   const paths = initialisedPaths(cliOptions)
   const { healthy, reasons } = await queryHealth(paths)
   if (json) terminal.data(JSON.stringify({ healthy, reasons }))

@@ -2,8 +2,8 @@
  * Samples the figures for the dashboard's plots. It keeps the last hour, and sends a sample every second to live
  * viewers.
  */
-import type { HttpDataSource } from './answers.js'
-import type { ResponseOf, Figures, History } from './schemas.js'
+import type { HttpDataSource } from './responses.js'
+import type { Figures, History, ResponseOf } from './schemas.js'
 
 export type FiguresSample = ResponseOf<typeof Figures>
 

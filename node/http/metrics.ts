@@ -2,8 +2,8 @@
  * The Prometheus metrics. No label contains a user name, a sender or a key, except for the keys of federation members.
  */
 import { Counter, collectDefaultMetrics, Gauge, Registry } from 'prom-client'
-import type { HttpDataSource } from './answers.js'
-import { exactStatsDevicesMin } from './few-people.js'
+import { exactStatsDevicesMin } from './coarse-stats.js'
+import type { HttpDataSource } from './responses.js'
 
 /** A metric's value: a single number, or one number per label value. */
 type MetricValue = number | Readonly<Record<string, number>> | undefined
@@ -219,7 +219,9 @@ export interface Metrics {
 export function createMetrics(source: Pick<HttpDataSource, 'status' | 'health'>): Metrics {
   const registry = new Registry()
   collectDefaultMetrics({ register: registry })
-  const updates = Object.entries(metrics).map(([name, metric]) => registerMetric(registry, name, metric))
+  const updates = Object.entries(metrics).map(([name, metric]) =>
+    registerMetric(registry, name, metric),
+  )
   return {
     contentType: registry.contentType,
     async text() {
@@ -230,7 +232,11 @@ export function createMetrics(source: Pick<HttpDataSource, 'status' | 'health'>)
   }
 }
 
-function registerMetric(registry: Registry, name: string, metric: Metric): (now: MetricInput) => void {
+function registerMetric(
+  registry: Registry,
+  name: string,
+  metric: Metric,
+): (now: MetricInput) => void {
   const { label, measure, isCounter, isUserActivity } = metric
   const help = isUserActivity
     ? `${metric.help}. With fewer than ${exactStatsDevicesMin} devices logged in: in steps, and up to twenty minutes late`

@@ -2,10 +2,10 @@
  * Reports the traffic of mix nodes and gateways. The nodes of the federation's own mixnet report it themselves, and any
  * other local network has a counters endpoint. The public network does not publish these figures.
  */
-import type { NymNodeLine } from '../nym-api/operator-answers.js'
-import type { HttpDataSource } from './answers.js'
-import { cachedFor } from './remembered.js'
-import type { ResponseOf, MixNodes } from './schemas.js'
+import type { NymNodeLine } from '../nym-api/mixnet-command.js'
+import { cachedFor } from './cached-for.js'
+import type { HttpDataSource } from './responses.js'
+import type { MixNodes, ResponseOf } from './schemas.js'
 
 /** How long the counters are cached, so that concurrent viewers cause only one request. */
 const cacheMs = 2_000

@@ -1,9 +1,10 @@
 /** Connects a running node to its HTTP server, if the operator has enabled one. */
-import { mixnetAnswer } from '../nym-api/operator-answers.js'
-import type { NodeDeps, ServiceOptions } from '../parts.js'
-import { type NodeStatus, checkNodeHealth, type StatusDeps } from '../status/status.js'
-import type { HttpDataSource } from './answers.js'
-import type { HttpConfig } from './choice.js'
+
+import type { NodeDeps, ServiceOptions } from '../build-services.js'
+import { mixnetAnswer } from '../nym-api/mixnet-command.js'
+import { checkNodeHealth, type NodeStatus, type StatusDeps } from '../status/status.js'
+import type { HttpConfig } from './config.js'
+import type { HttpDataSource } from './responses.js'
 import type { HttpServer } from './server.js'
 
 interface HttpOptions extends Pick<ServiceOptions, 'loggers' | 'clock'> {

@@ -1,4 +1,7 @@
-import { describePortError, type ListenAddress } from '../../client/platform/files/ports.js'
+import {
+  describePortError,
+  type ListenAddress,
+} from '../../client/platform/files/listen-address.js'
 
 /** A server cannot listen on its configured port. */
 export class HttpPortError extends Error {
@@ -9,7 +12,11 @@ export class HttpPortError extends Error {
  * Turns a failure to listen into an error for the operator.
  * @param option The command-line option that sets the address.
  */
-export function toHttpPortError(cause: unknown, option: string, address: ListenAddress): HttpPortError {
+export function toHttpPortError(
+  cause: unknown,
+  option: string,
+  address: ListenAddress,
+): HttpPortError {
   const { code = '', message } = cause as { code?: string; message: string }
   const explanation = describePortError(code, address)
   const text =

@@ -2,13 +2,13 @@
 import type { FastifyInstance, FastifyReply } from 'fastify'
 import type { Static, TSchema } from 'typebox'
 import { parseTypedName } from '../../proto/names/names.js'
-import * as answers from './answers.js'
-import type { HttpConfig } from './choice.js'
+import { cachedFor } from './cached-for.js'
+import type { HttpConfig } from './config.js'
 import type { FiguresRecorder } from './figures.js'
 import { createMetrics } from './metrics.js'
 import { createMixNodesHandler } from './mix-nodes.js'
-import { cachedFor } from './remembered.js'
-import type { ResponseOf, NamedSchema } from './schemas.js'
+import * as answers from './responses.js'
+import type { NamedSchema, ResponseOf } from './schemas.js'
 import * as schemas from './schemas.js'
 
 export interface RoutesDeps {
@@ -41,7 +41,11 @@ export function addRoutes(app: FastifyInstance, { facts, figures, choice }: Rout
   ): void {
     const { $id, description } = schema
     const response = Object.fromEntries(codes.map((code) => [code, reference(schema)]))
-    const routeSchema = { summary: description, operationId: $id, response: { ...response, ...errorResponses } }
+    const routeSchema = {
+      summary: description,
+      operationId: $id,
+      response: { ...response, ...errorResponses },
+    }
     app.get(path, { schema: routeSchema }, async (_, reply) => answer(reply))
   }
 
@@ -75,7 +79,11 @@ export function addRoutes(app: FastifyInstance, { facts, figures, choice }: Rout
   get('/api/mailboxes', schemas.Mailboxes, () => answers.mailboxesResponse(cachedSnapshot()))
   get('/api/outbox', schemas.Outbox, () => answers.outboxResponse(cachedSnapshot()))
   get('/api/quality', schemas.Quality, () => answers.qualityResponse(facts.ways()))
-  get('/api/mix-nodes', schemas.MixNodes, createMixNodesHandler(facts.ownMixnet, choice.countersUrl))
+  get(
+    '/api/mix-nodes',
+    schemas.MixNodes,
+    createMixNodesHandler(facts.ownMixnet, choice.countersUrl),
+  )
   get('/api/contests', schemas.Contests, () => ({ contests: facts.contests(contestsMax) }))
   get('/api/history', schemas.History, figures.history)
   addMetrics(app, facts)

@@ -263,4 +263,5 @@ type DeepReadonly<Value> = Value extends readonly (infer Item)[]
     : Value
 
 /** Allows an optional field to be present with the value `undefined`. */
-type UndefinedIfOptional<Value, Key extends keyof Value> = object extends Pick<Value, Key> ? undefined : never
+type UndefinedIfOptional<Value, Key extends keyof Value> =
+  object extends Pick<Value, Key> ? undefined : never

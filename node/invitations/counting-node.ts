@@ -2,7 +2,7 @@
  * Decides which member counts a name's invitations. Members do not exchange their counts, so only one of them may count
  * in a given month.
  */
-import { notInvited } from '../../cluster/rules/vouching.js'
+import { notInvited } from '../../cluster/rules/voucher-validity.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { monthStartMs } from '../limits/months.js'
 import { type CertifiedNames, registrationsSince } from '../names/name-ages.js'

@@ -1,5 +1,5 @@
 /** The database of the invitations that are valid at this member. It is separate from those of names and messages. */
-import { type LazyDatabaseSchema, openLazyDatabase } from '../store/late-tables.js'
+import { type LazyDatabaseSchema, openLazyDatabase } from '../store/lazy-database.js'
 
 /** The SQLite application id, "Rinv". It keeps the node's other databases from being mistaken for this one. */
 const applicationId = 0x52696e76
@@ -47,7 +47,11 @@ const migrations: readonly string[] = [
    ) STRICT, WITHOUT ROWID;`,
 ]
 
-export const invitationSchema: LazyDatabaseSchema = { what: 'Invitations', applicationId, migrations }
+export const invitationSchema: LazyDatabaseSchema = {
+  what: 'Invitations',
+  applicationId,
+  migrations,
+}
 
 /**
  * Sets the first day whose voucher numbers may be used. After a restore it is unknown whether the member has used

@@ -4,7 +4,7 @@
  */
 
 import { randomBytes } from 'node:crypto'
-import { notInvited } from '../../cluster/rules/vouching.js'
+import { notInvited } from '../../cluster/rules/voucher-validity.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { dayOf } from '../../proto/basics/days.js'
 import type { RefusedError } from '../../proto/errors.js'
@@ -16,7 +16,7 @@ import type { Registration } from '../../proto/names/registration.js'
 import { describeReason, type Reason } from '../../proto/reasons.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { monthOf } from '../limits/months.js'
-import { LazyDatabase } from '../store/late-tables.js'
+import { LazyDatabase } from '../store/lazy-database.js'
 import { invitationSchema } from './database.js'
 import { VoucherNumbers } from './voucher-numbers.js'
 
@@ -266,7 +266,11 @@ export class Invitations {
 
   /** Marks a code as used when the registration that it was redeemed for is certified. */
   onCertified({ registration }: Certificate): void {
-    if (this.#pendingRegistrations.size === 0 || !this.#pendingRegistrations.delete(bytesToHex(registration.id))) return
+    if (
+      this.#pendingRegistrations.size === 0 ||
+      !this.#pendingRegistrations.delete(bytesToHex(registration.id))
+    )
+      return
     this.#tables.run(`UPDATE codes SET state = 'used' WHERE last_registration = ?`, registration.id)
   }
 

@@ -3,7 +3,7 @@
  * are derived from the node key, so an interrupted command loses nothing and can show the keys again.
  */
 import { hkdfSync } from 'node:crypto'
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import type { ClaimOutcome, Driver } from '../../cluster/ports.js'
 import { expectValidRegistration } from '../../cluster/rules/validity.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
@@ -20,10 +20,10 @@ import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-sign
 import { verified } from '../../proto/signatures/signatures.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import type { Federation } from '../membership/federation.js'
-import { createProofOfWorkSolver } from '../nymchat/work.js'
+import { createProofOfWorkSolver } from '../nymchat/proof-of-work.js'
 import { OperatorError } from '../operator/protocol.js'
 import type { Invitations } from './invitations.js'
-import { isByInvitation } from './operator-answers.js'
+import { isByInvitation } from './operator-requests.js'
 
 export interface ReservingDeps {
   readonly federation: Federation

@@ -7,7 +7,7 @@ import { RefusedError } from '../../proto/errors.js'
 import { vouchersPerDayMax } from '../../proto/limits.js'
 import { signVoucher, type Voucher } from '../../proto/members/voucher.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import type { LazyDatabase } from '../store/late-tables.js'
+import type { LazyDatabase } from '../store/lazy-database.js'
 
 /**
  * The maximum number of new names per day that users can invite, so that an owner of many names cannot flood the
@@ -94,7 +94,8 @@ export class VoucherNumbers {
       'SELECT count(*) AS count FROM numbers WHERE day = ? AND of_members = 1',
       day,
     )
-    if (last >= vouchersPerDayMax || (isOfMembers && friends >= userInviteesPerDayMax)) return undefined
+    if (last >= vouchersPerDayMax || (isOfMembers && friends >= userInviteesPerDayMax))
+      return undefined
     const number = last + 1
     const of = isOfMembers ? 1 : 0
     tables.run('INSERT INTO numbers VALUES (?, ?, ?, ?)', day, number, registrationId, of)

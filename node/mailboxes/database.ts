@@ -8,7 +8,7 @@ import type Database from 'better-sqlite3'
 import { PageScrubber } from '../../client/platform/sqlite/page-scrubber.js'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import { RefusedError } from '../../proto/errors.js'
-import { withStoreFault, StoreFault } from '../store/fault.js'
+import { StoreFault, withStoreFault } from '../store/fault.js'
 import { WriteAheadLog } from '../store/write-ahead-log.js'
 import { migrateMailboxes } from './migrations.js'
 
@@ -154,7 +154,9 @@ export class MailboxDatabase {
         return true
       }
       this.#busyTidies = 0
-      this.#logMayHaveData = !(this.#log.empty() && this.#log.whileEmpty(() => this.#scrubber.step()))
+      this.#logMayHaveData = !(
+        this.#log.empty() && this.#log.whileEmpty(() => this.#scrubber.step())
+      )
       return false
     })
   }

@@ -5,12 +5,12 @@
  * the disk (message-traces.ts). Methods that write must run inside a transaction.
  */
 import type Database from 'better-sqlite3'
-import type { CommitSlots } from './commit-places.js'
+import type { CommitSlots } from './commit-slots.js'
 import type { MailboxDatabase } from './database.js'
 import { messageKey, roundUpToHour } from './message-traces.js'
-import { UsageByOwner, OwnerPseudonyms } from './name-shares.js'
+import { OwnerPseudonyms, UsageByOwner } from './owner-usage.js'
 import type { MailboxSettings } from './settings.js'
-import { noTotals, type Totals, totalsOfMessage, subtractTotals } from './totals.js'
+import { noTotals, subtractTotals, type Totals, totalsOfMessage } from './totals.js'
 
 /** A message that at least one device still waits for, without its envelope. */
 export interface MessageRow {

@@ -5,7 +5,7 @@ import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { loginKeys, type Registration } from '../../proto/names/registration.js'
 import { describeReason } from '../../proto/reasons.js'
-import type { ContactToken, ContactTokensAnswer } from '../../proto/requests/contact-words.js'
+import type { ContactToken, ContactTokensAnswer } from '../../proto/requests/contact-tokens.js'
 import type { CommitOrder, SendOutcome } from '../../proto/requests/messages.js'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
 import { refusalOf } from '../../proto/requests/responses.js'
@@ -162,7 +162,8 @@ export function createHomeNode(deps: HomeNodeDeps): HomeNode {
       const { recipient, messageId } = message
       try {
         const registration = registrationOf(recipient, look(recipient))
-        if (!isHomeOf(registration)) throw notHomeError('This node is not a home node of this name.')
+        if (!isHomeOf(registration))
+          throw notHomeError('This node is not a home node of this name.')
         await storeMessage(registration, message, clock.now())
         return { recipient, messageId }
       } catch (error) {

@@ -2,7 +2,7 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import type Database from 'better-sqlite3'
 import { RefusedError } from '../../proto/errors.js'
-import type { ContactToken } from '../../proto/requests/contact-words.js'
+import type { ContactToken } from '../../proto/requests/contact-tokens.js'
 import type {
   CommitOrder,
   DeliveryState,
@@ -11,15 +11,15 @@ import type {
 } from '../../proto/requests/messages.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
 import { withStoreFault } from '../store/fault.js'
-import { CommitSlots } from './commit-places.js'
-import { ContactTokenStore } from './contact-words.js'
+import { CommitSlots } from './commit-slots.js'
+import { ContactTokenStore } from './contact-tokens.js'
 import type { MailboxDatabase } from './database.js'
+import { DeviceQueues, type FetchResult } from './device-queues.js'
 import { FinishedMessages } from './finished-messages.js'
-import { KeyPackages, includesDevice, type PublishedPackages } from './key-packages.js'
-import { type ForwardProgress, MovedMailboxes, type OfferToRelay } from './left-mailboxes.js'
-import { type FetchResult, DeviceQueues } from './queues.js'
+import { includesDevice, KeyPackages, type PublishedPackages } from './key-packages.js'
+import { type ForwardProgress, MovedMailboxes, type OfferToRelay } from './moved-mailboxes.js'
 import type { MailboxSettings } from './settings.js'
-import { MessageStorage, type StoreResult, type StoreOptions } from './store-message.js'
+import { MessageStorage, type StoreOptions, type StoreResult } from './store-message.js'
 import { createSweeper, type Sweeper } from './sweeper.js'
 import { openTotals, type Totals } from './totals.js'
 
@@ -139,7 +139,13 @@ export class Mailboxes {
    * `bytesMax`, except that the first message is always returned.
    * @param leadMs How far calendar time is ahead of the steady time in which messages are stored (steady-clock.ts).
    */
-  fetch(name: string, device: Uint8Array, after: number, bytesMax: number, leadMs = 0): FetchResult {
+  fetch(
+    name: string,
+    device: Uint8Array,
+    after: number,
+    bytesMax: number,
+    leadMs = 0,
+  ): FetchResult {
     return readOrFault(() => this.#queues.fetch(name, device, after, bytesMax, leadMs))
   }
 
@@ -224,7 +230,8 @@ export class Mailboxes {
    */
   async retainDevices(name: string, devices: readonly Uint8Array[]): Promise<void> {
     // Fast path: almost every certificate is for a name that has nothing stored here, or keeps all its devices.
-    if (!this.#database.isBusy && !readOrFault(() => this.#hasUnlistedDevices(name, devices))) return
+    if (!this.#database.isBusy && !readOrFault(() => this.#hasUnlistedDevices(name, devices)))
+      return
     await this.#database.write(() => {
       if (!this.#hasUnlistedDevices(name, devices)) return
       // A node that is catching up gets a name's registrations in any order, so prefer the newest known one.
@@ -317,7 +324,8 @@ export class Mailboxes {
       else this.#contactTokens.reassign(name, successor)
     }
     for (const kept of [this.#queues, this.#packages]) {
-      for (const one of kept.devicesOf(name)) if (!includesDevice(devices, one)) kept.drop(name, one)
+      for (const one of kept.devicesOf(name))
+        if (!includesDevice(devices, one)) kept.drop(name, one)
     }
   }
 

@@ -44,7 +44,10 @@ export interface WinningCommit {
   readonly envelope: Uint8Array
 }
 
-export function sealWinningCommit(secret: Uint8Array, { messageId, envelope }: WinningCommit): Uint8Array {
+export function sealWinningCommit(
+  secret: Uint8Array,
+  { messageId, envelope }: WinningCommit,
+): Uint8Array {
   const nonce = randomBytes(nonceBytes)
   const cipher = createCipheriv(cipherName, secret, nonce)
   const parts = [nonce, cipher.update(messageId), cipher.update(envelope), cipher.final()]

@@ -2,14 +2,14 @@
 import type Database from 'better-sqlite3'
 import { hasTable, migrate } from '../store/migrations.js'
 import {
+  commitSlotKeysOf,
   messageKey,
   monthMs,
-  commitSlotKeysOf,
   randomPositionShift,
-  sealWinningCommit,
   roundDownToDay,
   roundUpToDay,
   roundUpToHour,
+  sealWinningCommit,
 } from './message-traces.js'
 import { defaultMailboxSettings } from './settings.js'
 

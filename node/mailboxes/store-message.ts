@@ -4,12 +4,23 @@ import { equalBytes, plainBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { CommitOrder, SendOutcome } from '../../proto/requests/messages.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
-import type { CommitSlots } from './commit-places.js'
+import type { CommitSlots } from './commit-slots.js'
+import { isWithinFairShare } from './fair-share.js'
 import { type FinishedMessages, type MessageRow, messageColumns } from './finished-messages.js'
-import { type CommitSlotKeys, commitSlotKeysOf, randomFirstPosition, roundUpToDay } from './message-traces.js'
+import {
+  type CommitSlotKeys,
+  commitSlotKeysOf,
+  randomFirstPosition,
+  roundUpToDay,
+} from './message-traces.js'
 import type { MailboxSettings } from './settings.js'
-import { isWithinFairShare } from './shared-room.js'
-import { type MailboxTotals, messageOverheadBytes, type Totals, totalsOfMessage, subtractTotals } from './totals.js'
+import {
+  type MailboxTotals,
+  messageOverheadBytes,
+  subtractTotals,
+  type Totals,
+  totalsOfMessage,
+} from './totals.js'
 
 export interface StoreOptions {
   /** The login keys of the recipient's newest registration. Each of these devices gets the message. */
@@ -102,7 +113,9 @@ export class MessageStorage {
    * @throws RefusedError `malformed`, `superseded`
    */
   placed(message: RelayedMessage, order: CommitOrder): SendOutcome | undefined {
-    return this.earlier(message, order) ?? this.#findConflict(commitSlotKeysOf(message.recipient, order))
+    return (
+      this.earlier(message, order) ?? this.#findConflict(commitSlotKeysOf(message.recipient, order))
+    )
   }
 
   /**
@@ -170,7 +183,10 @@ export class MessageStorage {
     // Contacts have their own part of the small share, so strangers and contacts together add at most one small share
     // while the node is nearly full.
     const part = 1 - strangersPart
-    return !isWithinFairShare({ ...room, own }) && !isWithinFairShare({ ...room, own: own - ofStrangers, part })
+    return (
+      !isWithinFairShare({ ...room, own }) &&
+      !isWithinFairShare({ ...room, own: own - ofStrangers, part })
+    )
   }
 
   /**
@@ -186,7 +202,8 @@ export class MessageStorage {
     const isByStranger = added.strangerMessages > 0
     const evicted = new Map<number, MessageRow>()
     for (const row of this.#evictableMessages(recipient, isByStranger, nowMs - settings.awayMs)) {
-      const isProtected = isByStranger && row.byStranger === 0 && !this.#contactsExceedReserve(remaining)
+      const isProtected =
+        isByStranger && row.byStranger === 0 && !this.#contactsExceedReserve(remaining)
       if (evicted.has(row.message) || isProtected) continue
       evicted.set(row.message, row)
       remaining = subtractTotals(remaining, totalsOfMessage(row.bytes, row.byStranger === 1))
@@ -200,14 +217,23 @@ export class MessageStorage {
   }
 
   /** Yields the fetched messages that only devices inactive since `sinceMs` still wait for. */
-  *#evictableMessages(recipient: string, isByStranger: boolean, sinceMs: number): Iterable<MessageRow> {
+  *#evictableMessages(
+    recipient: string,
+    isByStranger: boolean,
+    sinceMs: number,
+  ): Iterable<MessageRow> {
     const { awayQueues, heldUp, heldUpOfStrangers } = this.#statements
     if (isByStranger) yield* heldUpOfStrangers.all(recipient, sinceMs)
     for (const { queue } of awayQueues.all(recipient, sinceMs)) yield* heldUp.all(queue, sinceMs)
   }
 
   /** Returns whether messages from contacts use more than the part of the mailbox that is reserved for them. */
-  #contactsExceedReserve({ messages, bytes, strangerMessages, strangerBytes }: MailboxTotals): boolean {
+  #contactsExceedReserve({
+    messages,
+    bytes,
+    strangerMessages,
+    strangerBytes,
+  }: MailboxTotals): boolean {
     const { messagesPerName, bytesPerName, strangersPart } = this.#deps.settings
     const part = 1 - strangersPart
     const areMany = messages - strangerMessages > messagesPerName * part

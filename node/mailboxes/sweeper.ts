@@ -1,11 +1,11 @@
 /** Periodic maintenance of the mailboxes, in steps of a few milliseconds. */
 
-import type { CommitSlots } from './commit-places.js'
+import type { CommitSlots } from './commit-slots.js'
 import type { MailboxDatabase } from './database.js'
+import type { DeviceQueues } from './device-queues.js'
 import { type FinishedMessages, type MessageRow, messageColumns } from './finished-messages.js'
 import type { KeyPackages } from './key-packages.js'
 import { monthMs } from './message-traces.js'
-import type { DeviceQueues } from './queues.js'
 
 /** Limits of one step. Each expired message may have an envelope of 64 KiB, which is overwritten. */
 const expiredMax = 32
@@ -55,7 +55,10 @@ export function createSweeper(deps: SweeperDeps): Sweeper {
   function sweep(nowMs: number, dateMs: number): boolean {
     const expired = due.all(nowMs, expiredMax)
     for (const row of expired) finished.expire(row)
-    const forgotten = Math.max(finished.forgetDue(nowMs, expiredMax), places.forgetDue(nowMs, expiredMax))
+    const forgotten = Math.max(
+      finished.forgetDue(nowMs, expiredMax),
+      places.forgetDue(nowMs, expiredMax),
+    )
     const emptied = queues.empty(droppedMax)
     const old = packages.removeExpired(dateMs, packagesMax)
     const isMore = expired.length === expiredMax || forgotten === expiredMax

@@ -79,7 +79,10 @@ export function formatCard(card: Presence): object {
  * @throws MembershipError
  */
 export function parseCard(parsed: unknown, signatures: Signatures, label: string): Card {
-  const { rookery, version, presence, ...readableFields } = (parsed ?? {}) as Record<string, unknown>
+  const { rookery, version, presence, ...readableFields } = (parsed ?? {}) as Record<
+    string,
+    unknown
+  >
   if (rookery !== 'member card' || version !== 1 || typeof presence !== 'string') {
     throw new MembershipError(`${label} is not a member card of this version.`)
   }

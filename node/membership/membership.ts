@@ -11,18 +11,18 @@ import { formatCard } from './card.js'
 import { MembershipError } from './members-count.js'
 import { buildNextManifest } from './next-manifest.js'
 import {
-  type CheckDeps,
-  checkVotingKeys,
-  assertProposalApplies,
   assertMembersReachable,
   assertMembersSupportVouchers,
+  assertProposalApplies,
+  type CheckDeps,
+  checkVotingKeys,
 } from './proposal-checks.js'
 import {
   epochOfProposal,
   formatProposal,
   isSameManifest,
-  parseProposal,
   type Proposal,
+  parseProposal,
   withApproval,
 } from './proposal-file.js'
 import { parseMembershipChange } from './requested-change.js'
@@ -81,7 +81,10 @@ export class Membership {
     const { bytes, notes } = buildNextManifest({ chain: driver.chain, presenceOf }, change)
     const manifest = decodeManifest(bytes)
     assertMembersReachable(manifest, this.#deps)
-    return await this.#submitIfApproved(this.#withOwnApproval({ manifest, approvals: [] }, member), notes)
+    return await this.#submitIfApproved(
+      this.#withOwnApproval({ manifest, approvals: [] }, member),
+      notes,
+    )
   }
 
   /**
@@ -109,7 +112,9 @@ export class Membership {
     assertMembersSupportVouchers(proposal.manifest, this.#deps)
     const notes = checkVotingKeys(proposal.manifest, this.#deps)
     const isComplete = proposal.approvals.length >= current.quorum
-    const approved = isComplete ? proposal : this.#withOwnApproval(proposal, this.#requireMemberIndex())
+    const approved = isComplete
+      ? proposal
+      : this.#withOwnApproval(proposal, this.#requireMemberIndex())
     return await this.#submitIfApproved(approved, notes)
   }
 

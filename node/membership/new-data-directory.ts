@@ -5,16 +5,16 @@
 
 import { randomBytes } from 'node:crypto'
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
-import { quoteForShell } from '../../client/platform/command-line/shell-words.js'
+import { quoteForShell } from '../../client/platform/command-line/shell-commands.js'
 import { pathExists } from '../../client/platform/files/folders.js'
 import {
   approve,
   type CertifiedManifest,
   decodeManifest,
+  describePolicyProblem,
   encodeManifest,
   type ManifestChain,
   type Policy,
-  describePolicyProblem,
 } from '../../proto/members/manifest.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { type DataPaths, dataPaths } from '../keys/data-directory.js'

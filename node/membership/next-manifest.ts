@@ -3,13 +3,13 @@ import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { faultsTolerated, quorumOf } from '../../proto/decisions/quorum.js'
 import {
+  describePolicyProblem,
   encodeManifest,
   type Manifest,
   type ManifestChain,
   type Member,
   newestManifestOf,
   type Policy,
-  describePolicyProblem,
 } from '../../proto/members/manifest.js'
 import type { Presence } from '../../proto/members/presence.js'
 import { type Card, isFounderCard } from './card.js'
@@ -72,7 +72,11 @@ export function buildNextManifest(deps: NextManifestDeps, change: MembershipChan
   return { bytes, notes }
 }
 
-function changedMembers(chain: ManifestChain, current: Manifest, change: MembershipChange): NextMember[] {
+function changedMembers(
+  chain: ManifestChain,
+  current: Manifest,
+  change: MembershipChange,
+): NextMember[] {
   const before = current.members.map(({ nodeKey, multiaddrs }): NextMember => {
     return { nodeKey, multiaddrs, card: undefined }
   })
@@ -96,14 +100,18 @@ function changedMembers(chain: ManifestChain, current: Manifest, change: Members
     }
     case 'remove':
       for (const nodeKey of change.nodeKeys) assertMember(nodeKey)
-      return before.filter((member) => !change.nodeKeys.some((key) => equalBytes(key, member.nodeKey)))
+      return before.filter(
+        (member) => !change.nodeKeys.some((key) => equalBytes(key, member.nodeKey)),
+      )
     case 'replace': {
       const { nodeKey, card } = change
       assertMember(nodeKey)
       if (!equalBytes(nodeKey, card.nodeKey) && has(card.nodeKey)) {
         throw new MembershipError(`${shortNodeKey(card.nodeKey)} is already a member.`)
       }
-      return before.map((member) => (equalBytes(member.nodeKey, nodeKey) ? memberFromCard(card, chain) : member))
+      return before.map((member) =>
+        equalBytes(member.nodeKey, nodeKey) ? memberFromCard(card, chain) : member,
+      )
     }
   }
 }
@@ -117,7 +125,11 @@ function memberFromCard(card: Card, chain: ManifestChain): NextMember {
 }
 
 /** Returns the voting key that the member has announced for exactly this epoch, unless a manifest already lists it. */
-function announcedVotingKey({ chain, presenceOf }: NextManifestDeps, member: NextMember, epoch: number) {
+function announcedVotingKey(
+  { chain, presenceOf }: NextManifestDeps,
+  member: NextMember,
+  epoch: number,
+) {
   const statements = [presenceOf(member.nodeKey), member.card]
   const key = statements.find((statement) => statement?.epoch === epoch - 1)?.nextVotingKey
   if (key === undefined) return undefined
@@ -152,7 +164,8 @@ function assertVoucherSupport(
         `${shortNodeKey(nodeKey)} cannot be reached, so its version is not known. Start it, and propose again.`,
       )
     }
-    if (!supportsVouchers(version)) throw new MembershipError(outdatedVersionMessage(nodeKey, version))
+    if (!supportsVouchers(version))
+      throw new MembershipError(outdatedVersionMessage(nodeKey, version))
   }
 }
 

@@ -4,7 +4,7 @@ import type { Manifest } from '../../proto/members/manifest.js'
 import type { Presence } from '../../proto/members/presence.js'
 import type { Federation } from './federation.js'
 import { assertMembersCount, MembershipError } from './members-count.js'
-import { supportsVouchers, shortNodeKey, outdatedVersionMessage } from './next-manifest.js'
+import { outdatedVersionMessage, shortNodeKey, supportsVouchers } from './next-manifest.js'
 
 export interface CheckDeps {
   readonly federation: Federation

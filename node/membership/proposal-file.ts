@@ -102,7 +102,10 @@ function decodeProposedManifest(text: unknown): Manifest {
 }
 
 /** Checks that the readable part of the file says the same as the bytes that are approved. */
-function assertReadableFieldsMatch(fields: Readonly<Record<string, unknown>>, manifest: Manifest): void {
+function assertReadableFieldsMatch(
+  fields: Readonly<Record<string, unknown>>,
+  manifest: Manifest,
+): void {
   const expected = formatProposal({ manifest, approvals: [] }, manifest) as Record<string, unknown>
   for (const key of ['federationId', 'epoch', 'members', 'policy']) {
     if (key in fields && JSON.stringify(fields[key]) !== JSON.stringify(expected[key])) {

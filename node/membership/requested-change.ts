@@ -1,6 +1,7 @@
 /** Parses the change of membership that an operator requests on the command line. */
-import { quoted } from '../../proto/basics/brief.js'
+
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
+import { quoted } from '../../proto/basics/truncate.js'
 import type { Policy } from '../../proto/members/manifest.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
 import { parseCard } from './card.js'
@@ -17,7 +18,10 @@ interface ChangeDeps {
  * Validates the arguments of a `propose` request.
  * @throws MembershipError if they describe no valid change
  */
-export function parseMembershipChange(args: Readonly<Record<string, unknown>>, deps: ChangeDeps): MembershipChange {
+export function parseMembershipChange(
+  args: Readonly<Record<string, unknown>>,
+  deps: ChangeDeps,
+): MembershipChange {
   const { change, nodeKeys, cards, policy } = args
   const keys = listOf(nodeKeys).map((one) => resolveNodeKey(String(one), deps.nodeKeys()))
   const opened = listOf(cards).map((one, i) => parseCard(one, deps.signatures, `Card ${i + 1}`))

@@ -3,7 +3,7 @@
  * session is short of reply blocks, the hint carries no envelope, and no further hint follows while the device has not
  * fetched. The next Fetch delivers those messages.
  */
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
 import { countReplyPackets } from '../../proto/requests/reply-packets.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'

@@ -1,5 +1,5 @@
 /** Rate limits on requests about messages. They apply in addition to the general limits (requests/rate-limits.ts). */
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import { RefusedError } from '../../proto/errors.js'
 import { createKeyedTokenBuckets, type KeyedTokenBuckets } from '../limits/token-buckets.js'
 import type { MailboxSettings } from '../mailboxes/settings.js'

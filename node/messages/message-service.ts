@@ -3,7 +3,7 @@
  * (mailboxes/home-node.ts), and the relay to other home nodes (relay/relay.ts).
  */
 
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import type { NameLookupResult, StoredCertificate, Timers } from '../../cluster/ports.js'
 import { bytesToHex, equalBytes, hexToBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -28,7 +28,7 @@ import { createSentTimes } from '../relay/sent-times.js'
 import { startSweeping } from '../sweeping.js'
 import { createArrivalHints } from './arrival-hints.js'
 import { countedEnvelopeBytes } from './envelope-size.js'
-import { createMailboxForwarder } from './handing-on.js'
+import { createMailboxForwarder } from './mailbox-forwarding.js'
 import { createMessageRates, enforceRateLimit, type MessageRates } from './message-rates.js'
 
 export interface MessagesDeps {
@@ -154,7 +154,9 @@ export function createMessageService(given: MessagesDeps): MessageService {
     clockDoubt: clock.doubt,
     async take(message, order) {
       const outcome = await acceptMessage({ home, relay, rates, now: clock.now }, message, order)
-      return outcome.outcome === 'conflict' ? outcome : { ...outcome, untilMs: outcome.untilMs + lead() }
+      return outcome.outcome === 'conflict'
+        ? outcome
+        : { ...outcome, untilMs: outcome.untilMs + lead() }
     },
     onStored(listener) {
       onStored = listener

@@ -2,7 +2,7 @@
  * Loop probes are messages from this node to itself. One that returns has crossed the mixnet just as requests and
  * responses do, which shows that others can reach this node. An open socket to the gateway does not show that.
  */
-import type { ClientTransport, Frame } from '../../client/mixnet/carrier.js'
+import type { ClientTransport, Frame } from '../../client/mixnet/transport.js'
 import type { Timers } from '../../cluster/ports.js'
 import { byteKey } from '../limits/byte-key.js'
 

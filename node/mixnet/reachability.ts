@@ -3,14 +3,14 @@
  * come back. The transport's own state only shows when sending probes is pointless.
  */
 
-import type { ServerTransport, TransportState, Frame } from '../../client/mixnet/carrier.js'
+import type { Frame, ServerTransport, TransportState } from '../../client/mixnet/transport.js'
 import type { Timers } from '../../cluster/ports.js'
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import { gatewayOf } from '../../proto/invites/mixnet-address.js'
 import type { Loggers } from '../loggers.js'
 import type { ReachabilitySettings } from '../settings.js'
-import { sanitizeReason } from './carrier-reason.js'
 import { createLoopProbes, type LoopProbeCounts, type LoopProbes } from './loop-probes.js'
+import { sanitizeReason } from './transport-reason.js'
 
 /** The delay before the next probe while none comes back. It doubles with each further probe. */
 const firstRepeatMs = 2_000
@@ -27,7 +27,8 @@ const outageGraceMs = 30_000
 
 const checkingReason = 'checking whether clients can reach this node through the mixnet'
 const probesLostReason = 'the gateway is connected, but messages do not arrive through the mixnet'
-const notListedReason = 'nym-api does not list its gateway right now, so new clients cannot find the node'
+const notListedReason =
+  'nym-api does not list its gateway right now, so new clients cannot find the node'
 
 export interface ReachabilityDeps {
   readonly settings: ReachabilitySettings

@@ -6,9 +6,9 @@
  * A session lasts for a fixed time from its login. The route back to its device may stop working earlier, when the
  * newest reply blocks expire. The device's next request brings new ones, and the session continues.
  */
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import { byteKey } from '../limits/byte-key.js'
-import { type ReplyBlockExpiry, replyBlockExpiry } from './reply-blocks.js'
+import { type ReplyBlockExpiry, replyBlockExpiry } from './reply-block-expiry.js'
 
 /** The most reply blocks that a transport keeps for one sender (docs/protocol/nym.md, "Reply blocks"). */
 const budgetMax = 200
@@ -122,7 +122,9 @@ export class ReplyRoutes {
     const route = this.#liveRoute(senderTag, nowMs)
     if (route === undefined) return
     // Expired reply blocks are useless, although their sender may still count on them.
-    const left = this.#hasValidReplyBlocks(route, nowMs) ? Math.max(replyBlocksKept, route.budget) : 0
+    const left = this.#hasValidReplyBlocks(route, nowMs)
+      ? Math.max(replyBlocksKept, route.budget)
+      : 0
     route.budget = Math.min(budgetMax, left + 1)
     route.reachableUntilSecond = this.#replyBlocksEndSecond(nowMs)
   }

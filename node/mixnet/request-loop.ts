@@ -1,14 +1,14 @@
 /** Passes frames from the transport of one mixnet address to the frame handler, and sends the responses back. */
 import { randomBytes } from 'node:crypto'
 import type {
-  ServerTransport,
   ClientTransport,
+  Frame,
+  SenderTag,
+  ServerTransport,
   TransportEvents,
   TransportState,
   TransportTraffic,
-  Frame,
-  SenderTag,
-} from '../../client/mixnet/carrier.js'
+} from '../../client/mixnet/transport.js'
 import type { Timers } from '../../cluster/ports.js'
 import { countReplyPackets } from '../../proto/requests/reply-packets.js'
 import type { Loggers } from '../loggers.js'
@@ -17,10 +17,10 @@ import type { FrameHandler } from '../requests/handle-frame.js'
 import type { ReachabilitySettings } from '../settings.js'
 import { createDayTraffic } from '../status/day-traffic.js'
 import { createPerSecondCounter } from '../status/per-second-counter.js'
-import { ResponseBacklog } from './answer-queue.js'
 import { Reachability } from './reachability.js'
-import { replyBlockExpiry } from './reply-blocks.js'
+import { replyBlockExpiry } from './reply-block-expiry.js'
 import type { ReplyRoutes } from './reply-routes.js'
+import { ResponseBacklog } from './response-backlog.js'
 
 /** Limits on the frames that are buffered until the node is ready to answer. */
 const earlyFramesMax = 1_024
@@ -182,7 +182,11 @@ export class RequestLoop {
    * Hands a reply to the transport. One that cannot be sent is lost like any packet, and the client repeats its
    * request.
    */
-  async #sendReply(transport: ServerTransport, senderTag: SenderTag, bytes: Uint8Array): Promise<boolean> {
+  async #sendReply(
+    transport: ServerTransport,
+    senderTag: SenderTag,
+    bytes: Uint8Array,
+  ): Promise<boolean> {
     const { tagPrefix, timers, log } = this.#deps
     const packets = countReplyPackets(bytes.length)
     const accepted = transport.reply(senderTag.slice(tagPrefix.length) as SenderTag, bytes)

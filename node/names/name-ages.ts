@@ -37,7 +37,8 @@ export function registrationsSince(
     const { registration } = current.certificate
     if (certifiedAtMs(current) <= sinceMs || registration.sequence === 0) break
     current = names.certificateAt(name, registration.sequence - 1)
-    const isReclaimed = current !== undefined && isFormerOwner(registration, current.certificate.registration)
+    const isReclaimed =
+      current !== undefined && isFormerOwner(registration, current.certificate.registration)
     if (registration.action === 'claim' && !isReclaimed) break
   }
   return found

@@ -207,12 +207,17 @@ function assertHash(computed: Buffer, expected: Uint8Array): void {
   throw new SnapshotError('The file is damaged: its hash does not match.')
 }
 
-function parseRecord(rest: Buffer): { readonly kind: number; readonly bytes: Uint8Array } | undefined {
+function parseRecord(
+  rest: Buffer,
+): { readonly kind: number; readonly bytes: Uint8Array } | undefined {
   if (rest.length < recordHeaderBytes) return undefined
   const kind = rest.readUInt8(0)
   const length = rest.readUInt32BE(1)
   const lengthMax = kind === recordKinds.end ? hashBytes : certifiedManifestBytesMax
   if (length > lengthMax) throw new SnapshotError(`A record of ${length} bytes is too long.`)
   if (rest.length < recordHeaderBytes + length) return undefined
-  return { kind, bytes: new Uint8Array(rest.subarray(recordHeaderBytes, recordHeaderBytes + length)) }
+  return {
+    kind,
+    bytes: new Uint8Array(rest.subarray(recordHeaderBytes, recordHeaderBytes + length)),
+  }
 }

@@ -5,13 +5,13 @@
 import type { Overlay, Timers } from '../../cluster/ports.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { NymNodeList } from '../../proto/members/nym-node-list.js'
-import type { MeasuredNode } from '../../proto/members/quality.js'
+import type { MeasuredNode } from '../../proto/members/quality-report.js'
 import type { NetworkView } from '../../proto/nym-api/documents.js'
 import type { QualityService } from '../quality/quality-service.js'
 import type { Verdict } from '../quality/quality-table.js'
 import { NymNodeLists, type NymNodeListsDeps } from './nym-node-lists.js'
-import { isHealthy, NymNodeMonitor, type NymNodeHealth, unknownHealth } from './nym-node-watch.js'
-import { epochOrigin, type MixnetNode, describeMissingNodes, buildTopology } from './own-mixnet.js'
+import { isHealthy, type NymNodeHealth, NymNodeMonitor, unknownHealth } from './nym-node-monitor.js'
+import { buildTopology, describeMissingNodes, epochOrigin, type MixnetNode } from './topology.js'
 
 /** The interval at which lists are broadcast again, for members that were offline and missed them. */
 const republishMs = 60_000
@@ -97,7 +97,11 @@ export class MixnetService {
       const { fault, ...seen } = this.seen(key)
       return fault !== undefined && !isHealthy(seen)
     })
-    return { nodes: nodes.length, failing: failing.length, missing: describeMissingNodes(this.view()) }
+    return {
+      nodes: nodes.length,
+      failing: failing.length,
+      missing: describeMissingNodes(this.view()),
+    }
   }
 
   /** Resolves when all running checks of nym-nodes have finished. */

@@ -1,5 +1,5 @@
 /** Starts the nym-api server if the operator has enabled it. */
-import type { ListenAddress } from '../../client/platform/files/ports.js'
+import type { ListenAddress } from '../../client/platform/files/listen-address.js'
 import { isLoopback } from '../../proto/basics/loopback.js'
 import { settlesWithin } from '../shutdown.js'
 import type { MixnetService } from './mixnet-service.js'

@@ -4,7 +4,7 @@
  */
 import type { AddressInfo } from 'node:net'
 import fastify from 'fastify'
-import { type ListenAddress, localServerUrl } from '../../client/platform/files/ports.js'
+import { type ListenAddress, localServerUrl } from '../../client/platform/files/listen-address.js'
 import {
   crossOriginHeaders,
   type NetworkView,
@@ -12,8 +12,8 @@ import {
   nymApiDocuments,
   pageNumber,
 } from '../../proto/nym-api/documents.js'
+import { cachedFor } from '../http/cached-for.js'
 import { toHttpPortError } from '../http/port-error.js'
-import { cachedFor } from '../http/remembered.js'
 
 export interface NymApiServer {
   /** The base URL to give to clients. */

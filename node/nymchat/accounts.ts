@@ -2,7 +2,7 @@
  * Handles nymCHAT's actions `register`, `registrationResponse`, `login`, `loginResponse` and `query`. See
  * docs/protocol/nymchat.md, "What servers answer".
  */
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Registration } from '../../proto/names/registration.js'
@@ -17,10 +17,10 @@ import { foundText, nonceText, type Reply, type ReplyContext } from '../../proto
 import { isFalsy, type JsonObject, type JsonValue } from '../../proto/nymchat/json.js'
 import { pointOfPem } from '../../proto/nymchat/public-key.js'
 import { isSignedText, signatureOfHex } from '../../proto/nymchat/signature.js'
-import { type NameDirectory, ownerMayLogIn } from './holders.js'
-import { createPendingChallenges } from './pending.js'
+import { type NameDirectory, ownerMayLogIn } from './name-directory.js'
+import { createPendingChallenges } from './pending-challenges.js'
 import type { NymchatDeps } from './ports.js'
-import { createRegistrar, type RegistrationDraft } from './registering.js'
+import { createRegistrar, type RegistrationDraft } from './registrar.js'
 
 /** The result of handling a frame. */
 export interface NymchatResult {
@@ -33,7 +33,10 @@ export interface NymchatResult {
 }
 
 /** Handles the frames of one action. Anything that it throws is a fault of this node. */
-export type ActionHandler = (fields: JsonObject, senderTag: SenderTag) => NymchatResult | Promise<NymchatResult>
+export type ActionHandler = (
+  fields: JsonObject,
+  senderTag: SenderTag,
+) => NymchatResult | Promise<NymchatResult>
 
 type AccountHandlers = Readonly<
   Record<'register' | 'registrationResponse' | 'login' | 'loginResponse' | 'query', ActionHandler>
@@ -45,7 +48,9 @@ export function createAccountHandlers(deps: NymchatDeps, holders: NameDirectory)
   const { timers, settings, signatures } = deps
   const registrar = createRegistrar(deps)
   const drafts = createPendingChallenges<RegistrationDraft>(settings)
-  const logins = createPendingChallenges<{ readonly name: string; readonly nonce: string }>(settings)
+  const logins = createPendingChallenges<{ readonly name: string; readonly nonce: string }>(
+    settings,
+  )
 
   /**
    * Starts a registration. Only P-256 keys are accepted. The original server accepts others, but clients cannot write
@@ -72,7 +77,10 @@ export function createAccountHandlers(deps: NymchatDeps, holders: NameDirectory)
    * Completes a registration. Like the original server, it discards the draft after a bad signature, but keeps it after
    * a failure.
    */
-  async function registrationResponse(fields: JsonObject, senderTag: SenderTag): Promise<NymchatResult> {
+  async function registrationResponse(
+    fields: JsonObject,
+    senderTag: SenderTag,
+  ): Promise<NymchatResult> {
     const draft = drafts.get(senderTag, timers.now())
     if (draft === undefined) return registrationReply(registrationErrors.nothingPending)
     const { ownerKey } = draft.content
@@ -91,7 +99,8 @@ export function createAccountHandlers(deps: NymchatDeps, holders: NameDirectory)
     const name = fields.get('usernym')
     if (isFalsy(name)) return loginReply(loginErrors.missing)
     const registration = holders.of(name)
-    if (registration === undefined || !ownerMayLogIn(registration)) return loginReply(loginErrors.unknown)
+    if (registration === undefined || !ownerMayLogIn(registration))
+      return loginReply(loginErrors.unknown)
     const nonce = bytesToHex(deps.random(loginNonceBytes))
     logins.set(senderTag, { name: registration.name, nonce }, timers.now())
     return challengeReply('login', nonce)

@@ -5,7 +5,7 @@
  * is gone. So a pushed message stays in its mailbox until another frame arrives from the same tag. A client that
  * returns under another tag gets the message again.
  */
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { acknowledgedMax } from '../../proto/limits.js'
@@ -19,7 +19,7 @@ import {
 import { isSignedText } from '../../proto/nymchat/signature.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 import type { NymchatDeps, WaitingMessage } from './ports.js'
-import { NymchatRoutes, type NymchatRoute } from './routes.js'
+import { type NymchatRoute, NymchatRoutes } from './routes.js'
 
 /** The number of directly pushed messages that are remembered to recognise repeats. They are in no mailbox here. */
 const directPushesMax = 8_192

@@ -1,16 +1,16 @@
 /** Wires up the nymCHAT server with this node's mailboxes, consensus driver and transport. */
 import { randomBytes } from 'node:crypto'
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import type { Driver, StoredCertificate, Timers } from '../../cluster/ports.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import { nodeSignatures, cacheP256Point } from '../keys/signatures.js'
+import { cacheP256Point, nodeSignatures } from '../keys/signatures.js'
 import type { Loggers } from '../loggers.js'
 import type { Federation } from '../membership/federation.js'
 import type { MessageService } from '../messages/message-service.js'
-import type { ReplyBlockExpiry } from '../mixnet/reply-blocks.js'
+import type { ReplyBlockExpiry } from '../mixnet/reply-block-expiry.js'
 import { defaultNymchatSettings, type NymchatMailbox } from './ports.js'
+import { createProofOfWorkSolver } from './proof-of-work.js'
 import { createNymchatServer, type NymchatServer } from './server.js'
-import { createProofOfWorkSolver } from './work.js'
 
 export interface NymchatServiceDeps {
   readonly federation: Federation

@@ -1,11 +1,11 @@
 /** The interfaces through which the nymCHAT server uses the rest of the node, and its settings. */
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import type { Driver, StoredCertificate, Timers } from '../../cluster/ports.js'
 import { nymchatConfirmMs } from '../../proto/limits.js'
 import type { ProofOfWorkInput } from '../../proto/names/proof-of-work.js'
 import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
 import type { Federation } from '../membership/federation.js'
-import type { ReplyBlockExpiry } from '../mixnet/reply-blocks.js'
+import type { ReplyBlockExpiry } from '../mixnet/reply-block-expiry.js'
 
 /** A message to be stored in a mailbox here or relayed to a home node. */
 export interface NymchatEnvelope {

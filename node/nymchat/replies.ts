@@ -2,7 +2,7 @@
  * Signs and sends the server's replies. A signature covers only the content, and most contents recur, so signatures are
  * cached.
  */
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import { type Reply, replyText } from '../../proto/nymchat/frames.js'
 import { signText } from '../../proto/nymchat/signature.js'
 import { RecentEntries } from '../limits/recent-entries.js'

@@ -3,10 +3,10 @@
  * successful registration or login sets a route. A `send` does not, because it proves who wrote the message, not who
  * transmitted it (docs/protocol/nymchat.md, "A node as server").
  */
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RecentEntries } from '../limits/recent-entries.js'
-import { type ReplyBlockExpiry, replyBlockExpiry } from '../mixnet/reply-blocks.js'
+import { type ReplyBlockExpiry, replyBlockExpiry } from '../mixnet/reply-block-expiry.js'
 
 /** The maximum number of names for one sender tag. A user may switch between a few accounts, but not more. */
 const namesPerTagMax = 8
@@ -45,7 +45,14 @@ export class NymchatRoutes {
     const before = this.#byName.get(name)
     if (before?.senderTag === senderTag && equalBytes(before.ownerKey, ownerKey)) return before
     const reachableUntilMs = this.#replyBlocksEndMs(nowMs)
-    const route: NymchatRoute = { name, ownerKey, senderTag, reachableUntilMs, place: 0, pushed: [] }
+    const route: NymchatRoute = {
+      name,
+      ownerKey,
+      senderTag,
+      reachableUntilMs,
+      place: 0,
+      pushed: [],
+    }
     this.#byName.set(name, route)
     const others = (this.#byTag.get(senderTag) ?? []).filter((one) => one !== name)
     for (const one of others.splice(0, others.length + 1 - namesPerTagMax)) {

@@ -2,7 +2,7 @@
  * Keeps a queue for each sender, so that its frames are handled one at a time in the order of arrival, and no sender
  * waits for another. Frames beyond the limits are dropped.
  */
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import type { NymchatSettings } from './ports.js'
 
 interface Queue {

@@ -2,19 +2,19 @@
  * The nymCHAT server: takes frames from clients, and sends replies and pushed messages. No frame can make it throw; any
  * thrown error is a fault of the node. See docs/protocol/nymchat.md, "A node as server".
  */
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import { RefusedError } from '../../proto/errors.js'
 import { nymchatFrameBytesMax } from '../../proto/limits.js'
 import { type JsonObject, parseJsonObject } from '../../proto/nymchat/json.js'
 import { textOf } from '../../proto/nymchat/text.js'
 import { type ActionHandler, createAccountHandlers } from './accounts.js'
 import { NymchatDelivery } from './delivery.js'
-import { createNameDirectory } from './holders.js'
+import { createNameDirectory } from './name-directory.js'
 import type { NymchatDeps } from './ports.js'
 import { createReplySender } from './replies.js'
+import { createSendHandler } from './send-action.js'
 import { createSenderQueues } from './sender-queues.js'
-import { createSendHandler } from './sending.js'
-import { withVerificationCache } from './verifying-once.js'
+import { withVerificationCache } from './verification-cache.js'
 
 export interface NymchatCounts {
   /** The number of frames that had a sender tag and were processed. */

@@ -1,7 +1,7 @@
 /** The worker thread that computes proofs of work, one after the other. */
 import { parentPort } from 'node:worker_threads'
 import { findWork } from '../../proto/names/proof-of-work.js'
-import type { ProofOfWorkResult, ProofOfWorkRequest } from './work-messages.js'
+import type { ProofOfWorkRequest, ProofOfWorkResult } from './proof-of-work-messages.js'
 
 const port = parentPort
 if (port === null) throw new Error('This is a worker')

@@ -16,7 +16,10 @@ export type OperatorArguments = Readonly<Record<string, unknown>>
  * operator.
  */
 export type OperatorHandler =
-  | { readonly kind: 'json'; readonly answer: (args: OperatorArguments) => object | Promise<object> }
+  | {
+      readonly kind: 'json'
+      readonly answer: (args: OperatorArguments) => object | Promise<object>
+    }
   /** A streaming handler, which yields progress and finally the result. It is stopped if the operator disconnects. */
   | { readonly kind: 'lines'; readonly answer: (args: OperatorArguments) => AsyncIterable<object> }
   | { readonly kind: 'bytes'; readonly answer: (args: OperatorArguments) => Iterable<Uint8Array> }
@@ -77,7 +80,11 @@ function readLine(socket: Socket, onLine: (line: string) => void): void {
   socket.on('data', onData)
 }
 
-async function handleRequest(deps: OperatorServerDeps, socket: Socket, line: string): Promise<void> {
+async function handleRequest(
+  deps: OperatorServerDeps,
+  socket: Socket,
+  line: string,
+): Promise<void> {
   const args = parseRequest(line)
   const ask = typeof args.ask === 'string' ? args.ask : ''
   const handler = deps.answers.get(ask)
@@ -89,7 +96,10 @@ async function handleRequest(deps: OperatorServerDeps, socket: Socket, line: str
   await pipeline(Readable.from(responseLines(handler, args), { objectMode: false }), socket)
 }
 
-async function* responseLines(handler: OperatorHandler | undefined, args: OperatorArguments): AsyncGenerator<string> {
+async function* responseLines(
+  handler: OperatorHandler | undefined,
+  args: OperatorArguments,
+): AsyncGenerator<string> {
   try {
     if (handler === undefined)
       throw new OperatorError(

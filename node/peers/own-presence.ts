@@ -53,7 +53,8 @@ export function createOwnPresence(deps: OwnPresenceDeps): OwnPresence {
     const nowMs = deps.clock()
     const ageMs = last === undefined ? Number.POSITIVE_INFINITY : nowMs - last.issuedAtMs
     const isFresh = ageMs >= 0 && ageMs < presenceIntervalMs
-    if (last === undefined || !isFresh || !isSame(last, urgentFieldsOf(deps))) last = sign(deps, nowMs)
+    if (last === undefined || !isFresh || !isSame(last, urgentFieldsOf(deps)))
+      last = sign(deps, nowMs)
     return last
   }
 }

@@ -1,7 +1,7 @@
 /** Reads the peer id of a multiaddr. This is separate from multiaddrs.ts, because libp2p's key code is slow to load. */
 import { peerIdFromString } from '@libp2p/peer-id'
 import type { KnownNode } from '../../cluster/overlay/options.js'
-import { parseMultiaddr, expectTcpMultiaddr, MultiaddrError } from './multiaddrs.js'
+import { expectTcpMultiaddr, MultiaddrError, parseMultiaddr } from './multiaddrs.js'
 
 /**
  * Returns the node that a multiaddr names. The address must end with `/p2p/` and a peer id.

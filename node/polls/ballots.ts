@@ -9,16 +9,16 @@ import { RefusedError } from '../../proto/errors.js'
 import {
   type Ballot,
   ballotId,
+  ballotListSigningBytes,
   decodeBallot,
   encodeBallot,
-  ballotListSigningBytes,
   receiptSigningBytes,
 } from '../../proto/polls/ballot.js'
 import { type CheckSigners, isValidBallot } from '../../proto/polls/poll-checks.js'
-import { pollEndMs, type PollFile } from '../../proto/polls/poll-file.js'
+import { type PollFile, pollEndMs } from '../../proto/polls/poll-file.js'
 import type { BallotPage, CastBallotBody, ReadBallotsBody } from '../../proto/requests/polls.js'
 import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
-import type { LazyDatabase } from '../store/late-tables.js'
+import type { LazyDatabase } from '../store/lazy-database.js'
 import { type KnownPolls, noBallotError, pollOverError } from './known-polls.js'
 
 /**
@@ -102,7 +102,8 @@ export class Ballots {
     const { tables, polls } = this.#deps
     const { file, held } = polls.requireFile(fileHash)
     const { head } = file
-    if (head.kind === 'pass') throw noBallotError('Passes are not counted: there are no votes here.')
+    if (head.kind === 'pass')
+      throw noBallotError('Passes are not counted: there are no votes here.')
     if (held === undefined && nowMs < pollEndMs(head)) {
       throw noBallotError(
         `People can vote until the end of ${formatDay(head.lastDay)} (UTC). The votes can be counted after that.`,

@@ -1,5 +1,5 @@
 /** The database of polls and passes. It is separate from those of names and messages. */
-import { type LazyDatabaseSchema, openLazyDatabase } from '../store/late-tables.js'
+import { type LazyDatabaseSchema, openLazyDatabase } from '../store/lazy-database.js'
 
 /**
  * Released migrations are never edited; new ones are appended. The tables:

@@ -13,8 +13,8 @@ import {
 } from '../../proto/polls/poll-file.js'
 import { byteKey } from '../limits/byte-key.js'
 import { RecentEntries } from '../limits/recent-entries.js'
-import type { LazyDatabase } from '../store/late-tables.js'
-import { splitKeys } from './own-keys.js'
+import type { LazyDatabase } from '../store/lazy-database.js'
+import { splitKeys } from './poll-keys.js'
 
 /** The number of decoded poll files that are cached. The file of a pass has up to 64 KB. */
 const cachedFilesMax = 16

@@ -4,7 +4,7 @@
  */
 
 import { setImmediate as othersFirst } from 'node:timers/promises'
-import { loadBlsVerifier } from '../../client/platform/native/signer-check.js'
+import { loadBlsVerifier } from '../../client/platform/native/bls-verifier.js'
 import type { Timers } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { dayMs, dayOf, formatDay } from '../../proto/basics/days.js'
@@ -22,9 +22,9 @@ import {
 import type {
   BallotPage,
   CastBallotBody,
-  RequestTicketBody,
   OpenPollBody,
   ReadBallotsBody,
+  RequestTicketBody,
   SignTicketBody,
 } from '../../proto/requests/polls.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
@@ -32,13 +32,13 @@ import { monthOf } from '../limits/months.js'
 import type { Loggers } from '../loggers.js'
 import type { Federation } from '../membership/federation.js'
 import type { CertifiedNames, NameAges } from '../names/name-ages.js'
-import { LazyDatabase } from '../store/late-tables.js'
+import { LazyDatabase } from '../store/lazy-database.js'
 import { startSweeping } from '../sweeping.js'
 import { Ballots } from './ballots.js'
 import { pollAheadDaysMax, pollSchema } from './database.js'
-import { PollSweeper, pollRetentionDays } from './ended.js'
 import { KnownPolls, noBallotError, pollOverError } from './known-polls.js'
-import { areSameKeys, joinKeys, PollKeys } from './own-keys.js'
+import { areSameKeys, joinKeys, PollKeys } from './poll-keys.js'
+import { PollSweeper, pollRetentionDays } from './poll-sweeper.js'
 import { firstAllowedPollDay, Tickets } from './tickets.js'
 
 /**
@@ -245,7 +245,9 @@ export class Polls {
    */
   #assertSpace(): void {
     if (this.#tables.count('SELECT count(*) AS count FROM polls') < pollsMax) return
-    throw noBallotError('This node has no space for more polls. Try again when some of them are over.')
+    throw noBallotError(
+      'This node has no space for more polls. Try again when some of them are over.',
+    )
   }
 
   #insert(head: PollHead, keys: readonly PollKey[], createdAtMs: number): void {

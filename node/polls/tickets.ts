@@ -10,22 +10,33 @@ import { RefusedError } from '../../proto/errors.js'
 import { loginKeys, type Registration } from '../../proto/names/registration.js'
 import { type BlindSigner, expectBlinded, signBlinded } from '../../proto/polls/blind-signatures.js'
 import {
-  type TicketRequest,
-  isAcknowledgedByQuorum,
+  keysPerMember,
+  lastEligibleDay,
+  type PollHead,
+  pollEndMs,
+} from '../../proto/polls/poll-file.js'
+import {
   type AcknowledgingMembers,
+  isAcknowledgedByQuorum,
+  type TicketRequest,
   ticketAckSigningBytes,
-} from '../../proto/polls/drawing.js'
-import { pollEndMs, keysPerMember, lastEligibleDay, type PollHead } from '../../proto/polls/poll-file.js'
+} from '../../proto/polls/ticket-request.js'
 import {
   type RequestTicketBody,
-  ticketRequestSigningBytes,
   type SignTicketBody,
+  ticketRequestSigningBytes,
 } from '../../proto/requests/polls.js'
 import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
 import type { CertifiedNames, NameAges } from '../names/name-ages.js'
-import type { LazyDatabase } from '../store/late-tables.js'
-import { daysOver, type KnownPoll, type KnownPolls, noBallotError, pollOverError } from './known-polls.js'
-import type { PollKeys } from './own-keys.js'
+import type { LazyDatabase } from '../store/lazy-database.js'
+import {
+  daysOver,
+  type KnownPoll,
+  type KnownPolls,
+  noBallotError,
+  pollOverError,
+} from './known-polls.js'
+import type { PollKeys } from './poll-keys.js'
 
 export interface TicketsDeps {
   readonly tables: LazyDatabase
@@ -174,7 +185,9 @@ export class Tickets {
    */
   #assertNotBeforeRestore({ firstDay }: PollHead): void {
     if (firstDay >= firstAllowedPollDay(this.#deps.tables)) return
-    throw noBallotError('This node was restored from a backup and cannot give ballots for this poll.')
+    throw noBallotError(
+      'This node was restored from a backup and cannot give ballots for this poll.',
+    )
   }
 }
 

@@ -7,7 +7,7 @@ import { RefusedError } from '../../proto/errors.js'
 import type { MailboxDatabase } from '../mailboxes/database.js'
 import { roundUpToDay } from '../mailboxes/message-traces.js'
 import { withStoreFault } from '../store/fault.js'
-import { tokenKey, openAddress, sealAddress } from './sealed-addresses.js'
+import { openAddress, sealAddress, tokenKey } from './sealed-addresses.js'
 import type { PushSettings } from './settings.js'
 
 /** The retry delay when the store is full. Space is freed only when addresses expire or turn out to be invalid. */
@@ -65,7 +65,10 @@ export class PushAddresses {
   /** Records that the push service has accepted a notification for this token's address. */
   async prove(token: Uint8Array): Promise<void> {
     const key = tokenKey(token)
-    if (withStoreFault('Push addresses cannot be read', () => this.#statements.isProven.get(key)) !== 0)
+    if (
+      withStoreFault('Push addresses cannot be read', () => this.#statements.isProven.get(key)) !==
+      0
+    )
       return
     await this.#database.write(() => this.#statements.prove.run(key))
   }

@@ -4,8 +4,8 @@
  */
 import { request as requestByHttp } from 'node:http'
 import { request as requestByHttps } from 'node:https'
+import { classifyPushAddress, createPublicLookup } from './allowed-addresses.js'
 import type { PushKey } from './push-key.js'
-import { createPublicLookup, classifyPushAddress } from './push-services.js'
 
 /** The operator's configuration for sending push notifications. */
 export interface PushConfig {

@@ -3,10 +3,10 @@
  * and round-trip time. The request is one that clients send too.
  */
 import { randomBytes } from 'node:crypto'
-import type { ClientTransport } from '../../client/mixnet/carrier.js'
+import type { ClientTransport } from '../../client/mixnet/transport.js'
 import type { Timers } from '../../cluster/ports.js'
 import { requestIdBytes } from '../../proto/limits.js'
-import type { MeasuredNode } from '../../proto/members/quality.js'
+import type { MeasuredNode } from '../../proto/members/quality-report.js'
 import { encodeRequest, requestIdOfResponse } from '../../proto/requests/requests.js'
 import { byteKey } from '../limits/byte-key.js'
 
@@ -76,7 +76,10 @@ export function createMixnetProbes(deps: MixnetProbesDeps): MixnetProbes {
     return members.get(byteKey(nodeKey))?.questions.at(-1)?.askedMs ?? startedMs - probeIntervalMs
   }
 
-  function sendProbe(transport: Pick<ClientTransport, 'send'>, { nodeKey, mixnetAddress }: ProbedMember): void {
+  function sendProbe(
+    transport: Pick<ClientTransport, 'send'>,
+    { nodeKey, mixnetAddress }: ProbedMember,
+  ): void {
     const id = randomBytes(requestIdBytes)
     const probe: Probe = { askedMs: elapsedMs(), roundTripMs: undefined }
     const key = byteKey(nodeKey)

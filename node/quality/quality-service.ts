@@ -4,7 +4,7 @@
  */
 import type { Overlay, Timers } from '../../cluster/ports.js'
 import { compareBytes } from '../../proto/basics/bytes.js'
-import { type MeasuredNode, signQualityReport } from '../../proto/members/quality.js'
+import { type MeasuredNode, signQualityReport } from '../../proto/members/quality-report.js'
 import type { Federation } from '../membership/federation.js'
 import { ownMemberEntry } from '../membership/federation.js'
 import { createMixnetProbes, type MixnetProbesDeps } from './mixnet-probes.js'
@@ -16,9 +16,7 @@ const reportMsMin = 11_000
 /** The delay before the first report. It is short, so that a new node shows up soon. */
 const firstReportMs = 30_000
 
-export interface QualityServiceDeps
-  extends MixnetProbesDeps,
-    Pick<QualityTableDeps, 'signatures'> {
+export interface QualityServiceDeps extends MixnetProbesDeps, Pick<QualityTableDeps, 'signatures'> {
   readonly federation: Federation
   readonly overlay: Pick<Overlay, 'broadcast'>
   readonly timers: Timers

@@ -5,7 +5,7 @@
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { catchRefusal } from '../../proto/errors.js'
 import type { Manifest } from '../../proto/members/manifest.js'
-import { type QualityReport, verifyQualityReport } from '../../proto/members/quality.js'
+import { type QualityReport, verifyQualityReport } from '../../proto/members/quality-report.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
 
 /** The maximum age of a report. One from a node that has fallen silent says nothing about the present. */

@@ -8,8 +8,8 @@ import type { DeliveryState } from '../../proto/requests/messages.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
 import type { MailboxDatabase } from '../mailboxes/database.js'
+import { isWithinFairShare } from '../mailboxes/fair-share.js'
 import { messageKey, roundUpToHour } from '../mailboxes/message-traces.js'
-import { isWithinFairShare } from '../mailboxes/shared-room.js'
 import { withStoreFault } from '../store/fault.js'
 import type { RelayCounts } from './relay-port.js'
 
@@ -262,7 +262,12 @@ export class Outbox {
     const isWithin =
       usage.messages < recipientMessagesMax &&
       usage.bytes + bytes <= recipientBytesMax &&
-      isWithinFairShare({ max: messagesMax, taken: total.messages, own: usage.messages, more: 1 }) &&
+      isWithinFairShare({
+        max: messagesMax,
+        taken: total.messages,
+        own: usage.messages,
+        more: 1,
+      }) &&
       isWithinFairShare({ max: bytesMax, taken: total.bytes, own: usage.bytes, more: bytes })
     if (isWithin) return
     const reason = `Too many messages are waiting for ${recipient}, whose home nodes cannot be reached.`

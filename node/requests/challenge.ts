@@ -4,7 +4,7 @@
  * docs/protocol/requests.md, "Challenges".
  */
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto'
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Purpose } from '../../proto/requests/requests.js'
 
@@ -59,7 +59,8 @@ export function createChallenges(validMs: number): Challenges {
       }
       const view = new DataView(challenge.buffer, challenge.byteOffset)
       const stamp = Number(view.getBigUint64(0))
-      if (nowMs - stamp / stampsPerMs > validMs) throw badChallengeError('The challenge has expired.')
+      if (nowMs - stamp / stampsPerMs > validMs)
+        throw badChallengeError('The challenge has expired.')
       return stamp
     },
   }

@@ -1,6 +1,6 @@
 /** The types and helpers that all request handlers share. */
 
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import type { NameLookupResult, StoredCertificate } from '../../cluster/ports.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Presence } from '../../proto/members/presence.js'
@@ -8,20 +8,20 @@ import type { Certificate } from '../../proto/names/certificate.js'
 import { loginKeys } from '../../proto/names/registration.js'
 import type { RequestBody, ResponseBody } from '../../proto/requests/requests.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
-import type { BlobService } from '../blobs/shelf-service.js'
+import type { BlobService } from '../blobs/blob-service.js'
 import type { Invitations } from '../invitations/invitations.js'
 import { includesDevice } from '../mailboxes/key-packages.js'
 import type { Federation } from '../membership/federation.js'
 import type { MessageService } from '../messages/message-service.js'
-import type { ResponseBacklog } from '../mixnet/answer-queue.js'
 import type { ReplyRoutes, Session } from '../mixnet/reply-routes.js'
+import type { ResponseBacklog } from '../mixnet/response-backlog.js'
 import type { NameAges } from '../names/name-ages.js'
 import type { Polls } from '../polls/polls.js'
-import type { PushNotificationService } from '../push/ring-service.js'
+import type { PushNotificationService } from '../push/push-notification-service.js'
 import type { NodeSettings } from '../settings.js'
 import type { Challenges } from './challenge.js'
 import type { PendingRegistrations } from './pending-registrations.js'
-import type { UsedChallenges } from './taken-challenges.js'
+import type { UsedChallenges } from './used-challenges.js'
 
 /** One of this node's mixnet addresses, at which requests arrive. */
 export interface MixnetEndpoint {

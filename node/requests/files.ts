@@ -50,7 +50,8 @@ export const answerTakePiece: Handler<'take-piece'> = ({ shelf }, { entrance }, 
     )
   }
   const chunk = shelf.take(body.fileId, body.number)
-  if (chunk === undefined || chunk.length <= body.bytesMax) return { kind: 'take-piece', piece: chunk }
+  if (chunk === undefined || chunk.length <= body.bytesMax)
+    return { kind: 'take-piece', piece: chunk }
   throw new RefusedError('oversized', `The piece has ${chunk.length} bytes: ask for as many.`)
 }
 

@@ -7,7 +7,7 @@
  *
  * Refusals of every request: `malformed`, `oversized`, `invalid-name`, `rate-limited`, `stopping-down`.
  */
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import { RefusedError } from '../../proto/errors.js'
 import { replyBlocksKept, requestBytesMax } from '../../proto/limits.js'
 import {
@@ -20,9 +20,8 @@ import {
   refusalOf,
   requestIdOf,
 } from '../../proto/requests/requests.js'
-import { ResponseCache } from './answered.js'
-import { answerContactWords } from './contact-words.js'
-import type { RequestContext, MixnetEndpoint, Handler, HandlerDeps } from './context.js'
+import { answerContactWords } from './contact-tokens.js'
+import type { Handler, HandlerDeps, MixnetEndpoint, RequestContext } from './context.js'
 import { answerShelfState, answerShelve, answerTakePiece } from './files.js'
 import { answerChallenge, answerHello, answerPresence } from './hello.js'
 import { answerLeaveInvitations, answerVouch } from './invitations.js'
@@ -38,9 +37,10 @@ import {
   answerReadPoll,
   answerSignTicket,
 } from './polls.js'
+import { answerLeavePushAddress, answerLeaveRingNumber, answerRingKey } from './push.js'
 import { createRateLimits, type RateLimits } from './rate-limits.js'
 import { answerRegister } from './register.js'
-import { answerLeavePushAddress, answerLeaveRingNumber, answerRingKey } from './rings.js'
+import { ResponseCache } from './response-cache.js'
 import { answerSend, answerStatus } from './send.js'
 import { answerLogin, answerLogout, answerPing } from './session.js'
 
@@ -263,7 +263,11 @@ export class FrameHandler {
 
   #answerRequest({ id, body }: Request, frame: IncomingFrame): Promise<Uint8Array> | Uint8Array {
     const { senderTag, entrance, nowMs } = frame
-    this.#deps.routes.recordRequest(senderTag, isSessionRequest[body.kind] ? replyBlocksKept : 0, nowMs)
+    this.#deps.routes.recordRequest(
+      senderTag,
+      isSessionRequest[body.kind] ? replyBlocksKept : 0,
+      nowMs,
+    )
     const earlier = this.#responseCache.get(senderTag, id, nowMs)
     if (earlier !== undefined) {
       this.#counts.repeats += 1

@@ -8,7 +8,7 @@
  * Refusals: `not-invited`, `busy`. LeaveInvitations also has `no-session`, `not-home`, `not-ready`.
  */
 
-import { notInvited } from '../../cluster/rules/vouching.js'
+import { notInvited } from '../../cluster/rules/voucher-validity.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { describeReason } from '../../proto/reasons.js'
@@ -39,7 +39,11 @@ export const answerLeaveInvitations: Handler<'leave-invitations'> = (deps, reque
     throw notInvited(describeReason({ code: 'inviter-too-new' }))
   }
   const { members } = federation.current
-  assertIsCountingNode({ names, members, nodeKey: federation.nodeKey.publicKey }, name, request.nowMs)
+  assertIsCountingNode(
+    { names, members, nodeKey: federation.nodeKey.publicKey },
+    name,
+    request.nowMs,
+  )
   return { kind: 'leave-invitations', left: invitations.leave(name, hashes, request.nowMs) }
 }
 

@@ -15,11 +15,15 @@ import { loginKeys } from '../../proto/names/registration.js'
 import { notHomeError } from '../mailboxes/home-node.js'
 import { includesDevice } from '../mailboxes/key-packages.js'
 import { enforceRateLimit } from '../messages/message-rates.js'
-import { requireSession, type Handler } from './context.js'
+import { type Handler, requireSession } from './context.js'
 
 const notHomeReason = 'The key packages of this name are at its home nodes.'
 
-export const answerPublishKeyPackages: Handler<'publish-key-packages'> = async (deps, request, body) => {
+export const answerPublishKeyPackages: Handler<'publish-key-packages'> = async (
+  deps,
+  request,
+  body,
+) => {
   const { name, device } = requireSession(deps, request)
   const { home, mailboxes, date } = deps.messages
   if (!home.isHomeOf(home.registration(name))) throw notHomeError(notHomeReason)
@@ -31,7 +35,11 @@ export const answerPublishKeyPackages: Handler<'publish-key-packages'> = async (
  * Hands out key packages. After too many requests for a name, it hands out only last-resort ones, so that an attacker
  * cannot use up the others.
  */
-export const answerTakeKeyPackage: Handler<'take-key-package'> = async (deps, request, { name, device }) => {
+export const answerTakeKeyPackage: Handler<'take-key-package'> = async (
+  deps,
+  request,
+  { name, device },
+) => {
   const { home, mailboxes, rates, date } = deps.messages
   const { senderTag, nowMs } = request
   enforceRateLimit(rates.packagesOfSender, senderTag, nowMs, 'Too many requests for key packages.')

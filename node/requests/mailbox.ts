@@ -6,7 +6,7 @@
  *
  * Refusals: `no-session` for both, and `busy` for Acknowledge.
  */
-import { requireSession, type Handler } from './context.js'
+import { type Handler, requireSession } from './context.js'
 
 export const answerFetch: Handler<'fetch'> = async (deps, request, { after, bytesMax }) => {
   const { name, device } = requireSession(deps, request)

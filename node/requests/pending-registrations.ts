@@ -3,7 +3,7 @@
  * wait for them. After a timeout, a request is answered with `pending`. The certificate is then pushed by reply block
  * once it exists, and repeating the request at any node returns it too (docs/protocol/requests.md, "Names").
  */
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import type { ClaimOutcome, Driver, Timers } from '../../cluster/ports.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Voucher } from '../../proto/members/voucher.js'
@@ -11,7 +11,7 @@ import type { Registration } from '../../proto/names/registration.js'
 import type { RegisterOutcome, ResponseBody } from '../../proto/requests/requests.js'
 import { type Verified, verified } from '../../proto/signatures/signatures.js'
 import { byteKey } from '../limits/byte-key.js'
-import type { ReplyBlockExpiry } from '../mixnet/reply-blocks.js'
+import type { ReplyBlockExpiry } from '../mixnet/reply-block-expiry.js'
 
 /** The most sender tags to which one registration's certificate is pushed later. Its owner uses only a few. */
 const notifiedLaterMax = 8
@@ -64,7 +64,11 @@ export function createPendingRegistrations(deps: PendingRegistrationsDeps): Pend
   const { driver, timers, replyBlocksEndMs, pendingMs, undecidedMax, push } = deps
   const claims = new Map<string, PendingClaim>()
 
-  function onAnswer(key: string, { askers, notifiedLater }: PendingClaim, answer: ClaimOutcome): void {
+  function onAnswer(
+    key: string,
+    { askers, notifiedLater }: PendingClaim,
+    answer: ClaimOutcome,
+  ): void {
     claims.delete(key)
     for (const waiter of askers) {
       waiter.cancelTimer()

@@ -14,7 +14,7 @@
  */
 import { randomInt } from 'node:crypto'
 import { RefusedError } from '../../proto/errors.js'
-import type { MixnetEndpoint, Handler } from './context.js'
+import type { Handler, MixnetEndpoint } from './context.js'
 
 export const answerOpenPoll: Handler<'open-poll'> = async ({ polls }, { nowMs }, body) => ({
   kind: 'open-poll',

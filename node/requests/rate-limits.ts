@@ -1,7 +1,7 @@
 /**
  * Rate limits on requests, for each sender and for the whole node. The `rate-limited` refusals are rate-limited too.
  */
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import { createKeyedTokenBuckets, createTokenBucket } from '../limits/token-buckets.js'
 import type { NodeSettings } from '../settings.js'
 

@@ -8,13 +8,17 @@
  * `insufficient-work`, `invalid-name`, `invalid-registration`, `not-owner`, `bad-signature`, `quarantined`,
  * `not-ready`, `busy`. If names are by invitation, also `not-invited`, and `invalid-registration` without a voucher.
  */
-import { expectLiveEpoch, expectValidRegistration, isFormerOwner } from '../../cluster/rules/validity.js'
+import {
+  expectLiveEpoch,
+  expectValidRegistration,
+  isFormerOwner,
+} from '../../cluster/rules/validity.js'
 import {
   expectVoucher,
   expectVoucherDay,
   notInvited,
   voucherDays,
-} from '../../cluster/rules/vouching.js'
+} from '../../cluster/rules/voucher-validity.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { expectFederation, manifestOf } from '../../proto/members/manifest.js'
@@ -24,7 +28,7 @@ import type { Registration } from '../../proto/names/registration.js'
 import { registerSigningBytes } from '../../proto/requests/requests.js'
 import type { Signatures, Verified } from '../../proto/signatures/signatures.js'
 import type { NodeSettings } from '../settings.js'
-import type { RequestContext, BodyOf, Handler, HandlerDeps } from './context.js'
+import type { BodyOf, Handler, HandlerDeps, RequestContext } from './context.js'
 
 /**
  * Checks a registration, cheap checks first and signatures last, and submits it. One whose slot is already certified is
@@ -37,7 +41,8 @@ export const answerRegister: Handler<'register'> = async (deps, request, body) =
   const newest = deps.names.newest(registration.name)?.certificate
   if (newest !== undefined && newest.registration.sequence >= registration.sequence) {
     const decided = deps.names.certificateAt(registration.name, registration.sequence)
-    if (decided !== undefined) return { kind: 'register', ...registerOutcomeOf(registration, decided) }
+    if (decided !== undefined)
+      return { kind: 'register', ...registerOutcomeOf(registration, decided) }
   }
   assertSlotUndecided(registration, newest?.registration)
   const isNext = newest?.registration.sequence === registration.sequence - 1

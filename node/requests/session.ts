@@ -14,7 +14,7 @@ import { RefusedError } from '../../proto/errors.js'
 import { replyBlocksKept } from '../../proto/limits.js'
 import { loginKeys } from '../../proto/names/registration.js'
 import { type DeviceProof, sessionSigningBytes } from '../../proto/requests/requests.js'
-import { type RequestContext, requireNameInUse, type Handler, type HandlerDeps } from './context.js'
+import { type Handler, type HandlerDeps, type RequestContext, requireNameInUse } from './context.js'
 
 export const answerLogin: Handler<'login'> = async (deps, request, body) => {
   const stamp = authenticateDevice(deps, request, 'login', body)

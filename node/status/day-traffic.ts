@@ -1,5 +1,5 @@
 /** Counts the bytes sent to and received from the gateway in the last 24 hours, in hourly buckets. */
-import type { TransportTraffic } from '../../client/mixnet/carrier.js'
+import type { TransportTraffic } from '../../client/mixnet/transport.js'
 
 const hourMs = 3_600_000
 const hoursMax = 24
@@ -46,7 +46,8 @@ export function createDayTraffic(elapsedMs: () => number): DayTraffic {
     },
     get total() {
       currentBucket()
-      const sum = (bytes: (hour: HourBucket) => number) => hours.reduce((all, one) => all + bytes(one), 0)
+      const sum = (bytes: (hour: HourBucket) => number) =>
+        hours.reduce((all, one) => all + bytes(one), 0)
       return {
         sentBytes: sum((one) => one.sentBytes),
         receivedBytes: sum((one) => one.receivedBytes),

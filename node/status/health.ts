@@ -1,7 +1,7 @@
 /**
  * Decides whether a node can serve clients and other members. An unreachable node is unhealthy, even if all else works.
  */
-import type { TransportState } from '../../client/mixnet/carrier.js'
+import type { TransportState } from '../../client/mixnet/transport.js'
 import type { NodeState } from '../../proto/members/presence.js'
 
 /**

@@ -1,14 +1,17 @@
 /** Collects the status of a node for its operator. */
-import type { TransportState, TransportTraffic } from '../../client/mixnet/carrier.js'
+import type { TransportState, TransportTraffic } from '../../client/mixnet/transport.js'
 import type { Driver, VotingKeys } from '../../cluster/ports.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { gatewayOf } from '../../proto/invites/mixnet-address.js'
 import type { NodeState } from '../../proto/members/presence.js'
-import { type FormerAddressStatus, formerAddressStatuses } from '../addresses/former-status.js'
+import {
+  type FormerAddressStatus,
+  formerAddressStatuses,
+} from '../addresses/former-address-status.js'
 import type { MixnetAddresses } from '../addresses/mixnet-addresses.js'
-import type { ReplySender } from '../addresses/reply-address.js'
-import type { BlobCounts } from '../blobs/shelf.js'
-import type { BlobService } from '../blobs/shelf-service.js'
+import type { ReplySender } from '../addresses/reply-sender.js'
+import type { BlobService } from '../blobs/blob-service.js'
+import type { BlobCounts } from '../blobs/blob-store.js'
 import type { InvitationCounts, Invitations } from '../invitations/invitations.js'
 import { type Federation, ownMemberEntry, votingKeyFault } from '../membership/federation.js'
 import type { MessageCounts, MessageService } from '../messages/message-service.js'
@@ -17,15 +20,15 @@ import type { MixnetService, MixnetSummary } from '../nym-api/mixnet-service.js'
 import type { DeferredOverlay } from '../peers/peering.js'
 import type { Presences } from '../peers/presences.js'
 import type { PollCounts, Polls } from '../polls/polls.js'
-import type { RingCounts, PushNotificationService } from '../push/ring-service.js'
+import type { PushNotificationService, RingCounts } from '../push/push-notification-service.js'
 import type { FrameCounts, FrameHandler } from '../requests/handle-frame.js'
 import type { Store } from '../store/store.js'
 import { programVersion } from '../version.js'
 import { describeEpochChange } from './epoch-report.js'
-import { type Health, assessHealth, mixnetOutageGraceMs } from './health.js'
+import { assessHealth, type Health, mixnetOutageGraceMs } from './health.js'
 import { type PeerStatus, peerStatuses } from './peer-status.js'
 import { summariseStatus } from './summary.js'
-import { type MixnetOutage, buildWarnings } from './warnings.js'
+import { buildWarnings, type MixnetOutage } from './warnings.js'
 
 /** The state of the mixnet connection through which clients reach the node. */
 export interface ReachabilityStatus {
@@ -287,7 +290,9 @@ function collectWarnings(
     shelfPercentFull: deps.shelf.counts().percentFull,
     clockDoubt: messages.clockDoubt(),
     outOfReach: currentOutage(deps),
-    droppingMs: Math.max(...deps.addresses.all.map(({ requestLoop }) => requestLoop.backlog.droppingMs)),
+    droppingMs: Math.max(
+      ...deps.addresses.all.map(({ requestLoop }) => requestLoop.backlog.droppingMs),
+    ),
     formerAddresses: formerAddressStatuses(deps.addresses.former),
     ownMixnet,
   })

@@ -7,7 +7,7 @@ import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
 import type { Manifest } from '../../proto/members/manifest.js'
 import type { Role } from '../../proto/members/presence.js'
-import type { FormerAddressStatus } from '../addresses/former-status.js'
+import type { FormerAddressStatus } from '../addresses/former-address-status.js'
 import type { ClockDoubt } from '../mailboxes/steady-clock.js'
 import type { MixnetSummary } from '../nym-api/mixnet-service.js'
 import type { PeerStatus } from './peer-status.js'
@@ -129,14 +129,16 @@ function overloadWarning({ droppingMs }: WarningInput): string | undefined {
 function fullMailboxesWarning({ mailboxesPercentFull: percent }: WarningInput): string | undefined {
   if (percent < almostFullPercent) return undefined
   return (
-    `The mailboxes are ${percent} % full: ${describeFullness(percent)}. Increase ` + '--mailboxes-megabytes.'
+    `The mailboxes are ${percent} % full: ${describeFullness(percent)}. Increase ` +
+    '--mailboxes-megabytes.'
   )
 }
 
 function fullBlobStoreWarning({ shelfPercentFull: percent }: WarningInput): string | undefined {
   if (percent < almostFullPercent) return undefined
   return (
-    `The file storage is ${percent} % full: ${describeFullness(percent)}. Increase ` + '--shelf-megabytes.'
+    `The file storage is ${percent} % full: ${describeFullness(percent)}. Increase ` +
+    '--shelf-megabytes.'
   )
 }
 

@@ -4,11 +4,11 @@
  */
 import type Database from 'better-sqlite3'
 import type { BatchNumber } from '../../cluster/ports.js'
-import { EpochCloseStore } from './closings.js'
-import { type EvidenceStore, createEvidenceStore } from './evidence.js'
+import { EpochCloseStore } from './epoch-closes.js'
+import { createEvidenceStore, type EvidenceStore } from './evidence.js'
 import { decodeProvenVote, encodeProvenVote } from './records.js'
-import { type OwnMembership, type UndecidedSlots, createUndecidedSlots } from './undecided-slots.js'
-import { type VoucherStore, createVoucherStore } from './vouchers.js'
+import { createUndecidedSlots, type OwnMembership, type UndecidedSlots } from './undecided-slots.js'
+import { createVoucherStore, type VoucherStore } from './vouchers.js'
 
 export interface MemberState {
   readonly slots: UndecidedSlots

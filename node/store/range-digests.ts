@@ -15,7 +15,7 @@
  */
 import type Database from 'better-sqlite3'
 import type { RangePrefix, RangeSet } from '../../cluster/rules/range-set.js'
-import type { CertifiedSlot } from '../../proto/decisions/closing.js'
+import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import { hashBytes } from '../../proto/limits.js'
 import { DigestTree, rangesPerRow, storedBits, storedCount } from './digest-tree.js'
 import { StoreFault } from './fault.js'
@@ -119,7 +119,8 @@ export function openRangeDigests(
     pairs: read,
     add(slots) {
       if (slots.length === 0) return
-      if (stored === undefined) throw new StoreFault('A database that is only looked at is written.')
+      if (stored === undefined)
+        throw new StoreFault('A database that is only looked at is written.')
       const buckets = Buffer.alloc(rangeBytes * slots.length)
       for (const [i, slot] of slots.entries()) {
         buckets.set(slot.subarray(0, rangeBytes), rangeBytes * i)

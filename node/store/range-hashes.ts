@@ -4,9 +4,9 @@
  */
 import { hash } from 'node:crypto'
 import { emptySummary, type RangeSummary } from '../../cluster/rules/range-set.js'
-import type { CertifiedSlot } from '../../proto/decisions/closing.js'
+import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import { hashBytes } from '../../proto/limits.js'
-import { domainBytes } from '../../proto/signatures/signing.js'
+import { domainBytes } from '../../proto/signatures/domains.js'
 import { StoreFault } from './fault.js'
 
 /** The size of a pair: a slot, and the id of the registration certified in it. */
@@ -27,7 +27,12 @@ const join = Buffer.concat([Buffer.of(1), Buffer.alloc(2 * hashBytes)])
 /** The encoding of intermediate digests. `hash` returns a binary string faster than a buffer. */
 const digestEncoding = 'binary'
 
-export function hashChildrenInto(digests: Buffer, node: number, left: Uint8Array, right: Uint8Array): void {
+export function hashChildrenInto(
+  digests: Buffer,
+  node: number,
+  left: Uint8Array,
+  right: Uint8Array,
+): void {
   join.set(left, 1)
   join.set(right, 1 + hashBytes)
   digests.write(hash('sha256', join, digestEncoding), node * hashBytes, digestEncoding)

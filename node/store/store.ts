@@ -13,7 +13,7 @@ import type {
 import type { RangeSet } from '../../cluster/rules/range-set.js'
 import type { Slot } from '../../cluster/rules/slot.js'
 import { equalBytes, hexToBytes, plainBytes } from '../../proto/basics/bytes.js'
-import type { CertifiedList, CertifiedSlot } from '../../proto/decisions/closing.js'
+import type { CertifiedList, CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import type { Evidence } from '../../proto/decisions/evidence.js'
 import {
   type CertifiedManifest,
@@ -24,10 +24,10 @@ import {
 import type { Voucher } from '../../proto/members/voucher.js'
 import { decodeCertificate, encodeCertificate } from '../../proto/names/certificate.js'
 import { RecentEntries } from '../limits/recent-entries.js'
-import { withStoreFault, StoreFault } from './fault.js'
-import { type MemberState, createMemberState } from './member-state.js'
+import { StoreFault, withStoreFault } from './fault.js'
+import { createMemberState, type MemberState } from './member-state.js'
 import { checkSchemaVersion, migrate } from './migrations.js'
-import { type RangeDigests, openRangeDigests } from './range-digests.js'
+import { openRangeDigests, type RangeDigests } from './range-digests.js'
 import { splitSlotPairs } from './range-hashes.js'
 import type { OwnMembership } from './undecided-slots.js'
 import { WriteAheadLog } from './write-ahead-log.js'
@@ -192,7 +192,9 @@ class SqliteStore implements Store {
   }
 
   certificateOf(slot: Uint8Array): StoredCertificate | undefined {
-    return withStoreFault('A certificate cannot be read', () => decodeRow(this.#statements.ofSlot.get(slot)))
+    return withStoreFault('A certificate cannot be read', () =>
+      decodeRow(this.#statements.ofSlot.get(slot)),
+    )
   }
 
   encodedOf(slot: Uint8Array): EncodedCertificate | undefined {

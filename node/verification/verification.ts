@@ -7,7 +7,7 @@ import type { EncodedCertificate } from '../../cluster/messages.js'
 import type { CertificateVerifier } from '../../cluster/ports.js'
 import { concatBytes } from '../../proto/basics/bytes.js'
 import { encodeCertifiedManifest, type ManifestChain } from '../../proto/members/manifest.js'
-import type { VerificationResult, VerificationRequest } from './messages.js'
+import type { VerificationRequest, VerificationResult } from './messages.js'
 
 export interface VerificationOptions {
   /** The maximum number of workers. They start when they are first needed, and stop when they are idle. */
@@ -165,7 +165,11 @@ class WorkerVerification implements ClosableVerification {
   }
 }
 
-function post({ worker }: PoolWorker, message: VerificationRequest, transferred: ArrayBuffer[] = []): void {
+function post(
+  { worker }: PoolWorker,
+  message: VerificationRequest,
+  transferred: ArrayBuffer[] = [],
+): void {
   worker.postMessage(message, transferred)
 }
 

@@ -9,7 +9,7 @@ import {
   openCertificate,
 } from '../../proto/names/certificate.js'
 import { nodeSignatures, preloadP256Keys } from '../keys/signatures.js'
-import type { VerificationResult, VerificationRequest } from './messages.js'
+import type { VerificationRequest, VerificationResult } from './messages.js'
 
 const port = parentPort
 if (port === null) throw new Error('This is a worker')

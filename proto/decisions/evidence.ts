@@ -26,9 +26,9 @@ import { type Signatures, type Verified, verified } from '../signatures/signatur
 import * as wire from '../wire.js'
 import {
   type CertifiedSlot,
-  type EpochClose,
   type CloseContent,
   certifiedLeaf,
+  type EpochClose,
   epochCloseToWire,
   type LockEntry,
   lockEntry,
@@ -37,10 +37,10 @@ import {
   readEpochClose,
   readLockEntry,
   verifyEpochClose,
-} from './closing.js'
+} from './epoch-close.js'
 import { type Proposal, proposalToWire, readProposal, verifyProposal } from './proposal.js'
 import { compareRounds } from './rounds.js'
-import { type InclusionProof, buildSlotProofs, provesAbsence, provesEntry } from './sorted-tree.js'
+import { buildSlotProofs, type InclusionProof, provesAbsence, provesEntry } from './sorted-tree.js'
 import { isProven, type ProvenVote, provenVoteToWire, readProvenVote } from './votes.js'
 
 export interface HiddenLock {
@@ -69,7 +69,11 @@ export interface Exposure {
  * Builds evidence that an epoch close omits a value that its member precommitted.
  * @param content The complete content of the epoch close, as for `verifyCloseContent`.
  */
-export function buildHiddenLockEvidence(closing: EpochClose, content: CloseContent, precommit: ProvenVote): Evidence {
+export function buildHiddenLockEvidence(
+  closing: EpochClose,
+  content: CloseContent,
+  precommit: ProvenVote,
+): Evidence {
   const { slot } = precommit.vote
   const certified = buildSlotProofs(slot, [...content.certified], certifiedLeaf)
   const locks = buildSlotProofs(slot, content.locks.map(lockEntry), lockLeaf)
@@ -231,7 +235,9 @@ function evidenceToWire(one: Evidence): wire.Evidence.$Properties {
         proposals: { first: proposalToWire(one.first), second: proposalToWire(one.second) },
       }
     case 'closings':
-      return { closings: { first: epochCloseToWire(one.first), second: epochCloseToWire(one.second) } }
+      return {
+        closings: { first: epochCloseToWire(one.first), second: epochCloseToWire(one.second) },
+      }
     case 'hidden-lock':
       return {
         hiddenLock: {

@@ -2,8 +2,8 @@
 
 import { equalBytes } from '../basics/bytes.js'
 import { hashBytes } from '../limits.js'
+import { type Domain, domainPrefix } from '../signatures/domains.js'
 import { sha256, sha256OfParts } from '../signatures/sha256.js'
-import { type Domain, domainPrefix } from '../signatures/signing.js'
 
 const leafPrefix = Uint8Array.of(0)
 const nodePrefix = Uint8Array.of(1)

@@ -13,8 +13,8 @@ import {
   verifyMemberStatement,
 } from '../members/manifest.js'
 import { type Claim, claimId, claimSlot, claimToWire, readClaim } from '../names/claim.js'
+import { domainBytes } from '../signatures/domains.js'
 import { type Signatures, type Signer, type Verified, verified } from '../signatures/signatures.js'
-import { domainBytes } from '../signatures/signing.js'
 import * as wire from '../wire.js'
 import { compareRounds, type RoundId } from './rounds.js'
 import { proofToWire, readProof, type VoteProof } from './votes.js'

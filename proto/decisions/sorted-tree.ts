@@ -4,7 +4,7 @@
  * present and absent, which harms only that member (docs/protocol/deciding.md, "Evidence").
  */
 import { compareBytes, equalBytes } from '../basics/bytes.js'
-import { merklePath, merkleRoot, isValidMerklePath } from './merkle.js'
+import { isValidMerklePath, merklePath, merkleRoot } from './merkle.js'
 
 export interface SlotEntry {
   readonly slot: Uint8Array

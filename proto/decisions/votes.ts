@@ -17,9 +17,9 @@ import {
   voteBatchBytesMax,
   voteBytesMax,
 } from '../limits.js'
+import { domainBytes } from '../signatures/domains.js'
 import type { Signatures, Signer, Verified } from '../signatures/signatures.js'
 import { verified } from '../signatures/signatures.js'
-import { domainBytes } from '../signatures/signing.js'
 import * as wire from '../wire.js'
 import { leafHash, merkleRoot, merkleTree, rootFromPath } from './merkle.js'
 
@@ -290,7 +290,11 @@ export function readProof(message: wire.VoteProof.$Properties): VoteProof {
     leafCount,
     leafIndex,
     path: expectPath(message.path, batchPathLengthMax, 'Vote proof'),
-    signature: expectLength(message.signature ?? new Uint8Array(), signatureBytes, 'Batch signature'),
+    signature: expectLength(
+      message.signature ?? new Uint8Array(),
+      signatureBytes,
+      'Batch signature',
+    ),
   }
 }
 
@@ -302,7 +306,9 @@ export function provenVoteToWire({ vote, proof }: ProvenVote): wire.ProvenVote.$
  * Converts a vote and its proof from their wire form, without verifying them.
  * @throws RefusedError `malformed`, `oversized`
  */
-export function readProvenVote(message: wire.ProvenVote.$Properties | null | undefined): ProvenVote {
+export function readProvenVote(
+  message: wire.ProvenVote.$Properties | null | undefined,
+): ProvenVote {
   const { vote, proof } = expectPresent(message, 'Proven vote')
   return {
     vote: decodeVote(vote ?? new Uint8Array()),

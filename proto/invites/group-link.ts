@@ -11,12 +11,12 @@
  * group id.
  */
 import { asciiBytes, concatBytes } from '../basics/bytes.js'
-import { decodeText, encodeText } from '../basics/text-coding.js'
+import { decodeText, encodeText } from '../basics/utf8.js'
 import { RefusedError } from '../errors.js'
 import { linkSecretBytes } from '../limits.js'
 import { expectNormalName } from '../names/names.js'
 import { sha256OfParts } from '../signatures/sha256.js'
-import { linkChecksumBytes, formatLink, readLink } from './checked-link.js'
+import { formatLink, linkChecksumBytes, readLink } from './checksummed-link.js'
 
 export interface GroupLink {
   /** The link's secret of 16 random bytes. Any user who knows it can request to join. */

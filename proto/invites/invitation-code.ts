@@ -8,7 +8,7 @@
 import { base32 } from '@scure/base'
 import { concatBytes, equalBytes } from '../basics/bytes.js'
 import { invitationNodeBytes, invitationSecretBytes } from '../limits.js'
-import { domainHash } from '../signatures/signing.js'
+import { domainHash } from '../signatures/domains.js'
 
 export interface InvitationCode {
   /** The secret of 16 random bytes, which the invited user presents to the issuing member. */

@@ -5,12 +5,17 @@
  * A client's first Hello, which names no known epoch, returns the genesis, and that must hash to the federation id. See
  * docs/protocol/requests.md, "Invites".
  */
-import { quoted } from '../basics/brief.js'
+
 import { bytesToHex, hexToBytes } from '../basics/bytes.js'
 import { normalisePastedText } from '../basics/pasted-text.js'
+import { quoted } from '../basics/truncate.js'
 import { RefusedError } from '../errors.js'
 import { hashBytes, inviteAddressesMax, mixnetAddressLengthMax } from '../limits.js'
-import { invitationCodeLength, parseInvitationCode, normaliseInvitationCode } from './invitation-code.js'
+import {
+  invitationCodeLength,
+  normaliseInvitationCode,
+  parseInvitationCode,
+} from './invitation-code.js'
 import { mixnetKeysOf } from './mixnet-address.js'
 import { parseShortInvite } from './short-invite.js'
 
@@ -102,7 +107,8 @@ function reassembleInvite(tail: string): Invite | undefined {
   let joined = ''
   let whole: Invite | undefined
   for (const [, gap = '', fragment = ''] of run.trimEnd().matchAll(/(\s*)(\S+)/g)) {
-    const continues = /^[^\n]*\n[^\n]*$/.test(gap) || joined.endsWith(',') || fragment.startsWith(',')
+    const continues =
+      /^[^\n]*\n[^\n]*$/.test(gap) || joined.endsWith(',') || fragment.startsWith(',')
     if (whole !== undefined && !continues) break
     joined += fragment
     if (joined.length > charactersMax) break
@@ -144,19 +150,25 @@ function parseExactInvite(whole: string): Invite {
       'This invite is shortened: dots replace a part of it. Ask for the whole invite.',
     )
   }
-  if (!/^[0-9a-f]+$/.test(id) || id.length !== 2 * hashBytes) throw malformed(describeInvalidId(text))
+  if (!/^[0-9a-f]+$/.test(id) || id.length !== 2 * hashBytes)
+    throw malformed(describeInvalidId(text))
   const addresses = at === -1 ? [] : text.slice(at + 1).split(',')
   if (addresses.length < 1 || addresses.length > inviteAddressesMax) {
     const message = `An invite must have 1 to ${inviteAddressesMax} addresses after '@'.`
     throw malformed(at === -1 ? `${message} ${truncatedHint}` : message)
   }
   for (const address of addresses) {
-    if (isTruncatedAddress(address)) throw malformed(`${truncatedHint} Its last address is not complete.`)
+    if (isTruncatedAddress(address))
+      throw malformed(`${truncatedHint} Its last address is not complete.`)
     if (address.length > mixnetAddressLengthMax || !/^[\x21-\x2b\x2d-\x7e]+$/.test(address)) {
       throw malformed(`Not a mixnet address: ${quoted(address)}.`)
     }
   }
-  return { federationId: hexToBytes(id), addresses, ...(hasCode && { code: normaliseInvitationCode(code) }) }
+  return {
+    federationId: hexToBytes(id),
+    addresses,
+    ...(hasCode && { code: normaliseInvitationCode(code) }),
+  }
 }
 
 const truncatedHint = 'This one seems to be cut off. Copy all of it.'

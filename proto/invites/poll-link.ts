@@ -5,7 +5,7 @@
  * A client fetches the file from any member. The hash assures it that all other voters read the same file.
  */
 import { hashBytes } from '../limits.js'
-import { linkChecksumBytes, formatLink, readLink, linkSchemeOf } from './checked-link.js'
+import { formatLink, linkChecksumBytes, linkSchemeOf, readLink } from './checksummed-link.js'
 
 /** The text with which the link of a poll begins. */
 export const pollScheme = linkSchemeOf('poll')

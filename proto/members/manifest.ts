@@ -14,13 +14,13 @@ import {
   nodeKeyBytes,
   signatureBytes,
 } from '../limits.js'
+import { domainBytes, domainHash } from '../signatures/domains.js'
 import { sha256 } from '../signatures/sha256.js'
 import { type Signatures, type Signer, type Verified, verified } from '../signatures/signatures.js'
-import { domainBytes, domainHash } from '../signatures/signing.js'
 import * as wire from '../wire.js'
-import { type Policy, describePolicyProblem, policyToWire, readPolicy } from './policy.js'
+import { describePolicyProblem, type Policy, policyToWire, readPolicy } from './policy.js'
 
-export { type Policy, describePolicyProblem }
+export { describePolicyProblem, type Policy }
 
 /** A node that a manifest lists as a member of the federation. */
 export interface Member {

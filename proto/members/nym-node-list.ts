@@ -5,10 +5,10 @@
 import {
   decodeExact,
   encode,
+  expectAscending,
   expectInteger,
   expectLength,
   expectPresent,
-  expectAscending,
 } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
@@ -20,8 +20,8 @@ import {
   signatureBytes,
   signedNymNodeListBytesMax,
 } from '../limits.js'
+import { domainBytes } from '../signatures/domains.js'
 import { type Signatures, type Signer, type Verified, verified } from '../signatures/signatures.js'
-import { domainBytes } from '../signatures/signing.js'
 import * as wire from '../wire.js'
 
 /** The identity key and HTTP address of a nym-node. */

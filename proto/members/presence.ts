@@ -22,8 +22,8 @@ import {
   signedPresenceBytesMax,
   versionLengthMax,
 } from '../limits.js'
+import { domainBytes } from '../signatures/domains.js'
 import { type Signatures, type Signer, type Verified, verified } from '../signatures/signatures.js'
-import { domainBytes } from '../signatures/signing.js'
 import * as wire from '../wire.js'
 
 export type Role = 'member' | 'mirror'

@@ -12,8 +12,8 @@ import {
   voucherBytesMax,
   vouchersPerDayMax,
 } from '../limits.js'
+import { domainBytes } from '../signatures/domains.js'
 import { type Signatures, type Signer, type Verified, verified } from '../signatures/signatures.js'
-import { domainBytes } from '../signatures/signing.js'
 import * as wire from '../wire.js'
 
 export interface VoucherContent {

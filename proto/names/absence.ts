@@ -8,8 +8,8 @@ import {
   requestIdBytes,
   signatureBytes,
 } from '../limits.js'
+import { domainBytes } from '../signatures/domains.js'
 import { type Signatures, type Signer, type Verified, verified } from '../signatures/signatures.js'
-import { domainBytes } from '../signatures/signing.js'
 import * as wire from '../wire.js'
 import { expectNormalName } from './names.js'
 

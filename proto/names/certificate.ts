@@ -66,7 +66,9 @@ export function decodeTrustedCertificate(bytes: Uint8Array): Certificate {
  * Converts a certificate from its wire form, without verifying it.
  * @throws RefusedError as `decodeCertificate` does.
  */
-export function readCertificate(certificate: wire.Certificate.$Properties | null | undefined): Certificate {
+export function readCertificate(
+  certificate: wire.Certificate.$Properties | null | undefined,
+): Certificate {
   const { registration, epoch, round, precommits } = expectPresent(certificate, 'Certificate')
   if ((precommits?.length ?? 0) > membersMax) {
     throw new RefusedError('malformed', 'Certificate: too many precommits.')

@@ -6,8 +6,8 @@
  * hashed, so a registration that is signed again for a new epoch keeps its work.
  */
 import { asciiBytes, uint32Bytes, uint64Bytes } from '../basics/bytes.js'
+import { domainBytes } from '../signatures/domains.js'
 import { sha256 } from '../signatures/sha256.js'
-import { domainBytes } from '../signatures/signing.js'
 import type { RegistrationContent } from './registration.js'
 
 /** The fields of a registration that its proof of work covers. */

@@ -23,9 +23,9 @@ import {
   signatureBytes,
   signedRegistrationBytesMax,
 } from '../limits.js'
+import { domainBytes, domainHash } from '../signatures/domains.js'
 import type { Signatures, Signer, Verified } from '../signatures/signatures.js'
 import { verified } from '../signatures/signatures.js'
-import { domainBytes, domainHash } from '../signatures/signing.js'
 import * as wire from '../wire.js'
 import { expectNormalName } from './names.js'
 

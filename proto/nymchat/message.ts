@@ -5,7 +5,7 @@
 import { concatBytes } from '../basics/bytes.js'
 import { RefusedError } from '../errors.js'
 import { envelopeBytesMax, messageIdBytes } from '../limits.js'
-import { domainHash } from '../signatures/signing.js'
+import { domainHash } from '../signatures/domains.js'
 import { type JsonObject, type JsonValue, jsonObject, parseJsonObject, pythonJson } from './json.js'
 import { normaliseToLowS, signatureOfHex } from './signature.js'
 import { textOf, utf8Of } from './text.js'

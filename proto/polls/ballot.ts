@@ -16,8 +16,8 @@ import {
   signatureBytes,
   signersBytes,
 } from '../limits.js'
+import { domainBytes, domainHash } from '../signatures/domains.js'
 import type { Signer } from '../signatures/signatures.js'
-import { domainBytes, domainHash } from '../signatures/signing.js'
 import * as wire from '../wire.js'
 import type { PollFile } from './poll-file.js'
 

@@ -8,7 +8,7 @@ import { concatBytes } from '../basics/bytes.js'
 import { expectLength } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import { blsKeyBytes, blsSignatureBytes, keyProofBytes } from '../limits.js'
-import { domainHash } from '../signatures/signing.js'
+import { domainHash } from '../signatures/domains.js'
 
 /**
  * The hash-to-curve domain (RFC 9380). It is the suite of Ethereum's signatures, so that any BLS library can verify a
@@ -128,7 +128,11 @@ function blindedPoint(point: Uint8Array): SignaturePoint {
 }
 
 /** Whether `answer` is the blind signature of `point` under this public key. */
-export function isValidBlindSignature(publicKey: Uint8Array, point: Uint8Array, answer: Uint8Array): boolean {
+export function isValidBlindSignature(
+  publicKey: Uint8Array,
+  point: Uint8Array,
+  answer: Uint8Array,
+): boolean {
   const blinded = signaturePoint(point)
   return blinded !== undefined && verifyPairing([publicKey], blinded, answer)
 }
@@ -203,7 +207,9 @@ function keyPoint(bytes: Uint8Array): KeyPoint | undefined {
 }
 
 function signaturePoint(bytes: Uint8Array): SignaturePoint | undefined {
-  return bytes.length === blsSignatureBytes ? tryDecodePoint(() => signatures.fromBytes(bytes)) : undefined
+  return bytes.length === blsSignatureBytes
+    ? tryDecodePoint(() => signatures.fromBytes(bytes))
+    : undefined
 }
 
 function tryDecodePoint<Point extends { is0(): boolean; isTorsionFree(): boolean }>(

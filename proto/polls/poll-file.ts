@@ -5,7 +5,7 @@
 
 import { plainBytes, uint32Bytes } from '../basics/bytes.js'
 import { dayMs } from '../basics/days.js'
-import { decodeExact, encode, expectLength, expectAscending } from '../codec.js'
+import { decodeExact, encode, expectAscending, expectLength } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
   ageDaysMax,
@@ -26,8 +26,8 @@ import {
   timeMsMax,
 } from '../limits.js'
 import { expectNormalName } from '../names/names.js'
+import { domainBytes, domainHash } from '../signatures/domains.js'
 import { type Signatures, type Verified, verified } from '../signatures/signatures.js'
-import { domainBytes, domainHash } from '../signatures/signing.js'
 import * as wire from '../wire.js'
 
 export interface PollHeadContent {
@@ -129,7 +129,8 @@ export function decodePollHead(received: Uint8Array): PollHead {
   const bytes = plainBytes(received)
   const one = decodeExact(wire.PollHead, bytes, pollHeadBytesMax, 'Poll')
   const { isPass, question, choices, firstDay, lastDay, ageDays } = one
-  const fault = describeQuestionProblem(question) ?? (isPass ? undefined : describeChoicesProblem(choices))
+  const fault =
+    describeQuestionProblem(question) ?? (isPass ? undefined : describeChoicesProblem(choices))
   if (fault !== undefined) throw malformed(fault)
   if (isPass && choices.length > 0) throw malformed('A pass has no choices.')
   const days = lastDay - firstDay + 1
@@ -253,7 +254,12 @@ export function decodePollFile(received: Uint8Array): PollFile {
     if (keys.length !== keysPerMember(head)) throw malformed('A member has another number of keys.')
     return { member: entry.member ?? 0, keys }
   })
-  const sorted = expectAscending(members, ({ member }) => uint32Bytes(member), membersMax, 'Members')
+  const sorted = expectAscending(
+    members,
+    ({ member }) => uint32Bytes(member),
+    membersMax,
+    'Members',
+  )
   if (sorted.some(({ member }) => member >= membersMax)) throw malformed('There is no such member.')
   return {
     bytes,

@@ -19,7 +19,13 @@ import {
   openGenesis,
 } from '../members/manifest.js'
 import type { Signatures } from '../signatures/signatures.js'
-import { type Ballot, ballotId, decodeBallot, encodeBallot, ballotListSigningBytes } from './ballot.js'
+import {
+  type Ballot,
+  ballotId,
+  ballotListSigningBytes,
+  decodeBallot,
+  encodeBallot,
+} from './ballot.js'
 import type { BallotList } from './counting.js'
 import { verifyPollFile } from './poll-checks.js'
 import { decodePollFile, type PollFile } from './poll-file.js'
@@ -171,7 +177,10 @@ export function verifyPollResult(result: PollResult, signatures: Signatures): Ma
   return manifest
 }
 
-function verifyManifestChain(manifests: readonly CertifiedManifest[], signatures: Signatures): ManifestChain {
+function verifyManifestChain(
+  manifests: readonly CertifiedManifest[],
+  signatures: Signatures,
+): ManifestChain {
   const [genesis, ...others] = manifests
   if (genesis === undefined) throw malformed('The manifests are missing.')
   const first = openGenesis(genesis, genesis.manifest.federationId, signatures)
@@ -185,7 +194,9 @@ export function isBallotListSigned(
   signatures: Signatures,
 ): boolean {
   const key = members[member]?.nodeKey
-  return key !== undefined && signatures.verifyEd25519(key, ballotListSigningBytes(file, ids), signature)
+  return (
+    key !== undefined && signatures.verifyEd25519(key, ballotListSigningBytes(file, ids), signature)
+  )
 }
 
 /**

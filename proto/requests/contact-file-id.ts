@@ -6,7 +6,7 @@ import { hmac } from '@noble/hashes/hmac.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { asciiBytes, concatBytes, equalBytes } from '../basics/bytes.js'
 import { fileIdBytes } from '../limits.js'
-import type { ContactToken } from './contact-words.js'
+import type { ContactToken } from './contact-tokens.js'
 
 const label = asciiBytes('rookery file of a contact\n')
 /** The rest of the id stays random, so other holders of the contact token cannot guess it. */

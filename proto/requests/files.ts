@@ -6,7 +6,7 @@
 import { bitsOf, hasBit } from '../basics/bits.js'
 import { expectLength, expectTime } from '../codec.js'
 import { RefusedError } from '../errors.js'
-import { fileIdBytes, fileChunksMax, fileChunkBytesMax } from '../limits.js'
+import { fileChunkBytesMax, fileChunksMax, fileIdBytes } from '../limits.js'
 import { expectNormalName } from '../names/names.js'
 import type * as wire from '../wire.js'
 

@@ -62,7 +62,10 @@ export function readInvitationRequest(one: wire.Request): InvitationRequestBody 
   if (!one.leaveInvitations) return undefined
   const hashes = one.leaveInvitations.hashes ?? []
   if (hashes.length > invitationsPerMonthMax) {
-    throw new RefusedError('malformed', `A name leaves up to ${invitationsPerMonthMax} invitations.`)
+    throw new RefusedError(
+      'malformed',
+      `A name leaves up to ${invitationsPerMonthMax} invitations.`,
+    )
   }
   return { kind: 'leave-invitations', hashes: hashes.map((one) => readHash(one, 'Hash of a code')) }
 }

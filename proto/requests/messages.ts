@@ -23,9 +23,9 @@ import type * as wire from '../wire.js'
 import {
   type ContactTokensAnswer,
   type ContactTokensBody,
-  readContactTokens,
   contactTokensToWire,
-} from './contact-words.js'
+  readContactTokens,
+} from './contact-tokens.js'
 
 /**
  * A commit slot: a position in the sequence of a group's commits. The sequencer accepts only the first message that

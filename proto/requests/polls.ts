@@ -1,6 +1,6 @@
 /** Requests and responses for polls and passes. See docs/protocol/polls.md. */
 import { concatBytes, uint32Bytes } from '../basics/bytes.js'
-import { expectLength, expectAscending } from '../codec.js'
+import { expectAscending, expectLength } from '../codec.js'
 import { quorumOf } from '../decisions/quorum.js'
 import { RefusedError } from '../errors.js'
 import {
@@ -15,7 +15,6 @@ import {
 } from '../limits.js'
 import { expectNormalName } from '../names/names.js'
 import { type Ballot, ballotToWire, readBallot, readBallotIds } from '../polls/ballot.js'
-import { type TicketRequest, type TicketAck, ticketRequestBytes } from '../polls/drawing.js'
 import {
   decodePollFile,
   decodePollHead,
@@ -25,7 +24,8 @@ import {
   pollKeyToWire,
   readPollKey,
 } from '../polls/poll-file.js'
-import { domainBytes } from '../signatures/signing.js'
+import { type TicketAck, type TicketRequest, ticketRequestBytes } from '../polls/ticket-request.js'
+import { domainBytes } from '../signatures/domains.js'
 import type * as wire from '../wire.js'
 
 /**
@@ -131,7 +131,9 @@ export interface BallotPage {
 }
 
 /** Returns the bytes that a device signs to request its name's ticket. */
-export function ticketRequestSigningBytes(body: Omit<RequestTicketBody, 'kind' | 'signature'>): Uint8Array {
+export function ticketRequestSigningBytes(
+  body: Omit<RequestTicketBody, 'kind' | 'signature'>,
+): Uint8Array {
   return domainBytes('draw-ballot', ticketRequestBytes(body), body.device)
 }
 
@@ -216,7 +218,12 @@ function readSignTicket(message: wire.SignTicketRequest.$Properties): SignTicket
   }
 }
 
-function readTicketRequest({ pollId, day, name, blinded }: wire.SignTicketRequest.$Properties): TicketRequest {
+function readTicketRequest({
+  pollId,
+  day,
+  name,
+  blinded,
+}: wire.SignTicketRequest.$Properties): TicketRequest {
   return {
     pollId: readHash(pollId),
     day: day ?? 0,
@@ -280,7 +287,8 @@ export function readPollResponse(message: wire.Response): PollResponseBody | und
   if (message.readPoll) {
     return { kind: 'read-poll', file: decodePollFile(message.readPoll.file ?? new Uint8Array()) }
   }
-  if (message.drawBallot) return { kind: 'draw-ballot', note: readSignature(message.drawBallot.note) }
+  if (message.drawBallot)
+    return { kind: 'draw-ballot', note: readSignature(message.drawBallot.note) }
   if (message.signTicket) {
     const signed = message.signTicket.signed ?? new Uint8Array()
     return {

@@ -56,7 +56,8 @@ export function encodeRelayFrame(federationId: Uint8Array, frame: RelayFrame): U
  */
 export function decodeRelayFrame(bytes: Uint8Array, federationId: Uint8Array): RelayFrame {
   const decoded = decodeExact(wire.RelayFrame, bytes, relayFrameBytesMax, 'Relay frame')
-  if (decoded.message) return { kind: 'message', message: readMessage(decoded.message, federationId) }
+  if (decoded.message)
+    return { kind: 'message', message: readMessage(decoded.message, federationId) }
   if (decoded.outcome) return { kind: 'outcome', outcome: readOutcome(decoded.outcome) }
   throw new RefusedError('malformed', 'A relay frame says something.')
 }

@@ -18,10 +18,10 @@ import {
 import { decodeVoucher, encodeVoucher, type Voucher } from '../members/voucher.js'
 import { expectNormalName } from '../names/names.js'
 import { type Registration, readRegistration, registrationToWire } from '../names/registration.js'
-import { domainBytes } from '../signatures/signing.js'
+import { domainBytes } from '../signatures/domains.js'
 import * as wire from '../wire.js'
 import { type FileRequestBody, fileRequestToWire, readFileRequest } from './files.js'
-import { readChallenge, stripVersionByte, addVersionByte } from './framing.js'
+import { addVersionByte, readChallenge, stripVersionByte } from './framing.js'
 import {
   type InvitationRequestBody,
   invitationRequestToWire,
@@ -29,7 +29,7 @@ import {
 } from './invitations.js'
 import { type MessageRequestBody, messageRequestToWire, readMessageRequest } from './messages.js'
 import { type PollRequestBody, pollRequestToWire, readPollRequest } from './polls.js'
-import { type PushRequestBody, readPushRequest, pushRequestToWire } from './rings.js'
+import { type PushRequestBody, pushRequestToWire, readPushRequest } from './push.js'
 
 export * from './files.js'
 // Re-exported because code that uses requests also uses responses.
@@ -37,8 +37,8 @@ export { protocolVersion } from './framing.js'
 export * from './invitations.js'
 export * from './messages.js'
 export * from './polls.js'
+export * from './push.js'
 export * from './responses.js'
-export * from './rings.js'
 export * from './versions.js'
 
 export type Purpose = 'register' | 'login' | 'logout'
@@ -224,7 +224,12 @@ export function decodeRequest(bytes: Uint8Array): Request {
   }
   const body = stripVersionByte(bytes)
   const message = decodeExact(wire.Request, body, requestBytesMax, 'Request')
-  const isLarge = message.send || message.publishKeyPackages || message.shelve || message.openPoll || message.keepPoll
+  const isLarge =
+    message.send ||
+    message.publishKeyPackages ||
+    message.shelve ||
+    message.openPoll ||
+    message.keepPoll
   if (!isLarge && bytes.length > smallRequestBytesMax) {
     const reason = `A request of its kind has at most ${smallRequestBytesMax} bytes.`
     throw new RefusedError('oversized', reason)

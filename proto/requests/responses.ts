@@ -5,9 +5,9 @@ import { type RefusalCode, RefusedError, refusalCode, refusalKinds } from '../er
 import {
   hashBytes,
   lookupNamesMax,
+  refusalMessageLengthMax,
   requestIdBytes,
   responseBytesMax,
-  refusalMessageLengthMax,
 } from '../limits.js'
 import {
   type CertifiedManifest,
@@ -19,7 +19,7 @@ import { type Absence, absenceToWire, readAbsence } from '../names/absence.js'
 import { type Certificate, certificateToWire, readCertificate } from '../names/certificate.js'
 import * as wire from '../wire.js'
 import { type FileResponseBody, fileResponseToWire, readFileResponse } from './files.js'
-import { readChallenge, stripVersionByte, addVersionByte } from './framing.js'
+import { addVersionByte, readChallenge, stripVersionByte } from './framing.js'
 import {
   type InvitationResponseBody,
   invitationResponseToWire,
@@ -27,7 +27,7 @@ import {
 } from './invitations.js'
 import { type MessageResponseBody, messageResponseToWire, readMessageResponse } from './messages.js'
 import { type PollResponseBody, pollResponseToWire, readPollResponse } from './polls.js'
-import { type PushResponseBody, readPushResponse, pushResponseToWire } from './rings.js'
+import { type PushResponseBody, pushResponseToWire, readPushResponse } from './push.js'
 
 export interface ServiceLimits {
   readonly requestBytesMax: number
@@ -279,7 +279,8 @@ function readResponseBody(message: wire.Response): ResponseBody {
   if (message.decided) {
     return { kind: 'decided', certificate: readCertificate(message.decided.certificate) }
   }
-  if (message.expiring) return { kind: 'expiring', sessionSeconds: message.expiring.sessionSeconds ?? 0 }
+  if (message.expiring)
+    return { kind: 'expiring', sessionSeconds: message.expiring.sessionSeconds ?? 0 }
   const body =
     readMessageResponse(message) ??
     readFileResponse(message) ??
@@ -308,7 +309,8 @@ function readHello(message: wire.HelloAnswer.$Properties): ResponseBody {
 }
 
 function readRegisterOutcome(message: wire.RegisterAnswer.$Properties): RegisterOutcome {
-  if (message.certified) return { outcome: 'certified', certificate: readCertificate(message.certified) }
+  if (message.certified)
+    return { outcome: 'certified', certificate: readCertificate(message.certified) }
   if (message.taken) return { outcome: 'taken', certificate: readCertificate(message.taken) }
   return { outcome: 'pending', id: readPending(message.pending) }
 }

@@ -1,7 +1,7 @@
 /** The code that is bundled and run inside the page of browser.slow.test.ts. */
 import { openBrowserCarrier } from '../../client/mixnet/browser-carrier.js'
-import type { ClientTransport, TransportState } from '../../client/mixnet/carrier.js'
 import { openSeparateBrowserCarrier } from '../../client/mixnet/separate-browser-carrier.js'
+import type { ClientTransport, TransportState } from '../../client/mixnet/transport.js'
 import { clientCases } from './conformance.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
 

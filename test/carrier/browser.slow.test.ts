@@ -8,8 +8,8 @@ import { build } from 'esbuild'
 import { chromium, type Page } from 'playwright-core'
 import t from 'tap'
 import { gatewayOf } from '../../client/mixnet/address.js'
-import type { ServerTransport } from '../../client/mixnet/carrier.js'
-import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
+import type { ServerTransport } from '../../client/mixnet/transport.js'
 import { browserOptions, skip } from '../support/chromium.js'
 import type { PageApi, PageOptions } from './browser-page.js'
 import { clientCases } from './conformance.js'
@@ -134,34 +134,37 @@ t.test('the transport works in Chromium', { skip }, async (t) => {
     t.strictSame(states, ['connected', 'reconnecting', 'connected', 'closed'])
   })
 
-  await t.test('a silent gateway is tried only once, even by transports opened later', async (t) => {
-    const keys = network.gateways.map(({ identity }) => identity)
-    const open = (connectTimeoutMs: number) =>
-      page.evaluate((given) => pageApi.keepOpen(given), { ...options, connectTimeoutMs })
-    const own = keys.indexOf(gatewayOf(await open(120_000)))
-    await page.evaluate(() => pageApi.closeKept())
-    const asked: (string | undefined)[] = []
-    page.on('websocket', (socket) => {
-      const port = new URL(socket.url()).port
-      const key = network.gateways.find(({ url }) => new URL(url).port === port)?.identity
-      // A client that registers connects twice.
-      if (asked.at(-1) !== key || key === muted) asked.push(key)
-    })
-    let muted = keys[own]
-    const first = await muteGateway(network, own)
-    await open(120_000)
-    await page.evaluate(() => pageApi.closeKept())
-    await first.end()
-    t.strictSame(asked.splice(0), [keys[own], keys[1 - own]])
+  await t.test(
+    'a silent gateway is tried only once, even by transports opened later',
+    async (t) => {
+      const keys = network.gateways.map(({ identity }) => identity)
+      const open = (connectTimeoutMs: number) =>
+        page.evaluate((given) => pageApi.keepOpen(given), { ...options, connectTimeoutMs })
+      const own = keys.indexOf(gatewayOf(await open(120_000)))
+      await page.evaluate(() => pageApi.closeKept())
+      const asked: (string | undefined)[] = []
+      page.on('websocket', (socket) => {
+        const port = new URL(socket.url()).port
+        const key = network.gateways.find(({ url }) => new URL(url).port === port)?.identity
+        // A client that registers connects twice.
+        if (asked.at(-1) !== key || key === muted) asked.push(key)
+      })
+      let muted = keys[own]
+      const first = await muteGateway(network, own)
+      await open(120_000)
+      await page.evaluate(() => pageApi.closeKept())
+      await first.end()
+      t.strictSame(asked.splice(0), [keys[own], keys[1 - own]])
 
-    muted = keys[1 - own]
-    const second = await muteGateway(network, 1 - own)
-    await t.rejects(open(5_000), /does not answer/)
-    await open(120_000)
-    await page.evaluate(() => pageApi.closeKept())
-    await second.end()
-    t.strictSame(asked, [keys[1 - own], keys[own]])
-  })
+      muted = keys[1 - own]
+      const second = await muteGateway(network, 1 - own)
+      await t.rejects(open(5_000), /does not answer/)
+      await open(120_000)
+      await page.evaluate(() => pageApi.closeKept())
+      await second.end()
+      t.strictSame(asked, [keys[1 - own], keys[own]])
+    },
+  )
 
   await browser.close()
   server.closeAllConnections()

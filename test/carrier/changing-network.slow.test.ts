@@ -10,11 +10,11 @@ import t from 'tap'
 import { awaitGateway } from '../../client/mixnet/gateway-choice.js'
 import { NetworkDirectory } from '../../client/mixnet/network-directory.js'
 import { certificate, certificateKey } from '../localnet/localhost-certificate.js'
-import { sendUntilReceived, startNetwork } from './carriers.js'
 import { expectTransportError } from './conformance.js'
+import { createInMemoryIdentityStore } from './in-memory-identity-store.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
-import { createInMemoryIdentityStore } from './kept-in-memory.js'
 import { muteGateway } from './mute-gateway.js'
+import { sendUntilReceived, startNetwork } from './transports.js'
 
 /**
  * Short epochs, with which the client refreshes the topology twice a second and discards it after ten failed refreshes.
@@ -72,7 +72,10 @@ t.test('uses the first of several nym-apis that responds', async (t) => {
   const apiUrl = ['http://127.0.0.1:9/api', `${network.apiUrl}/elsewhere`, network.apiUrl]
   await (await open({ apiUrl })).hears('through the third')
   const none = open({ apiUrl: apiUrl.slice(0, 2), connectTimeoutMs: 10_000 })
-  t.match((await expectTransportError(none, 'disconnected')).message, /127\.0\.0\.1:9.*; .*elsewhere.*404/)
+  t.match(
+    (await expectTransportError(none, 'disconnected')).message,
+    /127\.0\.0\.1:9.*; .*elsewhere.*404/,
+  )
 })
 
 t.test('waits for a gateway that is missing from the list', async (t) => {
@@ -143,19 +146,22 @@ t.test('requests and responses continue while the mixes rotate their keys', asyn
   t.notOk(ends.has(undefined), 'it knows how long reply blocks live')
 })
 
-t.test('uses wss where a gateway offers it, and never falls back to ws with forceTls', async (t) => {
-  const tls = { certificate, key: certificateKey, hostname: 'localhost' }
-  const { network, open } = await startNetwork(t, { tls })
-  await (await open()).hears('without, since nobody here trusts the certificate')
-  const strict = open({ forceTls: true, connectTimeoutMs: 3_000 })
-  await expectTransportError(strict, 'disconnected')
+t.test(
+  'uses wss where a gateway offers it, and never falls back to ws with forceTls',
+  async (t) => {
+    const tls = { certificate, key: certificateKey, hostname: 'localhost' }
+    const { network, open } = await startNetwork(t, { tls })
+    await (await open()).hears('without, since nobody here trusts the certificate')
+    const strict = open({ forceTls: true, connectTimeoutMs: 3_000 })
+    await expectTransportError(strict, 'disconnected')
 
-  const folder = await mkdtemp(join(tmpdir(), 'certificate-'))
-  t.teardown(() => rm(folder, { recursive: true }))
-  const trusted = join(folder, 'trusted.pem')
-  await writeFile(trusted, certificate)
-  const program = fileURLToPath(new URL('./tls-process.js', import.meta.url))
-  const env = { ...process.env, NODE_EXTRA_CA_CERTS: trusted }
-  const said = await promisify(execFile)(process.execPath, [program, network.apiUrl], { env })
-  t.match(said.stdout, /came back by wss/)
-})
+    const folder = await mkdtemp(join(tmpdir(), 'certificate-'))
+    t.teardown(() => rm(folder, { recursive: true }))
+    const trusted = join(folder, 'trusted.pem')
+    await writeFile(trusted, certificate)
+    const program = fileURLToPath(new URL('./tls-process.js', import.meta.url))
+    const env = { ...process.env, NODE_EXTRA_CA_CERTS: trusted }
+    const said = await promisify(execFile)(process.execPath, [program, network.apiUrl], { env })
+    t.match(said.stdout, /came back by wss/)
+  },
+)

@@ -1,12 +1,12 @@
 import { parseAddress } from '../../client/mixnet/address.js'
 import {
-  type ServerTransport,
-  type ClientTransport,
   CarrierError,
   type CarrierErrorCode,
-  type TransportEvents,
+  type ClientTransport,
   type SenderTag,
-} from '../../client/mixnet/carrier.js'
+  type ServerTransport,
+  type TransportEvents,
+} from '../../client/mixnet/transport.js'
 import { beginningBytes } from './echo-peer.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
 
@@ -330,7 +330,10 @@ async function withAnswerer(
 }
 
 /** Asserts that the call fails with the given code and a descriptive message, and returns the error. */
-export async function expectTransportError(call: Promise<unknown>, code: CarrierErrorCode): Promise<Error> {
+export async function expectTransportError(
+  call: Promise<unknown>,
+  code: CarrierErrorCode,
+): Promise<Error> {
   const outcome = await call.then(
     () => undefined,
     (error: unknown) => error,

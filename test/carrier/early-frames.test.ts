@@ -1,25 +1,28 @@
 import t from 'tap'
-import type { TransportState } from '../../client/mixnet/carrier.js'
 import { bufferEarlyFrames } from '../../client/mixnet/early-frames.js'
 import { earlyBytesMax, earlyFramesMax } from '../../client/mixnet/settings.js'
+import type { TransportState } from '../../client/mixnet/transport.js'
 import { Inbox, utf8 } from './inbox.js'
 
 const connected: { readonly state: TransportState } = { state: 'connected' }
 
-t.test('early frames are buffered in order until the release, and later ones pass directly', async (t) => {
-  const inbox = new Inbox()
-  const early = bufferEarlyFrames(inbox)
-  for (const text of ['a', 'b']) early.events.onFrame({ bytes: utf8(text) })
-  t.equal(inbox.frames.length, 0)
-  early.releaseTo(connected)
-  t.equal(inbox.frames.length, 0, 'in a later turn')
-  await inbox.until(() => inbox.frames.length === 2, 'both frames')
-  early.events.onFrame({ bytes: utf8('c') })
-  t.strictSame(
-    inbox.frames.map(({ bytes }) => bytes),
-    ['a', 'b', 'c'].map(utf8),
-  )
-})
+t.test(
+  'early frames are buffered in order until the release, and later ones pass directly',
+  async (t) => {
+    const inbox = new Inbox()
+    const early = bufferEarlyFrames(inbox)
+    for (const text of ['a', 'b']) early.events.onFrame({ bytes: utf8(text) })
+    t.equal(inbox.frames.length, 0)
+    early.releaseTo(connected)
+    t.equal(inbox.frames.length, 0, 'in a later turn')
+    await inbox.until(() => inbox.frames.length === 2, 'both frames')
+    early.events.onFrame({ bytes: utf8('c') })
+    t.strictSame(
+      inbox.frames.map(({ bytes }) => bytes),
+      ['a', 'b', 'c'].map(utf8),
+    )
+  },
+)
 
 t.test('the buffer is bounded, and drops the newest frames when it is full', async (t) => {
   const many = new Inbox()

@@ -1,4 +1,4 @@
-import type { ServerTransport, Frame } from '../../client/mixnet/carrier.js'
+import type { Frame, ServerTransport } from '../../client/mixnet/transport.js'
 
 /** The largest message that is echoed in full. For a larger one, only the beginning is echoed. */
 const echoBytesMax = 64 * 1024

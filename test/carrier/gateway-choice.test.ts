@@ -2,7 +2,7 @@
 import t from 'tap'
 import { awaitGateway, type GatewayCriteria } from '../../client/mixnet/gateway-choice.js'
 import { watchOutage } from '../../client/mixnet/gateway-outage.js'
-import { createGatewayUrlResolver } from '../../client/mixnet/gateway-route.js'
+import { createGatewayUrlResolver } from '../../client/mixnet/gateway-url.js'
 import { NetworkDirectory } from '../../client/mixnet/network-directory.js'
 import { matches } from '../support/matches.js'
 import { type NymApi, startNymApi } from './nym-api.js'

@@ -9,7 +9,7 @@ import {
   encodeIdentity,
 } from '../../client/mixnet/identity-content.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
-import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { containing, matches } from '../support/matches.js'
 import { expectTransportError } from './conformance.js'
 import { Inbox, utf8 } from './inbox.js'

@@ -1,4 +1,4 @@
-import type { TransportEvents, TransportState, Frame } from '../../client/mixnet/carrier.js'
+import type { Frame, TransportEvents, TransportState } from '../../client/mixnet/transport.js'
 
 /** A generous timeout: it only determines how long a test takes to fail if the transport is broken. */
 const patienceMs = 45_000

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import t from 'tap'
 import { parseAddress } from '../../client/mixnet/address.js'
-import { openNymClientTransport } from '../../client/mixnet/nym-client-carrier.js'
+import { openNymClientTransport } from '../../client/mixnet/nym-client-transport.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
 import { startTestNetwork } from './test-network.js'
 
@@ -41,29 +41,32 @@ function run(...options: string[]) {
   }
 }
 
-t.test('the command serves until it gets a signal, and keeps its address across restarts', async (t) => {
-  const network = await startTestNetwork({ gateways: 1 })
-  const data = await mkdtemp(join(tmpdir(), 'nym-client-'))
-  const addresses: string[] = []
-  for (const signal of ['SIGTERM', 'SIGINT'] as const) {
-    const { child, output, until } = run('--api', network.apiUrl, '--port', '0', '--data', data)
-    const url = await until(/listening on (\S+)\n/)
-    const inbox = new Inbox()
-    const carrier = await openNymClientTransport({ url }, inbox)
-    addresses.push(output.stdout.trim())
-    t.equal(output.stdout, `${carrier.address}\n`, 'stdout is the address and nothing else')
-    parseAddress(carrier.address)
-    await carrier.send(carrier.address, utf8(signal), 0)
-    await inbox.frame(({ bytes }) => sameBytes(bytes, utf8(signal)), 'a message to itself')
-    await carrier.close()
-    child.kill(signal)
-    const [code] = await once(child, 'exit')
-    t.equal(code, 0, `${signal} ends it cleanly`)
-  }
-  t.equal(addresses[0], addresses[1])
-  await rm(data, { recursive: true })
-  await network.close()
-})
+t.test(
+  'the command serves until it gets a signal, and keeps its address across restarts',
+  async (t) => {
+    const network = await startTestNetwork({ gateways: 1 })
+    const data = await mkdtemp(join(tmpdir(), 'nym-client-'))
+    const addresses: string[] = []
+    for (const signal of ['SIGTERM', 'SIGINT'] as const) {
+      const { child, output, until } = run('--api', network.apiUrl, '--port', '0', '--data', data)
+      const url = await until(/listening on (\S+)\n/)
+      const inbox = new Inbox()
+      const carrier = await openNymClientTransport({ url }, inbox)
+      addresses.push(output.stdout.trim())
+      t.equal(output.stdout, `${carrier.address}\n`, 'stdout is the address and nothing else')
+      parseAddress(carrier.address)
+      await carrier.send(carrier.address, utf8(signal), 0)
+      await inbox.frame(({ bytes }) => sameBytes(bytes, utf8(signal)), 'a message to itself')
+      await carrier.close()
+      child.kill(signal)
+      const [code] = await once(child, 'exit')
+      t.equal(code, 0, `${signal} ends it cleanly`)
+    }
+    t.equal(addresses[0], addresses[1])
+    await rm(data, { recursive: true })
+    await network.close()
+  },
+)
 
 t.test('a port that is in use gives a precise error', async (t) => {
   const network = await startTestNetwork({ gateways: 1 })

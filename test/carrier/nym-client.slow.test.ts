@@ -5,21 +5,21 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import t from 'tap'
 import { WebSocket, WebSocketServer } from 'ws'
-import type { ServerTransport, TransportEvents } from '../../client/mixnet/carrier.js'
-import { openNymClientTransport } from '../../client/mixnet/nym-client-carrier.js'
 import {
   decodeRequest,
   decodeResponse,
   encodeResponse,
 } from '../../client/mixnet/nym-client-frames.js'
-import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymClientTransport } from '../../client/mixnet/nym-client-transport.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
+import type { ServerTransport, TransportEvents } from '../../client/mixnet/transport.js'
 import {
   type NymClientWebsocket,
   type NymClientWebsocketOptions,
   startNymClientWebsocket,
 } from '../../tools/nym-client/nym-client-websocket.js'
 import { matches } from '../support/matches.js'
-import { serverCases, clientCases, expectTransportError } from './conformance.js'
+import { clientCases, expectTransportError, serverCases } from './conformance.js'
 import { answerEchoes } from './echo-peer.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
 import { startTestNetwork, type TestNetwork } from './test-network.js'
@@ -93,24 +93,29 @@ async function speakText(url: string) {
   }
 }
 
-t.test('the nym-client transport passes the conformance suite on the drop-in nym-client', async (t) => {
-  const network = await startTestNetwork({ gateways: 1 })
-  const open = (events: TransportEvents) => openWithClient(network, events)
-  const peer: ServerTransport = await openWasm(network, new Inbox(answerEchoes(() => peer)))
-  const peerAddress = peer.address
-  for (const { name, run } of clientCases) {
-    await t.test(`as a client: ${name}`, () => run({ open, peerAddress, messageBytesMax }))
-  }
-  const dataDirectory = await mkdtemp(join(tmpdir(), 'nym-client-'))
-  const openKept = (events: TransportEvents) => openWithClient(network, events, { dataDirectory })
-  const openAsker = (events: TransportEvents) => openWasm(network, events)
-  for (const { name, run } of serverCases) {
-    await t.test(`as a server: ${name}`, () => run({ open, openAsker, openKept, messageBytesMax }))
-  }
-  await rm(dataDirectory, { recursive: true })
-  await peer.close()
-  await network.close()
-})
+t.test(
+  'the nym-client transport passes the conformance suite on the drop-in nym-client',
+  async (t) => {
+    const network = await startTestNetwork({ gateways: 1 })
+    const open = (events: TransportEvents) => openWithClient(network, events)
+    const peer: ServerTransport = await openWasm(network, new Inbox(answerEchoes(() => peer)))
+    const peerAddress = peer.address
+    for (const { name, run } of clientCases) {
+      await t.test(`as a client: ${name}`, () => run({ open, peerAddress, messageBytesMax }))
+    }
+    const dataDirectory = await mkdtemp(join(tmpdir(), 'nym-client-'))
+    const openKept = (events: TransportEvents) => openWithClient(network, events, { dataDirectory })
+    const openAsker = (events: TransportEvents) => openWasm(network, events)
+    for (const { name, run } of serverCases) {
+      await t.test(`as a server: ${name}`, () =>
+        run({ open, openAsker, openKept, messageBytesMax }),
+      )
+    }
+    await rm(dataDirectory, { recursive: true })
+    await peer.close()
+    await network.close()
+  },
+)
 
 t.test('carries a conversation in text frames, as nymCHAT uses them', async (t) => {
   const network = await startTestNetwork({ gateways: 2 })
@@ -204,34 +209,40 @@ t.test('invalid frames get an error response and do no harm', async (t) => {
   await network.close()
 })
 
-t.test('serves one application at a time, and the transport reconnects once the nym-client is free', async (t) => {
-  const network = await startTestNetwork({ gateways: 1 })
-  const dataDirectory = await mkdtemp(join(tmpdir(), 'nym-client-'))
-  const client = await startClient(network, { dataDirectory })
-  const { url } = client
-  const inbox = new Inbox()
-  const carrier = await openNymClientTransport({ url, messageBytesMax, waitMsMax: 20_000 }, inbox)
-  const second = openNymClientTransport({ url, connectTimeoutMs: 600 }, new Inbox())
-  t.match((await expectTransportError(second, 'disconnected')).message, /no nym-client at ws:/)
+t.test(
+  'serves one application at a time, and the transport reconnects once the nym-client is free',
+  async (t) => {
+    const network = await startTestNetwork({ gateways: 1 })
+    const dataDirectory = await mkdtemp(join(tmpdir(), 'nym-client-'))
+    const client = await startClient(network, { dataDirectory })
+    const { url } = client
+    const inbox = new Inbox()
+    const carrier = await openNymClientTransport({ url, messageBytesMax, waitMsMax: 20_000 }, inbox)
+    const second = openNymClientTransport({ url, connectTimeoutMs: 600 }, new Inbox())
+    t.match((await expectTransportError(second, 'disconnected')).message, /no nym-client at ws:/)
 
-  await client.close()
-  await inbox.state('reconnecting')
-  const waiting = carrier.send(carrier.address, utf8('while it was down'), 0)
-  const port = Number(new URL(url).port)
-  const restarted = await startClient(network, { dataDirectory, port })
-  t.equal(restarted.address, carrier.address)
-  await waiting
-  await inbox.frame(({ bytes }) => sameBytes(bytes, utf8('while it was down')), 'what waited')
-  t.equal(carrier.state, 'connected')
-  await restarted.close()
+    await client.close()
+    await inbox.state('reconnecting')
+    const waiting = carrier.send(carrier.address, utf8('while it was down'), 0)
+    const port = Number(new URL(url).port)
+    const restarted = await startClient(network, { dataDirectory, port })
+    t.equal(restarted.address, carrier.address)
+    await waiting
+    await inbox.frame(({ bytes }) => sameBytes(bytes, utf8('while it was down')), 'what waited')
+    t.equal(carrier.state, 'connected')
+    await restarted.close()
 
-  await rm(dataDirectory, { recursive: true })
-  const other = await startClient(network, { port })
-  await inbox.state('failed')
-  t.match((await expectTransportError(carrier.send(other.address, utf8('x'), 0), 'failed')).message, /address/)
-  await Promise.all([carrier.close(), other.close()])
-  await network.close()
-})
+    await rm(dataDirectory, { recursive: true })
+    const other = await startClient(network, { port })
+    await inbox.state('failed')
+    t.match(
+      (await expectTransportError(carrier.send(other.address, utf8('x'), 0), 'failed')).message,
+      /address/,
+    )
+    await Promise.all([carrier.close(), other.close()])
+    await network.close()
+  },
+)
 
 t.test('reconnects to a nym-client that stops responding', async (t) => {
   const address =

@@ -1,11 +1,11 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import t from 'tap'
-import { CarrierError } from '../../client/mixnet/carrier.js'
 import {
   type CarrierConfiguration,
   checkCarrierConfiguration,
   openCarrier,
 } from '../../client/mixnet/open-carrier.js'
+import { CarrierError } from '../../client/mixnet/transport.js'
 import { startNymClientWebsocket } from '../../tools/nym-client/nym-client-websocket.js'
 import { containing, matches } from '../support/matches.js'
 import { until } from '../support/until.js'
@@ -73,22 +73,26 @@ t.test('transports of the kinds local and nym-client exchange messages', async (
   await network.close()
 })
 
-t.test('the defaults for the public network deliver messages, with cover traffic and delays', async (t) => {
-  const network = await startTestNetwork({ gateways: 1 })
-  const inbox = new Inbox()
-  const carrier = await openCarrier({ kind: 'nym', apiUrl: network.apiUrl }, inbox)
-  const received = () => network.counters().nodes.reduce((sum, node) => sum + node.receivedTotal, 0)
-  const before = received()
-  await carrier.send(carrier.address, utf8('among cover packets'), 0)
-  await inbox.frame(({ bytes }) => sameBytes(bytes, utf8('among cover packets')), 'the message')
-  // One message and its ack are counted eight times. Cover traffic never stops, so waiting is enough.
-  await t.resolves(
-    until(() => received() - before > 16),
-    'more packets than one message and its ack take',
-  )
-  await carrier.close()
-  await network.close()
-})
+t.test(
+  'the defaults for the public network deliver messages, with cover traffic and delays',
+  async (t) => {
+    const network = await startTestNetwork({ gateways: 1 })
+    const inbox = new Inbox()
+    const carrier = await openCarrier({ kind: 'nym', apiUrl: network.apiUrl }, inbox)
+    const received = () =>
+      network.counters().nodes.reduce((sum, node) => sum + node.receivedTotal, 0)
+    const before = received()
+    await carrier.send(carrier.address, utf8('among cover packets'), 0)
+    await inbox.frame(({ bytes }) => sameBytes(bytes, utf8('among cover packets')), 'the message')
+    // One message and its ack are counted eight times. Cover traffic never stops, so waiting is enough.
+    await t.resolves(
+      until(() => received() - before > 16),
+      'more packets than one message and its ack take',
+    )
+    await carrier.close()
+    await network.close()
+  },
+)
 
 t.test('if nothing responds, opening fails with the reason after the timeout', async (t) => {
   const events = new Inbox()
@@ -102,22 +106,19 @@ t.test('if nothing responds, opening fails with the reason after the timeout', a
   t.strictSame(events.states, ['closed'])
 })
 
-t.test(
-  'reports an unknown gateway, and a network without TLS',
-  async (t) => {
-    const network = await startTestNetwork({ gateways: 1 })
-    const { apiUrl } = network
-    const wishes = [
-      [{ preferredGateway: gateway }, `there is no gateway ${gateway} in this network`],
-      [{ forceTls: true }, 'no gateway in this network offers wss'],
-    ] as const
-    for (const [more, said] of wishes) {
-      const opening = openCarrier({ kind: 'local', apiUrl, ...more }, new Inbox())
-      matches(t, (await expectTransportError(opening, 'configuration')).message, containing(said))
-    }
-    await network.close()
-  },
-)
+t.test('reports an unknown gateway, and a network without TLS', async (t) => {
+  const network = await startTestNetwork({ gateways: 1 })
+  const { apiUrl } = network
+  const wishes = [
+    [{ preferredGateway: gateway }, `there is no gateway ${gateway} in this network`],
+    [{ forceTls: true }, 'no gateway in this network offers wss'],
+  ] as const
+  for (const [more, said] of wishes) {
+    const opening = openCarrier({ kind: 'local', apiUrl, ...more }, new Inbox())
+    matches(t, (await expectTransportError(opening, 'configuration')).message, containing(said))
+  }
+  await network.close()
+})
 
 t.test('opening waits for a gateway that comes up later', async (t) => {
   const network = await startTestNetwork({ gateways: 1 })

@@ -42,7 +42,9 @@ t.test('while the gate is shut, each job waits until its own timeout', async (t)
   box.accepted(2)
   await second
   box.shutGate()
-  const [third, fourth] = [submit('c'), submit('d')].map((sent) => expectTransportError(sent, 'disconnected'))
+  const [third, fourth] = [submit('c'), submit('d')].map((sent) =>
+    expectTransportError(sent, 'disconnected'),
+  )
   t.match((await third)?.message, /30 ms/)
   await fourth
 })
@@ -63,20 +65,25 @@ t.test('jobs that were not accepted are dispatched again, up to the attempt limi
   await fine
 })
 
-t.test('a full queue rejects jobs immediately, and accepts them again once it drains', async (t) => {
-  const { box, submit } = outbox({ waitMsMax: 60_000 })
-  const large = submit('x', queueBytesMax)
-  await expectTransportError(submit('y'), 'overloaded')
-  box.openGate()
-  box.accepted(1)
-  await large
-  box.shutGate()
-  const many = Array.from({ length: queueMessagesMax }, () => expectTransportError(submit('z'), 'closed'))
-  t.match((await expectTransportError(submit('one more'), 'overloaded')).message, /slow down/)
-  box.end(closedError())
-  await Promise.all(many)
-  await expectTransportError(submit('late'), 'closed')
-})
+t.test(
+  'a full queue rejects jobs immediately, and accepts them again once it drains',
+  async (t) => {
+    const { box, submit } = outbox({ waitMsMax: 60_000 })
+    const large = submit('x', queueBytesMax)
+    await expectTransportError(submit('y'), 'overloaded')
+    box.openGate()
+    box.accepted(1)
+    await large
+    box.shutGate()
+    const many = Array.from({ length: queueMessagesMax }, () =>
+      expectTransportError(submit('z'), 'closed'),
+    )
+    t.match((await expectTransportError(submit('one more'), 'overloaded')).message, /slow down/)
+    box.end(closedError())
+    await Promise.all(many)
+    await expectTransportError(submit('late'), 'closed')
+  },
+)
 
 t.test('a refusal rejects only its own job, and unknown ids are ignored', async () => {
   const { box, submit } = outbox()
@@ -89,15 +96,18 @@ t.test('a refusal rejects only its own job, and unknown ids are ignored', async 
   await Promise.all([bad, good])
 })
 
-t.test('waiting jobs can be rejected selectively, and dispatched jobs are unaffected', async (t) => {
-  const { box, submit, names } = outbox()
-  box.openGate()
-  const [first, second] = [submit('a'), submit('b')]
-  const bad = expectTransportError(submit('c'), 'closed')
-  const good = submit('d')
-  box.refuseWaiting(({ name }) => name !== 'd', closedError())
-  await bad
-  for (const id of [1, 2, 4]) box.accepted(id)
-  await Promise.all([first, second, good])
-  t.equal(names(), 'abd')
-})
+t.test(
+  'waiting jobs can be rejected selectively, and dispatched jobs are unaffected',
+  async (t) => {
+    const { box, submit, names } = outbox()
+    box.openGate()
+    const [first, second] = [submit('a'), submit('b')]
+    const bad = expectTransportError(submit('c'), 'closed')
+    const good = submit('d')
+    box.refuseWaiting(({ name }) => name !== 'd', closedError())
+    await bad
+    for (const id of [1, 2, 4]) box.accepted(id)
+    await Promise.all([first, second, good])
+    t.equal(names(), 'abd')
+  },
+)

@@ -6,7 +6,7 @@ import {
   type TrafficMode,
   trafficModeOf,
 } from '../../client/mixnet/traffic-modes.js'
-import { createSeededRandom } from '../../tools/year/seeded-chance.js'
+import { createSeededRandom } from '../../tools/year/seeded-random.js'
 
 const minuteMs = 60_000
 const packet = new Uint8Array(1)
@@ -121,25 +121,28 @@ t.test('lanes take turns, and a dropped lane sends nothing more', async (t) => {
   t.strictSame(realOf(pass(10_000)), [1, 2, 1, 1, 1])
 })
 
-t.test('packets wait while the link is down, and leave immediately when pacing is off', async (t) => {
-  const { pacer, pass, enqueue } = start('balanced')
-  pacer.setOpen(false)
-  enqueue(1, 2)
-  t.strictSame(pass(minuteMs), [])
-  pacer.discard()
-  t.strictSame(
-    pass(0).map(({ bytes }) => bytes),
-    [0, 0],
-  )
-  enqueue(1, 3)
-  pacer.setPace(undefined)
-  t.strictSame(pass(minuteMs), [])
-  pacer.setOpen(true)
-  t.strictSame(
-    pass(0).map(({ queue }) => queue),
-    [1, 1, 1],
-  )
-})
+t.test(
+  'packets wait while the link is down, and leave immediately when pacing is off',
+  async (t) => {
+    const { pacer, pass, enqueue } = start('balanced')
+    pacer.setOpen(false)
+    enqueue(1, 2)
+    t.strictSame(pass(minuteMs), [])
+    pacer.discard()
+    t.strictSame(
+      pass(0).map(({ bytes }) => bytes),
+      [0, 0],
+    )
+    enqueue(1, 3)
+    pacer.setPace(undefined)
+    t.strictSame(pass(minuteMs), [])
+    pacer.setOpen(true)
+    t.strictSame(
+      pass(0).map(({ queue }) => queue),
+      [1, 1, 1],
+    )
+  },
+)
 
 t.test('the slots that a sleeping machine has missed are skipped', async (t) => {
   const { pass, sleep } = start('maximum')

@@ -4,13 +4,13 @@
  */
 import { randomBytes } from 'node:crypto'
 import t, { type Test } from 'tap'
+import { deadlineIn } from '../../client/core/deadlines.js'
 import { systemClock } from '../../client/core/ports.js'
 import { Exchange } from '../../client/core/requests/exchange.js'
 import { RoundTripEstimator } from '../../client/core/requests/round-trips.js'
-import { deadlineIn } from '../../client/core/waiting.js'
-import { encryptedChunkBytes } from '../../client/messaging/files/sealed-pieces.js'
-import type { TransportEvents } from '../../client/mixnet/carrier.js'
+import { encryptedChunkBytes } from '../../client/messaging/files/encrypted-chunks.js'
 import { openCarrier } from '../../client/mixnet/open-carrier.js'
+import type { TransportEvents } from '../../client/mixnet/transport.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import {
   decodeRequest,
@@ -69,36 +69,39 @@ async function startAnswerer(t: Test, ackPatienceMs: number) {
   }
 }
 
-t.test('two concurrent chunk requests survive three lost packets without a retransmission', async (t) => {
-  const { net, address, openAsker, lost } = await startAnswerer(t, 5_000)
-  const { signal } = new AbortController()
-  const exchange = await Exchange.open(
-    {
-      openCarrier: openAsker,
-      random: (length) => new Uint8Array(randomBytes(length)),
-      clock: systemClock,
-      roundTrips: new RoundTripEstimator({ firstMs: neverMs, factor: 1, longestMs: neverMs }),
-      onUnasked() {},
-      onForeign() {},
-      onRepeat: () => t.fail('a request is repeated'),
-    },
-    signal,
-  )
-  const ask = (number: number) =>
-    exchange.ask(address, takePiece(number), deadlineIn(systemClock, 45_000))
-  net.faults.loseDeliveries(askerGateway, [piecePackets - 1])
-  const first = ask(0)
-  await until(() => lost() === 1)
-  // If the second request carried no reply blocks of its own, the node's request for more would be one of these two
-  // packets.
-  net.faults.loseDeliveries(askerGateway, [0, 1])
-  const answers = await Promise.all([first, ask(1)])
-  const pieces = answers.map(
-    ({ body }) => body.kind === 'take-piece' && body.piece && bytesToHex(body.piece),
-  )
-  t.strictSame(pieces, [bytesToHex(piece), bytesToHex(piece)])
-  t.equal(lost(), 3)
-})
+t.test(
+  'two concurrent chunk requests survive three lost packets without a retransmission',
+  async (t) => {
+    const { net, address, openAsker, lost } = await startAnswerer(t, 5_000)
+    const { signal } = new AbortController()
+    const exchange = await Exchange.open(
+      {
+        openCarrier: openAsker,
+        random: (length) => new Uint8Array(randomBytes(length)),
+        clock: systemClock,
+        roundTrips: new RoundTripEstimator({ firstMs: neverMs, factor: 1, longestMs: neverMs }),
+        onUnasked() {},
+        onForeign() {},
+        onRepeat: () => t.fail('a request is repeated'),
+      },
+      signal,
+    )
+    const ask = (number: number) =>
+      exchange.ask(address, takePiece(number), deadlineIn(systemClock, 45_000))
+    net.faults.loseDeliveries(askerGateway, [piecePackets - 1])
+    const first = ask(0)
+    await until(() => lost() === 1)
+    // If the second request carried no reply blocks of its own, the node's request for more would be one of these two
+    // packets.
+    net.faults.loseDeliveries(askerGateway, [0, 1])
+    const answers = await Promise.all([first, ask(1)])
+    const pieces = answers.map(
+      ({ body }) => body.kind === 'take-piece' && body.piece && bytesToHex(body.piece),
+    )
+    t.strictSame(pieces, [bytesToHex(piece), bytesToHex(piece)])
+    t.equal(lost(), 3)
+  },
+)
 
 t.test(
   "a released client's retransmission unblocks a response that has run out of reply blocks",

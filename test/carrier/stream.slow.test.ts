@@ -5,17 +5,17 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { base58 } from '@scure/base'
 import t, { type Test } from 'tap'
-import type { ClientTransport } from '../../client/mixnet/carrier.js'
 import { openCarrier, openSeparateCarrier } from '../../client/mixnet/open-carrier.js'
 import { TrafficControl } from '../../client/mixnet/traffic-modes.js'
+import type { ClientTransport } from '../../client/mixnet/transport.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { watchGateways } from '../../tools/localnet/gateway/gateway-view.js'
+import { watchGateways } from '../../tools/localnet/gateway/gateway-events.js'
 import { toFrameObservation } from '../../tools/observe/curious-gateway.js'
-import { isCurvePoint, type FrameObservation } from '../../tools/observe/gateway-features.js'
-import { startNetwork } from './carriers.js'
+import { type FrameObservation, isCurvePoint } from '../../tools/observe/gateway-features.js'
 import { expectTransportError } from './conformance.js'
 import { answerEchoes } from './echo-peer.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
+import { startNetwork } from './transports.js'
 
 /**
  * Opens a transport with the public defaults, and a peer that replies with the number of the sender tag and an echo.
@@ -25,7 +25,9 @@ async function start(t: Test) {
   const { carrier: peer } = await open({}, new Inbox(answerEchoes(() => peer)))
   const events: { client: string; sighting: FrameObservation }[] = []
   t.teardown(
-    watchGateways((event) => events.push({ client: event.client, sighting: toFrameObservation(event) })),
+    watchGateways((event) =>
+      events.push({ client: event.client, sighting: toFrameObservation(event) }),
+    ),
   )
   const configuration = { kind: 'nym', apiUrl: network.apiUrl, mayMove: true } as const
   const control = new TrafficControl('balanced')
@@ -95,13 +97,16 @@ t.test('lanes share one connection and one stream, and each has its own sender t
     await pause(1_000)
     t.equal(seen('sent').length - before, 1)
   })
-  await t.test('lanes close with the transport, which has counted the bytes sent and received', async (t) => {
-    await main.carrier.close()
-    await expectTransportError(lanes[1].carrier.send(peer.address, utf8('late'), 1), 'closed')
-    const sentBytes = seen('sent').reduce((sum, { form }) => sum + Number(form), 0)
-    t.equal(control.bytes.sentBytes, sentBytes)
-    t.ok(control.bytes.receivedBytes > 500 * 1_643)
-  })
+  await t.test(
+    'lanes close with the transport, which has counted the bytes sent and received',
+    async (t) => {
+      await main.carrier.close()
+      await expectTransportError(lanes[1].carrier.send(peer.address, utf8('late'), 1), 'closed')
+      const sentBytes = seen('sent').reduce((sum, { form }) => sum + Number(form), 0)
+      t.equal(control.bytes.sentBytes, sentBytes)
+      t.ok(control.bytes.receivedBytes > 500 * 1_643)
+    },
+  )
 })
 
 t.test('a long message is delivered, and one queued behind it can be withdrawn', async (t) => {
@@ -160,7 +165,10 @@ t.test('a receiver gets reply blocks only up to its credit', async (t) => {
 t.test('a send that waits for a slot fails if the gateway stays down', async (t) => {
   const { network, open } = await startNetwork(t)
   const { carrier } = await open({ trafficMode: 'balanced', waitMsMax: 300 })
-  const refused = expectTransportError(carrier.send(carrier.address, new Uint8Array(500_000), 0), 'disconnected')
+  const refused = expectTransportError(
+    carrier.send(carrier.address, new Uint8Array(500_000), 0),
+    'disconnected',
+  )
   await network.stopGateway(0)
   t.match((await refused).message, /out of reach for 300 ms; the message has not left/)
 })

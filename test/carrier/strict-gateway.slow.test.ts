@@ -3,12 +3,12 @@
  * network.
  */
 import t from 'tap'
-import type { IdentityStore } from '../../client/mixnet/carrier.js'
+import type { IdentityStore } from '../../client/mixnet/transport.js'
 import { matches } from '../support/matches.js'
-import { startNetwork } from './carriers.js'
 import { expectTransportError } from './conformance.js'
+import { createInMemoryIdentityStore } from './in-memory-identity-store.js'
 import { utf8 } from './inbox.js'
-import { createInMemoryIdentityStore } from './kept-in-memory.js'
+import { startNetwork } from './transports.js'
 
 t.test('the transport logs in at a gateway, and receives its own messages', async (t) => {
   const { open } = await startNetwork(t)
@@ -42,7 +42,10 @@ t.test('reports a gateway that accepts only paid credentials', async (t) => {
   const [charging, free] = network.gateways
   network.faults.charge(0, true)
   const preferredGateway = charging?.identity ?? ''
-  const error = await expectTransportError(open({ preferredGateway, connectTimeoutMs: 10_000 }), 'disconnected')
+  const error = await expectTransportError(
+    open({ preferredGateway, connectTimeoutMs: 10_000 }),
+    'disconnected',
+  )
   t.match(error.message, /takes paid credentials only: choose another/)
 
   await t.test('a client with mayMove leaves a gateway that starts to charge', async (t) => {
@@ -62,26 +65,29 @@ t.test('reports a gateway that accepts only paid credentials', async (t) => {
   })
 })
 
-t.test('registers again, with the same address, at a gateway that has lost its clients', async (t) => {
-  const { network, open } = await startNetwork(t)
-  const identityStore = createInMemoryIdentityStore()
-  const { carrier, inbox, hears } = await open({ identityStore })
-  const { address } = carrier
-  await hears('before')
-  await network.faults.forgetClients(0)
-  await inbox.state('reconnecting')
-  await hears('after')
-  t.equal(carrier.address, address)
-  t.equal(identityStore.saves, 2, 'what it shares with the gateway is new')
-  await carrier.close()
-
-  await t.test('a client that was offline at the time also registers again', async (t) => {
+t.test(
+  'registers again, with the same address, at a gateway that has lost its clients',
+  async (t) => {
+    const { network, open } = await startNetwork(t)
+    const identityStore = createInMemoryIdentityStore()
+    const { carrier, inbox, hears } = await open({ identityStore })
+    const { address } = carrier
+    await hears('before')
     await network.faults.forgetClients(0)
-    const { carrier, hears } = await open({ identityStore })
+    await inbox.state('reconnecting')
+    await hears('after')
     t.equal(carrier.address, address)
-    await hears('after a restart')
-  })
-})
+    t.equal(identityStore.saves, 2, 'what it shares with the gateway is new')
+    await carrier.close()
+
+    await t.test('a client that was offline at the time also registers again', async (t) => {
+      await network.faults.forgetClients(0)
+      const { carrier, hears } = await open({ identityStore })
+      t.equal(carrier.address, address)
+      await hears('after a restart')
+    })
+  },
+)
 
 t.test("reports the reason for a gateway's refusal for as long as it lasts", async (t) => {
   const { network, open } = await startNetwork(t)
@@ -93,7 +99,10 @@ t.test("reports the reason for a gateway's refusal for as long as it lasts", asy
     () => inbox.reasons.some((reason) => /clock of this machine/.test(reason)),
     'the reason',
   )
-  const error = await expectTransportError(carrier.send(carrier.address, utf8('x'), 0), 'disconnected')
+  const error = await expectTransportError(
+    carrier.send(carrier.address, utf8('x'), 0),
+    'disconnected',
+  )
   t.match(error.message, /out of reach for 1000 ms.*clock of this machine.*excessively skewed/)
   network.faults.setClock(0, 0)
   await inbox.state('connected', inbox.states.indexOf('reconnecting'))
@@ -105,7 +114,10 @@ t.test('when two transports use one identity, the first stays connected', async 
   const { open } = await startNetwork(t)
   const identityStore: IdentityStore = createInMemoryIdentityStore()
   const first = await open({ identityStore })
-  const error = await expectTransportError(open({ identityStore, connectTimeoutMs: 10_000 }), 'disconnected')
+  const error = await expectTransportError(
+    open({ identityStore, connectTimeoutMs: 10_000 }),
+    'disconnected',
+  )
   t.match(error.message, /end the other program that uses this identity/)
   await first.hears('still here')
   t.strictSame(first.inbox.states, ['connected'])

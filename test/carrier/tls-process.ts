@@ -2,7 +2,7 @@
  * A child process that trusts the certificate of a test network. That trust can only be set through the environment of
  * a new process.
  */
-import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { Inbox, utf8 } from './inbox.js'
 
 const [apiUrl = ''] = process.argv.slice(2)

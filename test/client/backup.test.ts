@@ -7,11 +7,11 @@ import { backupOf } from '../../client/store/backup.js'
 import { type BackupPart, decodeBackup, encodeBackup } from '../../client/store/backup-content.js'
 import { readBackup, sealBackup } from '../../client/store/backup-file.js'
 import { type Home, openHome } from '../../client/store/home.js'
-import { restore } from '../../client/store/restoring.js'
+import { restore } from '../../client/store/restore.js'
 import { scryptCost } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
-import { populateHome, text } from './lived-in.js'
+import { populateHome, text } from './populated-home.js'
 import { claim } from './rig.js'
 import { filled, smallFederation } from './small-federation.js'
 
@@ -57,76 +57,73 @@ async function livedIn(t: { teardown(run: () => void): void }, folder: string) {
   return { lived, ...(await populateHome(lived)) }
 }
 
-t.test(
-  'restores keys, pins and history on a new device, but no group secrets',
-  async (t) => {
-    const folder = t.testdir({ a: {}, b: {} })
-    for (const one of ['a', 'b']) chmodSync(join(folder, one), 0o700)
-    const { lived, owner, device, history, pin, pair, group, registration } = await livedIn(
-      t,
-      join(folder, 'a'),
-    )
-    const content = (await linesOf(lived)).join()
-    t.notOk(content.includes(Buffer.from(filled(77, 30)).toString('base64url')), 'no state')
-    const devicePrivate = (await lived.keys.privateKey(device.publicKey)) ?? new Uint8Array()
-    t.notOk(content.includes(Buffer.from(devicePrivate).toString('base64url')), 'no device key')
-    const file = await fileOf(backupOf(lived, 1_795_228_759_123))
-    t.notOk(file.includes('alice'), 'encrypted')
-    t.equal(file.subarray(0, 17).toString(), 'rookery backup 2\n')
+t.test('restores keys, pins and history on a new device, but no group secrets', async (t) => {
+  const folder = t.testdir({ a: {}, b: {} })
+  for (const one of ['a', 'b']) chmodSync(join(folder, one), 0o700)
+  const { lived, owner, device, history, pin, pair, group, registration } = await livedIn(
+    t,
+    join(folder, 'a'),
+  )
+  const content = (await linesOf(lived)).join()
+  t.notOk(content.includes(Buffer.from(filled(77, 30)).toString('base64url')), 'no state')
+  const devicePrivate = (await lived.keys.privateKey(device.publicKey)) ?? new Uint8Array()
+  t.notOk(content.includes(Buffer.from(devicePrivate).toString('base64url')), 'no device key')
+  const file = await fileOf(backupOf(lived, 1_795_228_759_123))
+  t.notOk(file.includes('alice'), 'encrypted')
+  t.equal(file.subarray(0, 17).toString(), 'rookery backup 2\n')
 
-    t.strictSame(await all(await partsOf(file)), await all(backupOf(lived, 1_795_228_759_123)))
-    const restored = home(t, join(folder, 'b'))
-    const { devices, facts, messages: count } = await restore(restored, await partsOf(file))
-    const [made, ...others] = devices
-    t.strictSame([others, facts.madeAtMs, count], [[], 1_795_228_759_123, 3])
-    matches(t, made, { name: 'alice', isOwned: true })
-    t.strictSame(made?.former, [device.publicKey])
-    t.notSame(made?.publicKey, device.publicKey)
-    t.strictSame((await restored.keys.signer(owner.publicKey))?.publicKey, owner.publicKey)
-    t.equal(await restored.keys.signer(device.publicKey), undefined)
-    t.equal(restored.setting('invite'), 'rookery:x')
-    t.equal(restored.setting('shown abc'), undefined)
-    t.equal((await restored.memory.loadManifests()).length, 1)
-    t.equal((await restored.memory.loadNodes()).length, 1)
-    t.strictSame((await restored.memory.loadCertificate('bob'))?.registration.name, 'bob')
-    t.strictSame((await restored.memory.loadDraft('alice'))?.id, registration.id)
+  t.strictSame(await all(await partsOf(file)), await all(backupOf(lived, 1_795_228_759_123)))
+  const restored = home(t, join(folder, 'b'))
+  const { devices, facts, messages: count } = await restore(restored, await partsOf(file))
+  const [made, ...others] = devices
+  t.strictSame([others, facts.madeAtMs, count], [[], 1_795_228_759_123, 3])
+  matches(t, made, { name: 'alice', isOwned: true })
+  t.strictSame(made?.former, [device.publicKey])
+  t.notSame(made?.publicKey, device.publicKey)
+  t.strictSame((await restored.keys.signer(owner.publicKey))?.publicKey, owner.publicKey)
+  t.equal(await restored.keys.signer(device.publicKey), undefined)
+  t.equal(restored.setting('invite'), 'rookery:x')
+  t.equal(restored.setting('shown abc'), undefined)
+  t.equal((await restored.memory.loadManifests()).length, 1)
+  t.equal((await restored.memory.loadNodes()).length, 1)
+  t.strictSame((await restored.memory.loadCertificate('bob'))?.registration.name, 'bob')
+  t.strictSame((await restored.memory.loadDraft('alice'))?.id, registration.id)
 
-    const messages = await restored.messages('alice', made?.publicKey ?? new Uint8Array())
-    const rows = await messages.page('history', '@bob', 100, 100)
-    const lost = { state: 'failed', reason: /device .* lost/ } as const
-    t.strictSame(
-      rows.map(({ key }) => key),
-      history.map(({ key }) => key).reverse(),
-    )
-    t.strictSame(rows[2], history[0])
-    matches(t, rows[1]?.deliveries, { bob: lost })
-    t.strictSame(rows[0], history[2])
-    const news = await messages.page('news', '@bob', Number.MAX_SAFE_INTEGER, 10)
-    t.strictSame(
-      news.map(({ key }) => key),
-      [history[2]?.key],
-      'what was not shown there is new here',
-    )
-    t.strictSame(await messages.all('contacts'), [{ ...pin, addresses: {}, toldUntilMs: 0 }])
-    const conversations = await messages.all('conversations')
-    const without = { groups: [], requestTexts: 0 }
-    t.strictSame(
-      conversations.find(({ key }) => key === '@bob'),
-      { ...pair, ...without, nextEndMs: 0 },
-    )
-    t.strictSame(
-      conversations.find(({ kind }) => kind === 'group'),
-      {
-        ...group,
-        standing: 'removed',
-        isAwaited: true,
-        successor: 'ef',
-        ...without,
-      },
-    )
-    t.strictSame(await messages.all('states'), [])
-  },
-)
+  const messages = await restored.messages('alice', made?.publicKey ?? new Uint8Array())
+  const rows = await messages.page('history', '@bob', 100, 100)
+  const lost = { state: 'failed', reason: /device .* lost/ } as const
+  t.strictSame(
+    rows.map(({ key }) => key),
+    history.map(({ key }) => key).reverse(),
+  )
+  t.strictSame(rows[2], history[0])
+  matches(t, rows[1]?.deliveries, { bob: lost })
+  t.strictSame(rows[0], history[2])
+  const news = await messages.page('news', '@bob', Number.MAX_SAFE_INTEGER, 10)
+  t.strictSame(
+    news.map(({ key }) => key),
+    [history[2]?.key],
+    'what was not shown there is new here',
+  )
+  t.strictSame(await messages.all('contacts'), [{ ...pin, addresses: {}, toldUntilMs: 0 }])
+  const conversations = await messages.all('conversations')
+  const without = { groups: [], requestTexts: 0 }
+  t.strictSame(
+    conversations.find(({ key }) => key === '@bob'),
+    { ...pair, ...without, nextEndMs: 0 },
+  )
+  t.strictSame(
+    conversations.find(({ kind }) => kind === 'group'),
+    {
+      ...group,
+      standing: 'removed',
+      isAwaited: true,
+      successor: 'ef',
+      ...without,
+    },
+  )
+  t.strictSame(await messages.all('states'), [])
+})
 
 t.test('restores nymCHAT accounts with their keys, contacts and messages', async (t) => {
   const folder = t.testdir({ a: {}, b: {} })
@@ -319,29 +316,26 @@ t.test('a backup from an older version is still readable', async (t) => {
   t.ok(messages > 0)
 })
 
-t.test(
-  'invalid keys and certificates are rejected before they are used',
-  async (t) => {
-    const folder = t.testdir({ a: {}, b: {}, c: {} })
-    for (const one of ['a', 'b', 'c']) chmodSync(join(folder, one), 0o700)
-    const { lived } = await livedIn(t, join(folder, 'a'))
-    const [first] = await all(backupOf(lived, 1))
-    const facts = first !== undefined && 'facts' in first ? first.facts : undefined
-    const [ownerKey] = facts?.ownerKeys ?? []
-    if (facts === undefined || ownerKey === undefined) throw new Error('no key')
-    const ownerKeys = [{ ...ownerKey, privateKey: filled(9) }]
-    const wrongKey = each([{ facts: { ...facts, ownerKeys } }])
-    await t.rejects(restore(home(t, join(folder, 'b')), wrongKey), {
-      code: 'backup',
-      message: /owner key of 'alice' in the backup is damaged/,
-    })
-    const wrongCertificate = each([{ facts: { ...facts, certificates: [filled(1, 10)] } }])
-    await t.rejects(restore(home(t, join(folder, 'c')), wrongCertificate), {
-      code: 'backup',
-      message: /A certificate in the backup is damaged/,
-    })
-  },
-)
+t.test('invalid keys and certificates are rejected before they are used', async (t) => {
+  const folder = t.testdir({ a: {}, b: {}, c: {} })
+  for (const one of ['a', 'b', 'c']) chmodSync(join(folder, one), 0o700)
+  const { lived } = await livedIn(t, join(folder, 'a'))
+  const [first] = await all(backupOf(lived, 1))
+  const facts = first !== undefined && 'facts' in first ? first.facts : undefined
+  const [ownerKey] = facts?.ownerKeys ?? []
+  if (facts === undefined || ownerKey === undefined) throw new Error('no key')
+  const ownerKeys = [{ ...ownerKey, privateKey: filled(9) }]
+  const wrongKey = each([{ facts: { ...facts, ownerKeys } }])
+  await t.rejects(restore(home(t, join(folder, 'b')), wrongKey), {
+    code: 'backup',
+    message: /owner key of 'alice' in the backup is damaged/,
+  })
+  const wrongCertificate = each([{ facts: { ...facts, certificates: [filled(1, 10)] } }])
+  await t.rejects(restore(home(t, join(folder, 'c')), wrongCertificate), {
+    code: 'backup',
+    message: /A certificate in the backup is damaged/,
+  })
+})
 
 t.test(
   'a data directory that used the owner key as its device key is restored as a new device',

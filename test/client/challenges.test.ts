@@ -1,9 +1,9 @@
 /** A prefetched challenge is used once, and only while nodes accept it. */
 import t from 'tap'
+import { deadlineIn } from '../../client/core/deadlines.js'
 import { ClientError } from '../../client/core/errors.js'
 import { systemClock } from '../../client/core/ports.js'
 import { Challenges } from '../../client/core/requests/challenges.js'
-import { deadlineIn } from '../../client/core/waiting.js'
 
 /** The node numbers its challenges, and fails the requests with the given numbers. */
 function setUp(failing: readonly number[] = []) {

@@ -1,8 +1,8 @@
 /** Tests the chat screen: what it renders, and what each key does. Keys are sent as the bytes that a terminal sends. */
 import t from 'tap'
-import type { ChatItem } from '../../client/tui/terminal/view.js'
+import type { ChatItem } from '../../client/tui/terminal/chat-port.js'
 import { widthOf } from '../../client/tui/terminal/width.js'
-import { renderChat, untilRendered, chatItem } from './drawn-chat.js'
+import { chatItem, renderChat, untilRendered } from './render-chat.js'
 
 t.test('shows the title, the messages with their states, and the input', async (t) => {
   const { rows, type, submitted } = renderChat(t, {
@@ -78,7 +78,11 @@ t.test('editing works by grapheme, by word and by line', async (t) => {
 
 t.test('wide characters and emoji occupy the right number of columns', async (t) => {
   const { rows, type } = renderChat(t, {
-    items: [chatItem(0, '漢字'.repeat(20)), chatItem(1, '👍'.repeat(30)), chatItem(2, 'e\u0301'.repeat(50))],
+    items: [
+      chatItem(0, '漢字'.repeat(20)),
+      chatItem(1, '👍'.repeat(30)),
+      chatItem(2, 'e\u0301'.repeat(50)),
+    ],
   })
   for (const row of rows()) t.ok(widthOf(row) <= 40, row)
   t.equal(rows().join('').match(/漢/g)?.length, 20, 'nothing is lost')
@@ -112,7 +116,9 @@ t.test(
     await show({ items: [...items, chatItem(30, 'new'), chatItem(31, 'newer')] })
     t.strictSame(rows().slice(1, -2), read)
     t.match(rows().at(-2), /── 10 more below/)
-    await show({ items: [chatItem(-1, 'older'), ...items, chatItem(30, 'new'), chatItem(31, 'newer')] })
+    await show({
+      items: [chatItem(-1, 'older'), ...items, chatItem(30, 'new'), chatItem(31, 'newer')],
+    })
     t.strictSame(rows().slice(1, -2), read, 'also when older ones were loaded')
     for (let i = 0; i < 10; i++) await type('\u001b[5~')
     t.match(rows()[2], /11:59 bob older/)
@@ -127,66 +133,75 @@ t.test(
   },
 )
 
-t.test('adapts to a terminal that becomes smaller, wider, or too small for any content', async (t) => {
-  const { rows, type, resize } = renderChat(t, {
-    items: [chatItem(0, 'some words that do not fit into a narrow terminal')],
-  })
-  await type('and this is being typed')
-  await resize(24, 12)
-  for (const row of rows()) t.ok(widthOf(row) <= 24, row)
-  t.match(
-    rows().join(' ').replaceAll(/\s+/g, ' '),
-    /some words that do not fit into a narrow terminal/,
-  )
-  await resize(90, 30)
-  t.equal(rows().length, 30)
-  t.match(rows().join('\n'), /some words that do not fit into a narrow terminal\n/)
-  t.match(rows().at(-1), /and this is being typed/)
-  await resize(3, 2)
-  t.ok(rows().every((row) => widthOf(row) <= 3))
-  await resize(40, 12)
-  t.match(rows().at(-1), /and this is being typed/)
-})
+t.test(
+  'adapts to a terminal that becomes smaller, wider, or too small for any content',
+  async (t) => {
+    const { rows, type, resize } = renderChat(t, {
+      items: [chatItem(0, 'some words that do not fit into a narrow terminal')],
+    })
+    await type('and this is being typed')
+    await resize(24, 12)
+    for (const row of rows()) t.ok(widthOf(row) <= 24, row)
+    t.match(
+      rows().join(' ').replaceAll(/\s+/g, ' '),
+      /some words that do not fit into a narrow terminal/,
+    )
+    await resize(90, 30)
+    t.equal(rows().length, 30)
+    t.match(rows().join('\n'), /some words that do not fit into a narrow terminal\n/)
+    t.match(rows().at(-1), /and this is being typed/)
+    await resize(3, 2)
+    t.ok(rows().every((row) => widthOf(row) <= 3))
+    await resize(40, 12)
+    t.match(rows().at(-1), /and this is being typed/)
+  },
+)
 
-t.test('a message that could not be sent returns to the editor, before text typed since', async (t) => {
-  const { rows, type, answer, submitted } = renderChat(t)
-  let fail = (_: Error) => {}
-  answer(
-    () =>
-      new Promise((_, reject) => {
-        fail = reject
-      }),
-  )
-  await type('first\r')
-  await type('second')
-  fail(new RangeError('The key of bob has changed.'))
-  await untilRendered()
-  t.match(rows().join('\n'), /The key of bob has changed\. *\n> first\n {2}second/)
-  answer(async () => 'stay')
-  await type('\r')
-  t.strictSame(submitted, ['first', 'first\nsecond'])
-})
+t.test(
+  'a message that could not be sent returns to the editor, before text typed since',
+  async (t) => {
+    const { rows, type, answer, submitted } = renderChat(t)
+    let fail = (_: Error) => {}
+    answer(
+      () =>
+        new Promise((_, reject) => {
+          fail = reject
+        }),
+    )
+    await type('first\r')
+    await type('second')
+    fail(new RangeError('The key of bob has changed.'))
+    await untilRendered()
+    t.match(rows().join('\n'), /The key of bob has changed\. *\n> first\n {2}second/)
+    answer(async () => 'stay')
+    await type('\r')
+    t.strictSame(submitted, ['first', 'first\nsecond'])
+  },
+)
 
-t.test('quickly submitted messages are sent in order, and return to the editor in order', async (t) => {
-  const { type, answer, submitted, ended } = renderChat(t)
-  const fails: ((error: Error) => void)[] = []
-  answer(() => new Promise((_, reject) => fails.push(reject)))
-  await type('first\r')
-  await type('second\r')
-  await type('thi')
-  t.strictSame(submitted, ['first'], 'the second waits for it')
-  await type('\u0003')
-  t.strictSame(ended, [], 'so does the end')
-  fails[0]?.(new RangeError('The key of bob has changed.'))
-  await untilRendered()
-  t.strictSame(ended, ['first\nsecond\nthi'])
+t.test(
+  'quickly submitted messages are sent in order, and return to the editor in order',
+  async (t) => {
+    const { type, answer, submitted, ended } = renderChat(t)
+    const fails: ((error: Error) => void)[] = []
+    answer(() => new Promise((_, reject) => fails.push(reject)))
+    await type('first\r')
+    await type('second\r')
+    await type('thi')
+    t.strictSame(submitted, ['first'], 'the second waits for it')
+    await type('\u0003')
+    t.strictSame(ended, [], 'so does the end')
+    fails[0]?.(new RangeError('The key of bob has changed.'))
+    await untilRendered()
+    t.strictSame(ended, ['first\nsecond\nthi'])
 
-  const hurried = renderChat(t)
-  hurried.answer(() => new Promise(() => {}))
-  await hurried.type('never saved\r')
-  await hurried.type('\u0003\u0003')
-  t.strictSame(hurried.ended, ['never saved'], 'whoever insists does not wait')
-})
+    const hurried = renderChat(t)
+    hurried.answer(() => new Promise(() => {}))
+    await hurried.type('never saved\r')
+    await hurried.type('\u0003\u0003')
+    t.strictSame(hurried.ended, ['never saved'], 'whoever insists does not wait')
+  },
+)
 
 t.test('Ctrl-C, /quit and an abort return the unsent input, and a bug is reported', async (t) => {
   const left = renderChat(t)

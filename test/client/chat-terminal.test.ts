@@ -5,9 +5,9 @@
 import { PassThrough, Writable } from 'node:stream'
 import xterm from '@xterm/headless'
 import t from 'tap'
+import type { ChatItem, ChatPort } from '../../client/tui/terminal/chat-port.js'
 import { openChat } from '../../client/tui/terminal/open-chat.js'
 import { palette256 } from '../../client/tui/terminal/painter.js'
-import type { ChatItem, ChatPort } from '../../client/tui/terminal/view.js'
 
 /** Returns the width of a character in columns, given its code point. */
 type Widths = (codePoint: number) => 0 | 1 | 2
@@ -119,19 +119,22 @@ async function openOn(wcwidth: Widths, colourDepth: number, items: readonly Chat
   return { terminal, input, rows, ended, settled, written: () => written, reports: () => reports }
 }
 
-t.test('key presses are reported as activity once a second, even if the report fails', async (t) => {
-  let nowMs = 0
-  t.capture(performance, 'now', () => nowMs)
-  const { input, ended, settled, reports } = await openOn(() => 1, 1, [])
-  t.equal(reports(), 0)
-  input.write('hello')
-  await settled()
-  t.equal(reports(), 1)
-  nowMs = 1_000
-  input.write('\r')
-  await ended
-  t.equal(reports(), 2)
-})
+t.test(
+  'key presses are reported as activity once a second, even if the report fails',
+  async (t) => {
+    let nowMs = 0
+    t.capture(performance, 'now', () => nowMs)
+    const { input, ended, settled, reports } = await openOn(() => 1, 1, [])
+    t.equal(reports(), 0)
+    input.write('hello')
+    await settled()
+    t.equal(reports(), 1)
+    nowMs = 1_000
+    input.write('\r')
+    await ended
+    t.equal(reports(), 2)
+  },
+)
 
 t.test('each row stays in place, and the cursor stays in the input', async (t) => {
   const items = symbolsInLines.map((text, i) => said(i, text))

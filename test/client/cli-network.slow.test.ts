@@ -12,7 +12,7 @@ import { exampleOf } from '../support/manual.js'
 import { matches } from '../support/matches.js'
 import { startLocalFederation } from './local-federation.js'
 import { rookery, start } from './rookery.js'
-import { rookeryInProcess } from './rookery-here.js'
+import { rookeryInProcess } from './rookery-in-process.js'
 
 t.test('the life of a name, from the invite to its retirement', async (t) => {
   const folder = t.testdir()

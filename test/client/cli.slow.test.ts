@@ -9,7 +9,7 @@ import { createCheapHome } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
 import { inTerminal, noTerminal } from './in-terminal.js'
 import { rookery, start } from './rookery.js'
-import { rookeryInProcess } from './rookery-here.js'
+import { rookeryInProcess } from './rookery-in-process.js'
 
 const id = 'ab'.repeat(32)
 const invite = `rookery:${id}@7VuYZZkFphjiheeX6zMdBjbWXe73ThxHr5UB8Nv7tg8i.FxgsDUa6sqHyZWKGtbubBZNJiwYytUNAXFKLP7wWHNH6@4fyV4WAkm44Yb5MLSnQhQaWC6Nuivq1hxkcukUPagpii`
@@ -97,37 +97,56 @@ t.test('--json always prints exactly one object on stdout', async (t) => {
   t.equal(ended.stdout.trim().split('\n').length, 1)
 })
 
-t.test('whoami shows an empty data directory, given by option or by environment variable', async (t) => {
-  const home = madeHome(join(t.testdir(), 'home'))
-  const told = await rookery(['whoami', '--home', home])
-  t.equal(told.exitCode, 0)
-  t.match(told.stdout, new RegExp(`federation +${id}`))
-  const inEnvironment = await rookery(['whoami', '--json'], { ROOKERY_HOME: home })
-  matches(t, inEnvironment.json(), { ok: true, home, federationId: id, names: [] })
-  const passedOn = await rookeryInProcess(['invite', '--home', home])
-  matches(t, passedOn, { exitCode: 0, stdout: `${invite}\n`, stderr: '' })
-})
+t.test(
+  'whoami shows an empty data directory, given by option or by environment variable',
+  async (t) => {
+    const home = madeHome(join(t.testdir(), 'home'))
+    const told = await rookery(['whoami', '--home', home])
+    t.equal(told.exitCode, 0)
+    t.match(told.stdout, new RegExp(`federation +${id}`))
+    const inEnvironment = await rookery(['whoami', '--json'], { ROOKERY_HOME: home })
+    matches(t, inEnvironment.json(), { ok: true, home, federationId: id, names: [] })
+    const passedOn = await rookeryInProcess(['invite', '--home', home])
+    matches(t, passedOn, { exitCode: 0, stdout: `${invite}\n`, stderr: '' })
+  },
+)
 
 t.test('if an option is given twice, the last value applies', async (t) => {
   const home = madeHome(join(t.testdir(), 'home'))
-  const ended = await rookeryInProcess(['whoami', '--home', '/nonexistent', '--home', home, '--json'])
+  const ended = await rookeryInProcess([
+    'whoami',
+    '--home',
+    '/nonexistent',
+    '--home',
+    home,
+    '--json',
+  ])
   matches(t, ended.json(), { ok: true, home })
 })
 
-t.test('a data directory that is in use, readable by others or damaged gives exit code 1', async (t) => {
-  const folder = madeHome(join(t.testdir(), 'home'))
-  const home = openHome({ folder, create: false, passphrase: async () => '' })
-  const locked = await rookeryInProcess(['whoami', '--home', folder, '--timeout', '0.1'])
-  matches(t, locked, { exitCode: 1, stderr: /in use by another process/ })
-  home.close()
-  chmodSync(folder, 0o750)
-  matches(t, await rookeryInProcess(['whoami', '--home', folder]), { exitCode: 1, stderr: /chmod 700/ })
-  chmodSync(folder, 0o700)
-  writeFileSync(join(folder, 'rookery.db'), 'scribbled over, for long enough to be noticed at once')
-  const damaged = await rookeryInProcess(['whoami', '--home', folder, '--json'])
-  matches(t, damaged, { exitCode: 1, stderr: /is damaged/ })
-  matches(t, damaged.json(), { error: { code: 'damaged' } })
-})
+t.test(
+  'a data directory that is in use, readable by others or damaged gives exit code 1',
+  async (t) => {
+    const folder = madeHome(join(t.testdir(), 'home'))
+    const home = openHome({ folder, create: false, passphrase: async () => '' })
+    const locked = await rookeryInProcess(['whoami', '--home', folder, '--timeout', '0.1'])
+    matches(t, locked, { exitCode: 1, stderr: /in use by another process/ })
+    home.close()
+    chmodSync(folder, 0o750)
+    matches(t, await rookeryInProcess(['whoami', '--home', folder]), {
+      exitCode: 1,
+      stderr: /chmod 700/,
+    })
+    chmodSync(folder, 0o700)
+    writeFileSync(
+      join(folder, 'rookery.db'),
+      'scribbled over, for long enough to be noticed at once',
+    )
+    const damaged = await rookeryInProcess(['whoami', '--home', folder, '--json'])
+    matches(t, damaged, { exitCode: 1, stderr: /is damaged/ })
+    matches(t, damaged.json(), { error: { code: 'damaged' } })
+  },
+)
 
 t.test('without a terminal, passphrases are read only from a file', async (t) => {
   const folder = t.testdir({ empty: '\n', good: 'correct horse\n', other: 'wrong horse' })

@@ -1,10 +1,10 @@
 /** Runs `rookery` commands in this process, with their own data directory and the in-memory mixnet. */
 import { join } from 'node:path'
+import type { ProgramOptions } from '../../client/cli/command-context.js'
 import type { ExitCode } from '../../client/cli/exit-codes.js'
-import { runToExitCode } from '../../client/cli/reporting.js'
-import type { ProgramOptions } from '../../client/cli/running.js'
+import { runToExitCode } from '../../client/cli/run-to-exit-code.js'
 import { untilAborted } from '../../client/cli/waiting.js'
-import type { TransportEvents } from '../../client/mixnet/carrier.js'
+import type { TransportEvents } from '../../client/mixnet/transport.js'
 import { decodeRequest, type RequestBody } from '../../proto/requests/requests.js'
 import { createCheapHome } from '../support/cheap-home.js'
 import type { fourMembers } from './four-members.js'

@@ -18,53 +18,57 @@ t.test('devices and backups', async (t) => {
   t.equal((await alice('send', 'bob', 'hello there 42')).exitCode, 0)
   t.strictSame(textsOf(await bob('inbox', '--json')), ['hello there 42'])
 
-  await t.test('a second device is requested and added, and receives the messages sent afterwards', async (t) => {
-    const alicePhone = await homes.join('alice-phone')
-    const asked = await alicePhone('devices', 'request', 'alice', '--json')
-    const { code } = asked.json() as { code: string }
-    t.equal(
-      ((await alicePhone('devices', 'request', 'alice', '--json')).json() as { code: string }).code,
-      code,
-    )
-    matches(t, await alicePhone('login'), {
-      exitCode: 4,
-      stderr: new RegExp(`devices add ${code.slice(0, 20)}`),
-    })
-    matches(t, await bob('devices', 'add', code), {
-      exitCode: 4,
-      stderr: /does not have the owner key of 'alice'/,
-    })
-    const slip = code.replace(/.$/, (digit) => (digit === '0' ? '1' : '0'))
-    matches(t, await alice('devices', 'add', slip), { exitCode: 2, stderr: /has a typo/ })
-    matches(t, await alice('devices', 'add', code), { exitCode: 0 })
-    matches(t, await alice('devices', 'add', code), {
-      exitCode: 0,
-      stdout: /already added/,
-    })
-    matches(t, await alicePhone('login'), { exitCode: 0 })
-    // The first device has the owner key and is in the conversation, so it adds the phone.
-    for (
-      let tries = 0;
-      (await alicePhone('inbox', '--all', '--json')).stdout.includes('"conversations":[]');
-      tries++
-    ) {
-      if (tries === 10) throw new Error('The phone is not let in.')
-      await alice('login')
-    }
-    t.equal((await bob('send', 'alice', 'to both')).exitCode, 0)
-    t.ok(textsOf(await alicePhone('inbox', '--json')).includes('to both'))
-    t.ok(textsOf(await alice('inbox', '--json')).includes('to both'))
-    const listed = (await bob('devices', 'list', 'alice', '--json')).json() as {
-      devices: { key: string; fingerprint: string }[]
-    }
-    t.equal(listed.devices.length, 2)
-    matches(t, await alice('devices', 'remove', '1234'), {
-      exitCode: 2,
-      stderr: /at least 8 digits/,
-    })
-    matches(t, await alice('devices', 'remove', code), { exitCode: 0, stdout: /Device removed/ })
-    matches(t, await alicePhone('login'), { exitCode: 4 })
-  })
+  await t.test(
+    'a second device is requested and added, and receives the messages sent afterwards',
+    async (t) => {
+      const alicePhone = await homes.join('alice-phone')
+      const asked = await alicePhone('devices', 'request', 'alice', '--json')
+      const { code } = asked.json() as { code: string }
+      t.equal(
+        ((await alicePhone('devices', 'request', 'alice', '--json')).json() as { code: string })
+          .code,
+        code,
+      )
+      matches(t, await alicePhone('login'), {
+        exitCode: 4,
+        stderr: new RegExp(`devices add ${code.slice(0, 20)}`),
+      })
+      matches(t, await bob('devices', 'add', code), {
+        exitCode: 4,
+        stderr: /does not have the owner key of 'alice'/,
+      })
+      const slip = code.replace(/.$/, (digit) => (digit === '0' ? '1' : '0'))
+      matches(t, await alice('devices', 'add', slip), { exitCode: 2, stderr: /has a typo/ })
+      matches(t, await alice('devices', 'add', code), { exitCode: 0 })
+      matches(t, await alice('devices', 'add', code), {
+        exitCode: 0,
+        stdout: /already added/,
+      })
+      matches(t, await alicePhone('login'), { exitCode: 0 })
+      // The first device has the owner key and is in the conversation, so it adds the phone.
+      for (
+        let tries = 0;
+        (await alicePhone('inbox', '--all', '--json')).stdout.includes('"conversations":[]');
+        tries++
+      ) {
+        if (tries === 10) throw new Error('The phone is not let in.')
+        await alice('login')
+      }
+      t.equal((await bob('send', 'alice', 'to both')).exitCode, 0)
+      t.ok(textsOf(await alicePhone('inbox', '--json')).includes('to both'))
+      t.ok(textsOf(await alice('inbox', '--json')).includes('to both'))
+      const listed = (await bob('devices', 'list', 'alice', '--json')).json() as {
+        devices: { key: string; fingerprint: string }[]
+      }
+      t.equal(listed.devices.length, 2)
+      matches(t, await alice('devices', 'remove', '1234'), {
+        exitCode: 2,
+        stderr: /at least 8 digits/,
+      })
+      matches(t, await alice('devices', 'remove', code), { exitCode: 0, stdout: /Device removed/ })
+      matches(t, await alicePhone('login'), { exitCode: 4 })
+    },
+  )
 
   await t.test('a restored backup is a new device with the message history', async (t) => {
     const file = join(folder, 'bob.backup')

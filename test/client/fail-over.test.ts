@@ -11,8 +11,8 @@ import type { Registration } from '../../proto/names/registration.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
 import { ed25519Signer } from '../../proto/signatures/portable-signatures.js'
 import { matches } from '../support/matches.js'
-import { startFakeMembers, certificateChain } from './council.js'
-import type { FakeNode } from './hand-made-node.js'
+import { certificateChain, startFakeMembers } from './fake-members.js'
+import type { FakeNode } from './fake-node.js'
 import { claim, type Rig } from './rig.js'
 import { filled } from './small-federation.js'
 
@@ -93,39 +93,45 @@ t.test('connects with an invite whose first address is dead', async (t) => {
   matches(t, await client.lookup('alice'), { status: 'absent', node: place.at(1).address })
 })
 
-t.test('if the response to a registration is lost, another node supplies the outcome', async (t) => {
-  const place = await startFakeMembers(t)
-  const client = await place.enter()
-  await haveMet(place, 4)
-  place.twists.set(0, (truth) => {
-    if (truth.kind !== 'register' || truth.outcome !== 'certified') return truth
-    place.hold(truth.certificate)
-    return undefined
-  })
-  matches(t, await client.register('alice'), { changed: true })
-  t.equal(idsOf(registrationsHeard(place.nodes)).size, 1)
-  t.equal(registrationsHeard(place.nodes.slice(1)).length, 0, 'a lookup told')
-  t.equal(await place.memory.loadDraft('alice'), undefined)
-})
+t.test(
+  'if the response to a registration is lost, another node supplies the outcome',
+  async (t) => {
+    const place = await startFakeMembers(t)
+    const client = await place.enter()
+    await haveMet(place, 4)
+    place.twists.set(0, (truth) => {
+      if (truth.kind !== 'register' || truth.outcome !== 'certified') return truth
+      place.hold(truth.certificate)
+      return undefined
+    })
+    matches(t, await client.register('alice'), { changed: true })
+    t.equal(idsOf(registrationsHeard(place.nodes)).size, 1)
+    t.equal(registrationsHeard(place.nodes.slice(1)).length, 0, 'a lookup told')
+    t.equal(await place.memory.loadDraft('alice'), undefined)
+  },
+)
 
-t.test('a registration that is pending at an isolated node is decided, unchanged, at another', async (t) => {
-  const place = await startFakeMembers(t)
-  const client = await place.enter()
-  await haveMet(place, 4)
-  let waiting: Registration | undefined
-  place.twists.set(0, (truth, { body }, node) => {
-    if (body.kind === 'register') {
-      waiting = body.registration
-      node.names.clear()
-      return { kind: 'register', outcome: 'pending', id: waiting.id }
-    }
-    if (body.kind !== 'lookup' || waiting === undefined) return truth
-    return { kind: 'lookup', outcome: 'pending', id: waiting.id, epoch: 0 }
-  })
-  matches(t, await client.register('alice'), { changed: true })
-  t.equal(idsOf(registrationsHeard(place.nodes)).size, 1)
-  t.ok(registrationsHeard(place.nodes.slice(1)).length > 0)
-})
+t.test(
+  'a registration that is pending at an isolated node is decided, unchanged, at another',
+  async (t) => {
+    const place = await startFakeMembers(t)
+    const client = await place.enter()
+    await haveMet(place, 4)
+    let waiting: Registration | undefined
+    place.twists.set(0, (truth, { body }, node) => {
+      if (body.kind === 'register') {
+        waiting = body.registration
+        node.names.clear()
+        return { kind: 'register', outcome: 'pending', id: waiting.id }
+      }
+      if (body.kind !== 'lookup' || waiting === undefined) return truth
+      return { kind: 'lookup', outcome: 'pending', id: waiting.id, epoch: 0 }
+    })
+    matches(t, await client.register('alice'), { changed: true })
+    t.equal(idsOf(registrationsHeard(place.nodes)).size, 1)
+    t.ok(registrationsHeard(place.nodes.slice(1)).length > 0)
+  },
+)
 
 t.test('a decision pushed by one node ends the wait at another', async (t) => {
   const place = await startFakeMembers(t)

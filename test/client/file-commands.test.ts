@@ -7,10 +7,10 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PNG } from 'pngjs'
 import t from 'tap'
-import { fileSizeMax } from '../../client/messaging/files/sealed-pieces.js'
+import { fileSizeMax } from '../../client/messaging/files/encrypted-chunks.js'
 import { containing, matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
-import { commandsOf, type CommandResult } from './commands-in-process.js'
+import { type CommandResult, commandsOf } from './commands-in-process.js'
 import { fourMembers } from './four-members.js'
 
 const jsonOf = ({ stdout }: CommandResult) => JSON.parse(stdout)
@@ -56,19 +56,22 @@ t.test('sends files to a name and to a group', async (t) => {
     matches(t, broken, { exitCode: 2, stderr: /cannot remove its location.*--keep-details/ })
   })
 
-  await t.test('a large picture is scaled down unless the user asks for the original', async (t) => {
-    const png = new PNG({ width: 2_000, height: 100 })
-    png.data = randomBytes(png.data.length)
-    const large = PNG.sync.write(png)
-    writeFileSync(at('noise.png'), large)
-    const sent = async (...options: string[]) =>
-      jsonOf(await ann.run('send', 'ben', '--file', at('noise.png'), '--json', ...options)).file
-    const small = await sent()
-    matches(t, small, { name: 'noise.jpg', type: 'image/jpeg', width: 1_600, height: 80 })
-    t.ok(small.size <= 300_000 && small.preview.length > 0)
-    const whole = { name: 'noise.png', size: large.length, width: 2_000, preview: small.preview }
-    matches(t, await sent('--original'), whole)
-  })
+  await t.test(
+    'a large picture is scaled down unless the user asks for the original',
+    async (t) => {
+      const png = new PNG({ width: 2_000, height: 100 })
+      png.data = randomBytes(png.data.length)
+      const large = PNG.sync.write(png)
+      writeFileSync(at('noise.png'), large)
+      const sent = async (...options: string[]) =>
+        jsonOf(await ann.run('send', 'ben', '--file', at('noise.png'), '--json', ...options)).file
+      const small = await sent()
+      matches(t, small, { name: 'noise.jpg', type: 'image/jpeg', width: 1_600, height: 80 })
+      t.ok(small.size <= 300_000 && small.preview.length > 0)
+      const whole = { name: 'noise.png', size: large.length, width: 2_000, preview: small.preview }
+      matches(t, await sent('--original'), whole)
+    },
+  )
 
   await t.test('sends several files at once, and saves the newest', async (t) => {
     const several = ['--file', at('tea.txt'), '--file', at('way.txt')]

@@ -6,7 +6,7 @@ import t from 'tap'
 import { parseInviter } from '../../client/cli/inviter.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { matches } from '../support/matches.js'
-import { commandsOf, type CommandResult } from './commands-in-process.js'
+import { type CommandResult, commandsOf } from './commands-in-process.js'
 import { fourMembers } from './four-members.js'
 
 const isLogin = ({ kind }: { readonly kind: string }) => kind === 'login'

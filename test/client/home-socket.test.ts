@@ -8,8 +8,8 @@ import { text } from 'node:stream/consumers'
 import t from 'tap'
 import {
   connectSocket,
-  openSocket,
   describeSocketPathProblem,
+  openSocket,
 } from '../../client/rpc/connection/home-socket.js'
 
 t.test('opens, connects to and closes a socket', async (t) => {
@@ -29,30 +29,33 @@ t.test('opens, connects to and closes a socket', async (t) => {
   t.notOk(existsSync(path))
 })
 
-t.test('a path is reported as too long exactly when other programs cannot connect to it', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'rookery-'))
-  t.teardown(() => rmSync(folder, { recursive: true }))
-  const longest = process.platform === 'linux' ? 107 : 103
-  // Some systems accept one more byte, by omitting the terminating zero.
-  for (const length of [longest, longest + 2]) {
-    const inside = join(folder, 'x'.repeat(length - folder.length - '//socket'.length))
-    mkdirSync(inside)
-    const path = join(inside, 'socket')
-    const opened = await openSocket(path, (socket) => socket.end())
-    // Connect by the plain path, as a program in any language would.
-    const connected = await new Promise((done) => {
-      const socket = connect(path, () => done(true))
-      socket.on('error', () => done(false)).resume()
-    })
-    opened.close()
-    t.equal(connected, length === longest, `${length} bytes`)
-    const advice = describeSocketPathProblem(path)
-    if (connected) t.equal(advice, undefined)
-    else t.match(advice, /rookery serve --socket PATH/)
-  }
-  const named = openSocket(join(folder, 'x'.repeat(longest)), () => {})
-  await t.rejects(named, { name: 'UsageError', message: /is too long/ })
-})
+t.test(
+  'a path is reported as too long exactly when other programs cannot connect to it',
+  async (t) => {
+    const folder = mkdtempSync(join(tmpdir(), 'rookery-'))
+    t.teardown(() => rmSync(folder, { recursive: true }))
+    const longest = process.platform === 'linux' ? 107 : 103
+    // Some systems accept one more byte, by omitting the terminating zero.
+    for (const length of [longest, longest + 2]) {
+      const inside = join(folder, 'x'.repeat(length - folder.length - '//socket'.length))
+      mkdirSync(inside)
+      const path = join(inside, 'socket')
+      const opened = await openSocket(path, (socket) => socket.end())
+      // Connect by the plain path, as a program in any language would.
+      const connected = await new Promise((done) => {
+        const socket = connect(path, () => done(true))
+        socket.on('error', () => done(false)).resume()
+      })
+      opened.close()
+      t.equal(connected, length === longest, `${length} bytes`)
+      const advice = describeSocketPathProblem(path)
+      if (connected) t.equal(advice, undefined)
+      else t.match(advice, /rookery serve --socket PATH/)
+    }
+    const named = openSocket(join(folder, 'x'.repeat(longest)), () => {})
+    await t.rejects(named, { name: 'UsageError', message: /is too long/ })
+  },
+)
 
 t.test('the socket of a dead process is replaced, but a regular file is not', async (t) => {
   const folder = t.testdir()

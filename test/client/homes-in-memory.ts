@@ -5,7 +5,7 @@ import type { Test } from 'tap'
 import { createCheapHome } from '../support/cheap-home.js'
 import { startMemoryFederation } from '../support/memory-federation.js'
 import { type Homes, passphrase, type Run } from './homes-on-network.js'
-import { rookeryInProcess } from './rookery-here.js'
+import { rookeryInProcess } from './rookery-in-process.js'
 
 export interface MemoryHomes extends Pick<Homes, 'folder' | 'env' | 'of' | 'join'> {
   /** Returns a function that runs commands in a data directory with the given text on stdin. */

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { createCheapHome } from '../support/cheap-home.js'
 import { startLocalFederation, temporaryFolder } from './local-federation.js'
 import type { Ended } from './rookery.js'
-import { rookeryInProcess } from './rookery-here.js'
+import { rookeryInProcess } from './rookery-in-process.js'
 
 interface Test {
   teardown(run: () => unknown): void

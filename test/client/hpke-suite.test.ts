@@ -2,7 +2,7 @@
 import { DhkemP256HkdfSha256 } from '@hpke/core'
 import { p256 } from '@noble/curves/nist.js'
 import t from 'tap'
-import { exactBuffer, createHpkeOpener } from '../../client/core/hpke.js'
+import { createHpkeOpener, exactBuffer } from '../../client/core/hpke.js'
 import { sealingSuite } from '../../client/core/hpke-suite.js'
 
 const { subtle } = crypto

@@ -6,7 +6,7 @@ import { signAbsence } from '../../proto/names/absence.js'
 import { encodeResponse, type Request, type ResponseBody } from '../../proto/requests/requests.js'
 import { ed25519Signer } from '../../proto/signatures/portable-signatures.js'
 import { matches } from '../support/matches.js'
-import type { FakeNode, FakeResponse } from './hand-made-node.js'
+import type { FakeNode, FakeResponse } from './fake-node.js'
 import { claim, otherOwner, rig, someOwner } from './rig.js'
 import { filled, type SmallFederation, smallFederation } from './small-federation.js'
 

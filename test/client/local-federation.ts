@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { openCarrier } from '../../client/mixnet/open-carrier.js'
-import { type RunningNode, startNode } from '../../node/compose.js'
 import { createLoggers } from '../../node/loggers.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import { defaultSettings } from '../../node/settings.js'
+import { type RunningNode, startNode } from '../../node/start-node.js'
 import { startLocalnet } from '../../tools/localnet/index.js'
 
 export interface LocalFederation {

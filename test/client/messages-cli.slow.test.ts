@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { resolveGroup } from '../../client/cli/messaging/conversations.js'
+import { resolveGroup } from '../../client/cli/messaging/resolve-group.js'
 import { formatDeviceCode, parseDeviceCode } from '../../client/library/devices/device-code.js'
 import type { Conversation } from '../../client/messaging/events.js'
 import type {
@@ -10,15 +10,15 @@ import type {
   ConversationRow,
   HistoryRow,
 } from '../../client/messaging/store/message-store.js'
-import { CarrierError } from '../../client/mixnet/carrier.js'
-import { resolveDevice } from '../../client/rpc/server/device-meant.js'
+import { CarrierError } from '../../client/mixnet/transport.js'
+import { resolveDevice } from '../../client/rpc/server/resolve-device.js'
 import { openHome } from '../../client/store/home.js'
 import { formatInvite } from '../../proto/invites/invite.js'
 import { scryptCost } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
 import { claim } from './rig.js'
-import { start, runWithBrokenOutput, brokenOutputs } from './rookery.js'
-import { helpOf, rookeryInProcess } from './rookery-here.js'
+import { brokenOutputs, runWithBrokenOutput, start } from './rookery.js'
+import { helpOf, rookeryInProcess } from './rookery-in-process.js'
 import { filled, smallFederation } from './small-federation.js'
 
 const federation = smallFederation()

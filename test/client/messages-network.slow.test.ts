@@ -17,21 +17,24 @@ t.test('messages between processes', async (t) => {
   matches(t, await bob('contacts', 'accept', 'alice'), { exitCode: 0 })
   await keepOnline(t, homes, 'alice')
 
-  await t.test('a reply from a device whose clock is behind is still shown below the question', async (t) => {
-    const minutesBehind = 'data:text/javascript,Date.now=(now=>()=>now()-3e5)(Date.now)'
-    const late = { ...env, NODE_OPTIONS: `--import=${minutesBehind}` }
-    const answering = (...words: string[]) =>
-      rookery([...words, '--home', join(folder, 'bob')], late)
-    matches(t, await alice('send', 'bob', 'a question'), { exitCode: 0 })
-    matches(t, await answering('inbox'), {
-      stdout: /a question/,
-      stderr: /minutes behind the node's, so the node's time is used/,
-    })
-    matches(t, await answering('send', 'alice', 'an answer'), { exitCode: 0 })
-    const both = ['a question', 'an answer']
-    t.strictSame(textsOf(await alice('inbox', 'bob', '--all', '--json')).slice(-2), both)
-    t.strictSame(textsOf(await bob('inbox', 'alice', '--all', '--json')).slice(-2), both)
-  })
+  await t.test(
+    'a reply from a device whose clock is behind is still shown below the question',
+    async (t) => {
+      const minutesBehind = 'data:text/javascript,Date.now=(now=>()=>now()-3e5)(Date.now)'
+      const late = { ...env, NODE_OPTIONS: `--import=${minutesBehind}` }
+      const answering = (...words: string[]) =>
+        rookery([...words, '--home', join(folder, 'bob')], late)
+      matches(t, await alice('send', 'bob', 'a question'), { exitCode: 0 })
+      matches(t, await answering('inbox'), {
+        stdout: /a question/,
+        stderr: /minutes behind the node's, so the node's time is used/,
+      })
+      matches(t, await answering('send', 'alice', 'an answer'), { exitCode: 0 })
+      const both = ['a question', 'an answer']
+      t.strictSame(textsOf(await alice('inbox', 'bob', '--all', '--json')).slice(-2), both)
+      t.strictSame(textsOf(await bob('inbox', 'alice', '--all', '--json')).slice(-2), both)
+    },
+  )
 
   await t.test('login --stay prints messages as they arrive, until Ctrl-C', async (t) => {
     const staying = start(['login', '--stay', '--json', '--home', join(folder, 'bob')], env)

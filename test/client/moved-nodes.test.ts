@@ -6,8 +6,8 @@ import t from 'tap'
 import type { Memory } from '../../client/core/ports.js'
 import { systemClock } from '../../client/core/ports.js'
 import { matches } from '../support/matches.js'
-import { startFakeMembers } from './council.js'
-import type { FakeNode } from './hand-made-node.js'
+import { startFakeMembers } from './fake-members.js'
+import type { FakeNode } from './fake-node.js'
 import { type Rig, rig } from './rig.js'
 
 const hourMs = 3_600_000

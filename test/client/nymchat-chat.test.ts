@@ -8,12 +8,12 @@ import t from 'tap'
 import { openContactView } from '../../client/cli/nymchat/chat.js'
 import { createLocalNymchatCalls } from '../../client/cli/nymchat/with-nymchat.js'
 import { systemClock } from '../../client/core/ports.js'
-import { toStoredMessage, type OnlineAccount } from '../../client/library/nymchat/online-account.js'
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import { type OnlineAccount, toStoredMessage } from '../../client/library/nymchat/online-account.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import { createNymchatClient, freshSecrets } from '../../client/nymchat/client.js'
 import { resolveRecipient } from '../../client/rpc/nymchat/requests.js'
 import { openDatabase } from '../../client/store/database.js'
-import { type NymchatText, nymchatAccounts } from '../../client/store/nymchat-memory.js'
+import { type NymchatText, nymchatAccounts } from '../../client/store/nymchat-store.js'
 import { openVault } from '../../client/store/vault.js'
 import { sealBody } from '../../proto/nymchat/encryption.js'
 import { p256Signer, portableSignatures } from '../../proto/signatures/portable-signatures.js'
@@ -81,7 +81,10 @@ async function opened(t: { teardown(run: () => unknown): void; testdir(): string
       return () => listeners.delete(listener)
     },
   }
-  const calls = createLocalNymchatCalls({ account, memory, online: () => online }, new AbortController().signal)
+  const calls = createLocalNymchatCalls(
+    { account, memory, online: () => online },
+    new AbortController().signal,
+  )
   return { world, online, calls, hear, problems, alice: account.publicKey }
 }
 

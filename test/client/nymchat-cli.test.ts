@@ -7,14 +7,15 @@ import { openHome } from '../../client/store/home.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { scryptCost } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
-import { helpOf, rookeryInProcess } from './rookery-here.js'
+import { helpOf, rookeryInProcess } from './rookery-in-process.js'
 import { filled } from './small-federation.js'
 
 const key = (seed: string) => seed.repeat(44).slice(0, 44)
 const server = `${key('2')}.${key('3')}@${key('4')}`
 
 t.test('a pasted name keeps its capital letters', (t) => {
-  for (const typed of ['Bob', '@Bob', ' Bob\n', '\u200bBob']) t.equal(parseNymchatName(typed), 'Bob')
+  for (const typed of ['Bob', '@Bob', ' Bob\n', '\u200bBob'])
+    t.equal(parseNymchatName(typed), 'Bob')
   t.end()
 })
 

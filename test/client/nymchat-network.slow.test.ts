@@ -11,7 +11,7 @@ import { startProgram } from '../../tools/cluster/child-program.js'
 import { createCheapHome } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
 import { startLocalFederation } from './local-federation.js'
-import { rookeryInProcess } from './rookery-here.js'
+import { rookeryInProcess } from './rookery-in-process.js'
 import { filled } from './small-federation.js'
 
 t.test('register, lookup, send and inbox at a nymCHAT server', async (t) => {

@@ -4,11 +4,11 @@
  * modelled too, because the blocks that it requests also wait for slots. Dummies are not sent.
  */
 import type { TransportFactories } from '../../client/library/homes/mixnet.js'
-import type { ClientTransport, TransportEvents } from '../../client/mixnet/carrier.js'
 import type { MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { replySurbsKeptMinDefault } from '../../client/mixnet/settings.js'
 import { Pacer } from '../../client/mixnet/stream/pacer.js'
 import { TrafficControl, type TrafficMode } from '../../client/mixnet/traffic-modes.js'
+import type { ClientTransport, TransportEvents } from '../../client/mixnet/transport.js'
 import { countReplyPackets } from '../../proto/requests/reply-packets.js'
 import { decodeRequest, type RequestBody } from '../../proto/requests/requests.js'
 

@@ -6,22 +6,26 @@ import { join } from 'node:path'
 import t from 'tap'
 import type { TransportFactories } from '../../client/library/homes/mixnet.js'
 import type { Rookery } from '../../client/library/rookery.js'
-import type { TransportEvents } from '../../client/mixnet/carrier.js'
+import type { TransportEvents } from '../../client/mixnet/transport.js'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
-import { seedGlobalRandomness } from '../../tools/year/seeded-chance.js'
+import { seedGlobalRandomness } from '../../tools/year/seeded-random.js'
 import { hourMs, minuteMs, simulateTime } from '../../tools/year/simulated-time.js'
 import type { PacedConnection, Usage } from './paced-connection.js'
 
 // The product captures the clocks and the random source when it is imported, so they are replaced before the imports.
 const time = simulateTime()
 seedGlobalRandomness(1)
-const { runToExitCode } = await import('../../client/cli/reporting.js')
+const { runToExitCode } = await import('../../client/cli/run-to-exit-code.js')
 const { createCheapHome } = await import('../support/cheap-home.js')
 const { openInPlace, readInvite } = await import('../../client/library/homes/open-in-place.js')
-const { createInMemoryStorage: forgetfulPlace } = await import('../../client/library/homes/storage-location.js')
+const { createInMemoryStorage: forgetfulPlace } = await import(
+  '../../client/library/homes/storage-location.js'
+)
 const { nativeCipher } = await import('../../client/store/sealing.js')
 const { nodeSignatures } = await import('../../node/keys/signatures.js')
-const { cacheSignatureChecks: rememberSignatures } = await import('../../tools/year/known-signatures.js')
+const { cacheSignatureChecks: rememberSignatures } = await import(
+  '../../tools/year/known-signatures.js'
+)
 const { startSimulatedFederation: buildTown } = await import('../../tools/year/town.js')
 const { temporaryFolder } = await import('./local-federation.js')
 const { openPacedConnection } = await import('./paced-connection.js')

@@ -49,39 +49,51 @@ const files: readonly (readonly [how: string, content: Buffer])[] = [
   ['random bytes', Buffer.from('8f01c3d27799e0b1aa5d21ff00124cbe', 'hex')],
 ]
 
-t.test('any passphrase file with which an older version created a data directory still opens it', async (t) => {
-  const folder = t.testdir()
-  for (const [i, [how, content]] of files.entries()) {
-    const file = join(folder, `passphrase-${i}`)
-    writeFileSync(file, content, { mode: 0o600 })
-    const home = join(folder, `home-${i}`)
-    t.ok(await opens(home, earlierSource(file)), how)
-    t.ok(await opens(home, sourceOf(file).source), `${how}: opened`)
-  }
-  const saved = join(folder, 'saved-anew')
-  writeFileSync(saved, `${text}\n`, { mode: 0o600 })
-  t.ok(await opens(join(folder, 'home-4'), sourceOf(saved).source), 'Latin-1, saved as UTF-8 since')
-})
+t.test(
+  'any passphrase file with which an older version created a data directory still opens it',
+  async (t) => {
+    const folder = t.testdir()
+    for (const [i, [how, content]] of files.entries()) {
+      const file = join(folder, `passphrase-${i}`)
+      writeFileSync(file, content, { mode: 0o600 })
+      const home = join(folder, `home-${i}`)
+      t.ok(await opens(home, earlierSource(file)), how)
+      t.ok(await opens(home, sourceOf(file).source), `${how}: opened`)
+    }
+    const saved = join(folder, 'saved-anew')
+    writeFileSync(saved, `${text}\n`, { mode: 0o600 })
+    t.ok(
+      await opens(join(folder, 'home-4'), sourceOf(saved).source),
+      'Latin-1, saved as UTF-8 since',
+    )
+  },
+)
 
-t.test('a file that is not valid text encrypts nothing new, and different texts stay different', async (t) => {
-  const folder = t.testdir()
-  const file = (name: string, content: Buffer | string) => {
-    const path = join(folder, name)
-    writeFileSync(path, content, { mode: 0o600 })
-    return path
-  }
-  const latin1 = file('latin1', Buffer.from(`${text}\n`, 'latin1'))
-  const home = join(folder, 'home')
-  const made = openHome({ folder: home, create: true, passphrase: sourceOf(latin1).source })
-  const refusal = { code: 'passphrase', message: /seems to be in an older encoding.*UTF-8/ }
-  await t.rejects(made.keys.unlock(), refusal)
-  made.close()
-  t.ok(await opens(home, sourceOf(file('utf8', text)).source))
-  for (const other of ['schlössel', 'schl\ufffdssel', `${text} `, 'schlussel']) {
-    t.notOk(await opens(home, sourceOf(file('other', other)).source), other)
-  }
-  const similar = sourceOf(file('similar', Buffer.from('schlössel', 'latin1')))
-  t.notOk(await opens(home, similar.source))
-  t.match(similar.said(), /Warning: The passphrase file .* is not plain text/)
-  t.ok(await opens(home, sourceOf(file('mark', `\ufeff${text}\r\n`)).source), 'the mark is no part')
-})
+t.test(
+  'a file that is not valid text encrypts nothing new, and different texts stay different',
+  async (t) => {
+    const folder = t.testdir()
+    const file = (name: string, content: Buffer | string) => {
+      const path = join(folder, name)
+      writeFileSync(path, content, { mode: 0o600 })
+      return path
+    }
+    const latin1 = file('latin1', Buffer.from(`${text}\n`, 'latin1'))
+    const home = join(folder, 'home')
+    const made = openHome({ folder: home, create: true, passphrase: sourceOf(latin1).source })
+    const refusal = { code: 'passphrase', message: /seems to be in an older encoding.*UTF-8/ }
+    await t.rejects(made.keys.unlock(), refusal)
+    made.close()
+    t.ok(await opens(home, sourceOf(file('utf8', text)).source))
+    for (const other of ['schlössel', 'schl\ufffdssel', `${text} `, 'schlussel']) {
+      t.notOk(await opens(home, sourceOf(file('other', other)).source), other)
+    }
+    const similar = sourceOf(file('similar', Buffer.from('schlössel', 'latin1')))
+    t.notOk(await opens(home, similar.source))
+    t.match(similar.said(), /Warning: The passphrase file .* is not plain text/)
+    t.ok(
+      await opens(home, sourceOf(file('mark', `\ufeff${text}\r\n`)).source),
+      'the mark is no part',
+    )
+  },
+)

@@ -11,7 +11,7 @@ import { formatPass } from '../../proto/polls/pass.js'
 import { testFederation } from '../support/federation.js'
 import { matches } from '../support/matches.js'
 import { testPoll, testTicket } from '../support/polls.js'
-import { commandsOf, type CommandResult } from './commands-in-process.js'
+import { type CommandResult, commandsOf } from './commands-in-process.js'
 import { fourMembers } from './four-members.js'
 
 const json = ({ stdout }: CommandResult) => JSON.parse(stdout)

@@ -10,7 +10,7 @@ import { matches } from '../support/matches.js'
 import { smallJpeg } from '../support/small-jpeg.js'
 import { claim } from './rig.js'
 import { rookery } from './rookery.js'
-import { rookeryInProcess } from './rookery-here.js'
+import { rookeryInProcess } from './rookery-in-process.js'
 import { smallFederation } from './small-federation.js'
 
 const federation = smallFederation()

@@ -3,7 +3,7 @@ import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
 import { matches } from '../support/matches.js'
-import { type FakeMembers, startFakeMembers, certificateChain } from './council.js'
+import { certificateChain, type FakeMembers, startFakeMembers } from './fake-members.js'
 import { claim, otherOwner } from './rig.js'
 import { filled } from './small-federation.js'
 
@@ -168,26 +168,29 @@ t.test('a name that is being decided is looked up again', async (t) => {
   matches(t, await client.lookup('alice', quorum), { status: 'held', quorum: { agreeing: 3 } })
 })
 
-t.test('a member that has not settled does not count, but its certificate is still reported', async (t) => {
-  const place = await startFakeMembers(t)
-  const [first, second] = certificateChain(place.federation, 'alice', 2)
-  if (first === undefined || second === undefined) throw new RangeError('no history')
-  const client = await place.enter()
-  place.hold(first)
-  place.hold(second, 2)
-  place.unsettled.add(2)
-  const found = await client.lookup('alice', quorum)
-  matches(t, found, { quorum: { agreeing: 3 } })
-  place.unsettled.add(3)
-  await t.rejects(client.lookup('alice', { ...quorum, timeoutMs: 2_000 }), {
-    code: 'no-quorum',
-    message: /member 2 is not up to date, member 3 is not up to date.*registration is number 1/,
-  })
-  await t.rejects(client.lookup('bob', { ...quorum, timeoutMs: 2_000 }), {
-    code: 'no-quorum',
-    details: { quorum: { members: { 2: { said: 'lagging', reason: /has not settled/ } } } },
-  })
-})
+t.test(
+  'a member that has not settled does not count, but its certificate is still reported',
+  async (t) => {
+    const place = await startFakeMembers(t)
+    const [first, second] = certificateChain(place.federation, 'alice', 2)
+    if (first === undefined || second === undefined) throw new RangeError('no history')
+    const client = await place.enter()
+    place.hold(first)
+    place.hold(second, 2)
+    place.unsettled.add(2)
+    const found = await client.lookup('alice', quorum)
+    matches(t, found, { quorum: { agreeing: 3 } })
+    place.unsettled.add(3)
+    await t.rejects(client.lookup('alice', { ...quorum, timeoutMs: 2_000 }), {
+      code: 'no-quorum',
+      message: /member 2 is not up to date, member 3 is not up to date.*registration is number 1/,
+    })
+    await t.rejects(client.lookup('bob', { ...quorum, timeoutMs: 2_000 }), {
+      code: 'no-quorum',
+      details: { quorum: { members: { 2: { said: 'lagging', reason: /has not settled/ } } } },
+    })
+  },
+)
 
 t.test('a later manifest is fetched, and its members are asked', async (t) => {
   const seats = [four, [0, 1, 2, 4]]
@@ -236,22 +239,27 @@ t.test('a response for an epoch that does not exist is misbehaviour', async (t) 
   }
 })
 
-t.test('members whose certificate is older than the one verified locally do not count', async (t) => {
-  const place = await startFakeMembers(t)
-  const [first, second] = certificateChain(place.federation, 'alice', 2)
-  if (first === undefined || second === undefined) throw new RangeError('no history')
-  const client = await place.enter()
-  place.hold(second)
-  await client.lookup('alice', quorum)
-  place.hold(first, 1)
-  matches(t, await client.lookup('alice', quorum), { holder: { sequence: 1 } })
-  place.hold(first, 2)
-  await t.rejects(client.lookup('alice', { ...quorum, timeoutMs: 2_000 }), {
-    code: 'no-quorum',
-    message: /member 1 is not up to date.*registration is number 1/,
-    details: { quorum: { members: { 1: { reason: /registration 1 was verified here before/ } } } },
-  })
-})
+t.test(
+  'members whose certificate is older than the one verified locally do not count',
+  async (t) => {
+    const place = await startFakeMembers(t)
+    const [first, second] = certificateChain(place.federation, 'alice', 2)
+    if (first === undefined || second === undefined) throw new RangeError('no history')
+    const client = await place.enter()
+    place.hold(second)
+    await client.lookup('alice', quorum)
+    place.hold(first, 1)
+    matches(t, await client.lookup('alice', quorum), { holder: { sequence: 1 } })
+    place.hold(first, 2)
+    await t.rejects(client.lookup('alice', { ...quorum, timeoutMs: 2_000 }), {
+      code: 'no-quorum',
+      message: /member 1 is not up to date.*registration is number 1/,
+      details: {
+        quorum: { members: { 1: { reason: /registration 1 was verified here before/ } } },
+      },
+    })
+  },
+)
 
 t.test('two certificates for one slot are reported as a contradiction', async (t) => {
   const place = await startFakeMembers(t)

@@ -29,32 +29,32 @@ t.test('quorum lookups survive the loss of one member, but not of two', async (t
   })
 })
 
-t.test('one of several claims at different members wins, and the losers learn its key', async (t) => {
-  const { enter } = await fourMembers(t)
-  const racers = [await enter(0), await enter(1), await enter(2)]
-  const outcomes = await Promise.allSettled(racers.map((racer) => racer.register('alice')))
-  const won = outcomes.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []))
-  const lost = outcomes.flatMap((one) => (one.status === 'rejected' ? [one.reason] : []))
-  t.equal(won.length, 1)
-  const ownerKey = won[0]?.certificate.registration.ownerKey
-  matches(t, lost, [
-    { code: 'taken', details: { holder: { ownerKey } } },
-    { code: 'taken', details: { holder: { ownerKey } } },
-  ])
-})
-
 t.test(
-  'if a member is isolated, another decides the same registration',
+  'one of several claims at different members wins, and the losers learn its key',
   async (t) => {
-    const { wire, at, enter } = await fourMembers(t)
-    const alice = await enter(0)
-    await alice.lookup('alice')
-    wire.partition([bytesToHex(at(0).nodeKey)])
-    const { changed, certificate } = await alice.register('alice')
-    t.ok(changed)
-    wire.partition()
-    const bob = await enter(1)
-    const seen = await bob.lookup('alice', quorum)
-    matches(t, seen, { certificate: { registration: { id: certificate.registration.id } } })
+    const { enter } = await fourMembers(t)
+    const racers = [await enter(0), await enter(1), await enter(2)]
+    const outcomes = await Promise.allSettled(racers.map((racer) => racer.register('alice')))
+    const won = outcomes.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []))
+    const lost = outcomes.flatMap((one) => (one.status === 'rejected' ? [one.reason] : []))
+    t.equal(won.length, 1)
+    const ownerKey = won[0]?.certificate.registration.ownerKey
+    matches(t, lost, [
+      { code: 'taken', details: { holder: { ownerKey } } },
+      { code: 'taken', details: { holder: { ownerKey } } },
+    ])
   },
 )
+
+t.test('if a member is isolated, another decides the same registration', async (t) => {
+  const { wire, at, enter } = await fourMembers(t)
+  const alice = await enter(0)
+  await alice.lookup('alice')
+  wire.partition([bytesToHex(at(0).nodeKey)])
+  const { changed, certificate } = await alice.register('alice')
+  t.ok(changed)
+  wire.partition()
+  const bob = await enter(1)
+  const seen = await bob.lookup('alice', quorum)
+  matches(t, seen, { certificate: { registration: { id: certificate.registration.id } } })
+})

@@ -7,10 +7,10 @@ import {
   createMemoryNetwork,
   type MemoryNetworkOptions,
 } from '../../client/mixnet/memory-carrier.js'
-import { startNode } from '../../node/compose.js'
 import { createLoggers } from '../../node/loggers.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import { defaultSettings } from '../../node/settings.js'
+import { startNode } from '../../node/start-node.js'
 import { matches } from '../support/matches.js'
 import { temporaryFolder } from './local-federation.js'
 import { fastRetransmission } from './rig.js'

@@ -4,7 +4,7 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { type RefusalCode, refusalKinds } from '../../proto/errors.js'
 import type { Registration } from '../../proto/names/registration.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
-import type { FakeNode } from './hand-made-node.js'
+import type { FakeNode } from './fake-node.js'
 
 /**
  * Returns the registrations that a node has received. Retransmissions are left out, because their number depends on the

@@ -77,15 +77,18 @@ t.test('after a new login, a node is assumed to have no earlier reply blocks', a
   for (let i = 0; i < 3; i++) t.equal(blocks.take('a', login), replyBlocksKept + 1)
 })
 
-t.test('a request with a long response carries its reply blocks, up to what fits one request', async (t) => {
-  const blocks = new ReplyBlockBudget()
-  t.equal(blocks.take('a', hello), 9)
-  t.equal(blocks.take('b', { ...hello, knownEpoch: 0 }), 2, 'without manifests it is short')
-  const warm = new ReplyBlockBudget()
-  warm.take('a', login)
-  warm.answered('a', 100)
-  t.equal(warm.take('a', fetch(12_800)), 1, 'a short page comes by those that are kept')
-  warm.answered('a', 12_800)
-  t.equal(warm.take('a', fetch(65_000)), 42)
-  t.equal(new ReplyBlockBudget().take('a', fetch(1_000_000)), 44)
-})
+t.test(
+  'a request with a long response carries its reply blocks, up to what fits one request',
+  async (t) => {
+    const blocks = new ReplyBlockBudget()
+    t.equal(blocks.take('a', hello), 9)
+    t.equal(blocks.take('b', { ...hello, knownEpoch: 0 }), 2, 'without manifests it is short')
+    const warm = new ReplyBlockBudget()
+    warm.take('a', login)
+    warm.answered('a', 100)
+    t.equal(warm.take('a', fetch(12_800)), 1, 'a short page comes by those that are kept')
+    warm.answered('a', 12_800)
+    t.equal(warm.take('a', fetch(65_000)), 42)
+    t.equal(new ReplyBlockBudget().take('a', fetch(1_000_000)), 44)
+  },
+)

@@ -14,7 +14,7 @@ import {
   signRegistration,
 } from '../../proto/names/registration.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
-import { type FakeNode, type FakeNodeOptions, openFakeNode } from './hand-made-node.js'
+import { type FakeNode, type FakeNodeOptions, openFakeNode } from './fake-node.js'
 import {
   filled,
   type SmallFederation,

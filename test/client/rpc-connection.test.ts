@@ -96,18 +96,21 @@ t.test('a numeric id is returned exactly as it was written', async (t) => {
   t.match(await textAnswering(batch), /"id":1795228759123456789,.*"id":7\.0,/)
 })
 
-t.test('both sides can send requests, and pending requests fail when the peer leaves', async (t) => {
-  const [there, back] = [new PassThrough(), new PassThrough()]
-  const open = (input: PassThrough, output: PassThrough): RpcConnection =>
-    openRpc({ input, output, end: () => output.end() }, { lineBytesMax, errorOf: rpcErrorOf })
-  const [one, other] = [open(there, back), open(back, there)]
-  one.method('name', () => 'one')
-  other.method('name', () => 'other')
-  other.method('wait', () => new Promise(() => {}))
-  t.strictSame(await Promise.all([one.request('name'), other.request('name')]), ['other', 'one'])
-  const waiting = one.request('wait')
-  await turn()
-  other.close()
-  await t.rejects(waiting, { message: /is closed/ })
-  t.ok(one.inputEnded.aborted)
-})
+t.test(
+  'both sides can send requests, and pending requests fail when the peer leaves',
+  async (t) => {
+    const [there, back] = [new PassThrough(), new PassThrough()]
+    const open = (input: PassThrough, output: PassThrough): RpcConnection =>
+      openRpc({ input, output, end: () => output.end() }, { lineBytesMax, errorOf: rpcErrorOf })
+    const [one, other] = [open(there, back), open(back, there)]
+    one.method('name', () => 'one')
+    other.method('name', () => 'other')
+    other.method('wait', () => new Promise(() => {}))
+    t.strictSame(await Promise.all([one.request('name'), other.request('name')]), ['other', 'one'])
+    const waiting = one.request('wait')
+    await turn()
+    other.close()
+    await t.rejects(waiting, { message: /is closed/ })
+    t.ok(one.inputEnded.aborted)
+  },
+)

@@ -4,8 +4,8 @@ import { readdirSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import type { Message } from '../../client/messaging/events.js'
-import { fileSizeMax } from '../../client/messaging/files/sealed-pieces.js'
-import { streamFile, prepareAttachment, saveMessageFile } from '../../client/rpc/server/files.js'
+import { fileSizeMax } from '../../client/messaging/files/encrypted-chunks.js'
+import { prepareAttachment, saveMessageFile, streamFile } from '../../client/rpc/server/files.js'
 
 /** Returns a fake Rookery that has one message with a file of `size` bytes. */
 function sentFile(name: string, size: number) {

@@ -12,7 +12,7 @@ import { requests } from '../../client/rpc/server/methods.js'
 import type { ParameterType } from '../../client/rpc/server/parameters.js'
 import { serviceSchema } from '../../client/rpc/server/schema.js'
 import { makeAnswerSchemas, schemasFile } from '../support/answer-schemas.js'
-import { rookeryInProcess } from './rookery-here.js'
+import { rookeryInProcess } from './rookery-in-process.js'
 import { expectAnswer } from './serve-schema.js'
 
 t.test('the schema is an OpenRPC document with all methods', async (t) => {
@@ -37,7 +37,8 @@ t.test('the result schemas match the result types', async (t) => {
 t.test('exactly the parameters that the schema allows are accepted', async (t) => {
   const kinds = new Map<string, ParameterType<unknown>>()
   for (const request of Object.values(requests)) {
-    for (const kind of Object.values<ParameterType<unknown>>(request.kinds)) kinds.set(kind.what, kind)
+    for (const kind of Object.values<ParameterType<unknown>>(request.kinds))
+      kinds.set(kind.what, kind)
   }
   t.ok(kinds.size > 10, `${kinds.size} kinds`)
   const near = ['', 'QQ==', 'QUI=', 'QUJD', 'QR==', 'one', 'quorum', 'stored', '2027-01-31']

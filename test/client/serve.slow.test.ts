@@ -151,18 +151,24 @@ t.test('programs send requests and receive notifications', async (t) => {
     end()
   })
 
-  await t.test("the manual's Python example works", { skip: !hasPython && 'no python3' }, async (t) => {
-    const example = /```python\n([\s\S]*?)```/.exec(manual)?.[1] ?? ''
-    const python = spawn('python3', ['-c', example, other], { stdio: ['ignore', 'ignore', 'pipe'] })
-    const watching = start(['inbox', '--watch', '--json', '--home', join(folder, 'bob')], env)
-    await watching.says('Online.')
-    matches(t, await bob('send', 'ann', 'is it you?'), { exitCode: 0 })
-    matches(t, JSON.parse(await watching.prints('You said: is it you?')), { sender: 'ann' })
-    watching.process.kill('SIGINT')
-    await watching.ended
-    python.kill()
-    await once(python, 'close')
-  })
+  await t.test(
+    "the manual's Python example works",
+    { skip: !hasPython && 'no python3' },
+    async (t) => {
+      const example = /```python\n([\s\S]*?)```/.exec(manual)?.[1] ?? ''
+      const python = spawn('python3', ['-c', example, other], {
+        stdio: ['ignore', 'ignore', 'pipe'],
+      })
+      const watching = start(['inbox', '--watch', '--json', '--home', join(folder, 'bob')], env)
+      await watching.says('Online.')
+      matches(t, await bob('send', 'ann', 'is it you?'), { exitCode: 0 })
+      matches(t, JSON.parse(await watching.prints('You said: is it you?')), { sender: 'ann' })
+      watching.process.kill('SIGINT')
+      await watching.ended
+      python.kill()
+      await once(python, 'close')
+    },
+  )
 
   await t.test('commands and serve --stdio go through the running server', async (t) => {
     matches(t, await ann('whoami'), { exitCode: 0, stdout: /ann: held/ })

@@ -21,26 +21,29 @@ const endlessScrypt = `
   }
   syncBuiltinESMExports()`
 
-t.test('SIGTERM ends each command during its key derivation, and leaves no partial files', async (t) => {
-  const folder = t.testdir()
-  const backup = fileURLToPath(repositoryFile('test/fixtures/backup-cc96a1a.rookery'))
-  writeFileSync(join(folder, 'passphrase'), 'correct horse battery\n', { mode: 0o600 })
-  const env = { ROOKERY_PASSPHRASE_FILE: join(folder, 'passphrase') }
-  const homes = { made: join(folder, 'made'), other: join(folder, 'other') }
-  matches(t, await rookery(['import', backup, '--home', homes.made], env), { exitCode: 0 })
-  const commands = [
-    ['import', backup, '--home', homes.other],
-    ['export', join(folder, 'file'), '--home', homes.made],
-    ['inbox', '--home', homes.made],
-  ]
-  const slow = {
-    NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(endlessScrypt)}`,
-  }
-  for (const words of commands) {
-    const running = start(words, { ...env, ...slow })
-    await running.says('Deriving')
-    running.process.kill('SIGTERM')
-    matches(t, await running.ended, { signal: 'SIGINT', exitCode: null }, words.join(' '))
-  }
-  t.strictSame(readdirSync(folder).sort(), ['made', 'passphrase'], 'nothing half made is left')
-})
+t.test(
+  'SIGTERM ends each command during its key derivation, and leaves no partial files',
+  async (t) => {
+    const folder = t.testdir()
+    const backup = fileURLToPath(repositoryFile('test/fixtures/backup-cc96a1a.rookery'))
+    writeFileSync(join(folder, 'passphrase'), 'correct horse battery\n', { mode: 0o600 })
+    const env = { ROOKERY_PASSPHRASE_FILE: join(folder, 'passphrase') }
+    const homes = { made: join(folder, 'made'), other: join(folder, 'other') }
+    matches(t, await rookery(['import', backup, '--home', homes.made], env), { exitCode: 0 })
+    const commands = [
+      ['import', backup, '--home', homes.other],
+      ['export', join(folder, 'file'), '--home', homes.made],
+      ['inbox', '--home', homes.made],
+    ]
+    const slow = {
+      NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(endlessScrypt)}`,
+    }
+    for (const words of commands) {
+      const running = start(words, { ...env, ...slow })
+      await running.says('Deriving')
+      running.process.kill('SIGTERM')
+      matches(t, await running.ended, { signal: 'SIGINT', exitCode: null }, words.join(' '))
+    }
+    t.strictSame(readdirSync(folder).sort(), ['made', 'passphrase'], 'nothing half made is left')
+  },
+)

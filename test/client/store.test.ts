@@ -16,14 +16,14 @@ import Database from 'better-sqlite3'
 import t from 'tap'
 import { openDatabase } from '../../client/store/database.js'
 import { type Home, openHome } from '../../client/store/home.js'
-import { nymchatAccounts } from '../../client/store/nymchat-memory.js'
+import { nymchatAccounts } from '../../client/store/nymchat-store.js'
 import { deriveSealingKey, seal, unseal } from '../../client/store/sealing.js'
 import { openVault } from '../../client/store/vault.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { encodeCertificate } from '../../proto/names/certificate.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { matches } from '../support/matches.js'
-import { checkOpener } from './opens.js'
+import { checkOpener } from './check-opener.js'
 import { claim } from './rig.js'
 import { filled, smallFederation } from './small-federation.js'
 
@@ -301,19 +301,22 @@ function openElsewhere(folder: string, script: string) {
   return spawnSync(process.execPath, ['--input-type=module', '-e', source], { encoding: 'utf8' })
 }
 
-t.test('only the newest messages from a nymCHAT server are remembered to detect duplicates', async (t) => {
-  const folder = t.testdir()
-  const database = openDatabase(join(folder, 'rookery.db'))
-  t.teardown(() => database.close())
-  const vault = openVault(randomBytes(32))
-  const seenBy = (name: string) => {
-    return nymchatAccounts(database, vault, { server: 's@g', seenMax: 3 }).memory(name).seen
-  }
-  const [ada, bea] = [seenBy('ada'), seenBy('bea')]
-  await bea.add('1')
-  for (const id of ['1', '2', '3', '4', '5']) await ada.add(id)
-  const known = await Promise.all(['1', '2', '3', '4', '5'].map((id) => ada.has(id)))
-  t.strictSame(known, [false, false, true, true, true])
-  t.ok(await bea.has('1'), 'each account has its own')
-  t.equal(database.prepare('SELECT count(*) AS n FROM message_rows').pluck().get(), 4)
-})
+t.test(
+  'only the newest messages from a nymCHAT server are remembered to detect duplicates',
+  async (t) => {
+    const folder = t.testdir()
+    const database = openDatabase(join(folder, 'rookery.db'))
+    t.teardown(() => database.close())
+    const vault = openVault(randomBytes(32))
+    const seenBy = (name: string) => {
+      return nymchatAccounts(database, vault, { server: 's@g', seenMax: 3 }).memory(name).seen
+    }
+    const [ada, bea] = [seenBy('ada'), seenBy('bea')]
+    await bea.add('1')
+    for (const id of ['1', '2', '3', '4', '5']) await ada.add(id)
+    const known = await Promise.all(['1', '2', '3', '4', '5'].map((id) => ada.has(id)))
+    t.strictSame(known, [false, false, true, true, true])
+    t.ok(await bea.has('1'), 'each account has its own')
+    t.equal(database.prepare('SELECT count(*) AS n FROM message_rows').pluck().get(), 4)
+  },
+)

@@ -4,12 +4,12 @@
  */
 import { PassThrough, Writable } from 'node:stream'
 import t from 'tap'
-import { IncomingQueue } from '../../client/library/messenger/incoming.js'
+import { IncomingQueue } from '../../client/library/messenger/incoming-queue.js'
 import { createReadMarks } from '../../client/library/messenger/read-marks.js'
 import { openRpc } from '../../client/rpc/connection/rpc-connection.js'
 import { rpcErrorOf } from '../../client/rpc/connection/rpc-errors.js'
 import { createSubscriptions } from '../../client/rpc/server/subscriptions.js'
-import { openUser, createWorld } from '../messaging/conversations/people.js'
+import { createWorld, openUser } from '../messaging/conversations/people.js'
 
 /** Creates a subscriber whose output fails after `linesMax` lines. */
 function program(linesMax: number) {

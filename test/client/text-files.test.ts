@@ -93,17 +93,20 @@ t.test('stops reading long and endless files at a limit', async (t) => {
   t.throws(() => readText(join(folder, 'none'), options), { message: /it is not there/ })
 })
 
-t.test('a pipe is read once, and a passphrase is read without waiting for the pipe to close', async (t) => {
-  const pipe = join(t.testdir(), 'pipe')
-  const [made] = await once(spawn('mkfifo', [pipe]), 'exit')
-  t.equal(made, 0)
-  // The writer writes one line, and keeps the pipe open until its stdin is closed.
-  const writer = spawn('sh', ['-c', `exec 3>'${pipe}'; echo 'correct horse' >&3; read _`])
-  t.equal(readPassphraseFile(pipe).text, 'correct horse')
-  t.equal(readPassphraseFile(pipe).text, 'correct horse', 'nobody would write it again')
-  writer.stdin.end()
-  await once(writer, 'exit')
-})
+t.test(
+  'a pipe is read once, and a passphrase is read without waiting for the pipe to close',
+  async (t) => {
+    const pipe = join(t.testdir(), 'pipe')
+    const [made] = await once(spawn('mkfifo', [pipe]), 'exit')
+    t.equal(made, 0)
+    // The writer writes one line, and keeps the pipe open until its stdin is closed.
+    const writer = spawn('sh', ['-c', `exec 3>'${pipe}'; echo 'correct horse' >&3; read _`])
+    t.equal(readPassphraseFile(pipe).text, 'correct horse')
+    t.equal(readPassphraseFile(pipe).text, 'correct horse', 'nobody would write it again')
+    writer.stdin.end()
+    await once(writer, 'exit')
+  },
+)
 
 t.test('errors in hand-written JSON name the line and the mistake', async (t) => {
   const file = join(t.testdir(), 'x.json')

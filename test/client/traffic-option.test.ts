@@ -7,7 +7,7 @@ import { matches } from '../support/matches.js'
 import { callsOf, silentTalk } from './calls-of.js'
 import { commandsOf } from './commands-in-process.js'
 import { fourMembers } from './four-members.js'
-import { rookeryInProcess } from './rookery-here.js'
+import { rookeryInProcess } from './rookery-in-process.js'
 import { expectAnswer } from './serve-schema.js'
 
 t.test('an invalid mode is rejected, also from the environment', async (t) => {

@@ -1,6 +1,11 @@
 /** Tests how users name nodes and partition groups, and which links a partition cuts. */
 import t from 'tap'
-import { cutOffFrom, resolveNodeName, parseGroups, formatGroups } from '../../tools/cluster/node-names.js'
+import {
+  cutOffFrom,
+  formatGroups,
+  parseGroups,
+  resolveNodeName,
+} from '../../tools/cluster/node-names.js'
 
 const names = ['node-1', 'node-2', 'node-3', 'node-4', 'mirror-1']
 
@@ -45,9 +50,12 @@ t.test('rejects invalid groups', async (t) => {
   }
 })
 
-t.test('a node is cut off from all other groups, and from no node without a partition', async (t) => {
-  const groups = parseGroups(['1,2|3'], names)
-  t.strictSame(cutOffFrom('node-1', groups), ['node-3', 'node-4', 'mirror-1'])
-  t.strictSame(cutOffFrom('mirror-1', groups), ['node-1', 'node-2', 'node-3'])
-  t.strictSame(cutOffFrom('node-1', undefined), [])
-})
+t.test(
+  'a node is cut off from all other groups, and from no node without a partition',
+  async (t) => {
+    const groups = parseGroups(['1,2|3'], names)
+    t.strictSame(cutOffFrom('node-1', groups), ['node-3', 'node-4', 'mirror-1'])
+    t.strictSame(cutOffFrom('mirror-1', groups), ['node-1', 'node-2', 'node-3'])
+    t.strictSame(cutOffFrom('node-1', undefined), [])
+  },
+)

@@ -5,11 +5,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import {
+  assertLoopbackOnly,
   type ClusterLayout,
   clusterPaths,
-  assertLoopbackOnly,
-  readPlan,
   loadOrCreatePlan,
+  readPlan,
 } from '../../tools/cluster/cluster-plan.js'
 import { freePorts } from '../../tools/cluster/free-ports.js'
 
@@ -64,7 +64,11 @@ const impossible: [wishes: ClusterLayout, reason: RegExp][] = [
 t.test('invalid options change nothing', async (t) => {
   const paths = emptyPaths(t)
   for (const [wishes, message] of impossible) {
-    await t.rejects(loadOrCreatePlan(paths, wishes), { exitCode: 2, message }, JSON.stringify(wishes))
+    await t.rejects(
+      loadOrCreatePlan(paths, wishes),
+      { exitCode: 2, message },
+      JSON.stringify(wishes),
+    )
   }
   t.equal(readPlan(paths), undefined)
 })
@@ -81,7 +85,11 @@ t.test('options that conflict with the existing plan change nothing', async (t) 
   await loadOrCreatePlan(paths, { members: 3, mirrors: 1 })
   const before = readFileSync(paths.plan, 'utf8')
   for (const [wishes, message] of unfitting) {
-    await t.rejects(loadOrCreatePlan(paths, wishes), { exitCode: 2, message }, JSON.stringify(wishes))
+    await t.rejects(
+      loadOrCreatePlan(paths, wishes),
+      { exitCode: 2, message },
+      JSON.stringify(wishes),
+    )
   }
   t.equal(readFileSync(paths.plan, 'utf8'), before)
 })

@@ -1,8 +1,8 @@
 /** Tests the status table in a terminal: columns, truncation, and lines that are redrawn in place. */
 import t from 'tap'
-import { isNodeHealthy, rowOf } from '../../tools/cluster/node-facts.js'
-import { createLiveRegion } from '../../tools/cluster/redrawn.js'
-import { formatAge, truncateLine, tableLines } from '../../tools/cluster/table.js'
+import { createLiveRegion } from '../../tools/cluster/live-region.js'
+import { isNodeHealthy, rowOf } from '../../tools/cluster/node-status.js'
+import { formatAge, tableLines, truncateLine } from '../../tools/cluster/table.js'
 import { matches } from '../support/matches.js'
 
 const base = {
@@ -86,7 +86,10 @@ t.test('formats times, and truncates text', async (t) => {
     '10 min ago',
     '2 h ago',
   ])
-  t.strictSame([truncateLine('abc', 3), truncateLine('abcd', 3), truncateLine('abc', 1)], ['abc', 'ab…', '…'])
+  t.strictSame(
+    [truncateLine('abc', 3), truncateLine('abcd', 3), truncateLine('abc', 1)],
+    ['abc', 'ab…', '…'],
+  )
 })
 
 t.test('lines are redrawn in place, and messages stay above them', async (t) => {

@@ -1,6 +1,6 @@
 /** Derives certified (slot, id) pairs from labels, so that test runs are reproducible. */
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
-import type { CertifiedSlot } from '../../proto/decisions/closing.js'
+import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import { labelBytes } from '../support/federation.js'
 
 export function pair(label: string, id = label): CertifiedSlot {

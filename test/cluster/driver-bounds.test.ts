@@ -14,10 +14,10 @@ import { type Signatures, verified } from '../../proto/signatures/signatures.js'
 import { simulatedSignatures } from '../../tools/simulator/signatures.js'
 import {
   batchOf,
-  formatCastVotes,
   certificateOf,
   claimMessage,
   diskWith,
+  formatCastVotes,
   genesisOf,
   manifestAfter,
   newDisk,

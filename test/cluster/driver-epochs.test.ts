@@ -2,7 +2,7 @@
 import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import type { CloseContentPart, Lock } from '../../proto/decisions/closing.js'
+import type { CloseContentPart, Lock } from '../../proto/decisions/epoch-close.js'
 import { decodeManifest, encodeManifest } from '../../proto/members/manifest.js'
 import { workBits } from '../../proto/names/proof-of-work.js'
 import type { Registration } from '../../proto/names/registration.js'
@@ -47,29 +47,35 @@ function lock(member: RigMember, one: Registration): void {
   member.receive(1, claimMessage(one), votesBy([1, 2], [voteFor(genesis, one)], 5))
 }
 
-t.test('a peer that announces CLOSEs but withholds their content does not delay settling', async (t) => {
-  const member = startMember(genesis)
-  member.receive(1, manifest)
-  member.sent()
-  await t.test('if the signers announce their own CLOSEs too', async (t) => {
-    member.receive(3, named(1), named(2))
-    t.strictSame(recipientsOf(member.sent(), 'want-cover'), [3, 3])
-    member.receive(1, named(1))
-    member.receive(2, named(2))
-    t.strictSame(recipientsOf(member.sent(), 'want-cover'), [1, 2])
-  })
-  await t.test('if no other peer announces them, because the content is requested from the signers', async (t) => {
-    for (let i = 0; i < 2; i++) {
-      member.tick()
-      t.strictSame(recipientsOf(member.sent(), 'want-cover'), [1, 2])
+t.test(
+  'a peer that announces CLOSEs but withholds their content does not delay settling',
+  async (t) => {
+    const member = startMember(genesis)
+    member.receive(1, manifest)
+    member.sent()
+    await t.test('if the signers announce their own CLOSEs too', async (t) => {
       member.receive(3, named(1), named(2))
-      member.sent()
-    }
-    member.receive(1, covered(1))
-    member.receive(2, covered(2))
-    t.equal(member.driver.status.settled, true)
-  })
-})
+      t.strictSame(recipientsOf(member.sent(), 'want-cover'), [3, 3])
+      member.receive(1, named(1))
+      member.receive(2, named(2))
+      t.strictSame(recipientsOf(member.sent(), 'want-cover'), [1, 2])
+    })
+    await t.test(
+      'if no other peer announces them, because the content is requested from the signers',
+      async (t) => {
+        for (let i = 0; i < 2; i++) {
+          member.tick()
+          t.strictSame(recipientsOf(member.sent(), 'want-cover'), [1, 2])
+          member.receive(3, named(1), named(2))
+          member.sent()
+        }
+        member.receive(1, covered(1))
+        member.receive(2, covered(2))
+        t.equal(member.driver.status.settled, true)
+      },
+    )
+  },
+)
 
 t.test('requests CLOSE content from the same members again in a new epoch', async (t) => {
   const member = startMember(genesis)
@@ -169,20 +175,23 @@ function worthy(worked: typeof genesis): Registration {
   return { ...bare, admissionCounter: firstCounter((counter) => workBits(bare, counter) >= 4) }
 }
 
-t.test('a restarted member writes its CLOSE only after peers have confirmed its last votes', async (t) => {
-  const disk = newDisk(genesis)
-  lock(startMember(genesis, { disk }), registration)
-  const member = startMember(genesis, { disk, sure: false })
-  member.receive(1, manifest)
-  t.strictSame(ofKind(member.sent(), 'closing'), [])
-  t.ok(member.keys.signer(0), 'its key is kept for that')
-  answerAboutVotes(member)
-  const [sent] = ofKind(member.sent(), 'closing')
-  t.equal(sent?.closing.member, 0)
-  t.equal(sent?.closing.locksCount, 1)
-  t.equal(member.keys.signer(0), undefined)
-  t.equal(member.disk.closings(0).length, 1)
-})
+t.test(
+  'a restarted member writes its CLOSE only after peers have confirmed its last votes',
+  async (t) => {
+    const disk = newDisk(genesis)
+    lock(startMember(genesis, { disk }), registration)
+    const member = startMember(genesis, { disk, sure: false })
+    member.receive(1, manifest)
+    t.strictSame(ofKind(member.sent(), 'closing'), [])
+    t.ok(member.keys.signer(0), 'its key is kept for that')
+    answerAboutVotes(member)
+    const [sent] = ofKind(member.sent(), 'closing')
+    t.equal(sent?.closing.member, 0)
+    t.equal(sent?.closing.locksCount, 1)
+    t.equal(member.keys.signer(0), undefined)
+    t.equal(member.disk.closings(0).length, 1)
+  },
+)
 
 /** Lets two peers answer that they know of no later vote by this member in the epoch that has ended. */
 function answerAboutVotes(member: RigMember): void {
@@ -219,27 +228,30 @@ t.test(
   },
 )
 
-t.test('evidence against a member carries over to the next epoch and reaches peers that were offline', async (t) => {
-  const rival = registrationOf(genesis, 'alice', 'bob')
-  const member = startMember(genesis)
-  member.receive(1, claimMessage(registration))
-  member.receive(3, { kind: 'batch', batch: batchOf([voteFor(genesis, registration)], 3, 1) })
-  member.receive(3, { kind: 'batch', batch: batchOf([voteFor(genesis, rival)], 3, 2) })
-  t.strictSame(member.driver.status.exposed, [3])
-  member.receive(1, manifest, covered(1), covered(2))
-  t.equal(member.driver.status.epoch, 1)
-  t.strictSame(member.driver.status.exposed, [3])
-  member.sent()
-  member.driver.connected(nodeIdOf(2))
-  member.turns()
-  const sent = member.sent()
-  t.strictSame(recipientsOf(sent, 'evidence'), [2])
-  const away = startMember(genesis, { index: 2 })
-  away.receive(0, ...ofKind(sent, 'evidence'))
-  t.strictSame(away.driver.status.exposed, [3])
-  const again = startMember(genesis, { disk: member.disk })
-  t.strictSame(again.driver.status.exposed, [3])
-})
+t.test(
+  'evidence against a member carries over to the next epoch and reaches peers that were offline',
+  async (t) => {
+    const rival = registrationOf(genesis, 'alice', 'bob')
+    const member = startMember(genesis)
+    member.receive(1, claimMessage(registration))
+    member.receive(3, { kind: 'batch', batch: batchOf([voteFor(genesis, registration)], 3, 1) })
+    member.receive(3, { kind: 'batch', batch: batchOf([voteFor(genesis, rival)], 3, 2) })
+    t.strictSame(member.driver.status.exposed, [3])
+    member.receive(1, manifest, covered(1), covered(2))
+    t.equal(member.driver.status.epoch, 1)
+    t.strictSame(member.driver.status.exposed, [3])
+    member.sent()
+    member.driver.connected(nodeIdOf(2))
+    member.turns()
+    const sent = member.sent()
+    t.strictSame(recipientsOf(sent, 'evidence'), [2])
+    const away = startMember(genesis, { index: 2 })
+    away.receive(0, ...ofKind(sent, 'evidence'))
+    t.strictSame(away.driver.status.exposed, [3])
+    const again = startMember(genesis, { disk: member.disk })
+    t.strictSame(again.driver.status.exposed, [3])
+  },
+)
 
 t.test(
   'a missed RETIRE is dated by when f+1 members stored it, not by the first peer to report it',

@@ -9,11 +9,11 @@ import type { DriverDeps, DriverSettings, NodeId } from '../../cluster/ports.js'
 import { proposerOf } from '../../cluster/rules/proposer.js'
 import { asciiBytes, bytesToHex } from '../../proto/basics/bytes.js'
 import {
-  type EpochClose,
   type CloseContentPart,
-  summariseCloseContent,
+  type EpochClose,
   signEpochClose,
-} from '../../proto/decisions/closing.js'
+  summariseCloseContent,
+} from '../../proto/decisions/epoch-close.js'
 import {
   type ProvenVote,
   signBatch,

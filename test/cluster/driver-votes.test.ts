@@ -6,13 +6,13 @@ import { signProposal, verifyProposalOffer } from '../../proto/decisions/proposa
 import { simulatedSignatures } from '../../tools/simulator/signatures.js'
 import { matches } from '../support/matches.js'
 import {
-  completeRestartCheck,
   batchOf,
-  formatCastVotes,
   certificateOf,
   claimMessage,
   closingOf,
+  completeRestartCheck,
   emptyCover,
+  formatCastVotes,
   genesisOf,
   manifestAfter,
   nameProposedBy,
@@ -37,22 +37,25 @@ const precommit = voteFor(genesis, registration, { phase: 'precommit' })
 const settle = (member: number) =>
   ({ kind: 'closing', closing: closingOf(genesis, member), cover: emptyCover }) as const
 
-t.test('votes of different epochs never add up, even while they are buffered for a missing claim', async (t) => {
-  const member = startMember(genesis)
-  member.receive(3, votesBy([1, 2], [prevote, precommit], 5))
-  member.receive(1, { kind: 'manifest', manifest: next })
-  member.receive(2, settle(2))
-  member.receive(3, settle(3))
-  t.equal(member.driver.status.voting, true)
-  member.sent()
-  member.receive(3, polkaOf(prevote, [1, 2, 3], 6))
-  const later = [voteFor(next, registration), voteFor(next, registration, { phase: 'precommit' })]
-  member.receive(3, { kind: 'batch', batch: batchOf(later, 3) }, claimMessage(registration))
-  t.equal(member.disk.certificateOf(registration.slot), undefined)
-  t.strictSame(formatCastVotes(member.sent()), [`1/0 prevote ${bytesToHex(registration.id)}`])
-  t.equal(member.driver.status.voting, true)
-  t.strictSame(member.faults, [])
-})
+t.test(
+  'votes of different epochs never add up, even while they are buffered for a missing claim',
+  async (t) => {
+    const member = startMember(genesis)
+    member.receive(3, votesBy([1, 2], [prevote, precommit], 5))
+    member.receive(1, { kind: 'manifest', manifest: next })
+    member.receive(2, settle(2))
+    member.receive(3, settle(3))
+    t.equal(member.driver.status.voting, true)
+    member.sent()
+    member.receive(3, polkaOf(prevote, [1, 2, 3], 6))
+    const later = [voteFor(next, registration), voteFor(next, registration, { phase: 'precommit' })]
+    member.receive(3, { kind: 'batch', batch: batchOf(later, 3) }, claimMessage(registration))
+    t.equal(member.disk.certificateOf(registration.slot), undefined)
+    t.strictSame(formatCastVotes(member.sent()), [`1/0 prevote ${bytesToHex(registration.id)}`])
+    t.equal(member.driver.status.voting, true)
+    t.strictSame(member.faults, [])
+  },
+)
 
 t.test(
   'a member that receives a polka of a later round keeps working, even as proposer',
@@ -74,91 +77,94 @@ t.test(
   },
 )
 
+t.test('a polka of an epoch that the slot has not entered yet changes nothing', async (t) => {
+  const name = nameProposedBy(genesis, (proposer) => proposer(1) === 0)
+  const one = registrationOf(genesis, name, 'ann')
+  const member = startMember(genesis)
+  member.receive(1, claimMessage(one), { kind: 'manifest', manifest: next })
+  member.receive(3, polkaOf(voteFor(next, one, { round: 2 }), [1, 2, 3], 6))
+  member.receive(1, settle(1))
+  member.receive(2, settle(2))
+  t.equal(member.driver.status.voting, true)
+  member.sent()
+  const nil = voteFor(next, one, { round: 1, value: undefined })
+  member.receive(3, votesBy([1, 2], [nil], 4))
+  t.strictSame(member.faults, [], 'its proposal of round 1 is a lawful one')
+  const [proposal] = ofKind(member.sent(), 'proposal')
+  t.equal(proposal?.offer.proposal.round, 1)
+  t.equal(proposal?.offer.proposal.validRound, undefined)
+})
+
 t.test(
-  'a polka of an epoch that the slot has not entered yet changes nothing',
+  'a member stops voting when it receives a vote of its own that is newer than its disk',
   async (t) => {
-    const name = nameProposedBy(genesis, (proposer) => proposer(1) === 0)
-    const one = registrationOf(genesis, name, 'ann')
-    const member = startMember(genesis)
-    member.receive(1, claimMessage(one), { kind: 'manifest', manifest: next })
-    member.receive(3, polkaOf(voteFor(next, one, { round: 2 }), [1, 2, 3], 6))
-    member.receive(1, settle(1))
-    member.receive(2, settle(2))
-    t.equal(member.driver.status.voting, true)
-    member.sent()
-    const nil = voteFor(next, one, { round: 1, value: undefined })
-    member.receive(3, votesBy([1, 2], [nil], 4))
-    t.strictSame(member.faults, [], 'its proposal of round 1 is a lawful one')
-    const [proposal] = ofKind(member.sent(), 'proposal')
-    t.equal(proposal?.offer.proposal.round, 1)
-    t.equal(proposal?.offer.proposal.validRound, undefined)
+    const own = prevote
+    const polka = polkaOf(own, [0, 1, 2], 7)
+    const vote = { vote: own, proof: proofOf(own, 0, 7) }
+    const proved = { epoch: 0, round: 0 }
+    const round = [1, 2].find((one) => proposerOf(own.slot, one, 4) !== 0) ?? 0
+    const by = proposerOf(own.slot, round, 4)
+    const proposed = { ...own, round, value: registration.id, validRound: proved }
+    const other = registrationOf(genesis, 'other', 'ann')
+    const otherPrecommit = voteFor(genesis, other, { phase: 'precommit' })
+    const messages = {
+      'in a batch': { kind: 'batch', batch: batchOf([own], 0, 7) },
+      'said again': { kind: 'votes', votes: [vote] },
+      'in q prevotes': polka,
+      'in the q prevotes of a proposal': {
+        kind: 'proposal',
+        offer: {
+          proposal: signProposal(proposed, by, votingKeyOf(by, 0)),
+          prevotes: polka.kind === 'polka' ? polka.prevotes : [],
+        },
+      },
+      'in a certificate': {
+        kind: 'certificate',
+        certificate: {
+          registration: other,
+          epoch: 0,
+          round: 0,
+          precommits: [0, 1, 2].map((i) => proofOf(otherPrecommit, i, 7)),
+        },
+      },
+    } as const
+    for (const [where, message] of Object.entries(messages)) {
+      await t.test(where, async (t) => {
+        const member = startMember(genesis)
+        member.receive(1, message)
+        matches(t, member.driver.status.voting, { code: 'restored' })
+        member.receive(2, claimMessage(rival))
+        t.strictSame(formatCastVotes(member.sent()), [])
+        t.strictSame(member.driver.status.exposed, [])
+      })
+      await t.test(`${where}, in the turn in which it would have voted`, async (t) => {
+        const member = startMember(genesis)
+        member.queue(2, claimMessage(rival))
+        member.queue(1, message)
+        member.turns()
+        matches(t, member.driver.status.voting, { code: 'restored' })
+        t.strictSame(formatCastVotes(member.sent()), [])
+        t.strictSame(member.faults, [])
+      })
+    }
   },
 )
 
-t.test('a member stops voting when it receives a vote of its own that is newer than its disk', async (t) => {
-  const own = prevote
-  const polka = polkaOf(own, [0, 1, 2], 7)
-  const vote = { vote: own, proof: proofOf(own, 0, 7) }
-  const proved = { epoch: 0, round: 0 }
-  const round = [1, 2].find((one) => proposerOf(own.slot, one, 4) !== 0) ?? 0
-  const by = proposerOf(own.slot, round, 4)
-  const proposed = { ...own, round, value: registration.id, validRound: proved }
-  const other = registrationOf(genesis, 'other', 'ann')
-  const otherPrecommit = voteFor(genesis, other, { phase: 'precommit' })
-  const messages = {
-    'in a batch': { kind: 'batch', batch: batchOf([own], 0, 7) },
-    'said again': { kind: 'votes', votes: [vote] },
-    'in q prevotes': polka,
-    'in the q prevotes of a proposal': {
-      kind: 'proposal',
-      offer: {
-        proposal: signProposal(proposed, by, votingKeyOf(by, 0)),
-        prevotes: polka.kind === 'polka' ? polka.prevotes : [],
-      },
-    },
-    'in a certificate': {
-      kind: 'certificate',
-      certificate: {
-        registration: other,
-        epoch: 0,
-        round: 0,
-        precommits: [0, 1, 2].map((i) => proofOf(otherPrecommit, i, 7)),
-      },
-    },
-  } as const
-  for (const [where, message] of Object.entries(messages)) {
-    await t.test(where, async (t) => {
-      const member = startMember(genesis)
-      member.receive(1, message)
-      matches(t, member.driver.status.voting, { code: 'restored' })
-      member.receive(2, claimMessage(rival))
-      t.strictSame(formatCastVotes(member.sent()), [])
-      t.strictSame(member.driver.status.exposed, [])
-    })
-    await t.test(`${where}, in the turn in which it would have voted`, async (t) => {
-      const member = startMember(genesis)
-      member.queue(2, claimMessage(rival))
-      member.queue(1, message)
-      member.turns()
-      matches(t, member.driver.status.voting, { code: 'restored' })
-      t.strictSame(formatCastVotes(member.sent()), [])
-      t.strictSame(member.faults, [])
-    })
-  }
-})
-
-t.test('a member fails the restart check even if it received its newer votes before asking', async (t) => {
-  const member = startMember(genesis, { sure: false })
-  const vote = { vote: prevote, proof: proofOf(prevote, 0, 7) }
-  member.receive(1, { kind: 'votes', votes: [vote] })
-  for (const from of [1, 2, 3]) {
-    member.receive(from, { kind: 'batch-number', epoch: 0, member: 0, vote })
-  }
-  matches(t, member.driver.status.voting, { code: 'restored', reason: /old copy/ })
-  member.sent()
-  member.receive(2, claimMessage(rival))
-  t.strictSame(formatCastVotes(member.sent()), [])
-})
+t.test(
+  'a member fails the restart check even if it received its newer votes before asking',
+  async (t) => {
+    const member = startMember(genesis, { sure: false })
+    const vote = { vote: prevote, proof: proofOf(prevote, 0, 7) }
+    member.receive(1, { kind: 'votes', votes: [vote] })
+    for (const from of [1, 2, 3]) {
+      member.receive(from, { kind: 'batch-number', epoch: 0, member: 0, vote })
+    }
+    matches(t, member.driver.status.voting, { code: 'restored', reason: /old copy/ })
+    member.sent()
+    member.receive(2, claimMessage(rival))
+    t.strictSame(formatCastVotes(member.sent()), [])
+  },
+)
 
 t.test('receiving an own vote that is already on disk is harmless', async (t) => {
   const member = startMember(genesis)
@@ -249,18 +255,21 @@ t.test('a member signs no absence during its restart check', async (t) => {
   t.strictSame(member.driver.look('alice'), { kind: 'unsettled' })
 })
 
-t.test('a proposal is sent with the polka that it references, even if a newer one arrives in the same turn', async (t) => {
-  const name = nameProposedBy(genesis, (proposer) => proposer(2) === 0)
-  const one = registrationOf(genesis, name, 'ann')
-  const member = startMember(genesis)
-  member.receive(1, claimMessage(one), votesBy([1, 2], [voteFor(genesis, one)], 1))
-  member.sent()
-  const nil = voteFor(genesis, one, { round: 2, value: undefined })
-  member.queue(1, votesBy([1, 2], [nil], 3))
-  member.queue(1, polkaOf(voteFor(genesis, one, { round: 1 }), [1, 2, 3], 2))
-  member.turns()
-  const [proposal] = ofKind(member.sent(), 'proposal')
-  if (proposal === undefined) throw new Error('it proposes')
-  t.strictSame(proposal.offer.proposal.validRound, { epoch: 0, round: 0 })
-  t.doesNotThrow(() => verifyProposalOffer(proposal.offer, [genesis], simulatedSignatures))
-})
+t.test(
+  'a proposal is sent with the polka that it references, even if a newer one arrives in the same turn',
+  async (t) => {
+    const name = nameProposedBy(genesis, (proposer) => proposer(2) === 0)
+    const one = registrationOf(genesis, name, 'ann')
+    const member = startMember(genesis)
+    member.receive(1, claimMessage(one), votesBy([1, 2], [voteFor(genesis, one)], 1))
+    member.sent()
+    const nil = voteFor(genesis, one, { round: 2, value: undefined })
+    member.queue(1, votesBy([1, 2], [nil], 3))
+    member.queue(1, polkaOf(voteFor(genesis, one, { round: 1 }), [1, 2, 3], 2))
+    member.turns()
+    const [proposal] = ofKind(member.sent(), 'proposal')
+    if (proposal === undefined) throw new Error('it proposes')
+    t.strictSame(proposal.offer.proposal.validRound, { epoch: 0, round: 0 })
+    t.doesNotThrow(() => verifyProposalOffer(proposal.offer, [genesis], simulatedSignatures))
+  },
+)

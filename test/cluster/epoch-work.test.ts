@@ -6,7 +6,7 @@ import t from 'tap'
 import { Settling } from '../../cluster/epochs/settling.js'
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { CloseWithContent } from '../../cluster/ports.js'
-import { openSlot } from '../../cluster/rules/opening.js'
+import { openSlot } from '../../cluster/rules/slot-opening.js'
 import { toKnownVote } from '../../cluster/slots/signature-checks.js'
 import { EvidencePool } from '../../cluster/state/evidence-pool.js'
 import { OwnMembership } from '../../cluster/state/own-membership.js'
@@ -17,7 +17,7 @@ import {
   type CertifiedSlot,
   type CloseContentPart,
   verifyCloseContent,
-} from '../../proto/decisions/closing.js'
+} from '../../proto/decisions/epoch-close.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
 import { verified } from '../../proto/signatures/signatures.js'
 import type { Disk } from '../../tools/simulator/disk.js'
@@ -148,40 +148,46 @@ t.test(
   },
 )
 
-t.test('a shutdown during the epoch change completes after the current turn and loses nothing', async (t) => {
-  const disk = diskWith(genesis, count)
-  const member = start(disk)
-  member.queue(1, manifest)
-  member.turn()
-  member.turn()
-  let isIdle = false
-  member.driver.close(() => {
-    isIdle = true
-  })
-  member.turn()
-  t.ok(isIdle)
-  t.equal(closed(member), undefined)
-  const again = start(disk)
-  t.ok(closed(again))
-})
-
-t.test('verifies and compares the CLOSEs of peers over several turns, and then settles', async (t) => {
-  const member = start(diskWith(genesis, count))
-  const certified = member.disk.certifiedSlots()
-  const cover: CloseContentPart = { certified, locks: [] }
-  member.receive(1, manifest)
-  for (const other of [1, 2]) {
-    t.equal(member.driver.status.settled, false)
-    member.queue(other, { kind: 'closing', closing: closingOf(genesis, other, cover), cover })
+t.test(
+  'a shutdown during the epoch change completes after the current turn and loses nothing',
+  async (t) => {
+    const disk = diskWith(genesis, count)
+    const member = start(disk)
+    member.queue(1, manifest)
     member.turn()
-    matches(t, member.driver.status.epochWork, { doing: 'checking', of: count })
-    t.equal(member.driver.look('name7').kind, 'certificate')
-    member.turns()
-  }
-  t.equal(member.driver.status.settled, true)
-  const kept = member.disk.closings(0).map((one) => [...one.cover.certified])
-  t.strictSame(kept, [certified, certified, certified])
-})
+    member.turn()
+    let isIdle = false
+    member.driver.close(() => {
+      isIdle = true
+    })
+    member.turn()
+    t.ok(isIdle)
+    t.equal(closed(member), undefined)
+    const again = start(disk)
+    t.ok(closed(again))
+  },
+)
+
+t.test(
+  'verifies and compares the CLOSEs of peers over several turns, and then settles',
+  async (t) => {
+    const member = start(diskWith(genesis, count))
+    const certified = member.disk.certifiedSlots()
+    const cover: CloseContentPart = { certified, locks: [] }
+    member.receive(1, manifest)
+    for (const other of [1, 2]) {
+      t.equal(member.driver.status.settled, false)
+      member.queue(other, { kind: 'closing', closing: closingOf(genesis, other, cover), cover })
+      member.turn()
+      matches(t, member.driver.status.epochWork, { doing: 'checking', of: count })
+      t.equal(member.driver.look('name7').kind, 'certificate')
+      member.turns()
+    }
+    t.equal(member.driver.status.settled, true)
+    const kept = member.disk.closings(0).map((one) => [...one.cover.certified])
+    t.strictSame(kept, [certified, certified, certified])
+  },
+)
 
 t.test('members that close with the same names need not send them to each other', async (t) => {
   const member = start(diskWith(genesis, count))
@@ -203,18 +209,21 @@ t.test('members that close with the same names need not send them to each other'
   t.strictSame(kept, [certified, certified, certified])
 })
 
-t.test('a corrupt copy of CLOSE content does not block a valid copy that arrives during its check', async (t) => {
-  const member = start(diskWith(genesis, count))
-  const certified = member.disk.certifiedSlots()
-  const cover: CloseContentPart = { certified, locks: [] }
-  const closing = closingOf(genesis, 1, cover)
-  const spoilt = { ...cover, certified: [...certified].reverse() }
-  member.receive(1, manifest)
-  member.queue(3, { kind: 'closing', closing, cover: spoilt })
-  member.queue(1, { kind: 'closing', closing, cover })
-  member.turns()
-  t.equal(member.disk.closings(0).length, 2, 'its own, and the good one')
-})
+t.test(
+  'a corrupt copy of CLOSE content does not block a valid copy that arrives during its check',
+  async (t) => {
+    const member = start(diskWith(genesis, count))
+    const certified = member.disk.certifiedSlots()
+    const cover: CloseContentPart = { certified, locks: [] }
+    const closing = closingOf(genesis, 1, cover)
+    const spoilt = { ...cover, certified: [...certified].reverse() }
+    member.receive(1, manifest)
+    member.queue(3, { kind: 'closing', closing, cover: spoilt })
+    member.queue(1, { kind: 'closing', closing, cover })
+    member.turns()
+    t.equal(member.disk.closings(0).length, 2, 'its own, and the good one')
+  },
+)
 
 t.test('requests missing names in limited batches', async (t) => {
   const names = Array.from({ length: 3_000 }, (_, i) => {

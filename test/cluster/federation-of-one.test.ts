@@ -79,39 +79,45 @@ function decided(answers: readonly ClaimOutcome[]) {
   throw new Error(`not decided: ${answer?.outcome}`)
 }
 
-t.test('claims that arrive together share a turn, and each certificate verifies on its own', async (t) => {
-  const { driver, store, turn, submit, deferred } = drive(t)
-  const answers = ['ada', 'bob', 'cleo'].map((name) => submit(claim(name, name)))
-  t.equal(driver.status.waiting, 3)
-  t.equal(deferred.length, 1, 'one turn for all of them')
-  turn()
-  for (const one of answers) {
-    const { outcome, certificate } = decided(one)
-    t.equal(outcome, 'certified')
-    openCertificate(certificate, federation.chain, portableSignatures)
-    matches(t, certificate.precommits, [{ leafCount: 3 }])
-  }
-  t.strictSame(store.slots(), [])
-  matches(t, driver.status, { epoch: 0, settled: true, voting: true, undecided: 0, waiting: 0 })
-})
-
-t.test('votes that overflow a batch go into the next one, with a higher batch number', async (t) => {
-  const { store, turn, submit } = drive(t)
-  const answers = Array.from({ length: 70 }, (_, i) => submit(claim(`name${i}`, `owner${i}`)))
-  turn()
-  const batches = new Map<number, number>()
-  for (const one of answers) {
-    const { certificate } = decided(one)
-    openCertificate(certificate, federation.chain, portableSignatures)
-    for (const { batchNumber, leafCount } of certificate.precommits) {
-      batches.set(batchNumber, leafCount)
+t.test(
+  'claims that arrive together share a turn, and each certificate verifies on its own',
+  async (t) => {
+    const { driver, store, turn, submit, deferred } = drive(t)
+    const answers = ['ada', 'bob', 'cleo'].map((name) => submit(claim(name, name)))
+    t.equal(driver.status.waiting, 3)
+    t.equal(deferred.length, 1, 'one turn for all of them')
+    turn()
+    for (const one of answers) {
+      const { outcome, certificate } = decided(one)
+      t.equal(outcome, 'certified')
+      openCertificate(certificate, federation.chain, portableSignatures)
+      matches(t, certificate.precommits, [{ leafCount: 3 }])
     }
-  }
-  t.ok(batches.size > 1)
-  for (const leafCount of batches.values()) t.ok(leafCount <= 64)
-  const highest = store.batchNumber(0, 0)?.number ?? 0
-  t.ok(Math.max(...batches.keys()) <= highest, 'the number on disk is that of the last batch')
-})
+    t.strictSame(store.slots(), [])
+    matches(t, driver.status, { epoch: 0, settled: true, voting: true, undecided: 0, waiting: 0 })
+  },
+)
+
+t.test(
+  'votes that overflow a batch go into the next one, with a higher batch number',
+  async (t) => {
+    const { store, turn, submit } = drive(t)
+    const answers = Array.from({ length: 70 }, (_, i) => submit(claim(`name${i}`, `owner${i}`)))
+    turn()
+    const batches = new Map<number, number>()
+    for (const one of answers) {
+      const { certificate } = decided(one)
+      openCertificate(certificate, federation.chain, portableSignatures)
+      for (const { batchNumber, leafCount } of certificate.precommits) {
+        batches.set(batchNumber, leafCount)
+      }
+    }
+    t.ok(batches.size > 1)
+    for (const leafCount of batches.values()) t.ok(leafCount <= 64)
+    const highest = store.batchNumber(0, 0)?.number ?? 0
+    t.ok(Math.max(...batches.keys()) <= highest, 'the number on disk is that of the last batch')
+  },
+)
 
 t.test(
   'the first of several rival claims wins, and the others get its certificate, in that turn or later',
@@ -181,27 +187,24 @@ t.test('on shutdown, answers accepted claims and refuses new ones', async (t) =>
   t.ok(closed)
 })
 
-t.test(
-  'a store failure stops the driver permanently and fails every pending claim',
-  async (t) => {
-    const certified: unknown[] = []
-    const settings = { ...defaultSettings.deciding, queueMax: 1_000 }
-    const { store, faults, turn, submit } = drive(t, {
-      settings,
-      onCertified: (one) => certified.push(one),
-    })
-    // There are more claims than one turn processes, and one name is claimed twice.
-    const answers = Array.from({ length: 300 }, (_, i) =>
-      submit(claim(`name${i % 299}`, `owner${i}`)),
-    )
-    store.close()
-    turn()
-    for (const one of answers) {
-      matches(t, one, [{ outcome: 'faulted', fault: { name: 'StoreFault' } }])
-      t.equal(one.length, 1)
-    }
-    t.equal(faults.length, 1)
-    t.strictSame(certified, [])
-    matches(t, submit(claim('cleo', 'cleo')), [{ outcome: 'faulted' }])
-  },
-)
+t.test('a store failure stops the driver permanently and fails every pending claim', async (t) => {
+  const certified: unknown[] = []
+  const settings = { ...defaultSettings.deciding, queueMax: 1_000 }
+  const { store, faults, turn, submit } = drive(t, {
+    settings,
+    onCertified: (one) => certified.push(one),
+  })
+  // There are more claims than one turn processes, and one name is claimed twice.
+  const answers = Array.from({ length: 300 }, (_, i) =>
+    submit(claim(`name${i % 299}`, `owner${i}`)),
+  )
+  store.close()
+  turn()
+  for (const one of answers) {
+    matches(t, one, [{ outcome: 'faulted', fault: { name: 'StoreFault' } }])
+    t.equal(one.length, 1)
+  }
+  t.equal(faults.length, 1)
+  t.strictSame(certified, [])
+  matches(t, submit(claim('cleo', 'cleo')), [{ outcome: 'faulted' }])
+})

@@ -147,53 +147,62 @@ t.test('members decide without a coordinator that has disappeared', async (t) =>
   t.ok(others.every((member) => holds(member, one)))
 })
 
-t.test('members stop waiting for the coordinator as soon as the owner asks another member', async (t) => {
-  const members = startAll()
-  const others = members.slice(1)
-  const one = claimOf(0)
-  submit(members[0], one)
-  for (const { to, message } of members[0]?.sent() ?? []) {
-    for (const other of others) if (to === nodeIdOf(other.index)) other.receive(0, message)
-  }
-  run(others)
-  // Member 3 has already voted for the claim, and member 6 has not received it.
-  for (const index of [3, 6]) {
-    const outcomes = submit(members[index], one)
-    run(others, 20)
-    t.strictSame(outcomes, ['certified'], `member ${index}`)
-  }
-  t.ok(others.every((member) => holds(member, one)))
-})
+t.test(
+  'members stop waiting for the coordinator as soon as the owner asks another member',
+  async (t) => {
+    const members = startAll()
+    const others = members.slice(1)
+    const one = claimOf(0)
+    submit(members[0], one)
+    for (const { to, message } of members[0]?.sent() ?? []) {
+      for (const other of others) if (to === nodeIdOf(other.index)) other.receive(0, message)
+    }
+    run(others)
+    // Member 3 has already voted for the claim, and member 6 has not received it.
+    for (const index of [3, 6]) {
+      const outcomes = submit(members[index], one)
+      run(others, 20)
+      t.strictSame(outcomes, ['certified'], `member ${index}`)
+    }
+    t.ok(others.every((member) => holds(member, one)))
+  },
+)
 
-t.test('a rival claim at the coordinator makes all members that know the slot broadcast', async (t) => {
-  const members = startAll()
-  const outcomes = submit(members[0], claimOf(0))
-  const claims = members[0]?.sent() ?? []
-  for (const { to, message } of claims) {
-    for (const other of members) if (to === nodeIdOf(other.index)) other.queue(0, message)
-  }
-  for (const member of members) member.turns()
-  members[0]?.receive(5, claimMessage(claimOf(0, 'bob')))
-  const log = run(members, 20)
-  for (const index of [0, 1, 2, 3, 4]) t.ok(log.includes(`votes ${index} all`), `member ${index}`)
-  t.strictSame(outcomes, ['certified'])
-  t.ok(members.every((member) => holds(member, claimOf(0))))
-})
+t.test(
+  'a rival claim at the coordinator makes all members that know the slot broadcast',
+  async (t) => {
+    const members = startAll()
+    const outcomes = submit(members[0], claimOf(0))
+    const claims = members[0]?.sent() ?? []
+    for (const { to, message } of claims) {
+      for (const other of members) if (to === nodeIdOf(other.index)) other.queue(0, message)
+    }
+    for (const member of members) member.turns()
+    members[0]?.receive(5, claimMessage(claimOf(0, 'bob')))
+    const log = run(members, 20)
+    for (const index of [0, 1, 2, 3, 4]) t.ok(log.includes(`votes ${index} all`), `member ${index}`)
+    t.strictSame(outcomes, ['certified'])
+    t.ok(members.every((member) => holds(member, claimOf(0))))
+  },
+)
 
-t.test('members adapt to a coordinator of an older version that does not gather votes', async (t) => {
-  const members = startAll((index) => ({ gathersNoVotes: index === 0 }))
-  const outcomes = submit(members[0], claimOf(0))
-  run(members)
-  t.strictSame(outcomes, [], 'the others wait for prevotes that it does not hand out')
-  wait(members, 2)
-  run(members, 20)
-  t.strictSame(outcomes, ['certified'], 'until it sends everything to everyone')
-  const next = submit(members[0], claimOf(1))
-  const log = run(members)
-  t.strictSame(next, ['certified'])
-  t.ok(log.includes('batch 1 2'), 'from now on prevotes go to all first q')
-  t.notOk(log.some((line) => line.startsWith('votes')))
-})
+t.test(
+  'members adapt to a coordinator of an older version that does not gather votes',
+  async (t) => {
+    const members = startAll((index) => ({ gathersNoVotes: index === 0 }))
+    const outcomes = submit(members[0], claimOf(0))
+    run(members)
+    t.strictSame(outcomes, [], 'the others wait for prevotes that it does not hand out')
+    wait(members, 2)
+    run(members, 20)
+    t.strictSame(outcomes, ['certified'], 'until it sends everything to everyone')
+    const next = submit(members[0], claimOf(1))
+    const log = run(members)
+    t.strictSame(next, ['certified'])
+    t.ok(log.includes('batch 1 2'), 'from now on prevotes go to all first q')
+    t.notOk(log.some((line) => line.startsWith('votes')))
+  },
+)
 
 t.test('members of an older version work with a coordinator that gathers votes', async (t) => {
   const members = startAll((index) => ({ gathersNoVotes: index > 0 }))
@@ -242,18 +251,21 @@ t.test('a member that cannot vote or is busy does not gather votes', async (t) =
   t.strictSame(sentTo(busy.sent(), 'batch'), [-1], 'nor does it help another alone')
 })
 
-t.test('the votes of one turn are batched per coordinator and sent to no other member', async (t) => {
-  const second = start(1)
-  second.queue(0, direct(claimOf(0)), direct(claimOf(1)))
-  second.queue(2, direct(claimOf(2)))
-  second.turns()
-  const sent = second.sent().filter(({ message }) => message.kind === 'batch')
-  t.strictSame(sentTo(sent, 'batch'), [0, 2])
-  t.strictSame(
-    ofKind(sent, 'batch').map(({ batch }) => batch.votes.length),
-    [2, 1],
-  )
-})
+t.test(
+  'the votes of one turn are batched per coordinator and sent to no other member',
+  async (t) => {
+    const second = start(1)
+    second.queue(0, direct(claimOf(0)), direct(claimOf(1)))
+    second.queue(2, direct(claimOf(2)))
+    second.turns()
+    const sent = second.sent().filter(({ message }) => message.kind === 'batch')
+    t.strictSame(sentTo(sent, 'batch'), [0, 2])
+    t.strictSame(
+      ofKind(sent, 'batch').map(({ batch }) => batch.votes.length),
+      [2, 1],
+    )
+  },
+)
 
 t.test('keeps waiting for a slow coordinator while it makes progress', async (t) => {
   const second = start(1)

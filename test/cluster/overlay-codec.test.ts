@@ -1,7 +1,10 @@
 /** Tests the wire encoding of peer messages: each message has one valid encoding, and all other input is refused. */
 import fc from 'fast-check'
 import t from 'tap'
-import { splitCloseContent, createCloseContentJoiner } from '../../cluster/wire/cover-parts.js'
+import {
+  createCloseContentJoiner,
+  splitCloseContent,
+} from '../../cluster/wire/close-content-parts.js'
 import { decodePeerFrame, encodePeerFrame } from '../../cluster/wire/peer-frame.js'
 import {
   decodePeerMessage,
@@ -11,7 +14,7 @@ import {
 import { topicOf, topics } from '../../cluster/wire/topics.js'
 import { bytesToHex, equalBytes, hexToBytes } from '../../proto/basics/bytes.js'
 import { encode } from '../../proto/codec.js'
-import { summariseCloseContent, signEpochClose } from '../../proto/decisions/closing.js'
+import { signEpochClose, summariseCloseContent } from '../../proto/decisions/epoch-close.js'
 import { RefusedError } from '../../proto/errors.js'
 import {
   closeContentPartsMax,
@@ -208,26 +211,35 @@ t.test('large CLOSE content is split into parts and reassembled', async (t) => {
   t.strictSame(take(joiner, [0, 2, 1]), [undefined, undefined, undefined], 'out of order')
   const whole = take(joiner, [0, 1, 2]).at(-1)
   t.equal(whole?.cover?.certified.length, cover.certified.length)
-  t.strictSame(summariseCloseContent(whole?.cover ?? { certified: [], locks: [] }), summariseCloseContent(cover))
+  t.strictSame(
+    summariseCloseContent(whole?.cover ?? { certified: [], locks: [] }),
+    summariseCloseContent(cover),
+  )
   t.strictSame(take(joiner, [0, 1, 2]), [undefined, undefined, undefined], 'once for each question')
 })
 
-t.test('small CLOSE content is sent in one message, and content above the limit is not sent', async (t) => {
-  const { closing } = messages.closing as Extract<WireMessage, { kind: 'closing' }>
-  t.equal(splitCloseContent(closing, largeCover(partCertifiedMax)).length, 1)
-  const { cover } = messages['closing with its cover'] as Extract<WireMessage, { kind: 'closing' }>
-  t.strictSame(
-    splitCloseContent(closing, cover ?? largeCover(0)).map(({ kind }) => kind),
-    ['closing'],
-  )
-  const full = { certified: largeCover(partCertifiedMax).certified, locks: cover?.locks ?? [] }
-  t.strictSame(
-    splitCloseContent(closing, full).map(({ kind }) => kind),
-    ['cover-part', 'cover-part'],
-    'pairs and locks apart',
-  )
-  const [lock] = cover?.locks ?? []
-  if (lock === undefined) throw new Error('no sample')
-  const locks = many(partLocksMax * (closeContentPartsMax + 1), () => lock)
-  t.throws(() => splitCloseContent(closing, { certified: [], locks }), RangeError)
-})
+t.test(
+  'small CLOSE content is sent in one message, and content above the limit is not sent',
+  async (t) => {
+    const { closing } = messages.closing as Extract<WireMessage, { kind: 'closing' }>
+    t.equal(splitCloseContent(closing, largeCover(partCertifiedMax)).length, 1)
+    const { cover } = messages['closing with its cover'] as Extract<
+      WireMessage,
+      { kind: 'closing' }
+    >
+    t.strictSame(
+      splitCloseContent(closing, cover ?? largeCover(0)).map(({ kind }) => kind),
+      ['closing'],
+    )
+    const full = { certified: largeCover(partCertifiedMax).certified, locks: cover?.locks ?? [] }
+    t.strictSame(
+      splitCloseContent(closing, full).map(({ kind }) => kind),
+      ['cover-part', 'cover-part'],
+      'pairs and locks apart',
+    )
+    const [lock] = cover?.locks ?? []
+    if (lock === undefined) throw new Error('no sample')
+    const locks = many(partLocksMax * (closeContentPartsMax + 1), () => lock)
+    t.throws(() => splitCloseContent(closing, { certified: [], locks }), RangeError)
+  },
+)

@@ -5,7 +5,7 @@ import type { KnownNode } from '../../cluster/overlay/open-overlay.js'
 import { encodePeerMessage } from '../../cluster/wire/peer-message.js'
 import { topicOf } from '../../cluster/wire/topics.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { summariseCloseContent, signEpochClose } from '../../proto/decisions/closing.js'
+import { signEpochClose, summariseCloseContent } from '../../proto/decisions/epoch-close.js'
 import { labelBytes, testSigner } from '../support/federation.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
@@ -97,29 +97,26 @@ t.test('large CLOSE content is requested and arrives complete', async (t) => {
   t.strictSame(cover?.certified.slice(49_999, 50_000), certified.slice(-1))
 })
 
-t.test(
-  'thousands of direct and broadcast messages arrive without loss or penalties',
-  async (t) => {
-    const { a, b } = await openPair(t, ['busy 0', 'busy 1'])
-    const claim = messages['claim of a name'] as PeerMessage
-    const certificate = messages['certificate with a time'] as PeerMessage
-    const count = 10_000
-    for (let i = 0; i < count; i++) {
-      a.overlay.broadcast(claim)
-      a.overlay.send(b.id, certificate)
-      // Yields to the event loop occasionally, as a driver does between turns.
-      if (i % 500 === 499) await new Promise((resolve) => setImmediate(resolve))
-    }
-    await until(() => b.received.length >= 2 * count)
-    t.equal(b.received.length, 2 * count)
-    const [peer] = b.overlay.stats().peers
-    t.equal(peer?.faults, 0)
-    t.ok((peer?.score ?? -1) >= 0, `score ${peer?.score}`)
-    t.ok((peer?.framesReceived ?? count) < count / 20, `${peer?.framesReceived} frames`)
-    t.equal(a.overlay.stats().peers[0]?.messagesDropped, 0)
-    t.ok(areJoined(a, b))
-  },
-)
+t.test('thousands of direct and broadcast messages arrive without loss or penalties', async (t) => {
+  const { a, b } = await openPair(t, ['busy 0', 'busy 1'])
+  const claim = messages['claim of a name'] as PeerMessage
+  const certificate = messages['certificate with a time'] as PeerMessage
+  const count = 10_000
+  for (let i = 0; i < count; i++) {
+    a.overlay.broadcast(claim)
+    a.overlay.send(b.id, certificate)
+    // Yields to the event loop occasionally, as a driver does between turns.
+    if (i % 500 === 499) await new Promise((resolve) => setImmediate(resolve))
+  }
+  await until(() => b.received.length >= 2 * count)
+  t.equal(b.received.length, 2 * count)
+  const [peer] = b.overlay.stats().peers
+  t.equal(peer?.faults, 0)
+  t.ok((peer?.score ?? -1) >= 0, `score ${peer?.score}`)
+  t.ok((peer?.framesReceived ?? count) < count / 20, `${peer?.framesReceived} frames`)
+  t.equal(a.overlay.stats().peers[0]?.messagesDropped, 0)
+  t.ok(areJoined(a, b))
+})
 
 t.test('votes and certificates that exceed one message are split into several', async (t) => {
   const { a, b } = await openPair(t, ['pages 0', 'pages 1'])

@@ -6,11 +6,11 @@ import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import {
   claimOf,
-  type RigNetwork,
+  fastDriverSettings,
   openFederation,
   openMember,
-  fastDriverSettings,
   type RigMember,
+  type RigNetwork,
 } from './overlay-rig.js'
 
 function named(prefix: string, count: number): string[] {
@@ -79,22 +79,25 @@ t.test('a partitioned member catches up after it reconnects', async (t) => {
   await until(() => members.every((member) => knowsAll(member, ['lonely'])))
 })
 
-t.test("two members that cannot connect to each other receive each other's votes through the others", async (t) => {
-  const { meeting, members } = await openFederation(t, 4, 'apart', { faultInjection: true })
-  const [first, second, third] = members
-  if (!first || !second || !third) throw new Error('four members')
-  first.overlay.setBlocked([second.id])
-  await until(() => first.overlay.peers().length === 2 && second.overlay.peers().length === 2)
-  const names = named('indirect', 6)
-  t.strictSame(outcomes(await registerAll(meeting, [first, second, third], names)), ['certified'])
-  // The gossip heartbeat advertises message ids, and the second member requests those that it lacks.
-  await until(() =>
-    second.received.some(
-      ({ from, message }) =>
-        from !== first.id && message.kind === 'batch' && message.batch.member === 0,
-    ),
-  )
-})
+t.test(
+  "two members that cannot connect to each other receive each other's votes through the others",
+  async (t) => {
+    const { meeting, members } = await openFederation(t, 4, 'apart', { faultInjection: true })
+    const [first, second, third] = members
+    if (!first || !second || !third) throw new Error('four members')
+    first.overlay.setBlocked([second.id])
+    await until(() => first.overlay.peers().length === 2 && second.overlay.peers().length === 2)
+    const names = named('indirect', 6)
+    t.strictSame(outcomes(await registerAll(meeting, [first, second, third], names)), ['certified'])
+    // The gossip heartbeat advertises message ids, and the second member requests those that it lacks.
+    await until(() =>
+      second.received.some(
+        ({ from, message }) =>
+          from !== first.id && message.kind === 'batch' && message.batch.member === 0,
+      ),
+    )
+  },
+)
 
 t.test('a member that restarts at another address resumes voting', async (t) => {
   const { meeting, members } = await openFederation(t, 4, 'moved')

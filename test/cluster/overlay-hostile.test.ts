@@ -8,7 +8,7 @@ import { runInNewContext } from 'node:vm'
 import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
 import { Dialer } from '../../cluster/overlay/dialer.js'
-import { withLengthPrefix, createFrameReader } from '../../cluster/overlay/framing.js'
+import { createFrameReader, withLengthPrefix } from '../../cluster/overlay/framing.js'
 import { topicName } from '../../cluster/overlay/gossip.js'
 import { peerIdOf } from '../../cluster/overlay/identity.js'
 import { createInboundFrames } from '../../cluster/overlay/inbound-frames.js'
@@ -17,8 +17,8 @@ import {
   createTokenBucket,
   messageCostBytes,
   strangerRate,
-} from '../../cluster/overlay/stranger-limits.js'
-import { createCloseContentJoiner } from '../../cluster/wire/cover-parts.js'
+} from '../../cluster/overlay/stranger-rate-limits.js'
+import { createCloseContentJoiner } from '../../cluster/wire/close-content-parts.js'
 import { encodePeerFrame } from '../../cluster/wire/peer-frame.js'
 import { encodePeerMessage } from '../../cluster/wire/peer-message.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
@@ -30,35 +30,32 @@ import { federation, messages } from './peer-samples.js'
 const { federationId } = federation
 const votes = encodePeerMessage(messages.votes as PeerMessage)
 
-t.test(
-  "an ignored stranger cannot suppress a member's frame by delivering it first",
-  async (t) => {
-    const brought: string[] = []
-    const member = await openNode(t, federationId, 'bringer that counts')
-    const victim = await openNode(t, federationId, 'hears the wrong one first', {
-      isMember: (id) => id === member.id,
-      receive(from) {
-        brought.push(from)
-        return from === member.id ? undefined : 'ignore'
-      },
-      known: () => [knownAs(member)],
-    })
-    await until(() => victim.overlay.peers().includes(member.id))
-    const stranger = await openStranger(t, federationId, 'quicker')
-    await stranger.meet(victim)
-    await stranger.dial(member)
-    const { gossip } = stranger.libp2p.services
-    await until(() => gossip.getSubscribers(topicName(federationId, 'votes')).length === 2)
-    // The stranger publishes the identical frame, as if it had received it from the member before the victim did.
-    const frame = encodePeerFrame({ federationId, number: 1, messages: [votes] })
-    await stranger.publish('votes', frame)
-    await until(() => brought.includes(stranger.id))
-    await t.resolves(
-      until(() => brought.includes(member.id)),
-      'heard from whoever counts',
-    )
-  },
-)
+t.test("an ignored stranger cannot suppress a member's frame by delivering it first", async (t) => {
+  const brought: string[] = []
+  const member = await openNode(t, federationId, 'bringer that counts')
+  const victim = await openNode(t, federationId, 'hears the wrong one first', {
+    isMember: (id) => id === member.id,
+    receive(from) {
+      brought.push(from)
+      return from === member.id ? undefined : 'ignore'
+    },
+    known: () => [knownAs(member)],
+  })
+  await until(() => victim.overlay.peers().includes(member.id))
+  const stranger = await openStranger(t, federationId, 'quicker')
+  await stranger.meet(victim)
+  await stranger.dial(member)
+  const { gossip } = stranger.libp2p.services
+  await until(() => gossip.getSubscribers(topicName(federationId, 'votes')).length === 2)
+  // The stranger publishes the identical frame, as if it had received it from the member before the victim did.
+  const frame = encodePeerFrame({ federationId, number: 1, messages: [votes] })
+  await stranger.publish('votes', frame)
+  await until(() => brought.includes(stranger.id))
+  await t.resolves(
+    until(() => brought.includes(member.id)),
+    'heard from whoever counts',
+  )
+})
 
 type Judgement = undefined | 'ignore' | 'reject'
 
@@ -122,10 +119,7 @@ t.test(
       }
       if (isExpected) t.equal(received, 100_000)
       else
-        t.ok(
-          received < strangerRate.burstBytes / messageCostBytes,
-          `${received} questions at once`,
-        )
+        t.ok(received < strangerRate.burstBytes / messageCostBytes, `${received} questions at once`)
     }
   },
 )

@@ -3,11 +3,11 @@
  * penalties.
  */
 import t, { type Test } from 'tap'
-import { withLengthPrefix, createFrameReader } from '../../cluster/overlay/framing.js'
+import { createFrameReader, withLengthPrefix } from '../../cluster/overlay/framing.js'
 import type { KnownNode, OverlayOptions } from '../../cluster/overlay/open-overlay.js'
-import { concurrentMessagesMax } from '../../cluster/overlay/relay-intake.js'
+import { concurrentMessagesMax } from '../../cluster/overlay/relay-receiver.js'
 import { inFlightMax, relayProtocol } from '../../cluster/overlay/relay-streams.js'
-import { strangerRate } from '../../cluster/overlay/stranger-limits.js'
+import { strangerRate } from '../../cluster/overlay/stranger-rate-limits.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { envelopeBytesMax, relayFrameBytesMax } from '../../proto/limits.js'
 import {
@@ -145,19 +145,22 @@ t.test('a dropped connection fails pending relays, and retrying them is harmless
   t.strictSame(ids(box.taken), ids([message, message]), 'the same on the way was brought once')
 })
 
-t.test('a node that fails to store a message closes the stream, and a retry succeeds', async (t) => {
-  let isBroken = true
-  const box = mailbox((message) => {
-    if (isBroken) throw new Error('The disk is full.')
-    return storedOf(message)
-  })
-  const { a, b } = await openPair(t, ['asks again', 'broken'], { relay: box })
-  await t.rejects(a.overlay.relay(b.id, messageOf('lost')), { name: 'RelayError', reason: 'cut' })
-  t.ok(b.logged.includes('could not accept a message'))
-  isBroken = false
-  t.strictSame(await a.overlay.relay(b.id, messageOf('lost')), storedOf(messageOf('lost')))
-  t.equal(faultsOf(b, a.id), 0)
-})
+t.test(
+  'a node that fails to store a message closes the stream, and a retry succeeds',
+  async (t) => {
+    let isBroken = true
+    const box = mailbox((message) => {
+      if (isBroken) throw new Error('The disk is full.')
+      return storedOf(message)
+    })
+    const { a, b } = await openPair(t, ['asks again', 'broken'], { relay: box })
+    await t.rejects(a.overlay.relay(b.id, messageOf('lost')), { name: 'RelayError', reason: 'cut' })
+    t.ok(b.logged.includes('could not accept a message'))
+    isBroken = false
+    t.strictSame(await a.overlay.relay(b.id, messageOf('lost')), storedOf(messageOf('lost')))
+    t.equal(faultsOf(b, a.id), 0)
+  },
+)
 
 t.test('relaying to a node without relay support fails with not-supported', async (t) => {
   const { a, b } = await openPair(t, ['speaks', 'does not speak'], {})

@@ -12,7 +12,7 @@ import { createLibp2p } from 'libp2p'
 import { withLengthPrefix } from '../../cluster/overlay/framing.js'
 import { topicName } from '../../cluster/overlay/gossip.js'
 import { privateKeyOf } from '../../cluster/overlay/identity.js'
-import { syncProtocol } from '../../cluster/overlay/streams.js'
+import { syncProtocol } from '../../cluster/overlay/sync-streams.js'
 import { type Topic, topics } from '../../cluster/wire/topics.js'
 import { asciiBytes, bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
 import { until } from '../support/until.js'
@@ -36,7 +36,12 @@ export interface Stranger {
 const meshProtocol = '/meshsub/1.2.0'
 
 /** Opens a peer that subscribes to all topics with hand-built frames, and never reads the gossip that follows. */
-export async function openNonReadingPeer(t: CleanUp, node: RigNode, federationId: Uint8Array, label: string) {
+export async function openNonReadingPeer(
+  t: CleanUp,
+  node: RigNode,
+  federationId: Uint8Array,
+  label: string,
+) {
   const libp2p = await createLibp2p({
     privateKey: await privateKeyOf(seedOf(label)),
     transports: [tcp()],

@@ -20,39 +20,42 @@ const standing = encodePeerMessage({ kind: 'standing', epoch: 0, settled: true }
 const frameOf = (number: number, ...encoded: readonly Uint8Array[]) =>
   encodePeerFrame({ federationId, number, messages: encoded })
 
-t.test('a stranger that floods the votes topic with garbage is banned, and voting continues', async (t) => {
-  const { meeting, members } = await openFederation(t, 4, 'flooded')
-  const [first] = members
-  if (first === undefined) throw new Error('four members')
-  const liar = await openStranger(t, meeting.federation.federationId, 'liar')
-  await liar.meet(first)
-  await until(() => first.overlay.peers().includes(liar.id))
-  const registered = members.map((member, i) => member.register(claimOf(meeting, `calm${i}`)))
-  let sent = 0
-  while (liar.isConnected()) {
-    const garbage = new Uint8Array(1_000).fill(sent)
-    garbage[0] = sent >> 8
-    await liar.publish('votes', garbage)
-    sent += 1
-    if (sent % 50 === 0) await new Promise((resolve) => setImmediate(resolve))
-  }
-  t.ok(first.logged.includes('disconnected a node that sent invalid messages'))
-  t.notOk(first.overlay.peers().includes(liar.id))
-  for (const answer of await Promise.all(registered)) t.equal(answer.outcome, 'certified')
-  t.ok(
-    members.slice(1).every(({ received }) => received.every(({ from }) => from !== liar.id)),
-    'nothing of it was handed on',
-  )
-  await t.rejects(
-    liar.dial(first).then(() => liar.stream()),
-    'and it stays out',
-  )
-  const after = await Promise.all(
-    members.map((member, i) => member.register(claimOf(meeting, `after${i}`))),
-  )
-  for (const answer of after) t.equal(answer.outcome, 'certified')
-  for (const { overlay } of members) t.equal(overlay.peers().length, 3)
-})
+t.test(
+  'a stranger that floods the votes topic with garbage is banned, and voting continues',
+  async (t) => {
+    const { meeting, members } = await openFederation(t, 4, 'flooded')
+    const [first] = members
+    if (first === undefined) throw new Error('four members')
+    const liar = await openStranger(t, meeting.federation.federationId, 'liar')
+    await liar.meet(first)
+    await until(() => first.overlay.peers().includes(liar.id))
+    const registered = members.map((member, i) => member.register(claimOf(meeting, `calm${i}`)))
+    let sent = 0
+    while (liar.isConnected()) {
+      const garbage = new Uint8Array(1_000).fill(sent)
+      garbage[0] = sent >> 8
+      await liar.publish('votes', garbage)
+      sent += 1
+      if (sent % 50 === 0) await new Promise((resolve) => setImmediate(resolve))
+    }
+    t.ok(first.logged.includes('disconnected a node that sent invalid messages'))
+    t.notOk(first.overlay.peers().includes(liar.id))
+    for (const answer of await Promise.all(registered)) t.equal(answer.outcome, 'certified')
+    t.ok(
+      members.slice(1).every(({ received }) => received.every(({ from }) => from !== liar.id)),
+      'nothing of it was handed on',
+    )
+    await t.rejects(
+      liar.dial(first).then(() => liar.stream()),
+      'and it stays out',
+    )
+    const after = await Promise.all(
+      members.map((member, i) => member.register(claimOf(meeting, `after${i}`))),
+    )
+    for (const answer of after) t.equal(answer.outcome, 'certified')
+    for (const { overlay } of members) t.equal(overlay.peers().length, 3)
+  },
+)
 
 t.test('penalises a stranger only for gossip that is not allowed', async (t) => {
   const victim = await openNode(t, federationId, 'victim of words')

@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto'
 import { withLengthPrefix } from '../../cluster/overlay/framing.js'
 import { topicName } from '../../cluster/overlay/gossip.js'
-import { syncProtocol } from '../../cluster/overlay/streams.js'
+import { syncProtocol } from '../../cluster/overlay/sync-streams.js'
 import { decodePeerFrame, encodePeerFrame } from '../../cluster/wire/peer-frame.js'
 import { encodePeerMessage } from '../../cluster/wire/peer-message.js'
 import { topics } from '../../cluster/wire/topics.js'
@@ -149,7 +149,10 @@ export function makePeerVectors() {
       Object.entries(byName).map(([name, bytes]) => [name, bytesToHex(bytes)]),
     ),
     frames: {
-      stream: { bytes: bytesToHex(frameOf(...two)), onStream: bytesToHex(withLengthPrefix(frameOf(...two))) },
+      stream: {
+        bytes: bytesToHex(frameOf(...two)),
+        onStream: bytesToHex(withLengthPrefix(frameOf(...two))),
+      },
       gossip: {
         topic: topicName(federationId, 'votes'),
         bytes: bytesToHex(gossip),

@@ -10,8 +10,8 @@ import {
   buildRangeRequest,
   compareRangeAnswer,
   type RangeMessage,
-  readRangeRequest,
   readRangeMessage,
+  readRangeRequest,
   type SlotRange,
 } from '../../cluster/rules/reconciliation.js'
 import { bytesToHex, compareBytes, hexToBytes } from '../../proto/basics/bytes.js'
@@ -182,25 +182,28 @@ const anyMessage = fc
     return { ranges: tidy.sort((a, b) => (a.prefix < b.prefix ? -1 : 1)) }
   })
 
-t.test('an arbitrary request is either refused or gets a bounded response, and causes no other error', async (t) => {
-  const set = rangeSetOf([...somePairs, ...pairs(400, 'more')])
-  let answered = 0
-  fc.assert(
-    fc.property(anyMessage, (message) => {
-      let asked: ReturnType<typeof readRangeRequest>
-      try {
-        asked = readRangeRequest(message)
-      } catch (error) {
-        return error instanceof RefusedError && error.code === 'malformed'
-      }
-      answered += 1
-      readRangeMessage(answerRangeRequest(set, asked))
-      return true
-    }),
-    { seed, numRuns: 3_000 },
-  )
-  t.ok(answered > 100, `${answered} messages were answered`)
-})
+t.test(
+  'an arbitrary request is either refused or gets a bounded response, and causes no other error',
+  async (t) => {
+    const set = rangeSetOf([...somePairs, ...pairs(400, 'more')])
+    let answered = 0
+    fc.assert(
+      fc.property(anyMessage, (message) => {
+        let asked: ReturnType<typeof readRangeRequest>
+        try {
+          asked = readRangeRequest(message)
+        } catch (error) {
+          return error instanceof RefusedError && error.code === 'malformed'
+        }
+        answered += 1
+        readRangeMessage(answerRangeRequest(set, asked))
+        return true
+      }),
+      { seed, numRuns: 3_000 },
+    )
+    t.ok(answered > 100, `${answered} messages were answered`)
+  },
+)
 
 t.test('a request has a limited number of ranges and no lists of pairs', async (t) => {
   const many = Array.from({ length: askedRangesMax + 1 }, (_, i) =>

@@ -10,11 +10,11 @@ import {
   buildRangeRequest,
   compareRangeAnswer,
   type RangeMessage,
-  readRangeRequest,
   readRangeMessage,
+  readRangeRequest,
 } from '../../cluster/rules/reconciliation.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
-import type { CertifiedSlot } from '../../proto/decisions/closing.js'
+import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import {
   askedRangesMax,
   comparedPairsMax,
@@ -24,7 +24,7 @@ import {
   rangePairsMax,
 } from '../../proto/limits.js'
 import { labelBytes } from '../support/federation.js'
-import { pairWithPrefix, pair, pairs } from './certified-pairs.js'
+import { pair, pairs, pairWithPrefix } from './certified-pairs.js'
 
 const seed = 20_261_121
 
@@ -161,18 +161,21 @@ t.test('the cost grows with the difference times the logarithm of the set size',
   }
 })
 
-t.test('fetching 1,000 of 100,000 names transfers less than three times the missing bytes', async (t) => {
-  const base = rangeSetOf(pairs(99_000, 'base'))
-  const full = grown(base, pairs(1_000, 'missed'))
-  const { ranges, pairs: listed, questions, set } = walk(base, full)
-  t.equal(set.count, 100_000)
-  // Estimated protobuf sizes, including tags: a range has its prefix, a count and a digest, and a pair has two hashes.
-  const bytes = 48 * ranges + 70 * listed
-  const certificateBytes = 1_056
-  const wanted = 34 * 1_000 + certificateBytes * 1_000
-  const share = (bytes + wanted) / (certificateBytes * 1_000)
-  t.ok(share < 3, `${share.toFixed(2)} times, in ${questions} questions`)
-})
+t.test(
+  'fetching 1,000 of 100,000 names transfers less than three times the missing bytes',
+  async (t) => {
+    const base = rangeSetOf(pairs(99_000, 'base'))
+    const full = grown(base, pairs(1_000, 'missed'))
+    const { ranges, pairs: listed, questions, set } = walk(base, full)
+    t.equal(set.count, 100_000)
+    // Estimated protobuf sizes, including tags: a range has its prefix, a count and a digest, and a pair has two hashes.
+    const bytes = 48 * ranges + 70 * listed
+    const certificateBytes = 1_056
+    const wanted = 34 * 1_000 + certificateBytes * 1_000
+    const share = (bytes + wanted) / (certificateBytes * 1_000)
+    t.ok(share < 3, `${share.toFixed(2)} times, in ${questions} questions`)
+  },
+)
 
 t.test('an empty node receives all slots in bounded pages', async (t) => {
   const full = rangeSetOf(pairs(12_000, 'everything'))
@@ -198,7 +201,10 @@ t.test('a response fits into one message, however large the set is', async (t) =
   const split = readRangeMessage(answerRangeRequest(crowd(rangePairsMax + 1), nothing))
   t.equal(split.ranges.length, messageRangesMax)
   const something = readRangeRequest(buildRangeRequest(crowd(1), prefixes))
-  t.equal(pairsIn(answerRangeRequest(crowd(listedPairsMax), something)), listedPairsMax * askedRangesMax)
+  t.equal(
+    pairsIn(answerRangeRequest(crowd(listedPairsMax), something)),
+    listedPairsMax * askedRangesMax,
+  )
   t.equal(pairsIn(answerRangeRequest(crowd(listedPairsMax + 1), something)), 0)
 })
 

@@ -249,7 +249,9 @@ const ruleTwo: readonly Row[] = [
   },
 ]
 
-t.test('rule 2: a quorum of prevotes sets the valid value and the lock', async (t) => checkRows(t, ruleTwo))
+t.test('rule 2: a quorum of prevotes sets the valid value and the lock', async (t) =>
+  checkRows(t, ruleTwo),
+)
 
 const ruleThree: readonly Row[] = [
   {
@@ -314,7 +316,9 @@ const ruleThree: readonly Row[] = [
   },
 ]
 
-t.test('rule 3: precommits nil if no value gets a quorum of prevotes in time', async (t) => checkRows(t, ruleThree))
+t.test('rule 3: precommits nil if no value gets a quorum of prevotes in time', async (t) =>
+  checkRows(t, ruleThree),
+)
 
 const ruleFour: readonly Row[] = [
   {
@@ -418,4 +422,6 @@ const ruleFour: readonly Row[] = [
   },
 ]
 
-t.test('rule 4: a quorum of precommits decides the slot or ends the round', async (t) => checkRows(t, ruleFour))
+t.test('rule 4: a quorum of precommits decides the slot or ends the round', async (t) =>
+  checkRows(t, ruleFour),
+)

@@ -208,7 +208,9 @@ const proposals: readonly Row[] = [
   },
 ]
 
-t.test('rule 5: the proposer proposes its valid value, or else the leading claim', async (t) => checkRows(t, proposals))
+t.test('rule 5: the proposer proposes its valid value, or else the leading claim', async (t) =>
+  checkRows(t, proposals),
+)
 
 const inRoundTwo: Given = { round: 2, knows: 'a b' }
 
@@ -364,7 +366,9 @@ const answers: readonly Row[] = [
   },
 ]
 
-t.test('rule 5: a member answers a proposal according to its lock', async (t) => checkRows(t, answers))
+t.test('rule 5: a member answers a proposal according to its lock', async (t) =>
+  checkRows(t, answers),
+)
 
 t.test('does not repeat a proposal that it made before a crash', async (t) => {
   const slot = slotOf({ round: 4, knows: 'a b', proposals: ['0 proposes 4 b'] })

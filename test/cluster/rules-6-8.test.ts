@@ -1,6 +1,6 @@
 /** Table tests for rules 6 to 8 of docs/protocol/deciding.md, "The rules". slot-rows.ts explains the notation. */
 import t from 'tap'
-import { messagesToResend } from '../../cluster/rules/repeated-messages.js'
+import { messagesToResend } from '../../cluster/rules/retransmission.js'
 import { step } from '../../cluster/rules/step.js'
 import {
   checkRows,
@@ -73,7 +73,9 @@ const skips: readonly Row[] = [
   },
 ]
 
-t.test('rule 6: skips to a later round once f+1 members have reached it', async (t) => checkRows(t, skips))
+t.test('rule 6: skips to a later round once f+1 members have reached it', async (t) =>
+  checkRows(t, skips),
+)
 
 function again(given: Given) {
   const { votes, claims, polka, proposal } = messagesToResend(slotOf(given), contextOf({}))
@@ -85,25 +87,28 @@ function again(given: Given) {
   }
 }
 
-t.test('rule 7: resends the votes of all members from the current and previous round', async (t) => {
-  t.strictSame(again({ knows: 'b a' }), {
-    votes: [],
-    claims: ['b'],
-    polka: undefined,
-    proposal: undefined,
-  })
-  const votes = [
-    ...['0 prevotes 0 a', '1 prevotes 0 b', '2 prevotes 1 c', '3 precommits 1 nil'],
-    ...['1 prevotes 2 a', '2 precommits 2 a', '3 prevotes 6 d'],
-  ]
-  const given: Given = { round: 2, knows: 'a b c d e', votes, valid: 'e@1.3' }
-  t.strictSame(again({ ...given, proposals: ['2 proposes 2 a', '1 proposes 5 d'] }), {
-    votes: ['2 prevote 1 c', '3 precommit 1 nil', '1 prevote 2 a', '2 precommit 2 a'],
-    claims: ['a', 'c', 'e'],
-    polka: 'e@1.3',
-    proposal: '2 a',
-  })
-})
+t.test(
+  'rule 7: resends the votes of all members from the current and previous round',
+  async (t) => {
+    t.strictSame(again({ knows: 'b a' }), {
+      votes: [],
+      claims: ['b'],
+      polka: undefined,
+      proposal: undefined,
+    })
+    const votes = [
+      ...['0 prevotes 0 a', '1 prevotes 0 b', '2 prevotes 1 c', '3 precommits 1 nil'],
+      ...['1 prevotes 2 a', '2 precommits 2 a', '3 prevotes 6 d'],
+    ]
+    const given: Given = { round: 2, knows: 'a b c d e', votes, valid: 'e@1.3' }
+    t.strictSame(again({ ...given, proposals: ['2 proposes 2 a', '1 proposes 5 d'] }), {
+      votes: ['2 prevote 1 c', '3 precommit 1 nil', '1 prevote 2 a', '2 precommit 2 a'],
+      claims: ['a', 'c', 'e'],
+      polka: 'e@1.3',
+      proposal: '2 a',
+    })
+  },
+)
 
 const equivocation: readonly Row[] = [
   {
@@ -154,7 +159,9 @@ const equivocation: readonly Row[] = [
   },
 ]
 
-t.test('rule 8: counts both votes of an equivocating member', async (t) => checkRows(t, equivocation))
+t.test('rule 8: counts both votes of an equivocating member', async (t) =>
+  checkRows(t, equivocation),
+)
 
 t.test('rule 8: timeouts grow with the round', async (t) => {
   const waits = [0, 1, 7].map((round) => {

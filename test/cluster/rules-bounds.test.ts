@@ -3,8 +3,8 @@
  * "Bounds".
  */
 import t from 'tap'
-import { acceptsClaim } from '../../cluster/rules/opening.js'
 import { type Slot, valueOfClaim } from '../../cluster/rules/slot.js'
+import { acceptsClaim } from '../../cluster/rules/slot-opening.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { claimOf, type Given, letterOf, play, slotOf } from './slot-rows.js'
 
@@ -24,20 +24,23 @@ function after(given: Given, ...when: (string | string[])[]): Slot {
   return play({ says: '', given, when, follows: {} }).slot
 }
 
-t.test("keeps each member's votes of the current round, the previous round and its newest future round", async (t) => {
-  const slot = after(
-    { round: 5, knows: 'a', step: 'prevote' },
-    ...[0, 1, 2, 3, 4, 5, 6, 7, 8].flatMap((round) => [
-      `1 prevotes ${round} a`,
-      `1 precommits ${round} nil`,
-    ]),
-  )
-  t.strictSame(votesOf(slot, 1), [
-    'prevote 0 a', // Prevotes of round 0 are kept because proposers choose by them (rule 5).
-    ...['prevote 4 a', 'precommit 4 nil', 'prevote 5 a', 'precommit 5 nil'],
-    ...['prevote 8 a', 'precommit 8 nil'],
-  ])
-})
+t.test(
+  "keeps each member's votes of the current round, the previous round and its newest future round",
+  async (t) => {
+    const slot = after(
+      { round: 5, knows: 'a', step: 'prevote' },
+      ...[0, 1, 2, 3, 4, 5, 6, 7, 8].flatMap((round) => [
+        `1 prevotes ${round} a`,
+        `1 precommits ${round} nil`,
+      ]),
+    )
+    t.strictSame(votesOf(slot, 1), [
+      'prevote 0 a', // Prevotes of round 0 are kept because proposers choose by them (rule 5).
+      ...['prevote 4 a', 'precommit 4 nil', 'prevote 5 a', 'precommit 5 nil'],
+      ...['prevote 8 a', 'precommit 8 nil'],
+    ])
+  },
+)
 
 t.test("keeps only a member's newest future round, regardless of arrival order", async (t) => {
   const slot = after({ round: 0 }, '1 prevotes 8 a', '1 prevotes 6 a', '1 precommits 8 a')
@@ -63,25 +66,22 @@ t.test('a flood of votes for distant rounds leaves one round per voter', async (
   t.equal(votesOf(after({ round: 0 }, flood), 3).length, 1, 'also when they come at once')
 })
 
-t.test(
-  'keeps two votes of a member for one round and phase, and ignores a third',
-  async (t) => {
-    const { outcome, slot } = play({
-      says: '',
-      given: { knows: 'a b c', step: 'prevote' },
-      when: [
-        '3 prevotes 0 a',
-        '3 prevotes 0 b',
-        '3 prevotes 0 c',
-        '3 prevotes 0 nil',
-        '3 prevotes 0 b',
-      ],
-      follows: {},
-    })
-    t.strictSame(votesOf(slot, 3), ['prevote 0 a', 'prevote 0 b'])
-    t.strictSame(outcome.conflicts[0], '3: votes for a and b')
-  },
-)
+t.test('keeps two votes of a member for one round and phase, and ignores a third', async (t) => {
+  const { outcome, slot } = play({
+    says: '',
+    given: { knows: 'a b c', step: 'prevote' },
+    when: [
+      '3 prevotes 0 a',
+      '3 prevotes 0 b',
+      '3 prevotes 0 c',
+      '3 prevotes 0 nil',
+      '3 prevotes 0 b',
+    ],
+    follows: {},
+  })
+  t.strictSame(votesOf(slot, 3), ['prevote 0 a', 'prevote 0 b'])
+  t.strictSame(outcome.conflicts[0], '3: votes for a and b')
+})
 
 t.test('keeps at most fourteen votes of a flooding equivocator', async (t) => {
   const slot = after(

@@ -102,9 +102,12 @@ const rows: readonly Row[] = [
   },
 ]
 
-t.test('marks exactly those steps as durable that must reach the disk before anything is sent', async (t) => {
-  for (const { says, self = 0, given, when, isDurable } of rows) {
-    const { durable } = step(slotOf(given), parseInput(when, 4), contextOf({ self }))
-    t.equal(durable, isDurable, says)
-  }
-})
+t.test(
+  'marks exactly those steps as durable that must reach the disk before anything is sent',
+  async (t) => {
+    for (const { says, self = 0, given, when, isDurable } of rows) {
+      const { durable } = step(slotOf(given), parseInput(when, 4), contextOf({ self }))
+      t.equal(durable, isDurable, says)
+    }
+  },
+)

@@ -3,13 +3,13 @@
  * handled as a refusal.
  */
 import t from 'tap'
-import { MutableSlot } from '../../cluster/rules/draft.js'
 import { assertCast } from '../../cluster/rules/invariants.js'
-import { openSlot } from '../../cluster/rules/opening.js'
+import { MutableSlot } from '../../cluster/rules/mutable-slot.js'
 import type { Slot } from '../../cluster/rules/slot.js'
+import { openSlot } from '../../cluster/rules/slot-opening.js'
 import { step } from '../../cluster/rules/step.js'
 import { AssertionError, assert } from '../../proto/basics/assert.js'
-import { RefusedError, catchRefusal } from '../../proto/errors.js'
+import { catchRefusal, RefusedError } from '../../proto/errors.js'
 import { verified } from '../../proto/signatures/signatures.js'
 import { matches } from '../support/matches.js'
 import {

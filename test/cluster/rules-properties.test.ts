@@ -4,21 +4,21 @@
  */
 import fc from 'fast-check'
 import t from 'tap'
-import type { StepOutput } from '../../cluster/rules/draft.js'
 import type { SlotInput } from '../../cluster/rules/inputs.js'
-import { openSlot, restartSlot, acceptsClaim } from '../../cluster/rules/opening.js'
+import type { StepOutput } from '../../cluster/rules/mutable-slot.js'
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
-import { messagesToResend } from '../../cluster/rules/repeated-messages.js'
+import { messagesToResend } from '../../cluster/rules/retransmission.js'
 import {
-  type UnsignedVote,
-  type StepContext,
   type Hex,
   type KnownVote,
   type Polka,
-  type UnsignedProposal,
   type Slot,
+  type StepContext,
+  type UnsignedProposal,
+  type UnsignedVote,
   valueOfClaim,
 } from '../../cluster/rules/slot.js'
+import { acceptsClaim, openSlot, restartSlot } from '../../cluster/rules/slot-opening.js'
 import { step } from '../../cluster/rules/step.js'
 import { quorumOf } from '../../proto/decisions/quorum.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'

@@ -4,24 +4,24 @@
  * Proofs and signatures are empty, because the rules only see input that was already verified.
  */
 import type { Test } from 'tap'
-import type { Equivocation } from '../../cluster/rules/draft.js'
 import type { SlotInput } from '../../cluster/rules/inputs.js'
-import { openSlot, acceptsClaim } from '../../cluster/rules/opening.js'
+import type { Equivocation } from '../../cluster/rules/mutable-slot.js'
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import { proposerOf } from '../../cluster/rules/proposer.js'
 import {
-  type UnsignedVote,
-  type StepContext,
   type Hex,
   type KnownProposal,
   type KnownVote,
   type Polka,
-  type UnsignedProposal,
   type Slot,
   type Step,
+  type StepContext,
+  type UnsignedProposal,
+  type UnsignedVote,
   type ValidClaim,
   valueOfClaim,
 } from '../../cluster/rules/slot.js'
+import { acceptsClaim, openSlot } from '../../cluster/rules/slot-opening.js'
 import { step } from '../../cluster/rules/step.js'
 import { asciiBytes } from '../../proto/basics/bytes.js'
 import { faultsTolerated, quorumOf } from '../../proto/decisions/quorum.js'

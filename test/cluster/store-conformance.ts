@@ -1,10 +1,19 @@
 /** The conformance suite that every implementation of `MemberStore` must pass. */
 import type { Test } from 'tap'
-import type { CloseWithContent, MemberStore, StoredCertificate, Writes } from '../../cluster/ports.js'
+import type {
+  CloseWithContent,
+  MemberStore,
+  StoredCertificate,
+  Writes,
+} from '../../cluster/ports.js'
 import { emptySummary, rangeSetOf } from '../../cluster/rules/range-set.js'
 import { bytesToHex, compareBytes, equalBytes } from '../../proto/basics/bytes.js'
-import type { CertifiedList, CertifiedSlot, CloseContentPart } from '../../proto/decisions/closing.js'
-import { summariseCloseContent, signEpochClose } from '../../proto/decisions/closing.js'
+import type {
+  CertifiedList,
+  CertifiedSlot,
+  CloseContentPart,
+} from '../../proto/decisions/epoch-close.js'
+import { signEpochClose, summariseCloseContent } from '../../proto/decisions/epoch-close.js'
 import { partCertifiedMax } from '../../proto/limits.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import { signVoucher } from '../../proto/members/voucher.js'
@@ -15,11 +24,11 @@ import { voucher } from '../proto/samples.js'
 import { certify, claimContent, claimName, testOwner } from '../support/federation.js'
 import {
   federation,
-  persistedPartOf,
   lockOf,
   manifestSlotSample,
   next,
   ownNodeKey,
+  persistedPartOf,
   proofOfTwoVotes,
   provenBatch,
   richSlot,
@@ -115,32 +124,38 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     t.equal(store.certificateOf(richSlot.slot), undefined)
   })
 
-  t.test(`${name}: undecided slots are restored with this member's own votes and without timers`, async (t) => {
-    const one = begin(t)
-    const bare = slotOf(claimName(federation, 'bare').slot)
-    one.commit({ slots: [richSlot, bare, manifestSlotSample] })
-    t.strictSame(keysOf(one.store), [richSlot.key, bare.key, manifestSlotSample.key].sort())
-    const again = [...one.reopen().slots()].sort((a, b) => compareBytes(a.slot, b.slot))
-    const expected = [richSlot, bare, manifestSlotSample].map(persistedPartOf)
-    t.strictSame(
-      again,
-      expected.sort((a, b) => compareBytes(a.slot, b.slot)),
-    )
-    for (const slot of again)
-      t.strictSame([...slot.claims.keys()], keysOfClaims(expected, slot.key))
-  })
+  t.test(
+    `${name}: undecided slots are restored with this member's own votes and without timers`,
+    async (t) => {
+      const one = begin(t)
+      const bare = slotOf(claimName(federation, 'bare').slot)
+      one.commit({ slots: [richSlot, bare, manifestSlotSample] })
+      t.strictSame(keysOf(one.store), [richSlot.key, bare.key, manifestSlotSample.key].sort())
+      const again = [...one.reopen().slots()].sort((a, b) => compareBytes(a.slot, b.slot))
+      const expected = [richSlot, bare, manifestSlotSample].map(persistedPartOf)
+      t.strictSame(
+        again,
+        expected.sort((a, b) => compareBytes(a.slot, b.slot)),
+      )
+      for (const slot of again)
+        t.strictSame([...slot.claims.keys()], keysOfClaims(expected, slot.key))
+    },
+  )
 
-  t.test(`${name}: writing a slot replaces its stored state, and dropping it removes all of it`, async (t) => {
-    const one = begin(t)
-    one.commit({ slots: [richSlot] })
-    const later = { ...slotOf(richSlot.slot), round: 4, claims: richSlot.claims }
-    one.commit({ slots: [later] })
-    t.strictSame(one.store.slots(), [later])
-    t.strictSame(one.reopen().slots(), [later])
-    one.commit({ slots: [manifestSlotSample], dropped: [richSlot.key] })
-    t.strictSame(keysOf(one.store), [manifestSlotSample.key])
-    t.strictSame(keysOf(one.reopen()), [manifestSlotSample.key])
-  })
+  t.test(
+    `${name}: writing a slot replaces its stored state, and dropping it removes all of it`,
+    async (t) => {
+      const one = begin(t)
+      one.commit({ slots: [richSlot] })
+      const later = { ...slotOf(richSlot.slot), round: 4, claims: richSlot.claims }
+      one.commit({ slots: [later] })
+      t.strictSame(one.store.slots(), [later])
+      t.strictSame(one.reopen().slots(), [later])
+      one.commit({ slots: [manifestSlotSample], dropped: [richSlot.key] })
+      t.strictSame(keysOf(one.store), [manifestSlotSample.key])
+      t.strictSame(keysOf(one.reopen()), [manifestSlotSample.key])
+    },
+  )
 
   t.test(`${name}: certificates are found by name and by slot`, async (t) => {
     const one = begin(t)
@@ -201,31 +216,34 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     }
   })
 
-  t.test(`${name}: the range set reflects certified slots immediately and after a restart`, async (t) => {
-    const one = begin(t)
-    const set = one.store.rangeSet()
-    t.strictSame(set.summary(''), emptySummary)
-    const certificates = Array.from({ length: 40 }, (_, i) => certificateFor(`name${i}`))
-    const expected = rangeSetOf(certificates.map(({ registration }) => registration))
-    for (const [i, certificate] of certificates.entries()) {
-      one.commit({ certificates: [stored(certificate), stored(certificateFor('name0'))] })
-      if (i % 7 === 0) t.equal(set.summary('').count, i + 1)
-    }
-    const deep = bytesToHex(certificates[3]?.registration.slot ?? new Uint8Array())
-    for (const store of one.lives()) {
-      const ranges = store.rangeSet()
-      t.equal(ranges.count, 40)
-      for (const length of [0, 1, 2, 3, 4, 5, 6, 9, 63, 64]) {
-        const prefix = deep.slice(0, length)
-        t.strictSame(ranges.summary(prefix), expected.summary(prefix), `'${prefix}'`)
-        const pairs = expected.pairs(prefix).map(({ slot, id }) => ({ slot, id }))
-        t.strictSame(ranges.pairs(prefix), pairs)
+  t.test(
+    `${name}: the range set reflects certified slots immediately and after a restart`,
+    async (t) => {
+      const one = begin(t)
+      const set = one.store.rangeSet()
+      t.strictSame(set.summary(''), emptySummary)
+      const certificates = Array.from({ length: 40 }, (_, i) => certificateFor(`name${i}`))
+      const expected = rangeSetOf(certificates.map(({ registration }) => registration))
+      for (const [i, certificate] of certificates.entries()) {
+        one.commit({ certificates: [stored(certificate), stored(certificateFor('name0'))] })
+        if (i % 7 === 0) t.equal(set.summary('').count, i + 1)
       }
-      for (const prefix of ['0', 'f', 'ffff', '0'.repeat(64)]) {
-        t.strictSame(ranges.summary(prefix), expected.summary(prefix), `'${prefix}'`)
+      const deep = bytesToHex(certificates[3]?.registration.slot ?? new Uint8Array())
+      for (const store of one.lives()) {
+        const ranges = store.rangeSet()
+        t.equal(ranges.count, 40)
+        for (const length of [0, 1, 2, 3, 4, 5, 6, 9, 63, 64]) {
+          const prefix = deep.slice(0, length)
+          t.strictSame(ranges.summary(prefix), expected.summary(prefix), `'${prefix}'`)
+          const pairs = expected.pairs(prefix).map(({ slot, id }) => ({ slot, id }))
+          t.strictSame(ranges.pairs(prefix), pairs)
+        }
+        for (const prefix of ['0', 'f', 'ffff', '0'.repeat(64)]) {
+          t.strictSame(ranges.summary(prefix), expected.summary(prefix), `'${prefix}'`)
+        }
       }
-    }
-  })
+    },
+  )
 
   t.test(`${name}: certificates are served in their exact original encoding`, async (t) => {
     const one = begin(t)
@@ -241,20 +259,27 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     }
   })
 
-  t.test(`${name}: a certificate removes the undecided slot, and a duplicate does not replace it`, async (t) => {
-    const one = begin(t)
-    const certificate = certificateFor('contested')
-    one.commit({ slots: [richSlot, manifestSlotSample] })
-    t.strictSame(certificate.registration.slot, richSlot.slot)
-    one.commit({ certificates: [stored(certificate, 5)] })
-    t.strictSame(keysOf(one.store), [manifestSlotSample.key])
-    one.commit({ certificates: [stored(certificate, 9)] })
-    t.strictSame(keysOf(one.reopen()), [manifestSlotSample.key])
-    t.equal(one.store.certificateOf(richSlot.slot)?.storedAtMs, 5, 'the quarantine counts from it')
-    one.commit({ certificates: [stored(certificate, 3)] })
-    t.equal(one.store.newest('contested')?.storedAtMs, 3, 'an earlier time takes its place')
-    t.equal(one.reopen().certificateOf(richSlot.slot)?.storedAtMs, 3)
-  })
+  t.test(
+    `${name}: a certificate removes the undecided slot, and a duplicate does not replace it`,
+    async (t) => {
+      const one = begin(t)
+      const certificate = certificateFor('contested')
+      one.commit({ slots: [richSlot, manifestSlotSample] })
+      t.strictSame(certificate.registration.slot, richSlot.slot)
+      one.commit({ certificates: [stored(certificate, 5)] })
+      t.strictSame(keysOf(one.store), [manifestSlotSample.key])
+      one.commit({ certificates: [stored(certificate, 9)] })
+      t.strictSame(keysOf(one.reopen()), [manifestSlotSample.key])
+      t.equal(
+        one.store.certificateOf(richSlot.slot)?.storedAtMs,
+        5,
+        'the quarantine counts from it',
+      )
+      one.commit({ certificates: [stored(certificate, 3)] })
+      t.equal(one.store.newest('contested')?.storedAtMs, 3, 'an earlier time takes its place')
+      t.equal(one.reopen().certificateOf(richSlot.slot)?.storedAtMs, 3)
+    },
+  )
 
   t.test(`${name}: manifests are returned in chain order`, async (t) => {
     const one = begin(t)
@@ -324,24 +349,27 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     }
   })
 
-  t.test(`${name}: the settled epoch and batch numbers persist, and batch numbers never decrease`, async (t) => {
-    const one = begin(t)
-    one.commit({ manifests: next.chain.slice(1) })
-    one.commit({ settled: 1 })
-    const proven = { epoch: 0, member: 2, number: 5, vote: provenBatch(2, 5) }
-    const own = { epoch: 0, member: 1, number: 7, vote: undefined }
-    one.commit({ batchNumbers: [own, { ...proven, number: 2, vote: provenBatch(2, 2) }] })
-    const ownLater = { epoch: 1, member: 1, number: 1, vote: undefined }
-    one.commit({ batchNumbers: [{ ...own, number: 3 }, proven, ownLater] })
-    one.commit({ batchNumbers: [{ ...proven, number: 4, vote: provenBatch(2, 4) }] })
-    for (const store of one.lives()) {
-      t.equal(store.settled(), 1)
-      t.strictSame(store.batchNumber(0, 1), own)
-      t.strictSame(store.batchNumber(0, 2), proven)
-      t.strictSame(store.batchNumber(1, 1), ownLater)
-      t.equal(store.batchNumber(1, 0), undefined)
-    }
-  })
+  t.test(
+    `${name}: the settled epoch and batch numbers persist, and batch numbers never decrease`,
+    async (t) => {
+      const one = begin(t)
+      one.commit({ manifests: next.chain.slice(1) })
+      one.commit({ settled: 1 })
+      const proven = { epoch: 0, member: 2, number: 5, vote: provenBatch(2, 5) }
+      const own = { epoch: 0, member: 1, number: 7, vote: undefined }
+      one.commit({ batchNumbers: [own, { ...proven, number: 2, vote: provenBatch(2, 2) }] })
+      const ownLater = { epoch: 1, member: 1, number: 1, vote: undefined }
+      one.commit({ batchNumbers: [{ ...own, number: 3 }, proven, ownLater] })
+      one.commit({ batchNumbers: [{ ...proven, number: 4, vote: provenBatch(2, 4) }] })
+      for (const store of one.lives()) {
+        t.equal(store.settled(), 1)
+        t.strictSame(store.batchNumber(0, 1), own)
+        t.strictSame(store.batchNumber(0, 2), proven)
+        t.strictSame(store.batchNumber(1, 1), ownLater)
+        t.equal(store.batchNumber(1, 0), undefined)
+      }
+    },
+  )
 
   t.test(`${name}: vouchers persist, and expire by their day`, async (t) => {
     const one = begin(t)

@@ -8,7 +8,7 @@ import {
   valueOfClaim,
 } from '../../cluster/rules/slot.js'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
-import type { Lock } from '../../proto/decisions/closing.js'
+import type { Lock } from '../../proto/decisions/epoch-close.js'
 import type { Evidence } from '../../proto/decisions/evidence.js'
 import { type Proposal, signProposal } from '../../proto/decisions/proposal.js'
 import {

@@ -1,7 +1,7 @@
 /** Tests catching up with one peer at a time, and the sync status. See docs/protocol/peer-wire.md, "Catching up". */
 import t from 'tap'
 import type { EncodedCertificate, PeerMessage } from '../../cluster/messages.js'
-import type { DriverDeps, CertificateVerifier, Writes } from '../../cluster/ports.js'
+import type { CertificateVerifier, DriverDeps, Writes } from '../../cluster/ports.js'
 import { emptySummary } from '../../cluster/rules/range-set.js'
 import type { SlotRange } from '../../cluster/rules/reconciliation.js'
 import { messageCertificatesMax, wantedSlotsMax } from '../../proto/limits.js'
@@ -196,25 +196,28 @@ t.test('a member is synced once a quorum is known to hold the same names', async
   t.ok(startMember(genesisOf(1)).driver.status.synced, 'alone: it is all there is')
 })
 
-t.test('differences in recent names do not affect the synced status, but older ones do', async (t) => {
-  for (const [ageMs, synced] of [
-    [0, true],
-    [reconcileMs - 1, true],
-    [reconcileMs, false],
-    // The name was stored before the clock was set back, so its age is unknown.
-    [-1, false],
-  ] as const) {
-    const all = [0, 1, 2].map((index) => memberWith(index, names(40)))
-    const [one] = all as [RigMember]
-    store(one.disk, ['fresh'], nowMs - ageMs)
-    for (const other of all.slice(1)) {
-      meet(one, other)
-      exchange([one, other])
+t.test(
+  'differences in recent names do not affect the synced status, but older ones do',
+  async (t) => {
+    for (const [ageMs, synced] of [
+      [0, true],
+      [reconcileMs - 1, true],
+      [reconcileMs, false],
+      // The name was stored before the clock was set back, so its age is unknown.
+      [-1, false],
+    ] as const) {
+      const all = [0, 1, 2].map((index) => memberWith(index, names(40)))
+      const [one] = all as [RigMember]
+      store(one.disk, ['fresh'], nowMs - ageMs)
+      for (const other of all.slice(1)) {
+        meet(one, other)
+        exchange([one, other])
+      }
+      t.equal(one.driver.status.synced, synced, `${ageMs} ms old`)
+      if (!synced) t.type(one.driver.status.divergingRange, 'string')
     }
-    t.equal(one.driver.status.synced, synced, `${ageMs} ms old`)
-    if (!synced) t.type(one.driver.status.divergingRange, 'string')
-  }
-})
+  },
+)
 
 t.test('a member that lacks names reports how many, and in which range', async (t) => {
   const full = [0, 1].map((index) => memberWith(index, names(400)))
@@ -370,28 +373,31 @@ t.test('moves on to the next peer at the regular interval while a slow one stall
 
 // ---------------------------------------------------------------- background verification
 
-t.test('accepts certificates verified in the background, and verifies the rest during its turn', async (t) => {
-  for (const [holds, what] of [
-    [undefined, 'nothing was looked at'],
-    [[true, true], 'both hold'],
-    [[false, false], 'neither was found to'],
-    [[], 'an answer too short'],
-  ] as const) {
-    const waiting: (() => void)[] = []
-    const verification: CertificateVerifier = {
-      open: (_, __, done) => waiting.push(() => done(holds)),
+t.test(
+  'accepts certificates verified in the background, and verifies the rest during its turn',
+  async (t) => {
+    for (const [holds, what] of [
+      [undefined, 'nothing was looked at'],
+      [[true, true], 'both hold'],
+      [[false, false], 'neither was found to'],
+      [[], 'an answer too short'],
+    ] as const) {
+      const waiting: (() => void)[] = []
+      const verification: CertificateVerifier = {
+        open: (_, __, done) => waiting.push(() => done(holds)),
+      }
+      const late = memberWith(1, [], { verification })
+      const full = memberWith(0, names(2))
+      meet(late, full)
+      exchange([late, full])
+      t.equal(waiting.length, 1)
+      t.equal(late.disk.rangeSet().count, 0)
+      for (const run of waiting) run()
+      late.turns()
+      t.equal(late.disk.rangeSet().count, 2, what)
     }
-    const late = memberWith(1, [], { verification })
-    const full = memberWith(0, names(2))
-    meet(late, full)
-    exchange([late, full])
-    t.equal(waiting.length, 1)
-    t.equal(late.disk.rangeSet().count, 0)
-    for (const run of waiting) run()
-    late.turns()
-    t.equal(late.disk.rangeSet().count, 2, what)
-  }
-})
+  },
+)
 
 t.test('a member that is shutting down discards background verification results', async (t) => {
   const waiting: (() => void)[] = []

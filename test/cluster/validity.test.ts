@@ -1,5 +1,9 @@
 import t from 'tap'
-import { expectLiveEpoch, expectQuarantineOver, expectValidRegistration } from '../../cluster/rules/validity.js'
+import {
+  expectLiveEpoch,
+  expectQuarantineOver,
+  expectValidRegistration,
+} from '../../cluster/rules/validity.js'
 import { type Manifest, newestManifestOf } from '../../proto/members/manifest.js'
 import { findWork, workBits } from '../../proto/names/proof-of-work.js'
 import {
@@ -180,7 +184,8 @@ const rules: readonly Rule[] = [
 
 t.test('enforces each validity rule for registrations', async (t) => {
   for (const { rule, claim, superseded, refused, ...one } of rules) {
-    const check = () => expectValidRegistration(claim, one.manifest ?? manifest, superseded, portableSignatures)
+    const check = () =>
+      expectValidRegistration(claim, one.manifest ?? manifest, superseded, portableSignatures)
     if (refused === undefined) t.equal(check(), claim, rule)
     else t.throws(check, { name: 'RefusedError', code: refused }, rule)
   }
@@ -225,36 +230,42 @@ t.test('the required proof of work is that of the epoch which the claim names', 
   )
 })
 
-t.test('each registration of a name needs its own proof of work, which stays valid in a new epoch', async (t) => {
-  const demanding = testFederation(1, { ...testPolicy, admissionBits: 12 })
-  const genesis = newestManifestOf(demanding.chain).manifest
-  const valid = (claim: Registration, superseded?: Registration) =>
-    expectValidRegistration(claim, genesis, superseded, portableSignatures)
-  const workFor = (content: RegistrationContent) => {
-    const search = findWork(content, 12)
-    let found = search.next()
-    while (!found.done) found = search.next()
-    return found.value
-  }
-  const content = claimContent(demanding, 'alice')
-  const counter = workFor(content)
-  const claim = signRegistration(content, alice, counter)
-  t.equal(valid(claim), claim)
-  const again = signRegistration({ ...content, epoch: 1, issuedAtMs: 9 }, alice, counter)
-  t.ok(workBits(again, counter) >= 12)
+t.test(
+  'each registration of a name needs its own proof of work, which stays valid in a new epoch',
+  async (t) => {
+    const demanding = testFederation(1, { ...testPolicy, admissionBits: 12 })
+    const genesis = newestManifestOf(demanding.chain).manifest
+    const valid = (claim: Registration, superseded?: Registration) =>
+      expectValidRegistration(claim, genesis, superseded, portableSignatures)
+    const workFor = (content: RegistrationContent) => {
+      const search = findWork(content, 12)
+      let found = search.next()
+      while (!found.done) found = search.next()
+      return found.value
+    }
+    const content = claimContent(demanding, 'alice')
+    const counter = workFor(content)
+    const claim = signRegistration(content, alice, counter)
+    t.equal(valid(claim), claim)
+    const again = signRegistration({ ...content, epoch: 1, issuedAtMs: 9 }, alice, counter)
+    t.ok(workBits(again, counter) >= 12)
 
-  const changed = { ...content, sequence: 1, previous: claim.id, action: 'update' } as const
-  t.throws(() => valid(signRegistration(changed, alice, counter), claim), {
-    code: 'insufficient-work',
-  })
-  const paid = signRegistration(changed, alice, workFor(changed))
-  t.equal(valid(paid, claim), paid)
-})
+    const changed = { ...content, sequence: 1, previous: claim.id, action: 'update' } as const
+    t.throws(() => valid(signRegistration(changed, alice, counter), claim), {
+      code: 'insufficient-work',
+    })
+    const paid = signRegistration(changed, alice, workFor(changed))
+    t.equal(valid(paid, claim), paid)
+  },
+)
 
 t.test('throws a RangeError if the caller passes the wrong manifest or predecessor', async (t) => {
   const later = newestManifestOf(extendFederation(federation).chain).manifest
   t.throws(() => expectValidRegistration(first, later, undefined, portableSignatures), RangeError)
-  t.throws(() => expectValidRegistration(first, manifest, otherName, portableSignatures), RangeError)
+  t.throws(
+    () => expectValidRegistration(first, manifest, otherName, portableSignatures),
+    RangeError,
+  )
 })
 
 t.test('a claim must name the current or the previous epoch', async (t) => {

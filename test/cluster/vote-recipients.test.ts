@@ -41,20 +41,23 @@ function startFour(count = 4): RigMember[] {
   )
 }
 
-t.test('the first quorum decides a slot, and the remaining member receives only the certificate', async (t) => {
-  const members = startFour()
-  const one = registrationOf(genesis, name, 'ann')
-  const outcomes = submit(members[0], one)
-  t.strictSame(run(members), [
-    ...['batch 0 1', 'batch 0 2', 'batch 1 0', 'batch 1 0', 'batch 1 2'],
-    ...['batch 2 0', 'batch 2 0', 'batch 2 1'],
-    ...['certificate 0 1', 'certificate 0 2', 'certificate 0 3', 'certificate 0 all'],
-    ...['claim 0 1', 'claim 0 2'],
-  ])
-  t.strictSame(outcomes, ['certified'])
-  t.ok(members.every((member) => holds(member, one)))
-  t.ok(members.every(({ driver }) => driver.status.undecided === 0))
-})
+t.test(
+  'the first quorum decides a slot, and the remaining member receives only the certificate',
+  async (t) => {
+    const members = startFour()
+    const one = registrationOf(genesis, name, 'ann')
+    const outcomes = submit(members[0], one)
+    t.strictSame(run(members), [
+      ...['batch 0 1', 'batch 0 2', 'batch 1 0', 'batch 1 0', 'batch 1 2'],
+      ...['batch 2 0', 'batch 2 0', 'batch 2 1'],
+      ...['certificate 0 1', 'certificate 0 2', 'certificate 0 3', 'certificate 0 all'],
+      ...['claim 0 1', 'claim 0 2'],
+    ])
+    t.strictSame(outcomes, ['certified'])
+    t.ok(members.every((member) => holds(member, one)))
+    t.ok(members.every(({ driver }) => driver.status.undecided === 0))
+  },
+)
 
 t.test(
   'sends a claim while its vote is being written, and the certificate after answering the owner',
@@ -113,18 +116,21 @@ t.test(
   },
 )
 
-t.test('members of the first quorum fall back to broadcasting when the coordinator is gone', async (t) => {
-  const [, second, third, fourth] = startFour() as [RigMember, RigMember, RigMember, RigMember]
-  const one = registrationOf(genesis, name, 'ann')
-  second.receive(0, { ...claimMessage(one), isDirect: true } as ReturnType<typeof claimMessage>)
-  third.receive(0, { ...claimMessage(one), isDirect: true } as ReturnType<typeof claimMessage>)
-  const others = [second, third, fourth]
-  run(others)
-  t.notOk(others.some((member) => holds(member, one)))
-  for (let i = 0; i < 2; i++) for (const member of others) member.fire(intervalMs)
-  run(others, 20)
-  t.ok(others.every((member) => holds(member, one)))
-})
+t.test(
+  'members of the first quorum fall back to broadcasting when the coordinator is gone',
+  async (t) => {
+    const [, second, third, fourth] = startFour() as [RigMember, RigMember, RigMember, RigMember]
+    const one = registrationOf(genesis, name, 'ann')
+    second.receive(0, { ...claimMessage(one), isDirect: true } as ReturnType<typeof claimMessage>)
+    third.receive(0, { ...claimMessage(one), isDirect: true } as ReturnType<typeof claimMessage>)
+    const others = [second, third, fourth]
+    run(others)
+    t.notOk(others.some((member) => holds(member, one)))
+    for (let i = 0; i < 2; i++) for (const member of others) member.fire(intervalMs)
+    run(others, 20)
+    t.ok(others.every((member) => holds(member, one)))
+  },
+)
 
 t.test(
   'broadcasts its vote for a claim that was broadcast or already referenced by votes',
@@ -233,15 +239,18 @@ t.test(
   },
 )
 
-t.test('the votes in a certificate can reveal to a member that it was restored from an old copy', async (t) => {
-  const members = startFour()
-  const one = registrationOf(genesis, name, 'ann')
-  submit(members[0], one)
-  run(members)
-  const [, , , last] = members
-  last?.receive(0, { kind: 'want-batch-number', epoch: 0, member: 0 })
-  const [answer] = ofKind(last?.sent() ?? [], 'batch-number')
-  t.equal(answer?.vote?.proof.batchNumber, 2)
-  t.equal(answer?.vote && bytesToHex(answer.vote.vote.slot), bytesToHex(one.slot))
-  exchange(members)
-})
+t.test(
+  'the votes in a certificate can reveal to a member that it was restored from an old copy',
+  async (t) => {
+    const members = startFour()
+    const one = registrationOf(genesis, name, 'ann')
+    submit(members[0], one)
+    run(members)
+    const [, , , last] = members
+    last?.receive(0, { kind: 'want-batch-number', epoch: 0, member: 0 })
+    const [answer] = ofKind(last?.sent() ?? [], 'batch-number')
+    t.equal(answer?.vote?.proof.batchNumber, 2)
+    t.equal(answer?.vote && bytesToHex(answer.vote.vote.slot), bytesToHex(one.slot))
+    exchange(members)
+  },
+)

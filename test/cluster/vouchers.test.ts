@@ -4,7 +4,7 @@
 
 import t from 'tap'
 import type { ClaimOutcome } from '../../cluster/ports.js'
-import { expectVoucher, expectVoucherDay } from '../../cluster/rules/vouching.js'
+import { expectVoucher, expectVoucherDay } from '../../cluster/rules/voucher-validity.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { dayOf } from '../../proto/basics/days.js'
 import { signVoucher } from '../../proto/members/voucher.js'
@@ -56,19 +56,25 @@ const idsAt = (members: readonly RigMember[], { slot }: Registration) =>
 const everywhere = ({ id }: Registration) => new Set([bytesToHex(id)])
 const nowhere = new Set([undefined])
 
-t.test('a first claim is decided once its voucher is present, in either order of arrival', async (t) => {
-  const members = startAll()
-  const [ann, bob] = [registrationOf(genesis, 'ann', 'ann'), registrationOf(genesis, 'bob', 'bob')]
-  members[0]?.receive(1, claimMessage(ann))
-  live(members)
-  t.strictSame(idsAt(members, ann), nowhere)
-  members[0]?.receive(1, vouched(ann, 1))
-  live(members)
-  t.strictSame(idsAt(members, ann), everywhere(ann), 'the claim was kept')
-  members[0]?.receive(1, vouched(bob, 2), claimMessage(bob))
-  live(members)
-  t.strictSame(idsAt(members, bob), everywhere(bob))
-})
+t.test(
+  'a first claim is decided once its voucher is present, in either order of arrival',
+  async (t) => {
+    const members = startAll()
+    const [ann, bob] = [
+      registrationOf(genesis, 'ann', 'ann'),
+      registrationOf(genesis, 'bob', 'bob'),
+    ]
+    members[0]?.receive(1, claimMessage(ann))
+    live(members)
+    t.strictSame(idsAt(members, ann), nowhere)
+    members[0]?.receive(1, vouched(ann, 1))
+    live(members)
+    t.strictSame(idsAt(members, ann), everywhere(ann), 'the claim was kept')
+    members[0]?.receive(1, vouched(bob, 2), claimMessage(bob))
+    live(members)
+    t.strictSame(idsAt(members, bob), everywhere(bob))
+  },
+)
 
 t.test("refuses an owner's claim without a voucher at once", async (t) => {
   const [member] = startAll()
@@ -105,47 +111,56 @@ t.test('the former owner of a name needs no voucher, but a new owner does', asyn
   t.strictSame(idsAt(others, stranger), everywhere(stranger))
 })
 
-t.test('a voucher number that a member uses twice registers no name and blocks no valid claim', async (t) => {
-  const members = startAll()
-  const rivals = ['ann', 'bob', 'cay'].map((owner) => registrationOf(genesis, 'zoe', owner))
-  // The lying member stays silent, and each of the others has received a different rival claim.
-  for (const [i, rival] of rivals.entries()) {
-    members[i]?.receive(3, vouched(rival, 7, 3), claimMessage(rival))
-  }
-  live(members.slice(0, 3))
-  const [first] = rivals
-  if (first === undefined) throw new Error('rivals')
-  t.strictSame(idsAt(members, first), nowhere)
-  const seen = members[0]?.driver.status.vouchers
-  matches(t, seen, [{ member: bytesToHex(nodeKeyOf(3).publicKey), given: 1, usedTwice: 1 }])
-  const friend = registrationOf(genesis, 'zoe', 'dan')
-  members[1]?.receive(0, vouched(friend, 1, 0), claimMessage(friend))
-  live(members.slice(0, 3))
-  t.strictSame(idsAt(members.slice(0, 3), friend), everywhere(friend))
-})
+t.test(
+  'a voucher number that a member uses twice registers no name and blocks no valid claim',
+  async (t) => {
+    const members = startAll()
+    const rivals = ['ann', 'bob', 'cay'].map((owner) => registrationOf(genesis, 'zoe', owner))
+    // The lying member stays silent, and each of the others has received a different rival claim.
+    for (const [i, rival] of rivals.entries()) {
+      members[i]?.receive(3, vouched(rival, 7, 3), claimMessage(rival))
+    }
+    live(members.slice(0, 3))
+    const [first] = rivals
+    if (first === undefined) throw new Error('rivals')
+    t.strictSame(idsAt(members, first), nowhere)
+    const seen = members[0]?.driver.status.vouchers
+    matches(t, seen, [{ member: bytesToHex(nodeKeyOf(3).publicKey), given: 1, usedTwice: 1 }])
+    const friend = registrationOf(genesis, 'zoe', 'dan')
+    members[1]?.receive(0, vouched(friend, 1, 0), claimMessage(friend))
+    live(members.slice(0, 3))
+    t.strictSame(idsAt(members.slice(0, 3), friend), everywhere(friend))
+  },
+)
 
-t.test('a member that requests a claim also learns that its voucher number was used twice', async (t) => {
-  const [first, second] = startAll()
-  if (first === undefined || second === undefined) throw new Error('two members')
-  const [ann, bob] = [registrationOf(genesis, 'zoe', 'ann'), registrationOf(genesis, 'zoe', 'bob')]
-  for (const member of [first, second]) member.receive(3, vouched(ann, 7, 3), claimMessage(ann))
-  const answers: ClaimOutcome[] = []
-  const rival = verified({ kind: 'registration', registration: bob } as const)
-  first.driver.submit(rival, (answer) => answers.push(answer), voucherFor(bob, 7, 3))
-  first.turns()
-  matches(t, answers, [{ outcome: 'refused', refusal: { code: 'not-invited' } }])
-  const usedTwice = () => second.driver.status.vouchers.map((one) => one.usedTwice)
-  t.strictSame(usedTwice(), [0], 'the rival came to one door only')
-  const told = first.sent().filter(({ message }) => message.kind === 'voucher')
-  t.strictSame(
-    told.slice(-2).map(({ message }) => message),
-    [vouched(ann, 7, 3), vouched(bob, 7, 3)],
-    'everybody is told at once, which may get lost',
-  )
-  first.receive(1, { kind: 'want-claim', slot: ann.slot, value: ann.id })
-  second.receive(0, ...first.sent().map(({ message }) => message))
-  t.strictSame(usedTwice(), [1])
-})
+t.test(
+  'a member that requests a claim also learns that its voucher number was used twice',
+  async (t) => {
+    const [first, second] = startAll()
+    if (first === undefined || second === undefined) throw new Error('two members')
+    const [ann, bob] = [
+      registrationOf(genesis, 'zoe', 'ann'),
+      registrationOf(genesis, 'zoe', 'bob'),
+    ]
+    for (const member of [first, second]) member.receive(3, vouched(ann, 7, 3), claimMessage(ann))
+    const answers: ClaimOutcome[] = []
+    const rival = verified({ kind: 'registration', registration: bob } as const)
+    first.driver.submit(rival, (answer) => answers.push(answer), voucherFor(bob, 7, 3))
+    first.turns()
+    matches(t, answers, [{ outcome: 'refused', refusal: { code: 'not-invited' } }])
+    const usedTwice = () => second.driver.status.vouchers.map((one) => one.usedTwice)
+    t.strictSame(usedTwice(), [0], 'the rival came to one door only')
+    const told = first.sent().filter(({ message }) => message.kind === 'voucher')
+    t.strictSame(
+      told.slice(-2).map(({ message }) => message),
+      [vouched(ann, 7, 3), vouched(bob, 7, 3)],
+      'everybody is told at once, which may get lost',
+    )
+    first.receive(1, { kind: 'want-claim', slot: ann.slot, value: ann.id })
+    second.receive(0, ...first.sent().map(({ message }) => message))
+    t.strictSame(usedTwice(), [1])
+  },
+)
 
 t.test('accepted vouchers survive a restart', async (t) => {
   const before = startMember(genesis)

@@ -4,9 +4,9 @@
  */
 
 import type { SlotInput } from '../../cluster/rules/inputs.js'
-import { openSlot, acceptsClaim } from '../../cluster/rules/opening.js'
-import { messagesToResend } from '../../cluster/rules/repeated-messages.js'
+import { messagesToResend } from '../../cluster/rules/retransmission.js'
 import { type Slot, valueOfClaim } from '../../cluster/rules/slot.js'
+import { acceptsClaim, openSlot } from '../../cluster/rules/slot-opening.js'
 import { step } from '../../cluster/rules/step.js'
 import { claimOf, contextOf, letterOf, parseInput, proposalOf, voteOf } from './slot-rows.js'
 

@@ -81,7 +81,9 @@ export function clusterOf({ project, environment }: ClusterOptions) {
 
     /** Takes the cluster down. The client's profile has to be named, or else its volume remains. */
     down: (...args: string[]) =>
-      runOrThrow('docker', [...withProject, '--profile', 'client', 'down', ...args], { environment }),
+      runOrThrow('docker', [...withProject, '--profile', 'client', 'down', ...args], {
+        environment,
+      }),
 
     /** Returns the containers, volumes and networks of this project that still exist. */
     leftovers: async (): Promise<string[]> => {

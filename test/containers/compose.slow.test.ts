@@ -157,36 +157,39 @@ t.test('the cluster runs in containers', { skip }, async (t) => {
       },
     )
 
-    await t.test('the Compose file for a production node creates a node with its secrets', async (t) => {
-      const file = fileURLToPath(repositoryFile('docker-compose.node.yml'))
-      const secret = fileURLToPath(repositoryFile('tools/docker/passphrase.example'))
-      const env = {
-        ...process.env,
-        ROOKERY_IMAGE: image,
-        ROOKERY_PASSPHRASE_FILE: secret,
-        ROOKERY_DASHBOARD_TOKEN_FILE: secret,
-      }
-      const compose = (...args: string[]) =>
-        execFileSync('docker', ['compose', '-p', `${project}-node`, '-f', file, ...args], {
-          env,
-          stdio: 'pipe',
-        })
-      try {
-        const made = compose(
-          'run',
-          '--rm',
-          '-T',
-          '--no-deps',
-          'node',
-          'rookery-node',
-          'init',
-          '--json',
-        )
-        matches(t, JSON.parse(String(made)), { federationId: /^[0-9a-f]{64}$/ })
-      } finally {
-        compose('down', '--volumes')
-      }
-    })
+    await t.test(
+      'the Compose file for a production node creates a node with its secrets',
+      async (t) => {
+        const file = fileURLToPath(repositoryFile('docker-compose.node.yml'))
+        const secret = fileURLToPath(repositoryFile('tools/docker/passphrase.example'))
+        const env = {
+          ...process.env,
+          ROOKERY_IMAGE: image,
+          ROOKERY_PASSPHRASE_FILE: secret,
+          ROOKERY_DASHBOARD_TOKEN_FILE: secret,
+        }
+        const compose = (...args: string[]) =>
+          execFileSync('docker', ['compose', '-p', `${project}-node`, '-f', file, ...args], {
+            env,
+            stdio: 'pipe',
+          })
+        try {
+          const made = compose(
+            'run',
+            '--rm',
+            '-T',
+            '--no-deps',
+            'node',
+            'rookery-node',
+            'init',
+            '--json',
+          )
+          matches(t, JSON.parse(String(made)), { federationId: /^[0-9a-f]{64}$/ })
+        } finally {
+          compose('down', '--volumes')
+        }
+      },
+    )
 
     await cluster.disconnect('node-4')
     await registerAndLookUp('bob', 'node-1', 'node-2')

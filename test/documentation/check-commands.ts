@@ -1,5 +1,5 @@
 /** Checks that the programs accept the command lines in the manual. */
-import { isProgram, optionsOfAll, type ArgumentCount, syntaxOf } from './programs.js'
+import { type ArgumentCount, isProgram, optionsOfAll, syntaxOf } from './programs.js'
 import type { CommandLine, Word } from './shell.js'
 
 /**

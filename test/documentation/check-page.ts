@@ -2,7 +2,7 @@
 import { posix } from 'node:path'
 import { commandFault, optionFault, scriptFault } from './check-commands.js'
 import { pathFault } from './check-paths.js'
-import { type Page, type TextAtLine, readPage } from './markdown.js'
+import { type Page, readPage, type TextAtLine } from './markdown.js'
 import { type CommandLine, commandsIn, commandsOf } from './shell.js'
 
 export interface Repository {

@@ -69,33 +69,36 @@ console.log(JSON.stringify({ program: process.pid, runner: process.ppid }))
 setInterval(() => {}, 60_000)`,
 }
 
-t.test('a program run by npm ends with npm or with the runner, whichever signal ends them', async (t) => {
-  const ends = [
-    ['npm', 'SIGTERM'],
-    ['npm', 'SIGKILL'],
-    ['npm', 'SIGHUP'],
-    ['runner', 'SIGTERM'],
-    ['runner', 'SIGKILL'],
-  ] as const
-  const tryOne = async ([who, signal]: (typeof ends)[number]) => {
-    const folder = temporaryFolder(t)
-    for (const [file, content] of Object.entries(likeOurs)) {
-      writeFileSync(join(folder, file), content)
+t.test(
+  'a program run by npm ends with npm or with the runner, whichever signal ends them',
+  async (t) => {
+    const ends = [
+      ['npm', 'SIGTERM'],
+      ['npm', 'SIGKILL'],
+      ['npm', 'SIGHUP'],
+      ['runner', 'SIGTERM'],
+      ['runner', 'SIGKILL'],
+    ] as const
+    const tryOne = async ([who, signal]: (typeof ends)[number]) => {
+      const folder = temporaryFolder(t)
+      for (const [file, content] of Object.entries(likeOurs)) {
+        writeFileSync(join(folder, file), content)
+      }
+      const npm = spawn('npm', ['start', '--silent'], {
+        cwd: folder,
+        // Ignore stderr, where npm's shell reports each killed process.
+        stdio: ['ignore', 'pipe', 'ignore'],
+      })
+      const [line] = (await once(npm.stdout, 'data')) as [Buffer]
+      const { program, runner } = JSON.parse(line.toString()) as Record<string, number>
+      t.teardown(() => runs(program ?? 0) && process.kill(program ?? 0, 'SIGKILL'))
+      process.kill((who === 'npm' ? npm.pid : runner) ?? 0, signal)
+      await untilGone([npm.pid ?? 0, runner ?? 0, program ?? 0])
+      t.ok(existsSync(join(folder, 'in-order')), `${who} ${signal}`)
     }
-    const npm = spawn('npm', ['start', '--silent'], {
-      cwd: folder,
-      // Ignore stderr, where npm's shell reports each killed process.
-      stdio: ['ignore', 'pipe', 'ignore'],
-    })
-    const [line] = (await once(npm.stdout, 'data')) as [Buffer]
-    const { program, runner } = JSON.parse(line.toString()) as Record<string, number>
-    t.teardown(() => runs(program ?? 0) && process.kill(program ?? 0, 'SIGKILL'))
-    process.kill((who === 'npm' ? npm.pid : runner) ?? 0, signal)
-    await untilGone([npm.pid ?? 0, runner ?? 0, program ?? 0])
-    t.ok(existsSync(join(folder, 'in-order')), `${who} ${signal}`)
-  }
-  await Promise.all(ends.map(tryOne))
-})
+    await Promise.all(ends.map(tryOne))
+  },
+)
 
 t.test('a start can be aborted, and a failed start reports its reason', async (t) => {
   const folder = temporaryFolder(t)
@@ -117,31 +120,34 @@ t.test('a start can be aborted, and a failed start reports its reason', async (t
   )
 })
 
-t.test('a second Ctrl-C ends `npm start` immediately, even if a component does not stop', async (t) => {
-  const folder = temporaryFolder(t)
-  const program = fileURLToPath(repositoryFile('dist/tools/start/main.js'))
-  const main = spawn(process.execPath, [program, '--data', folder, '--mean-delay-ms', '0'], {
-    stdio: ['ignore', 'ignore', 'pipe'],
-  })
-  let said = ''
-  main.stderr.on('data', (chunk: Buffer) => {
-    said += chunk
-  })
-  while (!said.includes('Press Ctrl-C to stop')) await once(main.stderr, 'data')
-  const pids = childrenOf(main.pid)
-  t.equal(pids.length, 5, 'the mixnet and four nodes')
-  for (const pid of pids) process.kill(pid, 'SIGSTOP')
-  const ended = once(main, 'exit')
-  // The first Ctrl-C arrives twice: once from the terminal and once from npm.
-  main.kill('SIGINT')
-  main.kill('SIGINT')
-  while (!said.includes('Stopping')) await once(main.stderr, 'data')
-  await pause(700)
-  t.equal(main.exitCode, null, 'which is one')
-  main.kill('SIGINT')
-  t.strictSame(await ended, [130, null])
-  await untilGone(pids)
-})
+t.test(
+  'a second Ctrl-C ends `npm start` immediately, even if a component does not stop',
+  async (t) => {
+    const folder = temporaryFolder(t)
+    const program = fileURLToPath(repositoryFile('dist/tools/start/main.js'))
+    const main = spawn(process.execPath, [program, '--data', folder, '--mean-delay-ms', '0'], {
+      stdio: ['ignore', 'ignore', 'pipe'],
+    })
+    let said = ''
+    main.stderr.on('data', (chunk: Buffer) => {
+      said += chunk
+    })
+    while (!said.includes('Press Ctrl-C to stop')) await once(main.stderr, 'data')
+    const pids = childrenOf(main.pid)
+    t.equal(pids.length, 5, 'the mixnet and four nodes')
+    for (const pid of pids) process.kill(pid, 'SIGSTOP')
+    const ended = once(main, 'exit')
+    // The first Ctrl-C arrives twice: once from the terminal and once from npm.
+    main.kill('SIGINT')
+    main.kill('SIGINT')
+    while (!said.includes('Stopping')) await once(main.stderr, 'data')
+    await pause(700)
+    t.equal(main.exitCode, null, 'which is one')
+    main.kill('SIGINT')
+    t.strictSame(await ended, [130, null])
+    await untilGone(pids)
+  },
+)
 
 t.test('an interrupted benchmark leaves nothing behind', async (t) => {
   const folder = temporaryFolder(t)

@@ -10,11 +10,11 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import t from 'tap'
 import { connect } from '../../client/core/connect.js'
-import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import type { ClusterOverview } from '../../tools/cluster/cluster.js'
 import { clusterPaths } from '../../tools/cluster/cluster-plan.js'
 import { askCluster } from '../../tools/cluster/control-client.js'
-import { isNodeHealthy, type NodeOverview, rowOf } from '../../tools/cluster/node-facts.js'
+import { isNodeHealthy, type NodeOverview, rowOf } from '../../tools/cluster/node-status.js'
 import { containing, matches } from '../support/matches.js'
 import { runProgram, startProgram } from '../support/run-program.js'
 
@@ -212,33 +212,36 @@ t.test('registrations continue while a node is killed, and it catches up afterwa
   t.equal(namesAt(seen, 'node-1'), 21)
 })
 
-t.test('a partitioned node reports it, the others continue, and it catches up after healing', async (t) => {
-  const { partition } = await done('partition', '1', '2,3,4,mirror-1')
-  t.strictSame(partition, [['node-1'], ['node-2', 'node-3', 'node-4', 'mirror-1']])
-  await until('only node-1 is not well', (seen) => {
-    const well = seen.nodes.filter(isNodeHealthy).map(({ name }) => name)
-    const { synced } = nodeIn(seen, 'node-1').status ?? {}
-    return synced === false && well.join() === 'node-2,node-3,node-4,mirror-1'
-  })
-  const loaded = await done('load', '--rate', '10', '--for', '1', '--node', '2')
-  const compared = ['node-2', 'node-3', 'node-4', 'mirror-1']
-  matches(t, loaded, { certified: 10, sameNames: true, compared })
-  const apart = await overview()
-  t.equal(namesAt(apart, 'node-1'), 21)
-  t.equal(namesAt(apart, 'node-3'), 31)
+t.test(
+  'a partitioned node reports it, the others continue, and it catches up after healing',
+  async (t) => {
+    const { partition } = await done('partition', '1', '2,3,4,mirror-1')
+    t.strictSame(partition, [['node-1'], ['node-2', 'node-3', 'node-4', 'mirror-1']])
+    await until('only node-1 is not well', (seen) => {
+      const well = seen.nodes.filter(isNodeHealthy).map(({ name }) => name)
+      const { synced } = nodeIn(seen, 'node-1').status ?? {}
+      return synced === false && well.join() === 'node-2,node-3,node-4,mirror-1'
+    })
+    const loaded = await done('load', '--rate', '10', '--for', '1', '--node', '2')
+    const compared = ['node-2', 'node-3', 'node-4', 'mirror-1']
+    matches(t, loaded, { certified: 10, sameNames: true, compared })
+    const apart = await overview()
+    t.equal(namesAt(apart, 'node-1'), 21)
+    t.equal(namesAt(apart, 'node-3'), 31)
 
-  // A node that restarts during the partition stays on its side of it.
-  await done('kill', '1')
-  await done('start', '1')
-  const again = await overview()
-  t.notOk(isNodeHealthy(nodeIn(again, 'node-1')))
-  t.equal(namesAt(again, 'node-1'), 21)
+    // A node that restarts during the partition stays on its side of it.
+    await done('kill', '1')
+    await done('start', '1')
+    const again = await overview()
+    t.notOk(isNodeHealthy(nodeIn(again, 'node-1')))
+    t.equal(namesAt(again, 'node-1'), 21)
 
-  await done('heal')
-  await until('all have the same', (seen) => {
-    return seen.code === 0 && seen.nodes.every(({ name }) => namesAt(seen, name) === 31)
-  })
-})
+    await done('heal')
+    await until('all have the same', (seen) => {
+      return seen.code === 0 && seen.nodes.every(({ name }) => namesAt(seen, name) === 31)
+    })
+  },
+)
 
 t.test('handles load at every node, and stops a node cleanly', async (t) => {
   const summary = await done('load', '--rate', '40', '--for', '3')
@@ -349,29 +352,32 @@ t.test('genesis creates complete directories, and changes nothing the second tim
   })
 })
 
-t.test('genesis from cards founds a federation without bringing the private keys together', async (t) => {
-  const node = (...args: string[]) => runProgram('dist/node/main.js', args)
-  const cards: string[] = []
-  for (const name of ['a', 'b', 'c']) {
-    const announce = ['--announce', `/dns4/${name}/tcp/7470`]
-    const made = await node('init', '--member', '--data', join(folder, name), ...announce)
+t.test(
+  'genesis from cards founds a federation without bringing the private keys together',
+  async (t) => {
+    const node = (...args: string[]) => runProgram('dist/node/main.js', args)
+    const cards: string[] = []
+    for (const name of ['a', 'b', 'c']) {
+      const announce = ['--announce', `/dns4/${name}/tcp/7470`]
+      const made = await node('init', '--member', '--data', join(folder, name), ...announce)
+      t.equal(made.code, 0, made.stderr)
+      const card = join(folder, `${name}.json`)
+      writeFileSync(card, made.stdout)
+      cards.push(card)
+    }
+    const genesis = join(folder, 'cards-genesis.json')
+    const make = ['genesis', '--out', genesis, ...cards.flatMap((card) => ['--member', card])]
+    const made = await run(...make)
     t.equal(made.code, 0, made.stderr)
-    const card = join(folder, `${name}.json`)
-    writeFileSync(card, made.stdout)
-    cards.push(card)
-  }
-  const genesis = join(folder, 'cards-genesis.json')
-  const make = ['genesis', '--out', genesis, ...cards.flatMap((card) => ['--member', card])]
-  const made = await run(...make)
-  t.equal(made.code, 0, made.stderr)
-  matches(t, await run(...make), { code: 2, stderr: /already exists/ })
-  for (const name of ['a', 'b', 'c']) {
-    const approved = await node('approve', genesis, '--data', join(folder, name))
-    t.equal(approved.code, 0, approved.stderr)
-  }
-  for (const name of ['a', 'b', 'c']) {
-    const joined = await node('join', genesis, '--data', join(folder, name))
-    t.equal(joined.code, 0, joined.stderr)
-    matches(t, joined.stdout + joined.stderr, containing(made.stdout.trim()))
-  }
-})
+    matches(t, await run(...make), { code: 2, stderr: /already exists/ })
+    for (const name of ['a', 'b', 'c']) {
+      const approved = await node('approve', genesis, '--data', join(folder, name))
+      t.equal(approved.code, 0, approved.stderr)
+    }
+    for (const name of ['a', 'b', 'c']) {
+      const joined = await node('join', genesis, '--data', join(folder, name))
+      t.equal(joined.code, 0, joined.stderr)
+      matches(t, joined.stdout + joined.stderr, containing(made.stdout.trim()))
+    }
+  },
+)

@@ -61,20 +61,23 @@ t.test('a community keeps strangers out, and lets friends in', async (t) => {
   t.strictSame(readdirSync(temporary), [])
 })
 
-t.test('a vote is counted although a member cheats, and a service admits each user once', async (t) => {
-  const args = ['--json', '--mean-delay-ms', '0', '--people', '4']
-  const { code, stdout, stderr } = await run('vote', ...args)
-  t.equal(code, 0, stderr)
-  matches(t, JSON.parse(stdout.trimEnd().split('\n').at(-1) ?? ''), {
-    ok: true,
-    voters: 4,
-    votes: [2, 1, 1],
-    resultBytes: Number,
-  })
-  t.match(stderr, /ned .*is warned: "Member \d refuses you a ballot, but others do not/)
-  t.match(stderr, /counts again by the file alone .*: the same/)
-  t.strictSame(readdirSync(temporary), [])
-})
+t.test(
+  'a vote is counted although a member cheats, and a service admits each user once',
+  async (t) => {
+    const args = ['--json', '--mean-delay-ms', '0', '--people', '4']
+    const { code, stdout, stderr } = await run('vote', ...args)
+    t.equal(code, 0, stderr)
+    matches(t, JSON.parse(stdout.trimEnd().split('\n').at(-1) ?? ''), {
+      ok: true,
+      voters: 4,
+      votes: [2, 1, 1],
+      resultBytes: Number,
+    })
+    t.match(stderr, /ned .*is warned: "Member \d refuses you a ballot, but others do not/)
+    t.match(stderr, /counts again by the file alone .*: the same/)
+    t.strictSame(readdirSync(temporary), [])
+  },
+)
 
 t.test('invalid options are rejected before anything starts', async (t) => {
   const { code, stdout, stderr } = await run('messages', '--mean-delay-ms', '-1')

@@ -8,16 +8,16 @@ import { setTimeout as pause } from 'node:timers/promises'
 import t, { type Test } from 'tap'
 import type { Message } from '../../client/messaging/events.js'
 import type { Messenger } from '../../client/messaging/messenger.js'
-import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
-import { startNode } from '../../node/compose.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { createLoggers } from '../../node/loggers.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import { defaultSettings } from '../../node/settings.js'
+import { startNode } from '../../node/start-node.js'
 import { startLocalnet } from '../../tools/localnet/index.js'
 import {
   claimName,
-  openPersonMessenger,
   openPerson,
+  openPersonMessenger,
   type Person,
   type PersonEnvironment,
 } from '../../tools/people/person.js'

@@ -44,67 +44,70 @@ async function receive(
   throw new Error('The message has not arrived.')
 }
 
-t.test('two users exchange messages through one gateway connection each, and only on loopback', async (t) => {
-  await clusterUp(t, fileURLToPath(repositoryFile(program)), [
-    '--like-public',
-    '--nodes',
-    '1',
-    '--data',
-    data,
-  ])
-  const cluster = (await askCluster(clusterPaths(data), { ask: 'status' })) as ClusterOverview
-  const { kind, apiUrls: apiUrl } = cluster.mixnet
-  t.equal(kind, 'nym')
-  const page = await (await fetch(new URL('configuration.json', cluster.web))).json()
-  t.strictSame((page as { mixnet: unknown }).mixnet, { kind, apiUrl }, 'the page gets the same')
+t.test(
+  'two users exchange messages through one gateway connection each, and only on loopback',
+  async (t) => {
+    await clusterUp(t, fileURLToPath(repositoryFile(program)), [
+      '--like-public',
+      '--nodes',
+      '1',
+      '--data',
+      data,
+    ])
+    const cluster = (await askCluster(clusterPaths(data), { ask: 'status' })) as ClusterOverview
+    const { kind, apiUrls: apiUrl } = cluster.mixnet
+    t.equal(kind, 'nym')
+    const page = await (await fetch(new URL('configuration.json', cluster.web))).json()
+    t.strictSame((page as { mixnet: unknown }).mixnet, { kind, apiUrl }, 'the page gets the same')
 
-  const open = async () => {
-    const rookery = await openRookery({
-      memory: true,
-      invite: cluster.invite,
-      mixnet: { kind: 'nym', apiUrl },
-      timeoutMs,
-    })
-    t.teardown(() => rookery.close())
-    return rookery
-  }
-  const [ann, bob] = await Promise.all([open(), open()])
-  const { opened } = await gatewaysOf(cluster)
-  await Promise.all([ann.register('ann'), bob.register('bob')])
+    const open = async () => {
+      const rookery = await openRookery({
+        memory: true,
+        invite: cluster.invite,
+        mixnet: { kind: 'nym', apiUrl },
+        timeoutMs,
+      })
+      t.teardown(() => rookery.close())
+      return rookery
+    }
+    const [ann, bob] = await Promise.all([open(), open()])
+    const { opened } = await gatewaysOf(cluster)
+    await Promise.all([ann.register('ann'), bob.register('bob')])
 
-  const [question] = await Promise.all([
-    receive(bob, () => true),
-    ann.send('bob', 'Are you there?'),
-  ])
-  t.equal(question.text, 'Are you there?')
-  const [answer] = await Promise.all([receive(ann, () => true), bob.send('ann', 'Yes.')])
-  t.equal(answer.text, 'Yes.')
-  const picture = smallJpeg()
-  const [{ key }] = await Promise.all([
-    receive(bob, ({ file }) => file !== undefined),
-    ann.sendFile('bob', picture, { name: 'lake.jpg', keepDetails: true }),
-  ])
-  const parts: Uint8Array[] = []
-  for await (const part of bob.fileOf(key)) parts.push(part)
-  t.strictSame(Buffer.concat(parts), Buffer.from(picture))
-  t.strictSame(
-    await gatewaysOf(cluster),
-    { opened, open: 3 },
-    'the node and each user have kept one connection',
-  )
-
-  const connections = readFileSync(connectionsFile, 'utf8')
-    .trimEnd()
-    .split('\n')
-    .map((line) => JSON.parse(line) as { pid: number; host: string })
-  t.strictSame([...new Set(connections.map(({ host }) => host))], ['127.0.0.1'])
-  for (const pid of [process.pid, cluster.mixnet.pid, cluster.nodes[0]?.pid]) {
-    t.ok(
-      connections.some((one) => one.pid === pid),
-      'the record covers users, mixnet and node',
+    const [question] = await Promise.all([
+      receive(bob, () => true),
+      ann.send('bob', 'Are you there?'),
+    ])
+    t.equal(question.text, 'Are you there?')
+    const [answer] = await Promise.all([receive(ann, () => true), bob.send('ann', 'Yes.')])
+    t.equal(answer.text, 'Yes.')
+    const picture = smallJpeg()
+    const [{ key }] = await Promise.all([
+      receive(bob, ({ file }) => file !== undefined),
+      ann.sendFile('bob', picture, { name: 'lake.jpg', keepDetails: true }),
+    ])
+    const parts: Uint8Array[] = []
+    for await (const part of bob.fileOf(key)) parts.push(part)
+    t.strictSame(Buffer.concat(parts), Buffer.from(picture))
+    t.strictSame(
+      await gatewaysOf(cluster),
+      { opened, open: 3 },
+      'the node and each user have kept one connection',
     )
-  }
-})
+
+    const connections = readFileSync(connectionsFile, 'utf8')
+      .trimEnd()
+      .split('\n')
+      .map((line) => JSON.parse(line) as { pid: number; host: string })
+    t.strictSame([...new Set(connections.map(({ host }) => host))], ['127.0.0.1'])
+    for (const pid of [process.pid, cluster.mixnet.pid, cluster.nodes[0]?.pid]) {
+      t.ok(
+        connections.some((one) => one.pid === pid),
+        'the record covers users, mixnet and node',
+      )
+    }
+  },
+)
 
 t.test('--like-public rejects a custom mix delay', async (t) => {
   const { code, stderr } = await runProgram(program, [

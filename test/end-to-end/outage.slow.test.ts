@@ -8,11 +8,11 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import t from 'tap'
 import { connect } from '../../client/core/connect.js'
-import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
-import { startNode } from '../../node/compose.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { createLoggers } from '../../node/loggers.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import { defaultSettings } from '../../node/settings.js'
+import { startNode } from '../../node/start-node.js'
 import { startLocalnet } from '../../tools/localnet/index.js'
 
 t.test('requests are answered although the node’s gateway stops for three seconds', async (t) => {

@@ -1,6 +1,6 @@
 /** Builds forged messages with wrong signatures, wrong roots, or proofs of something else. */
 import type { PeerMessage } from '../../cluster/messages.js'
-import { summariseCloseContent, signEpochClose } from '../../proto/decisions/closing.js'
+import { signEpochClose, summariseCloseContent } from '../../proto/decisions/epoch-close.js'
 import { signProposal } from '../../proto/decisions/proposal.js'
 import {
   signBatch,

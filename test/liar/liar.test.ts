@@ -10,9 +10,9 @@ import { fileURLToPath } from 'node:url'
 import t from 'tap'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { openOverlay } from '../../cluster/overlay/open-overlay.js'
-import { type RunningNode, startNode } from '../../node/compose.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { foundFederation } from '../../node/membership/found-federation.js'
+import { foundFederation } from '../../node/membership/found-locally.js'
+import { type RunningNode, startNode } from '../../node/start-node.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { openGenesis } from '../../proto/members/manifest.js'
 import { openCertificate } from '../../proto/names/certificate.js'
@@ -20,7 +20,7 @@ import type { Signer } from '../../proto/signatures/signatures.js'
 import { freePorts } from '../../tools/cluster/free-ports.js'
 import { type CleanUp, temporaryDirectory } from '../node/support/directory.js'
 import { Caller, expectKind, memoryIdentity, newOwner, nodeOptions } from '../node/support/node.js'
-import { freePolicy, inProcessTimings } from '../node/support/several.js'
+import { freePolicy, inProcessTimings } from '../node/support/nodes-in-process.js'
 import { until } from '../support/until.js'
 
 const liarProgram = fileURLToPath(new URL('main.js', import.meta.url))
@@ -39,7 +39,12 @@ t.test('a lying member is exposed, and its lies have no effect', async (t) => {
   const [, , , liarsKey] = genesis.manifest.members.map(({ nodeKey }) => bytesToHex(nodeKey))
   const network = createMemoryNetwork()
   const start = async (i: number) => {
-    const options = { network, identity: memoryIdentity(), settings: inProcessTimings, clock: Date.now }
+    const options = {
+      network,
+      identity: memoryIdentity(),
+      settings: inProcessTimings,
+      clock: Date.now,
+    }
     const overlay = { open: openOverlay, listen: [addresses[i] ?? ''] }
     const node = await startNode({ ...nodeOptions(directories[i] ?? '', options), overlay })
     t.teardown(() => node.close())

@@ -6,7 +6,7 @@ import t from 'tap'
 import { openRookery, type Rookery } from '../../client/library/index.js'
 import type { CommonOptions } from '../../client/library/rookery.js'
 import { temporaryFolder } from '../client/local-federation.js'
-import { rookeryInProcess } from '../client/rookery-here.js'
+import { rookeryInProcess } from '../client/rookery-in-process.js'
 import { matches } from '../support/matches.js'
 import { startMemoryFederation } from '../support/memory-federation.js'
 import { until } from '../support/until.js'
@@ -116,7 +116,8 @@ t.test('concurrent sends keep their order, whichever state each one waits for', 
   await t.rejects(refused, { code: 'aborted' })
   const texts = (await Promise.all(sent)).map(({ text }) => text)
   t.strictSame(texts, ['1', '2', '3', '4', 'hello'])
-  for (const text of ['1', '2', '3', '4']) matches(t, await nextMessage(bob), { sender: 'mia', text })
+  for (const text of ['1', '2', '3', '4'])
+    matches(t, await nextMessage(bob), { sender: 'mia', text })
   matches(t, await nextMessage(carol), { text: 'hello' })
   await newcomer.close()
 })

@@ -12,28 +12,31 @@ import {
   testOwnerKey,
 } from '../support/federation.js'
 
-t.test('forgets the backed-up device only after it has been removed from the registration', async (t) => {
-  const place = createInMemoryStorage()
-  t.teardown(() => place.close())
-  const lost = testOwner('lost phone').publicKey
-  const federation = testFederation(1)
-  const held = claimName(federation, 'ann', { devices: [lost] })
-  await place.keys.keep({ name: 'ann', purpose: 'owner' }, testOwnerKey('owner of ann'))
-  await saveFormerDevices(place, 'ann', [lost])
-  const drop = (rotate: () => Promise<unknown>) =>
-    dropOtherDevices(place, { rotate } as unknown as Client, 'ann', {}, held)
-  const unfinished = () => ({
-    devices: formerDevicesOf(place, 'ann'),
-    ownerKey: keyToReplace(place, 'ann'),
-  })
+t.test(
+  'forgets the backed-up device only after it has been removed from the registration',
+  async (t) => {
+    const place = createInMemoryStorage()
+    t.teardown(() => place.close())
+    const lost = testOwner('lost phone').publicKey
+    const federation = testFederation(1)
+    const held = claimName(federation, 'ann', { devices: [lost] })
+    await place.keys.keep({ name: 'ann', purpose: 'owner' }, testOwnerKey('owner of ann'))
+    await saveFormerDevices(place, 'ann', [lost])
+    const drop = (rotate: () => Promise<unknown>) =>
+      dropOtherDevices(place, { rotate } as unknown as Client, 'ann', {}, held)
+    const unfinished = () => ({
+      devices: formerDevicesOf(place, 'ann'),
+      ownerKey: keyToReplace(place, 'ann'),
+    })
 
-  const failure = new Error('No node answers.')
-  await t.rejects(
-    drop(() => Promise.reject(failure)),
-    failure,
-  )
-  t.strictSame(unfinished(), { devices: [lost], ownerKey: held.ownerKey })
+    const failure = new Error('No node answers.')
+    await t.rejects(
+      drop(() => Promise.reject(failure)),
+      failure,
+    )
+    t.strictSame(unfinished(), { devices: [lost], ownerKey: held.ownerKey })
 
-  await drop(async () => ({ certificate: certify(federation, held) }))
-  t.strictSame(unfinished(), { devices: [], ownerKey: undefined })
-})
+    await drop(async () => ({ certificate: certify(federation, held) }))
+    t.strictSame(unfinished(), { devices: [], ownerKey: undefined })
+  },
+)

@@ -6,9 +6,12 @@ import { setTimeout as pause } from 'node:timers/promises'
 import t, { type Test } from 'tap'
 import { saveFile } from '../../client/library/chats/save-file.js'
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
-import { createInMemoryStorage, type HomeStorage } from '../../client/library/homes/storage-location.js'
+import {
+  createInMemoryStorage,
+  type HomeStorage,
+} from '../../client/library/homes/storage-location.js'
 import type { CommonOptions, Rookery, RookeryEvent } from '../../client/library/rookery.js'
-import { fileSizeMax } from '../../client/messaging/files/sealed-pieces.js'
+import { fileSizeMax } from '../../client/messaging/files/encrypted-chunks.js'
 import { NothingSavedError } from '../../client/messaging/store/message-store.js'
 import {
   createMemoryNetwork,
@@ -16,8 +19,8 @@ import {
   type MemoryPace,
 } from '../../client/mixnet/memory-carrier.js'
 import { openHome } from '../../client/store/home.js'
-import type { RunningNode } from '../../node/compose.js'
 import { defaultSettings } from '../../node/settings.js'
+import type { RunningNode } from '../../node/start-node.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { startTestNode } from '../node/support/node.js'
 import { matches } from '../support/matches.js'
@@ -258,30 +261,33 @@ t.test('sends no message if the file is too large or the local disk is full', as
   t.strictSame([await messages.all('files'), await messages.all('pieces')], [[], []])
 })
 
-t.test('uploads a file once for a whole group, and recipients save it to the chosen folder', async (t) => {
-  const [alice, bob, carol] = await threePeople(t)
-  const group = await alice.rookery.groups.create('Walks', ['bob', 'carol'])
-  const folder = t.testdir({ here: {}, 'map.txt': 'The way to the lake' })
-  const map = createReadStream(join(folder, 'map.txt'))
-  await alice.rookery.groups.sendFile(group.key, map)
-  for (const person of [bob, carol]) {
-    const heard = await nextOf(person)
-    matches(t, heard, { text: '', file: { type: 'text/plain', name: 'map.txt' } })
-    const named = {
-      ...heard,
-      ...(heard.file && { file: { ...heard.file, name: '../../map.txt' } }),
+t.test(
+  'uploads a file once for a whole group, and recipients save it to the chosen folder',
+  async (t) => {
+    const [alice, bob, carol] = await threePeople(t)
+    const group = await alice.rookery.groups.create('Walks', ['bob', 'carol'])
+    const folder = t.testdir({ here: {}, 'map.txt': 'The way to the lake' })
+    const map = createReadStream(join(folder, 'map.txt'))
+    await alice.rookery.groups.sendFile(group.key, map)
+    for (const person of [bob, carol]) {
+      const heard = await nextOf(person)
+      matches(t, heard, { text: '', file: { type: 'text/plain', name: 'map.txt' } })
+      const named = {
+        ...heard,
+        ...(heard.file && { file: { ...heard.file, name: '../../map.txt' } }),
+      }
+      await saveFile(person.rookery, named, join(folder, 'here'))
+      const taken = join(folder, 'map.txt')
+      await t.rejects(saveFile(person.rookery, heard, taken), { code: 'invalid-input' })
     }
-    await saveFile(person.rookery, named, join(folder, 'here'))
-    const taken = join(folder, 'map.txt')
-    await t.rejects(saveFile(person.rookery, heard, taken), { code: 'invalid-input' })
-  }
-  t.strictSame(readdirSync(folder).sort(), ['here', 'map.txt'])
-  const saved = readdirSync(join(folder, 'here')).sort()
-  t.strictSame(saved, ['map (2).txt', 'map.txt'])
-  for (const one of saved) {
-    t.equal(readFileSync(join(folder, 'here', one), 'utf8'), 'The way to the lake')
-  }
-})
+    t.strictSame(readdirSync(folder).sort(), ['here', 'map.txt'])
+    const saved = readdirSync(join(folder, 'here')).sort()
+    t.strictSame(saved, ['map (2).txt', 'map.txt'])
+    for (const one of saved) {
+      t.equal(readFileSync(join(folder, 'here', one), 'utf8'), 'The way to the lake')
+    }
+  },
+)
 
 t.test('files can still be sent to a group after its creator has retired her name', async (t) => {
   const [alice, bob, carol] = await threePeople(t)

@@ -1,7 +1,7 @@
 /** A history transfer is split into parts, and no message may be lost between two of them. */
 import t from 'tap'
 import { packPart } from '../../client/library/history/pack-part.js'
-import { decodePart } from '../../client/library/history/part-content.js'
+import { decodePart } from '../../client/library/history/part-format.js'
 import { createInMemoryMessageStore } from '../../client/messaging/store/store-in-memory.js'
 
 t.test('messages of different conversations that share a position all arrive', async (t) => {

@@ -1,8 +1,8 @@
 /** Several loops over `messages()` share the work, and one of them stops in the middle of a message. */
 import t from 'tap'
-import { IncomingQueue } from '../../client/library/messenger/incoming.js'
+import { IncomingQueue } from '../../client/library/messenger/incoming-queue.js'
 import { createReadMarks } from '../../client/library/messenger/read-marks.js'
-import { openUser, createWorld } from '../messaging/conversations/people.js'
+import { createWorld, openUser } from '../messaging/conversations/people.js'
 import { closeAll } from '../messaging/conversations/three-members.js'
 
 t.test('hands an unfinished message to a loop that is still running', async (t) => {

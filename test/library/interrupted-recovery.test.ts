@@ -4,14 +4,17 @@
  */
 import t from 'tap'
 import { listedDevices } from '../../client/library/devices/listed-devices.js'
-import { parseRecoveryPhrase } from '../../client/library/devices/owner-words.js'
 import {
-  resumeKeyReplacement,
   nameOfKey,
-  recoveryPhraseOf,
   recoverName,
+  recoveryPhraseOf,
+  resumeKeyReplacement,
 } from '../../client/library/devices/recovery.js'
-import { createInMemoryStorage, type HomeStorage } from '../../client/library/homes/storage-location.js'
+import { parseRecoveryPhrase } from '../../client/library/devices/recovery-phrase.js'
+import {
+  createInMemoryStorage,
+  type HomeStorage,
+} from '../../client/library/homes/storage-location.js'
 import type { Rookery } from '../../client/library/rookery.js'
 import type { Registration } from '../../proto/names/registration.js'
 import { matches } from '../support/matches.js'
@@ -89,7 +92,9 @@ t.test('a recovery can be completed after an interruption at any write', async (
     // enters the recovery phrase again.
     if (next.name === name) await resumeKeyReplacement(place, client, name, {})
     const registration = await recoverIn(place, next, name, words)
-    matches(t, listedDevices(registration, await place.keys.list()), [{ isHere: true, isOwner: false }])
+    matches(t, listedDevices(registration, await place.keys.list()), [
+      { isHere: true, isOwner: false },
+    ])
     t.equal(registration.devices.length, 1, `the lost device is out ${when}`)
     t.not(await recoveryPhraseOf(place, name), words, 'and its key is replaced')
     t.equal(registration.sequence, 1, 'once')
@@ -111,5 +116,10 @@ async function recoverIn(
   words: string,
 ): Promise<Registration> {
   if (client === undefined) throw new Error('It was opened offline.')
-  return recoverName(place, client, { name, privateKey: parseRecoveryPhrase(words) }, { timeoutMs: 60_000 })
+  return recoverName(
+    place,
+    client,
+    { name, privateKey: parseRecoveryPhrase(words) },
+    { timeoutMs: 60_000 },
+  )
 }

@@ -1,6 +1,6 @@
 /** Tests that no message is left behind at a home node that a name leaves. */
 import t from 'tap'
-import { changeHomeNodes } from '../../client/library/home-nodes/home-changes.js'
+import { changeHomeNodes } from '../../client/library/home-nodes/change-home-nodes.js'
 import type { Messenger } from '../../client/messaging/messenger.js'
 import { labelBytes } from '../support/federation.js'
 

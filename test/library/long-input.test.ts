@@ -1,8 +1,8 @@
 /** Tests that error messages stay short, however long the rejected input was. */
 import t from 'tap'
-import { resolveGroup } from '../../client/cli/messaging/conversations.js'
+import { resolveGroup } from '../../client/cli/messaging/resolve-group.js'
 import { ClientError } from '../../client/core/errors.js'
-import { parseEnteredInvite } from '../../client/library/homes/given-invite.js'
+import { parseEnteredInvite } from '../../client/library/homes/entered-invite.js'
 import { openRookery } from '../../client/library/index.js'
 import { optional, parseParameters, text } from '../../client/rpc/server/parameters.js'
 

@@ -31,23 +31,26 @@ function facts(by: number, more: Partial<PollRow> = {}): PollState {
   return { row, file, manifest }
 }
 
-t.test('a signed ticket stays valid when another device becomes the first one of the name', async (t) => {
-  const obstacle = 'Another device votes.'
-  const vote = { choice: 1, leavesAtMs: nowMs + hourMs, receipts: [] }
-  const drawn = facts(3, { obstacle, vote })
-  matches(t, ownBallotOf(drawn, nowMs), { state: 'waiting', choice: 1 })
-  matches(t, nextBallotStep(drawn, nowMs), { kind: 'cast', atMs: nowMs + hourMs })
-  matches(t, nextBallotStep(drawn, nowMs + hourMs), { kind: 'cast', isNeeded: true })
-  matches(t, ownBallotOf(facts(3, { obstacle }), nowMs), { state: 'drawn' })
+t.test(
+  'a signed ticket stays valid when another device becomes the first one of the name',
+  async (t) => {
+    const obstacle = 'Another device votes.'
+    const vote = { choice: 1, leavesAtMs: nowMs + hourMs, receipts: [] }
+    const drawn = facts(3, { obstacle, vote })
+    matches(t, ownBallotOf(drawn, nowMs), { state: 'waiting', choice: 1 })
+    matches(t, nextBallotStep(drawn, nowMs), { kind: 'cast', atMs: nowMs + hourMs })
+    matches(t, nextBallotStep(drawn, nowMs + hourMs), { kind: 'cast', isNeeded: true })
+    matches(t, ownBallotOf(facts(3, { obstacle }), nowMs), { state: 'drawn' })
 
-  const undrawn = facts(2, { obstacle, vote })
-  matches(t, ownBallotOf(undrawn, nowMs), {
-    state: 'refused',
-    code: 'other-device',
-    reason: obstacle,
-  })
-  t.equal(nextBallotStep(undrawn, nowMs), undefined)
-})
+    const undrawn = facts(2, { obstacle, vote })
+    matches(t, ownBallotOf(undrawn, nowMs), {
+      state: 'refused',
+      code: 'other-device',
+      reason: obstacle,
+    })
+    t.equal(nextBallotStep(undrawn, nowMs), undefined)
+  },
+)
 
 t.test(
   'reschedules a ballot that was due while the program was not running, but not for ever',

@@ -5,16 +5,19 @@ import t, { type Test } from 'tap'
 import 'fake-indexeddb/auto'
 import './page-locks.js'
 import { restoreHome as restoreInPage } from '../../client/library/browser.js'
-import { backupFile, backupParts } from '../../client/library/homes/backing-up.js'
-import { createInMemoryStorage, type HomeStorage } from '../../client/library/homes/storage-location.js'
+import { backupFile, backupParts } from '../../client/library/homes/backup.js'
+import {
+  createInMemoryStorage,
+  type HomeStorage,
+} from '../../client/library/homes/storage-location.js'
 import { restoreHome } from '../../client/library/index.js'
 import { openPageDatabase, write } from '../../client/library/page/database.js'
-import { openPageHome, homeDatabaseName } from '../../client/library/page/home.js'
+import { homeDatabaseName, openPageHome } from '../../client/library/page/home.js'
 import { type BackupPart, encodeBackup } from '../../client/store/backup-content.js'
 import { sealBackupWith } from '../../client/store/backup-format.js'
 import { openHome } from '../../client/store/home.js'
 import { formatInvite } from '../../proto/invites/invite.js'
-import { populateHome } from '../client/lived-in.js'
+import { populateHome } from '../client/populated-home.js'
 import { rookery } from '../client/rookery.js'
 import { filled } from '../client/small-federation.js'
 import { scryptCost } from '../support/cheap-home.js'
@@ -31,7 +34,9 @@ async function all<Value>(values: AsyncIterable<Value>): Promise<Value[]> {
 /** Creates a backup file like `rookery.backup`, but with a cheap key derivation. */
 async function fileOf(home: HomeStorage, backupPassphrase = 'battery'): Promise<Uint8Array> {
   const content = encodeBackup(backupParts(home))
-  return Buffer.concat(await all(sealBackupWith(home.cipher, content, backupPassphrase, scryptCost)))
+  return Buffer.concat(
+    await all(sealBackupWith(home.cipher, content, backupPassphrase, scryptCost)),
+  )
 }
 
 async function pageHome(t: Test, name: string): Promise<HomeStorage> {
@@ -103,53 +108,56 @@ t.test('the command line imports a backup made in a page', async (t) => {
   )
 })
 
-t.test('a round trip from disk to a page and back loses nothing, including nymCHAT accounts', async (t) => {
-  const folder = t.testdir()
-  const lived = homeOnDisk(t, join(folder, 'lived'))
-  const { owner, device } = await populateHome(lived)
-  const accounts = await lived.nymchat('server@gateway')
-  accounts.save({ ...accounts.create('ada'), isRegistered: true, serverKeys: [filled(9, 33)] })
-  const memory = accounts.memory('ada')
-  await memory.contacts.pin('bob', filled(2, 33))
-  memory.addAll(
-    Array.from({ length: 450 }, (_, i) => ({
-      ...({
-        peer: 'carol',
-        direction: 'out',
-        text: `hello ${i}`,
-        atMs: 1,
-        isDirect: false,
-      } as const),
-      ...({ isVerified: true, isShown: true, outcome: 'accepted' } as const),
-    })),
-  )
+t.test(
+  'a round trip from disk to a page and back loses nothing, including nymCHAT accounts',
+  async (t) => {
+    const folder = t.testdir()
+    const lived = homeOnDisk(t, join(folder, 'lived'))
+    const { owner, device } = await populateHome(lived)
+    const accounts = await lived.nymchat('server@gateway')
+    accounts.save({ ...accounts.create('ada'), isRegistered: true, serverKeys: [filled(9, 33)] })
+    const memory = accounts.memory('ada')
+    await memory.contacts.pin('bob', filled(2, 33))
+    memory.addAll(
+      Array.from({ length: 450 }, (_, i) => ({
+        ...({
+          peer: 'carol',
+          direction: 'out',
+          text: `hello ${i}`,
+          atMs: 1,
+          isDirect: false,
+        } as const),
+        ...({ isVerified: true, isShown: true, outcome: 'accepted' } as const),
+      })),
+    )
 
-  const options = { home: 'from disk', passphrase: 'cow', scryptCost }
-  const restored = await restoreInPage(
-    options,
-    new Blob([new Uint8Array(await fileOf(lived))]),
-    'battery',
-  )
-  matches(t, restored, {
-    messages: 3,
-    devices: [{ name: 'alice', isOwned: true, former: [device.publicKey] }],
-    nymchatNames: [{ name: 'ada', server: 'server@gateway' }],
-  })
-  const place = await openPageHome({ name: 'from disk', passphrase: 'cow' })
-  t.teardown(() => place.close())
-  t.strictSame((await place.keys.signer(owner.publicKey))?.publicKey, owner.publicKey)
-  t.equal(await place.keys.signer(device.publicKey), undefined)
-  t.equal(place.setting('invite'), 'rookery:x')
-  const there = await contentOf(place)
-  t.equal(there.length, 1 + 3 + 450)
+    const options = { home: 'from disk', passphrase: 'cow', scryptCost }
+    const restored = await restoreInPage(
+      options,
+      new Blob([new Uint8Array(await fileOf(lived))]),
+      'battery',
+    )
+    matches(t, restored, {
+      messages: 3,
+      devices: [{ name: 'alice', isOwned: true, former: [device.publicKey] }],
+      nymchatNames: [{ name: 'ada', server: 'server@gateway' }],
+    })
+    const place = await openPageHome({ name: 'from disk', passphrase: 'cow' })
+    t.teardown(() => place.close())
+    t.strictSame((await place.keys.signer(owner.publicKey))?.publicKey, owner.publicKey)
+    t.equal(await place.keys.signer(device.publicKey), undefined)
+    t.equal(place.setting('invite'), 'rookery:x')
+    const there = await contentOf(place)
+    t.equal(there.length, 1 + 3 + 450)
 
-  const back = { home: join(folder, 'back'), passphrase, scryptCost }
-  matches(t, await restoreHome(back, await fileOf(place), 'battery'), { messages: 3 })
-  const home = homeOnDisk(t, back.home)
-  t.strictSame(await contentOf(home), there)
-  t.strictSame((await home.nymchat('server@gateway')).memory('ada').texts(), memory.texts())
-  t.strictSame((await home.nymchat('server@gateway')).list(), accounts.list())
-})
+    const back = { home: join(folder, 'back'), passphrase, scryptCost }
+    matches(t, await restoreHome(back, await fileOf(place), 'battery'), { messages: 3 })
+    const home = homeOnDisk(t, back.home)
+    t.strictSame(await contentOf(home), there)
+    t.strictSame((await home.nymchat('server@gateway')).memory('ada').texts(), memory.texts())
+    t.strictSame((await home.nymchat('server@gateway')).list(), accounts.list())
+  },
+)
 
 t.test('a failed restore leaves nothing behind', async (t) => {
   const folder = t.testdir()

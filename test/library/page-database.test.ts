@@ -2,8 +2,13 @@
 import { forceCloseDatabase } from 'fake-indexeddb'
 import t from 'tap'
 import 'fake-indexeddb/auto'
-import { type KeyValueRow, openPageDatabase, read, write } from '../../client/library/page/database.js'
-import { isQuotaExceeded, onStorageFullChange } from '../../client/library/page/disk-room.js'
+import {
+  type KeyValueRow,
+  openPageDatabase,
+  read,
+  write,
+} from '../../client/library/page/database.js'
+import { isQuotaExceeded, onStorageFullChange } from '../../client/library/page/storage-quota.js'
 
 const connections: IDBDatabase[] = []
 

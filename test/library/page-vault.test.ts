@@ -1,6 +1,6 @@
 /** AES-GCM reveals the content and allows forgeries when a nonce is used twice with one key. */
 import t from 'tap'
-import { createPageVault } from '../../client/library/page/sealing.js'
+import { createPageVault } from '../../client/library/page/vault.js'
 import { nonceBytes } from '../../client/store/cipher.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { labelBytes } from '../support/federation.js'

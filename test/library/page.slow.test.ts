@@ -73,85 +73,93 @@ t.test('the library runs in Chromium', { skip }, async (t) => {
     await page.close()
   })
 
-  await t.test('data persists in the browser, and only one page at a time can open it', async (t) => {
-    const entryPoints = [fileURLToPath(new URL('page-home.js', import.meta.url))]
-    await build({ entryPoints, bundle: true, outfile: join(folder, 'home.js') })
-    const context = await browser.newContext()
-    const open = async (options: Partial<PageOptions>) => {
-      const page = await context.newPage()
-      await page.goto(`${url}/home.html`)
-      const name = await page.evaluate(([given, apiUrl]) => pageApi.open(given, apiUrl), [
-        options,
-        mixnet.apiUrl,
-      ] as const)
-      return { page, name }
-    }
-    t.equal((await open({})).name, 'invalid-input', 'there is no home yet, and no invite')
-    const { page: first } = await open({ invite })
-    t.strictSame(await first.evaluate(() => pageApi.register('paula')), ['live'])
-    t.equal(await first.evaluate(() => pageApi.send('bob', 'hello')), 'stored')
-    t.equal((await open({})).name, 'locked')
-    await users.bob.send('paula', 'one')
-    await users.bob.send('paula', 'two')
-    t.equal(await first.evaluate(() => pageApi.next(true)), 'one')
-    t.equal(await first.evaluate(() => pageApi.next(false)), 'two')
-    t.equal(await first.evaluate(() => pageApi.sendFile('bob', 500_000)), 'waiting')
-    // Close the tab as a user would, without shutting the library down.
-    await first.close()
+  await t.test(
+    'data persists in the browser, and only one page at a time can open it',
+    async (t) => {
+      const entryPoints = [fileURLToPath(new URL('page-home.js', import.meta.url))]
+      await build({ entryPoints, bundle: true, outfile: join(folder, 'home.js') })
+      const context = await browser.newContext()
+      const open = async (options: Partial<PageOptions>) => {
+        const page = await context.newPage()
+        await page.goto(`${url}/home.html`)
+        const name = await page.evaluate(([given, apiUrl]) => pageApi.open(given, apiUrl), [
+          options,
+          mixnet.apiUrl,
+        ] as const)
+        return { page, name }
+      }
+      t.equal((await open({})).name, 'invalid-input', 'there is no home yet, and no invite')
+      const { page: first } = await open({ invite })
+      t.strictSame(await first.evaluate(() => pageApi.register('paula')), ['live'])
+      t.equal(await first.evaluate(() => pageApi.send('bob', 'hello')), 'stored')
+      t.equal((await open({})).name, 'locked')
+      await users.bob.send('paula', 'one')
+      await users.bob.send('paula', 'two')
+      t.equal(await first.evaluate(() => pageApi.next(true)), 'one')
+      t.equal(await first.evaluate(() => pageApi.next(false)), 'two')
+      t.equal(await first.evaluate(() => pageApi.sendFile('bob', 500_000)), 'waiting')
+      // Close the tab as a user would, without shutting the library down.
+      await first.close()
 
-    t.equal((await open({ passphrase: 'cow' })).name, 'passphrase')
-    const { page: second, name } = await open({})
-    t.equal(name, 'paula')
-    t.equal(await second.evaluate(() => pageApi.next(true)), 'two', 'it was not dealt with')
-    t.strictSame(await second.evaluate(() => pageApi.history('@bob')), ['hello', 'one', 'two', ''])
-    t.equal(await second.evaluate(() => pageApi.send('bob', 'I am back')), 'stored')
-    const sent = (await users.bob.history('@paula')).find((message) => message.file !== undefined)
-    matches(t, sent?.file, { name: 'counted.bin', type: 'application/octet-stream' })
-    const parts: Uint8Array[] = []
-    for await (const part of users.bob.fileOf(sent?.key ?? '')) parts.push(part)
-    t.ok(Buffer.concat(parts).every((byte, i) => byte === i % 251))
-    t.equal(Buffer.concat(parts).length, 500_000, 'the next page has sent the rest')
-    await users.bob.sendFile('paula', new Uint8Array(70_000))
-    await second.waitForFunction(() => pageApi.fileSize('@bob').then((size) => size === 70_000))
-    const file = await second.evaluate(() => pageApi.backup())
-    await second.evaluate(() => pageApi.close())
-    t.strictSame(await second.evaluate(() => pageApi.remove()), [])
+      t.equal((await open({ passphrase: 'cow' })).name, 'passphrase')
+      const { page: second, name } = await open({})
+      t.equal(name, 'paula')
+      t.equal(await second.evaluate(() => pageApi.next(true)), 'two', 'it was not dealt with')
+      t.strictSame(await second.evaluate(() => pageApi.history('@bob')), [
+        'hello',
+        'one',
+        'two',
+        '',
+      ])
+      t.equal(await second.evaluate(() => pageApi.send('bob', 'I am back')), 'stored')
+      const sent = (await users.bob.history('@paula')).find((message) => message.file !== undefined)
+      matches(t, sent?.file, { name: 'counted.bin', type: 'application/octet-stream' })
+      const parts: Uint8Array[] = []
+      for await (const part of users.bob.fileOf(sent?.key ?? '')) parts.push(part)
+      t.ok(Buffer.concat(parts).every((byte, i) => byte === i % 251))
+      t.equal(Buffer.concat(parts).length, 500_000, 'the next page has sent the rest')
+      await users.bob.sendFile('paula', new Uint8Array(70_000))
+      await second.waitForFunction(() => pageApi.fileSize('@bob').then((size) => size === 70_000))
+      const file = await second.evaluate(() => pageApi.backup())
+      await second.evaluate(() => pageApi.close())
+      t.strictSame(await second.evaluate(() => pageApi.remove()), [])
 
-    const onDisk = { home: join(t.testdir(), 'paula'), passphrase: 'horse' }
-    await restoreHome({ ...onDisk, scryptCost }, Uint8Array.from(file), 'battery')
-    // The mixnet settings come from the page's backup.
-    const rookery = await openRookery(onDisk)
-    t.equal(rookery.name, 'paula')
-    await rookery.replaceDevices()
-    matches(t, await rookery.send('bob', 'from a disk'), { state: 'stored' })
-    const pieces: Uint8Array[] = []
-    for await (const piece of rookery.backup('battery')) pieces.push(piece)
-    await rookery.close()
-    const back = [...Buffer.concat(pieces)]
+      const onDisk = { home: join(t.testdir(), 'paula'), passphrase: 'horse' }
+      await restoreHome({ ...onDisk, scryptCost }, Uint8Array.from(file), 'battery')
+      // The mixnet settings come from the page's backup.
+      const rookery = await openRookery(onDisk)
+      t.equal(rookery.name, 'paula')
+      await rookery.replaceDevices()
+      matches(t, await rookery.send('bob', 'from a disk'), { state: 'stored' })
+      const pieces: Uint8Array[] = []
+      for await (const piece of rookery.backup('battery')) pieces.push(piece)
+      await rookery.close()
+      const back = [...Buffer.concat(pieces)]
 
-    await second.evaluate((given) => pageApi.beginToRestore('new', given), back)
-    // Close the page in the middle of the restore.
-    await second.close()
-    const { page: third, name: half } = await open({ home: 'new' })
-    t.equal(half, 'invalid-input', 'there is no home, and no invite')
-    t.equal(await third.evaluate((given) => pageApi.restore('new', given), back), 'paula')
-    await third.close()
-    const { page: fourth, name: restored } = await open({ home: 'new' })
-    t.equal(restored, 'paula')
-    await fourth.evaluate(() => pageApi.replaceDevices())
-    t.strictSame(await fourth.evaluate(() => pageApi.history('@bob')), [
-      ...['hello', 'one', 'two', '', 'I am back', '', 'from a disk'],
-    ])
-    t.equal(await fourth.evaluate(() => pageApi.send('bob', 'from a page again')), 'stored')
-    await fourth.evaluate(() => pageApi.close())
+      await second.evaluate((given) => pageApi.beginToRestore('new', given), back)
+      // Close the page in the middle of the restore.
+      await second.close()
+      const { page: third, name: half } = await open({ home: 'new' })
+      t.equal(half, 'invalid-input', 'there is no home, and no invite')
+      t.equal(await third.evaluate((given) => pageApi.restore('new', given), back), 'paula')
+      await third.close()
+      const { page: fourth, name: restored } = await open({ home: 'new' })
+      t.equal(restored, 'paula')
+      await fourth.evaluate(() => pageApi.replaceDevices())
+      t.strictSame(await fourth.evaluate(() => pageApi.history('@bob')), [
+        ...['hello', 'one', 'two', '', 'I am back', '', 'from a disk'],
+      ])
+      t.equal(await fourth.evaluate(() => pageApi.send('bob', 'from a page again')), 'stored')
+      await fourth.evaluate(() => pageApi.close())
 
-    const { page: further } = await open({ invite })
-    const code = await further.evaluate(() => pageApi.request('bob'))
-    matches(t, await users.bob.devices.add(code), [{ isHere: true }, { isHere: false }])
-    t.strictSame(
-      await further.evaluate(() => pageApi.join('bob')),
-      ['live'],
-      'it is a device of his now',
-    )
-  })
+      const { page: further } = await open({ invite })
+      const code = await further.evaluate(() => pageApi.request('bob'))
+      matches(t, await users.bob.devices.add(code), [{ isHere: true }, { isHere: false }])
+      t.strictSame(
+        await further.evaluate(() => pageApi.join('bob')),
+        ['live'],
+        'it is a device of his now',
+      )
+    },
+  )
 })

@@ -5,14 +5,17 @@ import t from 'tap'
 import 'fake-indexeddb/auto'
 import './page-locks.js'
 import { ClientError } from '../../client/core/errors.js'
-import { backupParts } from '../../client/library/homes/backing-up.js'
-import { createInMemoryStorage, type HomeStorage } from '../../client/library/homes/storage-location.js'
+import { backupParts } from '../../client/library/homes/backup.js'
+import {
+  createInMemoryStorage,
+  type HomeStorage,
+} from '../../client/library/homes/storage-location.js'
 import { openPageHome } from '../../client/library/page/home.js'
 import { copyPageHome } from '../../client/library/page/home-copy.js'
 import { countPollFile } from '../../client/library/polls/count-poll-file.js'
 import type { Poll, PollEvent } from '../../client/library/polls/polls.js'
 import { openHome } from '../../client/store/home.js'
-import { restore } from '../../client/store/restoring.js'
+import { restore } from '../../client/store/restore.js'
 import { formatPollLink } from '../../proto/invites/poll-link.js'
 import { blind } from '../../proto/polls/blind-signatures.js'
 import type { ResponseBody } from '../../proto/requests/responses.js'
@@ -21,7 +24,14 @@ import { untilAllKnowEachOther } from '../client/four-members.js'
 import { scryptCost } from '../support/cheap-home.js'
 import { labelBytes } from '../support/federation.js'
 import { matches } from '../support/matches.js'
-import { dayMs, waitForBallotState, pollOf, type ResponseRewriter, type Voter, votersWorld } from './voters.js'
+import {
+  dayMs,
+  pollOf,
+  type ResponseRewriter,
+  type Voter,
+  votersWorld,
+  waitForBallotState,
+} from './voters.js'
 
 const passphrase = 'horse'
 const question = 'Where do we meet?'
@@ -52,7 +62,8 @@ t.test('each name votes once, and every count gives the same result', async (t) 
   await t.rejects(bob.rookery.polls.count(link), { code: 'refused' }, 'it is not over')
   clock.leap(13 * 3_600_000)
   // The clock jumps as if the voters' computers had slept. Their ballots are sent some minutes later.
-  for (const voter of voters) matches(t, await waitForBallotState(voter, link, 'cast', clock), { holders: 4 })
+  for (const voter of voters)
+    matches(t, await waitForBallotState(voter, link, 'cast', clock), { holders: 4 })
   const told = bob.events.filter((one): one is PollEvent => one.kind === 'poll-changed')
   t.strictSame(
     [...new Set(told.map(({ poll }) => poll.own.state))],
@@ -114,7 +125,9 @@ for (const [kind, openPlace] of Object.entries(homes)) {
     clock.leap(dayMs)
     await run(async (bob) => {
       await bob.rookery.login()
-      const { leavesAtMs = 0 } = (await waitForBallotState(bob, link, 'waiting')) as { leavesAtMs?: number }
+      const { leavesAtMs = 0 } = (await waitForBallotState(bob, link, 'waiting')) as {
+        leavesAtMs?: number
+      }
       const nowMs = clock.nowMs()
       t.ok(leavesAtMs > nowMs && leavesAtMs < nowMs + 1_800_000, 'members have seen the login')
       matches(t, await waitForBallotState(bob, link, 'cast', clock), { choice: 1 })
@@ -159,37 +172,47 @@ t.test('a vote is cast although a member is down and the computer sleeps repeate
   })
 })
 
-t.test('voting works if one member misses the creation of the poll and another fails later', async (t) => {
-  const { clock, nodes, start, enter } = await votersWorld(t, { nodeShareMs: 5_000 })
-  const ann = await enter('ann')
-  await nodes[3]?.close()
-  const { link } = await ann.rookery.polls.create(question, choices, forAll)
-  await ann.rookery.polls.vote(link, 0, { isNow: true })
-  await waitForBallotState(ann, link, 'cast', clock)
-  await ann.rookery.close()
-  await untilAllKnowEachOther([...nodes.slice(0, 3), await start(3)])
-  const bob = await enter('bob')
-  await nodes[0]?.close()
-  await bob.rookery.polls.vote(link, 1, { isNow: true })
-  t.strictSame(await waitForBallotState(bob, link, 'cast', clock), { state: 'cast', choice: 1, holders: 3 })
-  clock.leap(8 * dayMs)
-  const { count, file } = await bob.rookery.polls.count(link, { timeoutMs: 60_000 })
-  matches(t, count, { votes: [1, 1], members: { counted: 3, all: 4 }, isOwnCounted: true })
-  matches(t, await countPollFile(file), { votes: [1, 1] })
-})
+t.test(
+  'voting works if one member misses the creation of the poll and another fails later',
+  async (t) => {
+    const { clock, nodes, start, enter } = await votersWorld(t, { nodeShareMs: 5_000 })
+    const ann = await enter('ann')
+    await nodes[3]?.close()
+    const { link } = await ann.rookery.polls.create(question, choices, forAll)
+    await ann.rookery.polls.vote(link, 0, { isNow: true })
+    await waitForBallotState(ann, link, 'cast', clock)
+    await ann.rookery.close()
+    await untilAllKnowEachOther([...nodes.slice(0, 3), await start(3)])
+    const bob = await enter('bob')
+    await nodes[0]?.close()
+    await bob.rookery.polls.vote(link, 1, { isNow: true })
+    t.strictSame(await waitForBallotState(bob, link, 'cast', clock), {
+      state: 'cast',
+      choice: 1,
+      holders: 3,
+    })
+    clock.leap(8 * dayMs)
+    const { count, file } = await bob.rookery.polls.count(link, { timeoutMs: 60_000 })
+    matches(t, count, { votes: [1, 1], members: { counted: 3, all: 4 }, isOwnCounted: true })
+    matches(t, await countPollFile(file), { votes: [1, 1] })
+  },
+)
 
-t.test('does not warn about an older member that missed the creation and cannot join', async (t) => {
-  const sentence = 'This node does not take part in this poll.'
-  const older: ResponseRewriter = (truth) =>
-    ['open-poll', 'keep-poll', 'draw-ballot', 'cast-ballot'].includes(truth.kind)
-      ? { kind: 'refusal', code: 'no-ballot', sentence, retry: false, retryAfterMs: 0 }
-      : truth
-  const { enter } = await votersWorld(t, { twists: { 3: older } })
-  const ann = await enter('ann')
-  const { link } = await ann.rookery.polls.create(question, choices, forAll)
-  const { own } = await ann.rookery.polls.vote(link, 0, { isNow: true })
-  t.strictSame(own, { state: 'cast', choice: 0, holders: 3 })
-})
+t.test(
+  'does not warn about an older member that missed the creation and cannot join',
+  async (t) => {
+    const sentence = 'This node does not take part in this poll.'
+    const older: ResponseRewriter = (truth) =>
+      ['open-poll', 'keep-poll', 'draw-ballot', 'cast-ballot'].includes(truth.kind)
+        ? { kind: 'refusal', code: 'no-ballot', sentence, retry: false, retryAfterMs: 0 }
+        : truth
+    const { enter } = await votersWorld(t, { twists: { 3: older } })
+    const ann = await enter('ann')
+    const { link } = await ann.rookery.polls.create(question, choices, forAll)
+    const { own } = await ann.rookery.polls.vote(link, 0, { isNow: true })
+    t.strictSame(own, { state: 'cast', choice: 0, holders: 3 })
+  },
+)
 
 t.test('ignores a member that signs the wrong value, and warns the voter', async (t) => {
   const { point } = blind(labelBytes('other', 32), labelBytes('factor', 48))
@@ -233,28 +256,31 @@ t.test('refuses to open a poll if members serve a different one than the link na
   )
 })
 
-t.test('warns if a single member refuses a ticket, and fails if too few members support polls', async (t) => {
-  const refusal = { kind: 'refusal', code: 'no-ballot', sentence: 'Not you.' } as const
-  const refuse: ResponseRewriter = (truth) =>
-    truth.kind === 'sign-ticket' ? { ...refusal, retry: false, retryAfterMs: 0 } : truth
-  const twists = { 1: refuse }
-  const { enter } = await votersWorld(t, { twists })
-  const ann = await enter('ann')
-  const { link } = await ann.rookery.polls.create(question, choices, forAll)
-  const sentence = 'Member 1 refuses you a ballot, but others do not: Not you.'
-  const warning = { code: 'refused', members: [1], sentence }
-  matches(t, await waitForBallotState(ann, link, 'drawn'), { warning })
+t.test(
+  'warns if a single member refuses a ticket, and fails if too few members support polls',
+  async (t) => {
+    const refusal = { kind: 'refusal', code: 'no-ballot', sentence: 'Not you.' } as const
+    const refuse: ResponseRewriter = (truth) =>
+      truth.kind === 'sign-ticket' ? { ...refusal, retry: false, retryAfterMs: 0 } : truth
+    const twists = { 1: refuse }
+    const { enter } = await votersWorld(t, { twists })
+    const ann = await enter('ann')
+    const { link } = await ann.rookery.polls.create(question, choices, forAll)
+    const sentence = 'Member 1 refuses you a ballot, but others do not: Not you.'
+    const warning = { code: 'refused', members: [1], sentence }
+    matches(t, await waitForBallotState(ann, link, 'drawn'), { warning })
 
-  const earlier: ResponseRewriter = (truth) => {
-    return truth.kind === 'hello' ? { ...truth, version: pollVersion - 1 } : truth
-  }
-  const old = await votersWorld(t, { twists: { 0: earlier, 1: earlier } })
-  const bob = await old.enter('bob')
-  await t.rejects(bob.rookery.polls.create(question, choices, forAll), {
-    code: 'no-quorum',
-    message: /^Only 2 of 4 members support polls, and 3 are needed/,
-  })
-})
+    const earlier: ResponseRewriter = (truth) => {
+      return truth.kind === 'hello' ? { ...truth, version: pollVersion - 1 } : truth
+    }
+    const old = await votersWorld(t, { twists: { 0: earlier, 1: earlier } })
+    const bob = await old.enter('bob')
+    await t.rejects(bob.rookery.polls.create(question, choices, forAll), {
+      code: 'no-quorum',
+      message: /^Only 2 of 4 members support polls, and 3 are needed/,
+    })
+  },
+)
 
 t.test('does not warn about a member that has not learned of a new name yet', async (t) => {
   let isBehind = true
@@ -306,24 +332,27 @@ t.test('reports why a name or device gets no ballot', async (t) => {
   await t.rejects(ann.rookery.polls.vote(forEach, 0), { code: 'refused', message: /over/ })
 })
 
-t.test('a device restored from a backup has no ballot, and tells the user where to vote', async (t) => {
-  const { open, enter } = await votersWorld(t)
-  const ann = await enter('ann')
-  const { link } = await ann.rookery.polls.create(question, choices, forAll)
-  await waitForBallotState(ann, link, 'drawn')
-  const place = createInMemoryStorage()
-  await restore(place, backupParts(ann.place))
-  const restored = await open(place)
-  t.strictSame(await restored.rookery.polls.list(), [])
-  await restored.rookery.replaceDevices()
-  await restored.rookery.polls.open(link)
-  matches(t, await waitForBallotState(restored, link, 'refused'), {
-    code: 'has-ballot',
-    reason: /where you opened the poll first/,
-  })
-  // A ticket that was obtained earlier stays valid, whichever devices the name lists now.
-  matches(t, await ann.rookery.polls.vote(link, 0, { isNow: true }), { own: { state: 'cast' } })
-})
+t.test(
+  'a device restored from a backup has no ballot, and tells the user where to vote',
+  async (t) => {
+    const { open, enter } = await votersWorld(t)
+    const ann = await enter('ann')
+    const { link } = await ann.rookery.polls.create(question, choices, forAll)
+    await waitForBallotState(ann, link, 'drawn')
+    const place = createInMemoryStorage()
+    await restore(place, backupParts(ann.place))
+    const restored = await open(place)
+    t.strictSame(await restored.rookery.polls.list(), [])
+    await restored.rookery.replaceDevices()
+    await restored.rookery.polls.open(link)
+    matches(t, await waitForBallotState(restored, link, 'refused'), {
+      code: 'has-ballot',
+      reason: /where you opened the poll first/,
+    })
+    // A ticket that was obtained earlier stays valid, whichever devices the name lists now.
+    matches(t, await ann.rookery.polls.vote(link, 0, { isNow: true }), { own: { state: 'cast' } })
+  },
+)
 
 t.test("a copy of a page's storage keeps its ballots", async (t) => {
   const { open, enter } = await votersWorld(t)

@@ -48,18 +48,21 @@ t.test('recovers a name from its phrase, after which the old phrase no longer wo
   for (const one of [lost, found, thief]) await one.close()
 })
 
-t.test('an existing data directory infers the name, and a retired name can be recovered', async (t) => {
-  const home = join(t.testdir(), 'desk')
-  const passphrase = 'correct horse'
-  const desk = await federation.openFolder(home, passphrase)
-  await desk.register('lou')
-  const words = await desk.words()
-  matches(t, await desk.recover(words), { name: 'lou' })
-  const newer = await desk.words()
-  t.not(newer, words)
-  await desk.client?.retire('lou')
-  await desk.close()
-  const found = await federation.open()
-  matches(t, await found.recover(newer, { name: 'lou' }), { name: 'lou' })
-  await found.close()
-})
+t.test(
+  'an existing data directory infers the name, and a retired name can be recovered',
+  async (t) => {
+    const home = join(t.testdir(), 'desk')
+    const passphrase = 'correct horse'
+    const desk = await federation.openFolder(home, passphrase)
+    await desk.register('lou')
+    const words = await desk.words()
+    matches(t, await desk.recover(words), { name: 'lou' })
+    const newer = await desk.words()
+    t.not(newer, words)
+    await desk.client?.retire('lou')
+    await desk.close()
+    const found = await federation.open()
+    matches(t, await found.recover(newer, { name: 'lou' }), { name: 'lou' })
+    await found.close()
+  },
+)

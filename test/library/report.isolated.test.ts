@@ -5,7 +5,7 @@ import { ClientError } from '../../client/core/errors.js'
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
 import { createInMemoryStorage } from '../../client/library/homes/storage-location.js'
 import { platformOf } from '../../client/library/report/platform.js'
-import { recordProblem, recentProblems } from '../../client/library/report/problems.js'
+import { recentProblems, recordProblem } from '../../client/library/report/problems.js'
 import { version } from '../../client/library/report/version.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { parseInvite } from '../../proto/invites/invite.js'
@@ -20,30 +20,33 @@ t.test('the reported version matches package.json', async (t) => {
   t.equal(version, file.version)
 })
 
-t.test('records the error codes and source locations of a problem, but not its message', async (t) => {
-  const from = recentProblems().length
-  const refusal = { code: 'rate-limited', sentence: 'alice is too fast' }
-  const cause = Object.assign(new Error('connect 10.1.2.3'), { code: 'ECONNREFUSED' })
-  const details = { node: 'address-of-a-node', refusal } as never
-  const error = new ClientError('refused', "'alice' wrote to bob", details, { cause })
-  const hour = 500_000
-  recordProblem('send', error, hour * 3_600_000 + 1)
-  recordProblem('send', error)
-  recordProblem('send', new ClientError('aborted', 'Stopped.'))
-  recordProblem('sendFile', Object.assign(new Error('no'), { code: 'alice@home', name: 'Alice' }))
-  recordProblem('key-changed', { kind: 'key-changed', name: 'alice', code: 'K7QX' })
-  const [sent, ...others] = recentProblems().slice(from)
-  const codes = ['refused', 'rate-limited', 'ECONNREFUSED']
-  matches(t, sent, { during: 'send', codes, hour, times: 1 })
-  t.match(sent?.places[0], /^test\/library\/report\.isolated\.test\.[jt]s:\d+:\d+$/)
-  t.strictSame(
-    others.map((one) => one.codes),
-    [[], []],
-  )
-  for (let i = 0; i < 3; i++) recordProblem('fetch', new TypeError(`alice ${i}`))
-  matches(t, recentProblems().at(-1), { during: 'fetch', codes: ['TypeError'], times: 3 })
-  t.notMatch(JSON.stringify(recentProblems()), /alice|bob|10\.1|address-of|K7QX/i)
-})
+t.test(
+  'records the error codes and source locations of a problem, but not its message',
+  async (t) => {
+    const from = recentProblems().length
+    const refusal = { code: 'rate-limited', sentence: 'alice is too fast' }
+    const cause = Object.assign(new Error('connect 10.1.2.3'), { code: 'ECONNREFUSED' })
+    const details = { node: 'address-of-a-node', refusal } as never
+    const error = new ClientError('refused', "'alice' wrote to bob", details, { cause })
+    const hour = 500_000
+    recordProblem('send', error, hour * 3_600_000 + 1)
+    recordProblem('send', error)
+    recordProblem('send', new ClientError('aborted', 'Stopped.'))
+    recordProblem('sendFile', Object.assign(new Error('no'), { code: 'alice@home', name: 'Alice' }))
+    recordProblem('key-changed', { kind: 'key-changed', name: 'alice', code: 'K7QX' })
+    const [sent, ...others] = recentProblems().slice(from)
+    const codes = ['refused', 'rate-limited', 'ECONNREFUSED']
+    matches(t, sent, { during: 'send', codes, hour, times: 1 })
+    t.match(sent?.places[0], /^test\/library\/report\.isolated\.test\.[jt]s:\d+:\d+$/)
+    t.strictSame(
+      others.map((one) => one.codes),
+      [[], []],
+    )
+    for (let i = 0; i < 3; i++) recordProblem('fetch', new TypeError(`alice ${i}`))
+    matches(t, recentProblems().at(-1), { during: 'fetch', codes: ['TypeError'], times: 3 })
+    t.notMatch(JSON.stringify(recentProblems()), /alice|bob|10\.1|address-of|K7QX/i)
+  },
+)
 
 t.test('describes the platform too coarsely to identify a user', async (t) => {
   const of = (userAgent: string) => platformOf({ navigator: { userAgent } })
@@ -55,41 +58,49 @@ t.test('describes the platform too coarsely to identify a user', async (t) => {
   t.match(platformOf(globalThis), /^Node\.js \d+\.\d+\.\d+, \w+ \w+$/)
 })
 
-t.test('a report describes the current state and contains no names, addresses or keys', async (t) => {
-  const network = createMemoryNetwork()
-  const node = await startTestNode(t, { network, clock: Date.now })
-  const open = (events: Parameters<typeof network.open>[0]) => network.open(events)
-  const rookery = await openInPlace({
-    place: createInMemoryStorage(),
-    invite: parseInvite(node.invite),
-    ways: { openCarrier: open, openSeparateCarrier: open },
-    settings: { mixnet: '{"kind":"local","apiUrl":"http://10.1.2.3/api"}' },
-    options: {},
-  })
-  t.teardown(() => rookery.close())
-  matches(t, await rookery.report(), { names: 0, homes: [], waiting: undefined, mixnet: 'local' })
-  await rookery.register('alice')
-  await t.rejects(rookery.send('nobody-here', 'the secret'), { code: 'unknown-name' })
-  const report = await rookery.report()
-  matches(t, report, {
-    connection: 'connected',
-    homes: [{ member: 0, answers: true, state: 'live' }],
-    names: 1,
-    conversations: 0,
-    waiting: { files: 0 },
-  })
-  // Problems are recorded per process, newest first. The older ones come from the tests above.
-  matches(t, report.problems[0], { during: 'send', codes: ['unknown-name'], times: 1, hoursAgo: 0 })
-  for (const line of ['Home node 0: answers, live', '- send: unknown-name (in the last hour)']) {
-    t.ok(report.text.includes(line), line)
-  }
-  const device = await rookery.devices.list()
-  const telling = [
-    ...['alice', 'nobody-here', 'the secret', '10.1.2.3', rookery.federationId],
-    ...[rookery.client?.address ?? '', node.invite.slice(-20), device[0]?.fingerprint ?? ''],
-  ]
-  for (const one of telling) t.notOk(JSON.stringify(report).includes(one), one)
-})
+t.test(
+  'a report describes the current state and contains no names, addresses or keys',
+  async (t) => {
+    const network = createMemoryNetwork()
+    const node = await startTestNode(t, { network, clock: Date.now })
+    const open = (events: Parameters<typeof network.open>[0]) => network.open(events)
+    const rookery = await openInPlace({
+      place: createInMemoryStorage(),
+      invite: parseInvite(node.invite),
+      ways: { openCarrier: open, openSeparateCarrier: open },
+      settings: { mixnet: '{"kind":"local","apiUrl":"http://10.1.2.3/api"}' },
+      options: {},
+    })
+    t.teardown(() => rookery.close())
+    matches(t, await rookery.report(), { names: 0, homes: [], waiting: undefined, mixnet: 'local' })
+    await rookery.register('alice')
+    await t.rejects(rookery.send('nobody-here', 'the secret'), { code: 'unknown-name' })
+    const report = await rookery.report()
+    matches(t, report, {
+      connection: 'connected',
+      homes: [{ member: 0, answers: true, state: 'live' }],
+      names: 1,
+      conversations: 0,
+      waiting: { files: 0 },
+    })
+    // Problems are recorded per process, newest first. The older ones come from the tests above.
+    matches(t, report.problems[0], {
+      during: 'send',
+      codes: ['unknown-name'],
+      times: 1,
+      hoursAgo: 0,
+    })
+    for (const line of ['Home node 0: answers, live', '- send: unknown-name (in the last hour)']) {
+      t.ok(report.text.includes(line), line)
+    }
+    const device = await rookery.devices.list()
+    const telling = [
+      ...['alice', 'nobody-here', 'the secret', '10.1.2.3', rookery.federationId],
+      ...[rookery.client?.address ?? '', node.invite.slice(-20), device[0]?.fingerprint ?? ''],
+    ]
+    for (const one of telling) t.notOk(JSON.stringify(report).includes(one), one)
+  },
+)
 
 t.test('the report command includes problems from earlier commands', async (t) => {
   const place = await fourMembers(t)

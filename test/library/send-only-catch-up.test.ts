@@ -1,7 +1,7 @@
 /** A program that only sends must still read its mailbox once a day, or receipts and group changes expire there. */
 import t from 'tap'
 import type { Client } from '../../client/core/connect.js'
-import { MessageSender } from '../../client/library/chats/text-sender.js'
+import { MessageSender } from '../../client/library/chats/message-sender.js'
 import type { ActiveName } from '../../client/library/messenger/active-name.js'
 
 const hourMs = 3_600_000

@@ -5,11 +5,11 @@
 import t, { type Test } from 'tap'
 import 'fake-indexeddb/auto'
 import { openPageDatabase, read, write } from '../../client/library/page/database.js'
-import { createPageMessageStore } from '../../client/library/page/messages.js'
-import { type PageVault, createPageVault } from '../../client/library/page/sealing.js'
-import type { RowChange, HistoryRow } from '../../client/messaging/store/message-store.js'
+import { createPageMessageStore } from '../../client/library/page/message-store.js'
+import { createPageVault, type PageVault } from '../../client/library/page/vault.js'
+import type { HistoryRow, RowChange } from '../../client/messaging/store/message-store.js'
 import { readTextPage } from '../../client/messaging/store/text-pages.js'
-import { createRandomStream } from '../../tools/simulator/chance.js'
+import { createRandomStream } from '../../tools/simulator/random-streams.js'
 
 interface StoredBlock {
   readonly space: string
@@ -108,17 +108,20 @@ t.test('searching after every few messages does not fragment the index', async (
   t.ok((await blocks()).length <= 4)
 })
 
-t.test('a message that is removed while its block is being built is not written to disk', async (t) => {
-  const { memory, watched, texts, onDisk } = await openHome(t)
-  for (const change of [{ table: 'history', remove: 'secret' } as const, put('secret', 1, '')]) {
-    await memory.commit([put('secret', 1), put('other', 2)])
-    watched.beforeSealing = () => memory.commit([change])
-    await texts()
-    t.strictSame(await onDisk(), [])
-    watched.beforeSealing = async () => {}
-    t.strictSame(await texts(), ['other'])
-  }
-})
+t.test(
+  'a message that is removed while its block is being built is not written to disk',
+  async (t) => {
+    const { memory, watched, texts, onDisk } = await openHome(t)
+    for (const change of [{ table: 'history', remove: 'secret' } as const, put('secret', 1, '')]) {
+      await memory.commit([put('secret', 1), put('other', 2)])
+      watched.beforeSealing = () => memory.commit([change])
+      await texts()
+      t.strictSame(await onDisk(), [])
+      watched.beforeSealing = async () => {}
+      t.strictSame(await texts(), ['other'])
+    }
+  },
+)
 
 t.test('on a full disk, the index is dropped to make room for a message', async (t) => {
   const { memory, texts, blocks } = await openHome(t)

@@ -26,27 +26,30 @@ t.test('the example in the manual runs', (t) => {
   t.end()
 })
 
-t.test('users exchange messages and form groups, and each call is isolated from the others', async (t) => {
-  const [here, there] = await Promise.all([
-    openTogether(['alice', 'bob', 'carol']),
-    openTogether(['alice']),
-  ])
-  const { alice, bob, carol } = here
-  await alice.send('bob', 'tea?')
-  const asked = await heardBy(bob)
-  matches(t, await asked.reply('gladly'), { state: 'stored' })
-  matches(t, await heardBy(alice), { text: 'gladly', sender: 'bob' })
-  const group = await alice.groups.create('Tea', ['bob', 'carol'])
-  await alice.groups.send(group.key, 'at four')
-  matches(t, await heardBy(carol), { text: 'at four', group: { title: 'Tea' } })
-  matches(t, await there.alice.lookup('bob'), { status: 'absent' })
-  await there[Symbol.asyncDispose]()
-  await alice.close()
-  await bob.close()
-  matches(t, await carol.lookup('alice'), { status: 'held' }, 'the node stays for the last one')
-  await here[Symbol.asyncDispose]()
-  await t.rejects(carol.lookup('alice'), { code: 'closed' })
-})
+t.test(
+  'users exchange messages and form groups, and each call is isolated from the others',
+  async (t) => {
+    const [here, there] = await Promise.all([
+      openTogether(['alice', 'bob', 'carol']),
+      openTogether(['alice']),
+    ])
+    const { alice, bob, carol } = here
+    await alice.send('bob', 'tea?')
+    const asked = await heardBy(bob)
+    matches(t, await asked.reply('gladly'), { state: 'stored' })
+    matches(t, await heardBy(alice), { text: 'gladly', sender: 'bob' })
+    const group = await alice.groups.create('Tea', ['bob', 'carol'])
+    await alice.groups.send(group.key, 'at four')
+    matches(t, await heardBy(carol), { text: 'at four', group: { title: 'Tea' } })
+    matches(t, await there.alice.lookup('bob'), { status: 'absent' })
+    await there[Symbol.asyncDispose]()
+    await alice.close()
+    await bob.close()
+    matches(t, await carol.lookup('alice'), { status: 'held' }, 'the node stays for the last one')
+    await here[Symbol.asyncDispose]()
+    await t.rejects(carol.lookup('alice'), { code: 'closed' })
+  },
+)
 
 t.test('rejects invalid lists of names', async (t) => {
   await t.rejects(openTogether([]), { code: 'invalid-input' })

@@ -1,11 +1,11 @@
 /** Tests `rookery.traffic`: the mode, the counters, and which calls count as user activity. */
 import t from 'tap'
-import { validateInput } from '../../client/library/checked-calls.js'
 import { createTransportFactories } from '../../client/library/homes/mixnet.js'
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
 import { createInMemoryStorage } from '../../client/library/homes/storage-location.js'
-import { pageMixnetSchema } from '../../client/library/option-kinds.js'
-import { pageTrafficMode } from '../../client/library/page/ways.js'
+import { pageMixnetSchema } from '../../client/library/option-schemas.js'
+import { pageTrafficMode } from '../../client/library/page/transports.js'
+import { validateInput } from '../../client/library/validate-calls.js'
 import { TrafficControl } from '../../client/mixnet/traffic-modes.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { startMemoryFederation } from '../support/memory-federation.js'
@@ -23,7 +23,10 @@ t.test('the options select the traffic mode, in Node.js and in pages alike', asy
   ] as const) {
     const mixnet = { ...options, apiUrl }
     const inPage = validateInput(pageMixnetSchema, { ...mixnet, workerUrl: 'worker.js' }, 'mixnet')
-    const modes = [createTransportFactories(mixnet, undefined).trafficControl?.mode, pageTrafficMode(inPage)]
+    const modes = [
+      createTransportFactories(mixnet, undefined).trafficControl?.mode,
+      pageTrafficMode(inPage),
+    ]
     t.strictSame(modes, [mode, mode], JSON.stringify(options))
   }
   t.equal(createTransportFactories({ kind: 'nym-client' }, undefined).trafficControl, undefined)

@@ -3,16 +3,19 @@
 import { connect } from '../../client/core/connect.js'
 import type { Clock } from '../../client/core/ports.js'
 import { createRookery } from '../../client/library/create-rookery.js'
-import { createInMemoryStorage, type HomeStorage } from '../../client/library/homes/storage-location.js'
+import {
+  createInMemoryStorage,
+  type HomeStorage,
+} from '../../client/library/homes/storage-location.js'
 import { createListeners } from '../../client/library/listeners.js'
 import type { OwnBallot, Poll } from '../../client/library/polls/polls.js'
 import type { Rookery, RookeryEvent } from '../../client/library/rookery.js'
 import type { MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
-import type { RunningNode } from '../../node/compose.js'
+import type { RunningNode } from '../../node/start-node.js'
 import { decodeResponse, encodeResponse, type ResponseBody } from '../../proto/requests/requests.js'
 import { untilAllKnowEachOther } from '../client/four-members.js'
 import { fastRetransmission } from '../client/rig.js'
-import { foundTestNodeCluster } from '../node/support/several.js'
+import { foundTestNodeCluster } from '../node/support/nodes-in-process.js'
 
 export const dayMs = 86_400_000
 

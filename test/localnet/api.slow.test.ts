@@ -83,27 +83,30 @@ t.test('the API documents are consistent, before and after a key rotation', asyn
   t.equal(new Set([...keys(before), ...keys(after)]).size, 10, 'every node has a new key')
 })
 
-t.test('packets for the keys of the previous rotation are accepted for one more epoch', async (t) => {
-  const network = await startTestNetwork(t)
-  const [alice, bob] = [await network.join(0), await network.join(1)]
-  const old = network.topology
-  const dropped = () => network.net.counters().nodes[0]?.dropped
-  await exchange(alice, bob, old, 0)
-  network.net.faults.rotateKeys()
-  const young = await fetchTopology(network.net)
-  // The first rotation is even (2), the next odd (1).
-  for (const keyRotation of [0, 2]) await exchange(alice, bob, old, keyRotation)
-  for (const keyRotation of [0, 1]) await exchange(alice, bob, young, keyRotation)
-  t.strictSame(dropped(), {})
-  sendOne(alice, bob, young, 2)
-  await until(() => dropped()?.InvalidHeader === 1)
-  network.net.faults.rotateKeys()
-  sendOne(alice, bob, old, 0)
-  await t.resolves(
-    until(() => dropped()?.InvalidHeader === 2),
-    'and then they do not',
-  )
-})
+t.test(
+  'packets for the keys of the previous rotation are accepted for one more epoch',
+  async (t) => {
+    const network = await startTestNetwork(t)
+    const [alice, bob] = [await network.join(0), await network.join(1)]
+    const old = network.topology
+    const dropped = () => network.net.counters().nodes[0]?.dropped
+    await exchange(alice, bob, old, 0)
+    network.net.faults.rotateKeys()
+    const young = await fetchTopology(network.net)
+    // The first rotation is even (2), the next odd (1).
+    for (const keyRotation of [0, 2]) await exchange(alice, bob, old, keyRotation)
+    for (const keyRotation of [0, 1]) await exchange(alice, bob, young, keyRotation)
+    t.strictSame(dropped(), {})
+    sendOne(alice, bob, young, 2)
+    await until(() => dropped()?.InvalidHeader === 1)
+    network.net.faults.rotateKeys()
+    sendOne(alice, bob, old, 0)
+    await t.resolves(
+      until(() => dropped()?.InvalidHeader === 2),
+      'and then they do not',
+    )
+  },
+)
 
 function sendOne(
   { connection, keys, id }: TestClient,

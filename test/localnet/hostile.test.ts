@@ -109,14 +109,17 @@ t.test('half-open sockets are limited in number and in time', async (t) => {
   t.ok((network.counts(0).dropped['handshake-timeout'] ?? 0) > 0, 'and the rest when time was up')
 })
 
-t.test('the timeout for unauthenticated connections does not apply after authentication', async (t) => {
-  const network = await startTestNetwork(t, { limits: { strangerMsMax: 2_000 } })
-  const alice = await network.join(0)
-  const stranger = await rawSocket(network.url(0))
-  await ended(stranger)
-  alice.connection.sendJson({ type: 'supportedProtocol' })
-  matches(t, await alice.connection.nextText(), { version: 6 })
-})
+t.test(
+  'the timeout for unauthenticated connections does not apply after authentication',
+  async (t) => {
+    const network = await startTestNetwork(t, { limits: { strangerMsMax: 2_000 } })
+    const alice = await network.join(0)
+    const stranger = await rawSocket(network.url(0))
+    await ended(stranger)
+    alice.connection.sendJson({ type: 'supportedProtocol' })
+    matches(t, await alice.connection.nextText(), { version: 6 })
+  },
+)
 
 t.test('an oversized frame disconnects only its sender', async (t) => {
   const network = await startTestNetwork(t)
@@ -191,32 +194,35 @@ t.test('packets with invalid routes are dropped', async (t) => {
   await othersAreWell(t, network, 2)
 })
 
-t.test('a client that never reads uses bounded memory, and is dropped if that limit is set', async (t) => {
-  const limits = { unconfirmedBytesMax: 100_000, confirmMsMax: 6_000 }
-  const network = await startTestNetwork(t, { limits })
-  const { counts } = network
-  const alice = await network.join(0)
-  const bob = await network.join(1)
-  bob.connection.socket.pause()
-  // The kernel buffers a few megabytes before anything queues up at the gateway.
-  const plan = {
-    topology: network.topology,
-    toGateway: 1,
-    to: bob.id,
-    message: Buffer.alloc(32_000),
-    ackTo: { gateway: 0, client: alice.id },
-  }
-  while (counts(1).dropped['queue-full'] === undefined) {
-    const { receivedTotal } = counts(1)
-    const { firstPort, packet } = messagePacket({ ...plan, size: packetBytes.extended32 })
-    alice.connection.sendBinary(packetFrame(alice.keys, firstPort, packet))
-    await until(() => counts(1).receivedTotal > receivedTotal)
-  }
-  await othersAreWell(t, network, 1)
-  await until(() => counts(1).dropped['slow-client'] === 1)
-  await until(() => counts(1).clients?.connected === 1)
-  t.equal(counts(1).clients?.waitingMessages, 0, 'what was pushed to it is lost')
-})
+t.test(
+  'a client that never reads uses bounded memory, and is dropped if that limit is set',
+  async (t) => {
+    const limits = { unconfirmedBytesMax: 100_000, confirmMsMax: 6_000 }
+    const network = await startTestNetwork(t, { limits })
+    const { counts } = network
+    const alice = await network.join(0)
+    const bob = await network.join(1)
+    bob.connection.socket.pause()
+    // The kernel buffers a few megabytes before anything queues up at the gateway.
+    const plan = {
+      topology: network.topology,
+      toGateway: 1,
+      to: bob.id,
+      message: Buffer.alloc(32_000),
+      ackTo: { gateway: 0, client: alice.id },
+    }
+    while (counts(1).dropped['queue-full'] === undefined) {
+      const { receivedTotal } = counts(1)
+      const { firstPort, packet } = messagePacket({ ...plan, size: packetBytes.extended32 })
+      alice.connection.sendBinary(packetFrame(alice.keys, firstPort, packet))
+      await until(() => counts(1).receivedTotal > receivedTotal)
+    }
+    await othersAreWell(t, network, 1)
+    await until(() => counts(1).dropped['slow-client'] === 1)
+    await until(() => counts(1).clients?.connected === 1)
+    t.equal(counts(1).clients?.waitingMessages, 0, 'what was pushed to it is lost')
+  },
+)
 
 function pushedTo({ connection, keys }: TestClient) {
   return nextPushed(connection, keys)
@@ -255,26 +261,31 @@ t.test('a burst is read at the pace of the network, and no packet is lost', asyn
   t.notOk(network.net.counters().nodes.some(({ dropped }) => dropped.overload !== undefined))
 })
 
-t.test('a request that follows a registration waits until the registration is stored', async (t) => {
-  const dataDirectory = await mkdtemp(join(tmpdir(), 'localnet-hostile-'))
-  t.teardown(() => rm(dataDirectory, { recursive: true }))
-  const network = await startTestNetwork(t, { dataDirectory })
-  const alice = await network.join(0)
-  alice.connection.socket.terminate()
-  await until(() => network.counts(0).clients?.connected === 0)
-  const connection = await openConnection(network.url(0))
-  const registering = register(connection)
-  connection.socket.once('message', () => {
-    // Send this just after the client's second handshake message, which the same event triggers.
-    setImmediate(() => connection.sendJson(authenticationRequest(alice.keys)))
-  })
-  const mallory = await registering
-  matches(t, await connection.nextText(), { message: 'received a text request of an unknown type' })
-  t.equal(network.counts(0).clients?.connected, 1)
-  connection.socket.terminate()
-  await until(() => network.counts(0).clients?.connected === 0)
-  for (const keys of [alice.keys, mallory]) {
-    t.equal(await authenticate(await openConnection(network.url(0)), keys), true)
-  }
-  await othersAreWell(t, network, 1)
-})
+t.test(
+  'a request that follows a registration waits until the registration is stored',
+  async (t) => {
+    const dataDirectory = await mkdtemp(join(tmpdir(), 'localnet-hostile-'))
+    t.teardown(() => rm(dataDirectory, { recursive: true }))
+    const network = await startTestNetwork(t, { dataDirectory })
+    const alice = await network.join(0)
+    alice.connection.socket.terminate()
+    await until(() => network.counts(0).clients?.connected === 0)
+    const connection = await openConnection(network.url(0))
+    const registering = register(connection)
+    connection.socket.once('message', () => {
+      // Send this just after the client's second handshake message, which the same event triggers.
+      setImmediate(() => connection.sendJson(authenticationRequest(alice.keys)))
+    })
+    const mallory = await registering
+    matches(t, await connection.nextText(), {
+      message: 'received a text request of an unknown type',
+    })
+    t.equal(network.counts(0).clients?.connected, 1)
+    connection.socket.terminate()
+    await until(() => network.counts(0).clients?.connected === 0)
+    for (const keys of [alice.keys, mallory]) {
+      t.equal(await authenticate(await openConnection(network.url(0)), keys), true)
+    }
+    await othersAreWell(t, network, 1)
+  },
+)

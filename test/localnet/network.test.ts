@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import t from 'tap'
-import { resolveAdvertisedAddress } from '../../tools/localnet/api/reached-by.js'
+import { resolveAdvertisedAddress } from '../../tools/localnet/api/advertised-address.js'
 import { createCounters } from '../../tools/localnet/network/counters.js'
 import { createReplayFilter } from '../../tools/localnet/network/replay-filter.js'
 import { Router, type RouterOptions } from '../../tools/localnet/network/router.js'

@@ -1,7 +1,10 @@
 import { base58 } from '@scure/base'
 import t from 'tap'
 import { type ListedNode, nymApiDocuments } from '../../proto/nym-api/documents.js'
-import { isSealedWith, hasValidSignature } from '../../tools/localnet/protocol/authentication-request.js'
+import {
+  hasValidSignature,
+  isSealedWith,
+} from '../../tools/localnet/protocol/authentication-request.js'
 import { answerHandshake, verifyFinalization } from '../../tools/localnet/protocol/handshake.js'
 import { decodeMixPacket } from '../../tools/localnet/protocol/mix-packet.js'
 import { parseClientRequest } from '../../tools/localnet/protocol/requests.js'

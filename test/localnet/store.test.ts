@@ -104,16 +104,19 @@ function conformance(open: (t: Test, clock: () => number) => Promise<GatewayStor
       await store.close()
     })
 
-    t.test('a message beyond the limits on count or bytes is refused, and changes nothing', async (t) => {
-      const store = await open(t, () => 0)
-      for (let i = 0; i < 5; i++) t.ok(enqueue(store, alice, Buffer.from(`m${i}`)))
-      t.notOk(enqueue(store, alice, Buffer.from('m5')), 'too many messages')
-      t.ok(enqueue(store, bob, Buffer.alloc(400)))
-      t.notOk(enqueue(store, bob, Buffer.alloc(1)), 'too many bytes for a client')
-      t.notOk(enqueue(store, 'cc'.repeat(32), Buffer.alloc(300)), 'too many bytes in all')
-      t.strictSame(store.totals(), { messages: 6, bytes: 410 })
-      await store.close()
-    })
+    t.test(
+      'a message beyond the limits on count or bytes is refused, and changes nothing',
+      async (t) => {
+        const store = await open(t, () => 0)
+        for (let i = 0; i < 5; i++) t.ok(enqueue(store, alice, Buffer.from(`m${i}`)))
+        t.notOk(enqueue(store, alice, Buffer.from('m5')), 'too many messages')
+        t.ok(enqueue(store, bob, Buffer.alloc(400)))
+        t.notOk(enqueue(store, bob, Buffer.alloc(1)), 'too many bytes for a client')
+        t.notOk(enqueue(store, 'cc'.repeat(32), Buffer.alloc(300)), 'too many bytes in all')
+        t.strictSame(store.totals(), { messages: 6, bytes: 410 })
+        await store.close()
+      },
+    )
 
     t.test('messages expire by age', async (t) => {
       let now = 0

@@ -6,23 +6,23 @@ import {
   decodeContent,
   encodeContent,
 } from '../../client/messaging/content/content.js'
-import { toFallbackText } from '../../client/messaging/content/earlier-content.js'
 import { isEmoji } from '../../client/messaging/content/emoji.js'
-import { decodeInner, encodeInner } from '../../client/messaging/content/envelope-content.js'
-import { sanitiseFileName } from '../../client/messaging/content/harmless-name.js'
+import { toFallbackText } from '../../client/messaging/content/fallback-content.js'
+import { decodeInner, encodeInner } from '../../client/messaging/content/inner-message.js'
 import { stripProfilePicture } from '../../client/messaging/content/profile-picture.js'
+import { sanitiseFileName } from '../../client/messaging/content/safe-file-name.js'
 import { safetyNumber } from '../../client/messaging/content/safety-number.js'
 import { bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
 import { catchRefusal } from '../../proto/errors.js'
 import {
+  captionLengthMax,
   contentBytesMax,
   fileNameLengthMax,
   filePreviewBytesMax,
-  captionLengthMax,
-  systemMessageLengthMax,
   profilePictureBytesMax,
   profilePixelsMax,
   receiptIdsMax,
+  systemMessageLengthMax,
   textLengthMax,
 } from '../../proto/limits.js'
 import { matches } from '../support/matches.js'
@@ -296,7 +296,11 @@ t.test('a profile picture must be a small JPEG, and loses all extra data', async
   const plain = smallJpeg()
   t.strictSame(stripProfilePicture(plain), plain)
   t.strictSame(stripProfilePicture(withNote(plain)), plain, 'without place and camera')
-  t.strictSame(stripProfilePicture(concatBytes(plain, filled(1, 500))), plain, 'nothing hides behind it')
+  t.strictSame(
+    stripProfilePicture(concatBytes(plain, filled(1, 500))),
+    plain,
+    'nothing hides behind it',
+  )
   t.ok(stripProfilePicture(smallJpeg(0, profilePixelsMax)))
   t.equal(stripProfilePicture(smallJpeg(0, profilePixelsMax + 1)), undefined, 'too many pixels')
   const first = plain.subarray(0, 2)

@@ -44,7 +44,11 @@ t.test('each device of the name can open an envelope, and a stranger cannot', as
   }
   const envelope = await sealEnvelope(sealing(1, random.bytes(10)))
   const outsider = devices[7]?.opener ?? stranger.opener
-  t.equal(await openEnvelope(envelope, recipient, [outsider]), undefined, 'a device that is not listed')
+  t.equal(
+    await openEnvelope(envelope, recipient, [outsider]),
+    undefined,
+    'a device that is not listed',
+  )
 })
 
 t.test('pads to the smallest size that fits', async (t) => {
@@ -71,7 +75,10 @@ t.test('rejects an oversized message and names the limit', async (t) => {
   for (const count of [1, devicesMax]) {
     const limit = innerBytesMax(count)
     const tooLong = sealing(count, new Uint8Array(limit + 1))
-    await t.rejects(sealEnvelope(tooLong), { name: 'RangeError', message: new RegExp(String(limit)) })
+    await t.rejects(sealEnvelope(tooLong), {
+      name: 'RangeError',
+      message: new RegExp(String(limit)),
+    })
   }
   await t.rejects(sealEnvelope(sealing(1, new Uint8Array())), RangeError)
   await t.rejects(sealEnvelope(sealing(0, inner)), RangeError)

@@ -1,13 +1,13 @@
 /** Tests the text form of group links, and the join requests and refusals that are sent for them. */
 import t from 'tap'
 import {
-  decodeJoinRequest,
   decodeJoinRefusal,
-  encodeJoinRequest,
+  decodeJoinRequest,
   encodeJoinRefusal,
-  matchesLink,
+  encodeJoinRequest,
   linkProof,
-} from '../../client/messaging/content/knock.js'
+  matchesLink,
+} from '../../client/messaging/content/join-request.js'
 import {
   formatGroupLink,
   type GroupLink,
@@ -82,8 +82,12 @@ t.test("requests and refusals are signed, and do not reveal the link's secret", 
   t.notOk(matchesLink(knock, filled(3, 16)))
   t.notOk(Buffer.from(bytes).includes(Buffer.from(secret)))
   const stolen = encodeJoinRequest(federationId, other, knock)
-  t.throws(() => decodeJoinRequest(federationId, portableSignatures, stolen), { code: 'bad-signature' })
-  t.throws(() => decodeJoinRequest(filled(9, 32), portableSignatures, bytes), { code: 'bad-signature' })
+  t.throws(() => decodeJoinRequest(federationId, portableSignatures, stolen), {
+    code: 'bad-signature',
+  })
+  t.throws(() => decodeJoinRequest(filled(9, 32), portableSignatures, bytes), {
+    code: 'bad-signature',
+  })
 
   const refusal = { knock: knock.id, reason: 'withdrawn', deviceKey } as const
   const said = encodeJoinRefusal(federationId, signer, refusal)

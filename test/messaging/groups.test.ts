@@ -8,23 +8,32 @@ import {
   decodeGroup,
   describeGroup,
   encodeGroup,
-  wipeGroup,
   type Group,
+  wipeGroup,
 } from '../../client/messaging/mls/group.js'
-import { groupMetadataType } from '../../client/messaging/mls/group-facts.js'
+import { groupMetadataType } from '../../client/messaging/mls/group-metadata.js'
 import { joinGroup } from '../../client/messaging/mls/joining.js'
 import { lifetimeFrom, type OwnKeyPackage } from '../../client/messaging/mls/key-packages.js'
+import {
+  isEarlyClient,
+  packagesAcceptFullText,
+  supportsMessageStates,
+} from '../../client/messaging/mls/leaf-capabilities.js'
 import { encrypt, readMessageHeader, receive } from '../../client/messaging/mls/messages.js'
 import { nextCommitOrder } from '../../client/messaging/mls/order.js'
-import {
-  packagesAcceptFullText,
-  isEarlyClient,
-  supportsMessageStates,
-} from '../../client/messaging/mls/versions.js'
 import { asciiBytes, bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { matches } from '../support/matches.js'
-import { type Device, dayMs, receiveExpecting, nowMs, restarted, encryptText, textOf, World } from './world.js'
+import {
+  type Device,
+  dayMs,
+  encryptText,
+  nowMs,
+  receiveExpecting,
+  restarted,
+  textOf,
+  World,
+} from './world.js'
 
 t.test('three devices agree on the members and metadata of a group', async (t) => {
   const world = new World(1)
@@ -40,7 +49,12 @@ t.test('three devices agree on the members and metadata of a group', async (t) =
   if (welcome === undefined) throw new Error('nobody is welcome')
   const refs = readMessageHeader(welcome)
   matches(t, refs, { kind: 'welcome', keyPackageRefs: packages.map(({ ref }) => ref) })
-  matches(t, readMessageHeader(bytes), { kind: 'private', groupId, epoch: 0, contentType: 'commit' })
+  matches(t, readMessageHeader(bytes), {
+    kind: 'private',
+    groupId,
+    epoch: 0,
+    contentType: 'commit',
+  })
   const bobs = await joinGroup(bob.engine, welcome, packages[0])
   const phones = await joinGroup(bobsPhone.engine, welcome, packages[1])
   t.strictSame(bobs.inviter, { leafIndex: 0, name: 'ada', deviceKey: ada.signer.publicKey })
@@ -163,7 +177,10 @@ t.test(
       [bob, again.next],
       [dora, dorasNext.group],
     ] as const) {
-      t.equal(textOf((await receiveExpecting(device, group, greeting, 'application')).content), 'here')
+      t.equal(
+        textOf((await receiveExpecting(device, group, greeting, 'application')).content),
+        'here',
+      )
     }
     const stale = await receiveExpecting(carl, carls, won.commit, 'commit')
     t.ok((await receiveExpecting(carl, stale.group, again.commit, 'commit')).isSelfRemoved)
@@ -194,7 +211,10 @@ t.test('refuses to reuse a spent group state', async (t) => {
   await t.rejects(encryptText(ada, adas, 'twice'), /used already/)
   const [alone] = await world.groupOf([ada])
   if (!alone) throw new Error('no group')
-  const both = await Promise.allSettled([encryptText(ada, alone, 'this'), encryptText(ada, alone, 'and that')])
+  const both = await Promise.allSettled([
+    encryptText(ada, alone, 'this'),
+    encryptText(ada, alone, 'and that'),
+  ])
   t.strictSame(
     both.map(({ status }) => status),
     ['fulfilled', 'rejected'],
@@ -224,61 +244,61 @@ t.test('a saved group holds no private device key, and damaged bytes are rejecte
   t.throws(() => decodeGroup(ada.engine, new Uint8Array(0)), { code: 'unsupported-version' })
 })
 
-t.test(
-  'applies a late commit even if it adds a device that is no longer listed',
-  async (t) => {
-    const world = new World(17)
-    const [ada, bob, eve, dan] = [
-      await world.device('ada'),
-      await world.device('bob'),
-      await world.device('eve'),
-      await world.device('dan'),
-    ]
-    const [adas, bobs] = await world.groupOf([ada, bob])
-    if (!adas || !bobs) throw new Error('no group')
-    const add = [(await world.keyPackage(eve)).package, (await world.keyPackage(dan)).package]
-    const adding = await commit(ada.engine, adas, { add })
-    const renewal = await commit(ada.engine, adding.next, {})
-    for (const each of [ada, eve]) world.revoke(each)
-    const added = await receiveExpecting(bob, bobs, adding.commit, 'commit')
-    t.strictSame(
-      added.added.map(({ name }) => name),
-      ['eve', 'dan'],
-    )
-    const renewed = await receiveExpecting(bob, added.group, renewal.commit, 'commit')
-    const [, message] = await encryptText(ada, renewal.next, 'still here')
-    await receiveExpecting(bob, renewed.group, message, 'application')
-  },
-)
-
-t.test('adds only certified devices, and changes nothing if certification cannot be checked', async (t) => {
-  const world = new World(7)
-  const [ada, bob, eve] = [
+t.test('applies a late commit even if it adds a device that is no longer listed', async (t) => {
+  const world = new World(17)
+  const [ada, bob, eve, dan] = [
     await world.device('ada'),
     await world.device('bob'),
     await world.device('eve'),
+    await world.device('dan'),
   ]
   const [adas, bobs] = await world.groupOf([ada, bob])
   if (!adas || !bobs) throw new Error('no group')
-  const eves = await world.keyPackage(eve)
-  const dans = await world.keyPackage(await world.device('dan'))
-  const add = [eves.package]
-  world.certificationFault = new Error('no way to a node')
-  // Add two devices whose checks both fail. An unhandled second rejection would end the process.
-  const both = { add: [eves.package, dans.package] }
-  await t.rejects(commit(ada.engine, adas, both), world.certificationFault)
-  world.certificationFault = undefined
+  const add = [(await world.keyPackage(eve)).package, (await world.keyPackage(dan)).package]
   const adding = await commit(ada.engine, adas, { add })
-  world.certificationFault = new Error('no way to a node')
-  const welcome = adding.welcome ?? new Uint8Array()
-  await t.rejects(joinGroup(eve.engine, welcome, eves), world.certificationFault)
-  world.certificationFault = undefined
-  world.revoke(eve)
-  await t.rejects(joinGroup(eve.engine, welcome, eves), { code: 'malformed' })
-  await t.rejects(commit(bob.engine, bobs, { add }), { code: 'malformed' })
-  const [, message] = await encryptText(bob, bobs, 'nothing happened')
-  await receiveExpecting(ada, adding.current, message, 'application')
+  const renewal = await commit(ada.engine, adding.next, {})
+  for (const each of [ada, eve]) world.revoke(each)
+  const added = await receiveExpecting(bob, bobs, adding.commit, 'commit')
+  t.strictSame(
+    added.added.map(({ name }) => name),
+    ['eve', 'dan'],
+  )
+  const renewed = await receiveExpecting(bob, added.group, renewal.commit, 'commit')
+  const [, message] = await encryptText(ada, renewal.next, 'still here')
+  await receiveExpecting(bob, renewed.group, message, 'application')
 })
+
+t.test(
+  'adds only certified devices, and changes nothing if certification cannot be checked',
+  async (t) => {
+    const world = new World(7)
+    const [ada, bob, eve] = [
+      await world.device('ada'),
+      await world.device('bob'),
+      await world.device('eve'),
+    ]
+    const [adas, bobs] = await world.groupOf([ada, bob])
+    if (!adas || !bobs) throw new Error('no group')
+    const eves = await world.keyPackage(eve)
+    const dans = await world.keyPackage(await world.device('dan'))
+    const add = [eves.package]
+    world.certificationFault = new Error('no way to a node')
+    // Add two devices whose checks both fail. An unhandled second rejection would end the process.
+    const both = { add: [eves.package, dans.package] }
+    await t.rejects(commit(ada.engine, adas, both), world.certificationFault)
+    world.certificationFault = undefined
+    const adding = await commit(ada.engine, adas, { add })
+    world.certificationFault = new Error('no way to a node')
+    const welcome = adding.welcome ?? new Uint8Array()
+    await t.rejects(joinGroup(eve.engine, welcome, eves), world.certificationFault)
+    world.certificationFault = undefined
+    world.revoke(eve)
+    await t.rejects(joinGroup(eve.engine, welcome, eves), { code: 'malformed' })
+    await t.rejects(commit(bob.engine, bobs, { add }), { code: 'malformed' })
+    const [, message] = await encryptText(bob, bobs, 'nothing happened')
+    await receiveExpecting(ada, adding.current, message, 'application')
+  },
+)
 
 t.test('rejects invalid changes and leaves the state unchanged', async (t) => {
   const world = new World(8)
@@ -339,7 +359,10 @@ t.test('only members can derive the ids of commit slots', async (t) => {
   const groups = await world.groupOf([ada, bob])
   const placesOf = async ([adas, bobs]: readonly Group[]) => {
     if (adas === undefined || bobs === undefined) throw new Error('two are in it')
-    return [await nextCommitOrder(ada.engine, adas), await nextCommitOrder(bob.engine, bobs)] as const
+    return [
+      await nextCommitOrder(ada.engine, adas),
+      await nextCommitOrder(bob.engine, bobs),
+    ] as const
   }
   const [first, ofBob] = await placesOf(groups)
   t.strictSame(ofBob, first, 'both ask for the same place')
@@ -404,7 +427,10 @@ t.test('one commit re-adds two devices that missed changes', async (t) => {
   t.ok((await receiveExpecting(phone, phones, renewal.commit, 'commit')).isSelfRenewed)
   const back = await joinGroup(phone.engine, renewal.welcome ?? new Uint8Array(), packages[0])
   const [, hello] = await encryptText(phone, back.group, 'I am back')
-  t.equal(textOf((await receiveExpecting(bob, heard.group, hello, 'application')).content), 'I am back')
+  t.equal(
+    textOf((await receiveExpecting(bob, heard.group, hello, 'application')).content),
+    'I am back',
+  )
 })
 
 /** Creates a key package as version `cc96a1a` does. */

@@ -1,5 +1,5 @@
 /** The state of a fake node for names and devices: mailboxes, key packages, and envelopes to relay. */
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import type { RefusalCode } from '../../proto/errors.js'
 import { loginKeys } from '../../proto/names/registration.js'
@@ -13,7 +13,7 @@ import type { RequestBody, ResponseBody } from '../../proto/requests/requests.js
 import { sessionSigningBytes } from '../../proto/requests/requests.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
-import type { FakeNode, ResponseRewriter } from '../client/hand-made-node.js'
+import type { FakeNode, ResponseRewriter } from '../client/fake-node.js'
 
 interface Session {
   readonly name: string

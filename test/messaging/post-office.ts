@@ -1,15 +1,15 @@
 /** Fixture of fake nodes with mailboxes, names that are registered there, and clients that run in simulated time. */
 import { type Client, contextOf } from '../../client/core/connect.js'
 import type { Context } from '../../client/core/context.js'
+import { type Deadline, deadlineIn } from '../../client/core/deadlines.js'
 import { retransmissionTimingDefault } from '../../client/core/requests/round-trips.js'
 import { createInMemoryStore } from '../../client/core/store-in-memory.js'
-import { type Deadline, deadlineIn } from '../../client/core/waiting.js'
 import { createMail } from '../../client/messaging/mail/create-mail.js'
 import type {
   KeyPackageSupply,
-  OutgoingEnvelope,
   Mail,
   Mailbox,
+  OutgoingEnvelope,
   ReceivedEnvelope,
 } from '../../client/messaging/mail/mail.js'
 import { openMailbox } from '../../client/messaging/mail/mailbox.js'
@@ -18,8 +18,8 @@ import { concatBytes, uint32Bytes } from '../../proto/basics/bytes.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import { type FakeMembers, startFakeMembers } from '../client/council.js'
-import type { ResponseRewriter } from '../client/hand-made-node.js'
+import { type FakeMembers, startFakeMembers } from '../client/fake-members.js'
+import type { ResponseRewriter } from '../client/fake-node.js'
 import { claim } from '../client/rig.js'
 import { filled } from '../client/small-federation.js'
 import { createMailboxNode, type MailboxNode } from './mailbox-node.js'
@@ -54,7 +54,12 @@ export interface PostOffice {
   /** Certifies a name, and returns its owner key, which by default is also its device key. */
   name(name: string, homes: readonly number[], content?: NameContent): Signer
   enter(): Promise<TestClient>
-  open(guest: TestClient, name: string, device: Signer, wishes?: OpenMailboxOptions): Promise<OpenedMailbox>
+  open(
+    guest: TestClient,
+    name: string,
+    device: Signer,
+    wishes?: OpenMailboxOptions,
+  ): Promise<OpenedMailbox>
   requests(member: number, kind: string): number
 }
 

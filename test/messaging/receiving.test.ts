@@ -13,13 +13,13 @@ import { protectApplicationData } from 'ts-mls/messageProtection.js'
 import { commit } from '../../client/messaging/mls/committing.js'
 import { keyRetention } from '../../client/messaging/mls/engine.js'
 import { encodeGroup, type Group } from '../../client/messaging/mls/group.js'
-import { groupMetadataType } from '../../client/messaging/mls/group-facts.js'
+import { groupMetadataType } from '../../client/messaging/mls/group-metadata.js'
 import { decodeKeyPackage } from '../../client/messaging/mls/key-packages.js'
 import { readMessageHeader, receive } from '../../client/messaging/mls/messages.js'
 import { messagesPerLeafKeyMax } from '../../client/messaging/runtime/limits.js'
 import { asciiBytes } from '../../proto/basics/bytes.js'
 import { matches } from '../support/matches.js'
-import { type Device, receiveExpecting, restarted, encryptText, textOf, World } from './world.js'
+import { type Device, encryptText, receiveExpecting, restarted, textOf, World } from './world.js'
 
 async function pair(seed: number) {
   const world = new World(seed)
@@ -103,39 +103,48 @@ t.test('decrypts messages of the last five epochs, but not older ones', async (t
   }
 })
 
-t.test('reports a message that precedes its commit as early, and recognises its own echo', async (t) => {
-  const { ada, bob, adas, bobs } = await pair(23)
-  const renewal = await commit(ada.engine, adas, {})
-  const [next, early] = await encryptText(ada, renewal.next, 'early')
-  t.strictSame(await receive(bob.engine, bobs, early), { kind: 'future-epoch', epoch: 2 })
-  const renewed = await receiveExpecting(bob, bobs, renewal.commit, 'commit')
-  t.equal(textOf((await receiveExpecting(bob, renewed.group, early, 'application')).content), 'early')
-  t.strictSame(await receive(ada.engine, next, early), { kind: 'own' })
-  t.strictSame(await receive(ada.engine, renewal.current, renewal.commit), { kind: 'own' })
-})
+t.test(
+  'reports a message that precedes its commit as early, and recognises its own echo',
+  async (t) => {
+    const { ada, bob, adas, bobs } = await pair(23)
+    const renewal = await commit(ada.engine, adas, {})
+    const [next, early] = await encryptText(ada, renewal.next, 'early')
+    t.strictSame(await receive(bob.engine, bobs, early), { kind: 'future-epoch', epoch: 2 })
+    const renewed = await receiveExpecting(bob, bobs, renewal.commit, 'commit')
+    t.equal(
+      textOf((await receiveExpecting(bob, renewed.group, early, 'application')).content),
+      'early',
+    )
+    t.strictSame(await receive(ada.engine, next, early), { kind: 'own' })
+    t.strictSame(await receive(ada.engine, renewal.current, renewal.commit), { kind: 'own' })
+  },
+)
 
-t.test('a member cannot impersonate another, even with that member’s encryption keys', async (t) => {
-  const world = new World(24)
-  const [ada, bob, eve] = [
-    await world.device('ada'),
-    await world.device('bob'),
-    await world.device('eve'),
-  ]
-  const [adas, bobs, eves] = await world.groupOf([ada, bob, eve])
-  if (!adas || !bobs || !eves) throw new Error('no group')
-  const forged = await forge(eve, eves, 0, 'I am ada')
-  t.strictSame(await receive(bob.engine, bobs, forged), {
-    kind: 'undecryptable',
-    reason: 'Signature invalid',
-  })
-  const mirrored = await forge(eve, eves, 1, 'I am you')
-  t.strictSame(await receive(bob.engine, bobs, mirrored), { kind: 'own' })
-  const nobody = await forge(eve, eves, 3, 'I am nobody')
-  t.equal((await receive(bob.engine, bobs, nobody)).kind, 'undecryptable')
-  const [, message] = await encryptText(ada, adas, 'I am')
-  const heard = await receiveExpecting(bob, bobs, message, 'application')
-  t.equal(heard.sender.name, 'ada', 'her key was not used up by the forgery')
-})
+t.test(
+  'a member cannot impersonate another, even with that member’s encryption keys',
+  async (t) => {
+    const world = new World(24)
+    const [ada, bob, eve] = [
+      await world.device('ada'),
+      await world.device('bob'),
+      await world.device('eve'),
+    ]
+    const [adas, bobs, eves] = await world.groupOf([ada, bob, eve])
+    if (!adas || !bobs || !eves) throw new Error('no group')
+    const forged = await forge(eve, eves, 0, 'I am ada')
+    t.strictSame(await receive(bob.engine, bobs, forged), {
+      kind: 'undecryptable',
+      reason: 'Signature invalid',
+    })
+    const mirrored = await forge(eve, eves, 1, 'I am you')
+    t.strictSame(await receive(bob.engine, bobs, mirrored), { kind: 'own' })
+    const nobody = await forge(eve, eves, 3, 'I am nobody')
+    t.equal((await receive(bob.engine, bobs, nobody)).kind, 'undecryptable')
+    const [, message] = await encryptText(ada, adas, 'I am')
+    const heard = await receiveExpecting(bob, bobs, message, 'application')
+    t.equal(heard.sender.name, 'ada', 'her key was not used up by the forgery')
+  },
+)
 
 /**
  * Returns a message that eve's device signs, but that claims to come from `leaf` and is encrypted with that leaf's

@@ -9,7 +9,7 @@ import {
 import {
   adaptContentForOlderClients,
   adaptTextForOlderClients,
-} from '../../client/messaging/content/earlier-text.js'
+} from '../../client/messaging/content/older-client-text.js'
 import { expectShowable, toShowable } from '../../client/messaging/content/showable.js'
 
 /** Texts that must stay unchanged. Invisible characters are written as escapes. */
@@ -122,34 +122,40 @@ const changed: readonly (readonly [what: string, typed: string, shown: string])[
   ['ends without a beginning', 'a\u202cb\u2069', 'ab'],
 ]
 
-t.test('replaces deceptive characters, removes hidden ones, and rejects texts that contain them', async (t) => {
-  for (const [what, typed, shown] of changed) {
-    t.equal(toShowable(typed, 'paragraphs'), shown, what)
-    const refused = { code: 'malformed' }
-    t.throws(() => expectShowable(typed, 100, 'paragraphs', 'Text'), refused, what)
-  }
-  t.equal(toShowable('a\nb\tc \u2067ד\u2069\u202e', 'line'), 'a\ufffdb c ד\ufffd', 'a title')
-})
+t.test(
+  'replaces deceptive characters, removes hidden ones, and rejects texts that contain them',
+  async (t) => {
+    for (const [what, typed, shown] of changed) {
+      t.equal(toShowable(typed, 'paragraphs'), shown, what)
+      const refused = { code: 'malformed' }
+      t.throws(() => expectShowable(typed, 100, 'paragraphs', 'Text'), refused, what)
+    }
+    t.equal(toShowable('a\nb\tc \u2067ד\u2069\u202e', 'line'), 'a\ufffdb c ד\ufffd', 'a title')
+  },
+)
 
-t.test('sanitised text is valid, and text that older clients could send stays unchanged', async () => {
-  const marks = fc.constantFrom(
-    ...['\u202a', '\u202b', '\u202c', '\u202d', '\u202e', '\u2066', '\u2067', '\u2068', '\u2069'],
-    ...['\n', '\r', '\ufeff', '\u{1f3f4}', '\u{e0067}', '\u{e007f}', 'a', 'ב'],
-  )
-  const texts = fc.oneof(
-    fc.string({ unit: 'binary', maxLength: 50 }),
-    fc.string({ unit: marks, maxLength: 30 }),
-  )
-  for (const shape of ['line', 'paragraphs'] as const) {
-    const property = fc.property(texts, (typed) => {
-      const shown = toShowable(typed, shape)
-      expectShowable(shown, shown.length, shape, 'Text')
-      const before = typed.replace(/(?![\u200c\u200d])\p{Cf}|[\p{Cc}\p{Zl}\p{Zp}\p{Cs}]/gu, '')
-      return toShowable(before, shape) === before
-    })
-    fc.assert(property, { seed: 71, numRuns: 2_000 })
-  }
-})
+t.test(
+  'sanitised text is valid, and text that older clients could send stays unchanged',
+  async () => {
+    const marks = fc.constantFrom(
+      ...['\u202a', '\u202b', '\u202c', '\u202d', '\u202e', '\u2066', '\u2067', '\u2068', '\u2069'],
+      ...['\n', '\r', '\ufeff', '\u{1f3f4}', '\u{e0067}', '\u{e007f}', 'a', 'ב'],
+    )
+    const texts = fc.oneof(
+      fc.string({ unit: 'binary', maxLength: 50 }),
+      fc.string({ unit: marks, maxLength: 30 }),
+    )
+    for (const shape of ['line', 'paragraphs'] as const) {
+      const property = fc.property(texts, (typed) => {
+        const shown = toShowable(typed, shape)
+        expectShowable(shown, shown.length, shape, 'Text')
+        const before = typed.replace(/(?![\u200c\u200d])\p{Cf}|[\p{Cc}\p{Zl}\p{Zp}\p{Cs}]/gu, '')
+        return toShowable(before, shape) === before
+      })
+      fc.assert(property, { seed: 71, numRuns: 2_000 })
+    }
+  },
+)
 
 t.test('older clients get only characters that they can show', async (t) => {
   const text = { kind: 'text', id: new Uint8Array(16), sentAtMs: 1 } as const

@@ -11,41 +11,48 @@ import {
   decodeContent,
   encodeContent,
 } from '../../client/messaging/content/content.js'
-import { decodeInner, encodeInner } from '../../client/messaging/content/envelope-content.js'
-import { innerBytesMax, openEnvelope, sealEnvelope } from '../../client/messaging/envelope/envelope.js'
+import { decodeInner, encodeInner } from '../../client/messaging/content/inner-message.js'
+import {
+  innerBytesMax,
+  openEnvelope,
+  sealEnvelope,
+} from '../../client/messaging/envelope/envelope.js'
 import { commit } from '../../client/messaging/mls/committing.js'
 import { describeGroup, encodeGroup } from '../../client/messaging/mls/group.js'
 import { joinGroup } from '../../client/messaging/mls/joining.js'
 import { encrypt } from '../../client/messaging/mls/messages.js'
 import { devicesMax, groupDevicesMax, textLengthMax } from '../../proto/limits.js'
-import { receiveExpecting, nowMs, World } from './world.js'
+import { nowMs, receiveExpecting, World } from './world.js'
 
-t.test('a message survives a round trip through content, MLS, inner message and envelope', async (t) => {
-  const world = new World(80)
-  const [ada, bob] = [await world.device('ada'), await world.device('bob')]
-  const [adas, bobs] = await world.groupOf([ada, bob])
-  if (!adas || !bobs) throw new Error('no group')
-  const recipient = { federationId: world.random.bytes(32), name: 'bob' }
-  const content: Content = {
-    kind: 'text',
-    id: world.random.bytes(16),
-    text: 'x'.repeat(100),
-    sentAtMs: nowMs,
-  }
-  const { message } = await encrypt(ada.engine, adas, encodeContent(content))
-  const envelope = await sealEnvelope({
-    ...recipient,
-    deviceKeys: [bob.signer.publicKey],
-    inner: encodeInner(message),
-    random: (length) => world.random.bytes(length),
-  })
-  t.equal(envelope.length, 1_400)
-  const inner = await openEnvelope(envelope, recipient, [createHpkeOpener(bob.privateKey)])
-  const opened = inner && decodeInner(inner)
-  if (opened?.kind !== 'mls') throw new Error('not what was sealed')
-  const heard = await receiveExpecting(bob, bobs, opened.message, 'application')
-  t.strictSame(decodeContent(heard.content), content)
-})
+t.test(
+  'a message survives a round trip through content, MLS, inner message and envelope',
+  async (t) => {
+    const world = new World(80)
+    const [ada, bob] = [await world.device('ada'), await world.device('bob')]
+    const [adas, bobs] = await world.groupOf([ada, bob])
+    if (!adas || !bobs) throw new Error('no group')
+    const recipient = { federationId: world.random.bytes(32), name: 'bob' }
+    const content: Content = {
+      kind: 'text',
+      id: world.random.bytes(16),
+      text: 'x'.repeat(100),
+      sentAtMs: nowMs,
+    }
+    const { message } = await encrypt(ada.engine, adas, encodeContent(content))
+    const envelope = await sealEnvelope({
+      ...recipient,
+      deviceKeys: [bob.signer.publicKey],
+      inner: encodeInner(message),
+      random: (length) => world.random.bytes(length),
+    })
+    t.equal(envelope.length, 1_400)
+    const inner = await openEnvelope(envelope, recipient, [createHpkeOpener(bob.privateKey)])
+    const opened = inner && decodeInner(inner)
+    if (opened?.kind !== 'mls') throw new Error('not what was sealed')
+    const heard = await receiveExpecting(bob, bobs, opened.message, 'application')
+    t.strictSame(decodeContent(heard.content), content)
+  },
+)
 
 t.test('the longest text fits an envelope for the maximum number of devices', async (t) => {
   const world = new World(81)

@@ -66,7 +66,10 @@ t.test(
     const joiner = await world.device('joiner')
     const own = await world.keyPackage(joiner)
     const { welcome } = await change(5, { add: [own.package] })
-    t.equal((await joinGroup(joiner.engine, welcome ?? new Uint8Array(), own)).inviter.name, 'member-5')
+    t.equal(
+      (await joinGroup(joiner.engine, welcome ?? new Uint8Array(), own)).inviter.name,
+      'member-5',
+    )
   },
 )
 
@@ -144,7 +147,10 @@ t.test("a device that has copied a member's key cannot be added to a group", asy
   const mended = await commit(ada.engine, broken, { remove: [3] })
   const doras = await world.keyPackage(dora)
   const added = await commit(ada.engine, mended.next, { add: [doras.package] })
-  t.equal((await joinGroup(dora.engine, added.welcome ?? new Uint8Array(), doras)).inviter.name, 'ada')
+  t.equal(
+    (await joinGroup(dora.engine, added.welcome ?? new Uint8Array(), doras)).inviter.name,
+    'ada',
+  )
 })
 
 t.test('after each change, a group serialises to the same bytes as with ts-mls', async (t) => {

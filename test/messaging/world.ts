@@ -7,7 +7,7 @@ import {
   encodeGroup,
   type Group,
 } from '../../client/messaging/mls/group.js'
-import type { GroupMetadata } from '../../client/messaging/mls/group-facts.js'
+import type { GroupMetadata } from '../../client/messaging/mls/group-metadata.js'
 import { joinGroup } from '../../client/messaging/mls/joining.js'
 import { makeKeyPackage, type OwnKeyPackage } from '../../client/messaging/mls/key-packages.js'
 import { encrypt, type ReceiveResult, receive } from '../../client/messaging/mls/messages.js'

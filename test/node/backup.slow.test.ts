@@ -17,17 +17,17 @@ import { fileURLToPath } from 'node:url'
 import t from 'tap'
 import { type MakeBackupOptions, makeBackup } from '../../node/backup/make-backup.js'
 import { type RestoreOptions, restoreBackup } from '../../node/backup/restore-backup.js'
-import type { RunningNode } from '../../node/compose.js'
 import { type DataPaths, dataPaths } from '../../node/keys/data-directory.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import { askOperatorJson } from '../../node/operator/client.js'
+import type { RunningNode } from '../../node/start-node.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import { repositoryFile } from '../support/vectors.js'
 import { temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, startTestNode, testClock } from './support/node.js'
+import { foundTestNodeCluster } from './support/nodes-in-process.js'
 import { runInProcess } from './support/program.js'
-import { foundTestNodeCluster } from './support/several.js'
 
 const back = (paths: DataPaths, file: string, more: Partial<MakeBackupOptions> = {}) =>
   makeBackup({
@@ -171,75 +171,72 @@ t.test(
   },
 )
 
-t.test(
-  'refuses an invalid backup or a wrong passphrase without changing anything',
-  async (t) => {
-    const directory = temporaryDirectory(t)
-    const passphrase = Buffer.from('correct')
-    const data = join(directory, 'data')
-    initialise({ dataDirectory: data, admissionBits: 0, quarantineMs: 0, passphrase })
-    const paths = dataPaths(data)
-    const file = join(directory, 'good')
-    await t.rejects(back(paths, file), { message: /is encrypted\. Give its passphrase/ })
-    await t.rejects(back(paths, file, { passphrase: Buffer.from('wrong') }), {
-      message: /wrong passphrase/,
-    })
-    await back(paths, file, { passphrase })
-    await t.rejects(back(paths, file, { passphrase }), { message: /already exists.*--force/ })
-    await t.rejects(back(paths, directory, { passphrase, replace: true }), {
-      message: /is not a regular file/,
-    })
-    await t.rejects(back(paths, join(directory, 'none', 'x'), { passphrase }), {
-      message: /cannot be written: ENOENT.*Nothing was changed/,
-    })
-    await back(paths, file, { passphrase, replace: true })
+t.test('refuses an invalid backup or a wrong passphrase without changing anything', async (t) => {
+  const directory = temporaryDirectory(t)
+  const passphrase = Buffer.from('correct')
+  const data = join(directory, 'data')
+  initialise({ dataDirectory: data, admissionBits: 0, quarantineMs: 0, passphrase })
+  const paths = dataPaths(data)
+  const file = join(directory, 'good')
+  await t.rejects(back(paths, file), { message: /is encrypted\. Give its passphrase/ })
+  await t.rejects(back(paths, file, { passphrase: Buffer.from('wrong') }), {
+    message: /wrong passphrase/,
+  })
+  await back(paths, file, { passphrase })
+  await t.rejects(back(paths, file, { passphrase }), { message: /already exists.*--force/ })
+  await t.rejects(back(paths, directory, { passphrase, replace: true }), {
+    message: /is not a regular file/,
+  })
+  await t.rejects(back(paths, join(directory, 'none', 'x'), { passphrase }), {
+    message: /cannot be written: ENOENT.*Nothing was changed/,
+  })
+  await back(paths, file, { passphrase, replace: true })
 
-    const good = readFileSync(file)
-    const changed = (at: number) => {
-      const bytes = Buffer.from(good)
-      bytes[at] = (bytes[at] ?? 0) ^ 1
-      return bytes
-    }
-    const table: readonly [string, Buffer, RegExp, Partial<RestoreOptions>?][] = [
-      ['no passphrase', good, /is encrypted\. Give its passphrase/, { passphrase: undefined }],
-      ['a wrong one', good, /wrong passphrase/, { passphrase: Buffer.from('wrong') }],
-      ['nothing', Buffer.alloc(0), /is not a backup of a node/],
-      ['another file', Buffer.from('PK'.repeat(100)), /is not a backup of a node/],
-      [
-        'a later format',
-        Buffer.from('rookery node backup 2\n…'),
-        /made with a newer version of Rookery/,
-      ],
-      ['cut off in its head', good.subarray(0, 30), /incomplete|wrong passphrase/],
-      ['cut off', good.subarray(0, good.length - 1), /damaged or incomplete/],
-      ['without its last piece', good.subarray(0, 59), /incomplete|wrong passphrase|damaged/],
-      ['a changed salt', changed(30), /wrong passphrase, or the file is damaged/],
-      ['a changed end', changed(good.length - 1), /damaged or incomplete/],
-      ['more behind it', Buffer.concat([good, good]), /damaged or incomplete/],
-    ]
-    const place = join(directory, 'new')
-    const bad = join(directory, 'bad')
-    for (const [what, bytes, message, more] of table) {
-      writeFileSync(bad, bytes)
-      const restoring = restore(bad, place, { passphrase, onlyMember: true, ...more })
-      await t.rejects(restoring, { message }, what)
-      t.notOk(existsSync(place), what)
-    }
-    await t.rejects(restore(join(directory, 'none'), place), { message: /cannot be read: ENOENT/ })
-    await t.rejects(restore(file, data, { passphrase, onlyMember: true }), {
-      message: /already a node in .*\. Nothing was changed/,
-    })
-    mkdirSync(place)
-    truncateSync(file, good.length - 1)
-    await t.rejects(restore(file, place, { passphrase, onlyMember: true }))
-    t.strictSame(readdirSync(place), [], 'a folder that was there is as empty as before')
-    t.strictSame(
-      readdirSync(directory).sort(),
-      ['bad', 'data', 'good', 'new'],
-      'nothing is left over',
-    )
-  },
-)
+  const good = readFileSync(file)
+  const changed = (at: number) => {
+    const bytes = Buffer.from(good)
+    bytes[at] = (bytes[at] ?? 0) ^ 1
+    return bytes
+  }
+  const table: readonly [string, Buffer, RegExp, Partial<RestoreOptions>?][] = [
+    ['no passphrase', good, /is encrypted\. Give its passphrase/, { passphrase: undefined }],
+    ['a wrong one', good, /wrong passphrase/, { passphrase: Buffer.from('wrong') }],
+    ['nothing', Buffer.alloc(0), /is not a backup of a node/],
+    ['another file', Buffer.from('PK'.repeat(100)), /is not a backup of a node/],
+    [
+      'a later format',
+      Buffer.from('rookery node backup 2\n…'),
+      /made with a newer version of Rookery/,
+    ],
+    ['cut off in its head', good.subarray(0, 30), /incomplete|wrong passphrase/],
+    ['cut off', good.subarray(0, good.length - 1), /damaged or incomplete/],
+    ['without its last piece', good.subarray(0, 59), /incomplete|wrong passphrase|damaged/],
+    ['a changed salt', changed(30), /wrong passphrase, or the file is damaged/],
+    ['a changed end', changed(good.length - 1), /damaged or incomplete/],
+    ['more behind it', Buffer.concat([good, good]), /damaged or incomplete/],
+  ]
+  const place = join(directory, 'new')
+  const bad = join(directory, 'bad')
+  for (const [what, bytes, message, more] of table) {
+    writeFileSync(bad, bytes)
+    const restoring = restore(bad, place, { passphrase, onlyMember: true, ...more })
+    await t.rejects(restoring, { message }, what)
+    t.notOk(existsSync(place), what)
+  }
+  await t.rejects(restore(join(directory, 'none'), place), { message: /cannot be read: ENOENT/ })
+  await t.rejects(restore(file, data, { passphrase, onlyMember: true }), {
+    message: /already a node in .*\. Nothing was changed/,
+  })
+  mkdirSync(place)
+  truncateSync(file, good.length - 1)
+  await t.rejects(restore(file, place, { passphrase, onlyMember: true }))
+  t.strictSame(readdirSync(place), [], 'a folder that was there is as empty as before')
+  t.strictSame(
+    readdirSync(directory).sort(),
+    ['bad', 'data', 'good', 'new'],
+    'nothing is left over',
+  )
+})
 
 t.test('backs up and restores from the command line, and handles a full disk', async (t) => {
   const directory = temporaryDirectory(t)

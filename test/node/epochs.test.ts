@@ -4,16 +4,16 @@ import { join } from 'node:path'
 import t from 'tap'
 import { createDriver } from '../../cluster/driver.js'
 import type { ClaimOutcome } from '../../cluster/ports.js'
-import { startNode } from '../../node/compose.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { createKeyFile, openKeyFile } from '../../node/keys/key-file.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { openVotingKeyFiles } from '../../node/keys/voting-keys.js'
-import { verifyStoredChain, openFederation } from '../../node/membership/federation.js'
+import { openFederation, verifyStoredChain } from '../../node/membership/federation.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import { verifySnapshot, writeSnapshot } from '../../node/names/snapshot.js'
 import { DeferredOverlay } from '../../node/peers/peering.js'
 import { defaultSettings } from '../../node/settings.js'
+import { startNode } from '../../node/start-node.js'
 import { openStore } from '../../node/store/store.js'
 import { realTimers } from '../../node/timers.js'
 import { approve, decodeManifest, encodeManifest } from '../../proto/members/manifest.js'
@@ -124,40 +124,37 @@ t.test('erases the voting key of a closed epoch, and continues in the next', asy
   openCertificate(found.certificate, chain, nodeSignatures)
 })
 
-t.test(
-  'a stop interrupts a long epoch change, and the next start resumes it',
-  async (t) => {
-    const count = 20_000
-    const dataDirectory = join(temporaryDirectory(t), 'data')
-    initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
-    const { store, federation, close } = drive(t, dataDirectory)
-    const make = syntheticCertificates(federation.id, federation.nodeKey.publicKey)
-    const certificates = Array.from({ length: count }, (_, i) => make(syntheticName(i)))
-    const nothing = { batchNumbers: [], slots: [], dropped: [], manifests: [], closings: [] }
-    store.commit({ ...nothing, evidence: [], certificates }, () => undefined)
-    await close()
+t.test('a stop interrupts a long epoch change, and the next start resumes it', async (t) => {
+  const count = 20_000
+  const dataDirectory = join(temporaryDirectory(t), 'data')
+  initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
+  const { store, federation, close } = drive(t, dataDirectory)
+  const make = syntheticCertificates(federation.id, federation.nodeKey.publicKey)
+  const certificates = Array.from({ length: count }, (_, i) => make(syntheticName(i)))
+  const nothing = { batchNumbers: [], slots: [], dropped: [], manifests: [], closings: [] }
+  store.commit({ ...nothing, evidence: [], certificates }, () => undefined)
+  await close()
 
-    matches(t, await decideNextEpoch(t, dataDirectory), { outcome: 'decided', won: true })
-    const paths = dataPaths(dataDirectory)
-    t.ok(existsSync(paths.votingKey(0)), 'it has stopped before its CLOSE was whole')
+  matches(t, await decideNextEpoch(t, dataDirectory), { outcome: 'decided', won: true })
+  const paths = dataPaths(dataDirectory)
+  t.ok(existsSync(paths.votingKey(0)), 'it has stopped before its CLOSE was whole')
 
-    const clock = testClock()
-    const node = await startNode(nodeOptions(dataDirectory, { clock }))
-    t.teardown(() => node.close())
-    const caller = new Caller(node, clock)
-    const found = expectKind(await caller.ask({ kind: 'lookup', name: syntheticName(7) }), 'lookup')
-    t.equal(found.outcome, 'found')
-    await until(() => node.status().voting === true, 'the new epoch')
-    matches(t, node.status(), { settled: true, epochChange: undefined, epoch: 1 })
-    t.notOk(existsSync(paths.votingKey(0)))
-    expectKind(await caller.claim('ada', newOwner(), { epoch: 1 }), 'register')
-    const look = openStore(paths.store, { readonly: true })
-    t.teardown(() => look.close())
-    const [closing] = look.closings(0)
-    t.equal(closing?.cover.certified.length, count)
-    t.equal([...(closing?.cover.certified ?? [])].length, count)
-  },
-)
+  const clock = testClock()
+  const node = await startNode(nodeOptions(dataDirectory, { clock }))
+  t.teardown(() => node.close())
+  const caller = new Caller(node, clock)
+  const found = expectKind(await caller.ask({ kind: 'lookup', name: syntheticName(7) }), 'lookup')
+  t.equal(found.outcome, 'found')
+  await until(() => node.status().voting === true, 'the new epoch')
+  matches(t, node.status(), { settled: true, epochChange: undefined, epoch: 1 })
+  t.notOk(existsSync(paths.votingKey(0)))
+  expectKind(await caller.claim('ada', newOwner(), { epoch: 1 }), 'register')
+  const look = openStore(paths.store, { readonly: true })
+  t.teardown(() => look.close())
+  const [closing] = look.closings(0)
+  t.equal(closing?.cover.certified.length, count)
+  t.equal([...(closing?.cover.certified ?? [])].length, count)
+})
 
 t.test('a node without the voting key of its epoch does not start', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')

@@ -4,15 +4,15 @@
 import { cpSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import type { RunningNode } from '../../node/compose.js'
-import { parseLoadOptions, generateLoad } from '../../node/faults/load.js'
+import { generateLoad, parseLoadOptions } from '../../node/faults/load-generator.js'
 import { askOperatorJson } from '../../node/operator/client.js'
+import type { RunningNode } from '../../node/start-node.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { testFederation } from '../support/federation.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import { Caller, expectKind, newOwner } from './support/node.js'
-import { foundTestNodeCluster, type TestNodeCluster } from './support/several.js'
+import { foundTestNodeCluster, type TestNodeCluster } from './support/nodes-in-process.js'
 
 async function startAll(several: TestNodeCluster, faultInjection = false): Promise<RunningNode[]> {
   const nodes = await Promise.all(
@@ -30,35 +30,38 @@ async function claim(node: RunningNode, name: string): Promise<void> {
   if (outcome !== 'certified') throw new Error(`${name} is ${outcome}`)
 }
 
-t.test('a member restored from a copy detects that, and tells the operator what to do', async (t) => {
-  const several = foundTestNodeCluster(t, 4)
-  const nodes = await startAll(several)
-  const [first, second] = nodes
-  if (first === undefined || second === undefined) throw new RangeError('four nodes')
-  await claim(first, 'before')
-  await first.close()
-  const { directory } = first.paths
-  const copy = join(several.root, 'copy')
-  cpSync(directory, copy, { recursive: true })
-  const again = await several.start(directory)
-  await until(() => again.status().voting === true, 'a restart is no restoring')
-  await claim(again, 'after')
-  await claim(second, 'later')
-  await until(() => again.status().names === 3, 'everything is here')
-  await again.close()
+t.test(
+  'a member restored from a copy detects that, and tells the operator what to do',
+  async (t) => {
+    const several = foundTestNodeCluster(t, 4)
+    const nodes = await startAll(several)
+    const [first, second] = nodes
+    if (first === undefined || second === undefined) throw new RangeError('four nodes')
+    await claim(first, 'before')
+    await first.close()
+    const { directory } = first.paths
+    const copy = join(several.root, 'copy')
+    cpSync(directory, copy, { recursive: true })
+    const again = await several.start(directory)
+    await until(() => again.status().voting === true, 'a restart is no restoring')
+    await claim(again, 'after')
+    await claim(second, 'later')
+    await until(() => again.status().names === 3, 'everything is here')
+    await again.close()
 
-  rmSync(directory, { recursive: true })
-  cpSync(copy, directory, { recursive: true })
-  const restored = await several.start(directory)
-  await until(() => /restored/.test(String(restored.status().voting)), 'it notices')
-  const { warnings } = restored.status()
-  matches(t, warnings, [
-    /restored from an old copy.*Stop this node, and rejoin with a new key.*propose replace/,
-  ])
-  await claim(restored, 'others-decide')
-  await until(() => restored.status().names === 4, 'it catches up all the same')
-  t.strictSame(second.status().exposed, [], 'it has contradicted nobody')
-})
+    rmSync(directory, { recursive: true })
+    cpSync(copy, directory, { recursive: true })
+    const restored = await several.start(directory)
+    await until(() => /restored/.test(String(restored.status().voting)), 'it notices')
+    const { warnings } = restored.status()
+    matches(t, warnings, [
+      /restored from an old copy.*Stop this node, and rejoin with a new key.*propose replace/,
+    ])
+    await claim(restored, 'others-decide')
+    await until(() => restored.status().names === 4, 'it catches up all the same')
+    t.strictSame(second.status().exposed, [], 'it has contradicted nobody')
+  },
+)
 
 t.test('a partitioned node turns unhealthy and recovers', async (t) => {
   const clock = Object.assign(() => Date.now() + clock.aheadMs, { aheadMs: 0 })

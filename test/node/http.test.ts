@@ -8,15 +8,15 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import t from 'tap'
 import { WebSocket } from 'ws'
-import { parseHttpOptions } from '../../node/cli/http.js'
+import { parseHttpOptions } from '../../node/cli/http-options.js'
 import { parseCliOptions } from '../../node/cli/options.js'
-import type { HttpConfig } from '../../node/http/choice.js'
+import type { HttpConfig } from '../../node/http/config.js'
 import { createLoggers } from '../../node/loggers.js'
 import { certificate, certificateKey } from '../localnet/localhost-certificate.js'
 import { matches } from '../support/matches.js'
 import { temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, startTestNode, testClock } from './support/node.js'
-import { foundTestNodeCluster } from './support/several.js'
+import { foundTestNodeCluster } from './support/nodes-in-process.js'
 
 const loopback: HttpConfig = { host: '127.0.0.1', port: 0, lookups: false }
 
@@ -222,7 +222,10 @@ t.test('parses and validates the HTTP options', async (t) => {
     [{ http: '7480', 'http-client-ca': join(folder, 'none') }, /none/],
   ]
   for (const [flags, message] of bad) {
-    t.throws(() => parseHttpOptions(parseCliOptions({ ...flags }, {})), { name: 'UsageError', message })
+    t.throws(() => parseHttpOptions(parseCliOptions({ ...flags }, {})), {
+      name: 'UsageError',
+      message,
+    })
   }
 })
 

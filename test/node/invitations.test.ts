@@ -4,11 +4,11 @@ import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
-import type { RunningNode } from '../../node/compose.js'
-import { startNode } from '../../node/compose.js'
 import { setFirstVoucherDay } from '../../node/invitations/database.js'
 import { monthStartMs } from '../../node/limits/months.js'
 import { askOperatorJson } from '../../node/operator/client.js'
+import type { RunningNode } from '../../node/start-node.js'
+import { startNode } from '../../node/start-node.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { dayOf } from '../../proto/basics/days.js'
 import { parseInvitationCode } from '../../proto/invites/invitation-code.js'
@@ -26,8 +26,8 @@ import {
   startTestNode,
   testClock,
 } from './support/node.js'
+import { foundTestNodeCluster } from './support/nodes-in-process.js'
 import { runInProcess } from './support/program.js'
-import { foundTestNodeCluster } from './support/several.js'
 
 const dayMs = 86_400_000
 
@@ -115,30 +115,33 @@ t.test('a code admits one user, and registration without a code is refused', asy
   })
 })
 
-t.test('if two users present the same code, the first proceeds and the other may retry the next day', async (t) => {
-  const { node, clock, newcomer } = await closedNode(t)
-  const [code] = await codesOf(node, 1)
-  if (code === undefined) throw new Error('a code')
-  const [ann, bob] = [newcomer(), newcomer()]
-  const registration = ann.sign('ann')
-  const first = expectKind(await ann.show(code, registration), 'vouch')
-  matches(t, refusal(await bob.show(code, bob.sign('bob'))), {
-    code: 'not-invited',
-    sentence: /is being used right now\. .* tomorrow/,
-  })
-  t.strictSame(
-    expectKind(await ann.show(code, registration), 'vouch'),
-    first,
-    'the same voucher again',
-  )
-  clock.advance(2 * dayMs)
-  matches(
-    t,
-    await bob.enter(code, bob.sign('bob')),
-    { outcome: 'certified' },
-    'she never came back',
-  )
-})
+t.test(
+  'if two users present the same code, the first proceeds and the other may retry the next day',
+  async (t) => {
+    const { node, clock, newcomer } = await closedNode(t)
+    const [code] = await codesOf(node, 1)
+    if (code === undefined) throw new Error('a code')
+    const [ann, bob] = [newcomer(), newcomer()]
+    const registration = ann.sign('ann')
+    const first = expectKind(await ann.show(code, registration), 'vouch')
+    matches(t, refusal(await bob.show(code, bob.sign('bob'))), {
+      code: 'not-invited',
+      sentence: /is being used right now\. .* tomorrow/,
+    })
+    t.strictSame(
+      expectKind(await ann.show(code, registration), 'vouch'),
+      first,
+      'the same voucher again',
+    )
+    clock.advance(2 * dayMs)
+    matches(
+      t,
+      await bob.enter(code, bob.sign('bob')),
+      { outcome: 'certified' },
+      'she never came back',
+    )
+  },
+)
 
 t.test('losing a race for a name does not use up the invitation', async (t) => {
   const { node, newcomer } = await closedNode(t)
@@ -218,83 +221,83 @@ t.test('a name that is a month old can invite three friends per month', async (t
   matches(t, node.status().invitations, { openOfMembers: 2, stopped: ['ann'] })
 })
 
-t.test('a name can invite at only one node per month, even if it changes its home nodes', async (t) => {
-  let aheadMs = 0
-  const clock = () => Date.now() + aheadMs
-  const leapToNextMonth = () => {
-    aheadMs += monthStartMs(monthStartMs(clock()) + 32 * dayMs) + 3_600_000 - clock()
-  }
-  const several = foundTestNodeCluster(t, 3, clock)
-  const nodes = await Promise.all(several.directories.map((one) => several.start(one)))
-  const [first, second] = nodes
-  if (!first || !second) throw new RangeError('three nodes')
-  await until(() => nodes.every((node) => node.status().voting === true), 'all vote')
-  const owner = newOwner()
-  const homeNodes = [first.nodeKey, second.nodeKey]
-  const door = new Caller(first, clock)
-  const claimed = expectKind(await door.claim('ann', owner, { homeNodes }), 'register')
-  if (claimed.outcome !== 'certified') throw new Error(claimed.outcome)
-  await until(() => first.status().peers.every(({ state }) => state !== null), 'all are heard')
-  const invited = { change: 'policy', policy: { names: 'invited' } }
-  await ask(second, 'approve', { proposal: (await ask(first, 'propose', invited)).proposal })
-  const isReady = ({ status }: RunningNode) => status().epoch === 1 && status().settled
-  await until(() => nodes.every(isReady), 'names are by invitation')
-  const leave = async (node: RunningNode, count: number) => {
-    const caller = new Caller(node, clock)
-    await caller.session('login', 'ann', owner)
-    const hashes = Array.from({ length: count }, () => new Uint8Array(randomBytes(32)))
-    return caller.ask({ kind: 'leave-invitations', hashes })
-  }
-
-  aheadMs += 31 * dayMs
-  leapToNextMonth()
-  matches(t, await leave(first, 3), { left: 0 })
-  matches(t, refusal(await leave(second, 1)), { sentence: /Only your first home node/ })
-
-  const moved = await new Caller(second, clock).claim('ann', owner, {
-    action: 'update',
-    epoch: 1,
-    sequence: 1,
-    previous: claimed.certificate.registration.id,
-    homeNodes: [second.nodeKey],
-    // The signed time is in the last month, and must not count.
-    issuedAtMs: clock() - 7_200_000,
-  })
-  matches(t, moved, { outcome: 'certified' })
-  matches(t, refusal(await leave(second, 1)), { code: 'not-invited', sentence: /next month/ })
-  leapToNextMonth()
-  matches(t, await leave(second, 3), { left: 0 })
-})
-
 t.test(
-  'codes survive a restart, and no voucher number is reused after a restore',
+  'a name can invite at only one node per month, even if it changes its home nodes',
   async (t) => {
-    const clock = testClock()
-    const options = { clock }
-    const node = await startTestNode(t, options)
-    await close(node)
-    const [code] = await codesOf(node, 1)
-    if (code === undefined) throw new Error('a code')
-    const ann = new Newcomer(node, clock)
-    const registration = ann.sign('ann')
-    const { voucher } = expectKind(await ann.show(code, registration), 'vouch')
-    await node.close()
-    setFirstVoucherDay(node.paths.invitations, dayOf(clock()) + 1)
-    const again = await startNode(nodeOptions(node.paths.directory, options))
-    t.teardown(() => again.close())
-    const back = new Newcomer(again, clock)
-    t.strictSame(expectKind(await back.show(code, registration), 'vouch').voucher, voucher)
-    const [next] = await codesOf(again, 1)
-    if (next === undefined) throw new Error('a code')
-    const bob = new Newcomer(again, clock)
-    const other = bob.sign('bob')
-    matches(t, expectKind(await bob.show(next, other), 'vouch').voucher, {
-      day: dayOf(clock()) + 1,
-      number: 1,
+    let aheadMs = 0
+    const clock = () => Date.now() + aheadMs
+    const leapToNextMonth = () => {
+      aheadMs += monthStartMs(monthStartMs(clock()) + 32 * dayMs) + 3_600_000 - clock()
+    }
+    const several = foundTestNodeCluster(t, 3, clock)
+    const nodes = await Promise.all(several.directories.map((one) => several.start(one)))
+    const [first, second] = nodes
+    if (!first || !second) throw new RangeError('three nodes')
+    await until(() => nodes.every((node) => node.status().voting === true), 'all vote')
+    const owner = newOwner()
+    const homeNodes = [first.nodeKey, second.nodeKey]
+    const door = new Caller(first, clock)
+    const claimed = expectKind(await door.claim('ann', owner, { homeNodes }), 'register')
+    if (claimed.outcome !== 'certified') throw new Error(claimed.outcome)
+    await until(() => first.status().peers.every(({ state }) => state !== null), 'all are heard')
+    const invited = { change: 'policy', policy: { names: 'invited' } }
+    await ask(second, 'approve', { proposal: (await ask(first, 'propose', invited)).proposal })
+    const isReady = ({ status }: RunningNode) => status().epoch === 1 && status().settled
+    await until(() => nodes.every(isReady), 'names are by invitation')
+    const leave = async (node: RunningNode, count: number) => {
+      const caller = new Caller(node, clock)
+      await caller.session('login', 'ann', owner)
+      const hashes = Array.from({ length: count }, () => new Uint8Array(randomBytes(32)))
+      return caller.ask({ kind: 'leave-invitations', hashes })
+    }
+
+    aheadMs += 31 * dayMs
+    leapToNextMonth()
+    matches(t, await leave(first, 3), { left: 0 })
+    matches(t, refusal(await leave(second, 1)), { sentence: /Only your first home node/ })
+
+    const moved = await new Caller(second, clock).claim('ann', owner, {
+      action: 'update',
+      epoch: 1,
+      sequence: 1,
+      previous: claimed.certificate.registration.id,
+      homeNodes: [second.nodeKey],
+      // The signed time is in the last month, and must not count.
+      issuedAtMs: clock() - 7_200_000,
     })
-    matches(t, await bob.enter(next, other), { outcome: 'certified' })
+    matches(t, moved, { outcome: 'certified' })
+    matches(t, refusal(await leave(second, 1)), { code: 'not-invited', sentence: /next month/ })
+    leapToNextMonth()
+    matches(t, await leave(second, 3), { left: 0 })
   },
 )
+
+t.test('codes survive a restart, and no voucher number is reused after a restore', async (t) => {
+  const clock = testClock()
+  const options = { clock }
+  const node = await startTestNode(t, options)
+  await close(node)
+  const [code] = await codesOf(node, 1)
+  if (code === undefined) throw new Error('a code')
+  const ann = new Newcomer(node, clock)
+  const registration = ann.sign('ann')
+  const { voucher } = expectKind(await ann.show(code, registration), 'vouch')
+  await node.close()
+  setFirstVoucherDay(node.paths.invitations, dayOf(clock()) + 1)
+  const again = await startNode(nodeOptions(node.paths.directory, options))
+  t.teardown(() => again.close())
+  const back = new Newcomer(again, clock)
+  t.strictSame(expectKind(await back.show(code, registration), 'vouch').voucher, voucher)
+  const [next] = await codesOf(again, 1)
+  if (next === undefined) throw new Error('a code')
+  const bob = new Newcomer(again, clock)
+  const other = bob.sign('bob')
+  matches(t, expectKind(await bob.show(next, other), 'vouch').voucher, {
+    day: dayOf(clock()) + 1,
+    number: 1,
+  })
+  matches(t, await bob.enter(next, other), { outcome: 'certified' })
+})
 
 t.test('a code is valid at one of four members, and its voucher at all of them', async (t) => {
   const several = foundTestNodeCluster(t, 4)

@@ -76,24 +76,27 @@ t.test('prints one line for scripts, and also a QR code on a terminal', async (t
   t.notMatch(narrow.notices, /█/)
 })
 
-t.test('writes the invite file into a site directory or to a path, and never overwrites another file', async (t) => {
-  const { directory, tell, invite } = await stoppedNode(t)
-  const site = join(directory, 'site')
-  mkdirSync(site)
-  const published = join(site, inviteFilePath)
-  for (const out of [site, published]) {
-    const told = await tell(['invite', '--out', out])
-    matches(t, told, { code: 0, notices: /rookery init YOUR\.SITE/ })
-    t.strictSame(parseInvite(readFileSync(published, 'utf8')), invite)
-  }
-  t.equal(statSync(published).mode & 0o044, 0o044, 'the web server may read it')
-  const page = join(site, 'index.html')
-  writeFileSync(page, '<h1>Welcome</h1>')
-  matches(t, await tell(['invite', '--out', page]), {
-    code: 2,
-    data: '',
-    notices: /not an invite\. Nothing/,
-  })
-  t.equal(readFileSync(page, 'utf8'), '<h1>Welcome</h1>')
-  t.notOk(existsSync(`${page}.new`))
-})
+t.test(
+  'writes the invite file into a site directory or to a path, and never overwrites another file',
+  async (t) => {
+    const { directory, tell, invite } = await stoppedNode(t)
+    const site = join(directory, 'site')
+    mkdirSync(site)
+    const published = join(site, inviteFilePath)
+    for (const out of [site, published]) {
+      const told = await tell(['invite', '--out', out])
+      matches(t, told, { code: 0, notices: /rookery init YOUR\.SITE/ })
+      t.strictSame(parseInvite(readFileSync(published, 'utf8')), invite)
+    }
+    t.equal(statSync(published).mode & 0o044, 0o044, 'the web server may read it')
+    const page = join(site, 'index.html')
+    writeFileSync(page, '<h1>Welcome</h1>')
+    matches(t, await tell(['invite', '--out', page]), {
+      code: 2,
+      data: '',
+      notices: /not an invite\. Nothing/,
+    })
+    t.equal(readFileSync(page, 'utf8'), '<h1>Welcome</h1>')
+    t.notOk(existsSync(`${page}.new`))
+  },
+)

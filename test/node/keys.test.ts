@@ -1,7 +1,6 @@
 import { chmodSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { startNode } from '../../node/compose.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { createKeyFile, openKeyFile } from '../../node/keys/key-file.js'
 import { createNextVotingKey } from '../../node/keys/next-voting-key.js'
@@ -9,6 +8,7 @@ import { nodeSignatures } from '../../node/keys/signatures.js'
 import { openVotingKeyFiles } from '../../node/keys/voting-keys.js'
 import { createLoggers } from '../../node/loggers.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
+import { startNode } from '../../node/start-node.js'
 import { extendFederation, testFederation } from '../support/federation.js'
 import { matches } from '../support/matches.js'
 import { temporaryDirectory } from './support/directory.js'
@@ -182,13 +182,10 @@ t.test('voting keys are found by epoch, and erased permanently', async (t) => {
   }
 })
 
-t.test(
-  'a damaged or encrypted voting key is not mistaken for a missing one',
-  async (t) => {
-    const paths = dataPaths(temporaryDirectory(t))
-    createKeyFile(paths.votingKey(0), 'voting key', passphrase)
-    t.throws(() => openVotingKeyFiles(paths).signer(0), { name: 'KeyFileError' })
-    writeFileSync(paths.votingKey(0), '{}')
-    t.throws(() => openVotingKeyFiles(paths, passphrase).signer(0), { name: 'KeyFileError' })
-  },
-)
+t.test('a damaged or encrypted voting key is not mistaken for a missing one', async (t) => {
+  const paths = dataPaths(temporaryDirectory(t))
+  createKeyFile(paths.votingKey(0), 'voting key', passphrase)
+  t.throws(() => openVotingKeyFiles(paths).signer(0), { name: 'KeyFileError' })
+  writeFileSync(paths.votingKey(0), '{}')
+  t.throws(() => openVotingKeyFiles(paths, passphrase).signer(0), { name: 'KeyFileError' })
+})

@@ -142,19 +142,22 @@ t.test('a finished message leaves no name, group, size or time on disk', async (
   }
 })
 
-t.test('stores the winning commit of a slot encrypted, and decrypts it for a rival sender', async (t) => {
-  const box = openTestMailboxes(t)
-  const order = { group: orderGroup, epoch: 3 }
-  const commit = messageTo('ada')
-  const { messageId, envelope } = commit
-  await box.store(commit, { order })
-  await box.mailboxes.acknowledge('ada', phone, [messageId])
-  await box.sweepAll()
-  t.notOk(box.holds(messageId))
-  t.notOk(box.holds(envelope))
-  const second = await box.store(messageTo('ada'), { order })
-  t.strictSame(second.outcome, { outcome: 'conflict', messageId, envelope })
-})
+t.test(
+  'stores the winning commit of a slot encrypted, and decrypts it for a rival sender',
+  async (t) => {
+    const box = openTestMailboxes(t)
+    const order = { group: orderGroup, epoch: 3 }
+    const commit = messageTo('ada')
+    const { messageId, envelope } = commit
+    await box.store(commit, { order })
+    await box.mailboxes.acknowledge('ada', phone, [messageId])
+    await box.sweepAll()
+    t.notOk(box.holds(messageId))
+    t.notOk(box.holds(envelope))
+    const second = await box.store(messageTo('ada'), { order })
+    t.strictSame(second.outcome, { outcome: 'conflict', messageId, envelope })
+  },
+)
 
 t.test('a queue reveals neither how many messages arrived nor when', async (t) => {
   const box = openTestMailboxes(t)

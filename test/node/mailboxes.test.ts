@@ -244,43 +244,50 @@ t.test('heavy users cannot take the space of names that store little', async (t)
   t.equal(await fill('ada', 100), 1)
 })
 
-t.test('evicts messages that wait only for an inactive device, to make space for active ones', async (t) => {
-  const settings = { messagesPerName: 4, awayMs: 1_000 }
-  const box = openTestMailboxes(t, { settings })
-  const devices = [phone, laptop]
-  const old = Array.from({ length: 4 }, () => messageTo('ada'))
-  for (const one of old) await box.store(one, { devices })
-  const [first, second, ...unfetched] = old
-  if (first === undefined || second === undefined) throw new Error('four messages')
-  const firstPlace = box.fetch('ada', laptop).messages[0]?.place ?? 0
-  await box.mailboxes.acknowledge('ada', phone, [first.messageId, second.messageId])
-  t.equal(await codeOf(box.store(messageTo('ada'), { devices })), 'mailbox-full', 'not at once')
+t.test(
+  'evicts messages that wait only for an inactive device, to make space for active ones',
+  async (t) => {
+    const settings = { messagesPerName: 4, awayMs: 1_000 }
+    const box = openTestMailboxes(t, { settings })
+    const devices = [phone, laptop]
+    const old = Array.from({ length: 4 }, () => messageTo('ada'))
+    for (const one of old) await box.store(one, { devices })
+    const [first, second, ...unfetched] = old
+    if (first === undefined || second === undefined) throw new Error('four messages')
+    const firstPlace = box.fetch('ada', laptop).messages[0]?.place ?? 0
+    await box.mailboxes.acknowledge('ada', phone, [first.messageId, second.messageId])
+    t.equal(await codeOf(box.store(messageTo('ada'), { devices })), 'mailbox-full', 'not at once')
 
-  const nowMs = startMs + 1_000_000_000
-  await box.mailboxes.see('ada', phone, nowMs)
-  const fresh = messageTo('ada', { sentAtMs: nowMs })
-  await box.store(fresh, { devices, nowMs })
-  t.strictSame(
-    idsOf(box.fetch('ada', laptop)),
-    ids(second, ...unfetched, fresh),
-    'the oldest is missing',
-  )
-  t.strictSame(idsOf(box.fetch('ada', phone)), ids(...unfetched, fresh), 'the other lost nothing')
-  t.equal(box.mailboxes.waiting('ada', laptop), 4)
-  const places = box.fetch('ada', laptop).messages.map(({ place }) => place - firstPlace)
-  t.strictSame(places, [1, 2, 3, 4], 'and the place that is missing tells of it')
-  matches(t, (await box.store(messageTo('ada', { sentAtMs: nowMs }), { devices, nowMs })).outcome, {
-    outcome: 'stored',
-  })
-  const beyond = box.store(messageTo('ada', { sentAtMs: nowMs }), { devices, nowMs })
-  t.equal(await codeOf(beyond), 'mailbox-full', 'what no device has fetched is not given up')
+    const nowMs = startMs + 1_000_000_000
+    await box.mailboxes.see('ada', phone, nowMs)
+    const fresh = messageTo('ada', { sentAtMs: nowMs })
+    await box.store(fresh, { devices, nowMs })
+    t.strictSame(
+      idsOf(box.fetch('ada', laptop)),
+      ids(second, ...unfetched, fresh),
+      'the oldest is missing',
+    )
+    t.strictSame(idsOf(box.fetch('ada', phone)), ids(...unfetched, fresh), 'the other lost nothing')
+    t.equal(box.mailboxes.waiting('ada', laptop), 4)
+    const places = box.fetch('ada', laptop).messages.map(({ place }) => place - firstPlace)
+    t.strictSame(places, [1, 2, 3, 4], 'and the place that is missing tells of it')
+    matches(
+      t,
+      (await box.store(messageTo('ada', { sentAtMs: nowMs }), { devices, nowMs })).outcome,
+      {
+        outcome: 'stored',
+      },
+    )
+    const beyond = box.store(messageTo('ada', { sentAtMs: nowMs }), { devices, nowMs })
+    t.equal(await codeOf(beyond), 'mailbox-full', 'what no device has fetched is not given up')
 
-  await box.mailboxes.acknowledge(
-    'ada',
-    phone,
-    unfetched.map(({ messageId }) => messageId),
-  )
-  await box.mailboxes.see('ada', laptop, nowMs)
-  const again = box.store(messageTo('ada', { sentAtMs: nowMs }), { devices, nowMs })
-  t.equal(await codeOf(again), 'mailbox-full', 'nor while every device is here')
-})
+    await box.mailboxes.acknowledge(
+      'ada',
+      phone,
+      unfetched.map(({ messageId }) => messageId),
+    )
+    await box.mailboxes.see('ada', laptop, nowMs)
+    const again = box.store(messageTo('ada', { sentAtMs: nowMs }), { devices, nowMs })
+    t.equal(await codeOf(again), 'mailbox-full', 'nor while every device is here')
+  },
+)

@@ -211,7 +211,11 @@ function expectOneOwner(
     const owners = members.map(({ store }) => {
       const certificate = store.newest(name)?.certificate
       if (certificate === undefined) throw new Error('a certificate')
-      openCertificate(certificate, verifyStoredChain(store.manifests(), nodeSignatures), nodeSignatures)
+      openCertificate(
+        certificate,
+        verifyStoredChain(store.manifests(), nodeSignatures),
+        nodeSignatures,
+      )
       return bytesToHex(certificate.registration.id)
     })
     t.equal(new Set(owners).size, 1, `${name} has one owner`)
@@ -229,44 +233,50 @@ function expectOneOwner(
 }
 
 for (const seed of [1, 2, 3]) {
-  t.test(`decides contested names while each member restarts three times (seed ${seed})`, async (t) => {
-    const { world, members, answers } = begin(t, seed)
-    t.notOk(world.runUntil(() => false, 3_000))
-    t.ok(
-      world.runUntil(() => allDecided(members), 120_000),
-      'every name is decided everywhere',
-    )
-
-    expectOneOwner(t, members, answers)
-    for (const { store } of members) t.strictSame(store.slots(), [])
-  })
-
-  t.test(`decides contested names and the next epoch while members restart (seed ${seed})`, async (t) => {
-    const { world, members, answers } = begin(t, seed + 100)
-    const [, one] = extendFederation(federation).chain
-    if (one === undefined) throw new Error('a second manifest')
-    const { manifest, approvals } = one
-    const claim = verified({ kind: 'manifest', manifest, approvals } as const)
-    // Every member submits the manifest. A restart loses the pending answer, but not the claim.
-    for (const { id } of members) {
-      world.at(700, () => memberOf(members, id).driver.submit(claim, () => undefined))
-    }
-    t.notOk(world.runUntil(() => false, 3_000))
-    const isDone = () =>
-      allDecided(members) &&
-      members.every(({ driver }) => driver.status.epoch === 1 && driver.status.voting === true)
-    t.ok(
-      world.runUntil(isDone, 120_000),
-      'every name is decided, and everyone votes in the new epoch',
-    )
-    expectOneOwner(t, members, answers)
-    for (const { store, erased } of members) {
-      t.strictSame(
-        store.manifests().map(({ manifest: { epoch } }) => epoch),
-        [0, 1],
+  t.test(
+    `decides contested names while each member restarts three times (seed ${seed})`,
+    async (t) => {
+      const { world, members, answers } = begin(t, seed)
+      t.notOk(world.runUntil(() => false, 3_000))
+      t.ok(
+        world.runUntil(() => allDecided(members), 120_000),
+        'every name is decided everywhere',
       )
-      t.ok(store.closings(0).length >= 3, 'what it has settled by')
-      t.strictSame([...erased], [0])
-    }
-  })
+
+      expectOneOwner(t, members, answers)
+      for (const { store } of members) t.strictSame(store.slots(), [])
+    },
+  )
+
+  t.test(
+    `decides contested names and the next epoch while members restart (seed ${seed})`,
+    async (t) => {
+      const { world, members, answers } = begin(t, seed + 100)
+      const [, one] = extendFederation(federation).chain
+      if (one === undefined) throw new Error('a second manifest')
+      const { manifest, approvals } = one
+      const claim = verified({ kind: 'manifest', manifest, approvals } as const)
+      // Every member submits the manifest. A restart loses the pending answer, but not the claim.
+      for (const { id } of members) {
+        world.at(700, () => memberOf(members, id).driver.submit(claim, () => undefined))
+      }
+      t.notOk(world.runUntil(() => false, 3_000))
+      const isDone = () =>
+        allDecided(members) &&
+        members.every(({ driver }) => driver.status.epoch === 1 && driver.status.voting === true)
+      t.ok(
+        world.runUntil(isDone, 120_000),
+        'every name is decided, and everyone votes in the new epoch',
+      )
+      expectOneOwner(t, members, answers)
+      for (const { store, erased } of members) {
+        t.strictSame(
+          store.manifests().map(({ manifest: { epoch } }) => epoch),
+          [0, 1],
+        )
+        t.ok(store.closings(0).length >= 3, 'what it has settled by')
+        t.strictSame([...erased], [0])
+      }
+    },
+  )
 }

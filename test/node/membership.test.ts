@@ -2,7 +2,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import type { RunningNode } from '../../node/compose.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { formatCard, parseCard, signCard } from '../../node/membership/card.js'
@@ -12,14 +11,15 @@ import {
   genesisOfCards,
   initialiseFounder,
   joinAsFounder,
-} from '../../node/membership/founding.js'
+} from '../../node/membership/found-from-cards.js'
 import {
+  buildInitialPolicy,
   initialise,
   initialiseFollower,
-  buildInitialPolicy,
 } from '../../node/membership/new-data-directory.js'
 import { formatProposal } from '../../node/membership/proposal-file.js'
 import { askOperatorJson } from '../../node/operator/client.js'
+import type { RunningNode } from '../../node/start-node.js'
 import { openStore } from '../../node/store/store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { decodeManifest, encodeManifest, type Member } from '../../proto/members/manifest.js'
@@ -27,7 +27,7 @@ import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import { temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner } from './support/node.js'
-import { foundTestNodeCluster, type TestNodeCluster } from './support/several.js'
+import { foundTestNodeCluster, type TestNodeCluster } from './support/nodes-in-process.js'
 
 /** Sends a request over the operator socket. */
 async function ask(node: RunningNode, what: string, given: object = {}) {

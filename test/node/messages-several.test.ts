@@ -1,15 +1,15 @@
 /** Tests messages in a federation of four: any node accepts them, relays them to the home node, and loses none. */
 import { createHash, randomBytes } from 'node:crypto'
 import t from 'tap'
-import type { RunningNode } from '../../node/compose.js'
 import { defaultSettings, type NodeSettings } from '../../node/settings.js'
+import type { RunningNode } from '../../node/start-node.js'
 import { signRegistration } from '../../proto/names/registration.js'
 import type { SendBody } from '../../proto/requests/messages.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { until } from '../support/until.js'
 import type { CleanUp } from './support/directory.js'
 import { Caller, expectKind, newOwner, refusal } from './support/node.js'
-import { foundTestNodeCluster } from './support/several.js'
+import { foundTestNodeCluster } from './support/nodes-in-process.js'
 
 async function fourNodes(t: CleanUp, settings: Partial<NodeSettings> = {}) {
   const several = foundTestNodeCluster(t, 4)
@@ -105,22 +105,25 @@ t.test('a message sent to any node reaches the home node exactly once', async (t
   t.equal(refusal(ordered).code, 'not-home', 'a place in an order is given by home nodes')
 })
 
-t.test('no message is lost while the home node is down or the relaying node restarts', async (t) => {
-  const four = await fourNodes(t)
-  const { at, claim, restart } = four
-  const ada = newOwner()
-  await claim('ada', ada, [1])
-  await at(1).close()
-  const messages = Array.from({ length: 20 }, () => sendTo('ada'))
-  for (const message of messages) t.equal(await outcomeOf(at(3), message), 'queued')
-  t.equal(at(3).status().messages.outbox.queued, 20)
-  await at(3).close()
-  await restart(3)
-  t.equal(at(3).status().messages.outbox.queued, 20, 'they outlast the node that took them')
-  await restart(1)
-  await until(() => at(1).status().messages.waiting === 20, 'all came home')
-  t.strictSame(new Set(await collect(at(1), 'ada', ada)), new Set(messages.map(idOf)))
-})
+t.test(
+  'no message is lost while the home node is down or the relaying node restarts',
+  async (t) => {
+    const four = await fourNodes(t)
+    const { at, claim, restart } = four
+    const ada = newOwner()
+    await claim('ada', ada, [1])
+    await at(1).close()
+    const messages = Array.from({ length: 20 }, () => sendTo('ada'))
+    for (const message of messages) t.equal(await outcomeOf(at(3), message), 'queued')
+    t.equal(at(3).status().messages.outbox.queued, 20)
+    await at(3).close()
+    await restart(3)
+    t.equal(at(3).status().messages.outbox.queued, 20, 'they outlast the node that took them')
+    await restart(1)
+    await until(() => at(1).status().messages.waiting === 20, 'all came home')
+    t.strictSame(new Set(await collect(at(1), 'ada', ada)), new Set(messages.map(idOf)))
+  },
+)
 
 t.test('uses the next home node when the first is down', async (t) => {
   const { at, claim } = await fourNodes(t)

@@ -1,14 +1,14 @@
 /** Tests that the HTTP statistics do not reveal who is online to an observer who reads or records them. */
 import t from 'tap'
+import { withCoarseStats } from '../../node/http/coarse-stats.js'
+import { sampleFigures } from '../../node/http/figures.js'
+import { createMetrics } from '../../node/http/metrics.js'
 import {
   countsResponse,
   type HttpDataSource,
   mailboxesResponse,
   outboxResponse,
-} from '../../node/http/answers.js'
-import { withCoarseStats } from '../../node/http/few-people.js'
-import { sampleFigures } from '../../node/http/figures.js'
-import { createMetrics } from '../../node/http/metrics.js'
+} from '../../node/http/responses.js'
 import { startTestNode, testClock } from './support/node.js'
 
 t.test('with few users, activity figures are rounded and delayed', async (t) => {
@@ -75,14 +75,17 @@ t.test('with few users, activity figures are rounded and delayed', async (t) => 
   t.strictSame(await read(), [10, 1_801, 44], 'no counter goes back')
 })
 
-t.test('with few users, polling does not reveal the packet counts of a single second', async (t) => {
-  const node = await startTestNode(t, { clock: testClock() })
-  let [elapsedMs, sent] = [0, 20]
-  const given = { status: () => node.status(), packets: () => ({ sent, received: sent }) }
-  const facts = withCoarseStats(given as unknown as HttpDataSource, () => elapsedMs)
-  facts.status()
-  t.strictSame(facts.packets(), { sent: 20, received: 20 })
-  elapsedMs = 1_000
-  sent = 40
-  t.strictSame(facts.packets(), { sent: 20, received: 20 })
-})
+t.test(
+  'with few users, polling does not reveal the packet counts of a single second',
+  async (t) => {
+    const node = await startTestNode(t, { clock: testClock() })
+    let [elapsedMs, sent] = [0, 20]
+    const given = { status: () => node.status(), packets: () => ({ sent, received: sent }) }
+    const facts = withCoarseStats(given as unknown as HttpDataSource, () => elapsedMs)
+    facts.status()
+    t.strictSame(facts.packets(), { sent: 20, received: 20 })
+    elapsedMs = 1_000
+    sent = 40
+    t.strictSame(facts.packets(), { sent: 20, received: 20 })
+  },
+)

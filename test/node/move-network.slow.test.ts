@@ -7,11 +7,11 @@ import { type ConnectOptions, connect } from '../../client/core/connect.js'
 import { systemClock } from '../../client/core/ports.js'
 import { createInMemoryStore } from '../../client/core/store-in-memory.js'
 import { openCarrier } from '../../client/mixnet/open-carrier.js'
-import { createMixnetAccess } from '../../node/cli/mixnet.js'
+import { createMixnetAccess } from '../../node/cli/mixnet-options.js'
 import { run } from '../../node/cli/program.js'
-import { startNode } from '../../node/compose.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import type { NodeSettings } from '../../node/settings.js'
+import { startNode } from '../../node/start-node.js'
 import { type Localnet, startLocalnet } from '../../tools/localnet/index.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
@@ -81,17 +81,20 @@ async function command(...args: readonly string[]) {
   return { code, data: lines.join('\n'), notices: notices.join('\n') }
 }
 
-t.test('a move to a gateway that requires paid credentials fails and changes nothing', async (t) => {
-  const { mixnet, directory, second, start } = await place(t)
-  const node = await start({ newGatewayMs: 5_000 })
-  const { invite } = node
-  mixnet.faults.charge(1, true)
-  const moved = await command('move', '--data', directory, '--gateway', second)
-  matches(t, moved, { code: 1, data: '', notices: /^connecting to gateway/ })
-  t.match(moved.notices, /nothing has changed: .*takes paid credentials only/)
-  t.equal(node.invite, invite)
-  t.strictSame(node.status().formerAddresses, [])
-})
+t.test(
+  'a move to a gateway that requires paid credentials fails and changes nothing',
+  async (t) => {
+    const { mixnet, directory, second, start } = await place(t)
+    const node = await start({ newGatewayMs: 5_000 })
+    const { invite } = node
+    mixnet.faults.charge(1, true)
+    const moved = await command('move', '--data', directory, '--gateway', second)
+    matches(t, moved, { code: 1, data: '', notices: /^connecting to gateway/ })
+    t.match(moved.notices, /nothing has changed: .*takes paid credentials only/)
+    t.equal(node.invite, invite)
+    t.strictSame(node.status().formerAddresses, [])
+  },
+)
 
 t.test('clients keep working when the operator moves the node', async (t) => {
   const { directory, first, second, advance, start, enter } = await place(t)

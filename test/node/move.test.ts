@@ -4,13 +4,13 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { base58 } from '@scure/base'
 import t from 'tap'
-import { type ServerTransport, CarrierError } from '../../client/mixnet/carrier.js'
 import { createMemoryNetwork, type MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
-import type { MoveProgress } from '../../node/addresses/another-gateway.js'
-import { type NodeOptions, type RunningNode, startNode } from '../../node/compose.js'
+import { CarrierError, type ServerTransport } from '../../client/mixnet/transport.js'
+import type { MoveProgress } from '../../node/addresses/connect-new-gateway.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import type { NodeSettings } from '../../node/settings.js'
+import { type NodeOptions, type RunningNode, startNode } from '../../node/start-node.js'
 import {
   decodeResponse,
   encodeRequest,

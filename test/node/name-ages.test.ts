@@ -1,10 +1,10 @@
 /** A name's age comes from the members' clocks, also at a member that fetched the name late. */
 import { join } from 'node:path'
 import t from 'tap'
-import type { RunningNode } from '../../node/compose.js'
 import { initialiseFollower } from '../../node/membership/new-data-directory.js'
 import { NameAges } from '../../node/names/name-ages.js'
 import { askOperatorJson } from '../../node/operator/client.js'
+import type { RunningNode } from '../../node/start-node.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { dayMs } from '../../proto/basics/days.js'
 import { testTimeMs } from '../support/federation.js'
@@ -12,8 +12,8 @@ import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import { nameHistory } from './support/name-history.js'
 import { Caller, expectKind, newOwner, refusal } from './support/node.js'
+import { foundTestNodeCluster } from './support/nodes-in-process.js'
 import { openPoll, signedHead, Voter } from './support/polls.js'
-import { foundTestNodeCluster } from './support/several.js'
 
 const daysAgo = (days: number) => testTimeMs - days * dayMs
 

@@ -5,8 +5,8 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import t from 'tap'
-import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import { recoverSigners } from '../../client/nymchat/server-key.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import { askOperatorJson } from '../../node/operator/client.js'
@@ -39,7 +39,7 @@ import {
   type TestNodeOptions,
   testClock,
 } from './support/node.js'
-import { randomSecrets, NymchatUser } from './support/nymchat-user.js'
+import { NymchatUser, randomSecrets } from './support/nymchat-user.js'
 
 /** A delay long enough for a pushed message to count as delivered at its recipient's next request. */
 const confirmedMs = 11_000
@@ -80,7 +80,9 @@ async function town(t: CleanUp, more: TestNodeOptions = {}) {
 
 /** Returns the key that signed all of these replies, if there is one. */
 function signerOf(replies: readonly ReceivedReply[]): Uint8Array | undefined {
-  const [first, ...others] = replies.map(({ content, signature }) => recoverSigners(content, signature))
+  const [first, ...others] = replies.map(({ content, signature }) =>
+    recoverSigners(content, signature),
+  )
   return first?.find((key) => others.every((keys) => keys.some((one) => equalBytes(one, key))))
 }
 
@@ -117,38 +119,35 @@ t.test('register, login, query and send at one node', async (t) => {
   t.equal(node.status().requests.dropped.flooding, 0)
 })
 
-t.test(
-  'delivers messages for an offline user after login, and then deletes them',
-  async (t) => {
-    const one = await town(t)
-    const [alice, bob] = [await one.user('alice'), await one.user('bob')]
-    const keys = { alice: alice.signer.publicKey }
-    await bob.stop()
-    for (const text of ['one', 'two', 'three']) {
-      const sending = alice.sending('bob', bob.signer.publicKey, text)
-      t.equal(await alice.ask(one.server, sending), 'success')
-    }
-    t.equal(one.waiting, 3, 'nobody takes them: the route leads nowhere any more')
-    await bob.start()
-    t.equal(await bob.login(one.server), 'success')
-    await until(() => bob.messages().length === 3, 'all three follow')
-    t.strictSame(bob.texts(keys), ['alice: one', 'alice: two', 'alice: three'])
-    t.equal(
-      bob.heard.findIndex(({ action }) => action === 'incomingMessage'),
-      2,
-      'after success',
-    )
-    t.equal(one.waiting, 3, 'whether they arrived is not known yet')
-    one.clock.advance(confirmedMs)
-    await bob.query(one.server, 'alice')
-    await until(() => one.waiting === 0, 'heard again: they did')
-    await bob.stop()
-    await bob.start()
-    t.equal(await bob.login(one.server), 'success')
-    await bob.query(one.server, 'alice')
-    t.strictSame(bob.messages(), [], 'and nothing comes twice')
-  },
-)
+t.test('delivers messages for an offline user after login, and then deletes them', async (t) => {
+  const one = await town(t)
+  const [alice, bob] = [await one.user('alice'), await one.user('bob')]
+  const keys = { alice: alice.signer.publicKey }
+  await bob.stop()
+  for (const text of ['one', 'two', 'three']) {
+    const sending = alice.sending('bob', bob.signer.publicKey, text)
+    t.equal(await alice.ask(one.server, sending), 'success')
+  }
+  t.equal(one.waiting, 3, 'nobody takes them: the route leads nowhere any more')
+  await bob.start()
+  t.equal(await bob.login(one.server), 'success')
+  await until(() => bob.messages().length === 3, 'all three follow')
+  t.strictSame(bob.texts(keys), ['alice: one', 'alice: two', 'alice: three'])
+  t.equal(
+    bob.heard.findIndex(({ action }) => action === 'incomingMessage'),
+    2,
+    'after success',
+  )
+  t.equal(one.waiting, 3, 'whether they arrived is not known yet')
+  one.clock.advance(confirmedMs)
+  await bob.query(one.server, 'alice')
+  await until(() => one.waiting === 0, 'heard again: they did')
+  await bob.stop()
+  await bob.start()
+  t.equal(await bob.login(one.server), 'success')
+  await bob.query(one.server, 'alice')
+  t.strictSame(bob.messages(), [], 'and nothing comes twice')
+})
 
 t.test(
   'delivers messages that arrived after the reply blocks expired on the next request, without a login',
@@ -170,39 +169,45 @@ t.test(
   },
 )
 
-t.test('with names by invitation, a new user gets an explanation and existing users are unaffected', async (t) => {
-  const { node, network, server, user } = await town(t)
-  const ann = await user('ann')
-  const change = { change: 'policy', policy: { names: 'invited' } }
-  await askOperatorJson(node.paths.operatorSocket, 'propose', change)
-  const eve = await NymchatUser.open(t, network, 'eve')
-  t.teardown(() => eve.stop())
-  t.match(await eve.register(server), /^error: new names need an invitation here/)
-  t.equal(await ann.login(server), 'success')
-})
+t.test(
+  'with names by invitation, a new user gets an explanation and existing users are unaffected',
+  async (t) => {
+    const { node, network, server, user } = await town(t)
+    const ann = await user('ann')
+    const change = { change: 'policy', policy: { names: 'invited' } }
+    await askOperatorJson(node.paths.operatorSocket, 'propose', change)
+    const eve = await NymchatUser.open(t, network, 'eve')
+    t.teardown(() => eve.stop())
+    t.match(await eve.register(server), /^error: new names need an invitation here/)
+    t.equal(await ann.login(server), 'success')
+  },
+)
 
-t.test('a restarted node keeps its names, mailboxes and key, but not its reply routes', async (t) => {
-  const one = await town(t)
-  const [alice, bob] = [await one.user('alice'), await one.user('bob')]
-  const key = signerOf(alice.heard)
-  await bob.stop()
-  await alice.ask(one.server, alice.sending('bob', bob.signer.publicKey, 'before'))
-  await bob.start()
-  await one.restart()
-  t.equal(one.waiting, 1)
-  const heard = alice.heard.length
-  t.equal(
-    await alice.ask(one.server, alice.sending('bob', bob.signer.publicKey, 'after')),
-    'success',
-    'who wrote it is told by the signature, without a login',
-  )
-  t.strictSame(await alice.query(one.server, 'bob'), bob.signer.publicKey)
-  t.strictSame(signerOf(alice.heard.slice(heard)), key)
-  t.strictSame(bob.messages(), [], 'nobody has told this node where bob is')
-  t.equal(await bob.login(one.server), 'success')
-  await until(() => bob.messages().length === 2, 'both follow the login')
-  t.strictSame(bob.texts({ alice: alice.signer.publicKey }), ['alice: before', 'alice: after'])
-})
+t.test(
+  'a restarted node keeps its names, mailboxes and key, but not its reply routes',
+  async (t) => {
+    const one = await town(t)
+    const [alice, bob] = [await one.user('alice'), await one.user('bob')]
+    const key = signerOf(alice.heard)
+    await bob.stop()
+    await alice.ask(one.server, alice.sending('bob', bob.signer.publicKey, 'before'))
+    await bob.start()
+    await one.restart()
+    t.equal(one.waiting, 1)
+    const heard = alice.heard.length
+    t.equal(
+      await alice.ask(one.server, alice.sending('bob', bob.signer.publicKey, 'after')),
+      'success',
+      'who wrote it is told by the signature, without a login',
+    )
+    t.strictSame(await alice.query(one.server, 'bob'), bob.signer.publicKey)
+    t.strictSame(signerOf(alice.heard.slice(heard)), key)
+    t.strictSame(bob.messages(), [], 'nobody has told this node where bob is')
+    t.equal(await bob.login(one.server), 'success')
+    await until(() => bob.messages().length === 2, 'both follow the login')
+    t.strictSame(bob.texts({ alice: alice.signer.publicKey }), ['alice: before', 'alice: after'])
+  },
+)
 
 t.test('a node that stops while pushing a message does not lose it', async (t) => {
   const network = createMemoryNetwork({ waitMsMax: 60_000 })
@@ -302,26 +307,29 @@ t.test('a native user and a nymCHAT user exchange messages', async (t) => {
   t.strictSame(said, { kind: 'chat', text: 'hello native' })
 })
 
-t.test('a forged envelope in a mailbox is not delivered and does not block other messages', async (t) => {
-  const one = await town(t)
-  const [alice, bob, mallory] = [
-    await one.user('alice'),
-    await one.user('bob'),
-    await one.user('mallory'),
-  ]
-  await bob.stop()
-  const content = contentText({ sender: 'alice', recipient: 'bob', body: 'forged' })
-  const forged = encodeStoredMessage(content, signText(mallory.signer, content))
-  const random = (length: number) => new Uint8Array(randomBytes(length))
-  const letter = { recipient: 'bob', envelope: forged, receiptHash: random(32) }
-  const caller = new Caller(one.node, one.clock)
-  expectKind(await caller.ask({ kind: 'send', messageId: random(16), ...letter }), 'send')
-  await alice.ask(one.server, alice.sending('bob', bob.signer.publicKey, 'genuine'))
-  await bob.start()
-  t.equal(await bob.login(one.server), 'success')
-  await until(() => bob.messages().length === 1, 'the genuine one comes')
-  t.strictSame(bob.texts({ alice: alice.signer.publicKey }), ['alice: genuine'])
-})
+t.test(
+  'a forged envelope in a mailbox is not delivered and does not block other messages',
+  async (t) => {
+    const one = await town(t)
+    const [alice, bob, mallory] = [
+      await one.user('alice'),
+      await one.user('bob'),
+      await one.user('mallory'),
+    ]
+    await bob.stop()
+    const content = contentText({ sender: 'alice', recipient: 'bob', body: 'forged' })
+    const forged = encodeStoredMessage(content, signText(mallory.signer, content))
+    const random = (length: number) => new Uint8Array(randomBytes(length))
+    const letter = { recipient: 'bob', envelope: forged, receiptHash: random(32) }
+    const caller = new Caller(one.node, one.clock)
+    expectKind(await caller.ask({ kind: 'send', messageId: random(16), ...letter }), 'send')
+    await alice.ask(one.server, alice.sending('bob', bob.signer.publicKey, 'genuine'))
+    await bob.start()
+    t.equal(await bob.login(one.server), 'success')
+    await until(() => bob.messages().length === 1, 'the genuine one comes')
+    t.strictSame(bob.texts({ alice: alice.signer.publicKey }), ['alice: genuine'])
+  },
+)
 
 t.test('drops a flood from one sender without affecting others', async (t) => {
   const { nodeRequestBurst, requestBurst } = defaultSettings

@@ -1,10 +1,10 @@
 /** Tests nymCHAT clients at several nodes of one federation: shared names, relayed messages and offline home nodes. */
 import t from 'tap'
-import type { RunningNode } from '../../node/compose.js'
+import type { RunningNode } from '../../node/start-node.js'
 import { until } from '../support/until.js'
 import type { CleanUp } from './support/directory.js'
+import { foundTestNodeCluster } from './support/nodes-in-process.js'
 import { NymchatUser } from './support/nymchat-user.js'
-import { foundTestNodeCluster } from './support/several.js'
 
 async function threeTowns(t: CleanUp) {
   const several = foundTestNodeCluster(t, 3)
@@ -35,36 +35,39 @@ async function threeTowns(t: CleanUp) {
   }
 }
 
-t.test('users of two nodes exchange messages, even while a user or a node is offline', async (t) => {
-  const { at, user, network, stop, restart } = await threeTowns(t)
-  const [alice, bob] = [await user('alice', 0), await user('bob', 1)]
-  const keys = { alice: alice.signer.publicKey, bob: bob.signer.publicKey }
-  const server = () => at(0).address
-  t.strictSame(await alice.query(server(), 'bob'), keys.bob, 'what one node certified, both know')
-  t.strictSame(await bob.query(at(1).address, 'alice'), keys.alice)
-  const second = await NymchatUser.open(t, network, 'bob')
-  t.equal(await second.register(server()), 'error: username already in use')
+t.test(
+  'users of two nodes exchange messages, even while a user or a node is offline',
+  async (t) => {
+    const { at, user, network, stop, restart } = await threeTowns(t)
+    const [alice, bob] = [await user('alice', 0), await user('bob', 1)]
+    const keys = { alice: alice.signer.publicKey, bob: bob.signer.publicKey }
+    const server = () => at(0).address
+    t.strictSame(await alice.query(server(), 'bob'), keys.bob, 'what one node certified, both know')
+    t.strictSame(await bob.query(at(1).address, 'alice'), keys.alice)
+    const second = await NymchatUser.open(t, network, 'bob')
+    t.equal(await second.register(server()), 'error: username already in use')
 
-  t.equal(await alice.ask(server(), alice.sending('bob', keys.bob, 'over there')), 'success')
-  await until(() => bob.messages().length === 1, 'the relay brings it, and it is pushed')
-  t.equal(await bob.ask(at(1).address, bob.sending('alice', keys.alice, 'and back')), 'success')
-  await until(() => alice.messages().length === 1, 'so does the answer')
-  t.strictSame(alice.texts(keys), ['bob: and back'])
+    t.equal(await alice.ask(server(), alice.sending('bob', keys.bob, 'over there')), 'success')
+    await until(() => bob.messages().length === 1, 'the relay brings it, and it is pushed')
+    t.equal(await bob.ask(at(1).address, bob.sending('alice', keys.alice, 'and back')), 'success')
+    await until(() => alice.messages().length === 1, 'so does the answer')
+    t.strictSame(alice.texts(keys), ['bob: and back'])
 
-  await bob.stop()
-  await stop(1)
-  for (const text of ['two', 'three']) {
-    t.equal(await alice.ask(server(), alice.sending('bob', keys.bob, text)), 'success')
-  }
-  t.equal(at(0).status().messages.outbox.queued, 2, 'his home is down: they wait on the way')
-  await restart(1)
-  await until(() => at(0).status().messages.outbox.queued === 0, 'they are brought')
-  await bob.start()
-  t.equal(await bob.login(at(1).address), 'success')
-  await until(() => bob.messages().length === 3, 'everything that he has not confirmed')
-  // Relaying between nodes does not guarantee order.
-  t.strictSame(bob.texts(keys).sort(), ['alice: over there', 'alice: three', 'alice: two'])
-})
+    await bob.stop()
+    await stop(1)
+    for (const text of ['two', 'three']) {
+      t.equal(await alice.ask(server(), alice.sending('bob', keys.bob, text)), 'success')
+    }
+    t.equal(at(0).status().messages.outbox.queued, 2, 'his home is down: they wait on the way')
+    await restart(1)
+    await until(() => at(0).status().messages.outbox.queued === 0, 'they are brought')
+    await bob.start()
+    t.equal(await bob.login(at(1).address), 'success')
+    await until(() => bob.messages().length === 3, 'everything that he has not confirmed')
+    // Relaying between nodes does not guarantee order.
+    t.strictSame(bob.texts(keys).sort(), ['alice: over there', 'alice: three', 'alice: two'])
+  },
+)
 
 t.test('a user can log in at a node other than their home node', async (t) => {
   const { at, user } = await threeTowns(t)

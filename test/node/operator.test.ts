@@ -2,13 +2,13 @@ import { createConnection, createServer } from 'node:net'
 import { join } from 'node:path'
 import t from 'tap'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
-import { startNode } from '../../node/compose.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import { verifySnapshot } from '../../node/names/snapshot.js'
 import { askOperator, askOperatorJson } from '../../node/operator/client.js'
 import { listenPrivately } from '../../node/operator/private-socket.js'
+import { startNode } from '../../node/start-node.js'
 import { matches } from '../support/matches.js'
 import { temporaryDirectory } from './support/directory.js'
 import {
@@ -100,16 +100,19 @@ t.test('a node that is still connecting reports its status and exports its names
   matches(t, await askOperatorJson(operatorSocket, 'invite'), { invite: node.invite })
 })
 
-t.test('distinguishes a node that is too busy to answer from one that is not running', async (t) => {
-  const path = join(temporaryDirectory(t), 'operator.sock')
-  const server = createServer((socket) => t.teardown(() => socket.destroy()))
-  await listenPrivately(server, path)
-  t.teardown(() => server.close())
-  await t.rejects(askOperatorJson(path, 'health', {}, undefined, 1_000), {
-    name: 'BusyNodeError',
-    message: 'The node is running, but has not answered for 1 s.',
-  })
-})
+t.test(
+  'distinguishes a node that is too busy to answer from one that is not running',
+  async (t) => {
+    const path = join(temporaryDirectory(t), 'operator.sock')
+    const server = createServer((socket) => t.teardown(() => socket.destroy()))
+    await listenPrivately(server, path)
+    t.teardown(() => server.close())
+    await t.rejects(askOperatorJson(path, 'health', {}, undefined, 1_000), {
+      name: 'BusyNodeError',
+      message: 'The node is running, but has not answered for 1 s.',
+    })
+  },
+)
 
 t.test('returns undefined if no node is running', async (t) => {
   const directory = temporaryDirectory(t)

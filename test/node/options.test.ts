@@ -45,7 +45,8 @@ t.test('keys of older versions open with their original passphrase file', async 
     const chosen = parseCliOptions({ data, 'passphrase-file': file }, {})
     const opened = openKeyFile(join(data, 'node.key'), 'node key', readExistingPassphrase(chosen))
     t.strictSame(opened.publicKey, publicKey)
-    if (i < 3) t.equal(Buffer.from(readPassphrase(chosen) ?? []).toString(), 'horse', 'for new keys')
+    if (i < 3)
+      t.equal(Buffer.from(readPassphrase(chosen) ?? []).toString(), 'horse', 'for new keys')
     else t.throws(() => readPassphrase(chosen), { name: 'UsageError', message: /Latin-1/ })
   }
 })

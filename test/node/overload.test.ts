@@ -1,9 +1,9 @@
 /** Tests a node that receives more requests than its transport can answer. */
 import { randomBytes } from 'node:crypto'
 import t from 'tap'
-import type { Frame } from '../../client/mixnet/carrier.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
-import { ResponseBacklog } from '../../node/mixnet/answer-queue.js'
+import type { Frame } from '../../client/mixnet/transport.js'
+import { ResponseBacklog } from '../../node/mixnet/response-backlog.js'
 import { encodeRequest } from '../../proto/requests/requests.js'
 import { createVirtualTime } from '../../tools/simulator/virtual-time.js'
 import { matches } from '../support/matches.js'

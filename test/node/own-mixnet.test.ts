@@ -7,15 +7,15 @@ import type { AddressInfo } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
 import { base58 } from '@scure/base'
 import t from 'tap'
-import type { RunningNode } from '../../node/compose.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { readHostInformation } from '../../node/nym-api/nym-node.js'
+import type { MixnetAnswer } from '../../node/nym-api/mixnet-command.js'
+import { readHostInformation } from '../../node/nym-api/nym-node-client.js'
 import { type KnownNymNode, NymNodeLists } from '../../node/nym-api/nym-node-lists.js'
-import { isHealthy, NymNodeMonitor } from '../../node/nym-api/nym-node-watch.js'
-import type { MixnetAnswer } from '../../node/nym-api/operator-answers.js'
-import { epochOrigin, type MixnetNode, buildTopology } from '../../node/nym-api/own-mixnet.js'
+import { isHealthy, NymNodeMonitor } from '../../node/nym-api/nym-node-monitor.js'
+import { buildTopology, epochOrigin, type MixnetNode } from '../../node/nym-api/topology.js'
 import { askOperatorJson } from '../../node/operator/client.js'
+import type { RunningNode } from '../../node/start-node.js'
 import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
 import {
   decodeNymNodeList,
@@ -30,7 +30,7 @@ import { generateSigningKeyPair, signBytes } from '../../tools/localnet/protocol
 import { labelBytes, testFederation } from '../support/federation.js'
 import { matches } from '../support/matches.js'
 import type { CleanUp } from './support/directory.js'
-import { foundTestNodeCluster } from './support/several.js'
+import { foundTestNodeCluster } from './support/nodes-in-process.js'
 
 const four = testFederation(4)
 const [{ manifest }] = four.chain
@@ -343,55 +343,64 @@ async function documentsOf({ nymApi }: RunningNode): Promise<string> {
   return (await Promise.all(texts)).join('\n').replaceAll(/"refreshed_at":"[^"]+"/g, '')
 }
 
-t.test('all members serve the same documents for a nym-node that one of them added, even after restarts', async (t) => {
-  const several = foundTestNodeCluster(t, 4)
-  const nymApi = { host: '127.0.0.1', port: 0 }
-  const start = async (directory: string) => askedNode(await several.start(directory, { nymApi }))
-  const nodes = await Promise.all(several.directories.map(start))
-  const [first, second, third] = nodes
-  if (first === undefined || second === undefined || third === undefined)
-    throw new RangeError('four')
-  const net = await startLocalnet({ nymApi: nodes.map(({ node }) => `${node.nymApi}`) })
-  t.teardown(() => net.close())
-  const [mix = '', ...others] = net.nymNodes
+t.test(
+  'all members serve the same documents for a nym-node that one of them added, even after restarts',
+  async (t) => {
+    const several = foundTestNodeCluster(t, 4)
+    const nymApi = { host: '127.0.0.1', port: 0 }
+    const start = async (directory: string) => askedNode(await several.start(directory, { nymApi }))
+    const nodes = await Promise.all(several.directories.map(start))
+    const [first, second, third] = nodes
+    if (first === undefined || second === undefined || third === undefined)
+      throw new RangeError('four')
+    const net = await startLocalnet({ nymApi: nodes.map(({ node }) => `${node.nymApi}`) })
+    t.teardown(() => net.close())
+    const [mix = '', ...others] = net.nymNodes
 
-  matches(t, await first.mixnet('list'), {
-    nodes: [],
-    notes: [/it needs 3 mix nodes and a gateway/],
-  })
-  const told = await untilAnswered(() => first.mixnet('add', mix, ...others.slice(0, 4)))
-  t.equal(told.nodes.length, 5)
-  await second.mixnet('add', ...others.slice(4))
-  const agree = async (count: number) => {
-    for (;;) {
-      const all = await Promise.all(nodes.map(({ node }) => documentsOf(node)))
-      const listed = all[0]?.match(/"basic":/g)?.length
-      if (new Set(all).size === 1 && listed === count) return all[0] ?? ''
-      await pause(50)
+    matches(t, await first.mixnet('list'), {
+      nodes: [],
+      notes: [/it needs 3 mix nodes and a gateway/],
+    })
+    const told = await untilAnswered(() => first.mixnet('add', mix, ...others.slice(0, 4)))
+    t.equal(told.nodes.length, 5)
+    await second.mixnet('add', ...others.slice(4))
+    const agree = async (count: number) => {
+      for (;;) {
+        const all = await Promise.all(nodes.map(({ node }) => documentsOf(node)))
+        const listed = all[0]?.match(/"basic":/g)?.length
+        if (new Set(all).size === 1 && listed === count) return all[0] ?? ''
+        await pause(50)
+      }
     }
-  }
-  const documents = await agree(8)
-  matches(t, await second.mixnet('list'), { notes: [] })
-  t.match(
-    documents,
-    /rewarded-set 200 .*"layer1":\[\d+,\d+\],"layer2":\[\d+,\d+\],"layer3":\[\d+,\d+\]/,
-  )
-  t.match(documents, /refresh-described 200 null/)
+    const documents = await agree(8)
+    matches(t, await second.mixnet('list'), { notes: [] })
+    t.match(
+      documents,
+      /rewarded-set 200 .*"layer1":\[\d+,\d+\],"layer2":\[\d+,\d+\],"layer3":\[\d+,\d+\]/,
+    )
+    t.match(documents, /refresh-described 200 null/)
 
-  await t.rejects(
-    third.mixnet('remove', mix),
-    /was added by [0-9a-f]{8}\. Only that member can remove it/,
-  )
-  await t.rejects(third.mixnet('remove', 'nobody:1'), /The mixnet has no node nobody:1/)
-  await t.rejects(third.mixnet('add', 'http://'), /host and port of the nym-node's HTTP interface/)
-  await t.rejects(third.mixnet('add', '127.0.0.1:1'), /Cannot reach a nym-node at 127\.0\.0\.1:1: /)
-  t.equal((await first.mixnet('remove', mix)).nodes.length, 7)
-  await agree(7)
+    await t.rejects(
+      third.mixnet('remove', mix),
+      /was added by [0-9a-f]{8}\. Only that member can remove it/,
+    )
+    await t.rejects(third.mixnet('remove', 'nobody:1'), /The mixnet has no node nobody:1/)
+    await t.rejects(
+      third.mixnet('add', 'http://'),
+      /host and port of the nym-node's HTTP interface/,
+    )
+    await t.rejects(
+      third.mixnet('add', '127.0.0.1:1'),
+      /Cannot reach a nym-node at 127\.0\.0\.1:1: /,
+    )
+    t.equal((await first.mixnet('remove', mix)).nodes.length, 7)
+    await agree(7)
 
-  await third.node.close()
-  nodes[2] = await start(third.node.paths.directory)
-  await agree(7)
-})
+    await third.node.close()
+    nodes[2] = await start(third.node.paths.directory)
+    await agree(7)
+  },
+)
 
 t.test('the responses of a hostile nym-node do no harm', async (t) => {
   const signing = generateSigningKeyPair()
@@ -490,12 +499,15 @@ t.test('refuses to add a server that is not a nym-node', async (t) => {
   })
 })
 
-t.test('refuses to add a nym-node by a loopback address that other members cannot reach', async (t) => {
-  const several = foundTestNodeCluster(t, 1)
-  const node = askedNode(await several.start(several.directories[0] ?? ''))
-  await t.rejects(
-    node.mixnet('add', '127.0.0.1:80'),
-    /Other members cannot reach a node at 127\.0\.0\.1:80/,
-  )
-  matches(t, await node.mixnet('list'), { nodes: [], notes: [/--serve-nym-api/] })
-})
+t.test(
+  'refuses to add a nym-node by a loopback address that other members cannot reach',
+  async (t) => {
+    const several = foundTestNodeCluster(t, 1)
+    const node = askedNode(await several.start(several.directories[0] ?? ''))
+    await t.rejects(
+      node.mixnet('add', '127.0.0.1:80'),
+      /Other members cannot reach a node at 127\.0\.0\.1:80/,
+    )
+    matches(t, await node.mixnet('list'), { nodes: [], notes: [/--serve-nym-api/] })
+  },
+)

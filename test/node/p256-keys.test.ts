@@ -8,13 +8,16 @@ import { nodeP256Signer, nodeSignatures, preloadP256Keys } from '../../node/keys
 import { asciiBytes } from '../../proto/basics/bytes.js'
 import { p256Cases } from '../proto/signature-cases.js'
 
-t.test('preloaded keys give the same verdict for every edge case of a key or signature', async (t) => {
-  const cases = p256Cases()
-  await preloadP256Keys(cases.map(({ publicKey }) => publicKey))
-  for (const { name, publicKey, message, signature, valid } of cases) {
-    t.equal(nodeSignatures.verifyP256(publicKey, message, signature), valid, name)
-  }
-})
+t.test(
+  'preloaded keys give the same verdict for every edge case of a key or signature',
+  async (t) => {
+    const cases = p256Cases()
+    await preloadP256Keys(cases.map(({ publicKey }) => publicKey))
+    for (const { name, publicKey, message, signature, valid } of cases) {
+      t.equal(nodeSignatures.verifyP256(publicKey, message, signature), valid, name)
+    }
+  },
+)
 
 t.test('skips invalid keys and preloads the others', async (t) => {
   const signers = [1, 2, 3].map((byte) => nodeP256Signer(new Uint8Array(32).fill(byte)))

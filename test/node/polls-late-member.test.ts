@@ -2,7 +2,7 @@
 import t, { type Test } from 'tap'
 import { nodeEd25519Signer } from '../../node/keys/signatures.js'
 import { excludePollsBeforeRestore } from '../../node/polls/database.js'
-import { PollKeys } from '../../node/polls/own-keys.js'
+import { PollKeys } from '../../node/polls/poll-keys.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { dayMs, dayOf } from '../../proto/basics/days.js'
 import { combineAnswers } from '../../proto/polls/blind-signatures.js'
@@ -11,8 +11,8 @@ import { labelBytes } from '../support/federation.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import { Caller, expectKind, newOwner, refusal } from './support/node.js'
+import { foundTestNodeCluster } from './support/nodes-in-process.js'
 import { openPoll, signedHead, Voter } from './support/polls.js'
-import { foundTestNodeCluster } from './support/several.js'
 
 /** Starts four members and a poll that the last one does not know. */
 async function pollOfThree(t: Test) {
@@ -60,21 +60,27 @@ t.test('a late member acknowledges tickets, and helps to sign for an absent memb
   t.equal(combineAnswers([...shares, new Uint8Array(96)]), undefined)
 })
 
-t.test('a late member gives a name no second ticket, either directly or through a key share', async (t) => {
-  const { file, keep, second, third, late, voter } = await pollOfThree(t)
-  expectKind(await keep(file), 'keep-poll')
-  const notes = await Promise.all([second, third, late].map((one, i) => voter.note(i + 1, one)))
-  const again = new Voter(file, voter.person)
-  matches(t, refusal(await again.draw(late)), { code: 'has-ballot' })
-  matches(t, refusal(await again.sign(late, notes, 0)), { code: 'bad-signature' })
-})
+t.test(
+  'a late member gives a name no second ticket, either directly or through a key share',
+  async (t) => {
+    const { file, keep, second, third, late, voter } = await pollOfThree(t)
+    expectKind(await keep(file), 'keep-poll')
+    const notes = await Promise.all([second, third, late].map((one, i) => voter.note(i + 1, one)))
+    const again = new Voter(file, voter.person)
+    matches(t, refusal(await again.draw(late)), { code: 'has-ballot' })
+    matches(t, refusal(await again.sign(late, notes, 0)), { code: 'bad-signature' })
+  },
+)
 
-t.test('a restored member does not join late, because it may already have acknowledged tickets', async (t) => {
-  const { started, file, keep, late, voter } = await pollOfThree(t)
-  for (const { paths } of started) excludePollsBeforeRestore(paths.polls, dayOf(Date.now()))
-  matches(t, refusal(await keep(file)), { sentence: /restored from a backup/ })
-  matches(t, refusal(await voter.draw(late)), { code: 'no-ballot' })
-})
+t.test(
+  'a restored member does not join late, because it may already have acknowledged tickets',
+  async (t) => {
+    const { started, file, keep, late, voter } = await pollOfThree(t)
+    for (const { paths } of started) excludePollsBeforeRestore(paths.polls, dayOf(Date.now()))
+    matches(t, refusal(await keep(file)), { sentence: /restored from a backup/ })
+    matches(t, refusal(await voter.draw(late)), { code: 'no-ballot' })
+  },
+)
 
 t.test('a late member joins a poll for as long as it can be counted', async (t) => {
   const { time, file, keep, late } = await pollOfThree(t)

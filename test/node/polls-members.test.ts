@@ -13,61 +13,64 @@ import { testBallot, testPoll } from '../support/polls.js'
 import { until } from '../support/until.js'
 import { temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, refusal, startTestNode, testClock } from './support/node.js'
+import { foundTestNodeCluster } from './support/nodes-in-process.js'
 import { keysOfNode, openPoll, signedHead, Voter } from './support/polls.js'
-import { foundTestNodeCluster } from './support/several.js'
 
-t.test('a member that leaves during a poll issues tickets and accepts ballots until its end', async (t) => {
-  const several = foundTestNodeCluster(t, 4)
-  const started = await Promise.all(several.directories.map((one) => several.start(one)))
-  const { members, quorum } = several.founded.genesis.manifest
-  const nodes = members.map(({ nodeKey }) => {
-    const node = started.find((one) => equalBytes(one.nodeKey, nodeKey))
-    if (node === undefined) throw new Error('each member runs')
-    return node
-  })
-  const [first, second, third, fourth] = nodes
-  if (!first || !second || !third || !fourth) throw new RangeError('four nodes')
-  await until(() => nodes.every((node) => node.status().voting === true), 'all vote')
-  const callers = nodes.map((node) => new Caller(node, Date.now))
-  const [caller, , , gone] = callers
-  if (!caller || !gone) throw new RangeError('four callers')
-  const people = new Map(['olga', 'ann'].map((name) => [name, { name, device: newOwner() }]))
-  for (const { name, device } of people.values()) {
-    matches(t, await caller.claim(name, device), { outcome: 'certified' })
-  }
-  await until(() => nodes.every((node) => node.status().names === 2), 'all know the names')
-  const [olga, ann] = [people.get('olga'), people.get('ann')]
-  if (!olga || !ann) throw new RangeError('two people')
-  const signed = signedHead(first, olga, Date.now())
-  const file = await openPoll(callers, signed)
+t.test(
+  'a member that leaves during a poll issues tickets and accepts ballots until its end',
+  async (t) => {
+    const several = foundTestNodeCluster(t, 4)
+    const started = await Promise.all(several.directories.map((one) => several.start(one)))
+    const { members, quorum } = several.founded.genesis.manifest
+    const nodes = members.map(({ nodeKey }) => {
+      const node = started.find((one) => equalBytes(one.nodeKey, nodeKey))
+      if (node === undefined) throw new Error('each member runs')
+      return node
+    })
+    const [first, second, third, fourth] = nodes
+    if (!first || !second || !third || !fourth) throw new RangeError('four nodes')
+    await until(() => nodes.every((node) => node.status().voting === true), 'all vote')
+    const callers = nodes.map((node) => new Caller(node, Date.now))
+    const [caller, , , gone] = callers
+    if (!caller || !gone) throw new RangeError('four callers')
+    const people = new Map(['olga', 'ann'].map((name) => [name, { name, device: newOwner() }]))
+    for (const { name, device } of people.values()) {
+      matches(t, await caller.claim(name, device), { outcome: 'certified' })
+    }
+    await until(() => nodes.every((node) => node.status().names === 2), 'all know the names')
+    const [olga, ann] = [people.get('olga'), people.get('ann')]
+    if (!olga || !ann) throw new RangeError('two people')
+    const signed = signedHead(first, olga, Date.now())
+    const file = await openPoll(callers, signed)
 
-  const heard = () => first.status().peers.every(({ state }) => state !== null)
-  await until(heard, 'all are heard')
-  const nodeKeys = [bytesToHex(fourth.nodeKey)]
-  let proposed = await askOperatorJson(first.paths.operatorSocket, 'propose', {
-    change: 'remove',
-    nodeKeys,
-  })
-  for (const { paths } of [second, third]) {
-    const { proposal } = proposed ?? {}
-    proposed = await askOperatorJson(paths.operatorSocket, 'approve', { proposal })
-  }
-  const isNext = () => nodes.every(({ status }) => status().epoch === 1 && status().settled)
-  await until(isNext, 'epoch 1')
-  t.equal(fourth.status().role, 'mirror')
+    const heard = () => first.status().peers.every(({ state }) => state !== null)
+    await until(heard, 'all are heard')
+    const nodeKeys = [bytesToHex(fourth.nodeKey)]
+    let proposed = await askOperatorJson(first.paths.operatorSocket, 'propose', {
+      change: 'remove',
+      nodeKeys,
+    })
+    for (const { paths } of [second, third]) {
+      const { proposal } = proposed ?? {}
+      proposed = await askOperatorJson(paths.operatorSocket, 'approve', { proposal })
+    }
+    const isNext = () => nodes.every(({ status }) => status().epoch === 1 && status().settled)
+    await until(isNext, 'epoch 1')
+    t.equal(fourth.status().role, 'mirror')
 
-  const voter = new Voter(file, ann)
-  const signers = new Map([1, 2, 3].map((i) => [i, callers[i] ?? gone]))
-  const ballot = voter.vote(await voter.ticket(signers), 1)
-  t.ok(isValidBallot(file, ballot, quorum, portableSignatures), 'three of the four have signed')
-  for (const one of callers) {
-    expectKind(await one.ask({ kind: 'cast-ballot', fileHash: file.hash, ballot }), 'cast-ballot')
-  }
-  t.strictSame(await keysOfNode(gone, signed), file.members[3]?.keys)
-  const next = { kind: 'open-poll', ...signedHead(first, olga, Date.now()), day: 0 } as const
-  matches(t, refusal(await gone.ask(next)), { code: 'no-ballot', sentence: /not a member/ })
-  expectKind(await caller.ask(next), 'open-poll')
-})
+    const voter = new Voter(file, ann)
+    const signers = new Map([1, 2, 3].map((i) => [i, callers[i] ?? gone]))
+    const ballot = voter.vote(await voter.ticket(signers), 1)
+    t.ok(isValidBallot(file, ballot, quorum, portableSignatures), 'three of the four have signed')
+    for (const one of callers) {
+      expectKind(await one.ask({ kind: 'cast-ballot', fileHash: file.hash, ballot }), 'cast-ballot')
+    }
+    t.strictSame(await keysOfNode(gone, signed), file.members[3]?.keys)
+    const next = { kind: 'open-poll', ...signedHead(first, olga, Date.now()), day: 0 } as const
+    matches(t, refusal(await gone.ask(next)), { code: 'no-ballot', sentence: /not a member/ })
+    expectKind(await caller.ask(next), 'open-poll')
+  },
+)
 
 t.test(
   'a restored node keeps its polls, and joins no other poll that may already have begun',

@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs'
 import t, { type Test } from 'tap'
-import { type RunningNode, startNode } from '../../node/compose.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { excludePollsBeforeRestore } from '../../node/polls/database.js'
+import { type RunningNode, startNode } from '../../node/start-node.js'
 import { bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
 import { dayOf, formatDay } from '../../proto/basics/days.js'
 import { signRegistration } from '../../proto/names/registration.js'
@@ -316,40 +316,43 @@ t.test('refuses the third of three concurrent polls by one name', async (t) => {
   matches(t, node.status().polls, { open: 2 })
 })
 
-t.test('two different choices with one ticket cancel each other, and a third is refused', async (t) => {
-  const place = await oneNode(t)
-  const { caller, clock, node } = place
-  const file = await pollAt(place, { choices: ['one', 'two', 'three'] })
-  const fileHash = file.hash
-  const voter = new Voter(file, await named(place, 'ann'))
-  const ticket = await voter.ticket(new Map([[0, caller]]))
-  const cast = (choice: number, changes = {}) => {
-    const ballot = { ...voter.vote(ticket, choice), ...changes }
-    return caller.ask({ kind: 'cast-ballot', fileHash, ballot })
-  }
-  const stolen = { ...ticket, signature: ticket.signature.with(90, 1) }
-  matches(t, refusal(await cast(0, { ticket: stolen })), { code: 'bad-signature' })
-  matches(t, refusal(await cast(0, { choice: 1 })), { code: 'bad-signature' })
-  matches(t, refusal(await cast(3)), { code: 'bad-signature' })
-  expectKind(await cast(0), 'cast-ballot')
-  expectKind(await cast(1), 'cast-ballot')
-  matches(t, refusal(await cast(2)), { sentence: /does not count/ })
-  matches(t, node.status().polls, { ballots: 2 })
+t.test(
+  'two different choices with one ticket cancel each other, and a third is refused',
+  async (t) => {
+    const place = await oneNode(t)
+    const { caller, clock, node } = place
+    const file = await pollAt(place, { choices: ['one', 'two', 'three'] })
+    const fileHash = file.hash
+    const voter = new Voter(file, await named(place, 'ann'))
+    const ticket = await voter.ticket(new Map([[0, caller]]))
+    const cast = (choice: number, changes = {}) => {
+      const ballot = { ...voter.vote(ticket, choice), ...changes }
+      return caller.ask({ kind: 'cast-ballot', fileHash, ballot })
+    }
+    const stolen = { ...ticket, signature: ticket.signature.with(90, 1) }
+    matches(t, refusal(await cast(0, { ticket: stolen })), { code: 'bad-signature' })
+    matches(t, refusal(await cast(0, { choice: 1 })), { code: 'bad-signature' })
+    matches(t, refusal(await cast(3)), { code: 'bad-signature' })
+    expectKind(await cast(0), 'cast-ballot')
+    expectKind(await cast(1), 'cast-ballot')
+    matches(t, refusal(await cast(2)), { sentence: /does not count/ })
+    matches(t, node.status().polls, { ballots: 2 })
 
-  clock.advance(7 * dayMs)
-  matches(t, refusal(await cast(2)), { code: 'poll-over' })
-  expectKind(await cast(0), 'cast-ballot')
-  const late = new Voter(file, await named(place, 'late'))
-  matches(t, refusal(await late.draw(caller)), { sentence: /This poll is over/ })
-  await readAll(place, file, 9)
-  clock.advance(-7 * dayMs)
-  matches(
-    t,
-    refusal(await cast(2)),
-    { sentence: /over/ },
-    'what was signed stays, whatever the clock',
-  )
-})
+    clock.advance(7 * dayMs)
+    matches(t, refusal(await cast(2)), { code: 'poll-over' })
+    expectKind(await cast(0), 'cast-ballot')
+    const late = new Voter(file, await named(place, 'late'))
+    matches(t, refusal(await late.draw(caller)), { sentence: /This poll is over/ })
+    await readAll(place, file, 9)
+    clock.advance(-7 * dayMs)
+    matches(
+      t,
+      refusal(await cast(2)),
+      { sentence: /over/ },
+      'what was signed stays, whatever the clock',
+    )
+  },
+)
 
 t.test('a pass has a key for each day', async (t) => {
   const place = await oneNode(t)
@@ -371,37 +374,43 @@ t.test('a pass has a key for each day', async (t) => {
   matches(t, refusal(await caller.ask(body)), { sentence: /not counted/ })
 })
 
-t.test('the disk reveals neither who voted nor in which order, and old polls are deleted', async (t) => {
-  const place = await oneNode(t)
-  const { caller, clock, node } = place
-  const file = await pollAt(place)
-  const keys: Uint8Array[] = []
-  for (let i = 0; i < 8; i++) {
-    const voter = new Voter(file, await named(place, `voter-${i}`))
-    const ballot = voter.vote(await voter.ticket(new Map([[0, caller]])), 0)
-    await caller.ask({ kind: 'cast-ballot', fileHash: file.hash, ballot })
-    keys.push(ballotId(ballot))
-  }
-  const disk = () =>
-    concatBytes(...['', '-wal'].map((end) => readFileSync(`${node.paths.polls}${end}`)))
-  const sorted = keys.map(bytesToHex).sort()
-  const placesOf = () => {
-    const bytes = Buffer.from(disk())
-    return sorted.map((id) => bytes.indexOf(id, 0, 'hex'))
-  }
-  // SQLite fills a page from its end, so later rows have lower offsets.
-  await until(() => {
-    const places = placesOf()
-    return places.every((at, i) => at > 0 && (i === 0 || at < (places[i - 1] ?? 0)))
-  }, 'ballots lie in the order of their ids')
-  t.notMatch(Buffer.from(disk()).toString('latin1'), /voter-/)
+t.test(
+  'the disk reveals neither who voted nor in which order, and old polls are deleted',
+  async (t) => {
+    const place = await oneNode(t)
+    const { caller, clock, node } = place
+    const file = await pollAt(place)
+    const keys: Uint8Array[] = []
+    for (let i = 0; i < 8; i++) {
+      const voter = new Voter(file, await named(place, `voter-${i}`))
+      const ballot = voter.vote(await voter.ticket(new Map([[0, caller]])), 0)
+      await caller.ask({ kind: 'cast-ballot', fileHash: file.hash, ballot })
+      keys.push(ballotId(ballot))
+    }
+    const disk = () =>
+      concatBytes(...['', '-wal'].map((end) => readFileSync(`${node.paths.polls}${end}`)))
+    const sorted = keys.map(bytesToHex).sort()
+    const placesOf = () => {
+      const bytes = Buffer.from(disk())
+      return sorted.map((id) => bytes.indexOf(id, 0, 'hex'))
+    }
+    // SQLite fills a page from its end, so later rows have lower offsets.
+    await until(() => {
+      const places = placesOf()
+      return places.every((at, i) => at > 0 && (i === 0 || at < (places[i - 1] ?? 0)))
+    }, 'ballots lie in the order of their ids')
+    t.notMatch(Buffer.from(disk()).toString('latin1'), /voter-/)
 
-  clock.advance(66 * dayMs)
-  await readAll(place, file, 9)
-  matches(t, node.status().polls, { ballots: 8 }, 'for 60 days after the end')
-  clock.advance(2 * dayMs)
-  await until(() => node.status().polls?.ballots === 0, 'it is removed')
-  const gone = { kind: 'read-poll', fileHash: file.hash } as const
-  await until(() => Buffer.from(disk()).indexOf(file.head.id) === -1, 'the disk has nothing of it')
-  matches(t, refusal(await caller.ask(gone)), { code: 'no-ballot' })
-})
+    clock.advance(66 * dayMs)
+    await readAll(place, file, 9)
+    matches(t, node.status().polls, { ballots: 8 }, 'for 60 days after the end')
+    clock.advance(2 * dayMs)
+    await until(() => node.status().polls?.ballots === 0, 'it is removed')
+    const gone = { kind: 'read-poll', fileHash: file.hash } as const
+    await until(
+      () => Buffer.from(disk()).indexOf(file.head.id) === -1,
+      'the disk has nothing of it',
+    )
+    matches(t, refusal(await caller.ask(gone)), { code: 'no-ballot' })
+  },
+)

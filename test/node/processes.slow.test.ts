@@ -2,7 +2,7 @@
 
 import { join } from 'node:path'
 import t from 'tap'
-import { foundFederation } from '../../node/membership/found-federation.js'
+import { foundFederation } from '../../node/membership/found-locally.js'
 import { writeGenesisFile } from '../../node/membership/genesis-file.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import type { PeerStatus } from '../../node/status/peer-status.js'
@@ -10,8 +10,8 @@ import { freePorts } from '../../tools/cluster/free-ports.js'
 import { startLocalnet } from '../../tools/localnet/index.js'
 import { matches } from '../support/matches.js'
 import { temporaryDirectory } from './support/directory.js'
+import { freePolicy } from './support/nodes-in-process.js'
 import { runProgram, startProgram } from './support/program.js'
-import { freePolicy } from './support/several.js'
 
 async function untilStatus(
   directory: string,

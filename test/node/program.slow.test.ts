@@ -13,14 +13,17 @@ import { repositoryFile } from '../support/vectors.js'
 import { temporaryDirectory } from './support/directory.js'
 import { runInProcess, runProgram, startProgram } from './support/program.js'
 
-t.test("the installed program's shebang has the same V8 options as other ways of starting it", (t) => {
-  const main = new URL('../../node/main.js', import.meta.url)
-  for (const file of [main, repositoryFile('tools/bin/rookery-node.mjs')]) {
-    const program = readFileSync(file, 'utf8')
-    t.equal(program.split('\n')[0], ['#!/usr/bin/env -S node', ...v8Options].join(' '))
-  }
-  t.end()
-})
+t.test(
+  "the installed program's shebang has the same V8 options as other ways of starting it",
+  (t) => {
+    const main = new URL('../../node/main.js', import.meta.url)
+    for (const file of [main, repositoryFile('tools/bin/rookery-node.mjs')]) {
+      const program = readFileSync(file, 'utf8')
+      t.equal(program.split('\n')[0], ['#!/usr/bin/env -S node', ...v8Options].join(' '))
+    }
+    t.end()
+  },
+)
 
 t.test('invalid input exits with code 2 and an error message, and changes nothing', async (t) => {
   const directory = temporaryDirectory(t)
@@ -195,7 +198,10 @@ t.test('reports a data directory that is locked by a process that does not answe
     stdout: /running: false\ninUse: true\n/,
     stderr: /just starting or/,
   })
-  matches(t, await runInProcess(['health', '--data', data]), { code: 1, stdout: /just starting or/ })
+  matches(t, await runInProcess(['health', '--data', data]), {
+    code: 1,
+    stdout: /just starting or/,
+  })
   lock.release()
   const after = await runInProcess(['status', '--data', data, '--json'])
   t.notOk('inUse' in JSON.parse(after.stdout))

@@ -4,7 +4,7 @@ import { formatProposal } from '../../node/membership/proposal-file.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import { decodeManifest, encodeManifest } from '../../proto/members/manifest.js'
 import { testSigner } from '../support/federation.js'
-import { foundTestNodeCluster } from './support/several.js'
+import { foundTestNodeCluster } from './support/nodes-in-process.js'
 
 t.test('a node refuses a proposal that lists a wrong voting key for the node itself', async (t) => {
   const several = foundTestNodeCluster(t, 1)

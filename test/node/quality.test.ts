@@ -9,7 +9,7 @@ import {
   encodeQualityReport,
   type MeasuredNode,
   signQualityReport,
-} from '../../proto/members/quality.js'
+} from '../../proto/members/quality-report.js'
 import { decodeRequest, encodeResponse } from '../../proto/requests/requests.js'
 import { testFederation } from '../support/federation.js'
 import { matches } from '../support/matches.js'

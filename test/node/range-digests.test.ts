@@ -2,10 +2,10 @@ import Database from 'better-sqlite3'
 import t, { type Test } from 'tap'
 import { rangeSetOf } from '../../cluster/rules/range-set.js'
 import { hasTable, migrate } from '../../node/store/migrations.js'
-import { type RangeDigests, openRangeDigests } from '../../node/store/range-digests.js'
+import { openRangeDigests, type RangeDigests } from '../../node/store/range-digests.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import type { CertifiedSlot } from '../../proto/decisions/closing.js'
-import { pairWithPrefix, pairs } from '../cluster/certified-pairs.js'
+import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
+import { pairs, pairWithPrefix } from '../cluster/certified-pairs.js'
 
 /** The density of a store with 250 million names: 4,096 names per stored range, and a 64th of that per bucket. */
 const crowdOfRange = 4_096
@@ -52,47 +52,52 @@ function newDatabase(t: Test) {
   return { database, add }
 }
 
-t.test('adding a name reads only its bucket, however many names its stored range has', async (t) => {
-  const { database, add } = newDatabase(t)
-  const crowd = Array.from({ length: crowdOfRange + 30 }, (_, i) => pairWithPrefix('abcd', `${i}`))
-  let here = crowdOfRange
-  /**
-   * Adds names one at a time, as a node receives them.
-   * @returns The number of rows read for each.
-   */
-  const rowsOfFurther = ({ digests, rowsReadFor }: ReturnType<typeof counted>, count: number) =>
-    Array.from({ length: count }, () => {
-      add(digests, crowd.slice(here, here + 1))
-      here += 1
-      const rows = rowsReadFor(() => digests.summary(''))
-      const expected = rangeSetOf(crowd.slice(0, here))
-      for (const prefix of ['', 'abc', 'abcd', 'abcd0', 'abce']) {
-        t.strictSame(digests.summary(prefix), expected.summary(prefix), `'${prefix}' of ${here}`)
-      }
-      return rows
-    })
+t.test(
+  'adding a name reads only its bucket, however many names its stored range has',
+  async (t) => {
+    const { database, add } = newDatabase(t)
+    const crowd = Array.from({ length: crowdOfRange + 30 }, (_, i) =>
+      pairWithPrefix('abcd', `${i}`),
+    )
+    let here = crowdOfRange
+    /**
+     * Adds names one at a time, as a node receives them.
+     * @returns The number of rows read for each.
+     */
+    const rowsOfFurther = ({ digests, rowsReadFor }: ReturnType<typeof counted>, count: number) =>
+      Array.from({ length: count }, () => {
+        add(digests, crowd.slice(here, here + 1))
+        here += 1
+        const rows = rowsReadFor(() => digests.summary(''))
+        const expected = rangeSetOf(crowd.slice(0, here))
+        for (const prefix of ['', 'abc', 'abcd', 'abcd0', 'abce']) {
+          t.strictSame(digests.summary(prefix), expected.summary(prefix), `'${prefix}' of ${here}`)
+        }
+        return rows
+      })
 
-  const writer = counted(database)
-  // This many names force the digests to be written to disk.
-  const atFirst = writer.rowsReadFor(() => add(writer.digests, crowd.slice(0, crowdOfRange)))
-  t.equal(atFirst, crowdOfRange)
-  const each = rowsOfFurther(writer, 10)
-  t.ok(Math.max(...each) < 2 * crowdOfBucket, `${each.join(', ')} rows`)
+    const writer = counted(database)
+    // This many names force the digests to be written to disk.
+    const atFirst = writer.rowsReadFor(() => add(writer.digests, crowd.slice(0, crowdOfRange)))
+    t.equal(atFirst, crowdOfRange)
+    const each = rowsOfFurther(writer, 10)
+    t.ok(Math.max(...each) < 2 * crowdOfBucket, `${each.join(', ')} rows`)
 
-  // After a crash, only the digest of the whole range is known, so its buckets are read once.
-  const next = counted(database)
-  const [first = 0, ...later] = rowsOfFurther(next, 10)
-  t.equal(first, here - later.length)
-  t.ok(Math.max(...later) < 2 * crowdOfBucket, `${later.join(', ')} rows`)
+    // After a crash, only the digest of the whole range is known, so its buckets are read once.
+    const next = counted(database)
+    const [first = 0, ...later] = rowsOfFurther(next, 10)
+    t.equal(first, here - later.length)
+    t.ok(Math.max(...later) < 2 * crowdOfBucket, `${later.join(', ')} rows`)
 
-  // After a clean stop, startup reads no rows, and later additions cost no more than without the restart.
-  next.digests.leave()
-  const last = counted(database)
-  const atStart = last.rowsReadFor(() => last.digests.summary(''))
-  t.equal(atStart, 0)
-  const afterStop = rowsOfFurther(last, 10)
-  t.ok(Math.max(...afterStop) < 2 * crowdOfBucket, `${afterStop.join(', ')} rows`)
-})
+    // After a clean stop, startup reads no rows, and later additions cost no more than without the restart.
+    next.digests.leave()
+    const last = counted(database)
+    const atStart = last.rowsReadFor(() => last.digests.summary(''))
+    t.equal(atStart, 0)
+    const afterStop = rowsOfFurther(last, 10)
+    t.ok(Math.max(...afterStop) < 2 * crowdOfBucket, `${afterStop.join(', ')} rows`)
+  },
+)
 
 t.test(
   'digests stay correct after any sequence of stops and crashes, while buckets are split',
@@ -108,7 +113,9 @@ t.test(
         // Most ranges get names in some runs only.
         const prefixes = ['0000', 'ffff', `ab0${run % 3}`, `ab1${run % 4}`]
         const more = prefixes.flatMap((prefix) =>
-          Array.from({ length: 25 }, (_, i) => pairWithPrefix(prefix, `${prefix} ${run} ${step} ${i}`)),
+          Array.from({ length: 25 }, (_, i) =>
+            pairWithPrefix(prefix, `${prefix} ${run} ${step} ${i}`),
+          ),
         )
         // A single name leaves the other buckets of its range as they were loaded.
         more.push(pairWithPrefix(`cd0${step}`, `one ${run} ${step}`))

@@ -1,12 +1,12 @@
 /** Tests how a node detects and reports whether it is reachable over the mixnet. */
 import { randomBytes } from 'node:crypto'
 import t from 'tap'
-import type { TransportEvents, TransportState, Frame } from '../../client/mixnet/carrier.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
+import type { Frame, TransportEvents, TransportState } from '../../client/mixnet/transport.js'
 import { createLoggers } from '../../node/loggers.js'
-import { sanitizeReason } from '../../node/mixnet/carrier-reason.js'
 import { createLoopProbes } from '../../node/mixnet/loop-probes.js'
 import { Reachability } from '../../node/mixnet/reachability.js'
+import { sanitizeReason } from '../../node/mixnet/transport-reason.js'
 import { SimulatedClock } from '../messaging/simulated-clock.js'
 import { matches } from '../support/matches.js'
 

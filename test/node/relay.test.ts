@@ -88,26 +88,29 @@ t.test('refuses undeliverable messages with a specific code', async (t) => {
   t.strictSame(await world.take(early), { untilMs: testTimeMs + retentionMs }, 'by a clock ahead')
 })
 
-t.test('loses nothing while a home node is offline for an hour, even across a restart', async (t) => {
-  const world = openWorld(t)
-  world.register('alice', ['home'])
-  const messages = Array.from({ length: 50 }, (_, i) => relayed('alice', `during ${i}`))
-  for (const [i, message] of messages.entries()) {
-    await world.take(message)
-    if (i % 10 === 0) await world.advance(hourMs / 12)
-    if (i === 25) world.crash()
-  }
-  await world.advance(hourMs / 2)
-  t.equal(world.relay.counts().queued, 50)
-  world.connect('home')
-  const tookMs = await world.advanceUntil(isEmpty(world), hourMs)
-  t.ok(tookMs <= 1_000, `brought at once: ${tookMs} ms`)
-  t.strictSame(
-    world.node('home').brought.map(({ message }) => nameOf(message)),
-    messages.map(nameOf),
-    'each once, in the order in which they came',
-  )
-})
+t.test(
+  'loses nothing while a home node is offline for an hour, even across a restart',
+  async (t) => {
+    const world = openWorld(t)
+    world.register('alice', ['home'])
+    const messages = Array.from({ length: 50 }, (_, i) => relayed('alice', `during ${i}`))
+    for (const [i, message] of messages.entries()) {
+      await world.take(message)
+      if (i % 10 === 0) await world.advance(hourMs / 12)
+      if (i === 25) world.crash()
+    }
+    await world.advance(hourMs / 2)
+    t.equal(world.relay.counts().queued, 50)
+    world.connect('home')
+    const tookMs = await world.advanceUntil(isEmpty(world), hourMs)
+    t.ok(tookMs <= 1_000, `brought at once: ${tookMs} ms`)
+    t.strictSame(
+      world.node('home').brought.map(({ message }) => nameOf(message)),
+      messages.map(nameOf),
+      'each once, in the order in which they came',
+    )
+  },
+)
 
 t.test("uses the first home node that accepts the message, in the owner's order", async (t) => {
   const world = openWorld(t)
@@ -190,23 +193,26 @@ t.test('a refused message does not block those behind it', async (t) => {
   t.equal(home.has.size, 2)
 })
 
-t.test('drops a message whose id conflicts at the home node, without blocking others', async (t) => {
-  const world = openWorld(t)
-  world.register('alice', ['home'])
-  const home = world.node('home')
-  home.refusal = refusalOf('malformed')
-  for (let i = 0; i < 40; i++) await world.take(relayed('alice', `odd ${i}`))
-  world.connect('home')
-  const tookMs = await world.advanceUntil(isEmpty(world), hourMs)
-  t.ok(tookMs <= 1_000, `${tookMs} ms`)
-  t.equal(home.brought.length, 40, 'each once')
-  t.equal(stateOf(world, 'alice', 'odd 0'), 'expired')
-  matches(t, world.relay.counts(), { bytes: 0, delivered: 0, expired: 40 })
-  home.refusal = undefined
-  await world.take(relayed('alice', 'even'))
-  t.ok((await world.advanceUntil(isEmpty(world), hourMs)) <= 1_000)
-  t.equal(stateOf(world, 'alice', 'even'), 'stored')
-})
+t.test(
+  'drops a message whose id conflicts at the home node, without blocking others',
+  async (t) => {
+    const world = openWorld(t)
+    world.register('alice', ['home'])
+    const home = world.node('home')
+    home.refusal = refusalOf('malformed')
+    for (let i = 0; i < 40; i++) await world.take(relayed('alice', `odd ${i}`))
+    world.connect('home')
+    const tookMs = await world.advanceUntil(isEmpty(world), hourMs)
+    t.ok(tookMs <= 1_000, `${tookMs} ms`)
+    t.equal(home.brought.length, 40, 'each once')
+    t.equal(stateOf(world, 'alice', 'odd 0'), 'expired')
+    matches(t, world.relay.counts(), { bytes: 0, delivered: 0, expired: 40 })
+    home.refusal = undefined
+    await world.take(relayed('alice', 'even'))
+    t.ok((await world.advanceUntil(isEmpty(world), hourMs)) <= 1_000)
+    t.equal(stateOf(world, 'alice', 'even'), 'stored')
+  },
+)
 
 t.test('refuses a different message that reuses an id', async (t) => {
   const world = openWorld(t)
@@ -217,19 +223,22 @@ t.test('refuses a different message that reuses an id', async (t) => {
   await t.rejects(world.take(other), { name: 'RefusedError', code: 'malformed' })
 })
 
-t.test('keeps messages for a name that is temporarily unknown until it is known again', async (t) => {
-  const world = openWorld(t)
-  world.register('alice', ['home'])
-  await world.take(relayed('alice', 'early'))
-  world.forget('alice')
-  world.crash()
-  await world.advance(hourMs)
-  t.equal(stateOf(world, 'alice', 'early'), 'queued')
-  world.register('alice', ['home'])
-  world.connect('home')
-  await world.advanceUntil(isEmpty(world), hourMs)
-  t.equal(stateOf(world, 'alice', 'early'), 'stored')
-})
+t.test(
+  'keeps messages for a name that is temporarily unknown until it is known again',
+  async (t) => {
+    const world = openWorld(t)
+    world.register('alice', ['home'])
+    await world.take(relayed('alice', 'early'))
+    world.forget('alice')
+    world.crash()
+    await world.advance(hourMs)
+    t.equal(stateOf(world, 'alice', 'early'), 'queued')
+    world.register('alice', ['home'])
+    world.connect('home')
+    await world.advanceUntil(isEmpty(world), hourMs)
+    t.equal(stateOf(world, 'alice', 'early'), 'stored')
+  },
+)
 
 t.test('many undeliverable recipients leave outbox space for others', async (t) => {
   const limits = { ...defaultOutboxLimits, messagesMax: 4_096, recipientMessagesMax: 400 }

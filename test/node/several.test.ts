@@ -5,19 +5,19 @@ import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import t from 'tap'
 import { openOverlay } from '../../cluster/overlay/open-overlay.js'
-import { startNode } from '../../node/compose.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { foundFederation } from '../../node/membership/found-federation.js'
+import { foundFederation } from '../../node/membership/found-locally.js'
 import { readGenesisFile, writeGenesisFile } from '../../node/membership/genesis-file.js'
 import { initialise, initialiseFollower } from '../../node/membership/new-data-directory.js'
+import { startNode } from '../../node/start-node.js'
 import { openGenesis } from '../../proto/members/manifest.js'
 import { openCertificate } from '../../proto/names/certificate.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import { temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, nodeOptions, refusal } from './support/node.js'
-import { foundTestNodeCluster, freePolicy } from './support/several.js'
+import { foundTestNodeCluster, freePolicy } from './support/nodes-in-process.js'
 
 t.test('founding a federation again reuses the existing genesis', async (t) => {
   const root = temporaryDirectory(t)
@@ -137,24 +137,27 @@ t.test('advertises a node to clients only once it is reachable', async (t) => {
   t.equal(await nodes(), 2)
 })
 
-t.test('a member that has lost its voting key serves, and reports why it does not vote', async (t) => {
-  const several = foundTestNodeCluster(t, 4)
-  const [first, ...others] = several.directories
-  if (first === undefined) throw new RangeError('four nodes')
-  const paths = dataPaths(first)
-  const other = dataPaths(join(several.root, 'other'))
-  initialise({ dataDirectory: other.directory, admissionBits: 0, quarantineMs: 0 })
-  writeFileSync(paths.votingKey(0), readFileSync(other.votingKey(0)))
-  const silent = await several.start(first)
-  const nodes = await Promise.all(others.map((one) => several.start(one)))
-  t.match(silent.status().voting, /voting key/)
-  await until(() => nodes.every((node) => node.status().voting === true), 'the others vote')
-  const claimed = await new Caller(silent, Date.now).claim('ada', newOwner())
-  matches(t, expectKind(claimed, 'register'), { outcome: 'certified' })
-  writeFileSync(paths.votingKey(0), '{}', { mode: 0o600 })
-  await silent.close()
-  await t.rejects(several.start(first), { name: 'KeyFileError' })
-})
+t.test(
+  'a member that has lost its voting key serves, and reports why it does not vote',
+  async (t) => {
+    const several = foundTestNodeCluster(t, 4)
+    const [first, ...others] = several.directories
+    if (first === undefined) throw new RangeError('four nodes')
+    const paths = dataPaths(first)
+    const other = dataPaths(join(several.root, 'other'))
+    initialise({ dataDirectory: other.directory, admissionBits: 0, quarantineMs: 0 })
+    writeFileSync(paths.votingKey(0), readFileSync(other.votingKey(0)))
+    const silent = await several.start(first)
+    const nodes = await Promise.all(others.map((one) => several.start(one)))
+    t.match(silent.status().voting, /voting key/)
+    await until(() => nodes.every((node) => node.status().voting === true), 'the others vote')
+    const claimed = await new Caller(silent, Date.now).claim('ada', newOwner())
+    matches(t, expectKind(claimed, 'register'), { outcome: 'certified' })
+    writeFileSync(paths.votingKey(0), '{}', { mode: 0o600 })
+    await silent.close()
+    await t.rejects(several.start(first), { name: 'KeyFileError' })
+  },
+)
 
 t.test('reports a listen address that is in use with a one-line error', async (t) => {
   const other = createServer().listen(0, '127.0.0.1')

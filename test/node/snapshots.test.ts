@@ -15,8 +15,8 @@ import { signRegistration } from '../../proto/names/registration.js'
 import { matches } from '../support/matches.js'
 import { type CleanUp, temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, startTestNode } from './support/node.js'
+import { foundTestNodeCluster } from './support/nodes-in-process.js'
 import { runProgram } from './support/program.js'
-import { foundTestNodeCluster } from './support/several.js'
 
 async function* pieces(bytes: Uint8Array) {
   for (let at = 0; at < bytes.length; at += 1_000) yield bytes.subarray(at, at + 1_000)

@@ -8,9 +8,9 @@ import type { NameLookupResult } from '../../cluster/ports.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { openMailboxDatabase } from '../../node/mailboxes/database.js'
 import {
+  openSteadyClock,
   trustAheadAfterMs,
   trustBehindAfterMs,
-  openSteadyClock,
 } from '../../node/mailboxes/steady-clock.js'
 import { openFederation } from '../../node/membership/federation.js'
 import { createMessageService } from '../../node/messages/message-service.js'
@@ -378,28 +378,31 @@ t.test('clock drift between saves does not accumulate into distrust', async (t) 
   t.ok(Number.isInteger(clock.now()), 'whole milliseconds, as the database takes them')
 })
 
-t.test("reports a message's send time to other nodes by the more reliable of two clocks", async (t) => {
-  const path = join(temporaryDirectory(t), 'messages.sqlite')
-  let [wall, elapsed] = [startMs, 0]
-  const open = () => {
-    const database = openMailboxDatabase(path)
-    t.teardown(() => database.close())
-    const clock = openSteadyClock({ database, wallMs: () => wall, elapsedMs: () => elapsed })
-    return { clock, times: createSentTimes(clock, () => retentionMs) }
-  }
-  const before = open()
-  await before.clock.saveIfDue()
-  const waitingMs = before.clock.now()
-  wall += 20 * dayMs
-  const { clock, times } = open()
-  t.equal(times.toDate(waitingMs), wall, 'what waited while the node was off has not become old')
-  clock.trustSystemClock()
-  t.equal(times.toDate(waitingMs), wall)
-  wall -= 60 * dayMs
-  elapsed += hourMs / 2
-  t.equal(
-    times.toDate(clock.now()),
-    startMs + 20 * dayMs + hourMs / 2,
-    'nor by a clock that is behind',
-  )
-})
+t.test(
+  "reports a message's send time to other nodes by the more reliable of two clocks",
+  async (t) => {
+    const path = join(temporaryDirectory(t), 'messages.sqlite')
+    let [wall, elapsed] = [startMs, 0]
+    const open = () => {
+      const database = openMailboxDatabase(path)
+      t.teardown(() => database.close())
+      const clock = openSteadyClock({ database, wallMs: () => wall, elapsedMs: () => elapsed })
+      return { clock, times: createSentTimes(clock, () => retentionMs) }
+    }
+    const before = open()
+    await before.clock.saveIfDue()
+    const waitingMs = before.clock.now()
+    wall += 20 * dayMs
+    const { clock, times } = open()
+    t.equal(times.toDate(waitingMs), wall, 'what waited while the node was off has not become old')
+    clock.trustSystemClock()
+    t.equal(times.toDate(waitingMs), wall)
+    wall -= 60 * dayMs
+    elapsed += hourMs / 2
+    t.equal(
+      times.toDate(clock.now()),
+      startMs + 20 * dayMs + hourMs / 2,
+      'nor by a clock that is behind',
+    )
+  },
+)

@@ -3,8 +3,8 @@
 import Database from 'better-sqlite3'
 import t from 'tap'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
-import { startNode } from '../../node/compose.js'
 import { askOperatorJson } from '../../node/operator/client.js'
+import { startNode } from '../../node/start-node.js'
 import { openStore } from '../../node/store/store.js'
 import { signRegistration } from '../../proto/names/registration.js'
 import { registerSigningBytes } from '../../proto/requests/requests.js'
@@ -96,17 +96,20 @@ t.test('a mailbox database failure stops the node', async (t) => {
   matches(t, await node.faulted, { name: 'StoreFault' })
 })
 
-t.test('a fault during an operator request also stops request handling and consensus', async (t) => {
-  const clock = testClock()
-  const node = await startTestNode(t, { clock })
-  const caller = new Caller(node, clock)
-  const database = new Database(node.paths.store)
-  database.exec('DROP TABLE certificates')
-  database.close()
-  await t.rejects(askOperatorJson(node.paths.operatorSocket, 'status'))
-  matches(t, await node.faulted, { name: 'StoreFault' })
-  matches(t, refusal(await caller.ask({ kind: 'ping' })), { code: 'stopping-down' })
-})
+t.test(
+  'a fault during an operator request also stops request handling and consensus',
+  async (t) => {
+    const clock = testClock()
+    const node = await startTestNode(t, { clock })
+    const caller = new Caller(node, clock)
+    const database = new Database(node.paths.store)
+    database.exec('DROP TABLE certificates')
+    database.close()
+    await t.rejects(askOperatorJson(node.paths.operatorSocket, 'status'))
+    matches(t, await node.faulted, { name: 'StoreFault' })
+    matches(t, refusal(await caller.ask({ kind: 'ping' })), { code: 'stopping-down' })
+  },
+)
 
 t.test('a fault during a read request fails the pending claims', async (t) => {
   const clock = testClock()

@@ -39,24 +39,27 @@ function fill(path: string, mebibytes: number): void {
 
 const logBytes = (path: string) => statSync(`${path}-wal`).size
 
-t.test('a mailbox sweep does not wait for a reader, and empties the log after it has left', async (t) => {
-  const path = join(temporaryDirectory(t), 'messages.sqlite')
-  const { database, mailboxes, store, sweepAll } = openTestMailboxes(t, { path })
-  await sweepAll()
-  t.equal(logBytes(path), 0)
-  const message = messageTo('ada')
-  await store(message)
-  const leave = await startReader(t, path)
-  // With this timeout, any wait for the reader would hang the test.
-  database.sql.pragma('busy_timeout = 2000000000')
-  await mailboxes.acknowledge('ada', deviceKey(1), [message.messageId])
-  await sweepAll()
-  t.ok(logBytes(path) > 0, 'the reader still needs it')
-  await leave()
-  await sweepAll()
-  t.equal(logBytes(path), 0, 'and what was deleted is gone')
-  t.equal(database.sql.pragma('busy_timeout', { simple: true }), 2_000_000_000)
-})
+t.test(
+  'a mailbox sweep does not wait for a reader, and empties the log after it has left',
+  async (t) => {
+    const path = join(temporaryDirectory(t), 'messages.sqlite')
+    const { database, mailboxes, store, sweepAll } = openTestMailboxes(t, { path })
+    await sweepAll()
+    t.equal(logBytes(path), 0)
+    const message = messageTo('ada')
+    await store(message)
+    const leave = await startReader(t, path)
+    // With this timeout, any wait for the reader would hang the test.
+    database.sql.pragma('busy_timeout = 2000000000')
+    await mailboxes.acknowledge('ada', deviceKey(1), [message.messageId])
+    await sweepAll()
+    t.ok(logBytes(path) > 0, 'the reader still needs it')
+    await leave()
+    await sweepAll()
+    t.equal(logBytes(path), 0, 'and what was deleted is gone')
+    t.equal(database.sql.pragma('busy_timeout', { simple: true }), 2_000_000_000)
+  },
+)
 
 t.test('a large write-ahead log is checkpointed in the background', async (t) => {
   const path = join(temporaryDirectory(t), 'names.sqlite')

@@ -151,87 +151,83 @@ t.test('computing the names root incrementally gives the same result', async (t)
   t.ok(one.advanceNamesRoot(1))
 })
 
-t.test(
-  'range digests are written periodically, and a crash in between loses none',
-  async (t) => {
-    const path = join(temporaryDirectory(t), 'names.sqlite')
-    const open = () => {
-      const store = openStore(path, { freshSlotsMax: 8 })
-      t.teardown(() => store.close())
-      return store
-    }
-    const certificates = Array.from({ length: 45 }, (_, i) => lineage(`name${i}`, 1)).flat()
-    const registrations = certificates.map(({ registration }) => registration)
-    const writer = open()
-    const database = new Database(path, { readonly: true })
-    t.teardown(() => database.close())
-    const fresh = database.prepare('SELECT sum(length(buckets)) / 2 FROM fresh_slots').pluck()
-    for (let i = 0; i < certificates.length; i++) {
-      commit(writer, 1 + i, certificates.slice(Math.max(0, i - 1), i + 1))
-      if (i % 5 > 0) continue
-      // The writer is still open, so the reader sees only what a crash would leave.
-      const reader = openStore(path, { readonly: true })
-      const expected = rangeSetOf(registrations.slice(0, i + 1))
-      t.strictSame(reader.namesRoot(), expected.summary('').digest)
-      t.equal(reader.rangeSet().count, i + 1)
-      reader.close()
-      t.ok(Number(fresh.get() ?? 0) < 8)
-    }
-    const all = rangeSetOf(registrations)
-    for (const store of [writer, open()]) {
-      for (const { slot } of registrations.slice(0, 20)) {
-        for (const digits of [1, 3, 4, 5]) {
-          const prefix = bytesToHex(slot).slice(0, digits)
-          t.strictSame(store.rangeSet().summary(prefix), all.summary(prefix))
-        }
+t.test('range digests are written periodically, and a crash in between loses none', async (t) => {
+  const path = join(temporaryDirectory(t), 'names.sqlite')
+  const open = () => {
+    const store = openStore(path, { freshSlotsMax: 8 })
+    t.teardown(() => store.close())
+    return store
+  }
+  const certificates = Array.from({ length: 45 }, (_, i) => lineage(`name${i}`, 1)).flat()
+  const registrations = certificates.map(({ registration }) => registration)
+  const writer = open()
+  const database = new Database(path, { readonly: true })
+  t.teardown(() => database.close())
+  const fresh = database.prepare('SELECT sum(length(buckets)) / 2 FROM fresh_slots').pluck()
+  for (let i = 0; i < certificates.length; i++) {
+    commit(writer, 1 + i, certificates.slice(Math.max(0, i - 1), i + 1))
+    if (i % 5 > 0) continue
+    // The writer is still open, so the reader sees only what a crash would leave.
+    const reader = openStore(path, { readonly: true })
+    const expected = rangeSetOf(registrations.slice(0, i + 1))
+    t.strictSame(reader.namesRoot(), expected.summary('').digest)
+    t.equal(reader.rangeSet().count, i + 1)
+    reader.close()
+    t.ok(Number(fresh.get() ?? 0) < 8)
+  }
+  const all = rangeSetOf(registrations)
+  for (const store of [writer, open()]) {
+    for (const { slot } of registrations.slice(0, 20)) {
+      for (const digits of [1, 3, 4, 5]) {
+        const prefix = bytesToHex(slot).slice(0, digits)
+        t.strictSame(store.rangeSet().summary(prefix), all.summary(prefix))
       }
     }
-  },
-)
+  }
+})
 
-t.test(
-  'closing saves the bucket digests, unless a commit has failed',
-  async (t) => {
-    const path = join(temporaryDirectory(t), 'names.sqlite')
-    const open = () => openStore(path, { bucketNamesMax: 1e-4, freshSlotsMax: 8 })
-    const certificates = Array.from({ length: 30 }, (_, i) => lineage(`name${i}`, 1)).flat()
-    const stored = certificates.slice(0, 20)
-    const first = open()
-    commit(first, 1, stored)
-    first.close()
-    const database = new Database(path)
-    t.teardown(() => database.close())
-    t.ok(Number(database.prepare('SELECT count(*) FROM bucket_digests').pluck().get()) > 0)
+t.test('closing saves the bucket digests, unless a commit has failed', async (t) => {
+  const path = join(temporaryDirectory(t), 'names.sqlite')
+  const open = () => openStore(path, { bucketNamesMax: 1e-4, freshSlotsMax: 8 })
+  const certificates = Array.from({ length: 30 }, (_, i) => lineage(`name${i}`, 1)).flat()
+  const stored = certificates.slice(0, 20)
+  const first = open()
+  commit(first, 1, stored)
+  first.close()
+  const database = new Database(path)
+  t.teardown(() => database.close())
+  t.ok(Number(database.prepare('SELECT count(*) FROM bucket_digests').pluck().get()) > 0)
 
-    // This trigger fails the commit after the in-memory digests have been updated.
-    database.exec(
-      `CREATE TRIGGER fails BEFORE DELETE ON fresh_slots BEGIN SELECT RAISE(ABORT, 'full'); END`,
-    )
-    const second = open()
-    t.throws(() => commit(second, 2, certificates.slice(20)), { name: 'StoreFault' })
-    database.exec('DROP TRIGGER fails')
-    second.close()
-    const third = open()
-    const expected = rangeSetOf(stored.map(({ registration }) => registration))
-    t.strictSame(third.namesRoot(), expected.summary('').digest)
+  // This trigger fails the commit after the in-memory digests have been updated.
+  database.exec(
+    `CREATE TRIGGER fails BEFORE DELETE ON fresh_slots BEGIN SELECT RAISE(ABORT, 'full'); END`,
+  )
+  const second = open()
+  t.throws(() => commit(second, 2, certificates.slice(20)), { name: 'StoreFault' })
+  database.exec('DROP TRIGGER fails')
+  second.close()
+  const third = open()
+  const expected = rangeSetOf(stored.map(({ registration }) => registration))
+  t.strictSame(third.namesRoot(), expected.summary('').digest)
 
-    commit(third, 2, certificates.slice(20, 21))
-    database.exec(
-      `CREATE TRIGGER fails BEFORE INSERT ON bucket_digests BEGIN SELECT RAISE(ABORT, 'full'); END`,
-    )
-    t.doesNotThrow(() => third.close(), 'a full disk does not hinder a stop')
-    const last = openStore(path, { readonly: true })
-    t.teardown(() => last.close())
-    const more = rangeSetOf(certificates.slice(0, 21).map(({ registration }) => registration))
-    t.strictSame(last.namesRoot(), more.summary('').digest)
-  },
-)
+  commit(third, 2, certificates.slice(20, 21))
+  database.exec(
+    `CREATE TRIGGER fails BEFORE INSERT ON bucket_digests BEGIN SELECT RAISE(ABORT, 'full'); END`,
+  )
+  t.doesNotThrow(() => third.close(), 'a full disk does not hinder a stop')
+  const last = openStore(path, { readonly: true })
+  t.teardown(() => last.close())
+  const more = rangeSetOf(certificates.slice(0, 21).map(({ registration }) => registration))
+  t.strictSame(last.namesRoot(), more.summary('').digest)
+})
 
 t.test('distinguishes many slots that share one bucket', async (t) => {
   const { store } = newStore(t)
   const [one] = lineage('ada', 1)
   if (one === undefined) throw new Error('a certificate')
-  const crowd = Array.from({ length: 300 }, (_, i) => pairWithPrefix(i % 2 ? 'abcd' : 'abcd01', `${i}`))
+  const crowd = Array.from({ length: 300 }, (_, i) =>
+    pairWithPrefix(i % 2 ? 'abcd' : 'abcd01', `${i}`),
+  )
   const certificates = crowd.map(({ slot, id }, i) => {
     return { ...one, registration: { ...one.registration, name: `name${i}`, slot, id } }
   })
@@ -345,39 +341,42 @@ const firstSchema = `
   PRAGMA user_version = 1;
   PRAGMA application_id = 0x526f6f6b;`
 
-t.test('migrating a store of the first version keeps its names, manifests and batch number', async (t) => {
-  const path = join(temporaryDirectory(t), 'names.sqlite')
-  const [ada] = lineage('ada', 1)
-  if (!ada) throw new Error('a certificate')
-  const { name, sequence, slot, id } = ada.registration
-  const database = new Database(path)
-  database.exec(firstSchema)
-  database
-    .prepare('INSERT INTO manifests (epoch, bytes) VALUES (0, ?)')
-    .run(encodeCertifiedManifest(genesis))
-  database
-    .prepare('INSERT INTO certificates VALUES (?, ?, ?, ?, ?, ?)')
-    .run(name, sequence, slot, id, encodeCertificate(ada), 77)
-  database.prepare('INSERT INTO batches VALUES (0, 41)').run()
-  database.close()
+t.test(
+  'migrating a store of the first version keeps its names, manifests and batch number',
+  async (t) => {
+    const path = join(temporaryDirectory(t), 'names.sqlite')
+    const [ada] = lineage('ada', 1)
+    if (!ada) throw new Error('a certificate')
+    const { name, sequence, slot, id } = ada.registration
+    const database = new Database(path)
+    database.exec(firstSchema)
+    database
+      .prepare('INSERT INTO manifests (epoch, bytes) VALUES (0, ?)')
+      .run(encodeCertifiedManifest(genesis))
+    database
+      .prepare('INSERT INTO certificates VALUES (?, ?, ?, ?, ?, ?)')
+      .run(name, sequence, slot, id, encodeCertificate(ada), 77)
+    database.prepare('INSERT INTO batches VALUES (0, 41)').run()
+    database.close()
 
-  const look = openStore(path, { readonly: true })
-  t.strictSame(look.manifests(), [genesis], 'readable before it is migrated')
-  t.strictSame(look.counts(), { names: 1, certificates: 1 })
-  const root = rangeSetOf([ada.registration]).summary('').digest
-  t.strictSame(look.namesRoot(), root)
-  t.equal([...look.certificates()].length, 1)
-  look.close()
+    const look = openStore(path, { readonly: true })
+    t.strictSame(look.manifests(), [genesis], 'readable before it is migrated')
+    t.strictSame(look.counts(), { names: 1, certificates: 1 })
+    const root = rangeSetOf([ada.registration]).summary('').digest
+    t.strictSame(look.namesRoot(), root)
+    t.equal([...look.certificates()].length, 1)
+    look.close()
 
-  const store = openStore(path)
-  t.teardown(() => store.close())
-  t.strictSame(store.manifests(), [genesis])
-  t.strictSame(store.certificateAt('ada', 0), { certificate: ada, storedAtMs: 77 })
-  t.equal(store.batchNumber(0, 0)?.number, 41)
-  t.strictSame(store.namesRoot(), root)
-  t.strictSame(store.slots(), [])
-  t.equal(store.settled(), 0)
-})
+    const store = openStore(path)
+    t.teardown(() => store.close())
+    t.strictSame(store.manifests(), [genesis])
+    t.strictSame(store.certificateAt('ada', 0), { certificate: ada, storedAtMs: 77 })
+    t.equal(store.batchNumber(0, 0)?.number, 41)
+    t.strictSame(store.namesRoot(), root)
+    t.strictSame(store.slots(), [])
+    t.equal(store.settled(), 0)
+  },
+)
 
 t.test('evidence is stored once per kind, member and epoch', async (t) => {
   const { store, reopen } = newStore(t)
@@ -393,22 +392,25 @@ t.test('evidence is stored once per kind, member and epoch', async (t) => {
   )
 })
 
-t.test('the newest certificate is that with the highest sequence, regardless of arrival order', async (t) => {
-  const { store } = newStore(t)
-  const [claim, update, second] = lineage('ada', 3)
-  if (!claim || !update || !second) throw new Error('three certificates')
-  t.equal(store.newest('ada'), undefined)
-  commit(store, 1, [second])
-  t.strictSame(store.newest('ada')?.certificate, second)
-  commit(store, 2, [claim])
-  t.strictSame(store.newest('ada')?.certificate, second)
-  // The cache holds only two names, so these evict the first one.
-  for (const name of ['bob', 'cleo', 'dan']) commit(store, 3, lineage(name, 1))
-  for (const name of ['bob', 'cleo', 'dan']) store.newest(name)
-  commit(store, 4, [update])
-  t.strictSame(store.newest('ada')?.certificate, second)
-  t.strictSame(store.certificateAt('ada', 1)?.certificate, update)
-})
+t.test(
+  'the newest certificate is that with the highest sequence, regardless of arrival order',
+  async (t) => {
+    const { store } = newStore(t)
+    const [claim, update, second] = lineage('ada', 3)
+    if (!claim || !update || !second) throw new Error('three certificates')
+    t.equal(store.newest('ada'), undefined)
+    commit(store, 1, [second])
+    t.strictSame(store.newest('ada')?.certificate, second)
+    commit(store, 2, [claim])
+    t.strictSame(store.newest('ada')?.certificate, second)
+    // The cache holds only two names, so these evict the first one.
+    for (const name of ['bob', 'cleo', 'dan']) commit(store, 3, lineage(name, 1))
+    for (const name of ['bob', 'cleo', 'dan']) store.newest(name)
+    commit(store, 4, [update])
+    t.strictSame(store.newest('ada')?.certificate, second)
+    t.strictSame(store.certificateAt('ada', 1)?.certificate, update)
+  },
+)
 
 t.test(
   'a slot of an epoch that is not stored is a fault, and so is a gap in the chain',

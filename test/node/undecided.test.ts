@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import t from 'tap'
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import { createDriver } from '../../cluster/driver.js'
 import type { Driver } from '../../cluster/ports.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
@@ -14,7 +14,7 @@ import { DeferredOverlay } from '../../node/peers/peering.js'
 import { createChallenges } from '../../node/requests/challenge.js'
 import { FrameHandler } from '../../node/requests/handle-frame.js'
 import { createPendingRegistrations } from '../../node/requests/pending-registrations.js'
-import { createUsedChallenges } from '../../node/requests/taken-challenges.js'
+import { createUsedChallenges } from '../../node/requests/used-challenges.js'
 import { openStore, type Store } from '../../node/store/store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { type Registration, signRegistration } from '../../proto/names/registration.js'
@@ -304,48 +304,51 @@ t.test('a driver fault fails the waiting requests', async (t) => {
   t.equal(undecided.size, 0)
 })
 
-t.test('lookups answer absent, found or pending, and are refused until the member has settled', async (t) => {
-  const lookup = (door: ReturnType<typeof memberDoor>, name: string) =>
-    door.ask({ kind: 'lookup', name })
-  const settled = memberDoor(t, (store) =>
-    store.commit({ ...noWrites, slots: [richSlot] }, () => {}),
-  )
-  matches(
-    t,
-    refusal(await lookup(settled, 'ada')),
-    { code: 'not-ready' },
-    'its disk may be an old copy',
-  )
-  hearNumbers(settled.driver)
-  settled.turn()
-  matches(t, await lookup(settled, 'ada'), {
-    outcome: 'absent',
-    absence: { epoch: 0, name: 'ada' },
-  })
-  matches(t, await settled.ask({ kind: 'lookup', name: 'ada', more: ['contested', 'bob'] }), {
-    outcome: 'absent',
-    more: [{ outcome: 'pending' }, { outcome: 'absent', absence: { name: 'bob' } }],
-  })
-  hear(settled.driver, ada)
-  settled.turn()
-  t.equal(expectKind(await lookup(settled, 'ada'), 'lookup').outcome, 'found')
-  const locked = expectKind(await lookup(settled, 'contested'), 'lookup')
-  if (locked.outcome !== 'pending') throw new Error(locked.outcome)
-  t.equal(bytesToHex(locked.id), richSlot.locked?.value)
+t.test(
+  'lookups answer absent, found or pending, and are refused until the member has settled',
+  async (t) => {
+    const lookup = (door: ReturnType<typeof memberDoor>, name: string) =>
+      door.ask({ kind: 'lookup', name })
+    const settled = memberDoor(t, (store) =>
+      store.commit({ ...noWrites, slots: [richSlot] }, () => {}),
+    )
+    matches(
+      t,
+      refusal(await lookup(settled, 'ada')),
+      { code: 'not-ready' },
+      'its disk may be an old copy',
+    )
+    hearNumbers(settled.driver)
+    settled.turn()
+    matches(t, await lookup(settled, 'ada'), {
+      outcome: 'absent',
+      absence: { epoch: 0, name: 'ada' },
+    })
+    matches(t, await settled.ask({ kind: 'lookup', name: 'ada', more: ['contested', 'bob'] }), {
+      outcome: 'absent',
+      more: [{ outcome: 'pending' }, { outcome: 'absent', absence: { name: 'bob' } }],
+    })
+    hear(settled.driver, ada)
+    settled.turn()
+    t.equal(expectKind(await lookup(settled, 'ada'), 'lookup').outcome, 'found')
+    const locked = expectKind(await lookup(settled, 'contested'), 'lookup')
+    if (locked.outcome !== 'pending') throw new Error(locked.outcome)
+    t.equal(bytesToHex(locked.id), richSlot.locked?.value)
 
-  const unsettled = memberDoor(t, (store) => {
-    const certificates = [{ certificate: certify(federation, ada), storedAtMs: 1 }]
-    store.commit({ ...noWrites, manifests: next.chain.slice(1), certificates }, () => {})
-  })
-  matches(t, refusal(await lookup(unsettled, 'bob')), {
-    code: 'not-ready',
-    retry: true,
-    retryAfterMs: 2_000,
-  })
-  t.equal(expectKind(await lookup(unsettled, 'ada'), 'lookup').outcome, 'found')
-  const mixed = await unsettled.ask({ kind: 'lookup', name: 'ada', more: ['bob', 'ada-2'] })
-  matches(t, mixed, { outcome: 'found', more: undefined }, 'a refusal ends the row')
-})
+    const unsettled = memberDoor(t, (store) => {
+      const certificates = [{ certificate: certify(federation, ada), storedAtMs: 1 }]
+      store.commit({ ...noWrites, manifests: next.chain.slice(1), certificates }, () => {})
+    })
+    matches(t, refusal(await lookup(unsettled, 'bob')), {
+      code: 'not-ready',
+      retry: true,
+      retryAfterMs: 2_000,
+    })
+    t.equal(expectKind(await lookup(unsettled, 'ada'), 'lookup').outcome, 'found')
+    const mixed = await unsettled.ask({ kind: 'lookup', name: 'ada', more: ['bob', 'ada-2'] })
+    matches(t, mixed, { outcome: 'found', more: undefined }, 'a refusal ends the row')
+  },
+)
 
 /** Completes the restart check: no peer knows of a later vote by this member. */
 function hearNumbers(driver: Driver): void {

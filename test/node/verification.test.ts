@@ -48,23 +48,26 @@ function withWorker(t: Tap, program: string): ClosableVerification {
 
 type Tap = { teardown(run: () => unknown): unknown }
 
-t.test('a worker verifies a large batch, with a separate result for each certificate', async (t) => {
-  const verification = createVerification({ threads: 2 })
-  t.teardown(() => verification.close())
-  const [first, second] = good as [EncodedCertificate, EncodedCertificate]
-  const sent = [
-    ...good,
-    changed(first, 60),
-    changed(second, second.bytes.length - 3),
-    { bytes: new Uint8Array(), storedAtMs: 1 },
-    { bytes: new Uint8Array(90).fill(3), storedAtMs: 1 },
-  ]
-  const expected = sent.map((_, i) => i < good.length)
-  t.strictSame(await open(verification, sent), expected)
-  const answers = await Promise.all([1, 2, 3, 4].map(() => open(verification, sent)))
-  for (const one of answers) t.strictSame(one, expected)
-  t.equal(verification.running, 2)
-})
+t.test(
+  'a worker verifies a large batch, with a separate result for each certificate',
+  async (t) => {
+    const verification = createVerification({ threads: 2 })
+    t.teardown(() => verification.close())
+    const [first, second] = good as [EncodedCertificate, EncodedCertificate]
+    const sent = [
+      ...good,
+      changed(first, 60),
+      changed(second, second.bytes.length - 3),
+      { bytes: new Uint8Array(), storedAtMs: 1 },
+      { bytes: new Uint8Array(90).fill(3), storedAtMs: 1 },
+    ]
+    const expected = sent.map((_, i) => i < good.length)
+    t.strictSame(await open(verification, sent), expected)
+    const answers = await Promise.all([1, 2, 3, 4].map(() => open(verification, sent)))
+    for (const one of answers) t.strictSame(one, expected)
+    t.equal(verification.running, 2)
+  },
+)
 
 t.test('verifies against the given manifest chain', async (t) => {
   const verification = createVerification({ threads: 1 })
@@ -108,15 +111,18 @@ t.test('a worker that fails leaves its work to the main thread', async (t) => {
   }
 })
 
-t.test('a backlogged worker gets no more work, and closing answers all pending calls', async (t) => {
-  const silent =
-    "import { parentPort } from 'node:worker_threads'; parentPort.on('message', () => {})"
-  const verification = withWorker(t, silent)
-  const answers = Array.from({ length: 40 }, () => open(verification, good))
-  // Each of the two workers holds sixteen jobs. The rest are answered at once.
-  t.strictSame(await Promise.all(answers.slice(32)), Array(8).fill(undefined))
-  await verification.close()
-  t.strictSame(await Promise.all(answers), Array(40).fill(undefined))
-  t.equal(await open(verification, good), undefined)
-  t.equal(verification.running, 0)
-})
+t.test(
+  'a backlogged worker gets no more work, and closing answers all pending calls',
+  async (t) => {
+    const silent =
+      "import { parentPort } from 'node:worker_threads'; parentPort.on('message', () => {})"
+    const verification = withWorker(t, silent)
+    const answers = Array.from({ length: 40 }, () => open(verification, good))
+    // Each of the two workers holds sixteen jobs. The rest are answered at once.
+    t.strictSame(await Promise.all(answers.slice(32)), Array(8).fill(undefined))
+    await verification.close()
+    t.strictSame(await Promise.all(answers), Array(40).fill(undefined))
+    t.equal(await open(verification, good), undefined)
+    t.equal(verification.running, 0)
+  },
+)

@@ -1,9 +1,9 @@
 /** Tests the warnings that a node shows its operator, and when it counts as healthy. */
 import t from 'tap'
-import type { FormerAddressStatus } from '../../node/addresses/former-status.js'
-import { type HealthInput, assessHealth } from '../../node/status/health.js'
+import type { FormerAddressStatus } from '../../node/addresses/former-address-status.js'
+import { assessHealth, type HealthInput } from '../../node/status/health.js'
 import type { PeerStatus } from '../../node/status/peer-status.js'
-import { type WarningInput, buildWarnings } from '../../node/status/warnings.js'
+import { buildWarnings, type WarningInput } from '../../node/status/warnings.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { decodeManifest, encodeManifest, type Manifest } from '../../proto/members/manifest.js'
 import { testFederation } from '../support/federation.js'

@@ -18,7 +18,7 @@ import { signText } from '../../proto/nymchat/signature.js'
 import { p256Signer } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { matches } from '../support/matches.js'
-import { randomSecrets, deliverFrame, idle, rig, until } from './client-rig.js'
+import { deliverFrame, idle, randomSecrets, rig, until } from './client-rig.js'
 
 const serverSigner = p256Signer(new Uint8Array(32).fill(11))
 const thief = p256Signer(new Uint8Array(32).fill(12))
@@ -55,50 +55,56 @@ function messageOf(signer: Signer, text: string, attached?: string): string {
   return `{"sender": "bob", "body": ${pythonJson(body)}${first}}`
 }
 
-t.test('confirms received messages to the server after a delay, with one request for all', async (t) => {
-  const { client, sent, messages, passTime } = await settledAlice({ firstContact: 'trust' })
-  t.equal(await client.confirmed(), true, 'nothing came')
-  t.strictSame(sent, [])
-  const pem = pemOfKey(bobSigner.publicKey)
-  for (const text of ['one', 'two']) {
-    deliverFrame(client, says('incomingMessage', 'chat', messageOf(bobSigner, text, pem)))
-  }
-  await idle(client)
-  t.equal(messages.length, 2)
-  t.strictSame(sent, [], 'they may still count as on their way')
-  const confirmed = client.confirmed()
-  passTime()
-  await until(() => sent.length === 1)
-  t.strictSame(JSON.parse(sent[0]?.text ?? ''), { action: 'query', username: 'alice' })
-  deliverFrame(client, says('queryResponse', 'query', 'No user found'))
-  t.equal(await confirmed, true)
-  t.equal(await client.confirmed(), true)
-})
-
-t.test('confirmed() waits for an answer from the server, and is false if the client closes first', async (t) => {
-  const { client, sent, passTime } = await settledAlice({ firstContact: 'trust' })
-  const pem = pemOfKey(bobSigner.publicKey)
-  const come = async (text: string) => {
-    deliverFrame(client, says('incomingMessage', 'chat', messageOf(bobSigner, text, pem)))
+t.test(
+  'confirms received messages to the server after a delay, with one request for all',
+  async (t) => {
+    const { client, sent, messages, passTime } = await settledAlice({ firstContact: 'trust' })
+    t.equal(await client.confirmed(), true, 'nothing came')
+    t.strictSame(sent, [])
+    const pem = pemOfKey(bobSigner.publicKey)
+    for (const text of ['one', 'two']) {
+      deliverFrame(client, says('incomingMessage', 'chat', messageOf(bobSigner, text, pem)))
+    }
     await idle(client)
-  }
-  await come('one')
-  const unanswered = client.confirmed()
-  passTime()
-  await until(() => sent.length === 1)
-  await come('two')
-  passTime()
-  await idle(client)
-  const second = client.confirmed()
-  passTime()
-  await until(() => sent.length === 2)
-  deliverFrame(client, says('queryResponse', 'query', 'No user found'))
-  t.strictSame(await Promise.all([unanswered, second]), [true, true], 'the second question did')
-  await come('three')
-  const left = client.confirmed()
-  client.close()
-  t.equal(await left, false)
-})
+    t.equal(messages.length, 2)
+    t.strictSame(sent, [], 'they may still count as on their way')
+    const confirmed = client.confirmed()
+    passTime()
+    await until(() => sent.length === 1)
+    t.strictSame(JSON.parse(sent[0]?.text ?? ''), { action: 'query', username: 'alice' })
+    deliverFrame(client, says('queryResponse', 'query', 'No user found'))
+    t.equal(await confirmed, true)
+    t.equal(await client.confirmed(), true)
+  },
+)
+
+t.test(
+  'confirmed() waits for an answer from the server, and is false if the client closes first',
+  async (t) => {
+    const { client, sent, passTime } = await settledAlice({ firstContact: 'trust' })
+    const pem = pemOfKey(bobSigner.publicKey)
+    const come = async (text: string) => {
+      deliverFrame(client, says('incomingMessage', 'chat', messageOf(bobSigner, text, pem)))
+      await idle(client)
+    }
+    await come('one')
+    const unanswered = client.confirmed()
+    passTime()
+    await until(() => sent.length === 1)
+    await come('two')
+    passTime()
+    await idle(client)
+    const second = client.confirmed()
+    passTime()
+    await until(() => sent.length === 2)
+    deliverFrame(client, says('queryResponse', 'query', 'No user found'))
+    t.strictSame(await Promise.all([unanswered, second]), [true, true], 'the second question did')
+    await come('three')
+    const left = client.confirmed()
+    client.close()
+    t.equal(await left, false)
+  },
+)
 
 t.test('cannot be used as a signing oracle', async (t) => {
   const { client, sent, problems } = await settledAlice()
@@ -112,7 +118,10 @@ t.test('cannot be used as a signing oracle', async (t) => {
   deliverFrame(client, by(thief, { action: 'challenge', context: 'login', content: nonce }))
   deliverFrame(client, says('challenge', 'registration', nonce))
   deliverFrame(client, says('challenge', 'login', nonce), 'a sender tag')
-  deliverFrame(client, replyText({ action: 'challenge', context: 'login', content: nonce }, 'rubbish'))
+  deliverFrame(
+    client,
+    replyText({ action: 'challenge', context: 'login', content: nonce }, 'rubbish'),
+  )
   await idle(client)
   t.equal(sent.length, 1, 'nor one that is not the server’s, or for something else')
   const forged = contentText({ sender: 'alice', recipient: 'bob', body: 'x' })
@@ -228,7 +237,11 @@ t.test('direct messages must be signed by their sender, for this recipient', asy
   deliverFrame(client, direct('alice', bobSigner, chat('straight')), 'a tag')
   deliverFrame(client, direct('alice', thief, chat('forged')), 'a tag')
   deliverFrame(client, direct('carol', bobSigner, chat('not for alice')), 'a tag')
-  deliverFrame(client, direct('alice', bobSigner, { kind: 'handshake', address: 'no address' }), 'a tag')
+  deliverFrame(
+    client,
+    direct('alice', bobSigner, { kind: 'handshake', address: 'no address' }),
+    'a tag',
+  )
   await idle(client)
   matches(t, messages, [{ text: 'straight', isDirect: true }])
   t.strictSame(
@@ -236,7 +249,11 @@ t.test('direct messages must be signed by their sender, for this recipient', asy
     Array(3).fill('bad-message'),
   )
   await t.rejects(client.sendDirect('bob', chat('x')), { code: 'no-address' })
-  deliverFrame(client, direct('alice', bobSigner, { kind: 'handshake', address: 'bob@gateway' }), 'a tag')
+  deliverFrame(
+    client,
+    direct('alice', bobSigner, { kind: 'handshake', address: 'bob@gateway' }),
+    'a tag',
+  )
   await idle(client)
   await client.sendDirect('bob', chat('x'))
   matches(t, sent, [{ address: 'bob@gateway', replySurbs: 10 }])

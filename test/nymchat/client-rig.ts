@@ -1,12 +1,12 @@
 /** Fixture of a nymCHAT client whose transport and clock the test controls. */
 import { randomBytes } from 'node:crypto'
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import {
   createNymchatClient,
   freshSecrets,
   type NymchatClient,
 } from '../../client/nymchat/client.js'
-import { createInMemoryContacts } from '../../client/nymchat/memory.js'
+import { createInMemoryContacts } from '../../client/nymchat/in-memory-stores.js'
 import type {
   NymchatClientDeps,
   NymchatMessage,

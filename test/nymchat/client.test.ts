@@ -1,7 +1,7 @@
 /** Tests the nymCHAT client in the role of each side of the recorded conversation, and against Rookery's server. */
 import { p256 } from '@noble/curves/nist.js'
 import t, { type Test } from 'tap'
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import type { NymchatClient } from '../../client/nymchat/client.js'
 import type { NymchatClientDeps } from '../../client/nymchat/ports.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
@@ -12,7 +12,7 @@ import { p256Signer } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { type NymchatWorld, openNymchatWorld } from '../../tools/fuzz/nymchat-world.js'
 import { matches } from '../support/matches.js'
-import { randomSecrets, deliverFrame, idle, rig, type Sent, until } from './client-rig.js'
+import { deliverFrame, idle, randomSecrets, rig, type Sent, until } from './client-rig.js'
 import { privateKeyOf, transcript } from './vectors.js'
 
 // ---------------------------------------------------------------- replaying the recorded conversation
@@ -130,7 +130,9 @@ async function replay(t: Test, user: User): Promise<void> {
   t.strictSame(learnt, [transcript.serverPublicKeyPem], "the server's key, which it tells nobody")
 }
 
-t.test("reproduces alice's side of the recorded conversation byte for byte", (t) => replay(t, 'alice'))
+t.test("reproduces alice's side of the recorded conversation byte for byte", (t) =>
+  replay(t, 'alice'),
+)
 t.test("reproduces bob's side of the recorded conversation byte for byte", (t) => replay(t, 'bob'))
 
 // ---------------------------------------------------------------- against Rookery's server

@@ -12,7 +12,11 @@ import { isSignedText, signText } from '../../proto/nymchat/signature.js'
 import { p256Signer, portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { newNymchatSigner } from '../../tools/fuzz/nymchat-client.js'
-import { type NymchatWorld, openNymchatWorld, type SentFrame } from '../../tools/fuzz/nymchat-world.js'
+import {
+  type NymchatWorld,
+  openNymchatWorld,
+  type SentFrame,
+} from '../../tools/fuzz/nymchat-world.js'
 import { matches } from '../support/matches.js'
 import { recordedDifferences } from './differences.js'
 import { type ErrorCase, privateKeyOf, transcript } from './vectors.js'
@@ -59,44 +63,47 @@ function nonceIn(said: readonly SentFrame[]): string {
   return parseNonce(parseReply(said[0]?.text ?? '').content)
 }
 
-t.test('reproduces the recorded conversation byte for byte, except for nonces and signatures', async (t) => {
-  const world = await openNymchatWorld()
-  t.teardown(() => world.close())
-  const signers = new Map<string, Signer>()
-  for (const name of ['alice', 'bob'] as const) {
-    signers.set(name, p256Signer(privateKeyOf(transcript.keys[name].privateKeyPem)))
-  }
-  const nonces = new Map<string, string>()
-  const all = exchanges()
-  t.equal(all.length, 13)
-  for (const { received, replies } of all) {
-    const { senderTag } = received
-    const fields = parseJsonObject(received.message)
-    let { message } = received
-    const action = fields.get('action')
-    if (action === 'registrationResponse' || action === 'loginResponse') {
-      const signer = signers.get(fields.get('username') as User)
-      if (signer === undefined) throw new Error('an unknown user')
-      const recorded = fields.get('signature') as string
-      message = message.replace(recorded, signText(signer, nonces.get(senderTag) ?? ''))
+t.test(
+  'reproduces the recorded conversation byte for byte, except for nonces and signatures',
+  async (t) => {
+    const world = await openNymchatWorld()
+    t.teardown(() => world.close())
+    const signers = new Map<string, Signer>()
+    for (const name of ['alice', 'bob'] as const) {
+      signers.set(name, p256Signer(privateKeyOf(transcript.keys[name].privateKeyPem)))
     }
-    const said = await world.handleFrame(message, senderTag)
-    if (action === 'register' || action === 'login') nonces.set(senderTag, nonceIn(said))
-    const expected = replies.map((reply) => ({
-      senderTag: reply.senderTag,
-      text: withoutOwn(reply.message),
-    }))
-    const got = said.map(({ senderTag: to, text }) => ({ senderTag: to, text: withoutOwn(text) }))
-    t.strictSame(got, expected, String(action))
-    expectSigned(t, world, said)
-  }
-  t.strictSame(world.faults, [])
-  for (const name of ['alice', 'bob'] as const) {
-    const registration = world.newest(name)?.certificate.registration
-    matches(t, registration, { scheme: 'nymchat', sequence: 0 })
-    t.strictSame(registration?.ownerKey, signers.get(name)?.publicKey)
-  }
-})
+    const nonces = new Map<string, string>()
+    const all = exchanges()
+    t.equal(all.length, 13)
+    for (const { received, replies } of all) {
+      const { senderTag } = received
+      const fields = parseJsonObject(received.message)
+      let { message } = received
+      const action = fields.get('action')
+      if (action === 'registrationResponse' || action === 'loginResponse') {
+        const signer = signers.get(fields.get('username') as User)
+        if (signer === undefined) throw new Error('an unknown user')
+        const recorded = fields.get('signature') as string
+        message = message.replace(recorded, signText(signer, nonces.get(senderTag) ?? ''))
+      }
+      const said = await world.handleFrame(message, senderTag)
+      if (action === 'register' || action === 'login') nonces.set(senderTag, nonceIn(said))
+      const expected = replies.map((reply) => ({
+        senderTag: reply.senderTag,
+        text: withoutOwn(reply.message),
+      }))
+      const got = said.map(({ senderTag: to, text }) => ({ senderTag: to, text: withoutOwn(text) }))
+      t.strictSame(got, expected, String(action))
+      expectSigned(t, world, said)
+    }
+    t.strictSame(world.faults, [])
+    for (const name of ['alice', 'bob'] as const) {
+      const registration = world.newest(name)?.certificate.registration
+      matches(t, registration, { scheme: 'nymchat', sequence: 0 })
+      t.strictSame(registration?.ownerKey, signers.get(name)?.publicKey)
+    }
+  },
+)
 
 /**
  * Returns a lookup function that supplies a registration for the alice of the error cases. The recording has her public
@@ -155,41 +162,44 @@ class Players {
   }
 }
 
-t.test('answers the 37 recorded error cases exactly, except for intended differences', async (t) => {
-  const world: NymchatWorld = await openNymchatWorld({ newest: recordedAlice(() => world) })
-  t.teardown(() => world.close())
-  const players = new Players()
-  const bobTag =
-    transcript.errorCases.find((one) => one.case === 'what bob receives for it')?.senderTag ?? ''
-  const register = clientFrames.register('bob', pemOfKey(players.of('bob').publicKey))
-  const nonce = nonceIn(await world.handleFrame(register, bobTag))
-  await world.handleFrame(
-    clientFrames.registrationResponse('bob', signText(players.of('bob'), nonce)),
-    bobTag,
-  )
+t.test(
+  'answers the 37 recorded error cases exactly, except for intended differences',
+  async (t) => {
+    const world: NymchatWorld = await openNymchatWorld({ newest: recordedAlice(() => world) })
+    t.teardown(() => world.close())
+    const players = new Players()
+    const bobTag =
+      transcript.errorCases.find((one) => one.case === 'what bob receives for it')?.senderTag ?? ''
+    const register = clientFrames.register('bob', pemOfKey(players.of('bob').publicKey))
+    const nonce = nonceIn(await world.handleFrame(register, bobTag))
+    await world.handleFrame(
+      clientFrames.registrationResponse('bob', signText(players.of('bob'), nonce)),
+      bobTag,
+    )
 
-  const differences = new Map(recordedDifferences.map((one) => [one.case, one]))
-  let said: SentFrame[] = []
-  t.equal(transcript.errorCases.length, 37)
-  for (const recorded of transcript.errorCases) {
-    const { case: what, senderTag, reply, request } = recorded
-    if (request !== null) {
-      said = await world.handleFrame(players.frameOf(recorded), senderTag)
-      expectSigned(t, world, said)
-      if (parseJsonObject(request).get('action') === 'register') {
-        const [first] = said
-        if (first?.text.includes('nonce')) players.nonces.set(senderTag, nonceIn(said))
+    const differences = new Map(recordedDifferences.map((one) => [one.case, one]))
+    let said: SentFrame[] = []
+    t.equal(transcript.errorCases.length, 37)
+    for (const recorded of transcript.errorCases) {
+      const { case: what, senderTag, reply, request } = recorded
+      if (request !== null) {
+        said = await world.handleFrame(players.frameOf(recorded), senderTag)
+        expectSigned(t, world, said)
+        if (parseJsonObject(request).get('action') === 'register') {
+          const [first] = said
+          if (first?.text.includes('nonce')) players.nonces.set(senderTag, nonceIn(said))
+        }
       }
+      const got = said
+        .filter((one) => one.senderTag === senderTag)
+        .map(({ text }) => withoutOwn(text))
+      const difference = differences.get(what)
+      differences.delete(what)
+      if (difference === undefined) t.strictSame(got, [withoutOwn(reply)], what)
+      else t.strictSame(got, difference.ours, `${what}: ${difference.why}`)
     }
-    const got = said
-      .filter((one) => one.senderTag === senderTag)
-      .map(({ text }) => withoutOwn(text))
-    const difference = differences.get(what)
-    differences.delete(what)
-    if (difference === undefined) t.strictSame(got, [withoutOwn(reply)], what)
-    else t.strictSame(got, difference.ours, `${what}: ${difference.why}`)
-  }
-  t.equal(differences.size, 0, 'every difference is about a recorded case')
-  t.strictSame(world.faults, [])
-  t.equal(world.mailbox.waitingFor('alice').length, 1, "bob's secret waits for alice alone")
-})
+    t.equal(differences.size, 0, 'every difference is about a recorded case')
+    t.strictSame(world.faults, [])
+    t.equal(world.mailbox.waitingFor('alice').length, 1, "bob's secret waits for alice alone")
+  },
+)

@@ -1,6 +1,6 @@
 /** Tests messages and mailboxes of the nymCHAT server, beyond the recorded conversation. */
 import t from 'tap'
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { envelopeBytesMax } from '../../proto/limits.js'
@@ -59,29 +59,32 @@ t.test('keeps a message that the transport does not accept', async (t) => {
   t.equal(world.mailbox.waitingFor('bob').length, 2)
 })
 
-t.test("a send does not change the sender's route, and is delivered once however often it is replayed", async (t) => {
-  const { world, registered } = await open(t)
-  const [alice, bob] = [await registered('alice'), await registered('bob')]
-  const frame = alice.sending('bob', 'x')
-  const thief = newNymchatTag()
-  const first = await world.handleFrame(frame, thief)
-  t.strictSame(
-    first.map(({ senderTag }) => senderTag),
-    [bob.tag, thief],
-    'the message, then the answer',
-  )
-  const second = await world.handleFrame(frame, thief)
-  t.strictSame(
-    second.map(({ senderTag }) => senderTag),
-    [thief],
-  )
-  t.equal(repliesTo(second, thief)[0]?.content, 'success')
-  const answer = await bob.send('alice', 'secret')
-  t.strictSame(
-    answer.map(({ senderTag }) => senderTag),
-    [alice.tag, bob.tag],
-  )
-})
+t.test(
+  "a send does not change the sender's route, and is delivered once however often it is replayed",
+  async (t) => {
+    const { world, registered } = await open(t)
+    const [alice, bob] = [await registered('alice'), await registered('bob')]
+    const frame = alice.sending('bob', 'x')
+    const thief = newNymchatTag()
+    const first = await world.handleFrame(frame, thief)
+    t.strictSame(
+      first.map(({ senderTag }) => senderTag),
+      [bob.tag, thief],
+      'the message, then the answer',
+    )
+    const second = await world.handleFrame(frame, thief)
+    t.strictSame(
+      second.map(({ senderTag }) => senderTag),
+      [thief],
+    )
+    t.equal(repliesTo(second, thief)[0]?.content, 'success')
+    const answer = await bob.send('alice', 'secret')
+    t.strictSame(
+      answer.map(({ senderTag }) => senderTag),
+      [alice.tag, bob.tag],
+    )
+  },
+)
 
 t.test('a full mailbox drops nothing, and has space again once its owner is active', async (t) => {
   const clock = testClock()

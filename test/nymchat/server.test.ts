@@ -78,7 +78,10 @@ t.test('handles each field of each action being missing or of any type', async (
           .map(([name, one]) => `${JSON.stringify(name)}: ${JSON.stringify(one)}`)
         const own = value === undefined ? [] : [`${JSON.stringify(field)}: ${value}`]
         const tag = newNymchatTag()
-        const replies = repliesTo(await world.handleFrame(`{${[...others, ...own].join(',')}}`, tag), tag)
+        const replies = repliesTo(
+          await world.handleFrame(`{${[...others, ...own].join(',')}}`, tag),
+          tag,
+        )
         const what = `${action} with ${field} ${value?.slice(0, 30) ?? 'missing'}`
         t.equal(replies.length, 1, what)
         // The username in a challenge response is ignored, as the original server does.
@@ -161,33 +164,30 @@ t.test(
   },
 )
 
-t.test(
-  'refuses a registration while proof of work is busy, and allows a retry',
-  async (t) => {
-    let isBusy = true
-    const { world } = await open(t, {
-      admissionBits: 4,
-      work: {
-        async find(worked, bits) {
-          if (isBusy) throw new RefusedError('busy', 'Not now.')
-          const search = findWork(worked, bits)
-          for (;;) {
-            const { done, value } = search.next()
-            if (done) return value
-          }
-        },
+t.test('refuses a registration while proof of work is busy, and allows a retry', async (t) => {
+  let isBusy = true
+  const { world } = await open(t, {
+    admissionBits: 4,
+    work: {
+      async find(worked, bits) {
+        if (isBusy) throw new RefusedError('busy', 'Not now.')
+        const search = findWork(worked, bits)
+        for (;;) {
+          const { done, value } = search.next()
+          if (done) return value
+        }
       },
-    })
-    const carol = new NymchatClient(world, 'carol')
-    const nonce = parseNonce(
-      await carol.ask(clientFrames.register('carol', pemOfKey(carol.signer.publicKey))),
-    )
-    const response = clientFrames.registrationResponse('carol', signText(carol.signer, nonce))
-    t.equal(await carol.ask(response), 'error: too many registrations at once, try again later')
-    isBusy = false
-    t.equal(await carol.ask(response), 'success')
-  },
-)
+    },
+  })
+  const carol = new NymchatClient(world, 'carol')
+  const nonce = parseNonce(
+    await carol.ask(clientFrames.register('carol', pemOfKey(carol.signer.publicKey))),
+  )
+  const response = clientFrames.registrationResponse('carol', signText(carol.signer, nonce))
+  t.equal(await carol.ask(response), 'error: too many registrations at once, try again later')
+  isBusy = false
+  t.equal(await carol.ask(response), 'success')
+})
 
 t.test("challenges expire, and only a sender's newest one is valid", async (t) => {
   const clock = testClock()

@@ -41,6 +41,10 @@ t.test('detects a leak in an unexpected column', (t) => {
   t.strictSame(row(3), ['chats.value'])
   t.strictSame(row(startMs + 1), ['chats.value'])
   t.strictSame([row(0), row(30 * dayMs * 700), row(2 ** 45)], [[], [], []])
-  t.strictSame(findRevealingColumns('chats', [{ name: 'carl', value: 3 }], names), [], 'of nobody here')
+  t.strictSame(
+    findRevealingColumns('chats', [{ name: 'carl', value: 3 }], names),
+    [],
+    'of nobody here',
+  )
   t.end()
 })

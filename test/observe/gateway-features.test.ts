@@ -4,9 +4,9 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import t from 'tap'
 import {
   compareMinutes,
-  isCurvePoint,
-  findLeaks,
   type FrameObservation,
+  findLeaks,
+  isCurvePoint,
 } from '../../tools/observe/gateway-features.js'
 
 const hashOf = (n: number) => sha256(Uint8Array.of(n))

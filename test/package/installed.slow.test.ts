@@ -11,6 +11,7 @@ import t, { type Test } from 'tap'
 import { containing, matches } from '../support/matches.js'
 import {
   emptyFolder,
+  expectedChatOutput,
   gitAddress,
   install,
   npm,
@@ -18,7 +19,6 @@ import {
   root,
   run,
   sumsOf,
-  expectedChatOutput,
   version,
   writeChatProgram,
 } from './install.js'
@@ -98,15 +98,18 @@ async function serveByNginx(t: Test, site: string) {
   }
 }
 
-t.test('it installs into an empty folder, with the tested versions of the crypto libraries', async (t) => {
-  await install(file, app, canFetchNode ? await fetchNode(oldestNode) : undefined)
-  const { stdout } = await npm(['ls', '--json', '@noble/curves', '@noble/ciphers'], app)
-  const versions = [...stdout.matchAll(/"@noble\/(\w+)": \{\s*"version": "([\d.]+)"/g)]
-  const found = [...new Set(versions.map(([, name, version]) => `${name} ${version}`))].sort()
-  const { dependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
-  const wanted = ['ciphers', 'curves'].map((name) => `${name} ${dependencies[`@noble/${name}`]}`)
-  t.strictSame(found, wanted)
-})
+t.test(
+  'it installs into an empty folder, with the tested versions of the crypto libraries',
+  async (t) => {
+    await install(file, app, canFetchNode ? await fetchNode(oldestNode) : undefined)
+    const { stdout } = await npm(['ls', '--json', '@noble/curves', '@noble/ciphers'], app)
+    const versions = [...stdout.matchAll(/"@noble\/(\w+)": \{\s*"version": "([\d.]+)"/g)]
+    const found = [...new Set(versions.map(([, name, version]) => `${name} ${version}`))].sort()
+    const { dependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
+    const wanted = ['ciphers', 'curves'].map((name) => `${name} ${dependencies[`@noble/${name}`]}`)
+    t.strictSame(found, wanted)
+  },
+)
 
 t.test(
   'production libraries are installed as packages, and development tools are not',
@@ -160,17 +163,20 @@ t.test('it includes the chat page', async (t) => {
   }
 })
 
-t.test('a program that imports it starts a cluster, and its users exchange a message', async (t) => {
-  // pnpm lets a package resolve only the dependencies that it declares.
-  const strict = join(folder, 'strict')
-  mkdirSync(strict)
-  writeFileSync(join(strict, 'package.json'), '{ "private": true, "type": "module" }')
-  const pnpm = join(root, 'node_modules/pnpm/bin/pnpm.cjs')
-  const options = ['--store-dir', join(folder, 'store')]
-  await run(process.execPath, [pnpm, 'add', file, ...options], { cwd: strict })
-  writeChatProgram(strict)
-  t.equal((await run(process.execPath, ['talk.js'], { cwd: strict })).stdout, expectedChatOutput)
-})
+t.test(
+  'a program that imports it starts a cluster, and its users exchange a message',
+  async (t) => {
+    // pnpm lets a package resolve only the dependencies that it declares.
+    const strict = join(folder, 'strict')
+    mkdirSync(strict)
+    writeFileSync(join(strict, 'package.json'), '{ "private": true, "type": "module" }')
+    const pnpm = join(root, 'node_modules/pnpm/bin/pnpm.cjs')
+    const options = ['--store-dir', join(folder, 'store')]
+    await run(process.execPath, [pnpm, 'add', file, ...options], { cwd: strict })
+    writeChatProgram(strict)
+    t.equal((await run(process.execPath, ['talk.js'], { cwd: strict })).stdout, expectedChatOutput)
+  },
+)
 
 t.test('every import path that a released manual names still works', async (t) => {
   const documented = {
@@ -246,28 +252,39 @@ async function expectWorksOn(t: Test, nodeVersion: string, installedIn: string):
   const node = await fetchNode(nodeVersion)
   t.equal((await run(node, ['--version'])).stdout, `v${nodeVersion}\n`)
   writeChatProgram(installedIn)
-  t.equal((await run(node, ['talk.js'], { cwd: installedIn, env: envOf(node) })).stdout, expectedChatOutput)
+  t.equal(
+    (await run(node, ['talk.js'], { cwd: installedIn, env: envOf(node) })).stdout,
+    expectedChatOutput,
+  )
   const files = portabilityTests.map((name) => `${name}.test`)
   const runner = ['dist/tools/test-runner/main.js', '--jobs', '1', ...files]
   t.match((await run(node, runner, { cwd: root })).stdout, /^\d+ passed, 0 failed$/m)
 }
 
-t.test('works on Node.js 22.14, the oldest version that runs everything itself', { skip }, async (t) => {
-  await expectWorksOn(t, '22.14.0', app)
-  const node = await fetchNode('22.14.0')
-  const args = ['tools/run.mjs', 'start', '--once', '--json', '--mean-delay-ms', '0']
-  const { stdout } = await run(node, args, { cwd: root, env: envOf(node) })
-  matches(t, JSON.parse(stdout.trimEnd().split('\n').at(-1) ?? ''), { ok: true, caughtUp: true })
-})
+t.test(
+  'works on Node.js 22.14, the oldest version that runs everything itself',
+  { skip },
+  async (t) => {
+    await expectWorksOn(t, '22.14.0', app)
+    const node = await fetchNode('22.14.0')
+    const args = ['tools/run.mjs', 'start', '--once', '--json', '--mean-delay-ms', '0']
+    const { stdout } = await run(node, args, { cwd: root, env: envOf(node) })
+    matches(t, JSON.parse(stdout.trimEnd().split('\n').at(-1) ?? ''), { ok: true, caughtUp: true })
+  },
+)
 
 t.test('Node.js 24 installs the same files from git', { skip }, async (t) => {
   await installingFromGit
   await expectWorksOn(t, '24.18.1', fromGit)
   const { stdout } = await run('git', ['status', '--porcelain'], { cwd: root })
-  t.test('the files are identical byte for byte', { skip: stdout !== '' && 'there are uncommitted changes' }, async (t) => {
-    t.ok(sumsOf(app).length > 1_000)
-    t.strictSame(sumsOf(fromGit), sumsOf(app))
-  })
+  t.test(
+    'the files are identical byte for byte',
+    { skip: stdout !== '' && 'there are uncommitted changes' },
+    async (t) => {
+      t.ok(sumsOf(app).length > 1_000)
+      t.strictSame(sumsOf(fromGit), sumsOf(app))
+    },
+  )
 })
 
 t.test('on Node.js 20 the programs run on a newer version', { skip }, async (t) => {

@@ -19,39 +19,42 @@ import { root, run } from './install.js'
 
 const version = '1.2.3'
 
-t.test('sources with another version or uncommitted changes are rejected with a reason', async (t) => {
-  const root = temporaryDirectory(t)
-  const git = (...args: string[]) =>
-    run('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...args], { cwd: root })
-  const folder = join(root, 'release', version)
-  const check = (changed = {}) =>
-    checkSources({ root, version, folder, isDraft: false, ...changed })
-  const refuses = (reason: RegExp, changed = {}) =>
-    t.rejects(check(changed), { constructor: ReleaseError, message: reason })
+t.test(
+  'sources with another version or uncommitted changes are rejected with a reason',
+  async (t) => {
+    const root = temporaryDirectory(t)
+    const git = (...args: string[]) =>
+      run('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...args], { cwd: root })
+    const folder = join(root, 'release', version)
+    const check = (changed = {}) =>
+      checkSources({ root, version, folder, isDraft: false, ...changed })
+    const refuses = (reason: RegExp, changed = {}) =>
+      t.rejects(check(changed), { constructor: ReleaseError, message: reason })
 
-  writeFileSync(join(root, 'package.json'), JSON.stringify({ version }))
-  writeFileSync(join(root, '.gitignore'), 'release\n')
-  await git('init', '--quiet')
-  await refuses(/Commit these changes first, or undo them: \.gitignore, package\.json$/)
-  await t.resolves(check({ isDraft: true }))
-  await git('add', '--all')
-  await git('commit', '--quiet', '--message', 'one')
-  await t.resolves(check())
-  await refuses(/'next' is no version/, { version: 'next' })
-  await refuses(/package\.json has version 1\.2\.3\. For 2\.0\.0 run: npm version/, {
-    version: '2.0.0',
-  })
+    writeFileSync(join(root, 'package.json'), JSON.stringify({ version }))
+    writeFileSync(join(root, '.gitignore'), 'release\n')
+    await git('init', '--quiet')
+    await refuses(/Commit these changes first, or undo them: \.gitignore, package\.json$/)
+    await t.resolves(check({ isDraft: true }))
+    await git('add', '--all')
+    await git('commit', '--quiet', '--message', 'one')
+    await t.resolves(check())
+    await refuses(/'next' is no version/, { version: 'next' })
+    await refuses(/package\.json has version 1\.2\.3\. For 2\.0\.0 run: npm version/, {
+      version: '2.0.0',
+    })
 
-  await git('tag', `v${version}`)
-  await t.resolves(check())
-  await git('commit', '--quiet', '--allow-empty', '--message', 'two')
-  await refuses(/v1\.2\.3 is already another commit/)
+    await git('tag', `v${version}`)
+    await t.resolves(check())
+    await git('commit', '--quiet', '--allow-empty', '--message', 'two')
+    await refuses(/v1\.2\.3 is already another commit/)
 
-  mkdirSync(folder, { recursive: true })
-  await t.resolves(check({ isDraft: true }))
-  writeFileSync(join(folder, 'notes'), '')
-  await refuses(/is not empty/, { isDraft: true })
-})
+    mkdirSync(folder, { recursive: true })
+    await t.resolves(check({ isDraft: true }))
+    writeFileSync(join(folder, 'notes'), '')
+    await refuses(/is not empty/, { isDraft: true })
+  },
+)
 
 t.test('a release is built from the files that git does not ignore', async (t) => {
   const root = temporaryDirectory(t)
@@ -89,14 +92,11 @@ t.test('the release notes are the changelog section of the version', async (t) =
   t.equal(changesOf(changelog, '1'), undefined)
 })
 
-t.test(
-  'the published package.json can be renamed, and has no development fields',
-  async (t) => {
-    const sources = { name: 'rookery', private: true, scripts: {}, devDependencies: {}, bin: {} }
-    const publishConfig = { access: 'public' }
-    t.strictSame(toPublishedManifest(sources, '@a/b'), { name: '@a/b', bin: {}, publishConfig })
-  },
-)
+t.test('the published package.json can be renamed, and has no development fields', async (t) => {
+  const sources = { name: 'rookery', private: true, scripts: {}, devDependencies: {}, bin: {} }
+  const publishConfig = { access: 'public' }
+  t.strictSame(toPublishedManifest(sources, '@a/b'), { name: '@a/b', bin: {}, publishConfig })
+})
 
 /** Writes the output of `docker save` for an image with one layer, built at the given time. */
 async function savedImage(file: string, builtAt: Date): Promise<void> {

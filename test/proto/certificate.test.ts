@@ -40,18 +40,21 @@ t.test('a certificate survives a round trip and verifies offline', async (t) => 
   }
 })
 
-t.test('certificates of closed epochs stay valid, and those of unknown epochs are refused as such', async (t) => {
-  const later = extendFederation(four)
-  t.ok(openCertificate(certificate, later.chain, nodeSignatures))
-  const second = certify(later, claimName(later, 'bob'))
-  t.ok(openCertificate(second, later.chain, nodeSignatures))
-  t.throws(() => openCertificate(second, four.chain, nodeSignatures), { code: 'unknown-epoch' })
-  // A claim that names epoch 0 may be decided in epoch 1, never the other way round.
-  t.ok(openCertificate(certify(later, alice), later.chain, nodeSignatures))
-  const newer = claimName(later, 'carol')
-  const older = { ...certify(four, newer), registration: newer }
-  t.throws(() => openCertificate(older, later.chain, nodeSignatures), { code: 'malformed' })
-})
+t.test(
+  'certificates of closed epochs stay valid, and those of unknown epochs are refused as such',
+  async (t) => {
+    const later = extendFederation(four)
+    t.ok(openCertificate(certificate, later.chain, nodeSignatures))
+    const second = certify(later, claimName(later, 'bob'))
+    t.ok(openCertificate(second, later.chain, nodeSignatures))
+    t.throws(() => openCertificate(second, four.chain, nodeSignatures), { code: 'unknown-epoch' })
+    // A claim that names epoch 0 may be decided in epoch 1, never the other way round.
+    t.ok(openCertificate(certify(later, alice), later.chain, nodeSignatures))
+    const newer = claimName(later, 'carol')
+    const older = { ...certify(four, newer), registration: newer }
+    t.throws(() => openCertificate(older, later.chain, nodeSignatures), { code: 'malformed' })
+  },
+)
 
 const proofs = (change: Partial<typeof vote>, voters = [0, 1, 2]) => ({
   precommits: testProofs({ ...vote, ...change }, four.members, voters),

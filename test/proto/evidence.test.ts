@@ -2,23 +2,23 @@ import t from 'tap'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { compareBytes } from '../../proto/basics/bytes.js'
 import {
-  type EpochClose,
   type CloseContentPart,
   certifiedLeaf,
-  summariseCloseContent,
+  type EpochClose,
   type Lock,
   lockEntry,
   lockLeaf,
   signEpochClose,
-  verifyEpochClose,
+  summariseCloseContent,
   verifyCloseContent,
-} from '../../proto/decisions/closing.js'
+  verifyEpochClose,
+} from '../../proto/decisions/epoch-close.js'
 import {
+  buildHiddenLockEvidence,
   decodeEvidence,
   type Evidence,
   encodeEvidence,
   type HiddenLock,
-  buildHiddenLockEvidence,
   verifyEvidence,
 } from '../../proto/decisions/evidence.js'
 import { signProposal } from '../../proto/decisions/proposal.js'
@@ -208,7 +208,9 @@ t.test('an honest CLOSE can never be used as evidence', async (t) => {
     const certifiedChoices = choices(
       cover.certified.flatMap(({ slot }) => buildSlotProofs(slot, cover.certified, certifiedLeaf)),
     )
-    const lockChoices = choices(entries.flatMap(({ slot }) => buildSlotProofs(slot, entries, lockLeaf)))
+    const lockChoices = choices(
+      entries.flatMap(({ slot }) => buildSlotProofs(slot, entries, lockLeaf)),
+    )
     for (const certified of certifiedChoices) {
       for (const locks of lockChoices) {
         refused(

@@ -76,16 +76,19 @@ t.test('the first chunk is the lowest bit of the bitmap', async (t) => {
   t.strictSame([...(shelfState?.isThere ?? [])], [0b1, 0b10])
 })
 
-t.test('the largest chunk fits into a request, and its response into the reply blocks of one request', async (t) => {
-  const largest = new Uint8Array(limits.fileChunkBytesMax)
-  const name = 'n'.repeat(limits.nameLengthLimit)
-  const pieces = limits.fileChunksMax
-  const asked = encodeRequest({
-    id,
-    body: { kind: 'shelve', name, fileId, number: pieces - 1, pieces, piece: largest },
-  })
-  t.ok(asked.length <= limits.requestBytesMax, `${asked.length} bytes`)
-  const answer = encodeResponse({ requestId: id, body: { kind: 'take-piece', piece: largest } })
-  t.equal(countReplyPackets(answer.length), 41)
-  t.ok(limits.fileChunksMax * limits.fileChunkBytesMax > limits.fileBytesMax)
-})
+t.test(
+  'the largest chunk fits into a request, and its response into the reply blocks of one request',
+  async (t) => {
+    const largest = new Uint8Array(limits.fileChunkBytesMax)
+    const name = 'n'.repeat(limits.nameLengthLimit)
+    const pieces = limits.fileChunksMax
+    const asked = encodeRequest({
+      id,
+      body: { kind: 'shelve', name, fileId, number: pieces - 1, pieces, piece: largest },
+    })
+    t.ok(asked.length <= limits.requestBytesMax, `${asked.length} bytes`)
+    const answer = encodeResponse({ requestId: id, body: { kind: 'take-piece', piece: largest } })
+    t.equal(countReplyPackets(answer.length), 41)
+    t.ok(limits.fileChunksMax * limits.fileChunkBytesMax > limits.fileBytesMax)
+  },
+)

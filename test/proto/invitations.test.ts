@@ -10,7 +10,12 @@ import {
 import { formatInvite, parseInvite, withInvitationCode } from '../../proto/invites/invite.js'
 import { mixnetAddressOf } from '../../proto/invites/mixnet-address.js'
 import { formatShortInvite } from '../../proto/invites/short-invite.js'
-import { type Policy, describePolicyProblem, policyToWire, readPolicy } from '../../proto/members/policy.js'
+import {
+  describePolicyProblem,
+  type Policy,
+  policyToWire,
+  readPolicy,
+} from '../../proto/members/policy.js'
 import { decodeVoucher, encodeVoucher, verifyVoucher } from '../../proto/members/voucher.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { labelBytes } from '../support/federation.js'

@@ -1,7 +1,11 @@
 /** Tests parsing invites as people share them: pasted from other programs, typed, or truncated. */
 import t from 'tap'
 import { formatInvite, type Invite, parseInvite } from '../../proto/invites/invite.js'
-import { mixnetAddressOf, mixnetKeysOf, parsePastedAddress } from '../../proto/invites/mixnet-address.js'
+import {
+  mixnetAddressOf,
+  mixnetKeysOf,
+  parsePastedAddress,
+} from '../../proto/invites/mixnet-address.js'
 import { formatShortInvite } from '../../proto/invites/short-invite.js'
 
 const federationId = Uint8Array.from({ length: 32 }, (_, i) => i * 7 + 1)
@@ -65,21 +69,24 @@ t.test('finds a long or short invite in any pasted text', async (t) => {
   }
 })
 
-t.test('the short form uses only capitals and digits for QR codes, and detects typos', async (t) => {
-  const [invite = { federationId, addresses }] = invites
-  const short = formatShortInvite(invite) ?? ''
-  t.match(short, /^ROOKERY:[A-Z2-7]{212}$/)
-  // Computed independently with Python's base64 and hashlib.
-  t.equal(short.slice(0, 40), 'ROOKERY:AEAQQDYWDUSCWMRZIBDU4VK4MNVHC6D7')
-  for (let at = 'ROOKERY:'.length; at < short.length; at++) {
-    const slip = short.slice(0, at) + (short[at] === 'A' ? 'B' : 'A') + short.slice(at + 1)
-    t.throws(() => parseInvite(slip), { code: 'malformed', message: /cut off or has a typo/ })
-  }
-  const letters = short.slice('ROOKERY:'.length)
-  const alike = letters.replaceAll('O', '0').replaceAll('I', '1').replaceAll('B', '8')
-  t.strictSame(parseInvite(`rookery:${alike}`), invite, 'digits that look like letters')
-  t.equal(formatShortInvite({ federationId, addresses: ['a.b@c'] }), undefined)
-})
+t.test(
+  'the short form uses only capitals and digits for QR codes, and detects typos',
+  async (t) => {
+    const [invite = { federationId, addresses }] = invites
+    const short = formatShortInvite(invite) ?? ''
+    t.match(short, /^ROOKERY:[A-Z2-7]{212}$/)
+    // Computed independently with Python's base64 and hashlib.
+    t.equal(short.slice(0, 40), 'ROOKERY:AEAQQDYWDUSCWMRZIBDU4VK4MNVHC6D7')
+    for (let at = 'ROOKERY:'.length; at < short.length; at++) {
+      const slip = short.slice(0, at) + (short[at] === 'A' ? 'B' : 'A') + short.slice(at + 1)
+      t.throws(() => parseInvite(slip), { code: 'malformed', message: /cut off or has a typo/ })
+    }
+    const letters = short.slice('ROOKERY:'.length)
+    const alike = letters.replaceAll('O', '0').replaceAll('I', '1').replaceAll('B', '8')
+    t.strictSame(parseInvite(`rookery:${alike}`), invite, 'digits that look like letters')
+    t.equal(formatShortInvite({ federationId, addresses: ['a.b@c'] }), undefined)
+  },
+)
 
 t.test('reports a truncated invite as cut off, wherever it ends', async (t) => {
   const [one, two] = invites.map(formatInvite) as [string, string]

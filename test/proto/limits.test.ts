@@ -1,5 +1,9 @@
 import t from 'tap'
-import { encodeEpochClose, encodeCloseContentPart, signEpochClose } from '../../proto/decisions/closing.js'
+import {
+  encodeCloseContentPart,
+  encodeEpochClose,
+  signEpochClose,
+} from '../../proto/decisions/epoch-close.js'
 import { encodeEvidence } from '../../proto/decisions/evidence.js'
 import { encodeProposalOffer, signProposal } from '../../proto/decisions/proposal.js'
 import { quorumOf } from '../../proto/decisions/quorum.js'
@@ -227,7 +231,12 @@ t.test('the largest value of each type fits its size limit, and the limit is tig
     prevotes: proofs,
   }
   const locks = many(60, () => largestLock)
-  within(t, 'closing part', encodeCloseContentPart({ certified: [], locks }), limits.closeContentPartBytesMax)
+  within(
+    t,
+    'closing part',
+    encodeCloseContentPart({ certified: [], locks }),
+    limits.closeContentPartBytesMax,
+  )
   within(
     t,
     'request',

@@ -7,6 +7,7 @@ import {
   type CertifiedManifest,
   decodeCertifiedManifest,
   decodeManifest,
+  describePolicyProblem,
   encodeCertifiedManifest,
   encodeManifest,
   extendChain,
@@ -16,7 +17,6 @@ import {
   newestManifestOf,
   openGenesis,
   type Policy,
-  describePolicyProblem,
 } from '../../proto/members/manifest.js'
 import {
   extendFederation,
@@ -68,22 +68,25 @@ t.test('a genesis is pinned by its hash and must be signed by all members', asyn
   t.throws(() => openGenesis(later, federationId, nodeSignatures), { code: 'wrong-federation' })
 })
 
-t.test('a chain can be extended by adding and removing members and changing the policy', async (t) => {
-  let federation = four
-  for (const next of [[...members, fifth], [...members.slice(1), fifth], members]) {
-    federation = extendFederation(federation, next)
-  }
-  t.equal(newestManifestOf(federation.chain).manifest.epoch, 3)
-  t.equal(manifestOf(federation.chain, 1).quorum, 4)
-  t.strictSame(manifestOf(federation.chain, 2).previous, manifestOf(federation.chain, 1).id)
-  t.throws(() => manifestOf(federation.chain, 4), { code: 'unknown-epoch' })
-  const strict = { ...testPolicy, admissionBits: 20 }
-  const changed = nextManifest(federation, federation.members, { policy: strict })
-  const again = decodeCertifiedManifest(encodeCertifiedManifest(changed))
-  t.strictSame(again, changed)
-  const longer = extendChain(federation.chain, again, nodeSignatures)
-  t.equal(newestManifestOf(longer).manifest.policy.admissionBits, 20)
-})
+t.test(
+  'a chain can be extended by adding and removing members and changing the policy',
+  async (t) => {
+    let federation = four
+    for (const next of [[...members, fifth], [...members.slice(1), fifth], members]) {
+      federation = extendFederation(federation, next)
+    }
+    t.equal(newestManifestOf(federation.chain).manifest.epoch, 3)
+    t.equal(manifestOf(federation.chain, 1).quorum, 4)
+    t.strictSame(manifestOf(federation.chain, 2).previous, manifestOf(federation.chain, 1).id)
+    t.throws(() => manifestOf(federation.chain, 4), { code: 'unknown-epoch' })
+    const strict = { ...testPolicy, admissionBits: 20 }
+    const changed = nextManifest(federation, federation.members, { policy: strict })
+    const again = decodeCertifiedManifest(encodeCertifiedManifest(changed))
+    t.strictSame(again, changed)
+    const longer = extendChain(federation.chain, again, nodeSignatures)
+    t.equal(newestManifestOf(longer).manifest.policy.admissionBits, 20)
+  },
+)
 
 t.test('a member without a voting key counts towards n but cannot vote', async (t) => {
   const [first, ...rest] = members as [TestMember, ...TestMember[]]

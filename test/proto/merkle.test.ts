@@ -3,15 +3,20 @@ import t from 'tap'
 import { asciiBytes, concatBytes, hexToBytes } from '../../proto/basics/bytes.js'
 import {
   IncrementalMerkleTree,
+  isValidMerklePath,
   leafHash,
   merklePath,
   merkleRoot,
   merkleTree,
-  isValidMerklePath,
   rootFromPath,
 } from '../../proto/decisions/merkle.js'
-import { buildSlotProofs, provesAbsence, provesEntry, summariseTree } from '../../proto/decisions/sorted-tree.js'
-import { domainBytes } from '../../proto/signatures/signing.js'
+import {
+  buildSlotProofs,
+  provesAbsence,
+  provesEntry,
+  summariseTree,
+} from '../../proto/decisions/sorted-tree.js'
+import { domainBytes } from '../../proto/signatures/domains.js'
 import { labelBytes } from '../support/federation.js'
 
 const sha256 = (...parts: Uint8Array[]) =>

@@ -1,10 +1,10 @@
 import t from 'tap'
 import {
   defaultNameGrammar,
+  describeNameFault,
   expectName,
   expectNormalName,
   type NameGrammar,
-  describeNameFault,
   normaliseName,
   parseTypedName,
 } from '../../proto/names/names.js'
@@ -53,7 +53,11 @@ t.test('the policy can make the grammar stricter or wider', async (t) => {
   const wide: NameGrammar = { lengthMin: 1, lengthMax: 1_000, separators: '_' }
   t.equal(describeNameFault('a', wide), undefined)
   t.equal(describeNameFault('a'.repeat(64), wide), undefined)
-  t.match(describeNameFault('a'.repeat(65), wide), /at most 64/, 'slots have a bound beyond any policy')
+  t.match(
+    describeNameFault('a'.repeat(65), wide),
+    /at most 64/,
+    'slots have a bound beyond any policy',
+  )
   t.match(describeNameFault('a-b', wide), /not "-"/)
 })
 

@@ -7,17 +7,22 @@ import { type Ballot, ballotId, encodeBallot, ticketMessage } from '../../proto/
 import {
   blind,
   blindSigner,
-  isValidBlindSignature,
   isKeyProven,
   isSignedBy,
+  isValidBlindSignature,
   proveKey,
   signBlinded,
   unblind,
 } from '../../proto/polls/blind-signatures.js'
 import { countBallots, countRules } from '../../proto/polls/counting.js'
-import { type TicketRequest, type TicketAck, isAcknowledgedByQuorum, ticketAckSigningBytes } from '../../proto/polls/drawing.js'
 import { isValidBallot, isValidTicket, verifyPollFile } from '../../proto/polls/poll-checks.js'
 import { decodePollFile, encodePollHead } from '../../proto/polls/poll-file.js'
+import {
+  isAcknowledgedByQuorum,
+  type TicketAck,
+  type TicketRequest,
+  ticketAckSigningBytes,
+} from '../../proto/polls/ticket-request.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
 import { labelBytes, testFederation } from '../support/federation.js'

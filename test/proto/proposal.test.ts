@@ -107,33 +107,43 @@ t.test('refuses malformed proposals', async (t) => {
   })
 })
 
-t.test('a proposal must be signed with the voting key, and its prevotes must form a quorum', async (t) => {
-  const refused: [string, ReturnType<typeof signProposal>, string][] = [
-    ['node key', signProposal(content, 3, member.node), 'bad-signature'],
-    ['key of another epoch', signProposal(content, 3, member.voting(1)), 'bad-signature'],
-    ['another member', { ...plain, member: 2 }, 'bad-signature'],
-    ['no member', { ...plain, member: 9 }, 'bad-signature'],
-    ['unknown epoch', signProposal({ ...content, epoch: 7 }, 3, member.voting(7)), 'unknown-epoch'],
-    [
-      'another federation',
-      signProposal({ ...content, federationId: other.federationId }, 3, member.voting(0)),
-      'wrong-federation',
-    ],
-  ]
-  for (const [what, proposal, code] of refused) {
-    t.throws(() => verifyProposal(proposal, four.chain, nodeSignatures), { code }, what)
-  }
-  const two = { proposal: valid, prevotes: prevotes.slice(1) }
-  t.throws(() => verifyProposalOffer(two, four.chain, nodeSignatures), { code: 'bad-signature' })
-  const earlier = signProposal(
-    { ...content, validRound: { epoch: 0, round: 0 } },
-    3,
-    member.voting(0),
-  )
-  t.throws(() => verifyProposalOffer({ proposal: earlier, prevotes }, four.chain, nodeSignatures), {
-    code: 'bad-signature',
-  })
-})
+t.test(
+  'a proposal must be signed with the voting key, and its prevotes must form a quorum',
+  async (t) => {
+    const refused: [string, ReturnType<typeof signProposal>, string][] = [
+      ['node key', signProposal(content, 3, member.node), 'bad-signature'],
+      ['key of another epoch', signProposal(content, 3, member.voting(1)), 'bad-signature'],
+      ['another member', { ...plain, member: 2 }, 'bad-signature'],
+      ['no member', { ...plain, member: 9 }, 'bad-signature'],
+      [
+        'unknown epoch',
+        signProposal({ ...content, epoch: 7 }, 3, member.voting(7)),
+        'unknown-epoch',
+      ],
+      [
+        'another federation',
+        signProposal({ ...content, federationId: other.federationId }, 3, member.voting(0)),
+        'wrong-federation',
+      ],
+    ]
+    for (const [what, proposal, code] of refused) {
+      t.throws(() => verifyProposal(proposal, four.chain, nodeSignatures), { code }, what)
+    }
+    const two = { proposal: valid, prevotes: prevotes.slice(1) }
+    t.throws(() => verifyProposalOffer(two, four.chain, nodeSignatures), { code: 'bad-signature' })
+    const earlier = signProposal(
+      { ...content, validRound: { epoch: 0, round: 0 } },
+      3,
+      member.voting(0),
+    )
+    t.throws(
+      () => verifyProposalOffer({ proposal: earlier, prevotes }, four.chain, nodeSignatures),
+      {
+        code: 'bad-signature',
+      },
+    )
+  },
+)
 
 t.test('claims of both kinds survive a round trip, verify and yield their slot', async (t) => {
   const next = nextManifest(four, four.members)

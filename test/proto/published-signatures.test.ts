@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { bls12_381 as bls } from '@noble/curves/bls12-381.js'
 import { hexToBytes } from '@noble/hashes/utils.js'
 import t from 'tap'
-import { loadBlsVerifier } from '../../client/platform/native/signer-check.js'
+import { loadBlsVerifier } from '../../client/platform/native/bls-verifier.js'
 import {
   blind,
   blindSigner,

@@ -137,24 +137,27 @@ t.test('refuses malformed fields outside the signed bytes', async (t) => {
   t.throws(() => readRegistration(padding), { code: 'oversized' })
 })
 
-t.test('the id depends only on the signed bytes, and the slot on federation, name and sequence', async (t) => {
-  const again = signRegistration(
-    claimContent(federation, 'alice'),
-    nodeP256Signer(testOwnerKey('owner of alice')),
-    9,
-  )
-  t.strictSame(again.id, alice.id, 'another signature and counter')
-  t.notSame(again.signature, alice.signature)
-  t.notSame(sign({ issuedAtMs: 1 }).id, alice.id)
-  const slots = [
-    nameSlot(federation.federationId, 'alice', 0),
-    nameSlot(federation.federationId, 'alice', 1),
-    nameSlot(federation.federationId, 'alicf', 0),
-    nameSlot(labelBytes('other'), 'alice', 0),
-  ]
-  t.equal(new Set(slots.map(String)).size, slots.length)
-  t.strictSame(alice.slot, slots[0])
-})
+t.test(
+  'the id depends only on the signed bytes, and the slot on federation, name and sequence',
+  async (t) => {
+    const again = signRegistration(
+      claimContent(federation, 'alice'),
+      nodeP256Signer(testOwnerKey('owner of alice')),
+      9,
+    )
+    t.strictSame(again.id, alice.id, 'another signature and counter')
+    t.notSame(again.signature, alice.signature)
+    t.notSame(sign({ issuedAtMs: 1 }).id, alice.id)
+    const slots = [
+      nameSlot(federation.federationId, 'alice', 0),
+      nameSlot(federation.federationId, 'alice', 1),
+      nameSlot(federation.federationId, 'alicf', 0),
+      nameSlot(labelBytes('other'), 'alice', 0),
+    ]
+    t.equal(new Set(slots.map(String)).size, slots.length)
+    t.strictSame(alice.slot, slots[0])
+  },
+)
 
 t.test('a nymCHAT client signs 32 hex digits that commit to the bytes', async (t) => {
   const one = sign({ scheme: 'nymchat' })

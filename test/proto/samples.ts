@@ -5,19 +5,19 @@
 import { compareBytes } from '../../proto/basics/bytes.js'
 import {
   type CloseContentPart,
-  summariseCloseContent,
-  decodeEpochClose,
   decodeCloseContentPart,
-  encodeEpochClose,
+  decodeEpochClose,
   encodeCloseContentPart,
+  encodeEpochClose,
   type Lock,
   signEpochClose,
-} from '../../proto/decisions/closing.js'
+  summariseCloseContent,
+} from '../../proto/decisions/epoch-close.js'
 import {
+  buildHiddenLockEvidence,
   decodeEvidence,
   type Evidence,
   encodeEvidence,
-  buildHiddenLockEvidence,
 } from '../../proto/decisions/evidence.js'
 import {
   decodeProposalOffer,
@@ -67,6 +67,7 @@ import {
   signRegistration,
 } from '../../proto/names/registration.js'
 import { ballotId } from '../../proto/polls/ballot.js'
+import { decodePushFrame, encodePushFrame } from '../../proto/requests/push.js'
 import { decodeRelayFrame, encodeRelayFrame, type RelayFrame } from '../../proto/requests/relay.js'
 import {
   decodeRequest,
@@ -78,7 +79,6 @@ import {
   registerSigningBytes,
   sessionSigningBytes,
 } from '../../proto/requests/requests.js'
-import { decodePushFrame, encodePushFrame } from '../../proto/requests/rings.js'
 import {
   certify,
   claimContent,

@@ -41,11 +41,14 @@ for (const [name, signatures] of implementations) {
     }
   })
 
-  t.test(`${name}: verifies the vectors of RFC 6979 section A.2.5, one of which has a high s`, async (t) => {
-    for (const { message, signature } of rfc6979) {
-      t.ok(signatures.verifyP256(rfc6979Key, asciiBytes(message), hexToBytes(signature)))
-    }
-  })
+  t.test(
+    `${name}: verifies the vectors of RFC 6979 section A.2.5, one of which has a high s`,
+    async (t) => {
+      for (const { message, signature } of rfc6979) {
+        t.ok(signatures.verifyP256(rfc6979Key, asciiBytes(message), hexToBytes(signature)))
+      }
+    },
+  )
 
   t.test(`${name}: accepts Buffers and views into larger buffers`, async (t) => {
     const signer = ed25519Signer(keyBytes('view'))
@@ -70,24 +73,27 @@ for (const [name, signatures] of implementations) {
   })
 }
 
-t.test("both implementations derive the same public keys and verify each other's signatures", async (t) => {
-  const message = asciiBytes('message')
-  for (let i = 0; i < 8; i++) {
-    const seed = keyBytes(`seed ${i}`)
-    const scalar = scalarOf(`scalar ${i}`)
-    t.strictSame(nodeEd25519Signer(seed).publicKey, ed25519Signer(seed).publicKey)
-    t.strictSame(nodeEd25519Signer(seed).sign(message), ed25519Signer(seed).sign(message))
-    t.strictSame(nodeP256Signer(scalar).publicKey, p256Signer(scalar).publicKey)
-    const { publicKey, sign } = nodeP256Signer(scalar)
-    t.ok(portableSignatures.verifyP256(publicKey, message, sign(message)))
-    t.ok(nodeSignatures.verifyP256(publicKey, message, p256Signer(scalar).sign(message)))
-  }
-  for (const { seed, key, message, signature } of rfc8032) {
-    const signer = nodeEd25519Signer(hexToBytes(seed))
-    t.strictSame(signer.publicKey, hexToBytes(key))
-    t.strictSame(signer.sign(hexToBytes(message)), hexToBytes(signature))
-  }
-})
+t.test(
+  "both implementations derive the same public keys and verify each other's signatures",
+  async (t) => {
+    const message = asciiBytes('message')
+    for (let i = 0; i < 8; i++) {
+      const seed = keyBytes(`seed ${i}`)
+      const scalar = scalarOf(`scalar ${i}`)
+      t.strictSame(nodeEd25519Signer(seed).publicKey, ed25519Signer(seed).publicKey)
+      t.strictSame(nodeEd25519Signer(seed).sign(message), ed25519Signer(seed).sign(message))
+      t.strictSame(nodeP256Signer(scalar).publicKey, p256Signer(scalar).publicKey)
+      const { publicKey, sign } = nodeP256Signer(scalar)
+      t.ok(portableSignatures.verifyP256(publicKey, message, sign(message)))
+      t.ok(nodeSignatures.verifyP256(publicKey, message, p256Signer(scalar).sign(message)))
+    }
+    for (const { seed, key, message, signature } of rfc8032) {
+      const signer = nodeEd25519Signer(hexToBytes(seed))
+      t.strictSame(signer.publicKey, hexToBytes(key))
+      t.strictSame(signer.sign(hexToBytes(message)), hexToBytes(signature))
+    }
+  },
+)
 
 t.test('signers refuse invalid private keys', async (t) => {
   const order = 'ffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551'
@@ -112,59 +118,64 @@ t.test('the Node.js key cache evicts old keys and still verifies with them', asy
   t.ok(nodeSignatures.verifyEd25519(signer.publicKey, message, signature))
 })
 
-t.test('both implementations agree on random mutations of keys, messages and signatures', async (t) => {
-  const seeds = Array.from({ length: 4 }, (_, i) => keyBytes(`pool ${i}`))
-  const edwards = seeds.map(ed25519Signer)
-  const weierstrass = [0, 1, 2, 3].map((i) => p256Signer(scalarOf(`pool ${i}`)))
-  const edwardsOdd = ed25519Cases()
-  const weierstrassOdd = p256Cases()
-  const mutation = fc.array(fc.tuple(fc.nat(127), fc.integer({ min: 1, max: 255 })), {
-    maxLength: 2,
-  })
-  const mutate = (bytes: Uint8Array, changes: [number, number][]) => {
-    const copy = Uint8Array.from(bytes)
-    for (const [at, mask] of changes) {
-      const i = at % Math.max(1, copy.length)
-      if (copy.length > 0) copy[i] = (copy[i] ?? 0) ^ mask
+t.test(
+  'both implementations agree on random mutations of keys, messages and signatures',
+  async (t) => {
+    const seeds = Array.from({ length: 4 }, (_, i) => keyBytes(`pool ${i}`))
+    const edwards = seeds.map(ed25519Signer)
+    const weierstrass = [0, 1, 2, 3].map((i) => p256Signer(scalarOf(`pool ${i}`)))
+    const edwardsOdd = ed25519Cases()
+    const weierstrassOdd = p256Cases()
+    const mutation = fc.array(fc.tuple(fc.nat(127), fc.integer({ min: 1, max: 255 })), {
+      maxLength: 2,
+    })
+    const mutate = (bytes: Uint8Array, changes: [number, number][]) => {
+      const copy = Uint8Array.from(bytes)
+      for (const [at, mask] of changes) {
+        const i = at % Math.max(1, copy.length)
+        if (copy.length > 0) copy[i] = (copy[i] ?? 0) ^ mask
+      }
+      return copy
     }
-    return copy
-  }
-  const arbitrary = fc.record({
-    signer: fc.nat(3),
-    message: fc.uint8Array({ maxLength: 40 }),
-    odd: fc.option(fc.nat(10_000)),
-    key: mutation,
-    signature: mutation,
-  })
-  t.doesNotThrow(() =>
-    fc.assert(
-      fc.property(arbitrary, ({ signer, message, odd, key, signature }) => {
-        const pick = <T>(list: readonly T[], i: number) => list[i % list.length] as T
-        const one = pick(edwards, signer)
-        const edwardsCase =
-          odd === null
-            ? { publicKey: one.publicKey, message, signature: one.sign(message) }
-            : pick(edwardsOdd, odd)
-        const two = pick(weierstrass, signer)
-        const weierstrassCase =
-          odd === null
-            ? { publicKey: two.publicKey, message, signature: two.sign(message) }
-            : pick(weierstrassOdd, odd)
-        for (const [verify, { publicKey, message: text, signature: bytes }] of [
-          ['verifyEd25519', edwardsCase],
-          ['verifyP256', weierstrassCase],
-        ] as const) {
-          const arguments_ = [mutate(publicKey, key), text, mutate(bytes, signature)] as const
-          if (portableSignatures[verify](...arguments_) !== nodeSignatures[verify](...arguments_)) {
-            return false
+    const arbitrary = fc.record({
+      signer: fc.nat(3),
+      message: fc.uint8Array({ maxLength: 40 }),
+      odd: fc.option(fc.nat(10_000)),
+      key: mutation,
+      signature: mutation,
+    })
+    t.doesNotThrow(() =>
+      fc.assert(
+        fc.property(arbitrary, ({ signer, message, odd, key, signature }) => {
+          const pick = <T>(list: readonly T[], i: number) => list[i % list.length] as T
+          const one = pick(edwards, signer)
+          const edwardsCase =
+            odd === null
+              ? { publicKey: one.publicKey, message, signature: one.sign(message) }
+              : pick(edwardsOdd, odd)
+          const two = pick(weierstrass, signer)
+          const weierstrassCase =
+            odd === null
+              ? { publicKey: two.publicKey, message, signature: two.sign(message) }
+              : pick(weierstrassOdd, odd)
+          for (const [verify, { publicKey, message: text, signature: bytes }] of [
+            ['verifyEd25519', edwardsCase],
+            ['verifyP256', weierstrassCase],
+          ] as const) {
+            const arguments_ = [mutate(publicKey, key), text, mutate(bytes, signature)] as const
+            if (
+              portableSignatures[verify](...arguments_) !== nodeSignatures[verify](...arguments_)
+            ) {
+              return false
+            }
           }
-        }
-        return true
-      }),
-      { seed: 20_260_101, numRuns: 400 },
-    ),
-  )
-})
+          return true
+        }),
+        { seed: 20_260_101, numRuns: 400 },
+      ),
+    )
+  },
+)
 
 const rfc8032 = [
   {

@@ -8,7 +8,7 @@ import { RefusedError, refusalCode, refusalKinds } from '../../proto/errors.js'
 import { formatInvite, parseInvite } from '../../proto/invites/invite.js'
 import { findWork, workBits } from '../../proto/names/proof-of-work.js'
 import { refusalOf } from '../../proto/requests/requests.js'
-import { domainBytes, domainHash } from '../../proto/signatures/signing.js'
+import { domainBytes, domainHash } from '../../proto/signatures/domains.js'
 import * as wire from '../../proto/wire.js'
 import { labelBytes, testOwner } from '../support/federation.js'
 
@@ -73,21 +73,24 @@ t.test('refusal codes match the protobuf schema', async (t) => {
   t.equal(refusalCode(names.length + 1), undefined)
 })
 
-t.test('a refusal carries its code, and truncating its message never splits a character', async (t) => {
-  const refused = new RefusedError('quarantined', 'Later.', 5_000)
-  t.strictSame(refusalOf(refused), {
-    code: 'quarantined',
-    sentence: 'Later.',
-    retry: true,
-    retryAfterMs: 5_000,
-  })
-  t.equal(refused.gossip, 'ignore')
-  t.equal(new RefusedError('malformed', '').gossip, 'reject')
-  const long = refusalOf(new RefusedError('malformed', `${'x'.repeat(499)}\u{1f600}`))
-  t.equal(long.sentence, 'x'.repeat(499))
-  const odd = refusalOf(new RefusedError('malformed', 'a\u001b[1mb\nc\u202ed\u{1f600}é'))
-  t.equal(odd.sentence, 'a?[1mb?c?d\u{1f600}é', 'what a terminal would obey is replaced')
-})
+t.test(
+  'a refusal carries its code, and truncating its message never splits a character',
+  async (t) => {
+    const refused = new RefusedError('quarantined', 'Later.', 5_000)
+    t.strictSame(refusalOf(refused), {
+      code: 'quarantined',
+      sentence: 'Later.',
+      retry: true,
+      retryAfterMs: 5_000,
+    })
+    t.equal(refused.gossip, 'ignore')
+    t.equal(new RefusedError('malformed', '').gossip, 'reject')
+    const long = refusalOf(new RefusedError('malformed', `${'x'.repeat(499)}\u{1f600}`))
+    t.equal(long.sentence, 'x'.repeat(499))
+    const odd = refusalOf(new RefusedError('malformed', 'a\u001b[1mb\nc\u202ed\u{1f600}é'))
+    t.equal(odd.sentence, 'a?[1mb?c?d\u{1f600}é', 'what a terminal would obey is replaced')
+  },
+)
 
 const id = labelBytes('federation')
 const hex = bytesToHex(id)

@@ -3,7 +3,7 @@
  * version and implementation must derive from them, and messages that must be refused.
  */
 import { bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
-import { certifiedLeaf, lockEntry, lockLeaf } from '../../proto/decisions/closing.js'
+import { certifiedLeaf, lockEntry, lockLeaf } from '../../proto/decisions/epoch-close.js'
 import { leafHash, merkleTree } from '../../proto/decisions/merkle.js'
 import { encodeVote } from '../../proto/decisions/votes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -11,7 +11,7 @@ import { formatInvite } from '../../proto/invites/invite.js'
 import { manifestSlot } from '../../proto/members/manifest.js'
 import { workBits } from '../../proto/names/proof-of-work.js'
 import { nymchatNonce, registrationSigningBytes } from '../../proto/names/registration.js'
-import { domainBytes } from '../../proto/signatures/signing.js'
+import { domainBytes } from '../../proto/signatures/domains.js'
 import {
   absence,
   codecs,

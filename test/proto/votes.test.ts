@@ -8,13 +8,13 @@ import {
   encodeBatch,
   encodeVote,
   isProven,
+  provenVotesOf,
   readProof,
   signBatch,
-  provenVotesOf,
   type Vote,
   verifyBatch,
 } from '../../proto/decisions/votes.js'
-import { domainBytes } from '../../proto/signatures/signing.js'
+import { domainBytes } from '../../proto/signatures/domains.js'
 import * as wire from '../../proto/wire.js'
 import { labelBytes, testSigner } from '../support/federation.js'
 
@@ -30,23 +30,26 @@ const vote = (i: number, change: Partial<Vote> = {}): Vote => ({
   ...change,
 })
 
-t.test('batches of every size survive a round trip, verify, and split into individually provable votes', async (t) => {
-  for (const count of [1, 2, 3, 5, 31, 32, 33, 63, 64]) {
-    const votes = Array.from({ length: count }, (_, i) => vote(i))
-    const { batch, proofs } = signBatch(votes, 2, 77, voting)
-    const again = decodeBatch(encodeBatch(batch))
-    t.strictSame(again, batch)
-    const standing = provenVotesOf(verifyBatch(again, voting.publicKey, nodeSignatures))
-    t.strictSame(
-      standing,
-      votes.map((one, i) => ({ vote: one, proof: proofs[i] })),
-    )
-    const faults = standing.filter(
-      ({ vote: one, proof }) => !isProven(one, proof, voting.publicKey, nodeSignatures),
-    )
-    t.equal(faults.length, 0)
-  }
-})
+t.test(
+  'batches of every size survive a round trip, verify, and split into individually provable votes',
+  async (t) => {
+    for (const count of [1, 2, 3, 5, 31, 32, 33, 63, 64]) {
+      const votes = Array.from({ length: count }, (_, i) => vote(i))
+      const { batch, proofs } = signBatch(votes, 2, 77, voting)
+      const again = decodeBatch(encodeBatch(batch))
+      t.strictSame(again, batch)
+      const standing = provenVotesOf(verifyBatch(again, voting.publicKey, nodeSignatures))
+      t.strictSame(
+        standing,
+        votes.map((one, i) => ({ vote: one, proof: proofs[i] })),
+      )
+      const faults = standing.filter(
+        ({ vote: one, proof }) => !isProven(one, proof, voting.publicKey, nodeSignatures),
+      )
+      t.equal(faults.length, 0)
+    }
+  },
+)
 
 t.test('a signer batches 1 to 64 votes of one epoch and federation', async (t) => {
   t.throws(() => signBatch([], 0, 1, voting), RangeError)

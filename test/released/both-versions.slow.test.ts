@@ -12,14 +12,14 @@ import { scryptCost } from '../support/cheap-home.js'
 import { browserOptions, skip as noBrowser } from '../support/chromium.js'
 import { until } from '../support/until.js'
 import { ChatUser } from '../web/chat-user.js'
-import { requireInvitations } from './closed-door.js'
+import { chatAcrossVersions } from './cross-version-chat.js'
+import { voteAcross, voteAfterUpgrade } from './cross-version-polls.js'
+import { downgradeHome, downgradeNode, downgradePage } from './downgrade.js'
 import { currentVersion, earlierVersion, importFrom, type Version } from './earlier-version.js'
-import { downgradeHome, downgradeNode, downgradePage } from './go-back.js'
+import { requireInvitations } from './invitation-only.js'
 import { startFederation } from './mixed-federation.js'
-import { voteAcross, voteAfterUpgrade } from './polls-across.js'
 import { replaceNodes } from './replace-nodes.js'
 import { shareHomes } from './shared-home.js'
-import { chatAcrossVersions } from './talk-across.js'
 import { untilReceived } from './texts.js'
 
 const earlier = await earlierVersion('f24a687')
@@ -87,40 +87,44 @@ t.test('a federation upgrades from f24a687', async (t) => {
   })
 })
 
-t.test('the chat pages of both versions work together on a local mixnet', { skip: noBrowser }, async (t) => {
-  const { node, apiUrl, close } = await startLocalFederation(1)
-  t.teardown(close)
-  const configuration = { invite: node.invite, mixnet: { kind: 'local', apiUrl } } as const
-  const browser = await chromium.launch(browserOptions())
-  t.teardown(() => browser.close())
-  const start = async (version: Version, name: string) => {
-    const url = await servePage(t, version, configuration)
-    const client = await version.library.openRookery({
-      ...configuration,
-      memory: true,
-      timeoutMs: 240_000,
-    })
-    t.teardown(() => client.close())
-    await client.register(name)
-    return { url, client, page: await ChatUser.open(browser, url) }
-  }
-  const [old, current] = await Promise.all([start(earlier, 'ben'), start(currentVersion, 'dan')])
-  await chatAcrossVersions(t, { earlier: old, current })
+t.test(
+  'the chat pages of both versions work together on a local mixnet',
+  { skip: noBrowser },
+  async (t) => {
+    const { node, apiUrl, close } = await startLocalFederation(1)
+    t.teardown(close)
+    const configuration = { invite: node.invite, mixnet: { kind: 'local', apiUrl } } as const
+    const browser = await chromium.launch(browserOptions())
+    t.teardown(() => browser.close())
+    const start = async (version: Version, name: string) => {
+      const url = await servePage(t, version, configuration)
+      const client = await version.library.openRookery({
+        ...configuration,
+        memory: true,
+        timeoutMs: 240_000,
+      })
+      t.teardown(() => client.close())
+      await client.register(name)
+      return { url, client, page: await ChatUser.open(browser, url) }
+    }
+    const [old, current] = await Promise.all([start(earlier, 'ben'), start(currentVersion, 'dan')])
+    await chatAcrossVersions(t, { earlier: old, current })
 
-  await t.test('a page is downgraded and upgraded again', async (t) => {
-    const urls = { earlier: old.url, current: current.url }
-    const petra = await downgradePage(t, browser, urls, current.page, {
-      name: 'petra',
-      chat: 'paul',
+    await t.test('a page is downgraded and upgraded again', async (t) => {
+      const urls = { earlier: old.url, current: current.url }
+      const petra = await downgradePage(t, browser, urls, current.page, {
+        name: 'petra',
+        chat: 'paul',
+      })
+      const paul = old.page
+      await paul.open('petra')
+      await paul.hears('downgraded')
+      await paul.hears('upgraded')
+      await paul.write('welcome back')
+      await petra.hears('welcome back')
     })
-    const paul = old.page
-    await paul.open('petra')
-    await paul.hears('downgraded')
-    await paul.hears('upgraded')
-    await paul.write('welcome back')
-    await petra.hears('welcome back')
-  })
-})
+  },
+)
 
 t.test('a client of f24a687 needs an invitation, and can use one', async (t) => {
   const { invited, existing } = await requireInvitations(t, earlier)

@@ -1,6 +1,6 @@
 /** Every command and option that a released version of `rookery` or `rookery-node` offered still exists. */
 import t from 'tap'
-import { rookeryInProcess } from '../client/rookery-here.js'
+import { rookeryInProcess } from '../client/rookery-in-process.js'
 import { currentVersion } from './earlier-version.js'
 import { runNodeCommand } from './node-command.js'
 import { checkHelp, releasedCommands } from './released-commands.js'

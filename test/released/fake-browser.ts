@@ -1,7 +1,7 @@
 /** Gives one test the storage of a browser, and restores the globals afterwards. */
 import { IDBFactory, IDBKeyRange } from 'fake-indexeddb'
 import type { Test } from 'tap'
-import { emptyStorage } from '../web/page-end.js'
+import { emptyStorage } from '../web/page-interruption.js'
 
 export function useFakeBrowser(t: Test): void {
   replace(t, globalThis, 'indexedDB', new IDBFactory())

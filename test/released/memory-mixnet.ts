@@ -8,7 +8,7 @@ import type { Test } from 'tap'
 import { WebSocketServer } from 'ws'
 import { createMemoryNetwork, type MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { createApplication } from '../../tools/nym-client/application.js'
-import { IncomingQueue } from '../../tools/nym-client/postbox.js'
+import { IncomingQueue } from '../../tools/nym-client/incoming-queue.js'
 
 export interface MemoryMixnet {
   readonly network: MemoryNetwork

@@ -12,7 +12,7 @@ import type { Rookery, RookeryOptions } from '../../client/library/index.js'
 import type * as listening from '../../client/library/listeners.js'
 import type { MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { fetchNodeStatus, isNodeHealthy } from '../../tools/cluster/node-facts.js'
+import { fetchNodeStatus, isNodeHealthy } from '../../tools/cluster/node-status.js'
 import { temporaryFolder } from '../client/local-federation.js'
 import { run } from '../package/install.js'
 import { until } from '../support/until.js'
@@ -74,7 +74,9 @@ export async function startFederation(t: Test, earlier: Version): Promise<MixedF
     until(async () => {
       const statuses = await Promise.all(nodes.map(({ directory }) => fetchNodeStatus(directory)))
       const roots = new Set(statuses.map((status) => status?.namesRoot))
-      return roots.size === 1 && statuses.every((status) => isNodeHealthy({ state: 'running', status }))
+      return (
+        roots.size === 1 && statuses.every((status) => isNodeHealthy({ state: 'running', status }))
+      )
     })
   const [invite = ''] = await Promise.all(nodes.map((node) => node.start(earlier)))
   await untilSynchronised()

@@ -12,10 +12,10 @@ import { readDecidedRegistrations } from '../../tools/chaos/decided.js'
 import { readDatabases } from '../support/page-storage.js'
 import { smallJpeg } from '../support/small-jpeg.js'
 import { until } from '../support/until.js'
-import { requireInvitations } from './closed-door.js'
+import { sendFromHome } from './downgrade.js'
 import { currentVersion, earlierVersion, importFrom } from './earlier-version.js'
 import { useFakeBrowser } from './fake-browser.js'
-import { sendFromHome } from './go-back.js'
+import { requireInvitations } from './invitation-only.js'
 import { startFederation } from './mixed-federation.js'
 import { shareHomes } from './shared-home.js'
 import { textsIn, untilReceived } from './texts.js'
@@ -83,18 +83,21 @@ t.test('a federation with three nodes of 2cf1d87 and a current one', async (t) =
     )
   })
 
-  await t.test('the old client refuses an upgraded data directory and leaves it intact', async (t) => {
-    const before = await textsIn(ann, '@cleo')
-    await ann.close()
-    const send = (text: string) =>
-      sendFromHome(t, () => federation.open(currentVersion, home), 'cleo', text)
-    t.strictSame(await send('upgraded'), [...before, 'upgraded'])
-    await t.rejects(federation.open(oldest, home), {
-      name: 'HomeError',
-      message: /(later|newer) version/,
-    })
-    t.strictSame(await send('again'), [...before, 'upgraded', 'again'])
-  })
+  await t.test(
+    'the old client refuses an upgraded data directory and leaves it intact',
+    async (t) => {
+      const before = await textsIn(ann, '@cleo')
+      await ann.close()
+      const send = (text: string) =>
+        sendFromHome(t, () => federation.open(currentVersion, home), 'cleo', text)
+      t.strictSame(await send('upgraded'), [...before, 'upgraded'])
+      await t.rejects(federation.open(oldest, home), {
+        name: 'HomeError',
+        message: /(later|newer) version/,
+      })
+      t.strictSame(await send('again'), [...before, 'upgraded', 'again'])
+    },
+  )
 
   await t.test(
     'the old node refuses an upgraded data directory and leaves it intact',

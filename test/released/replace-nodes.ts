@@ -39,7 +39,9 @@ export async function replaceNodes(
   listening.abort()
   await Promise.all(listeners)
 
-  const stores = new Map(federation.nodes.map((node) => [node.name, readDecidedRegistrations(node.directory)]))
+  const stores = new Map(
+    federation.nodes.map((node) => [node.name, readDecidedRegistrations(node.directory)]),
+  )
   t.strictSame(ledger.judge(stores).faults, [], 'no name is lost, and each message arrives once')
   t.strictSame({ names: ledger.decided, messages: ledger.said }, { names: 9, messages: 36 })
 }

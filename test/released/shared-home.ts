@@ -6,7 +6,7 @@ import { startMemoryNode } from '../../tools/testing/memory-node.js'
 import { inTerminal, noTerminal } from '../client/in-terminal.js'
 import { temporaryFolder } from '../client/local-federation.js'
 import { start } from '../client/rookery.js'
-import { rookeryInProcess } from '../client/rookery-here.js'
+import { rookeryInProcess } from '../client/rookery-in-process.js'
 import { matches } from '../support/matches.js'
 import { currentVersion, type Version } from './earlier-version.js'
 import { startMemoryMixnet } from './memory-mixnet.js'
@@ -75,16 +75,20 @@ export async function shareHomes(t: Test, earlier: Version): Promise<void> {
       exitCode: 0,
       stdout: /owner keys +1/,
     })
-    await t.test('the chat runs in the terminal of the calling command', { skip: noTerminal }, async (t) => {
-      const steps = [
-        { when: 'Write here', type: 'typed here\r' },
-        { when: 'typed here  stored', type: '/quit\r' },
-      ]
-      const chat = await inTerminal(['chat', 'bob', '--home', home], env, steps, programOf(guest))
-      matches(t, chat, { exitCode: 0, shown: /\?1049h[\s\S]*\?1049l/ })
-      await untilReceived(bob, `@${name}`, 'typed here')
-      t.strictSame(await textsIn(bob, `@${name}`), ['hello', 'typed here'])
-    })
+    await t.test(
+      'the chat runs in the terminal of the calling command',
+      { skip: noTerminal },
+      async (t) => {
+        const steps = [
+          { when: 'Write here', type: 'typed here\r' },
+          { when: 'typed here  stored', type: '/quit\r' },
+        ]
+        const chat = await inTerminal(['chat', 'bob', '--home', home], env, steps, programOf(guest))
+        matches(t, chat, { exitCode: 0, shown: /\?1049h[\s\S]*\?1049l/ })
+        await untilReceived(bob, `@${name}`, 'typed here')
+        t.strictSame(await textsIn(bob, `@${name}`), ['hello', 'typed here'])
+      },
+    )
     const watching = spawn(guest, ['inbox', '--watch'])
     await watching.says('Online.')
     holding.process.kill('SIGINT')
@@ -96,6 +100,10 @@ export async function shareHomes(t: Test, earlier: Version): Promise<void> {
     })
   }
 
-  await t.test('the current version has the data directory open', (t) => share(t, 'ann', currentVersion, earlier))
-  await t.test('the older version has the data directory open', (t) => share(t, 'ada', earlier, currentVersion))
+  await t.test('the current version has the data directory open', (t) =>
+    share(t, 'ann', currentVersion, earlier),
+  )
+  await t.test('the older version has the data directory open', (t) =>
+    share(t, 'ada', earlier, currentVersion),
+  )
 }

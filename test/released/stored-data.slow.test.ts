@@ -12,7 +12,7 @@ import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import type { ClusterOverview } from '../../tools/cluster/cluster.js'
 import { clusterPaths } from '../../tools/cluster/cluster-plan.js'
 import { askCluster } from '../../tools/cluster/control-client.js'
-import { rookeryInProcess } from '../client/rookery-here.js'
+import { rookeryInProcess } from '../client/rookery-in-process.js'
 import { clusterUp } from '../support/attached-cluster.js'
 import { browserOptions, skip as noBrowser } from '../support/chromium.js'
 import { fillStorage, readPageStorage } from '../support/page-storage.js'
@@ -200,7 +200,9 @@ for (const version of storedVersions) {
   t.test(`the stored cluster of ${version} starts with the current build`, async (t) => {
     const data = unpack(t, version)
     const { mixnet, web = '' } = await startCluster(t, data)
-    await t.test('users with data on disk continue to chat', (t) => checkHomes(t, version, data, mixnet.apiUrl))
+    await t.test('users with data on disk continue to chat', (t) =>
+      checkHomes(t, version, data, mixnet.apiUrl),
+    )
     if (version === 'cc96a1a') return
     await t.test('users with data in a browser continue to chat', { skip: noBrowser }, (t) =>
       checkPages(t, version, data, web),

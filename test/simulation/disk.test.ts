@@ -1,8 +1,8 @@
 /** Tests that the simulated disk conforms to `MemberStore`, and models durability, crashes and restores. */
 import t from 'tap'
 import type { Writes } from '../../cluster/ports.js'
-import { createRandomStream } from '../../tools/simulator/chance.js'
 import { createDisk, type Disk } from '../../tools/simulator/disk.js'
+import { createRandomStream } from '../../tools/simulator/random-streams.js'
 import { createVirtualTime } from '../../tools/simulator/virtual-time.js'
 import { noWrites, storeConformance } from '../cluster/store-conformance.js'
 import { testFederation } from '../support/federation.js'
@@ -60,31 +60,37 @@ const numbered = (number: number): Writes => ({
   batchNumbers: [{ epoch: 0, member: 0, number, vote: undefined }],
 })
 
-t.test('reads see writes that are not durable yet, and commits become durable in order', async (t) => {
-  const { time, disk, durable } = slowDisk()
-  const told: number[] = []
-  disk.commit(numbered(1), () => told.push(1))
-  disk.commit(numbered(2), () => told.push(2))
-  t.equal(disk.batchNumber(0, 0)?.number, 2)
-  t.equal(disk.unsynced, 2)
-  t.strictSame(told, [])
-  time.runUntil(10)
-  t.strictSame(told, [1])
-  t.equal(durable.length, 1)
-  time.runUntil(20)
-  t.strictSame(told, [1, 2])
-})
+t.test(
+  'reads see writes that are not durable yet, and commits become durable in order',
+  async (t) => {
+    const { time, disk, durable } = slowDisk()
+    const told: number[] = []
+    disk.commit(numbered(1), () => told.push(1))
+    disk.commit(numbered(2), () => told.push(2))
+    t.equal(disk.batchNumber(0, 0)?.number, 2)
+    t.equal(disk.unsynced, 2)
+    t.strictSame(told, [])
+    time.runUntil(10)
+    t.strictSame(told, [1])
+    t.equal(durable.length, 1)
+    time.runUntil(20)
+    t.strictSame(told, [1, 2])
+  },
+)
 
-t.test('a crash loses all or some unsynced commits, and runs none of their callbacks', async (t) => {
-  const { time, disk } = slowDisk()
-  const told: number[] = []
-  for (const number of [1, 2, 3]) disk.commit(numbered(number), () => told.push(number))
-  disk.crash(1)
-  t.equal(disk.batchNumber(0, 0)?.number, 1)
-  time.runUntil(1_000)
-  t.strictSame(told, [])
-  t.equal(disk.batchNumber(0, 0)?.number, 1)
-})
+t.test(
+  'a crash loses all or some unsynced commits, and runs none of their callbacks',
+  async (t) => {
+    const { time, disk } = slowDisk()
+    const told: number[] = []
+    for (const number of [1, 2, 3]) disk.commit(numbered(number), () => told.push(number))
+    disk.crash(1)
+    t.equal(disk.batchNumber(0, 0)?.number, 1)
+    time.runUntil(1_000)
+    t.strictSame(told, [])
+    t.equal(disk.batchNumber(0, 0)?.number, 1)
+  },
+)
 
 t.test(
   'a non-durable commit is confirmed at once, lost in a crash, and durable with the next commit',

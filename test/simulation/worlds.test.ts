@@ -37,26 +37,32 @@ t.test('the promises hold in 1,000 worlds', async (t) => {
   }
 })
 
-t.test('the promises hold in the worlds that once failed in a run of a million seeds', async (t) => {
-  const worlds = {
-    1003809: 'a voucher number is used twice',
-    1358004: 'a liar spoils voucher after voucher',
-    1464866: 'a member precommits and skips two rounds in one turn',
-    1564899: 'ten members need more than 100,000 events',
-  }
-  for (const [seed, what] of Object.entries(worlds)) {
-    t.equal(verdictOf(Number(seed), {}).broken, undefined, what)
-  }
-})
+t.test(
+  'the promises hold in the worlds that once failed in a run of a million seeds',
+  async (t) => {
+    const worlds = {
+      1003809: 'a voucher number is used twice',
+      1358004: 'a liar spoils voucher after voucher',
+      1464866: 'a member precommits and skips two rounds in one turn',
+      1564899: 'ten members need more than 100,000 events',
+    }
+    for (const [seed, what] of Object.entries(worlds)) {
+      t.equal(verdictOf(Number(seed), {}).broken, undefined, what)
+    }
+  },
+)
 
-t.test('with three rivals and two liars among seven members, calm worlds decide within 3 rounds', async (t) => {
-  const wish = { members: 7, family: 'calm-contest' } as const
-  const all = verdicts(from, 150, wish)
-  expectKept(t, all, wish)
-  t.equal(Math.max(...all.flatMap(({ rounds }) => rounds)), 2, 'rounds 0 to 2')
-  const uncontested = all.filter((one) => one.contested === 0).map(({ seed }) => seed)
-  t.strictSame(uncontested, [1_089], 'only in the world where no rival has an invitation')
-})
+t.test(
+  'with three rivals and two liars among seven members, calm worlds decide within 3 rounds',
+  async (t) => {
+    const wish = { members: 7, family: 'calm-contest' } as const
+    const all = verdicts(from, 150, wish)
+    expectKept(t, all, wish)
+    t.equal(Math.max(...all.flatMap(({ rounds }) => rounds)), 2, 'rounds 0 to 2')
+    const uncontested = all.filter((one) => one.contested === 0).map(({ seed }) => seed)
+    t.strictSame(uncontested, [1_089], 'only in the world where no rival has an invitation')
+  },
+)
 
 t.test('the same seed gives the same trace, on any thread', async (t) => {
   const traceOf = (seed: number) => {

@@ -3,7 +3,7 @@
  * detection.
  */
 import t from 'tap'
-import { makePlan, type SoakPlan, expectedTextsFor } from '../../tools/soak/plan.js'
+import { expectedTextsFor, makePlan, type SoakPlan } from '../../tools/soak/plan.js'
 import { findDeliveryFaults, formatFault, type UserReport } from '../../tools/soak/verdict.js'
 import { containing, matches } from '../support/matches.js'
 
@@ -53,14 +53,17 @@ function perfect(plan: SoakPlan): UserReport[] {
   }))
 }
 
-t.test('a message is expected at all other members of its group or direct conversation', async (t) => {
-  const plan = makePlan(wishes)
-  const due = plan.users.reduce((sum, { name }) => sum + expectedTextsFor(plan, name).size, 0)
-  const inGroups = plan.users.flatMap(({ texts }) => texts).filter(({ kind }) => kind === 'group')
-  t.ok(inGroups.length > 20)
-  t.equal(due, 400 + 2 * inGroups.length)
-  t.strictSame(findDeliveryFaults(plan, perfect(plan)), [])
-})
+t.test(
+  'a message is expected at all other members of its group or direct conversation',
+  async (t) => {
+    const plan = makePlan(wishes)
+    const due = plan.users.reduce((sum, { name }) => sum + expectedTextsFor(plan, name).size, 0)
+    const inGroups = plan.users.flatMap(({ texts }) => texts).filter(({ kind }) => kind === 'group')
+    t.ok(inGroups.length > 20)
+    t.equal(due, 400 + 2 * inGroups.length)
+    t.strictSame(findDeliveryFaults(plan, perfect(plan)), [])
+  },
+)
 
 type Spoil = (report: UserReport, text: string) => UserReport
 

@@ -1,13 +1,16 @@
 /** One real node and its users in this process, on the in-memory mixnet. No Nym client is started. */
 import type { TransportFactories } from '../../client/library/homes/mixnet.js'
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
-import { createInMemoryStorage, type HomeStorage } from '../../client/library/homes/storage-location.js'
+import {
+  createInMemoryStorage,
+  type HomeStorage,
+} from '../../client/library/homes/storage-location.js'
 import type { CommonOptions, Rookery } from '../../client/library/rookery.js'
-import type { TransportEvents } from '../../client/mixnet/carrier.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
+import type { TransportEvents } from '../../client/mixnet/transport.js'
 import { openHome } from '../../client/store/home.js'
-import type { RunningNode } from '../../node/compose.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
+import type { RunningNode } from '../../node/start-node.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { startMemoryNode } from '../../tools/testing/memory-node.js'
 import { scryptCost } from './cheap-home.js'
@@ -47,7 +50,10 @@ export async function startMemoryFederation(t: {
   const ways = { openCarrier, openSeparateCarrier: openCarrier }
   const settings = { invite, mixnet: JSON.stringify(unreachableMixnet) }
 
-  async function open(place = createInMemoryStorage(), options: CommonOptions = {}): Promise<Rookery> {
+  async function open(
+    place = createInMemoryStorage(),
+    options: CommonOptions = {},
+  ): Promise<Rookery> {
     const rookery = await openInPlace({
       place,
       invite: parseInvite(invite),

@@ -2,8 +2,11 @@
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import t, { type Test } from 'tap'
-import { type ConnectionStatus, ConnectionMonitor } from '../../client/web/page/account/reach.js'
-import { fetchWithTimeout, fetchOrCached } from '../../client/web/page/answered.js'
+import {
+  ConnectionMonitor,
+  type ConnectionStatus,
+} from '../../client/web/page/account/connection-status.js'
+import { fetchOrCached, fetchWithTimeout } from '../../client/web/page/fetch-with-timeout.js'
 import { matches } from '../support/matches.js'
 
 /** Starts a server that leaves all requests open until the test answers them. */

@@ -5,10 +5,10 @@ import type { Rookery } from '../../client/library/rookery.js'
 import { openVault } from '../../client/store/vault.js'
 import type { Account } from '../../client/web/page/account/account.js'
 import { Chats } from '../../client/web/page/account/chats.js'
-import { EncryptedLocalStorage } from '../../client/web/page/account/sealed-notes.js'
+import { EncryptedLocalStorage } from '../../client/web/page/account/encrypted-local-storage.js'
 import { openTogether } from '../../tools/testing/index.js'
 import { matches } from '../support/matches.js'
-import { emptyStorage } from './page-end.js'
+import { emptyStorage } from './page-interruption.js'
 
 const vault = openVault(new Uint8Array(32).fill(7))
 

@@ -1,5 +1,5 @@
 /** Runs the `rookery` command line inside the test's process, because starting a new process takes a second. */
-import { runToExitCode } from '../../client/cli/reporting.js'
+import { runToExitCode } from '../../client/cli/run-to-exit-code.js'
 import type { Terminal } from '../../client/cli/terminal.js'
 import { silentTerminal } from '../support/silent-terminal.js'
 

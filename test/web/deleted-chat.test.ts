@@ -3,9 +3,9 @@ import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import type { Rookery } from '../../client/library/index.js'
 import { openVault } from '../../client/store/vault.js'
-import { EncryptedLocalStorage } from '../../client/web/page/account/sealed-notes.js'
-import { UnsentMessages } from '../../client/web/page/account/unsent-texts.js'
-import { emptyStorage } from './page-end.js'
+import { EncryptedLocalStorage } from '../../client/web/page/account/encrypted-local-storage.js'
+import { UnsentMessages } from '../../client/web/page/account/unsent-messages.js'
+import { emptyStorage } from './page-interruption.js'
 import { replaceGlobal } from './replace-global.js'
 
 // The page listens for storage events from other tabs, which Node.js does not have.

@@ -4,10 +4,10 @@ import { ClientError } from '../../client/core/errors.js'
 import type { Message, Rookery } from '../../client/library/index.js'
 import { openVault } from '../../client/store/vault.js'
 import { Drafts } from '../../client/web/page/account/drafts.js'
-import { EncryptedLocalStorage } from '../../client/web/page/account/sealed-notes.js'
+import { EncryptedLocalStorage } from '../../client/web/page/account/encrypted-local-storage.js'
 import { UnsavedEdits } from '../../client/web/page/account/unsaved-edits.js'
 import { matches } from '../support/matches.js'
-import { emptyStorage } from './page-end.js'
+import { emptyStorage } from './page-interruption.js'
 
 const vault = openVault(new Uint8Array(32).fill(7))
 const message = { id: '01', key: '@bob/ann/01', text: 'Hello', conversation: '@bob' } as Message
@@ -80,7 +80,11 @@ t.test('an edit waits for free space, and reports the problem', async (t) => {
   const account = accountThat(async () => {
     if (isFull) throw new ClientError('memory', 'The disk is full.')
   })
-  const edits = new UnsavedEdits(account, new EncryptedLocalStorage(vault, emptyStorage()), () => {})
+  const edits = new UnsavedEdits(
+    account,
+    new EncryptedLocalStorage(vault, emptyStorage()),
+    () => {},
+  )
   edits.add('@bob', message.key, 'Hello you')
   while (edits.of(message.key)?.problem === undefined) await new Promise(setImmediate)
   isFull = false

@@ -12,12 +12,17 @@ import { listHomes } from '../../client/library/browser.js'
 import type { HomeStorage } from '../../client/library/homes/storage-location.js'
 import {
   createPageHomeAtomically,
-  openPageHome,
   homeDatabaseName,
+  openPageHome,
 } from '../../client/library/page/home.js'
-import { tables } from '../../client/library/page/messages.js'
+import { tables } from '../../client/library/page/message-store.js'
 import { currentHome } from '../../client/web/page/account/current-home.js'
-import { lockWithPassphrase, type HomeCredentials } from '../../client/web/page/account/home-lock.js'
+import { EncryptedLocalStorage } from '../../client/web/page/account/encrypted-local-storage.js'
+import { cleanUpHomes } from '../../client/web/page/account/home-cleanup.js'
+import {
+  type HomeCredentials,
+  lockWithPassphrase,
+} from '../../client/web/page/account/home-lock.js'
 import { replaceCurrentHome } from '../../client/web/page/account/home-restore.js'
 import {
   isLocked,
@@ -28,13 +33,15 @@ import {
   unlockSecret,
   wasSecretStoredPlain,
 } from '../../client/web/page/account/home-secret.js'
-import { pageValuesWithPrefix, loadPageValue, savePageValue } from '../../client/web/page/account/page-facts.js'
-import { EncryptedLocalStorage } from '../../client/web/page/account/sealed-notes.js'
-import { cleanUpHomes } from '../../client/web/page/account/superfluous-homes.js'
-import { populateHome } from '../client/lived-in.js'
+import {
+  loadPageValue,
+  pageValuesWithPrefix,
+  savePageValue,
+} from '../../client/web/page/account/page-store.js'
+import { populateHome } from '../client/populated-home.js'
 import { readPageStorage, writeDatabases } from '../support/page-storage.js'
 import { repositoryFile } from '../support/vectors.js'
-import { emptyStorage, interruptAfter } from './page-end.js'
+import { emptyStorage, interruptAfter } from './page-interruption.js'
 
 const federation = '0123456789abcdef'
 const passphrase = 'otter lantern mosaic'
@@ -144,7 +151,9 @@ for (const kind of ['closed', 'full'] as const) {
       const content = await contentOf(place)
       await place.close()
       const interruption = interruptAfter(steps, kind)
-      const locked = await lockWithPassphrase(federation, former, seal).catch((error: Error) => error)
+      const locked = await lockWithPassphrase(federation, former, seal).catch(
+        (error: Error) => error,
+      )
       interruption.end()
       const opened = await isWhole(t, content, `after ${steps} steps`)
       const isNew = opened.home !== former.home
@@ -172,30 +181,33 @@ async function makeOther({ home: name, secret: passphrase }: HomeCredentials): P
 const storedSecrets = async () =>
   (await pageValuesWithPrefix('secret ')).map(({ name }) => name.slice('secret '.length))
 
-t.test('a restore survives a page that is closed at any step, and locking works afterwards', async (t) => {
-  for (let steps = 0; ; steps++) {
-    const former = await livedIn()
-    const interruption = interruptAfter(steps, 'closed')
-    const restoring = replaceCurrentHome(federation, { make: makeOther, leave: async () => {} })
-    await restoring.catch(() => {})
-    interruption.end()
-    const now = await openedHere()
-    const place = await open(now)
-    const isNew = now.home !== former.home
-    t.equal(place.setting('from'), isNew ? 'backup' : undefined, `after ${steps} steps`)
-    await place.close()
-    await cleanUpHomes()
-    t.strictSame(await listHomes(), [now.home], 'one home is left')
-    t.strictSame(await storedSecrets(), [now.home], 'and what opens it')
-    const locked = await lockWithPassphrase(federation, now, seal)
-    t.strictSame(await listHomes(), [locked.home])
-    t.strictSame(await storedSecrets(), [locked.home])
-    if (!interruption.hasCome) {
-      t.ok(isNew && steps > 8, `${steps} steps`)
-      return
+t.test(
+  'a restore survives a page that is closed at any step, and locking works afterwards',
+  async (t) => {
+    for (let steps = 0; ; steps++) {
+      const former = await livedIn()
+      const interruption = interruptAfter(steps, 'closed')
+      const restoring = replaceCurrentHome(federation, { make: makeOther, leave: async () => {} })
+      await restoring.catch(() => {})
+      interruption.end()
+      const now = await openedHere()
+      const place = await open(now)
+      const isNew = now.home !== former.home
+      t.equal(place.setting('from'), isNew ? 'backup' : undefined, `after ${steps} steps`)
+      await place.close()
+      await cleanUpHomes()
+      t.strictSame(await listHomes(), [now.home], 'one home is left')
+      t.strictSame(await storedSecrets(), [now.home], 'and what opens it')
+      const locked = await lockWithPassphrase(federation, now, seal)
+      t.strictSame(await listHomes(), [locked.home])
+      t.strictSame(await storedSecrets(), [locked.home])
+      if (!interruption.hasCome) {
+        t.ok(isNew && steps > 8, `${steps} steps`)
+        return
+      }
     }
-  }
-})
+  },
+)
 
 t.test('locking removes the leftovers of a restore by an older version', async (t) => {
   const former = await livedIn()

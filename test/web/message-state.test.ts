@@ -1,7 +1,7 @@
 /** Tests what the page shows about a message: the delivery state of its latest version, and its reactions. */
 import t from 'tap'
 import type { Message } from '../../client/library/index.js'
-import { hasUploadFailed, deliveryProgressOf } from '../../client/web/page/views/message-state.js'
+import { deliveryProgressOf, hasUploadFailed } from '../../client/web/page/views/message-state.js'
 import { groupReactions } from '../../client/web/page/views/reactions.js'
 import { matches } from '../support/matches.js'
 

@@ -5,7 +5,7 @@ import { runBrowserStories } from './stage.js'
 import { invitationByMember, printedInvitation } from './stories/invitation.js'
 import { insecureOrigin, offlineLanguage } from './stories/offline-parts.js'
 import { securityPolicies } from './stories/policies.js'
-import { pushNotifications } from './stories/waking.js'
+import { pushNotifications } from './stories/push-notifications.js'
 
 t.test('Chromium and special networks', { skip }, (t) =>
   runBrowserStories(t, {

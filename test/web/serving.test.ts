@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import t, { type Test } from 'tap'
-import { createCommandContext } from '../../client/cli/running.js'
+import { createCommandContext } from '../../client/cli/command-context.js'
 import { shareHome } from '../../client/cli/share-home.js'
 import { openHome } from '../../client/store/home.js'
 import type { Configuration } from '../../client/web/page/configuration.js'
@@ -167,29 +167,36 @@ async function told(words: readonly string[], variables?: Record<string, string>
   return { event, exitCode, stderr: serving.said.stderr, configuration: JSON.parse(body) }
 }
 
-t.test('the command takes invite and mixnet from the data directory, even while that is open', async (t) => {
-  const folder = t.testdir()
-  const home = homeIn(folder)
-  const words = ['--home', join(folder, 'home')]
-  const wanted = { event: 'ready', exitCode: 0, configuration: { invite, mixnet: local } }
-  const options = { json: false, verbose: false, timeoutMs: 1_000 }
-  const { signal } = new AbortController()
-  const running = createCommandContext(options, { signal, terminal: silentTerminal, version: 'another' })
-  const activeName = () => Promise.reject(new Error('Nobody speaks here'))
-  const opened = { home, client: undefined, connectMs: 0, activeName, close: async () => {} }
-  const shared = await shareHome(running, { opened, holder: 'rookery serve' })
-  matches(t, await told(words), { ...wanted, stderr: '' }, 'by the process that has it open')
-  await shared.close()
-  home.close()
-  matches(t, await told(words), { ...wanted, stderr: '' })
+t.test(
+  'the command takes invite and mixnet from the data directory, even while that is open',
+  async (t) => {
+    const folder = t.testdir()
+    const home = homeIn(folder)
+    const words = ['--home', join(folder, 'home')]
+    const wanted = { event: 'ready', exitCode: 0, configuration: { invite, mixnet: local } }
+    const options = { json: false, verbose: false, timeoutMs: 1_000 }
+    const { signal } = new AbortController()
+    const running = createCommandContext(options, {
+      signal,
+      terminal: silentTerminal,
+      version: 'another',
+    })
+    const activeName = () => Promise.reject(new Error('Nobody speaks here'))
+    const opened = { home, client: undefined, connectMs: 0, activeName, close: async () => {} }
+    const shared = await shareHome(running, { opened, holder: 'rookery serve' })
+    matches(t, await told(words), { ...wanted, stderr: '' }, 'by the process that has it open')
+    await shared.close()
+    home.close()
+    matches(t, await told(words), { ...wanted, stderr: '' })
 
-  const other = inviteOf(8)
-  const asked = await told([...words, '--invite', `"${other}".`, '--mixnet', 'nym'])
-  t.strictSame(asked.configuration, { invite: other, mixnet: { kind: 'nym' } })
-  const nowhere = await told([], { ROOKERY_MIXNET: 'nym-client' })
-  t.strictSame(nowhere.configuration, { mixnet: { kind: 'nym' } })
-  t.match(nowhere.stderr, /cannot use your nym-client/)
-})
+    const other = inviteOf(8)
+    const asked = await told([...words, '--invite', `"${other}".`, '--mixnet', 'nym'])
+    t.strictSame(asked.configuration, { invite: other, mixnet: { kind: 'nym' } })
+    const nowhere = await told([], { ROOKERY_MIXNET: 'nym-client' })
+    t.strictSame(nowhere.configuration, { mixnet: { kind: 'nym' } })
+    t.match(nowhere.stderr, /cannot use your nym-client/)
+  },
+)
 
 t.test('reports a port in use, and other usage errors', async (t) => {
   const other = createServer()

@@ -2,12 +2,12 @@
 import t from 'tap'
 import { skip } from '../support/chromium.js'
 import { runStories } from './stage.js'
-import { historyTransfer } from './stories/bring-messages.js'
 import { files } from './stories/files.js'
+import { historyTransfer } from './stories/history-transfer.js'
 import { interruptedRecovery } from './stories/interrupted.js'
 import { lockedProfile } from './stories/lock.js'
-import { recoveryPhrase } from './stories/paper.js'
-import { unsentTexts } from './stories/unsent-texts.js'
+import { recoveryPhrase } from './stories/recovery-phrase.js'
+import { unsentTexts } from './stories/unsent-messages.js'
 
 t.test('storage and recovery in Chromium', { skip }, (t) =>
   runStories(

@@ -3,8 +3,8 @@ import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import type { Rookery, RookeryEvent } from '../../client/library/rookery.js'
 import type { Message } from '../../client/messaging/events.js'
-import { applyEventToResults } from '../../client/web/page/account/search.js'
-import { MessageSearch } from '../../client/web/page/account/text-search.js'
+import { MessageSearch } from '../../client/web/page/account/message-search.js'
+import { applyEventToResults } from '../../client/web/page/account/search-matching.js'
 
 /** Returns a stub account with the given chats, which counts how many messages are read. */
 function accountOf(chats: Record<string, readonly (readonly [place: number, text: string])[]>) {
@@ -153,7 +153,8 @@ t.test('results that are on the screen follow deletions, expiry and edits', (t) 
   const { put } = accountOf({})
   const first = put('@jon', 1, 'Bridge one')
   const results = [first, put('@jon', 2, 'Bridge two'), put('#club', 3, 'Bridge three')]
-  const after = (event: unknown) => textsOf(applyEventToResults(results, event as RookeryEvent, 'bridge'))
+  const after = (event: unknown) =>
+    textsOf(applyEventToResults(results, event as RookeryEvent, 'bridge'))
   const { conversation, key } = first
   const changed = (fields: Partial<Message>) =>
     after({ kind: 'message-changed', conversation, message: { ...first, ...fields } })

@@ -4,7 +4,7 @@ import t, { type Test } from 'tap'
 import { settings } from '../../client/web/page/account/settings.js'
 import { PageTraffic } from '../../client/web/page/account/traffic.js'
 import { updateToday } from '../../client/web/page/today.js'
-import { emptyStorage } from './page-end.js'
+import { emptyStorage } from './page-interruption.js'
 import { replaceGlobal } from './replace-global.js'
 
 const publicNetwork = { kind: 'nym', workerUrl: 'worker.js' } as const
@@ -39,18 +39,21 @@ for (const [browser, kind, mode] of [
   })
 }
 
-t.test('cover traffic starts once there is a name, and follows the setting immediately', async (t) => {
-  setUpBrowser(t)
-  settings.value = { ...initialSettings, trafficMode: 'maximum' }
-  const traffic = new PageTraffic(publicNetwork)
-  traffic.trackUserActivity()
-  t.equal(traffic.control.pace, undefined)
-  traffic.startCover()
-  t.equal(traffic.control.mode, 'maximum')
-  settings.value = { ...initialSettings, trafficMode: 'balanced' }
-  t.equal(traffic.control.mode, 'balanced')
-  traffic.close()
-})
+t.test(
+  'cover traffic starts once there is a name, and follows the setting immediately',
+  async (t) => {
+    setUpBrowser(t)
+    settings.value = { ...initialSettings, trafficMode: 'maximum' }
+    const traffic = new PageTraffic(publicNetwork)
+    traffic.trackUserActivity()
+    t.equal(traffic.control.pace, undefined)
+    traffic.startCover()
+    t.equal(traffic.control.mode, 'maximum')
+    settings.value = { ...initialSettings, trafficMode: 'balanced' }
+    t.equal(traffic.control.mode, 'balanced')
+    traffic.close()
+  },
+)
 
 t.test('input counts as activity, and a hidden page sends no cover traffic', async (t) => {
   const document = setUpBrowser(t)

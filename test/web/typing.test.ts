@@ -1,17 +1,17 @@
 /** Tests how the page interprets typed input. */
 import t from 'tap'
-import { foldForSearch, isSearchable } from '../../client/web/page/account/search.js'
+import { foldForSearch, isSearchable } from '../../client/web/page/account/search-matching.js'
 import { findChatLink } from '../../client/web/page/links.js'
 import { isGuessable } from '../../client/web/page/passphrase-strength.js'
 import {
-  requirePossibleName,
-  nameErrorText,
-  partialNameErrorText,
   isLinkToOtherFederation,
+  nameErrorText,
   parseTypedName,
   parseTypedNames,
+  partialNameErrorText,
+  requirePossibleName,
 } from '../../client/web/page/typed-names.js'
-import { isSendKey } from '../../client/web/page/views/sending-key.js'
+import { isSendKey } from '../../client/web/page/views/send-key.js'
 import { defaultNameGrammar } from '../../proto/names/names.js'
 
 t.test('Enter sends, unless it ends an IME composition', async (t) => {
@@ -42,7 +42,8 @@ t.test('search ignores case, accents and character width', async (t) => {
     ['가', '각'],
     ['कि', 'का'],
   ] as const
-  for (const [typed, said] of other) t.notOk(foldForSearch(said).includes(foldForSearch(typed)), typed)
+  for (const [typed, said] of other)
+    t.notOk(foldForSearch(said).includes(foldForSearch(typed)), typed)
   for (const typed of ['猫', 'あ', '봄', '🎉', '☕', 'ab', ' ab ']) t.ok(isSearchable(typed), typed)
   for (const typed of ['', ' ', 'a', ' a ', 'é', 'я', '7']) t.notOk(isSearchable(typed), typed)
 })
@@ -64,7 +65,10 @@ t.test('extracts a name from typed or pasted input', async (t) => {
   t.strictSame(parseTypedNames('张三、bob'), ['张三', 'bob'])
   const ours = `https://chat.example/#/bob?rookery:${'00'.repeat(32)}@a`
   t.notOk(isLinkToOtherFederation('bob', new Uint8Array(32)))
-  t.notOk(isLinkToOtherFederation('https://chat.example/#/bob?rookery:00', new Uint8Array(32)), 'cut off')
+  t.notOk(
+    isLinkToOtherFederation('https://chat.example/#/bob?rookery:00', new Uint8Array(32)),
+    'cut off',
+  )
   t.equal(findChatLink(ours)?.conversation, '@bob')
 })
 

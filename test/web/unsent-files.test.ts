@@ -9,17 +9,20 @@ import '../library/page-locks.js'
 import type { Message, Rookery } from '../../client/library/index.js'
 import { openPageHome } from '../../client/library/page/home.js'
 import { currentHome } from '../../client/web/page/account/current-home.js'
-import { lockWithPassphrase, type HomeCredentials } from '../../client/web/page/account/home-lock.js'
+import { EncryptedLocalStorage } from '../../client/web/page/account/encrypted-local-storage.js'
+import {
+  type HomeCredentials,
+  lockWithPassphrase,
+} from '../../client/web/page/account/home-lock.js'
 import {
   loadOrCreateSecret,
   sealSecret,
   secretScryptCost,
 } from '../../client/web/page/account/home-secret.js'
-import { pageValuesWithPrefix } from '../../client/web/page/account/page-facts.js'
-import { EncryptedLocalStorage } from '../../client/web/page/account/sealed-notes.js'
+import { pageValuesWithPrefix } from '../../client/web/page/account/page-store.js'
 import { UnsentFiles } from '../../client/web/page/account/unsent-files.js'
 import { matches } from '../support/matches.js'
-import { emptyStorage } from './page-end.js'
+import { emptyStorage } from './page-interruption.js'
 import { replaceGlobal } from './replace-global.js'
 
 const federation = '0123456789abcdef'
@@ -91,7 +94,10 @@ t.test('a queued file survives locking the storage, and is sent once', async (t)
 
 t.test('without free space nothing is sent, and nothing is left behind', async (t) => {
   const home = await currentHome(federation)
-  const opened: HomeCredentials = { home: `${home}-2`, secret: await loadOrCreateSecret(`${home}-2`) }
+  const opened: HomeCredentials = {
+    home: `${home}-2`,
+    secret: await loadOrCreateSecret(`${home}-2`),
+  }
   const files = await openFiles(opened, nobody)
   const { setItem } = Object.getPrototypeOf(localStorage)
   Object.getPrototypeOf(localStorage).setItem = () => {

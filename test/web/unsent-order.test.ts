@@ -5,10 +5,10 @@
 import t from 'tap'
 import type { Rookery } from '../../client/library/index.js'
 import { openVault } from '../../client/store/vault.js'
-import { EncryptedLocalStorage } from '../../client/web/page/account/sealed-notes.js'
-import { UnsentMessages } from '../../client/web/page/account/unsent-texts.js'
+import { EncryptedLocalStorage } from '../../client/web/page/account/encrypted-local-storage.js'
+import { UnsentMessages } from '../../client/web/page/account/unsent-messages.js'
 import { until } from '../support/until.js'
-import { emptyStorage } from './page-end.js'
+import { emptyStorage } from './page-interruption.js'
 import { replaceGlobal } from './replace-global.js'
 
 for (const name of ['addEventListener', 'removeEventListener']) replaceGlobal(t, name, () => {})

@@ -2,24 +2,33 @@
 
 import t from 'tap'
 import type { Conversation } from '../../client/messaging/events.js'
-import type { RowChange, HistoryRow } from '../../client/messaging/store/message-store.js'
+import type { HistoryRow, RowChange } from '../../client/messaging/store/message-store.js'
 import { describeReason } from '../../proto/reasons.js'
-import { changeMsMax, GroupChanges, type ChangeProgress } from '../../tools/year/group-changes.js'
+import { type ChangeProgress, changeMsMax, GroupChanges } from '../../tools/year/group-changes.js'
 import { describeExcessRows, findWorkGrowth } from '../../tools/year/growth.js'
 import {
   describeDifference,
   type Fault,
   findDeliveryFault,
-  Ledger,
   isValidTransition,
+  Ledger,
   type ReportedState,
 } from '../../tools/year/ledger.js'
-import { deviceSubject, lossNoticeMs, noticeMs, type DeviceMoment } from '../../tools/year/rights.js'
+import {
+  type DeviceMoment,
+  deviceSubject,
+  lossNoticeMs,
+  noticeMs,
+} from '../../tools/year/rights.js'
 import { dayMs, minuteMs } from '../../tools/year/simulated-time.js'
 import { observeChanges, trace } from '../../tools/year/traces.js'
 import { matches } from '../support/matches.js'
 
-const told = (state: ReportedState['state'], reason?: string, atMs = 20 * dayMs): ReportedState => ({
+const told = (
+  state: ReportedState['state'],
+  reason?: string,
+  atMs = 20 * dayMs,
+): ReportedState => ({
   state,
   reason,
   atMs,
@@ -165,7 +174,10 @@ t.test('delivery states never go back, unless only the home node reported them',
 t.test('detects unnecessary growth of rows, timers and work', (t) => {
   const rows = { conversations: 5, states: 20, outbox: 20, history: 90_000 }
   t.equal(describeExcessRows(rows), undefined)
-  t.equal(describeExcessRows({ ...rows, outbox: 21, states: 21 }), '21 rows in outbox, 21 rows in states')
+  t.equal(
+    describeExcessRows({ ...rows, outbox: 21, states: 21 }),
+    '21 rows in outbox, 21 rows in states',
+  )
   t.equal(describeExcessRows({ ...rows, outbox: 26 }, 1), undefined, 'a text is on its way')
   t.equal(describeExcessRows({ doubts: 21, homes: 9 }), '21 rows in doubts, 9 rows in homes')
   const quiet = { timers: 100, steps: 10, rows: 50 }

@@ -3,10 +3,10 @@ import t from 'tap'
 import { messageOf } from '../../client/messaging/conversations/history.js'
 import type { HistoryRow } from '../../client/messaging/store/message-store.js'
 import { createInMemoryMessageStore } from '../../client/messaging/store/store-in-memory.js'
-import type { SimulationContext } from '../../tools/year/decisions.js'
+import type { SimulationContext } from '../../tools/year/contact-decisions.js'
 import type { Device } from '../../tools/year/device.js'
+import { LifetimeChecker } from '../../tools/year/disappearing-messages.js'
 import { Ledger } from '../../tools/year/ledger.js'
-import { LifetimeChecker } from '../../tools/year/lifetimes.js'
 
 const dayMs = 86_400_000
 const facts = { conversation: '@bob', kind: 'text', direction: 'out', sender: 'alice' } as const

@@ -5,13 +5,13 @@
 
 import process from 'node:process'
 import { countResultFiles } from '../../client/core/polls/count-result.js'
-import { loadBlsVerifier } from '../../client/platform/native/signer-check.js'
+import { loadBlsVerifier } from '../../client/platform/native/bls-verifier.js'
 import { nodeEd25519Signer, nodeSignatures } from '../../node/keys/signatures.js'
 import { encodeBallot, makeBallot, ticketMessage } from '../../proto/polls/ballot.js'
 import {
   blind,
-  isValidBlindSignature,
   isSignedBy,
+  isValidBlindSignature,
   signBlinded,
   unblind,
 } from '../../proto/polls/blind-signatures.js'

@@ -58,7 +58,10 @@ export async function benchCatchUp(): Promise<Row[]> {
         target: { of: 'ratio', atMost: 3 },
       }),
       row('100,000 names missed: verified and stored after', everything.seconds, 's', {
-        beside: { what: 's for their P-256 signatures alone on two cores', value: signatureSeconds },
+        beside: {
+          what: 's for their P-256 signatures alone on two cores',
+          value: signatureSeconds,
+        },
         target: { of: 'value', atMost: 30 },
       }),
       row('  received for them', everything.bytes, 'bytes', missing(totalNames)),

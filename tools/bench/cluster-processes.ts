@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { defaultPolicy } from '../../node/membership/default-policy.js'
-import { foundFederation } from '../../node/membership/found-federation.js'
+import { foundFederation } from '../../node/membership/found-locally.js'
 import { initialiseFollower } from '../../node/membership/new-data-directory.js'
 import { v8Options } from '../../node/v8-options.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
@@ -118,7 +118,10 @@ async function startMember(directory: string, listen: string): Promise<MemberPro
   }
 }
 
-function createRequester(child: ChildProcess, unexpectedExit: Promise<never>): MemberProcess['ask'] {
+function createRequester(
+  child: ChildProcess,
+  unexpectedExit: Promise<never>,
+): MemberProcess['ask'] {
   let lastRequestId = 0
   const waiting = new Map<number, (answer: { answer?: unknown; error?: string }) => void>()
   child.on('message', ({ id, ...answer }: { id: number; answer?: unknown; error?: string }) => {

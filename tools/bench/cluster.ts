@@ -88,7 +88,8 @@ async function sustainedLoad(processes: readonly MemberProcess[]) {
   const started = performance.now()
   const results = await submit(warm, each)
   const seconds = (performance.now() - started) / 1_000
-  const cpuUs = (((await cpuMs(processes)) - cpuBefore) * 1_000) / sustainedRegistrations / processes.length
+  const cpuUs =
+    (((await cpuMs(processes)) - cpuBefore) * 1_000) / sustainedRegistrations / processes.length
   const verificationsAfter = await verificationsOnTwoCores(processes)
   for (const { outcomes } of results) {
     if (outcomes.certified !== each) throw new Error(`Not certified: ${JSON.stringify(outcomes)}`)

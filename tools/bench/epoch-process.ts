@@ -12,13 +12,13 @@ import { defaultSettings } from '../../node/settings.js'
 import { openStore } from '../../node/store/store.js'
 import { realTimers } from '../../node/timers.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { signEpochClose } from '../../proto/decisions/closing.js'
+import { signEpochClose } from '../../proto/decisions/epoch-close.js'
 import {
   memberIndexes,
-  scatterIndex,
-  syntheticName,
   nextManifest,
   nodeSignerOf,
+  scatterIndex,
+  syntheticName,
   votingSignerOf,
 } from './synthetic-names.js'
 

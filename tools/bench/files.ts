@@ -85,7 +85,9 @@ async function timeFileTransfer(
   size: number,
 ): Promise<{ file: AttachedFile; ms: number }> {
   const content = randomBytes(size)
-  const { value, ms } = await timed(Promise.all([receiveFile(to, content), from.sendFile('bob', content)]))
+  const { value, ms } = await timed(
+    Promise.all([receiveFile(to, content), from.sendFile('bob', content)]),
+  )
   const [file, { upload }] = value
   if (upload !== undefined) throw new Error(upload.reason ?? 'It has not arrived.')
   return { file, ms }

@@ -14,7 +14,7 @@ import { createProcessCluster, type MemberProcess, until } from './cluster-proce
 import { writeLongBackup } from './long-backup.js'
 import { type Row, row } from './measure.js'
 import { fillWithSyntheticNames, syntheticCertificates } from './names.js'
-import { syntheticName, createStoreWithGenesis } from './synthetic-names.js'
+import { createStoreWithGenesis, syntheticName } from './synthetic-names.js'
 import { temporaryFolder } from './temporary-folder.js'
 import { openRestored } from './web.js'
 
@@ -40,7 +40,11 @@ export async function benchGrowth({ large }: { readonly large: boolean }): Promi
   const names = await measureAtSizes(counts, (count) => `${count} names`, microsecondsToStore)
   const searches = await measureAtSizes(messageCounts, (count) => `${count} texts`, measureSearch)
   const groups = await measureAtSizes(groupSizes, (count) => `${count} people`, measureGroupMessage)
-  const members = await measureAtSizes(memberCounts, (count) => `${count} members`, measureRegistration)
+  const members = await measureAtSizes(
+    memberCounts,
+    (count) => `${count} members`,
+    measureRegistration,
+  )
   return [
     growthRow('Storing a name, processor time', 'us', names),
     growthRow(
@@ -48,12 +52,28 @@ export async function benchGrowth({ large }: { readonly large: boolean }): Promi
       'ms',
       pickFigure(searches, 'indexMs'),
     ),
-    growthRow('The first search after the page is opened again', 'ms', pickFigure(searches, 'firstMs')),
+    growthRow(
+      'The first search after the page is opened again',
+      'ms',
+      pickFigure(searches, 'firstMs'),
+    ),
     growthRow('A later search', 'ms', pickFigure(searches, 'laterMs')),
     growthRow('A text to a group until nodes have it, processor time with the node', 'ms', groups),
-    growthRow('One registration, processor time of all members', 'ms', pickFigure(members, 'cpuMs')),
-    growthRow('One registration, messages between all members', 'messages', pickFigure(members, 'messages')),
-    growthRow(`${claimsAtOnce} claims at once, certified`, 'per s', pickFigure(members, 'perSecond')),
+    growthRow(
+      'One registration, processor time of all members',
+      'ms',
+      pickFigure(members, 'cpuMs'),
+    ),
+    growthRow(
+      'One registration, messages between all members',
+      'messages',
+      pickFigure(members, 'messages'),
+    ),
+    growthRow(
+      `${claimsAtOnce} claims at once, certified`,
+      'per s',
+      pickFigure(members, 'perSecond'),
+    ),
   ]
 }
 
@@ -249,7 +269,9 @@ async function measureRegistration(
   }
 }
 
-async function totalUsage(all: readonly MemberProcess[]): Promise<{ cpuMs: number; messages: number }> {
+async function totalUsage(
+  all: readonly MemberProcess[],
+): Promise<{ cpuMs: number; messages: number }> {
   const sum = (values: readonly number[]) => values.reduce((a, b) => a + b, 0)
   return {
     cpuMs: sum(await Promise.all(all.map((one) => one.ask('cpuMs', {})))),

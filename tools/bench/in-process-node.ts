@@ -1,9 +1,10 @@
 /** A real node with a real store whose request handler is called directly, to measure one node without a mixnet. */
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
-import { type NodeOptions, type RunningNode, startNode } from '../../node/compose.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import { createLoggers } from '../../node/loggers.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
+import { type NodeOptions, type RunningNode, startNode } from '../../node/start-node.js'
 import {
   decodeResponse,
   encodeRequest,

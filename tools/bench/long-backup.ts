@@ -27,7 +27,11 @@ export async function writeLongBackup(
   const backup = await readBackupWith(nativeCipher, user.backup(passphrase), 'The backup')
   const parts = decodeBackup(backup.format, await backup.open(passphrase), 'The backup')
   const chunks: Uint8Array[] = []
-  const sealed = sealBackupWith(nativeCipher, encodeBackup(withManyMessages(parts, texts)), passphrase)
+  const sealed = sealBackupWith(
+    nativeCipher,
+    encodeBackup(withManyMessages(parts, texts)),
+    passphrase,
+  )
   for await (const chunk of sealed) chunks.push(chunk)
   writeFileSync(file, Buffer.concat(chunks))
 }

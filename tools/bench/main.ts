@@ -8,14 +8,20 @@ import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import { interruptedExitCode } from '../cluster/interruption.js'
 import { benchBallots } from './ballots.js'
-import { benchTransport } from './carrier.js'
 import { benchCatchUp } from './catch-up.js'
 import { benchCluster } from './cluster.js'
 import { benchDashboard } from './dashboard.js'
 import { benchFiles } from './files.js'
 import { benchGrowth } from './growth.js'
 import { benchMail } from './mail.js'
-import { formatGrowthTable, describeMachine, meetsTarget, type Row, ratioOf, formatTable } from './measure.js'
+import {
+  describeMachine,
+  formatGrowthTable,
+  formatTable,
+  meetsTarget,
+  type Row,
+  ratioOf,
+} from './measure.js'
 import { benchMessages } from './messages.js'
 import { benchNames } from './names.js'
 import { benchNode } from './node.js'
@@ -26,6 +32,7 @@ import { benchPublic, publicParts } from './public/index.js'
 import { benchRules } from './rules.js'
 import { benchService } from './service.js'
 import { benchSphinx } from './sphinx.js'
+import { benchTransport } from './transport.js'
 import { benchWeb } from './web.js'
 
 const sections = {

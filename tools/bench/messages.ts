@@ -4,9 +4,9 @@
  */
 import { randomBytes } from 'node:crypto'
 import process from 'node:process'
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import { ReplyRoutes } from '../../node/mixnet/reply-routes.js'
-import { createUsedChallenges } from '../../node/requests/taken-challenges.js'
+import { createUsedChallenges } from '../../node/requests/used-challenges.js'
 import { defaultSettings } from '../../node/settings.js'
 import {
   decodeResponse,
@@ -163,7 +163,8 @@ async function logInAll({ node, ask }: InProcessNode, claims: readonly Claim[]):
     const proof = { name: `user${user}`, device: owner.publicKey, challenge }
     const signature = owner.sign(sessionSigningBytes('login', federationId, nodeKey, proof))
     const answer = await ask({ kind: 'login', ...proof, signature }, tagOf(user))
-    if (answer.kind !== 'login' || answer.waiting !== messagesPerUser) throw new Error('not logged in')
+    if (answer.kind !== 'login' || answer.waiting !== messagesPerUser)
+      throw new Error('not logged in')
   }
 }
 

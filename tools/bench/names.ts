@@ -20,7 +20,7 @@ import { nameSlot, signRegistration } from '../../proto/names/registration.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import type { EpochFigures } from './epoch-process.js'
 import { type Row, row } from './measure.js'
-import { scatterIndex, syntheticName, createStoreWithGenesis } from './synthetic-names.js'
+import { createStoreWithGenesis, scatterIndex, syntheticName } from './synthetic-names.js'
 import { temporaryFolder } from './temporary-folder.js'
 
 const nameCount = 1_000_000
@@ -68,7 +68,10 @@ interface Figures {
 }
 
 /** Runs a measurement in a child process, so that its memory is only the node's, and parses the JSON that it prints. */
-async function runInChildProcess<Result>(file: string, ...args: readonly string[]): Promise<Result> {
+async function runInChildProcess<Result>(
+  file: string,
+  ...args: readonly string[]
+): Promise<Result> {
   const program = fileURLToPath(new URL(file, import.meta.url))
   const child = spawn(process.execPath, [...v8Options, program, ...args], {
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -163,7 +166,9 @@ export function syntheticCertificates(
     encoded.write(name, nameAt)
     for (const at of randomOffsets) randomFillSync(encoded, at, hashBytes)
     const slot = nameSlot(federationId, name, 0)
-    const id = Uint8Array.from(encoded.subarray(randomOffsets[1], (randomOffsets[1] ?? 0) + hashBytes))
+    const id = Uint8Array.from(
+      encoded.subarray(randomOffsets[1], (randomOffsets[1] ?? 0) + hashBytes),
+    )
     return {
       certificate: { ...certificate, registration: { ...registration, name, slot, id } },
       storedAtMs: 1_795_228_759_123,

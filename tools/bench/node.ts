@@ -1,7 +1,7 @@
 /** Benchmarks one in-process node: lookups, registrations, and the memory of an idle reply route. */
 import { createPublicKey, createSign, generateKeyPairSync, verify } from 'node:crypto'
 import process from 'node:process'
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import { ReplyRoutes } from '../../node/mixnet/reply-routes.js'
 import { defaultSettings } from '../../node/settings.js'
 import {

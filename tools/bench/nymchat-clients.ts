@@ -1,6 +1,6 @@
 /** Minimal clients of a nymCHAT server, which measure its rates of lookups and registrations. */
 import { randomBytes } from 'node:crypto'
-import type { ClientTransport, TransportEvents } from '../../client/mixnet/carrier.js'
+import type { ClientTransport, TransportEvents } from '../../client/mixnet/transport.js'
 import { nodeP256Signer } from '../../node/keys/signatures.js'
 import { clientFrames, parseNonce, parseReply } from '../../proto/nymchat/frames.js'
 import { pemOfKey } from '../../proto/nymchat/public-key.js'

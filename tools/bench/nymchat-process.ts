@@ -8,8 +8,12 @@ import process from 'node:process'
 import { WebSocketServer } from 'ws'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { createApplication } from '../nym-client/application.js'
-import { IncomingQueue } from '../nym-client/postbox.js'
-import { type NymchatRates, measureNymchatRates, openNymchatBenchClient } from './nymchat-clients.js'
+import { IncomingQueue } from '../nym-client/incoming-queue.js'
+import {
+  measureNymchatRates,
+  type NymchatRates,
+  openNymchatBenchClient,
+} from './nymchat-clients.js'
 
 export interface MeasureRequest {
   readonly server: string

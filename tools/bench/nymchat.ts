@@ -11,14 +11,18 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
-import { openNymClientTransport } from '../../client/mixnet/nym-client-carrier.js'
-import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymClientTransport } from '../../client/mixnet/nym-client-transport.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { startLocalNode } from '../cluster/local-node.js'
 import { startInProcessNode } from './in-process-node.js'
 import { type Row, row } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
-import { type NymchatRates, measureNymchatRates, openNymchatBenchClient } from './nymchat-clients.js'
+import {
+  measureNymchatRates,
+  type NymchatRates,
+  openNymchatBenchClient,
+} from './nymchat-clients.js'
 import type { MeasureRequest, StandInMessage } from './nymchat-process.js'
 import { temporaryFolder } from './temporary-folder.js'
 
@@ -116,7 +120,11 @@ async function measureThroughMixnet(): Promise<NymchatRates> {
         closers.push(() => carrier.close())
         return carrier
       })
-    return await measureNymchatRates([await open(), await open()], { lookups: 200, registrations: 40 }, 8)
+    return await measureNymchatRates(
+      [await open(), await open()],
+      { lookups: 200, registrations: 40 },
+      8,
+    )
   } finally {
     for (const close of closers.reverse()) await close()
   }

@@ -1,7 +1,7 @@
 /** Times a user's commands while one home node is down. A command that needs no home node must not wait for one. */
 import { join } from 'node:path'
 import { Cluster } from '../cluster/cluster.js'
-import { registeredHomeNodesOf, type Newcomer, openNewcomer } from '../people/newcomer.js'
+import { type Newcomer, openNewcomer, registeredHomeNodesOf } from '../people/newcomer.js'
 import { type Row, row } from './measure.js'
 import { temporaryFolder } from './temporary-folder.js'
 
@@ -25,7 +25,11 @@ export async function benchOutage(): Promise<Row[]> {
       const newcomer = await openNewcomer({ name, invite, apiUrl, folder: join(folder.path, name) })
       return { newcomer, homes: registeredHomeNodesOf(await newcomer.expect(0, 'register', name)) }
     }
-    const [ann, jon, eve] = [await registerUser('ann'), await registerUser('jon'), await registerUser('eve')]
+    const [ann, jon, eve] = [
+      await registerUser('ann'),
+      await registerUser('jon'),
+      await registerUser('eve'),
+    ]
     const commands = [
       { what: '`send` to a contact', words: ['send', 'jon', 'hello'] },
       { what: '`send` to somebody new', words: ['send', 'eve', 'hello'] },

@@ -7,8 +7,8 @@ import { constants, setPriority } from 'node:os'
 import process from 'node:process'
 import { type Client, connect, contextOf } from '../../client/core/connect.js'
 import type { AttachedFile } from '../../client/messaging/content/attached-file.js'
-import { ChunkFetcher } from '../../client/messaging/files/piece-taker.js'
-import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
+import { ChunkFetcher } from '../../client/messaging/files/chunk-fetcher.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { throughput } from './measure.js'
 
@@ -35,7 +35,11 @@ async function download(client: Client, file: AttachedFile): Promise<void> {
     others: async () => [],
     onWaiting: () => {},
   })
-  await throughput(file.pieces, chunksAtOnce, async (number) => void (await downloader.take(number)))
+  await throughput(
+    file.pieces,
+    chunksAtOnce,
+    async (number) => void (await downloader.take(number)),
+  )
 }
 
 // Threads that start later inherit this priority.

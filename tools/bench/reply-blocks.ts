@@ -4,9 +4,9 @@
  */
 import { BroadcastChannel, Worker } from 'node:worker_threads'
 import { clientOverride } from '../../client/mixnet/client-override.js'
-import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
-import type { FromWorker, WorkerStart } from '../../client/mixnet/nym-wasm-messages.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { localAckWaitMs } from '../../client/mixnet/settings.js'
+import type { FromWorker, WorkerStart } from '../../client/mixnet/worker-messages.js'
 import { replyBlocksKept } from '../../proto/limits.js'
 import { type Row, row } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'

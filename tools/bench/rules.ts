@@ -2,8 +2,13 @@
 import { randomBytes } from 'node:crypto'
 import process from 'node:process'
 import type { SlotInput } from '../../cluster/rules/inputs.js'
-import { openSlot } from '../../cluster/rules/opening.js'
-import { type StepContext, type KnownVote, type Slot, valueOfClaim } from '../../cluster/rules/slot.js'
+import {
+  type KnownVote,
+  type Slot,
+  type StepContext,
+  valueOfClaim,
+} from '../../cluster/rules/slot.js'
+import { openSlot } from '../../cluster/rules/slot-opening.js'
 import { step } from '../../cluster/rules/step.js'
 import { faultsTolerated, quorumOf } from '../../proto/decisions/quorum.js'
 import type { VoteProof } from '../../proto/decisions/votes.js'

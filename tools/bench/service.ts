@@ -4,14 +4,14 @@
  */
 import { join } from 'node:path'
 import { type Client, connect } from '../../client/core/connect.js'
-import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { startLocalNode } from '../cluster/local-node.js'
-import { measureBareRoundTrips } from './carrier.js'
 import { quantile, type Row, row, throughput } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
 import { benchShaping } from './shaping.js'
 import { temporaryFolder } from './temporary-folder.js'
+import { measureBareRoundTrips } from './transport.js'
 
 /**
  * The names to look up. There are more of them than concurrent lookups, so that no two lookups of one name are merged.
@@ -96,7 +96,9 @@ async function withService<Figures>(
 async function measureLookups(clients: readonly Client[], count: number, concurrency: number) {
   const runLookups = (size: number) =>
     throughput(size, concurrency, async (i) => {
-      const found = await clients[i % clients.length]?.lookup(registeredNames[i % registeredNames.length] ?? '')
+      const found = await clients[i % clients.length]?.lookup(
+        registeredNames[i % registeredNames.length] ?? '',
+      )
       if (found?.status !== 'held') throw new Error('not found')
     })
   await runLookups(Math.ceil(count / 10))

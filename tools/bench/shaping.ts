@@ -3,7 +3,7 @@
  * network. The node is measured once with its own settings, and once with the default shaping of the Nym SDK.
  */
 import { type Client, connect } from '../../client/core/connect.js'
-import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { startInProcessNode } from './in-process-node.js'
 import { type Row, row } from './measure.js'

@@ -6,8 +6,8 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { openRookery, type Rookery } from '../../client/library/index.js'
 import { Cluster } from '../cluster/cluster.js'
 import { clusterPaths } from '../cluster/cluster-plan.js'
-import { loadNode } from '../cluster/node-asks.js'
-import { isNodeHealthy } from '../cluster/node-facts.js'
+import { isNodeHealthy } from '../cluster/node-status.js'
+import { loadNode } from '../cluster/operator-requests.js'
 import { readDecidedRegistrations } from './decided.js'
 import { type Disturbance, disturbances, mountSmallDisk } from './disturbances.js'
 import { type Decided, Ledger } from './ledger.js'
@@ -106,7 +106,10 @@ class ChaosRun {
       // If any task of the workload fails, the race rejects and ends the run.
       while (performance.now() < untilMs) {
         await this.#disturb()
-        await Promise.race([pause(this.#randomDuration(faultGapMs), undefined, { signal }), workload])
+        await Promise.race([
+          pause(this.#randomDuration(faultGapMs), undefined, { signal }),
+          workload,
+        ])
       }
     } finally {
       this.#done.abort()
@@ -179,7 +182,8 @@ class ChaosRun {
   async #keepSampling(): Promise<void> {
     while (this.#isRunning) {
       const [node] = [...this.cluster.running].sort(() => this.options.random() - 0.5)
-      if (node !== undefined) for (const one of this.#readDecided(node.name)) this.#ledger.recordDecided(one)
+      if (node !== undefined)
+        for (const one of this.#readDecided(node.name)) this.#ledger.recordDecided(one)
       await Promise.race([pause(sampleIntervalMs), this.#finished])
     }
   }

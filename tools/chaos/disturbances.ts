@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import type { Cluster } from '../cluster/cluster.js'
 import { injectMixnetFault } from '../cluster/mixnet-faults.js'
-import { setClock } from '../cluster/node-asks.js'
+import { setClock } from '../cluster/operator-requests.js'
 import type { SupervisedNode } from '../cluster/supervised-node.js'
 
 export interface Disturbance {
@@ -83,8 +83,7 @@ export const disturbances: Readonly<Record<string, StartDisturbance>> = {
     await injectMixnetFault(cluster.mixnet.countersUrl, { fault: 'lose-packets', part })
     return {
       what: `each link of the mixnet loses ${Math.round(100 * part)} % of the packets`,
-      heal: () =>
-        injectMixnetFault(cluster.mixnet.countersUrl, { fault: 'lose-packets', part: 0 }),
+      heal: () => injectMixnetFault(cluster.mixnet.countersUrl, { fault: 'lose-packets', part: 0 }),
     }
   },
 

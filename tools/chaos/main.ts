@@ -2,11 +2,11 @@
 import process from 'node:process'
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
-import { interruptedExitCode, createInterruptSignal } from '../cluster/interruption.js'
+import { createInterruptSignal, interruptedExitCode } from '../cluster/interruption.js'
 import { seededRandom } from '../localnet/network/seeded-random.js'
 import { randomSeed } from '../soak/options.js'
 import { createNarrator } from '../start/narrator.js'
-import { openWorkDirectory } from '../start/place.js'
+import { openWorkDirectory } from '../start/work-directory.js'
 import { type ChaosResult, runChaos } from './chaos.js'
 
 const options = await yargs(hideBin(process.argv))
@@ -69,7 +69,14 @@ async function run(): Promise<number> {
   }
 }
 
-function printResult({ passed, faults, names, texts, disturbances, healedMs }: ChaosResult): number {
+function printResult({
+  passed,
+  faults,
+  names,
+  texts,
+  disturbances,
+  healedMs,
+}: ChaosResult): number {
   for (const fault of faults.slice(0, faultsShownMax)) printNotice(fault)
   if (faults.length > faultsShownMax) printNotice(`and ${faults.length - faultsShownMax} more`)
   const broke = Object.entries(disturbances).map(([kind, count]) => `${kind} ${count}`)

@@ -8,7 +8,7 @@ import { closeSync, openSync, writeSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { v8Options } from '../../node/v8-options.js'
-import { forwardPassphrase } from './handed-on.js'
+import { forwardPassphrase } from './forward-passphrase.js'
 
 const fileOf = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import process from 'node:process'
-import { quoteForShell } from '../../client/platform/command-line/shell-words.js'
+import { quoteForShell } from '../../client/platform/command-line/shell-commands.js'
 import { pathExists } from '../../client/platform/files/folders.js'
 import { writeDurably } from '../../node/keys/durable-file.js'
 import { expectTcpMultiaddr, MultiaddrError } from '../../node/peers/multiaddrs.js'
@@ -118,7 +118,10 @@ const mirrorsMax = 64
  * Returns the plan in the directory, extended if more mirrors are requested, or creates a new plan.
  * @throws ClusterError (usage) if the layout is invalid or conflicts with the existing plan
  */
-export async function loadOrCreatePlan(paths: ClusterPaths, layout: ClusterLayout): Promise<ClusterPlan> {
+export async function loadOrCreatePlan(
+  paths: ClusterPaths,
+  layout: ClusterLayout,
+): Promise<ClusterPlan> {
   assertValidLayout(layout)
   const existing = readPlan(paths)
   if (existing !== undefined) assertMatchesPlan(paths, existing, layout)
@@ -139,7 +142,12 @@ const nodeDataNames = /^(genesis\.json|node\.key|names\.sqlite|(node|mirror)-\d+
  * Checks that a cluster can have this layout at all.
  * @throws ClusterError (usage) if it cannot
  */
-export function assertValidLayout({ members, mirrors = 0, addresses, basePort }: ClusterLayout): void {
+export function assertValidLayout({
+  members,
+  mirrors = 0,
+  addresses,
+  basePort,
+}: ClusterLayout): void {
   if (members === 2) {
     throw usageError(
       '--nodes cannot be 2: with two nodes, registrations stop when one is down. ' +
@@ -183,7 +191,11 @@ function assertDialable(text: string): void {
   }
 }
 
-function assertMatchesPlan(paths: ClusterPaths, existing: ClusterPlan, layout: ClusterLayout): void {
+function assertMatchesPlan(
+  paths: ClusterPaths,
+  existing: ClusterPlan,
+  layout: ClusterLayout,
+): void {
   const members = membersOf(existing)
   const mirrors = mirrorsOf(existing)
   const shown = displayPath(paths.directory)

@@ -10,30 +10,36 @@ import { inviteAddressesMax } from '../../proto/limits.js'
 import { type ChildProgram, startProgram } from './child-program.js'
 import { ClusterError, exitCodes } from './cluster-error.js'
 import {
-  type ClusterPaths,
-  type ClusterPlan,
-  type ClusterLayout,
-  clusterPaths,
   assertLoopbackOnly,
   assertValidLayout,
+  type ClusterLayout,
+  type ClusterPaths,
+  type ClusterPlan,
+  clusterPaths,
+  displayPath,
+  loadOrCreatePlan,
   type PlannedNode,
   portOf,
-  loadOrCreatePlan,
-  displayPath,
 } from './cluster-plan.js'
 import { type HandleRequest, serveControl } from './control-server.js'
+import { lockClusterDirectory, waitForPreviousCluster } from './directory-lock.js'
+import { isPortFree, persistentPort, persistentPorts } from './free-ports.js'
 import {
+  createMirrors,
   type FoundingOptions,
   initialiseCluster,
   localAdmissionBits,
-  createMirrors,
-} from './found-cluster.js'
-import { isPortFree, persistentPort, persistentPorts } from './free-ports.js'
-import { lockClusterDirectory, waitForPreviousCluster } from './handover.js'
+} from './initialise-cluster.js'
 import { runLoad } from './load.js'
-import { blockPeers, addNymNodes } from './node-asks.js'
-import { fetchNodeStatus, type NodeOverview } from './node-facts.js'
-import { cutOffFrom, type PartitionGroups, resolveNodeName, parseGroups, formatGroups } from './node-names.js'
+import {
+  cutOffFrom,
+  formatGroups,
+  type PartitionGroups,
+  parseGroups,
+  resolveNodeName,
+} from './node-names.js'
+import { fetchNodeStatus, type NodeOverview } from './node-status.js'
+import { addNymNodes, blockPeers } from './operator-requests.js'
 import { type NodeVariant, SupervisedNode } from './supervised-node.js'
 
 export interface ClusterOptions {

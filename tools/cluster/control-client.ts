@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline'
 import { connectPrivately } from '../../node/operator/private-socket.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { ClusterError, exitCodes } from './cluster-error.js'
-import { type ClusterPaths, readPlan, displayPath } from './cluster-plan.js'
+import { type ClusterPaths, displayPath, readPlan } from './cluster-plan.js'
 import { type ClusterRequest, parseAnswer } from './control-protocol.js'
 
 type JsonObject = Readonly<Record<string, unknown>>

@@ -79,7 +79,9 @@ async function answerRequest(
 ): Promise<void> {
   const disconnected = new AbortController()
   socket.on('error', () => {})
-  socket.once('close', () => disconnected.abort(new ClusterError('Nobody waits for the answer any more.')))
+  socket.once('close', () =>
+    disconnected.abort(new ClusterError('Nobody waits for the answer any more.')),
+  )
   const send = (answer: ClusterAnswer): void => {
     if (socket.writable) socket.write(`${JSON.stringify(answer)}\n`)
   }

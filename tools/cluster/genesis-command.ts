@@ -2,22 +2,22 @@ import { existsSync } from 'node:fs'
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { parseCard } from '../../node/membership/card.js'
-import { genesisOfCards } from '../../node/membership/founding.js'
+import { genesisOfCards } from '../../node/membership/found-from-cards.js'
 import { readCardFile, writeGenesisFile } from '../../node/membership/genesis-file.js'
 import { buildInitialPolicy } from '../../node/membership/new-data-directory.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { type ExitCode, exitCodes, usageError } from './cluster-error.js'
-import { membersDefault, membersOf, loadOrCreatePlan, displayPath } from './cluster-plan.js'
-import { initialiseCluster, foundingPolicy } from './found-cluster.js'
+import { displayPath, loadOrCreatePlan, membersDefault, membersOf } from './cluster-plan.js'
+import { printData, printNotice, runCommand } from './command-output.js'
+import { foundingPolicy, initialiseCluster } from './initialise-cluster.js'
 import {
   dataOption,
   exitCodesText,
   foundingOptions,
-  parseFoundingOptions,
   jsonOption,
+  parseFoundingOptions,
   pathsOf,
 } from './shared-options.js'
-import { printData, printNotice, runCommand } from './telling.js'
 
 const options = {
   ...dataOption,
@@ -117,17 +117,27 @@ async function genesis(args: ArgumentsCamelCase<GenesisArguments>): Promise<Exit
 }
 
 /** Creates a genesis from the members' card files. It has no approvals yet. */
-function createGenesisFromCards(files: readonly string[], args: ArgumentsCamelCase<GenesisArguments>): ExitCode {
+function createGenesisFromCards(
+  files: readonly string[],
+  args: ArgumentsCamelCase<GenesisArguments>,
+): ExitCode {
   const { out, json } = args
   if (typeof out !== 'string' || out === '') throw usageError('--out must be one file.')
   const cards = files.map((file) => parseCard(readCardFile(file), nodeSignatures, file))
-  const genesis = genesisOfCards(cards, buildInitialPolicy(foundingPolicy(parseFoundingOptions(args))))
+  const genesis = genesisOfCards(
+    cards,
+    buildInitialPolicy(foundingPolicy(parseFoundingOptions(args))),
+  )
   if (existsSync(out)) throw usageError(`${out} already exists. Nothing was changed.`)
   writeGenesisFile(out, [genesis])
   const federationId = bytesToHex(genesis.manifest.federationId)
-  printData(json ? JSON.stringify({ federationId, genesis: out, members: cards.length }) : federationId)
+  printData(
+    json ? JSON.stringify({ federationId, genesis: out, members: cards.length }) : federationId,
+  )
   const next = `rookery-node approve ${out} --data DIR`
   if (!json)
-    printNotice(`Created a genesis for ${cards.length} members. Each of them must approve it: ${next}`)
+    printNotice(
+      `Created a genesis for ${cards.length} members. Each of them must approve it: ${next}`,
+    )
   return exitCodes.done
 }

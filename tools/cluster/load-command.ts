@@ -1,9 +1,15 @@
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
 import { type ExitCode, exitCodes } from './cluster-error.js'
 import { displayPath } from './cluster-plan.js'
+import { printData, printNotice, runCommand } from './command-output.js'
 import { askCluster } from './control-client.js'
-import { dataOption, exitCodesText, assertNumberOption, jsonOption, pathsOf } from './shared-options.js'
-import { printData, printNotice, runCommand } from './telling.js'
+import {
+  assertNumberOption,
+  dataOption,
+  exitCodesText,
+  jsonOption,
+  pathsOf,
+} from './shared-options.js'
 
 const options = {
   ...dataOption,
@@ -57,7 +63,8 @@ async function loadNodes(args: ArgumentsCamelCase<LoadArguments>): Promise<ExitC
     else printNotice(progressLine(progress))
   })
   if (args.json) printData(JSON.stringify(summary))
-  else for (const line of summaryLines(summary, displayPath(pathsOf(args).directory))) printData(line)
+  else
+    for (const line of summaryLines(summary, displayPath(pathsOf(args).directory))) printData(line)
   return summary.isWell === true ? exitCodes.done : exitCodes.notWell
 }
 

@@ -4,9 +4,9 @@ import { readUnverifiedManifests } from '../../node/membership/genesis-file.js'
 import { ClusterError, exitCodes, usageError } from './cluster-error.js'
 import type { ClusterPaths } from './cluster-plan.js'
 import type { LoadOptions } from './control-protocol.js'
-import { type LoadCounts, loadNode, emptyLoadCounts } from './node-asks.js'
-import { fetchNodeStatus } from './node-facts.js'
 import { cutOffFrom, type PartitionGroups } from './node-names.js'
+import { fetchNodeStatus } from './node-status.js'
+import { emptyLoadCounts, type LoadCounts, loadNode } from './operator-requests.js'
 import type { SupervisedNode } from './supervised-node.js'
 
 type JsonObject = Readonly<Record<string, unknown>>

@@ -2,14 +2,14 @@
 import yargs, { type Argv } from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import {
-  completionHint,
   completionCommand,
+  completionHint,
   isCompletionRequest,
 } from '../../client/platform/command-line/completion.js'
-import { rewriteHelpAndVersion } from '../../client/platform/command-line/questions.js'
+import { rewriteHelpAndVersion } from '../../client/platform/command-line/help-and-version.js'
 import { explainUsageError } from '../../client/platform/command-line/suggestions.js'
 import { disableHelpCache } from '../../client/platform/command-line/yargs.js'
-import { exitOnOutputError } from '../../node/cli/readers.js'
+import { exitOnOutputError } from '../../node/cli/output-errors.js'
 import { programVersion } from '../../node/version.js'
 
 exitOnOutputError('rookery-cluster')

@@ -2,7 +2,7 @@ import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } fro
 import { FileError } from '../../client/platform/files/errors.js'
 import { expandTilde } from '../../client/platform/files/folders.js'
 import { readText } from '../../client/platform/files/text-file.js'
-import { ignoreOutputErrors } from '../../node/cli/readers.js'
+import { ignoreOutputErrors } from '../../node/cli/output-errors.js'
 import {
   ListenError,
   type Localnet,

@@ -1,8 +1,8 @@
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
 import { type ExitCode, exitCodes } from './cluster-error.js'
+import { printData, printNotice, runCommand } from './command-output.js'
 import { type FaultJson, injectMixnetFault } from './mixnet-faults.js'
 import { jsonOption } from './shared-options.js'
-import { printData, printNotice, runCommand } from './telling.js'
 
 const options = {
   api: {
@@ -164,7 +164,9 @@ function faultCommand({ command, describe, tell }: Fault): CommandModule<object,
         const given = names.flatMap((name) =>
           args[name] === undefined ? [] : [[name, args[name]]],
         )
-        const parameters = Object.fromEntries(given.map(([name, value]) => [name, parseSwitch(value)]))
+        const parameters = Object.fromEntries(
+          given.map(([name, value]) => [name, parseSwitch(value)]),
+        )
         const result = await injectMixnetFault(args.api, { fault, ...parameters })
         if (args.json) printData(JSON.stringify(result))
         else printNotice(tell(result))

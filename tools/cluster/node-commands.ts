@@ -1,10 +1,10 @@
 import type { ArgumentsCamelCase, Argv, CommandModule } from 'yargs'
 import { lastOptionValue } from '../../client/platform/command-line/repeated-option.js'
 import { type ExitCode, exitCodes } from './cluster-error.js'
+import { printData, printNotice, runCommand } from './command-output.js'
 import { askCluster } from './control-client.js'
 import { formatGroups } from './node-names.js'
 import { dataOption, exitCodesText, jsonOption, pathsOf } from './shared-options.js'
-import { printData, printNotice, runCommand } from './telling.js'
 
 const options = { ...dataOption, ...jsonOption } as const
 

@@ -1,6 +1,6 @@
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
-import { CarrierError } from '../../client/mixnet/carrier.js'
-import { ignoreOutputErrors } from '../../node/cli/readers.js'
+import { CarrierError } from '../../client/mixnet/transport.js'
+import { ignoreOutputErrors } from '../../node/cli/output-errors.js'
 import { ListenError } from '../localnet/index.js'
 import {
   type NymClientWebsocket,

@@ -4,7 +4,7 @@ import { expandTilde } from '../../client/platform/files/folders.js'
 import { admissionBitsMax } from '../../proto/limits.js'
 import { usageError } from './cluster-error.js'
 import { type ClusterPaths, clusterPaths } from './cluster-plan.js'
-import { readOptionalPassphrase } from './found-cluster.js'
+import { readOptionalPassphrase } from './initialise-cluster.js'
 
 export const dataOption = {
   data: {

@@ -4,10 +4,10 @@ import { LockedError, takeLock } from '../../node/store/lock.js'
 import type { ClusterOverview } from './cluster.js'
 import { ClusterError, type ExitCode, exitCodes } from './cluster-error.js'
 import { type ClusterPaths, displayPath } from './cluster-plan.js'
+import { printData, printNotice, runCommand } from './command-output.js'
 import { askCluster } from './control-client.js'
-import { isNodeHealthy } from './node-facts.js'
+import { isNodeHealthy } from './node-status.js'
 import { dataOption, exitCodesText, jsonOption, pathsOf } from './shared-options.js'
-import { printData, printNotice, runCommand } from './telling.js'
 import { overviewLines } from './up-display.js'
 
 const options = { ...dataOption, ...jsonOption } as const

@@ -5,28 +5,28 @@ import { dirname } from 'node:path'
 import process from 'node:process'
 import { createInterface } from 'node:readline'
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
-import { ignoreOutputErrors } from '../../node/cli/readers.js'
+import { ignoreOutputErrors } from '../../node/cli/output-errors.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { clusterProgram } from './child-program.js'
 import { Cluster } from './cluster.js'
 import { ClusterError, type ExitCode, exitCodes, usageError } from './cluster-error.js'
 import { type ClusterPaths, displayPath } from './cluster-plan.js'
+import { printData, printNotice, runCommand } from './command-output.js'
 import { isRecord } from './control-protocol.js'
-import { forwardPassphrase } from './handed-on.js'
+import { forwardPassphrase } from './forward-passphrase.js'
 import { createInterruptSignal } from './interruption.js'
 import {
+  assertNumberOption,
   dataOption,
   exitCodesText,
-  assertNumberOption,
   foundingOptions,
-  parseFoundingOptions,
   jsonOption,
   likePublicOption,
+  parseFoundingOptions,
   pathsOf,
 } from './shared-options.js'
-import { printData, printNotice, runCommand } from './telling.js'
-import { waitForShutdown } from './until-over.js'
 import { lineDisplay, tableDisplay, type UpDisplay } from './up-display.js'
+import { waitForShutdown } from './wait-for-shutdown.js'
 
 const nymHopDelayMs = 15
 
@@ -231,7 +231,9 @@ function printDetached(line: string, paths: ClusterPaths): void {
     printNotice(`Options for clients: --mixnet nym --mixnet-api ${String(ready.mixnet.apiUrls)}`)
   }
   const chat = `Chat in your browser: ${ready.web}`
-  printNotice(ready.web === undefined ? `No chat page: see ${displayPath(paths.log('cluster'))}.` : chat)
+  printNotice(
+    ready.web === undefined ? `No chat page: see ${displayPath(paths.log('cluster'))}.` : chat,
+  )
   if (ready.dashboard !== undefined) printNotice(`Dashboard of node-1: ${ready.dashboard}`)
   printNotice(
     `Status: rookery-cluster status --data ${shown}   Stop: rookery-cluster down --data ${shown}`,

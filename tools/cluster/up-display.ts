@@ -2,9 +2,9 @@
 
 import type { Cluster, ClusterOverview } from './cluster.js'
 import { displayPath } from './cluster-plan.js'
-import { type NodeOverview, reachesQuorum, rowOf } from './node-facts.js'
+import { createLiveRegion, type Screen } from './live-region.js'
 import { formatGroups } from './node-names.js'
-import { createLiveRegion, type Screen } from './redrawn.js'
+import { type NodeOverview, reachesQuorum, rowOf } from './node-status.js'
 import { tableLines } from './table.js'
 
 export interface UpDisplay {
@@ -63,7 +63,8 @@ export function lineDisplay(write: (line: string) => void): UpDisplay {
     isFetching = false
     for (const node of nodes) {
       const health = healthOf(node)
-      if (health !== undefined && reportedHealth.get(node.name) !== health) printEvent(node.name, health)
+      if (health !== undefined && reportedHealth.get(node.name) !== health)
+        printEvent(node.name, health)
       if (health === undefined) reportedHealth.delete(node.name)
       else reportedHealth.set(node.name, health)
     }
@@ -111,10 +112,13 @@ export function overviewLines(overview: ClusterOverview, width?: number): string
 function warningsOf({ name, status }: NodeOverview): string[] {
   const { warnings } = status ?? {}
   if (!Array.isArray(warnings)) return []
-  return warnings.filter((one) => !isFaultInjectionWarning(one)).map((warning) => `! ${name}: ${warning}`)
+  return warnings
+    .filter((one) => !isFaultInjectionWarning(one))
+    .map((warning) => `! ${name}: ${warning}`)
 }
 
 /**
  * Recognises the warning about fault injection. It is hidden, because a cluster enables that on every node on purpose.
  */
-const isFaultInjectionWarning = (warning: unknown) => String(warning).startsWith('Fault injection is on')
+const isFaultInjectionWarning = (warning: unknown) =>
+  String(warning).startsWith('Fault injection is on')

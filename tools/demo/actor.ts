@@ -4,7 +4,12 @@ import type { Conversation, Message, MessengerEvent } from '../../client/messagi
 import type { Messenger } from '../../client/messaging/messenger.js'
 import type { Timings } from '../../client/messaging/runtime/timings.js'
 import type { DeliveryState } from '../../client/messaging/store/message-store.js'
-import { openPersonMessenger, openPerson, type Person, type PersonOptions } from '../people/person.js'
+import {
+  openPerson,
+  openPersonMessenger,
+  type Person,
+  type PersonOptions,
+} from '../people/person.js'
 
 /** Timings several times shorter than a real user's, because a person is watching the demo. */
 const timings: Partial<Timings> = {

@@ -7,7 +7,12 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { openRookery, type Rookery } from '../../client/library/index.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import type { SupervisedNode } from '../cluster/supervised-node.js'
-import { type Newcomer, openNewcomer, type CommandResult, inboxTextsOf } from '../people/newcomer.js'
+import {
+  type CommandResult,
+  inboxTextsOf,
+  type Newcomer,
+  openNewcomer,
+} from '../people/newcomer.js'
 import { startFlood } from './flood.js'
 import { runOperatorCommand } from './operator.js'
 import type { StoryOptions } from './run-story.js'
@@ -73,7 +78,11 @@ async function openClient(community: Community, invite: string): Promise<Rookery
 }
 
 /** Creates a user of the command line. */
-function openCommandLineUser(community: Community, name: string, invite: string): Promise<Newcomer> {
+function openCommandLineUser(
+  community: Community,
+  name: string,
+  invite: string,
+): Promise<Newcomer> {
   const { cluster, directory, interrupted } = community
   const folder = join(directory, name)
   return openNewcomer({ name, folder, invite, apiUrl: cluster.apiUrls, signal: interrupted })
@@ -105,7 +114,10 @@ async function requireInvitations(community: Community): Promise<void> {
 async function showStrangerRefused(community: Community): Promise<Newcomer> {
   const eve = await openCommandLineUser(community, 'eve', inviteOf(community))
   const refused = await eve.expect(1, 'register', 'eve')
-  community.narrator.tell('eve', `a stranger, types rookery register eve: "${refusalReason(refused)}"`)
+  community.narrator.tell(
+    'eve',
+    `a stranger, types rookery register eve: "${refusalReason(refused)}"`,
+  )
   return eve
 }
 
@@ -134,7 +146,10 @@ interface Invited {
 }
 
 /** Registers ben with an invitation. He gets only one home node, so that the strangers need not flood three. */
-async function registerInvitedFriend(community: Community, { ann, eve, link }: Invited): Promise<Rookery> {
+async function registerInvitedFriend(
+  community: Community,
+  { ann, eve, link }: Invited,
+): Promise<Rookery> {
   const { narrator } = community
   const ben = await openClient(community, link)
   const homeNodes = [hexToBytes(homeOfBen(community).nodeKey)]
@@ -154,7 +169,11 @@ function homeOfBen({ cluster }: Community) {
   return ready
 }
 
-async function withstandFlood(community: Community, ann: Rookery, ben: Rookery): Promise<CommunityFigures> {
+async function withstandFlood(
+  community: Community,
+  ann: Rookery,
+  ben: Rookery,
+): Promise<CommunityFigures> {
   const { narrator } = community
   const invite = inviteOf(community)
   const entered = Array.from({ length: strangers }, () => openClient(community, invite))

@@ -2,7 +2,7 @@
  * `npm run demo:community`: a federation gives out names by invitation, and a flood from strangers does not block its
  * users.
  */
-import { storyMembers, runCommunityStory } from './community-story.js'
+import { runCommunityStory, storyMembers } from './community-story.js'
 import { runStory } from './run-story.js'
 
 await runStory({

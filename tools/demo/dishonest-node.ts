@@ -2,11 +2,11 @@
  * A `rookery-node` that cheats in polls. `dishonest-node NAME CHOICE ARGUMENTS…` refuses to issue a ballot to NAME, and
  * refuses all votes for CHOICE. Otherwise it behaves like any node.
  */
-import type { Frame } from '../../client/mixnet/carrier.js'
+import type { Frame } from '../../client/mixnet/transport.js'
+import { exitOnOutputError } from '../../node/cli/output-errors.js'
 import { processTerminal } from '../../node/cli/process-terminal.js'
 import { run } from '../../node/cli/program.js'
-import { exitOnOutputError } from '../../node/cli/readers.js'
-import type { NodeOptions } from '../../node/compose.js'
+import type { NodeOptions } from '../../node/start-node.js'
 import { RefusedError } from '../../proto/errors.js'
 import { decodeRequest, encodeResponse, type Request } from '../../proto/requests/requests.js'
 

@@ -1,8 +1,8 @@
 /** Simulates strangers who send random envelopes to one user without pause. They need no registered name for that. */
 import { createHash, randomBytes } from 'node:crypto'
 import { type Client, contextOf } from '../../client/core/connect.js'
+import { deadlineIn } from '../../client/core/deadlines.js'
 import { ClientError } from '../../client/core/errors.js'
-import { deadlineIn } from '../../client/core/waiting.js'
 
 export interface Flood {
   /** The number of envelopes that the node has accepted so far. */
@@ -56,7 +56,9 @@ export function startFlood(strangers: readonly Client[], { name, address }: Floo
     }
   }
   const writing = Promise.all(
-    strangers.flatMap((stranger) => Array.from({ length: inFlightPerStranger }, () => write(stranger))),
+    strangers.flatMap((stranger) =>
+      Array.from({ length: inFlightPerStranger }, () => write(stranger)),
+    ),
   )
   return {
     get taken() {

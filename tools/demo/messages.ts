@@ -1,6 +1,7 @@
 /** `npm run demo`: users of four nodes exchange messages while users go offline and a node fails. */
+
+import { runMessagesStory, storyMembers } from './messages-story.js'
 import { runStory } from './run-story.js'
-import { storyMembers, runMessagesStory } from './story.js'
 
 await runStory({
   scriptName: 'npm run demo --',

@@ -4,7 +4,12 @@
  */
 import { join } from 'node:path'
 import type { SupervisedNode } from '../cluster/supervised-node.js'
-import { registeredHomeNodesOf, type Newcomer, openNewcomer, inboxTextsOf } from '../people/newcomer.js'
+import {
+  inboxTextsOf,
+  type Newcomer,
+  openNewcomer,
+  registeredHomeNodesOf,
+} from '../people/newcomer.js'
 import type { StoryOptions } from './run-story.js'
 
 export const storyMembers = 4
@@ -37,7 +42,12 @@ export async function runNewcomersStory(options: StoryOptions): Promise<Newcomer
   const dead = commonHomeNode(options, ann, jon)
   await dead.kill()
   narrator.tell(dead.name, 'is killed (SIGKILL): a home node of both')
-  const there = await sendAndReceive(options, jon.newcomer, ann.newcomer, 'I am, although a node is not.')
+  const there = await sendAndReceive(
+    options,
+    jon.newcomer,
+    ann.newcomer,
+    'I am, although a node is not.',
+  )
   const back = await sendAndReceive(options, ann.newcomer, jon.newcomer, 'Which one?')
   narrator.tell('in the end', 'each message has arrived once')
   return {
@@ -87,7 +97,10 @@ async function sendAndReceive(
   text: string,
 ): Promise<Times> {
   const sent = await from.expect(0, 'send', to.name, text)
-  narrator.tell(from.name, `send ${to.name} "${text}": ${sent.answer.state}, ${formatSeconds(sent.ms)}`)
+  narrator.tell(
+    from.name,
+    `send ${to.name} "${text}": ${sent.answer.state}, ${formatSeconds(sent.ms)}`,
+  )
   const shown = await to.expect(0, 'inbox')
   const texts = inboxTextsOf(shown)
   if (texts.length !== 1 || texts[0] !== text) {

@@ -2,7 +2,7 @@
  * `npm run demo:newcomers`: two users follow only the manual, and a home node that they share is killed between their
  * messages.
  */
-import { storyMembers, runNewcomersStory } from './newcomers-story.js'
+import { runNewcomersStory, storyMembers } from './newcomers-story.js'
 import { runStory } from './run-story.js'
 
 await runStory({

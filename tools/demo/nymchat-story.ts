@@ -129,14 +129,20 @@ async function exchangeMessages({ narrator }: StoryOptions, { alice, bob }: Cast
     await alice.client.send('bob', chat('Hello from another node.'))
     await bob.untilMessages(1)
   })
-  narrator.tell('send', `alice to bob, ${formatMs(ms)}: node-1 relays it to his home, that pushes it`)
+  narrator.tell(
+    'send',
+    `alice to bob, ${formatMs(ms)}: node-1 relays it to his home, that pushes it`,
+  )
   await bob.client.send('alice', chat('And hello back.'))
   await alice.untilMessages(1)
   narrator.tell('', 'bob to alice')
   return ms
 }
 
-async function deliverAfterOffline({ narrator }: StoryOptions, { alice, bob }: Cast): Promise<number> {
+async function deliverAfterOffline(
+  { narrator }: StoryOptions,
+  { alice, bob }: Cast,
+): Promise<number> {
   await bob.go()
   const before = bob.messages.length
   await alice.client.send('bob', chat('You are away.'))

@@ -8,13 +8,16 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import { WebSocket } from 'ws'
 import { systemClock } from '../../client/core/ports.js'
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import {
   createNymchatClient,
   freshSecrets,
   type NymchatClient,
 } from '../../client/nymchat/client.js'
-import { createInMemoryContacts, createInMemorySeen } from '../../client/nymchat/memory.js'
+import {
+  createInMemoryContacts,
+  createInMemorySeen,
+} from '../../client/nymchat/in-memory-stores.js'
 import type { NymchatMessage, NymchatProblem } from '../../client/nymchat/ports.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'

@@ -2,7 +2,7 @@
  * `npm run demo:nymchat`: nymCHAT clients use Rookery nodes as their servers, each through its own nym-client and a
  * local mixnet.
  */
-import { storyMembers, runNymchatStory } from './nymchat-story.js'
+import { runNymchatStory, storyMembers } from './nymchat-story.js'
 import { runStory } from './run-story.js'
 
 await runStory({

@@ -6,10 +6,10 @@ import process from 'node:process'
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import { Cluster } from '../cluster/cluster.js'
-import { interruptedExitCode, createInterruptSignal } from '../cluster/interruption.js'
+import { createInterruptSignal, interruptedExitCode } from '../cluster/interruption.js'
 import { withMeanDelay } from '../start/mean-delay-option.js'
-import { type Narrator, createNarrator } from '../start/narrator.js'
-import { openWorkDirectory } from '../start/place.js'
+import { createNarrator, type Narrator } from '../start/narrator.js'
+import { openWorkDirectory } from '../start/work-directory.js'
 
 export interface StoryProgram {
   /** The command shown in the help, such as `npm run demo --`. */
@@ -101,7 +101,8 @@ function parseOptions({ scriptName, about, people = 0 }: StoryProgram) {
       describe: 'Number of people, 3 to 100',
     })
     .check(({ people: requested }) => {
-      if (people === 0 || (Number.isInteger(requested) && requested >= 3 && requested <= 100)) return true
+      if (people === 0 || (Number.isInteger(requested) && requested >= 3 && requested <= 100))
+        return true
       throw new Error('--people must be a whole number from 3 to 100.')
     })
   return withMeanDelay(program, 15)

@@ -11,7 +11,7 @@ import {
   verifyPass,
 } from '../../client/library/index.js'
 import { injectMixnetFault } from '../cluster/mixnet-faults.js'
-import { setClock } from '../cluster/node-asks.js'
+import { setClock } from '../cluster/operator-requests.js'
 import type { StoryOptions } from './run-story.js'
 
 export const storyMembers = 4

@@ -3,7 +3,7 @@
  * learning who they are.
  */
 import { runStory } from './run-story.js'
-import { cheating, storyMembers, runVoteStory } from './vote-story.js'
+import { cheating, runVoteStory, storyMembers } from './vote-story.js'
 
 await runStory({
   scriptName: 'npm run demo:vote --',

@@ -7,7 +7,7 @@ import { contentText } from '../../proto/nymchat/message.js'
 import { pemOfKey } from '../../proto/nymchat/public-key.js'
 import { signText } from '../../proto/nymchat/signature.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import type { Chance } from '../simulator/chance.js'
+import type { Chance } from '../simulator/random-streams.js'
 import { FuzzValues, fields } from './nymchat-values.js'
 
 export interface FuzzFrame {

@@ -1,7 +1,7 @@
 /** Generates, from a seed, JSON values that no nymCHAT client would send. */
 import { pemOfKey } from '../../proto/nymchat/public-key.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import type { Chance } from '../simulator/chance.js'
+import type { Chance } from '../simulator/random-streams.js'
 
 export const fields = [
   ...['usernym', 'username', 'publicKey', 'signature', 'content', 'action', 'target'],

@@ -4,22 +4,22 @@
  */
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
-import type { SenderTag } from '../../client/mixnet/carrier.js'
+import type { SenderTag } from '../../client/mixnet/transport.js'
 import { createDriver } from '../../cluster/driver.js'
 import type { Driver, StoredCertificate, Timers } from '../../cluster/ports.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
-import { nodeSignatures, cacheP256Point } from '../../node/keys/signatures.js'
-import { type Federation, createLiveFederation } from '../../node/membership/federation.js'
+import { cacheP256Point, nodeSignatures } from '../../node/keys/signatures.js'
+import { createLiveFederation, type Federation } from '../../node/membership/federation.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import {
   defaultNymchatSettings,
-  type NymchatMailbox,
   type NymchatDeps,
+  type NymchatMailbox,
   type NymchatSettings,
 } from '../../node/nymchat/ports.js'
+import { createProofOfWorkSolver } from '../../node/nymchat/proof-of-work.js'
 import { openReplyKey } from '../../node/nymchat/reply-key.js'
 import { createNymchatServer, type NymchatServer } from '../../node/nymchat/server.js'
-import { createProofOfWorkSolver } from '../../node/nymchat/work.js'
 import { openStores } from '../../node/open-stores.js'
 import { defaultSettings } from '../../node/settings.js'
 import { Shutdown } from '../../node/shutdown.js'
@@ -27,7 +27,7 @@ import { realTimers } from '../../node/timers.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { temporaryFolder } from '../bench/temporary-folder.js'
-import { type MemoryMailbox, createMemoryMailbox } from './memory-mailbox.js'
+import { createMemoryMailbox, type MemoryMailbox } from './memory-mailbox.js'
 
 export interface SentFrame {
   readonly senderTag: string

@@ -13,7 +13,7 @@ import {
 import { parseJsonObject } from '../../proto/nymchat/json.js'
 import { pemOfKey } from '../../proto/nymchat/public-key.js'
 import { isSignedText } from '../../proto/nymchat/signature.js'
-import { createRandomStream } from '../simulator/chance.js'
+import { createRandomStream } from '../simulator/random-streams.js'
 import { NymchatClient, newNymchatSigner, newNymchatTag } from './nymchat-client.js'
 import { FuzzFrames, type FuzzSender } from './nymchat-frames.js'
 import { type NymchatWorld, openNymchatWorld, type SentFrame } from './nymchat-world.js'
@@ -117,7 +117,11 @@ interface ParsedReply {
 }
 
 /** Parses the frames that the server sent, and checks that it has signed each and reported no fault. */
-function verifyReplies(sent: readonly SentFrame[], what: string, world: NymchatWorld): ParsedReply[] {
+function verifyReplies(
+  sent: readonly SentFrame[],
+  what: string,
+  world: NymchatWorld,
+): ParsedReply[] {
   if (world.faults.length > 0) throw new Error(`A fault: ${String(world.faults[0])}; ${what}`)
   return sent.map(({ senderTag, text }) => {
     const reply = parseReply(text)

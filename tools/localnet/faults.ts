@@ -111,7 +111,8 @@ export function createFaults(deps: FaultDeps): LocalnetFaults {
       epochs.isKept = true
     },
     losePackets(fraction) {
-      if (!(fraction >= 0 && fraction < 1)) throw new RangeError('part must be a number from 0 to below 1')
+      if (!(fraction >= 0 && fraction < 1))
+        throw new RangeError('part must be a number from 0 to below 1')
       router.loss = fraction
     },
     loseDeliveries(index, positions) {

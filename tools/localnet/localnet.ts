@@ -2,15 +2,15 @@ import { randomInt } from 'node:crypto'
 import { networkInterfaces } from 'node:os'
 import { base58 } from '@scure/base'
 import type { NetworkView } from '../../proto/nym-api/documents.js'
+import type { AdvertisedAddress } from './api/advertised-address.js'
 import { createApi } from './api/api.js'
 import type { DocumentServer } from './api/document-server.js'
 import { handleFaultRequest } from './api/fault-requests.js'
 import { createNodeInformationServer } from './api/node-information.js'
-import type { AdvertisedAddress } from './api/reached-by.js'
 import { type CheckedOptions, checkOptions, OptionError } from './checked-options.js'
 import { createFaults, type FaultDeps, type LocalnetFaults } from './faults.js'
 import { Epochs } from './network/epochs.js'
-import { followEpochs } from './network/followed-epochs.js'
+import { followEpochs } from './network/follow-epochs.js'
 import { ListenError, listen } from './network/listen.js'
 import { Router } from './network/router.js'
 import { seededRandom } from './network/seeded-random.js'
@@ -136,7 +136,8 @@ async function startComponents(
     api: nymApi,
     isApiExternal,
   })
-  const view = (reached: AdvertisedAddress) => buildNetworkView(nodes, epochs, reached, options, clock())
+  const view = (reached: AdvertisedAddress) =>
+    buildNetworkView(nodes, epochs, reached, options, clock())
   const api = createApi({
     view,
     elsewhere: options.nymApi,
@@ -296,7 +297,8 @@ function resizeNetwork(state: NetworkState, options: CheckedOptions): void {
   const saved = { gateways: countGateways(state), mixes: countMixes(state, 1) }
   const gateways = options.gateways ?? Math.max(saved.gateways, defaultCount)
   const mixes = options.mixesPerLayer ?? Math.max(saved.mixes, defaultCount)
-  const minimumMessage = (count: number) => `must be at least ${count}, as many as the data directory holds`
+  const minimumMessage = (count: number) =>
+    `must be at least ${count}, as many as the data directory holds`
   if (gateways < saved.gateways) throw new OptionError('gateways', minimumMessage(saved.gateways))
   if (mixes < saved.mixes) throw new OptionError('mixesPerLayer', minimumMessage(saved.mixes))
   if (options.gatewayPort > 0 && options.gatewayPort + gateways > 65_536) {

@@ -1,5 +1,5 @@
 /** Profiles for the delay and loss of a network's links. They exclude the delays that senders ask of the mixes. */
-import type { SessionLimits } from './gateway/gateway-parts.js'
+import type { SessionLimits } from './gateway/session-deps.js'
 
 export interface Profile {
   /** The mean delay of a link between two nodes. */

@@ -1,5 +1,4 @@
 import { type RawData, WebSocket } from 'ws'
-import { type ServerTransport, CarrierError, type SenderTag } from '../../client/mixnet/carrier.js'
 import {
   decodeRequest,
   encodeResponse,
@@ -10,8 +9,13 @@ import {
   parseTextRequest,
 } from '../../client/mixnet/nym-client-frames.js'
 import { replySurbsMax } from '../../client/mixnet/settings.js'
+import {
+  CarrierError,
+  type SenderTag,
+  type ServerTransport,
+} from '../../client/mixnet/transport.js'
+import type { IncomingQueue } from './incoming-queue.js'
 import { formatWaitMsMax, frameBytesMax, pendingRequestsMax, unreadBytesMax } from './limits.js'
-import type { IncomingQueue } from './postbox.js'
 
 /** The connection to the application at the other end of the websocket. */
 export interface Application {

@@ -1,13 +1,13 @@
 import { createServer } from 'node:http'
 import { join } from 'node:path'
 import { WebSocketServer } from 'ws'
-import type { ServerTransport, TransportState } from '../../client/mixnet/carrier.js'
 import { fileIdentityStore } from '../../client/mixnet/file-identity-store.js'
-import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
+import type { ServerTransport, TransportState } from '../../client/mixnet/transport.js'
 import { listen } from '../localnet/network/listen.js'
 import { type Application, createApplication } from './application.js'
+import { type DroppedCounts, IncomingQueue } from './incoming-queue.js'
 import { incomingBytesMax, messageBytesMax } from './limits.js'
-import { type DroppedCounts, IncomingQueue } from './postbox.js'
 
 export interface NymClientWebsocketOptions {
   /** The base URL of nym-api. */
@@ -72,7 +72,10 @@ export async function startNymClientWebsocket(
   }
 }
 
-function openCarrier(options: NymClientWebsocketOptions, queue: IncomingQueue): Promise<ServerTransport> {
+function openCarrier(
+  options: NymClientWebsocketOptions,
+  queue: IncomingQueue,
+): Promise<ServerTransport> {
   const { apiUrl, dataDirectory, preferredGateway, connectTimeoutMs, onState } = options
   return openNymWasmTransport(
     {

@@ -1,8 +1,16 @@
 /** Evaluates the timing attacks for each single node and each coalition of three nodes. All functions are pure. */
-import { type LinkedNames, linkNames } from './joins.js'
-import { type AttackScore, runTimingAttack, type TimingAttack, timingAttacks, wideWindowAttack, shortObservationAttack, mergeTimingData } from './timing.js'
-import type { ActivityCounts, SimulationResult } from './village.js'
-import type { UsagePattern } from './villagers.js'
+import { type LinkedNames, linkNames } from './link-names.js'
+import type { ActivityCounts, SimulationResult } from './messaging-simulation.js'
+import type { UsagePattern } from './simulated-users.js'
+import {
+  type AttackScore,
+  mergeTimingData,
+  runTimingAttack,
+  shortObservationAttack,
+  type TimingAttack,
+  timingAttacks,
+  wideWindowAttack,
+} from './timing-attacks.js'
 
 export interface AttackFindings {
   readonly play: string
@@ -20,7 +28,10 @@ export interface TimingFindings extends ActivityCounts {
   readonly plays: readonly AttackFindings[]
 }
 
-export function evaluateTimingAttacks(habit: UsagePattern, observations: SimulationResult): TimingFindings {
+export function evaluateTimingAttacks(
+  habit: UsagePattern,
+  observations: SimulationResult,
+): TimingFindings {
   const { names, truth, done, nodes } = observations
   const best = (play: TimingAttack, size: number) =>
     combinations(nodes, size)
@@ -31,7 +42,11 @@ export function evaluateTimingAttacks(habit: UsagePattern, observations: Simulat
     ...done,
     habit,
     named: known.named.size,
-    plays: timingAttacks.map((play) => ({ play: play.name, one: best(play, 1), three: best(play, 3) })),
+    plays: timingAttacks.map((play) => ({
+      play: play.name,
+      one: best(play, 1),
+      three: best(play, 3),
+    })),
   }
 }
 
@@ -68,5 +83,7 @@ export function attacksOverLimit(
 /** Returns all combinations of `size` items. */
 export function combinations<Item>(all: readonly Item[], size: number): Item[][] {
   if (size === 0) return [[]]
-  return all.flatMap((one, i) => combinations(all.slice(i + 1), size - 1).map((rest) => [one, ...rest]))
+  return all.flatMap((one, i) =>
+    combinations(all.slice(i + 1), size - 1).map((rest) => [one, ...rest]),
+  )
 }

@@ -1,6 +1,6 @@
 /** A simulated user who runs one `rookery` command at a time, inside this process. */
 import { type ExitCode, exitCodes } from '../../client/cli/exit-codes.js'
-import { runToExitCode } from '../../client/cli/reporting.js'
+import { runToExitCode } from '../../client/cli/run-to-exit-code.js'
 import type { Terminal } from '../../client/cli/terminal.js'
 import type { OpenCarrier } from '../../client/core/ports.js'
 import type { SimulatedTime } from '../year/simulated-time.js'

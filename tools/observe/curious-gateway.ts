@@ -4,9 +4,9 @@
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync } from 'node:fs'
-import { ackBytes } from '../../client/mixnet/stream/push-routes.js'
+import { ackBytes } from '../../client/mixnet/stream/frame-router.js'
 import { type TrafficMode, trafficModes } from '../../client/mixnet/traffic-modes.js'
-import { type GatewayEvent, watchGateways } from '../localnet/gateway/gateway-view.js'
+import { type GatewayEvent, watchGateways } from '../localnet/gateway/gateway-events.js'
 import { startLocalnet } from '../localnet/index.js'
 import { compareMinutes, type FeatureFindings, type FrameObservation } from './gateway-features.js'
 import type { GatewayUsersOptions, UserMinute } from './gateway-users.js'
@@ -47,7 +47,9 @@ export async function observeGateway({
     ]
     const withSightings = ({ client, fromMs, toMs, hasMessages }: UserMinute) => ({
       hasMessages,
-      sightings: (framesByClient.get(client) ?? []).filter(({ atMs }) => atMs >= fromMs && atMs < toMs),
+      sightings: (framesByClient.get(client) ?? []).filter(
+        ({ atMs }) => atMs >= fromMs && atMs < toMs,
+      ),
     })
     return trafficModes.map((mode) => ({
       mode,

@@ -4,7 +4,7 @@
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { messageIdBytes, ownerKeyBytes } from '../../proto/limits.js'
-import type { Fact } from './joins.js'
+import type { Fact } from './link-names.js'
 
 type Row = Readonly<Record<string, unknown>>
 
@@ -84,7 +84,11 @@ const hourMs = 3_600_000
  * Returns the columns of a table that hold a counter or an exact time in a row with a username, unless they are
  * allowed.
  */
-export function findRevealingColumns(table: string, rows: readonly Row[], names: ReadonlySet<string>): string[] {
+export function findRevealingColumns(
+  table: string,
+  rows: readonly Row[],
+  names: ReadonlySet<string>,
+): string[] {
   const named = rows.filter((row) =>
     Object.values(row).some((cell) => typeof cell === 'string' && names.has(cell)),
   )

@@ -80,7 +80,10 @@ export function findLeaks(findings: readonly FeatureFindings[]): FeatureFindings
 }
 
 /** Returns the p-value of an exact two-sided permutation test of the difference of the means. */
-function permutationPValue(withMessages: readonly number[], withoutMessages: readonly number[]): number {
+function permutationPValue(
+  withMessages: readonly number[],
+  withoutMessages: readonly number[],
+): number {
   const all = [...withMessages, ...withoutMessages]
   const expected = mean(all) * withMessages.length
   const seen = Math.abs(mean(withMessages) * withMessages.length - expected)

@@ -10,8 +10,8 @@ import { contextOf } from '../../client/core/connect.js'
 import { TrafficControl, type TrafficMode } from '../../client/mixnet/traffic-modes.js'
 import { openNode } from '../../node/library.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { claimName, openPersonMessenger, openPerson } from '../people/person.js'
-import { createSeededRandom } from '../year/seeded-chance.js'
+import { claimName, openPerson, openPersonMessenger } from '../people/person.js'
+import { createSeededRandom } from '../year/seeded-random.js'
 
 export interface GatewayUsersOptions {
   readonly apiUrl: string

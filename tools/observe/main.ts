@@ -6,21 +6,26 @@ import process from 'node:process'
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import { formatTable } from '../../node/cli/table.js'
-import { interruptedExitCode, createInterruptSignal } from '../cluster/interruption.js'
+import { createInterruptSignal, interruptedExitCode } from '../cluster/interruption.js'
 import { randomSeed, withRunOptions } from '../soak/options.js'
 import { createSeededRandomInt } from '../soak/plan.js'
 import { scratchFolder } from '../soak/scratch.js'
 import { formatFault } from '../soak/verdict.js'
 import { createNarrator } from '../start/narrator.js'
-import { openWorkDirectory } from '../start/place.js'
-import { type AttackFindings, secondsAttackShareMax, attacksOverLimit, type TimingFindings } from './coalitions.js'
+import { openWorkDirectory } from '../start/work-directory.js'
+import {
+  type AttackFindings,
+  attacksOverLimit,
+  secondsAttackShareMax,
+  type TimingFindings,
+} from './coalitions.js'
 import { type GatewayFindings, observeGateway } from './curious-gateway.js'
-import { significanceLevel, type FeatureFindings, findLeaks } from './gateway-features.js'
+import { type FeatureFindings, findLeaks, significanceLevel } from './gateway-features.js'
 import { type NodeFindings, type Observation, observe } from './observe.js'
-import { observeTimes, observeVotes } from './times.js'
-import type { AttackScore } from './timing.js'
-import { usagePatterns } from './villagers.js'
-import { voteAttacksOverLimit, type VoteFindings, type VoteAttackFindings } from './votes.js'
+import { observeTimes, observeVotes } from './run-simulations.js'
+import { usagePatterns } from './simulated-users.js'
+import type { AttackScore } from './timing-attacks.js'
+import { type VoteAttackFindings, type VoteFindings, voteAttacksOverLimit } from './vote-attacks.js'
 
 const checkNames = ['names', 'times', 'votes', 'gateway'] as const
 

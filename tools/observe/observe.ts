@@ -2,13 +2,13 @@
 import { mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Cluster } from '../cluster/cluster.js'
-import type { NodeOverview } from '../cluster/node-facts.js'
+import type { NodeOverview } from '../cluster/node-status.js'
 import { type SoakPlan, userNames } from '../soak/plan.js'
 import { type SoakOptions, type SoakResult, soak } from '../soak/soak.js'
 import { type DiskFindings, scanDatabases } from './disk.js'
-import { collectObservations, type NodeObservations } from './facts.js'
-import { type LinkedNames, linkNames, type NamePair, pairOf } from './joins.js'
-import { readRecording } from './record.js'
+import { type LinkedNames, linkNames, type NamePair, pairOf } from './link-names.js'
+import { collectObservations, type NodeObservations } from './observations.js'
+import { readRecording } from './recording.js'
 
 export type ObserveOptions = Omit<SoakOptions, 'recordsIn' | 'beforeEnd' | 'isLively'>
 

@@ -3,10 +3,10 @@
  * prints what the nodes can guess, as JSON.
  */
 import process from 'node:process'
-import { seedGlobalRandomness } from '../year/seeded-chance.js'
+import { seedGlobalRandomness } from '../year/seeded-random.js'
 import { simulateTime } from '../year/simulated-time.js'
 import { pauseClockDuringDiskIo } from './disk-time.js'
-import type { SimulationProcessOptions } from './times.js'
+import type { SimulationProcessOptions } from './run-simulations.js'
 
 const options: SimulationProcessOptions = JSON.parse(process.argv[2] ?? '')
 // This must run before the imports below, which use whatever clock, timers, file functions and randomness they find
@@ -15,10 +15,10 @@ const time = simulateTime()
 pauseClockDuringDiskIo(time)
 seedGlobalRandomness(options.seed)
 const { cacheSignatureChecks: rememberSignatures } = await import('../year/known-signatures.js')
-const { simulateMessaging: live } = await import('./village.js')
+const { simulateMessaging: live } = await import('./messaging-simulation.js')
 const { evaluateTimingAttacks: findingsOf } = await import('./coalitions.js')
-const { simulateVoting: voteInVillage } = await import('./voting-village.js')
-const { evaluateVoteAttacks: voteFindings } = await import('./votes.js')
+const { simulateVoting: voteInVillage } = await import('./voting-simulation.js')
+const { evaluateVoteAttacks: voteFindings } = await import('./vote-attacks.js')
 rememberSignatures()
 const log = (line: string) => void process.stderr.write(`${line}\n`)
 const { habit, ...others } = options

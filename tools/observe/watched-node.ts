@@ -2,11 +2,14 @@
  * A variant of rookery-node for testing what a node learns. `watched-node FILE ARGUMENTS…` records everything that it
  * receives in FILE.
  */
+
+import { exitOnOutputError } from '../../node/cli/output-errors.js'
 import { processTerminal } from '../../node/cli/process-terminal.js'
 import { run } from '../../node/cli/program.js'
-import { exitOnOutputError } from '../../node/cli/readers.js'
-import { withRecording, createRecordingWriter } from './record.js'
+import { createRecordingWriter, withRecording } from './recording.js'
 
 exitOnOutputError('watched-node')
 const [file = '', ...args] = process.argv.slice(2)
-process.exitCode = await run(args, processTerminal, (options) => withRecording(options, createRecordingWriter(file)))
+process.exitCode = await run(args, processTerminal, (options) =>
+  withRecording(options, createRecordingWriter(file)),
+)

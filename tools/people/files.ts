@@ -1,8 +1,8 @@
 /** File transfers for a simulated user, set up as in the chat page: small pictures are downloaded automatically. */
 import { contextOf } from '../../client/core/connect.js'
-import { deadlineIn } from '../../client/core/waiting.js'
+import { deadlineIn } from '../../client/core/deadlines.js'
 import { FileTransfers } from '../../client/messaging/files/file-transfers.js'
-import { createRecipientDirectory } from '../../client/messaging/mail/addressees.js'
+import { createRecipientDirectory } from '../../client/messaging/mail/recipient-directory.js'
 import type { Messenger } from '../../client/messaging/messenger.js'
 import { ownDevice, type Person, timeoutMs } from './person.js'
 

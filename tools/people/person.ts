@@ -3,8 +3,8 @@
  * messenger.
  */
 import { type Client, connect, contextOf } from '../../client/core/connect.js'
+import { deadlineIn } from '../../client/core/deadlines.js'
 import { ClientError } from '../../client/core/errors.js'
-import { deadlineIn } from '../../client/core/waiting.js'
 import { findDeviceKey } from '../../client/library/messenger/own-names.js'
 import type { MessengerEvent } from '../../client/messaging/events.js'
 import { createMail } from '../../client/messaging/mail/create-mail.js'

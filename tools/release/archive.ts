@@ -12,7 +12,11 @@ const readableByAll = 0o644
  * @param name the name of the archive's only folder
  * @param seconds the modification time of every file, in seconds since 1970
  */
-export async function createArchive(folder: string, name: string, seconds: number): Promise<Buffer> {
+export async function createArchive(
+  folder: string,
+  name: string,
+  seconds: number,
+): Promise<Buffer> {
   const pack = tar.pack()
   const packed = buffer(pack)
   const mtime = new Date(seconds * 1_000)

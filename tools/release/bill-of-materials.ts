@@ -39,7 +39,9 @@ export async function billOfMaterials(source: string, seconds: number): Promise<
     const others = properties?.filter(({ name }) => name !== developmentProperty)
     return { ...one, ...(others && { properties: others }) }
   })
-  const excluded = new Set(all.components.filter((one) => !isShipped(one)).map((one) => one['bom-ref']))
+  const excluded = new Set(
+    all.components.filter((one) => !isShipped(one)).map((one) => one['bom-ref']),
+  )
   const dependencies = all.dependencies
     .filter(({ ref }) => !excluded.has(ref))
     .map((one) => ({ ...one, dependsOn: one.dependsOn.filter((ref) => !excluded.has(ref)) }))

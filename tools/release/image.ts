@@ -69,7 +69,11 @@ interface Configuration {
  * @param saved the file that `docker save` has written
  * @returns an archive for `docker load`, in the format that every engine reads
  */
-export async function clampImageTimes(saved: string, name: string, seconds: number): Promise<Buffer> {
+export async function clampImageTimes(
+  saved: string,
+  name: string,
+  seconds: number,
+): Promise<Buffer> {
   const files = await readTar(createReadStream(saved))
   const read = (path: string): Buffer => {
     const found = files.get(path)

@@ -16,7 +16,7 @@ import { pathToFileURL } from 'node:url'
 import { createArchive } from './archive.js'
 import { billOfMaterials } from './bill-of-materials.js'
 import { changesOf } from './changelog.js'
-import { runNpmIn, runIn } from './commands.js'
+import { runIn, runNpmIn } from './commands.js'
 import { type Architecture, architectures, engineArchitecture, makeImage } from './image.js'
 import { toPublishedManifest } from './publishable.js'
 import { ReleaseError } from './release-error.js'
@@ -65,7 +65,10 @@ export async function makeRelease(options: ReleaseOptions): Promise<ReadonlyMap<
     const bill = await billOfMaterials(source, seconds)
     writeFileSync(join(outputFolder, `rookery-${version}.cdx.json`), bill)
     copyFileSync(join(source, 'dist/LICENSES.txt'), join(outputFolder, 'LICENSES.txt'))
-    copyFileSync(join(source, 'docker-compose.node.yml'), join(outputFolder, 'docker-compose.node.yml'))
+    copyFileSync(
+      join(source, 'docker-compose.node.yml'),
+      join(outputFolder, 'docker-compose.node.yml'),
+    )
     tell('packs the chat page')
     const page = `rookery-web-${version}`
     writeFileSync(
@@ -76,7 +79,8 @@ export async function makeRelease(options: ReleaseOptions): Promise<ReadonlyMap<
     await packInto(outputFolder, source, options.name)
     writeFileSync(join(outputFolder, 'SHA256SUMS'), checksumsOf(outputFolder))
     mkdirSync(folder, { recursive: true })
-    for (const file of readdirSync(outputFolder)) copyFileSync(join(outputFolder, file), join(folder, file))
+    for (const file of readdirSync(outputFolder))
+      copyFileSync(join(outputFolder, file), join(folder, file))
     return omitted
   } finally {
     process.off('exit', tidy)

@@ -20,14 +20,21 @@ export interface ReleaseTarget {
  * Checks that the working tree is the requested version.
  * @throws ReleaseError if it is not, or if the output folder has files that would be overwritten
  */
-export async function checkSources({ root, version, folder, isDraft }: ReleaseTarget): Promise<void> {
+export async function checkSources({
+  root,
+  version,
+  folder,
+  isDraft,
+}: ReleaseTarget): Promise<void> {
   if (!/^\d+\.\d+\.\d+(-[\da-z]+(\.[\da-z]+)*)?$/.test(version)) {
     throw new ReleaseError(`'${version}' is no version. It looks like 1.2.3, or 1.2.3-beta.1.`)
   }
   const packageVersion = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).version
   if (packageVersion !== version) {
     const change = `npm version --no-git-tag-version ${version}`
-    throw new ReleaseError(`package.json has version ${packageVersion}. For ${version} run: ${change}`)
+    throw new ReleaseError(
+      `package.json has version ${packageVersion}. For ${version} run: ${change}`,
+    )
   }
   if (existsSync(folder) && readdirSync(folder).length > 0) {
     throw new ReleaseError(`${folder} is not empty. Delete it, or name another one with --out.`)

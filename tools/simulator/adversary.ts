@@ -7,12 +7,12 @@ import type { PeerMessage } from '../../cluster/messages.js'
 import type { NodeId, Overlay } from '../../cluster/ports.js'
 import { forgeMessage } from './forgeries.js'
 import { createLiarContext, type LiarContext } from './liar-context.js'
-import { falsifyEpochClose } from './lying-closings.js'
+import { falsifyEpochClose } from './lying-epoch-closes.js'
 import { createLyingGatherer, type LyingGatherer } from './lying-gatherer.js'
 import { proposeAgainstVote, sendConflictingProposal } from './lying-proposals.js'
 import { echoVote, sendFalseBatchNumber, sendFarVote, sendVotesDishonestly } from './lying-votes.js'
 import type { Lie } from './scenario.js'
-import type { MemberNode, WorldContext } from './stage.js'
+import type { MemberNode, WorldContext } from './world-context.js'
 
 /** The most messages that a liar keeps for replaying. */
 const rememberedMax = 150
@@ -51,7 +51,8 @@ export function createLiar(world: WorldContext, index: number, lies: readonly Li
       for (const vote of message.batch.votes) proposeAgainstVote(liar, vote, proposed)
     }
     if (has('echoed-votes')) {
-      if (message.kind === 'batch') for (const vote of message.batch.votes) echoVote(liar, vote, from)
+      if (message.kind === 'batch')
+        for (const vote of message.batch.votes) echoVote(liar, vote, from)
       if (message.kind === 'votes' && chance.happens(0.2)) {
         for (const { vote } of message.votes) echoVote(liar, vote, from)
       }
@@ -121,7 +122,11 @@ function tamperWithOutgoing(
       ({ vote, proof }) => liar.memberIn(vote.epoch) !== proof.member,
     )
     if (votes.length > 0) liar.send({ kind: 'votes', votes }, audience)
-  } else if (message.kind === 'proposal' && liesInProposals && sendConflictingProposal(liar, message)) {
+  } else if (
+    message.kind === 'proposal' &&
+    liesInProposals &&
+    sendConflictingProposal(liar, message)
+  ) {
     return
   } else if (
     message.kind === 'closing' &&

@@ -6,8 +6,8 @@ import type { Hex } from '../../cluster/rules/slot.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import type { Manifest } from '../../proto/members/manifest.js'
 import { nameSlot, type Registration } from '../../proto/names/registration.js'
-import type { ClaimRegistry } from './registry.js'
-import type { VoucherIssuer } from './vouching.js'
+import type { ClaimRegistry } from './claim-registry.js'
+import type { VoucherIssuer } from './voucher-issuer.js'
 
 export interface Decision {
   readonly value: Hex

@@ -1,9 +1,14 @@
 /** A snapshot of a member's disk, and how writes change it. */
-import type { BatchNumber, CloseWithContent, StoredCertificate, Writes } from '../../cluster/ports.js'
+import type {
+  BatchNumber,
+  CloseWithContent,
+  StoredCertificate,
+  Writes,
+} from '../../cluster/ports.js'
 import type { RangeSet } from '../../cluster/rules/range-set.js'
 import type { Hex, Slot } from '../../cluster/rules/slot.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
-import type { CertifiedSlot } from '../../proto/decisions/closing.js'
+import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import type { Evidence } from '../../proto/decisions/evidence.js'
 import { type CertifiedManifest, manifestSlot } from '../../proto/members/manifest.js'
 import type { Voucher } from '../../proto/members/voucher.js'

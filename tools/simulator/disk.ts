@@ -5,10 +5,10 @@
 import type { MemberStore, StoredCertificate, Writes } from '../../cluster/ports.js'
 import { type RangeSet, rangeSetOf } from '../../cluster/rules/range-set.js'
 import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
-import type { CertifiedSlot } from '../../proto/decisions/closing.js'
+import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import { encodeCertificate } from '../../proto/names/certificate.js'
-import { applyWrites, batchKey, copyImage, type DiskImage, createImage } from './disk-image.js'
+import { applyWrites, batchKey, copyImage, createImage, type DiskImage } from './disk-image.js'
 
 export interface DiskDeps {
   readonly nodeKey: Uint8Array

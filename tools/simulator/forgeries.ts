@@ -6,12 +6,16 @@ import type { Vote, VoteProof } from '../../proto/decisions/votes.js'
 import { signatureBytes } from '../../proto/limits.js'
 import { manifestSlot } from '../../proto/members/manifest.js'
 import type { Claim } from '../../proto/names/claim.js'
-import type { Chance } from './chance.js'
-import { voteAs } from './own-votes.js'
+import { voteAs } from './liar-votes.js'
 import { impostorClaim } from './owners.js'
-import type { MemberNode, WorldContext } from './stage.js'
+import type { Chance } from './random-streams.js'
+import type { MemberNode, WorldContext } from './world-context.js'
 
-export function forgeMessage(world: WorldContext, chance: Chance, node: MemberNode): PeerMessage | undefined {
+export function forgeMessage(
+  world: WorldContext,
+  chance: Chance,
+  node: MemberNode,
+): PeerMessage | undefined {
   const claim = pickRegistrationClaim(world, chance)
   if (claim === undefined) return undefined
   return chance.pick(forgeries)(world, chance, node, claim)
@@ -35,7 +39,10 @@ const forgeries: readonly Forgery[] = [
   forgeEpochClose,
 ]
 
-function pickRegistrationClaim(world: WorldContext, chance: Chance): (Claim & { kind: 'registration' }) | undefined {
+function pickRegistrationClaim(
+  world: WorldContext,
+  chance: Chance,
+): (Claim & { kind: 'registration' }) | undefined {
   const { registry } = world.promises
   const slots = [...registry.slots()]
   if (slots.length === 0) return undefined
@@ -82,7 +89,12 @@ function forgeCertificate(
   }
 }
 
-function forgePolka(world: WorldContext, _: Chance, node: MemberNode, claim: Claim & { kind: 'registration' }) {
+function forgePolka(
+  world: WorldContext,
+  _: Chance,
+  node: MemberNode,
+  claim: Claim & { kind: 'registration' },
+) {
   const vote = voteFor(world, claim)
   const { slot, id } = claim.registration
   const prevotes = forgeQuorum(world, node, vote)

@@ -3,11 +3,11 @@ import type { PeerMessage } from '../../cluster/messages.js'
 import type { NodeId, Overlay } from '../../cluster/ports.js'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import type { Vote, VoteBatch } from '../../proto/decisions/votes.js'
-import type { Chance } from './chance.js'
-import { voteAs } from './own-votes.js'
+import { voteAs } from './liar-votes.js'
+import type { Chance } from './random-streams.js'
 import type { Lie } from './scenario.js'
-import type { MemberNode } from './stage.js'
-import { type WorldContext, randomStreamOf } from './stage.js'
+import type { MemberNode } from './world-context.js'
+import { randomStreamOf, type WorldContext } from './world-context.js'
 
 export interface LiarContext {
   readonly stage: WorldContext
@@ -32,7 +32,11 @@ export interface LiarContext {
   become(node: MemberNode, overlay: Overlay): void
 }
 
-export function createLiarContext(world: WorldContext, index: number, lies: readonly Lie[]): LiarContext {
+export function createLiarContext(
+  world: WorldContext,
+  index: number,
+  lies: readonly Lie[],
+): LiarContext {
   const chance = randomStreamOf(world, `liar ${index}`)
   // Liars collude with all claimants, so they know every claim.
   const { census, registry } = world.promises

@@ -8,7 +8,7 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { provenVotesOf, type Vote, type VoteProof } from '../../proto/decisions/votes.js'
 import { verified } from '../../proto/signatures/signatures.js'
 import type { LiarContext } from './liar-context.js'
-import { voteAs } from './own-votes.js'
+import { voteAs } from './liar-votes.js'
 
 export interface LyingGatherer {
   /**

@@ -50,7 +50,11 @@ export function proposeAgainstVote(liar: LiarContext, vote: Vote, proposed: Set<
   if (value === undefined) return
   proposed.add(key)
   liar.lied('contrary-proposals')
-  const proposal = signProposal({ federationId, epoch, slot, round: targetRound, value }, member, signer)
+  const proposal = signProposal(
+    { federationId, epoch, slot, round: targetRound, value },
+    member,
+    signer,
+  )
   const claim = promises.registry.claim(bytesToHex(value))
   liar.send({ kind: 'proposal', offer: { proposal, prevotes: [], claim } }, liar.others())
   for (const phase of ['prevote', 'precommit'] as const) {

@@ -32,7 +32,11 @@ export function sendVotesDishonestly(liar: LiarContext, message: BatchMessage): 
 }
 
 /** Sends votes for the same rounds and phases, but with other values. */
-function sendConflictingVotes(liar: LiarContext, { batch }: BatchMessage, to: readonly NodeId[]): void {
+function sendConflictingVotes(
+  liar: LiarContext,
+  { batch }: BatchMessage,
+  to: readonly NodeId[],
+): void {
   for (const vote of batch.votes) {
     const other = liar.sign({ ...vote, value: liar.otherValue(vote) })
     if (other !== undefined) liar.send({ kind: 'batch', batch: other }, to)

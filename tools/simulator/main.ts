@@ -5,12 +5,12 @@
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import { plantedFaults } from '../../cluster/rules/planted-faults.js'
-import { measureGrowth } from './growth.js'
 import { families, makeScenario, type ScenarioOptions } from './make-scenario.js'
 import { playPoll } from './polls/play-poll.js'
 import { isPollFault, pollFaults } from './polls/poll-faults.js'
 import { makePollScenario } from './polls/poll-scenario.js'
 import { runPolls, shrinkPoll } from './polls/run-polls.js'
+import { measureGrowth } from './registration-cost.js'
 import { runSeeds } from './run-seeds.js'
 import { shrink } from './shrink.js'
 import { createSummary, type Summary } from './summary.js'
@@ -122,7 +122,9 @@ async function simulateNames(): Promise<boolean> {
   const [first] = failures
   if (trace) {
     const scenario = makeScenario(first?.seed ?? from, scenarioOptions)
-    const tracedScenario = first?.broken ? shrink(scenario, first.broken.promise, planted) : scenario
+    const tracedScenario = first?.broken
+      ? shrink(scenario, first.broken.promise, planted)
+      : scenario
     printScenario(tracedScenario, first)
     playScenario(tracedScenario, { planted, trace: (line) => console.log(line) })
   }

@@ -2,9 +2,9 @@
  * Generates "blind spots": patterns of message loss that break agreement if a rule is missing. Either precommits are
  * lost, so that members lock without deciding, or some members miss the others' decisions until the epoch is over.
  */
-import type { Chance } from './chance.js'
-import type { DroppedKind } from './dropped.js'
+import type { Chance } from './random-streams.js'
 import type { ScenarioEvent } from './scenario.js'
+import type { DroppedKind } from './targeted-drops.js'
 
 export interface BlindSpot {
   readonly acts: readonly ScenarioEvent[]
@@ -18,7 +18,12 @@ export interface BlindSpot {
 }
 
 const decisionKinds: readonly DroppedKind[] = ['name-precommits', 'certificate', 'ranges']
-const allNameKinds: readonly DroppedKind[] = [...decisionKinds, 'name-prevotes', 'proposal', 'claims']
+const allNameKinds: readonly DroppedKind[] = [
+  ...decisionKinds,
+  'name-prevotes',
+  'proposal',
+  'claims',
+]
 
 /**
  * Generates a blind spot, or returns undefined if the scenario has none.

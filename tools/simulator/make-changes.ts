@@ -2,8 +2,8 @@
  * Generates membership changes that happen during other activity. They cover docs/protocol/epochs.md, and the cases
  * that broke earlier drafts of the protocol.
  */
-import type { Chance } from './chance.js'
-import type { ScenarioEvent, Change, ChangePlan } from './scenario.js'
+import type { Chance } from './random-streams.js'
+import type { Change, ChangePlan, ScenarioEvent } from './scenario.js'
 
 export interface MembershipPlan {
   readonly label: string
@@ -72,11 +72,13 @@ export function planChanges(
 ): MembershipPlan | undefined {
   if (!wanted) return undefined
   const fitting = changeTemplates.filter((one) => members === undefined || one.members === members)
-  const template = fitting.length > 0 ? chance.pick(fitting) : unchangedMembersTemplate(members ?? 4)
+  const template =
+    fitting.length > 0 ? chance.pick(fitting) : unchangedMembersTemplate(members ?? 4)
   const firstMs = chance.between(60, chance.happens(0.5) ? 400 : 1_500)
   const spacingMs = chance.between(50, 700)
   const isHonest = template.honest === true || (template.members >= 4 && chance.happens(0.15))
-  const keylessAt = isHonest && template.members >= 4 ? chance.below(template.steps.length) : undefined
+  const keylessAt =
+    isHonest && template.members >= 4 ? chance.below(template.steps.length) : undefined
   const changes = template.steps.map(
     (change, i): ChangePlan => ({
       atMs: firstMs + i * spacingMs,
@@ -106,7 +108,12 @@ function unchangedMembersTemplate(members: number): ChangeTemplate {
  * Makes one node miss what the others do: it is down through all epochs, or partitioned off around a change, or
  * neither.
  */
-function absenceEvents(chance: Chance, template: ChangeTemplate, firstMs: number, untilMs: number): ScenarioEvent[] {
+function absenceEvents(
+  chance: Chance,
+  template: ChangeTemplate,
+  firstMs: number,
+  untilMs: number,
+): ScenarioEvent[] {
   const node = chance.below(template.nodes)
   const others = Array.from({ length: template.nodes }, (_, i) => i).filter((i) => i !== node)
   const draw = chance.below(4)

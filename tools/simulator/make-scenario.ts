@@ -1,11 +1,10 @@
 /** Generates a scenario from a seed: the nodes, the requests of owners and operators, and the faults. */
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
-import { type Chance, createRandomStream } from './chance.js'
 import { type BlindSpot, makeBlindSpot } from './make-blind-spot.js'
 import { planChanges } from './make-changes.js'
 import type { LinkQuality } from './network.js'
+import { type Chance, createRandomStream } from './random-streams.js'
 import {
-  type ScenarioEvent,
   type ChangePlan,
   gatheringLies,
   type InvitationPlan,
@@ -15,6 +14,7 @@ import {
   type OwnerPlan,
   type OwnerStep,
   type Scenario,
+  type ScenarioEvent,
 } from './scenario.js'
 
 /** The kinds of scenarios. */
@@ -58,7 +58,16 @@ export function makeScenario(seed: number, options: ScenarioOptions = {}): Scena
   )
   // Usually leave out other faults, because they would mask the bugs that a blind spot is meant to expose.
   const quiet = blind !== undefined && chance.happens(0.65)
-  const parameters: ScenarioParameters = { chance, family, members, nodeCount, stormMs, calm, liars, blind }
+  const parameters: ScenarioParameters = {
+    chance,
+    family,
+    members,
+    nodeCount,
+    stormMs,
+    calm,
+    liars,
+    blind,
+  }
   const restored = family === 'restore' ? planRestore(parameters) : undefined
   const reclaimChance = createRandomStream(seed, 'regrets')
   const nodes = nodePlans(parameters, createRandomStream(seed, 'versions'))
@@ -141,7 +150,10 @@ function chooseLiars(
   return new Map(
     chance
       .some(candidates, count)
-      .map((i) => [i, chance.happens(0.4) ? contrarianLies : chance.some(lies, 1 + chance.below(4))]),
+      .map((i) => [
+        i,
+        chance.happens(0.4) ? contrarianLies : chance.some(lies, 1 + chance.below(4)),
+      ]),
   )
 }
 
@@ -183,7 +195,10 @@ function invitationPlan(chance: Chance, owners: readonly OwnerPlan[]): Invitatio
 }
 
 /** Drops vouchers on their way to some or all nodes, so that claims arrive without them. */
-function lostVouchers(chance: Chance, { nodeCount, stormMs, calm }: ScenarioParameters): ScenarioEvent[] {
+function lostVouchers(
+  chance: Chance,
+  { nodeCount, stormMs, calm }: ScenarioParameters,
+): ScenarioEvent[] {
   if (calm || chance.happens(0.5)) return []
   const all = Array.from({ length: nodeCount }, (_, node) => node)
   const to = chance.some(all, 1 + chance.below(nodeCount))
@@ -192,11 +207,16 @@ function lostVouchers(chance: Chance, { nodeCount, stormMs, calm }: ScenarioPara
 }
 
 /** In some worlds, replaces the changes that keep the same members with ones that switch invitations on or off. */
-function withInvitationToggles(changes: readonly ChangePlan[], chance: Chance): readonly ChangePlan[] {
+function withInvitationToggles(
+  changes: readonly ChangePlan[],
+  chance: Chance,
+): readonly ChangePlan[] {
   const togglesInvitations = chance.happens(0.4)
   return changes.map((plan) => {
     const changesMembers = 'node' in plan.change
-    return togglesInvitations && !changesMembers ? { ...plan, change: { kind: 'invitations' } } : plan
+    return togglesInvitations && !changesMembers
+      ? { ...plan, change: { kind: 'invitations' } }
+      : plan
   })
 }
 
@@ -209,7 +229,10 @@ function withCurrentVersion(plan: NodePlan): NodePlan {
  * Plans each node's lies, clock, disk and version.
  * @param versions The random stream for versions. In about a third of all worlds, some members run an older one.
  */
-function nodePlans({ chance, nodeCount, liars, calm }: ScenarioParameters, versions: Chance): NodePlan[] {
+function nodePlans(
+  { chance, nodeCount, liars, calm }: ScenarioParameters,
+  versions: Chance,
+): NodePlan[] {
   const isMixed = versions.happens(0.35)
   return Array.from({ length: nodeCount }, (_, index) => ({
     lies: liars.get(index),
@@ -255,7 +278,8 @@ function planOwnersOfName(parameters: ScenarioParameters, name: string): OwnerPl
   const sides = blind?.sides ?? []
   const everyone = Array.from({ length: nodeCount }, (_, node) => node)
   // Often submit to a liar, because the member that receives a claim gathers its votes.
-  const entryNodes = family === 'gathering' && chance.happens(0.7) ? [...parameters.liars.keys()] : everyone
+  const entryNodes =
+    family === 'gathering' && chance.happens(0.7) ? [...parameters.liars.keys()] : everyone
   const hasLifecycle = family === 'life' || chance.happens(0.15)
   const owners = Array.from(
     { length: rivals },
@@ -321,7 +345,12 @@ function randomFaultEvents(parameters: ScenarioParameters): ScenarioEvent[] {
 }
 
 /** Plans the restore of a member from an old backup. In many worlds it then rejoins under a new key. */
-function planRestore({ chance, members, stormMs, liars }: ScenarioParameters): Pick<Scenario, 'acts' | 'changes'> {
+function planRestore({
+  chance,
+  members,
+  stormMs,
+  liars,
+}: ScenarioParameters): Pick<Scenario, 'acts' | 'changes'> {
   const honest = Array.from({ length: members }, (_, i) => i).filter((i) => !liars.has(i))
   const node = chance.pick(honest)
   const backedUpMs = chance.between(30, stormMs * 0.5)

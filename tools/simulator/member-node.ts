@@ -6,13 +6,13 @@ import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import type { Chance } from './chance.js'
 import { createDisk, type Disk } from './disk.js'
-import { worldStartMs, keyOfNode, nameOfNode } from './node-identity.js'
+import { keyOfNode, nameOfNode, worldStartMs } from './node-identity.js'
+import type { Chance } from './random-streams.js'
 import type { NodePlan } from './scenario.js'
 import { simulatedSignatures } from './signatures.js'
-import { type MemberNode, type WorldContext, randomStreamOf } from './stage.js'
 import { createVotingKeyRing, type VotingKeyRing } from './voting-keys.js'
+import { type MemberNode, randomStreamOf, type WorldContext } from './world-context.js'
 
 /**
  * The mean duration of one driver turn that iterates over names during an epoch change. A world has few names, so the
@@ -115,7 +115,8 @@ class SimulatedNode implements MemberNode {
       signatures: simulatedSignatures,
       nodeKey: this.key.publicKey,
       settings,
-      onFault: (fault) => world.promises.broken('no fault', `${name} gave up: ${describeFault(fault)}`),
+      onFault: (fault) =>
+        world.promises.broken('no fault', `${name} gave up: ${describeFault(fault)}`),
       planted: this.liar ? undefined : planted,
       keepsOutFormerOwners: plan.isOfEarlierVersion,
       gathersNoVotes: plan.isOfEarlierVersion,

@@ -2,9 +2,9 @@
  * The simulated links between nodes. They delay, lose, duplicate and reorder messages, and can be cut in one direction.
  */
 import type { PeerMessage } from '../../cluster/messages.js'
-import type { Chance } from './chance.js'
-import { type DroppedKind, withoutDropped } from './dropped.js'
+import type { Chance } from './random-streams.js'
 import type { Tally } from './tally.js'
+import { type DroppedKind, withoutDropped } from './targeted-drops.js'
 import type { VirtualTime } from './virtual-time.js'
 
 export interface LinkQuality {

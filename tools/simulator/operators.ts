@@ -12,8 +12,8 @@ import {
 import type { Policy } from '../../proto/members/policy.js'
 import { defaultNameGrammar } from '../../proto/names/names.js'
 import type { Change, ChangePlan } from './scenario.js'
-import type { MemberNode } from './stage.js'
-import { type Actor, type WorldContext, randomStreamOf, submitClaim } from './stage.js'
+import type { MemberNode } from './world-context.js'
+import { type Actor, randomStreamOf, submitClaim, type WorldContext } from './world-context.js'
 
 const retryMs = 900
 const changeGapMinMs = 150

@@ -10,10 +10,10 @@ import type { Voucher } from '../../proto/members/voucher.js'
 import type { Claim } from '../../proto/names/claim.js'
 import { nameSlot, type Registration, signRegistration } from '../../proto/names/registration.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import type { Chance } from './chance.js'
+import type { Chance } from './random-streams.js'
 import type { OwnerPlan, OwnerStep } from './scenario.js'
 import { ownerSigner } from './signatures.js'
-import { type Actor, type WorldContext, randomStreamOf, submitClaim } from './stage.js'
+import { type Actor, randomStreamOf, submitClaim, type WorldContext } from './world-context.js'
 
 const issuedAtMs = 1_795_228_759_123
 /** The delay before a client retries after a temporary refusal. */
@@ -50,7 +50,9 @@ class Owner implements Actor {
     this.#world = world
     this.#plan = plan
     this.#chance = randomStreamOf(world, `owner ${plan.label}`)
-    world.time.after(plan.atMs, () => (plan.follows ? this.#waitForRetirement() : this.#startNextStep()))
+    world.time.after(plan.atMs, () =>
+      plan.follows ? this.#waitForRetirement() : this.#startNextStep(),
+    )
   }
 
   get finished(): boolean {
@@ -104,7 +106,9 @@ class Owner implements Actor {
     const isConflicting = torn && (this.#previous !== undefined || follows)
     const request: OwnerRequest = {
       step,
-      statements: isConflicting ? [this.#signRegistration(step), this.#signRegistration(step)] : [this.#signRegistration(step)],
+      statements: isConflicting
+        ? [this.#signRegistration(step), this.#signRegistration(step)]
+        : [this.#signRegistration(step)],
       sinceMs: this.#world.time.nowMs,
       cancelRetry: () => {},
     }
@@ -221,7 +225,10 @@ class Owner implements Actor {
   }
 }
 
-function retirementOf({ promises, federationId }: WorldContext, name: string): Registration | undefined {
+function retirementOf(
+  { promises, federationId }: WorldContext,
+  name: string,
+): Registration | undefined {
   const sequence = promises.seenSequence(name)
   if (sequence === undefined) return undefined
   const value = promises.seen.get(bytesToHex(nameSlot(federationId, name, sequence)))
@@ -235,7 +242,11 @@ function claimOf(registration: Registration): Claim {
 }
 
 /** Returns an unauthorized claim on another owner's name, signed only with the impostor's key. */
-export function impostorClaim(world: WorldContext, chance: Chance, superseded: Registration): Claim {
+export function impostorClaim(
+  world: WorldContext,
+  chance: Chance,
+  superseded: Registration,
+): Claim {
   const thief = ownerSigner(`thief ${chance.below(3)}`)
   const content = {
     ...superseded,

@@ -2,8 +2,9 @@
  * The scenario of a world, as plain data. `make-scenario.ts` generates it from a seed, and `world.ts` plays it. It
  * stays valid when any list entry is removed, so a failing scenario can be shrunk.
  */
-import type { DroppedKind } from './dropped.js'
+
 import type { LinkQuality } from './network.js'
+import type { DroppedKind } from './targeted-drops.js'
 
 /** The lies of Byzantine members. A member may use several. */
 export const lies = [

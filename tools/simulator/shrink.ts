@@ -1,6 +1,6 @@
 /** Shrinks a failing scenario by removing everything that the failure does not depend on. */
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
-import type { PromiseName } from './promises.js'
+import type { PromiseName } from './promise-checker.js'
 import type { Scenario } from './scenario.js'
 import { playScenario } from './world.js'
 
@@ -52,7 +52,8 @@ function* smallerScenarios(scenario: Scenario): Iterable<Scenario> {
     }
   }
   if (scenario.quality.loss > 0) yield { ...scenario, quality: { ...scenario.quality, loss: 0 } }
-  if (scenario.quality.repetition > 0) yield { ...scenario, quality: { ...scenario.quality, repetition: 0 } }
+  if (scenario.quality.repetition > 0)
+    yield { ...scenario, quality: { ...scenario.quality, repetition: 0 } }
 }
 
 function* without<Item>(items: readonly Item[]): Iterable<readonly Item[]> {

@@ -1,7 +1,7 @@
 /** The outcome of one seed's world, as plain data that a worker thread can send. */
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import { makeScenario, type ScenarioOptions } from './make-scenario.js'
-import type { BrokenPromise } from './promises.js'
+import type { BrokenPromise } from './promise-checker.js'
 import { playScenario } from './world.js'
 
 export interface Task {

@@ -1,19 +1,19 @@
 /** Plays one scenario with the production rules and driver, and reports the outcome. */
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
-import { scheduleEvents } from './acts.js'
+import { createNodes } from './create-nodes.js'
+import { createDoubleVoteChecker } from './double-vote-checker.js'
+import { findUnfinishedWork } from './final-state.js'
 import { genesisOf } from './genesis.js'
 import { startOperators } from './operators.js'
 import { startOwner } from './owners.js'
-import { createNodes } from './population.js'
-import { type BrokenPromise, createPromiseChecker } from './promises.js'
-import { createRoundCounter } from './round-watch.js'
+import { type BrokenPromise, createPromiseChecker } from './promise-checker.js'
+import { createRoundCounter } from './round-counter.js'
 import type { Scenario } from './scenario.js'
-import { findUnfinishedWork } from './settled-world.js'
-import type { Actor, MemberNode, WorldContext } from './stage.js'
+import { scheduleEvents } from './scenario-events.js'
 import { createTally, type Tally } from './tally.js'
 import { createVirtualTime } from './virtual-time.js'
-import { createVoucherIssuer } from './vouching.js'
-import { createDoubleVoteChecker } from './witness.js'
+import { createVoucherIssuer } from './voucher-issuer.js'
+import type { Actor, MemberNode, WorldContext } from './world-context.js'
 
 /** How long a decision may take once all faults have healed, in ms. */
 const decisionTimeoutMs = 30_000
@@ -40,14 +40,18 @@ export interface PlayOptions {
   readonly trace?: ((line: string) => void) | undefined
 }
 
-export function playScenario(scenario: Scenario, { planted, trace }: PlayOptions = {}): WorldResult {
+export function playScenario(
+  scenario: Scenario,
+  { planted, trace }: PlayOptions = {},
+): WorldResult {
   const time = createVirtualTime(eventsMax)
   const tally = createTally()
   const genesis = genesisOf(scenario)
   const rounds = createRoundCounter()
   const nodes: MemberNode[] = []
   const vouching = createVoucherIssuer(scenario, (slots) => rounds.numberUsedTwice(nodes, slots))
-  const traceLine = (what: () => string) => trace?.(`${time.nowMs.toFixed(1).padStart(9)}  ${what()}`)
+  const traceLine = (what: () => string) =>
+    trace?.(`${time.nowMs.toFixed(1).padStart(9)}  ${what()}`)
   let broken: BrokenPromise | undefined
   const promises = createPromiseChecker({
     genesis,
@@ -103,7 +107,11 @@ export function playScenario(scenario: Scenario, { planted, trace }: PlayOptions
 }
 
 /** Advances time until all requests are answered, or until nothing has been decided for too long. */
-function runUntilFinished(world: WorldContext, actors: readonly Actor[], isBroken: () => boolean): void {
+function runUntilFinished(
+  world: WorldContext,
+  actors: readonly Actor[],
+  isBroken: () => boolean,
+): void {
   const { time, promises } = world
   let decidedAtMs = time.nowMs
   let decided = promises.decisions.size

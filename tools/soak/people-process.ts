@@ -2,9 +2,9 @@
 import { constants, setPriority } from 'node:os'
 import process from 'node:process'
 import { ClientError } from '../../client/core/errors.js'
-import { BrowserUser } from './page-resident.js'
-import type { UserProcessRequestName, UserProcessRequests } from './people-asks.js'
-import { LibraryUser } from './resident.js'
+import { BrowserUser } from './browser-user.js'
+import { LibraryUser } from './simulated-user.js'
+import type { UserProcessRequestName, UserProcessRequests } from './user-process-requests.js'
 
 /**
  * The most users to open at once. Each first compiles a Nym client, and a thread that is starved for too long gives up.
@@ -36,7 +36,9 @@ async function retryOnTimeout<Result>(work: () => Promise<Result>): Promise<Resu
 }
 
 type Handlers = {
-  readonly [A in UserProcessRequestName]: (content: UserProcessRequests[A]['ask']) => Promise<UserProcessRequests[A]['answer']>
+  readonly [A in UserProcessRequestName]: (
+    content: UserProcessRequests[A]['ask'],
+  ) => Promise<UserProcessRequests[A]['answer']>
 }
 
 const handlers: Handlers = {
@@ -88,8 +90,7 @@ const handlers: Handlers = {
     return null
   },
   async status() {
-    const sum = (of: (one: AnyUser) => number) =>
-      users.reduce((total, one) => total + of(one), 0)
+    const sum = (of: (one: AnyUser) => number) => users.reduce((total, one) => total + of(one), 0)
     return {
       live: users.filter(({ isLive }) => isLive).length,
       sent: sum(({ sent }) => sent),
@@ -118,7 +119,10 @@ interface ParentRequest<A extends UserProcessRequestName = UserProcessRequestNam
   readonly content: UserProcessRequests[A]['ask']
 }
 
-async function handleRequest<A extends UserProcessRequestName>({ ask, content }: ParentRequest<A>): Promise<object> {
+async function handleRequest<A extends UserProcessRequestName>({
+  ask,
+  content,
+}: ParentRequest<A>): Promise<object> {
   try {
     return { answer: await handlers[ask](content) }
   } catch (error) {

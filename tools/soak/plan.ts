@@ -96,7 +96,11 @@ export function makePlan({
  * Picks a recipient among the user's neighbours on a ring of all names. It picks from both sides, so that conversations
  * go in both directions.
  */
-function pickRecipient(names: readonly string[], at: number, randomInt: (below: number) => number): string {
+function pickRecipient(
+  names: readonly string[],
+  at: number,
+  randomInt: (below: number) => number,
+): string {
   const reach = Math.min(Math.ceil(contactsPerUser / 2), Math.floor((names.length - 1) / 2) || 1)
   const distance = 1 + randomInt(reach)
   const step = randomInt(2) === 0 ? distance : names.length - distance

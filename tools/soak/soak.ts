@@ -6,9 +6,9 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Cluster } from '../cluster/cluster.js'
 import type { PersonEnvironment } from '../people/person.js'
-import { UserProcess } from './people.js'
-import type { UserProcessStatus } from './people-asks.js'
-import { makePlan, type SoakPlan, expectedTextsFor } from './plan.js'
+import { expectedTextsFor, makePlan, type SoakPlan } from './plan.js'
+import { UserProcess } from './user-process.js'
+import type { UserProcessStatus } from './user-process-requests.js'
 import { type DeliveryFault, findDeliveryFaults } from './verdict.js'
 
 export interface SoakOptions {
@@ -158,7 +158,10 @@ class SoakRun {
     private readonly town: readonly UserProcess[],
     private readonly options: SoakOptions,
   ) {
-    this.#expectedDeliveries = plan.users.reduce((sum, { name }) => sum + expectedTextsFor(plan, name).size, 0)
+    this.#expectedDeliveries = plan.users.reduce(
+      (sum, { name }) => sum + expectedTextsFor(plan, name).size,
+      0,
+    )
   }
 
   async open(): Promise<void> {
@@ -235,7 +238,9 @@ class SoakRun {
   /** Describes the state of the nodes, the processes and the mixnet, for diagnosing a stall. */
   async #describeState(): Promise<string> {
     const { nodes, mixnet } = this.cluster
-    const counters = await fetch(mixnet.countersUrl, { signal: AbortSignal.timeout(countersTimeoutMs) })
+    const counters = await fetch(mixnet.countersUrl, {
+      signal: AbortSignal.timeout(countersTimeoutMs),
+    })
       .then((answer) => answer.text())
       .catch(String)
     const processes = this.town.map((one) => ({

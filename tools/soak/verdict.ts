@@ -2,7 +2,7 @@
  * Checks from the users' histories that every message has reached each of its recipients exactly once. All functions
  * are pure.
  */
-import { type SoakPlan, expectedTextsFor } from './plan.js'
+import { expectedTextsFor, type SoakPlan } from './plan.js'
 
 /** The content of one user's history at the end of a run. */
 export interface UserReport {
@@ -21,7 +21,10 @@ export interface DeliveryFault {
   readonly state?: string
 }
 
-export function findDeliveryFaults(plan: SoakPlan, reports: readonly UserReport[]): DeliveryFault[] {
+export function findDeliveryFaults(
+  plan: SoakPlan,
+  reports: readonly UserReport[],
+): DeliveryFault[] {
   const states = new Map(
     reports.flatMap(({ sent }) => sent.map(({ text, state }) => [text, state] as const)),
   )
@@ -49,13 +52,22 @@ function receivedFaults(
   })
   return [
     ...missing.map(
-      (text): DeliveryFault => ({ kind: 'missing', user, text, state: states.get(text) ?? 'unsent' }),
+      (text): DeliveryFault => ({
+        kind: 'missing',
+        user,
+        text,
+        state: states.get(text) ?? 'unsent',
+      }),
     ),
     ...odd,
   ]
 }
 
-function sentFaults(user: string, planned: ReadonlySet<string>, sent: UserReport['sent']): DeliveryFault[] {
+function sentFaults(
+  user: string,
+  planned: ReadonlySet<string>,
+  sent: UserReport['sent'],
+): DeliveryFault[] {
   const counts = countEach(sent.map(({ text }) => text))
   return [
     ...[...planned]

@@ -2,14 +2,14 @@
 import process from 'node:process'
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
-import { exitOnOutputError, ignoreOutputErrors } from '../../node/cli/readers.js'
+import { exitOnOutputError, ignoreOutputErrors } from '../../node/cli/output-errors.js'
 import { Cluster } from '../cluster/cluster.js'
-import { interruptedExitCode, createInterruptSignal } from '../cluster/interruption.js'
-import { waitForShutdown } from '../cluster/until-over.js'
+import { createInterruptSignal, interruptedExitCode } from '../cluster/interruption.js'
+import { waitForShutdown } from '../cluster/wait-for-shutdown.js'
 import { withMeanDelay } from './mean-delay-option.js'
 import { createNarrator } from './narrator.js'
-import { openWorkDirectory } from './place.js'
-import { type StoryResult, storyMembers, runStartStory } from './story.js'
+import { runStartStory, type StoryResult, storyMembers } from './story.js'
+import { openWorkDirectory } from './work-directory.js'
 
 exitOnOutputError('npm start')
 const program = yargs(hideBin(process.argv))
@@ -64,7 +64,9 @@ process.exit(exitCode)
 async function run(): Promise<number> {
   const { meanDelayMs, once } = options
   const storyNarrator = createNarrator(printNotice)
-  storyNarrator.say('Starting Rookery on this machine: a mixnet, four nodes, and clients on the Nym SDK.')
+  storyNarrator.say(
+    'Starting Rookery on this machine: a mixnet, four nodes, and clients on the Nym SDK.',
+  )
   // Cluster events are printed only after the demonstration, which narrates what it does to the nodes itself.
   let isStoryOver = false
   const onEvent = (source: string, text: string): void => {
@@ -81,10 +83,20 @@ async function run(): Promise<number> {
     onEvent,
     dashboard: !once,
   }
-  const { value: cluster, ms: mixnetMs } = await storyNarrator.timed(() => Cluster.open(clusterOptions))
-  storyNarrator.tell('mixnet', `6 mixes, 2 gateways, ${meanDelayMs} ms a hop; each node is its nym-api`)
+  const { value: cluster, ms: mixnetMs } = await storyNarrator.timed(() =>
+    Cluster.open(clusterOptions),
+  )
+  storyNarrator.tell(
+    'mixnet',
+    `6 mixes, 2 gateways, ${meanDelayMs} ms a hop; each node is its nym-api`,
+  )
   try {
-    const story = await runStartStory({ cluster, narrator: storyNarrator, meanDelayMs, interrupted })
+    const story = await runStartStory({
+      cluster,
+      narrator: storyNarrator,
+      meanDelayMs,
+      interrupted,
+    })
     const isStaying = !once && !interrupted.aborted
     const web = isStaying ? await cluster.serveWeb(printNotice) : undefined
     if (options.json) {

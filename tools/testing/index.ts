@@ -8,15 +8,15 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { ClientError } from '../../client/core/errors.js'
 import { normaliseName } from '../../client/core/names/lookup.js'
-import { validateInput, validateOptions } from '../../client/library/checked-calls.js'
 import { openRookery, type Rookery, type RookeryOptions } from '../../client/library/index.js'
+import { validateInput, validateOptions } from '../../client/library/validate-calls.js'
 import {
   count,
   listOf,
   options as optionsOf,
   signal as signalKind,
   text,
-} from '../../proto/basics/input-kinds.js'
+} from '../../proto/basics/input-validators.js'
 import type { Cluster } from '../cluster/cluster.js'
 import { ClusterError } from '../cluster/cluster-error.js'
 
@@ -69,7 +69,9 @@ const namesKind = listOf(text)
 export async function openTogether<const Name extends string>(
   names: readonly Name[],
 ): Promise<UsersTogether<Name>> {
-  const normalNames = validateInput(namesKind, names, "'names' of openTogether()").map(normaliseName)
+  const normalNames = validateInput(namesKind, names, "'names' of openTogether()").map(
+    normaliseName,
+  )
   if (normalNames.length === 0 || new Set(normalNames).size < normalNames.length) {
     throw new ClientError('invalid-input', 'openTogether() needs names, each of them once.')
   }

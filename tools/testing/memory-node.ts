@@ -6,10 +6,10 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
-import { type NodeOptions, type RunningNode, startNode } from '../../node/compose.js'
 import { createLoggers } from '../../node/loggers.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import { defaultSettings, type NodeSettings } from '../../node/settings.js'
+import { type NodeOptions, type RunningNode, startNode } from '../../node/start-node.js'
 
 export interface MemoryNode {
   readonly node: RunningNode

@@ -1,6 +1,9 @@
 /** Users for fast tests: real messengers and a real node in this process, on an in-memory mixnet. */
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
-import { createInMemoryStorage, type HomeStorage } from '../../client/library/homes/storage-location.js'
+import {
+  createInMemoryStorage,
+  type HomeStorage,
+} from '../../client/library/homes/storage-location.js'
 import type { Rookery } from '../../client/library/rookery.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import type { HomeKeys } from '../../client/store/portable-home.js'

@@ -1,12 +1,17 @@
 /** Sends forged content, and tells the ledger which of it must have no effect. */
 import type { Conversation } from '../../client/messaging/events.js'
 import type { Device } from './device.js'
-import { type ForgedContent, type ForgeryName, forgeAll, type ForgeryContext } from './forged-contents.js'
+import {
+  type ForgedContent,
+  type ForgeryContext,
+  type ForgeryName,
+  forgeAll,
+} from './forged-contents.js'
 import { Forger, postToMailboxes, random } from './forger.js'
-import type { Simulation } from './life.js'
+import { namesExcept } from './pick-users.js'
 import type { RevocableRight } from './rights.js'
 import { minuteMs } from './simulated-time.js'
-import { namesExcept } from './somebody.js'
+import type { Simulation } from './simulation.js'
 import { firstLineOf, trace } from './traces.js'
 
 /** An attacker's copy of a device's keys and state for one conversation. */
@@ -27,7 +32,11 @@ export interface KeyCopy {
  */
 const skippedKeys = 20
 
-export async function createForgeryContext(simulation: Simulation, device: Device, chat: Conversation): Promise<ForgeryContext> {
+export async function createForgeryContext(
+  simulation: Simulation,
+  device: Device,
+  chat: Conversation,
+): Promise<ForgeryContext> {
   const { chance } = simulation
   const history = await device.do((rookery) => rookery.history(chat.key, { limit: 20 }))
   const texts = history.filter(({ kind, text }) => kind === 'text' && text !== '')
@@ -55,7 +64,10 @@ export async function copyConversationKeys(
   return forger && { forger, setting, device: device.id, names: [...chat.members, device.name] }
 }
 
-export async function encryptAll(forger: Forger, all: readonly ForgedContent[]): Promise<Uint8Array[]> {
+export async function encryptAll(
+  forger: Forger,
+  all: readonly ForgedContent[],
+): Promise<Uint8Array[]> {
   const messages: Uint8Array[] = []
   for (const content of all.flatMap(({ contents }) => contents)) {
     messages.push(await forger.encrypt(content))
@@ -67,7 +79,11 @@ export async function encryptAll(forger: Forger, all: readonly ForgedContent[]):
  * Tells the ledger to expect the effects of a forgery. A device that has not learned of the removal yet treats the
  * forgery as an action of the real owner.
  */
-function expectForgeryEffects(simulation: Simulation, setting: ForgeryContext, name: ForgeryName): void {
+function expectForgeryEffects(
+  simulation: Simulation,
+  setting: ForgeryContext,
+  name: ForgeryName,
+): void {
   const { conversation, sender, own, foreign, member } = setting
   if (name === 'timer' || name === 'text with a timer')
     simulation.lifetimes.markUncertain(sender, conversation)
@@ -117,7 +133,10 @@ export async function attackFromCopy(
  * Runs an attack four times: within the 15 minutes in which messages are still shown with a mark, just after them, two
  * days later, and one to five weeks later.
  */
-export async function attackRepeatedly(simulation: Simulation, attack: () => Promise<void>): Promise<void> {
+export async function attackRepeatedly(
+  simulation: Simulation,
+  attack: () => Promise<void>,
+): Promise<void> {
   const { time } = simulation.town
   await time.pass(minuteMs)
   await attack()

@@ -9,12 +9,12 @@ import type { HomeStorage } from '../../client/library/homes/storage-location.js
 import { openPageHome } from '../../client/library/page/home.js'
 import type { Rookery, RookeryEvent } from '../../client/library/rookery.js'
 import {
-  type RowChange,
   type MessageStore,
   NothingSavedError,
+  type RowChange,
 } from '../../client/messaging/store/message-store.js'
-import type { TransportEvents } from '../../client/mixnet/carrier.js'
 import type { MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
+import type { TransportEvents } from '../../client/mixnet/transport.js'
 import { openHome } from '../../client/store/home.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
@@ -204,7 +204,8 @@ export class Device {
         const signer = await storage.keys.signer(deviceKey)
         // The library also opens the stores of a name's other keys, but only to read them. Keep the store that the
         // messenger writes to.
-        if (equalBytes(this.signer?.publicKey ?? deviceKey, deviceKey)) this.#messageStore = messageStore
+        if (equalBytes(this.signer?.publicKey ?? deviceKey, deviceKey))
+          this.#messageStore = messageStore
         return this.#instrumentStore(messageStore, signer)
       },
     }

@@ -8,7 +8,7 @@ import type { Message } from '../../client/messaging/events.js'
 import { sequencerGoneReason } from '../../client/messaging/groups/commits/successors.js'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import { random } from './forger.js'
-import type { SeededRandom } from './seeded-chance.js'
+import type { SeededRandom } from './seeded-random.js'
 import { dayMs, minuteMs } from './simulated-time.js'
 import { trace } from './traces.js'
 
@@ -105,7 +105,12 @@ export const forgeries = {
   'text with a timer'(context) {
     const lifetime = randomTimer(context)
     const traces = [trace.timer(lifetime.seconds, lifetime.setAtMs)]
-    return { needs: 'timer', contents: [{ ...forgeText(context), lifetime }], traces, isRelayed: true }
+    return {
+      needs: 'timer',
+      contents: [{ ...forgeText(context), lifetime }],
+      traces,
+      isRelayed: true,
+    }
   },
   timer(context) {
     const lifetime = randomTimer(context)
@@ -158,7 +163,13 @@ export const forgeries = {
   },
   link(context) {
     const [id, link] = [random(16), { secret: random(16), entry: 'anybody' } as const]
-    const content = { kind: 'group-link', id, link, setAtMs: randomTime(context), former: [] } as const
+    const content = {
+      kind: 'group-link',
+      id,
+      link,
+      setAtMs: randomTime(context),
+      former: [],
+    } as const
     return { ...withIdTrace('manage', id, content), isRelayed: true }
   },
   recreate({ marker, chance }) {
@@ -232,7 +243,9 @@ export const forgeries = {
 export type ForgeryName = keyof typeof forgeries
 
 /** Returns one forgery of each kind that is possible in the given conversation. */
-export function forgeAll(context: ForgeryContext): (ForgedContent & { readonly name: ForgeryName })[] {
+export function forgeAll(
+  context: ForgeryContext,
+): (ForgedContent & { readonly name: ForgeryName })[] {
   return (Object.keys(forgeries) as ForgeryName[]).flatMap((name) => {
     const forged: ForgedContent | undefined = forgeries[name](context)
     return forged ? [{ ...forged, name }] : []

@@ -115,7 +115,8 @@ export function findWorkGrowth(days: readonly DailyWork[]): ReadonlyMap<string, 
   if (days.length < comparedFromDay + 2 * comparedDays) return grown
   const early = days.slice(comparedFromDay, comparedFromDay + comparedDays)
   const late = days.slice(-comparedDays)
-  const sum = (some: readonly DailyWork[], of: keyof DailyWork) => some.reduce((total, day) => total + day[of], 0)
+  const sum = (some: readonly DailyWork[], of: keyof DailyWork) =>
+    some.reduce((total, day) => total + day[of], 0)
   const ratios = {
     'timers of a device on a day': sum(late, 'timers') / sum(early, 'timers'),
     'rows for each transaction':

@@ -3,13 +3,13 @@
  * effect, and content that its role allows must not harm anything else.
  */
 import type { Conversation } from '../../client/messaging/events.js'
-import { encryptAll, createForgeryContext } from './attacks.js'
+import { createForgeryContext, encryptAll } from './attacks.js'
 import { type ForgedContent, type ForgeryName, forgeAll } from './forged-contents.js'
 import { Forger, postToMailboxes } from './forger.js'
-import { type Membership, remainingMembers, pickMembership } from './group-occasions.js'
-import type { Simulation, SimulationEvent } from './life.js'
-import { listOpenGroups, hasRight } from './resident.js'
+import { type Membership, pickMembership, remainingMembers } from './group-events.js'
 import { minuteMs } from './simulated-time.js'
+import { hasRight, listOpenGroups } from './simulated-user.js'
+import type { Simulation, SimulationEvent } from './simulation.js'
 import { trace } from './traces.js'
 
 /**
@@ -28,7 +28,9 @@ const ordinaryActions: readonly ForgeryName[] = [
 function isAllowed({ needs }: ForgedContent, group: Conversation, name: string): boolean {
   if (needs === 'member' || needs === 'author') return true
   if (needs === 'own-device' || needs === 'pair' || needs === 'nobody') return false
-  return needs === 'admin' ? (group.roles?.admins.includes(name) ?? false) : hasRight(group, name, needs)
+  return needs === 'admin'
+    ? (group.roles?.admins.includes(name) ?? false)
+    : hasRight(group, name, needs)
 }
 
 /**
@@ -113,6 +115,8 @@ export const hostileMemberEvent: SimulationEvent = {
   everyDays: 12,
   async perform(simulation) {
     const membership = await pickMembership(simulation)
-    return membership && (await areRolesSettled(simulation, membership)) ? misbehave(simulation, membership) : undefined
+    return membership && (await areRolesSettled(simulation, membership))
+      ? misbehave(simulation, membership)
+      : undefined
   },
 }

@@ -1,22 +1,22 @@
 /** Attackers who have lost their rights: a thief, a former member, and a blocked stranger. */
 import type { Rookery } from '../../client/library/rookery.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { attackFromCopy, attackRepeatedly, type KeyCopy, copyConversationKeys } from './attacks.js'
+import { attackFromCopy, attackRepeatedly, copyConversationKeys, type KeyCopy } from './attacks.js'
 import type { Device } from './device.js'
 import { ignoreRefusal, random } from './forger.js'
 import {
   createGroup,
   leaveGroup,
+  pickMembership,
   remainingMembers,
   removeMember,
-  pickMembership,
-} from './group-occasions.js'
-import type { Simulation, SimulationEvent } from './life.js'
-import { recover, reportLoss, revokeDevices } from './name-occasions.js'
-import { listOpenGroups, hasRight, type SimulatedUser } from './resident.js'
+} from './group-events.js'
+import { recover, reportLoss, revokeDevices } from './name-events.js'
+import { namesExcept, pickOnlineUser } from './pick-users.js'
 import { contactSubject, deviceSubject, type RevocableRight } from './rights.js'
 import { dayMs, minuteMs } from './simulated-time.js'
-import { namesExcept, pickOnlineUser } from './somebody.js'
+import { hasRight, listOpenGroups, type SimulatedUser } from './simulated-user.js'
+import type { Simulation, SimulationEvent } from './simulation.js'
 import { trace } from './traces.js'
 
 const untilWritten = { wait: 'written' } as const
@@ -84,7 +84,11 @@ function forbiddenMarker(
  * Attacks after the owner has revoked the stolen device. The device stays online for three days, so that the ledger
  * sees what it can still read and send.
  */
-async function attackAfterLoss(simulation: Simulation, device: Device, copies: readonly KeyCopy[]): Promise<void> {
+async function attackAfterLoss(
+  simulation: Simulation,
+  device: Device,
+  copies: readonly KeyCopy[],
+): Promise<void> {
   const subject = deviceSubject(bytesToHex(device.signer?.publicKey ?? new Uint8Array()))
   const attacker = `the thief of ${device.id}`
   await attackRepeatedly(simulation, async () => {
@@ -157,7 +161,10 @@ async function attackAsFormerMember(simulation: Simulation): Promise<string | un
  * Lets a blocked stranger attack. The victim joins the stranger's group, leaves it, and blocks the stranger, who also
  * knows the join link of one of the victim's groups.
  */
-async function attackAsBlockedStranger(simulation: Simulation, victim: SimulatedUser): Promise<string> {
+async function attackAsBlockedStranger(
+  simulation: Simulation,
+  victim: SimulatedUser,
+): Promise<string> {
   const { rights } = simulation.ledger
   const { time } = simulation.town
   const name = `pest-${simulation.today}`
@@ -169,7 +176,9 @@ async function attackAsBlockedStranger(simulation: Simulation, victim: Simulated
   await time.pass(minuteMs)
   await victim.first.do(({ groups }) => groups.accept(strangersGroup.key))
   await leaveGroup(simulation, { device: victim.first, group: strangersGroup })
-  const own = (await listOpenGroups(victim.first)).find((group) => hasRight(group, victim.name, 'manage'))
+  const own = (await listOpenGroups(victim.first)).find((group) =>
+    hasRight(group, victim.name, 'manage'),
+  )
   const link =
     own &&
     (await tryCall(victim.first, ({ groups }) => groups.changeLink(own.key, { entry: 'by-hand' })))
@@ -180,7 +189,10 @@ async function attackAsBlockedStranger(simulation: Simulation, victim: Simulated
   const marker = (what: string) =>
     forbiddenMarker(simulation, device, `${what} from the blocked ${name}`, subject)
   const attack = async () => {
-    const traces = [trace.joined(victim.name, strangersGroup.key), trace.joinRequest(victim.name, name)]
+    const traces = [
+      trace.joined(victim.name, strangersGroup.key),
+      trace.joinRequest(victim.name, name),
+    ]
     const description = `an invitation or a join request from the blocked ${name}`
     rights.forbid({ description, traces, sentAtMs: Date.now(), subject })
     await tryCall(device, (one) => one.send(victim.name, marker('a message'), untilWritten))

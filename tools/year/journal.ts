@@ -5,7 +5,7 @@
 import { openSync, writeSync } from 'node:fs'
 import type { RowChange, Table } from '../../client/messaging/store/message-store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { formatDayAndTime } from './follower.js'
+import { formatDayAndTime } from './follow-messages.js'
 
 export type Journal = (elapsedMs: number, device: string, changes: readonly RowChange[]) => void
 

@@ -6,7 +6,7 @@ import { resendsMax } from '../../client/messaging/runtime/limits.js'
 import { defaultTimings } from '../../client/messaging/runtime/timings.js'
 import type { DeliveryState } from '../../client/messaging/store/message-store.js'
 import { GroupChanges } from './group-changes.js'
-import { type Fault, Rights, type RevocableRight } from './rights.js'
+import { type Fault, type RevocableRight, Rights } from './rights.js'
 import { dayMs } from './simulated-time.js'
 
 export type { Fault }
@@ -139,7 +139,10 @@ export function findDeliveryFault(
   const reportedForMs = Math.min(togetherMs, nowMs - (reported?.atMs ?? 0))
   if (isUnconfirmed(reported) && reportedForMs < unconfirmedMs) return undefined
   if (shown.size === 0) {
-    if (state === 'delivered' && (reported?.reason === undefined || reportedForMs > deliveredByNodeMs)) {
+    if (
+      state === 'delivered' &&
+      (reported?.reason === undefined || reportedForMs > deliveredByNodeMs)
+    ) {
       return 'was never shown, and is called delivered'
     }
     if (state === 'expired' && cutOff.length > 0) return undefined
@@ -151,7 +154,9 @@ export function findDeliveryFault(
       // docs/messages.md, "Admins": "A member who leaves stays in the list until an admin is online, but reads no more messages."
       if (isToldOut && conditions.isReaderOut) return undefined
       if (reportedAtMs - sentAtMs > giveUpMsMin) {
-        return hadTimeToArrive ? `was given up: ${state}, although both were there before` : undefined
+        return hadTimeToArrive
+          ? `was given up: ${state}, although both were there before`
+          : undefined
       }
       // A recipient that never joined the group, or has left it, will not read the messages that wait there.
       if (isToldOut) return undefined
@@ -174,14 +179,19 @@ export function findDeliveryFault(
 }
 
 function isUnconfirmed(reported: ReportedState | undefined): boolean {
-  return reported?.state === 'stored' && /has not confirmed that it can read it/.test(reported.reason ?? '')
+  return (
+    reported?.state === 'stored' &&
+    /has not confirmed that it can read it/.test(reported.reason ?? '')
+  )
 }
 
 /**
  * Returns whether the sender has left the group, and has been told that delivery can therefore no longer be confirmed.
  */
 function isUnconfirmable(reported: ReportedState | undefined): boolean {
-  const hasLeftReason = /cannot confirm it: you are no longer in the group\.$/.test(reported?.reason ?? '')
+  const hasLeftReason = /cannot confirm it: you are no longer in the group\.$/.test(
+    reported?.reason ?? '',
+  )
   return reported?.state === 'stored' && hasLeftReason
 }
 
@@ -251,9 +261,19 @@ export class Ledger {
       ? name === from || conversation === `@${name}`
       : this.rights.mayRead(conversation, name, revoked)
     if (!isMember)
-      this.#reportFault('shown to a non-member', message, name, `was shown to a non-member on ${device}`)
+      this.#reportFault(
+        'shown to a non-member',
+        message,
+        name,
+        `was shown to a non-member on ${device}`,
+      )
     if (listing !== undefined && revoked.has(listing)) {
-      this.#reportFault('shown on a lost device', message, name, `was shown on the lost device ${device}`)
+      this.#reportFault(
+        'shown on a lost device',
+        message,
+        name,
+        `was shown on the lost device ${device}`,
+      )
     }
     const delivery = message.fates.get(name)
     if (delivery === undefined) return
@@ -303,7 +323,8 @@ export class Ledger {
    */
   loseDevices(name: string): void {
     for (const message of this.#unfinished()) {
-      for (const [recipient, delivery] of message.fates) if (recipient === name || message.from === name) settle(delivery)
+      for (const [recipient, delivery] of message.fates)
+        if (recipient === name || message.from === name) settle(delivery)
     }
   }
 
@@ -328,7 +349,8 @@ export class Ledger {
    */
   forget(from: string, name: string): void {
     for (const message of this.#unfinished()) {
-      if (message.from === from && message.conversation === `@${name}`) settle(message.fates.get(name))
+      if (message.from === from && message.conversation === `@${name}`)
+        settle(message.fates.get(name))
     }
   }
 
@@ -363,10 +385,12 @@ export class Ledger {
         const conditions = conditionsOf(message, name)
         delivery.cutOff = [...new Set([...(delivery.cutOff ?? []), ...(conditions.cutOff ?? [])])]
         const fault = findDeliveryFault(delivery, conditions, message.atMs)
-        if (fault !== undefined) this.#reportFault(fault.replace(/[:;].*| on .*/, ''), message, name, fault)
+        if (fault !== undefined)
+          this.#reportFault(fault.replace(/[:;].*| on .*/, ''), message, name, fault)
         const isOverdue = conditions.togetherMs > deliveryDeadlineMs
         const isComplete = isOverdue && delivery.shown.size > 0 && !isUnconfirmed(delivery.told)
-        delivery.isSettled = fault !== undefined || isComplete || this.#isGivenUp(delivery, conditions)
+        delivery.isSettled =
+          fault !== undefined || isComplete || this.#isGivenUp(delivery, conditions)
         if (fault !== undefined || !isComplete) continue
         delivery.isAwaited = true
         this.#late.set(text, message)
@@ -386,7 +410,8 @@ export class Ledger {
       for (const [name, delivery] of message.fates) {
         if (!delivery.isAwaited) continue
         const { expected, back } = lateDevicesOf(message, name)
-        const isDue = (device: string) => !delivery.shown.has(device) && !delivery.cutOff?.includes(device)
+        const isDue = (device: string) =>
+          !delivery.shown.has(device) && !delivery.cutOff?.includes(device)
         const missing = back.filter(isDue)
         if (missing.length > 0) {
           const sentence = `is missing on ${missing.join(' and ')}, which was away`
@@ -410,7 +435,10 @@ export class Ledger {
    * Returns whether the sender has seen the message as expired or failed for long enough that this is final. Until then
    * the ledger watches that it is not shown after all.
    */
-  #isGivenUp({ told: reported }: DeliveryRecord, { nowMs, togetherMs }: DeliveryConditions): boolean {
+  #isGivenUp(
+    { told: reported }: DeliveryRecord,
+    { nowMs, togetherMs }: DeliveryConditions,
+  ): boolean {
     if (reported?.state !== 'expired' && reported?.state !== 'failed') return false
     return togetherMs > deliveryDeadlineMs && nowMs - reported.atMs > deliveryDeadlineMs
   }

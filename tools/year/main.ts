@@ -5,7 +5,7 @@ import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import { scratchFolder } from '../soak/scratch.js'
 import { yearOptions } from './options.js'
-import { seedGlobalRandomness } from './seeded-chance.js'
+import { seedGlobalRandomness } from './seeded-random.js'
 import { simulateTime } from './simulated-time.js'
 
 const options = await yearOptions(yargs(hideBin(process.argv))).parseAsync()

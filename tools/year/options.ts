@@ -1,7 +1,7 @@
 /** The command-line options of `npm run year`. */
 import type { Argv } from 'yargs'
-import { allEvents } from './occasions.js'
-import { scenarioNames, scenarioOptions } from './scenario-settings.js'
+import { allEvents } from './events.js'
+import { scenarioNames, scenarioOptions } from './scenario-options.js'
 
 const daysMax = 3_650
 const eventNames = allEvents.map(({ name }) => name)

@@ -21,7 +21,8 @@ export interface Fault {
 export type RevocableRight = `member ${string}` | `device ${string}` | `contact ${string}`
 
 export const deviceSubject = (deviceKey: string): RevocableRight => `device ${deviceKey}`
-export const contactSubject = (person: string, name: string): RevocableRight => `contact ${person} ${name}`
+export const contactSubject = (person: string, name: string): RevocableRight =>
+  `contact ${person} ${name}`
 
 /** A device at the moment when it sends or stores something. */
 export interface DeviceMoment {
@@ -204,7 +205,10 @@ export class Rights {
    * Returns the time at which a right ended from a device's point of view. Undefined if the right still holds, or the
    * device cannot know yet that it has ended.
    */
-  #endMs(subject: RevocableRight, { device, nowMs, onlineSinceMs }: DeviceMoment): number | undefined {
+  #endMs(
+    subject: RevocableRight,
+    { device, nowMs, onlineSinceMs }: DeviceMoment,
+  ): number | undefined {
     const revocation = this.#revocations.get(subject)
     if (revocation === undefined) return undefined
     const dueMs = Math.max(revocation.atMs, onlineSinceMs) + revocation.noticeMs

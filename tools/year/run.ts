@@ -1,16 +1,16 @@
 /** Runs a simulated year or a single scenario, and prints the results. */
 import { join } from 'node:path'
 import process from 'node:process'
-import type { NodeOptions } from '../../node/compose.js'
+import type { NodeOptions } from '../../node/start-node.js'
 import { storeKinds } from './device.js'
+import { allEvents } from './events.js'
 import { openJournal } from './journal.js'
 import { cacheSignatureChecks } from './known-signatures.js'
-import { Simulation } from './life.js'
-import { allEvents } from './occasions.js'
 import type { YearOptions } from './options.js'
-import type { ScenarioName } from './scenario-settings.js'
+import type { ScenarioName } from './scenario-options.js'
 import { scenarios } from './scenarios.js'
 import type { SimulatedTime } from './simulated-time.js'
+import { Simulation } from './simulation.js'
 import { playScenario } from './stage.js'
 import { startSimulatedFederation } from './town.js'
 
@@ -101,7 +101,12 @@ async function runScenario(
   log(`${name}: ${chosen.describe}; --away ${away}`)
   let exitCode = 0
   for (const store of options.store === 'mixed' ? storeKinds : [options.store]) {
-    const town = await startSimulatedFederation(join(directory, store), chosen.members ?? 4, time, withMailboxQuota)
+    const town = await startSimulatedFederation(
+      join(directory, store),
+      chosen.members ?? 4,
+      time,
+      withMailboxQuota,
+    )
     const faults = await playScenario(chosen, { town, store, away }, log)
     for (const node of town.nodes) await node.stop()
     process.stdout.write(`${name} ${faults.length === 0 ? 'holds' : 'fails'} on ${store}\n`)

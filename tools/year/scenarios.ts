@@ -2,11 +2,18 @@
  * Short scripted scenarios. In each, a user, device or node is offline for a time, and fixed expectations must hold
  * afterwards.
  */
-import { missedChange } from './missed-change.js'
-import type { ScenarioName } from './scenario-settings.js'
+import { missedChange } from './missed-change-scenario.js'
+import type { ScenarioName } from './scenario-options.js'
 import { minuteMs } from './simulated-time.js'
-import { bringOnline, createGroupOfThree, type Scenario, sendToGroup, addSecondDevice, deliveryStatesOf } from './stage.js'
-import { blocked, withheldMessages, newDevice, twoDevices } from './stranger-scenarios.js'
+import {
+  addSecondDevice,
+  bringOnline,
+  createGroupOfThree,
+  deliveryStatesOf,
+  type Scenario,
+  sendToGroup,
+} from './stage.js'
+import { blocked, newDevice, twoDevices, withheldMessages } from './stranger-scenarios.js'
 
 const fork: Scenario = {
   describe: 'somebody is invited to a group while a member is away; then all read each other',
@@ -331,8 +338,12 @@ const left: Scenario = {
       const states = (await deliveryStatesOf(alice, key, 'bye all'))[reader.name]
       // Alice has left the group and gets no more receipts, so `stored` is truthful whether or not the message was
       // read.
-      const isTruthful = states === 'stored' || texts.includes('bye all') === (states === 'delivered')
-      stage.expect(`she knows whether ${reader.name} has read her`, isTruthful, { told: states, texts })
+      const isTruthful =
+        states === 'stored' || texts.includes('bye all') === (states === 'delivered')
+      stage.expect(`she knows whether ${reader.name} has read her`, isTruthful, {
+        told: states,
+        texts,
+      })
     }
   },
 }
@@ -350,7 +361,8 @@ const fullMailbox: Scenario = {
     await stage.hours(1)
     await bob.close()
     const texts = Array.from({ length: 100 }, (_, i) => `text ${i + 1}\n`.padEnd(16_000, '.'))
-    for (const text of texts) await alice.do((rookery) => rookery.send('bob', text, { wait: 'written' }))
+    for (const text of texts)
+      await alice.do((rookery) => rookery.send('bob', text, { wait: 'written' }))
     await stage.days(stage.away)
     await bringOnline(bob, stage)
     await stage.days(2)

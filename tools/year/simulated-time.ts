@@ -3,7 +3,7 @@
  * nodes and clients run on it. Install it before importing any of Rookery's modules, because some of them keep
  * references to the clocks and timers that they find.
  */
-import { installDeterministicScheduler } from './turns.js'
+import { installDeterministicScheduler } from './deterministic-scheduler.js'
 
 export interface SimulatedTime {
   /** The simulated time since the start, in milliseconds. */

@@ -78,7 +78,11 @@ export async function addSecondDevice(first: Device, { town }: ScenarioContext):
  */
 export async function playScenario(
   scenario: Scenario,
-  { town, store, away }: { readonly town: SimulatedFederation; readonly store: StoreKind; readonly away: number },
+  {
+    town,
+    store,
+    away,
+  }: { readonly town: SimulatedFederation; readonly store: StoreKind; readonly away: number },
   log: (line: string) => void,
 ): Promise<string[]> {
   const faults: string[] = []

@@ -2,7 +2,7 @@
  * Scenarios in which a stranger sends more than a recipient stores before accepting, or in which a decision to accept
  * or block must reach all of a user's devices.
  */
-import { bringOnline, type Scenario, addSecondDevice, deliveryStatesOf } from './stage.js'
+import { addSecondDevice, bringOnline, deliveryStatesOf, type Scenario } from './stage.js'
 
 /** Messages that together exceed the number of characters that a client stores from a stranger. */
 const longTexts = Array.from({ length: 16 }, (_, i) => `text ${i + 1}\n`.padEnd(16_000, '.'))
@@ -13,7 +13,8 @@ export const withheldMessages: Scenario = {
   async run(stage) {
     const bot = await stage.person('bot')
     const bob = await stage.person('bob')
-    for (const text of longTexts) await bot.do((rookery) => rookery.send('bob', text, { wait: 'written' }))
+    for (const text of longTexts)
+      await bot.do((rookery) => rookery.send('bob', text, { wait: 'written' }))
     await stage.days(1)
     const last = await deliveryStatesOf(bot, '@bob', longTexts.at(-1) ?? '')
     stage.expect('the last one is held', last.bob === 'held', last)

@@ -4,18 +4,18 @@
  */
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
-import type { IdentityStore } from '../../client/mixnet/carrier.js'
 import { createMemoryNetwork, type MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
-import { type NodeOptions, type RunningNode, startNode } from '../../node/compose.js'
+import type { IdentityStore } from '../../client/mixnet/transport.js'
 import { createLoggers } from '../../node/loggers.js'
-import { foundFederation } from '../../node/membership/found-federation.js'
+import { foundFederation } from '../../node/membership/found-locally.js'
 import { buildInitialPolicy } from '../../node/membership/new-data-directory.js'
 import { defaultSettings, type NodeSettings } from '../../node/settings.js'
+import { type NodeOptions, type RunningNode, startNode } from '../../node/start-node.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { formatInvite } from '../../proto/invites/invite.js'
 import { Device, type StoreKind } from './device.js'
+import { createMemoryOverlay } from './memory-overlay.js'
 import type { SimulatedTime } from './simulated-time.js'
-import { createMemoryOverlay } from './wire.js'
 
 export interface SimulatedFederation {
   readonly time: SimulatedTime
@@ -85,7 +85,9 @@ export async function startSimulatedFederation(
   })
   const network = createMemoryNetwork()
   const wire = createMemoryOverlay()
-  const nodes = directories.map((path, i) => createSimulatedNode(path, i + 1, { time, network, wire, watch: adjustOptions }))
+  const nodes = directories.map((path, i) =>
+    createSimulatedNode(path, i + 1, { time, network, wire, watch: adjustOptions }),
+  )
   for (const node of nodes) await node.start()
   await time.pass(5_000)
   const running = nodes.flatMap((node) => node.running ?? [])
@@ -101,7 +103,10 @@ export async function startSimulatedFederation(
     invite,
     device(name, store) {
       const id = `${name}-${++devices}`
-      return new Device({ time, network, invite, folder: join(dataDirectories, id) }, { id, name, store })
+      return new Device(
+        { time, network, invite, folder: join(dataDirectories, id) },
+        { id, name, store },
+      )
     },
   }
 }

@@ -3,12 +3,18 @@
  * content that has taken effect. This module does no I/O.
  */
 import type {
-  RowChange,
   ConversationRow,
   HistoryRow,
+  RowChange,
 } from '../../client/messaging/store/message-store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { contactSubject, deviceSubject, markedPrefix, type Rights, type DeviceMoment } from './rights.js'
+import {
+  contactSubject,
+  type DeviceMoment,
+  deviceSubject,
+  markedPrefix,
+  type Rights,
+} from './rights.js'
 
 /** Returns the first line of a message's text, which identifies the message in the simulation. */
 export const firstLineOf = (text: string): string => text.split('\n', 1)[0] ?? ''
@@ -108,7 +114,12 @@ export function observeChanges(
   }
 }
 
-function recordNotices(rights: Rights, change: RowChange, owner: string, { device }: DeviceMoment): void {
+function recordNotices(
+  rights: Rights,
+  change: RowChange,
+  owner: string,
+  { device }: DeviceMoment,
+): void {
   if (!('put' in change)) return
   if (change.table === 'conversations' && change.put.continuedIn !== undefined) {
     rights.recordSuccessor(change.put.key, change.put.continuedIn)

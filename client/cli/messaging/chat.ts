@@ -3,13 +3,13 @@ import { ClientError, HomeError, normaliseName } from '../../library/helpers.js'
 import { failureOf, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import { openConversationView } from '../../tui/conversation-view.js'
-import { createMessageCommands } from '../../tui/message-tools.js'
+import { createMessageCommands } from '../../tui/message-commands.js'
 import { openChat } from '../../tui/terminal/open-chat.js'
+import { assertStoppedByUser, type CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { findLookAlikeWarning } from '../look-alikes.js'
-import { assertStoppedByUser, type CommandContext } from '../running.js'
-import { resolveGroup } from './conversations.js'
+import { resolveGroup } from './resolve-group.js'
 
 export interface ChatOptions {
   readonly as: string | undefined

@@ -1,14 +1,14 @@
 /** The `contacts` commands: list, show, accept and block contacts, and check whether their keys have changed. */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { fingerprintOf, normaliseName } from '../../library/helpers.js'
-import type { contactData } from '../../rpc/answers/answer-data.js'
+import type { contactData } from '../../rpc/answers/json-results.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
-import { splitSafetyNumber, keyChangeTexts } from '../../tui/text/show-messages.js'
+import { keyChangeTexts, splitSafetyNumber } from '../../tui/text/format-messages.js'
 import { table } from '../../tui/text/table.js'
+import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
-import { addHomeOption } from '../next-steps.js'
-import type { CommandContext } from '../running.js'
+import { addHomeOption } from '../suggested-commands.js'
 
 type As = string | undefined
 type ContactData = ReturnType<typeof contactData>
@@ -19,7 +19,8 @@ export function listContacts(context: CommandContext, as: As): Promise<ExitCode>
     const contacts = result.contacts.toSorted((a, b) => (a.name < b.name ? -1 : 1))
     const none = 'No contacts yet. Write to somebody: rookery send NAME TEXT'
     const rows = contacts.map((one) => {
-      const displayNameSuffix = one.displayName === undefined ? '' : `, display name ${one.displayName}`
+      const displayNameSuffix =
+        one.displayName === undefined ? '' : `, display name ${one.displayName}`
       return [one.name, stateText(context, one) + displayNameSuffix] as const
     })
     context.print(
@@ -106,7 +107,10 @@ function getContact({ ask }: HomeCalls, name: string): Promise<ContactData> {
   return ask('contacts.show', { name })
 }
 
-function stateText({ options }: CommandContext, { name, state, isBlocked, isRequest }: ContactData): string {
+function stateText(
+  { options }: CommandContext,
+  { name, state, isBlocked, isRequest }: ContactData,
+): string {
   const describe = () => {
     if (isBlocked) return `blocked; to unblock: rookery contacts unblock ${name}`
     if (state === 'changed')

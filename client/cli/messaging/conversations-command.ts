@@ -7,14 +7,14 @@ import type { ConversationMarks } from '../../library/index.js'
 import { UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
-import { shortKeyOf } from '../../tui/text/show-messages.js'
+import { shortKeyOf } from '../../tui/text/format-messages.js'
+import { formatLifetime, parseLifetimeMs } from '../../tui/text/lifetime.js'
 import { table } from '../../tui/text/table.js'
-import { formatLifetime, parseLifetimeMs } from '../../tui/text/typed-lifetime.js'
+import type { CommandContext } from '../command-context.js'
 import { canPrompt, confirm } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
-import { addHomeOption } from '../next-steps.js'
-import type { CommandContext } from '../running.js'
+import { addHomeOption } from '../suggested-commands.js'
 import { resolveConversations } from './inbox.js'
 
 /** Selects a conversation by exactly one of `name` and `group`. */
@@ -26,7 +26,10 @@ export interface ConversationSelector {
 
 type Conversation = ResultOf<'conversations'>['conversations'][number]
 
-export function listConversations(context: CommandContext, as: string | undefined): Promise<ExitCode> {
+export function listConversations(
+  context: CommandContext,
+  as: string | undefined,
+): Promise<ExitCode> {
   return withHomeCalls(context, { as, isOfflineToo: true }, async ({ name, ask }) => {
     const { conversations } = await ask('conversations', {})
     const rankOf = ({ isArchived, isPinned }: Conversation) => (isArchived ? 2 : isPinned ? 0 : 1)

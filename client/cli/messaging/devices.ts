@@ -12,11 +12,11 @@ import {
 } from '../../library/helpers.js'
 import { withUsageErrors } from '../../rpc/failures.js'
 import { table } from '../../tui/text/table.js'
+import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
-import { addHomeOption } from '../next-steps.js'
-import type { CommandContext } from '../running.js'
-import { offerHistoryTransfer } from './bring-messages.js'
+import { addHomeOption } from '../suggested-commands.js'
+import { offerHistoryTransfer } from './history-transfer.js'
 
 /** Lists the devices of any name. It needs no passphrase, because device keys are public. */
 export function listDevices(context: CommandContext, nameInput: string): Promise<ExitCode> {
@@ -101,7 +101,9 @@ export async function removeDevice(
   device: string,
   as: string | undefined,
 ): Promise<ExitCode> {
-  const owner = isDeviceCode(device) ? await withUsageErrors(() => nameInDeviceCode(device)) : undefined
+  const owner = isDeviceCode(device)
+    ? await withUsageErrors(() => nameInDeviceCode(device))
+    : undefined
   const needs = owner === undefined ? { as } : { as: owner, isNameless: true }
   return withHomeCalls(context, needs, async ({ name, ask }) => {
     if (owner !== undefined && name !== owner) {

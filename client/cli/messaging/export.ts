@@ -1,13 +1,13 @@
 /** The `export` command: writes a backup of the home as one encrypted file. */
 import { resolve } from 'node:path'
-import { tryPassphrases, type Passphrase, passphraseTextOf } from '../../library/home.js'
+import { type Passphrase, passphraseTextOf, tryPassphrases } from '../../library/home.js'
 import { expandTilde } from '../../platform/files/folders.js'
-import { runLocallyOrRemotely } from '../../rpc/connection/home-elsewhere.js'
-import { writeBackup, assertWritableTarget } from '../../rpc/server/back-up.js'
+import { runLocallyOrRemotely } from '../../rpc/connection/locked-home.js'
+import { assertWritableTarget, writeBackup } from '../../rpc/server/write-backup.js'
 import { table } from '../../tui/text/table.js'
+import { type CommandContext, readHomePassphrase } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHome } from '../open-home.js'
-import { readHomePassphrase, type CommandContext } from '../running.js'
 
 export interface ExportOptions {
   readonly file: string
@@ -21,7 +21,10 @@ export interface ExportOptions {
 
 type BackupSummary = Awaited<ReturnType<typeof writeBackup>>
 
-export async function exportHome(context: CommandContext, options: ExportOptions): Promise<ExitCode> {
+export async function exportHome(
+  context: CommandContext,
+  options: ExportOptions,
+): Promise<ExitCode> {
   const path = resolve(context.terminal.folder, expandTilde(options.file))
   const target = { path, replace: options.force }
   assertWritableTarget(target)
@@ -38,7 +41,10 @@ export async function exportHome(context: CommandContext, options: ExportOptions
         await home.keys.unlock()
         const separatePassphrase = await readSeparatePassphrase(context, options)
         feedback.doing('Writing the backup')
-        return writeBackup(home, target, separatePassphrase ?? passphraseTextOf(homePassphrase), { signal, tell: feedback.tell })
+        return writeBackup(home, target, separatePassphrase ?? passphraseTextOf(homePassphrase), {
+          signal,
+          tell: feedback.tell,
+        })
       })
     },
     async ({ request }) => {

@@ -2,7 +2,7 @@
 
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
-import type { CommandContext } from '../running.js'
+import type { CommandContext } from '../command-context.js'
 
 /**
  * @returns The state of each home node after the fetch.

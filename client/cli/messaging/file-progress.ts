@@ -2,8 +2,8 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { failureOf } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
-import { type FileTransfer, formatFileProgress } from '../../tui/text/message-words.js'
-import type { CommandContext } from '../running.js'
+import { type FileTransfer, formatFileProgress } from '../../tui/text/format-message-parts.js'
+import type { CommandContext } from '../command-context.js'
 
 const pollIntervalMs = 500
 

@@ -1,11 +1,11 @@
 /** `group admins`: shows or changes the admins of a group, and the rights of its other members. */
 import { normaliseName } from '../../library/helpers.js'
 import type { MemberRight } from '../../library/index.js'
-import { shortKeyOf } from '../../tui/text/show-messages.js'
+import { shortKeyOf } from '../../tui/text/format-messages.js'
+import type { CommandContext } from '../command-context.js'
 import type { ExitCode } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
-import { addHomeOption } from '../next-steps.js'
-import type { CommandContext } from '../running.js'
+import { addHomeOption } from '../suggested-commands.js'
 import { applyGroupChange, fetchGroup, printGroup } from './groups.js'
 
 interface AdminOptions {
@@ -22,7 +22,12 @@ export function groupAdmins(
   groupInput: string,
   { as, enable, add = [], remove = [], allow = [], restrict = [] }: AdminOptions,
 ): Promise<ExitCode> {
-  const change = { promote: add.map(normaliseName), demote: remove.map(normaliseName), allow, restrict }
+  const change = {
+    promote: add.map(normaliseName),
+    demote: remove.map(normaliseName),
+    allow,
+    restrict,
+  }
   const hasChange = Object.values(change).some(({ length }) => length > 0)
   if (!enable && !hasChange) return showAdmins(context, as, groupInput)
   const outcome = hasChange ? 'Roles saved.' : 'Admins are turned on.'
@@ -31,7 +36,11 @@ export function groupAdmins(
   )
 }
 
-function showAdmins(context: CommandContext, as: string | undefined, groupInput: string): Promise<ExitCode> {
+function showAdmins(
+  context: CommandContext,
+  as: string | undefined,
+  groupInput: string,
+): Promise<ExitCode> {
   return withHomeCalls(context, { as, isOfflineToo: true }, async (calls) => {
     const group = await fetchGroup(calls, groupInput)
     if (group.roles !== undefined || group.standing !== 'open') {

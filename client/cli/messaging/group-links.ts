@@ -1,11 +1,11 @@
 /** The commands for a group's join link and join requests: `group link`, `join`, `let-in` and `turn-away`. */
 import { isInvitingRestricted, normaliseName } from '../../library/helpers.js'
 import type { GroupEntry } from '../../library/index.js'
+import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { warnAboutLookAlikes } from '../look-alikes.js'
-import { addHomeOption } from '../next-steps.js'
-import type { CommandContext } from '../running.js'
+import { addHomeOption } from '../suggested-commands.js'
 import { applyGroupChange, fetchGroup, printGroup } from './groups.js'
 
 type As = string | undefined
@@ -48,7 +48,9 @@ export function showOrChangeGroupLink(
       { ok: true, name: calls.name, key, title, link, entry: currentEntry },
       link === undefined ? [`The group '${title}' has no link.`] : [link],
     )
-    const descriptions = isInvitingRestricted(after) ? restrictedEntryDescriptions : entryDescriptions
+    const descriptions = isInvitingRestricted(after)
+      ? restrictedEntryDescriptions
+      : entryDescriptions
     if (currentEntry !== undefined) context.feedback.show(descriptions[currentEntry])
     return exitCodes.ok
   })

@@ -1,18 +1,23 @@
 /** The `group` commands: create, list, change and leave groups. */
 import { countWithNoun } from '../../../proto/basics/count-with-noun.js'
-import { validateGroupTitle, needsSuccessor, normaliseName, toShowable } from '../../library/helpers.js'
+import {
+  needsSuccessor,
+  normaliseName,
+  toShowable,
+  validateGroupTitle,
+} from '../../library/helpers.js'
 import type { conversationData } from '../../rpc/answers/message-data.js'
 import { failureOf, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
-import { shortKeyOf } from '../../tui/text/show-messages.js'
+import { shortKeyOf } from '../../tui/text/format-messages.js'
 import { table } from '../../tui/text/table.js'
+import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { warnAboutLookAlikes } from '../look-alikes.js'
-import { addHomeOption } from '../next-steps.js'
-import type { CommandContext } from '../running.js'
-import { resolveGroup } from './conversations.js'
+import { addHomeOption } from '../suggested-commands.js'
+import { resolveGroup } from './resolve-group.js'
 
 type As = string | undefined
 type Group = ReturnType<typeof conversationData>
@@ -40,7 +45,9 @@ export function createGroup(
 
 /** Parses a list of names, which users separate with spaces or commas. */
 function parseNames(words: readonly string[]): string[] {
-  return words.flatMap((word) => word.split(',').filter((one) => one.trim() !== '')).map(normaliseName)
+  return words
+    .flatMap((word) => word.split(',').filter((one) => one.trim() !== ''))
+    .map(normaliseName)
 }
 
 export function listGroups(context: CommandContext, as: As): Promise<ExitCode> {
@@ -88,10 +95,16 @@ export function inviteToGroup(
   typed: readonly string[],
 ): Promise<ExitCode> {
   const names = parseNames(typed)
-  return applyGroupChange(context, as, groupInput, `Added ${names.join(', ')}.`, async (calls, group) => {
-    for (const name of names) await warnAboutLookAlikes(context, calls, name, 'invite')
-    return calls.ask('groups.invite', { group, names })
-  })
+  return applyGroupChange(
+    context,
+    as,
+    groupInput,
+    `Added ${names.join(', ')}.`,
+    async (calls, group) => {
+      for (const name of names) await warnAboutLookAlikes(context, calls, name, 'invite')
+      return calls.ask('groups.invite', { group, names })
+    },
+  )
 }
 
 export function removeFromGroup(
@@ -136,19 +149,33 @@ export function recreateGroup(
   groupInput: string,
   reason: string,
 ): Promise<ExitCode> {
-  return applyGroupChange(context, as, groupInput, 'The old group is replaced by this one.', ({ ask }, group) => {
-    context.feedback.doing('Looking up the devices of all members')
-    return ask('groups.recreate', { group, reason })
-  })
+  return applyGroupChange(
+    context,
+    as,
+    groupInput,
+    'The old group is replaced by this one.',
+    ({ ask }, group) => {
+      context.feedback.doing('Looking up the devices of all members')
+      return ask('groups.recreate', { group, reason })
+    },
+  )
 }
 
-export function acceptGroup(context: CommandContext, as: As, groupInput: string): Promise<ExitCode> {
+export function acceptGroup(
+  context: CommandContext,
+  as: As,
+  groupInput: string,
+): Promise<ExitCode> {
   return applyGroupChange(context, as, groupInput, 'Group accepted.', ({ ask }, group) =>
     ask('groups.accept', { group }),
   )
 }
 
-export function dismissGroup(context: CommandContext, as: As, groupInput: string): Promise<ExitCode> {
+export function dismissGroup(
+  context: CommandContext,
+  as: As,
+  groupInput: string,
+): Promise<ExitCode> {
   return withHomeCalls(context, { as, isOfflineToo: true }, async (calls) => {
     const { key, title } = await fetchGroup(calls, groupInput)
     await calls.ask('groups.dismiss', { group: key })
@@ -204,7 +231,9 @@ export function printGroup(
       ['members', membersText(group)],
       ...roleRows(group, name),
       ['own devices', `${ownDevices}`],
-      ...(changesWaiting > 0 ? [['waiting', countWithNoun(changesWaiting, 'change')] as const] : []),
+      ...(changesWaiting > 0
+        ? [['waiting', countWithNoun(changesWaiting, 'change')] as const]
+        : []),
       ...(knocks.length > 0
         ? [['ask to join', knocks.map((one) => one.name).join(', ')] as const]
         : []),

@@ -8,23 +8,23 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { countWithNoun } from '../../../proto/basics/count-with-noun.js'
 import { fingerprintOf, HomeError, showTime } from '../../library/helpers.js'
 import {
-  defaultHome,
   assertNoHome,
+  defaultHome,
   openBackup,
+  passphraseTextOf,
   replaceFormerDevices,
   requestedCode,
-  passphraseTextOf,
   type UnlockedBackup,
 } from '../../library/home.js'
 import type { NewDevice, RestoredHome } from '../../library/index.js'
-import { withDiskErrors } from '../../platform/files/disk.js'
+import { withDiskErrors } from '../../platform/files/disk-errors.js'
 import { expandTilde } from '../../platform/files/folders.js'
 import { table } from '../../tui/text/table.js'
+import type { CommandContext } from '../command-context.js'
 import { confirm } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { addHomeOption } from '../next-steps.js'
 import { withClient, withHome } from '../open-home.js'
-import type { CommandContext } from '../running.js'
+import { addHomeOption } from '../suggested-commands.js'
 
 export interface ImportOptions {
   readonly file: string
@@ -35,7 +35,10 @@ export interface ImportOptions {
   readonly replaceDevice: boolean | undefined
 }
 
-export async function importHome(context: CommandContext, options: ImportOptions): Promise<ExitCode> {
+export async function importHome(
+  context: CommandContext,
+  options: ImportOptions,
+): Promise<ExitCode> {
   const folder = resolve(context.options.home ?? defaultHome())
   assertNoHome(folder)
   const { restored, passphrase } = await restoreIntoFolder(context, folder, options).finally(() => {
@@ -93,12 +96,16 @@ function makeHome(
   backupPassphrase: string,
 ): Promise<RestoredHome> {
   // The new home gets the backup's passphrase, unless `--passphrase-file` gives another one.
-  const passphrase = options.passphraseFile === undefined ? async () => backupPassphrase : homePassphrase
+  const passphrase =
+    options.passphraseFile === undefined ? async () => backupPassphrase : homePassphrase
   feedback.doing('Restoring the backup')
   return withDiskErrors(folder, () => backup.restore(folder, passphrase))
 }
 
-async function askToReplace(context: CommandContext, owned: readonly NewDevice[]): Promise<boolean> {
+async function askToReplace(
+  context: CommandContext,
+  owned: readonly NewDevice[],
+): Promise<boolean> {
   const names = owned.map(({ name }) => `'${name}'`).join(', ')
   const question = `Is the device that made the backup lost? Then this device can replace it for ${names}. Replace it`
   return confirm(context, question)
@@ -148,7 +155,9 @@ async function report(
         ['name', name],
         ['device key', fingerprintOf(publicKey)],
       ]),
-      isOwned || replaced.includes(name) ? addHomeOption(advice, context.options.typedHome) : advice,
+      isOwned || replaced.includes(name)
+        ? addHomeOption(advice, context.options.typedHome)
+        : advice,
       '',
     ]
   })

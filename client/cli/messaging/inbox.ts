@@ -3,16 +3,16 @@ import { ClientError, historyPageMax, normaliseName } from '../../library/helper
 import { failureOf, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
-import { fileNumber } from '../../tui/text/message-words.js'
-import { headingOf, messageLines, shortKeyOf } from '../../tui/text/show-messages.js'
+import { fileNumber } from '../../tui/text/format-message-parts.js'
+import { headingOf, messageLines, shortKeyOf } from '../../tui/text/format-messages.js'
+import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
-import { addHomeOption } from '../next-steps.js'
-import type { CommandContext } from '../running.js'
+import { addHomeOption } from '../suggested-commands.js'
 import { waitAtMost } from '../waiting.js'
-import { watchMessages } from './arrivals.js'
-import { resolveGroup } from './conversations.js'
 import { fetchAll } from './fetch-all.js'
+import { resolveGroup } from './resolve-group.js'
+import { watchMessages } from './watch-messages.js'
 
 export interface InboxOptions {
   readonly as: string | undefined

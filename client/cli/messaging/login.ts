@@ -1,22 +1,25 @@
 /** The `login` command: logs this device in at all home nodes of its name, either briefly or until Ctrl-C. */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { fingerprintOf, shortKey, titleOf } from '../../library/helpers.js'
-import type { homeStateData } from '../../rpc/answers/answer-data.js'
+import type { homeStateData } from '../../rpc/answers/json-results.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import { table } from '../../tui/text/table.js'
+import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
-import type { CommandContext } from '../running.js'
-import { watchMessages } from './arrivals.js'
 import { fetchAll } from './fetch-all.js'
 import { waitForUploads } from './file-progress.js'
+import { watchMessages } from './watch-messages.js'
 
 export interface LoginOptions {
   readonly name: string | undefined
   readonly stay: boolean
 }
 
-export function login(context: CommandContext, { name: as, stay }: LoginOptions): Promise<ExitCode> {
+export function login(
+  context: CommandContext,
+  { name: as, stay }: LoginOptions,
+): Promise<ExitCode> {
   const staying = stay ? { staysAs: 'rookery login --stay' } : {}
   return withHomeCalls(context, { as, ...staying }, async (calls) => {
     const exitCode = await logIn(context, calls)

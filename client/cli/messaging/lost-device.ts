@@ -3,12 +3,12 @@ import { resolve } from 'node:path'
 import { tryPassphrases } from '../../library/home.js'
 import { failureOf, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
+import type { CommandContext } from '../command-context.js'
 import { promptLine as askPerson, confirm } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
-import type { CommandContext } from '../running.js'
-import { loginTimeoutMsOf, reportReachability } from './becoming-reachable.js'
 import { type ChangedDevices, reportDevices } from './devices.js'
+import { loginTimeoutMsOf, reportReachability } from './reachability.js'
 
 export interface LostDevicesOptions {
   /** The user's name to act as. If undefined, the home's only name. */
@@ -20,7 +20,10 @@ export interface LostDevicesOptions {
   readonly yes: boolean
 }
 
-export async function removeLostDevices(context: CommandContext, options: LostDevicesOptions): Promise<ExitCode> {
+export async function removeLostDevices(
+  context: CommandContext,
+  options: LostDevicesOptions,
+): Promise<ExitCode> {
   if (!options.yes) await confirmRemoval(context)
   return withHomeCalls(context, { as: options.as }, async (calls) => {
     const { name, ask } = calls
@@ -63,7 +66,9 @@ async function removeOtherDevices(
     })
     feedback.doing(text)
     const backup = resolve(terminal.folder, file)
-    return tryPassphrases(passphraseInput, (passphrase) => ask('devices.lost', { backup, passphrase }))
+    return tryPassphrases(passphraseInput, (passphrase) =>
+      ask('devices.lost', { backup, passphrase }),
+    )
   }
 }
 

@@ -3,9 +3,9 @@ import { resolve } from 'node:path'
 import { expandTilde } from '../../platform/files/folders.js'
 import type { ParametersOf } from '../../rpc/server/methods.js'
 import { table } from '../../tui/text/table.js'
+import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
-import type { CommandContext } from '../running.js'
 
 type As = string | undefined
 type Change = ParametersOf<'profile.set'>
@@ -18,13 +18,19 @@ export function showProfile(context: CommandContext, as: As): Promise<ExitCode> 
   })
 }
 
-export function setDisplayName(context: CommandContext, as: As, displayName: string): Promise<ExitCode> {
+export function setDisplayName(
+  context: CommandContext,
+  as: As,
+  displayName: string,
+): Promise<ExitCode> {
   return updateProfile(context, as, { displayName })
 }
 
 export function setPicture(context: CommandContext, as: As, file: string): Promise<ExitCode> {
   // Make the path absolute: the process that has the home open may have another working directory.
-  return updateProfile(context, as, { picture: resolve(context.terminal.folder, expandTilde(file)) })
+  return updateProfile(context, as, {
+    picture: resolve(context.terminal.folder, expandTilde(file)),
+  })
 }
 
 export function removeProfile(

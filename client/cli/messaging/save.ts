@@ -6,11 +6,11 @@ import { HomeError, historyPageMax, normaliseName } from '../../library/helpers.
 import { UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
-import { resolveFile } from '../../tui/text/files-meant.js'
-import { formatFileLabel } from '../../tui/text/message-words.js'
+import { formatFileLabel } from '../../tui/text/format-message-parts.js'
+import { resolveFile } from '../../tui/text/resolve-file.js'
+import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
-import type { CommandContext } from '../running.js'
 import { withFileProgress } from './file-progress.js'
 import { resolveConversations } from './inbox.js'
 
@@ -64,7 +64,11 @@ interface Target {
  * Resolves and validates `--to`.
  * @throws HomeError `exists`, UsageError
  */
-function resolveTarget({ terminal }: CommandContext, { to = '.', force }: SaveOptions, count: number): Target {
+function resolveTarget(
+  { terminal }: CommandContext,
+  { to = '.', force }: SaveOptions,
+  count: number,
+): Target {
   const path = resolve(terminal.folder, to)
   const found = statSync(path, { throwIfNoEntry: false })
   if (found?.isDirectory()) return { path, isReplaced: false }

@@ -6,8 +6,8 @@ import { expandTilde } from '../../platform/files/folders.js'
 import { UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import { assertSendableFile } from '../../rpc/server/files.js'
-import type { ResultOf, ParametersOf } from '../../rpc/server/methods.js'
-import type { CommandContext } from '../running.js'
+import type { ParametersOf, ResultOf } from '../../rpc/server/methods.js'
+import type { CommandContext } from '../command-context.js'
 import { waitForUploads, withFileProgress } from './file-progress.js'
 
 export type SentFile = ResultOf<'sendFile'>
@@ -85,7 +85,11 @@ export async function sendFiles(
   return sent
 }
 
-async function waitUntilUploaded(context: CommandContext, calls: HomeCalls, sent: SentFile): Promise<SentFile> {
+async function waitUntilUploaded(
+  context: CommandContext,
+  calls: HomeCalls,
+  sent: SentFile,
+): Promise<SentFile> {
   if (sent.upload?.state !== 'waiting' || sent.state === 'waiting') return sent
   await waitForUploads(context, calls)
   return { ...sent, ...(await calls.ask('message', { key: sent.key })) }

@@ -1,13 +1,19 @@
 /** The `send` command: sends a message or files, and prints the delivery state. */
-import { statesEndingWait, expectSendable, normaliseName, deliveryReasonOf, toShowable } from '../../library/helpers.js'
+import {
+  deliveryReasonOf,
+  expectSendable,
+  normaliseName,
+  statesEndingWait,
+  toShowable,
+} from '../../library/helpers.js'
 import { UsageError } from '../../rpc/failures.js'
-import { formatFileLabel, formatUploadState } from '../../tui/text/message-words.js'
-import { deliveryLines, formatDeliveryState } from '../../tui/text/show-messages.js'
+import { formatFileLabel, formatUploadState } from '../../tui/text/format-message-parts.js'
+import { deliveryLines, formatDeliveryState } from '../../tui/text/format-messages.js'
+import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { warnAboutLookAlikes } from '../look-alikes.js'
-import type { CommandContext } from '../running.js'
-import { resolveGroup } from './conversations.js'
+import { resolveGroup } from './resolve-group.js'
 import { assertCaptionLength, resolveFilesToSend, type SentFile, sendFiles } from './send-files.js'
 
 export const waitChoices = ['stored', 'delivered'] as const
@@ -46,7 +52,8 @@ export async function send(context: CommandContext, options: SendOptions): Promi
     if (to !== undefined) {
       await warnAboutLookAlikes(context, calls, to)
       context.feedback.doing('Sending')
-      if (paths.length === 0) return reportDelivery(context, [await ask('send', { to, text, wait })], wait)
+      if (paths.length === 0)
+        return reportDelivery(context, [await ask('send', { to, text, wait })], wait)
       const files = { paths, text, wait, keepDetails, original, to: { name: to } }
       return reportDelivery(context, await sendFiles(context, calls, files), wait)
     }
@@ -84,7 +91,11 @@ async function readMessageText(
  * Prints the delivery states and returns the exit code.
  * @param all The one text message, or a message for each file.
  */
-function reportDelivery(context: CommandContext, all: readonly SentFile[], wait: WaitFor): ExitCode {
+function reportDelivery(
+  context: CommandContext,
+  all: readonly SentFile[],
+  wait: WaitFor,
+): ExitCode {
   context.feedback.done()
   const exitCode = worstOf(all.map((sent) => exitCodeOf(sent, wait)))
   const [first] = all
@@ -123,7 +134,10 @@ function outcomeLines(sent: SentFile): string[] {
 
 function fileLines(sent: SentFile): string[] {
   const [outcome = '', ...others] = outcomeLines(sent)
-  return [`${sent.file === undefined ? '' : `${formatFileLabel(sent.file)}: `}${outcome}`, ...others]
+  return [
+    `${sent.file === undefined ? '' : `${formatFileLabel(sent.file)}: `}${outcome}`,
+    ...others,
+  ]
 }
 
 function exitCodeOf({ state = 'waiting', upload }: SentFile, wait: WaitFor): ExitCode {
@@ -132,7 +146,8 @@ function exitCodeOf({ state = 'waiting', upload }: SentFile, wait: WaitFor): Exi
   if (state === 'failed' || state === 'expired' || upload?.state === 'failed') {
     return exitCodes.failed
   }
-  const hasReachedState = upload === undefined && statesEndingWait[wait].some((one) => one === state)
+  const hasReachedState =
+    upload === undefined && statesEndingWait[wait].some((one) => one === state)
   return hasReachedState ? exitCodes.ok : exitCodes.timeout
 }
 

@@ -6,9 +6,9 @@ import { awaitIgnoringAbort } from '../../rpc/home-calls.js'
 import { assertNymchatTextLength, parseNymchatName } from '../../rpc/nymchat/names.js'
 import type { NymchatMessageData } from '../../rpc/nymchat/requests.js'
 import { table } from '../../tui/text/table.js'
+import { assertStoppedByUser } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { addHomeOption } from '../next-steps.js'
-import { assertStoppedByUser } from '../running.js'
+import { addHomeOption } from '../suggested-commands.js'
 import { untilAborted } from '../waiting.js'
 import { type NymchatCalls, type NymchatCommandContext, withNymchat } from './with-nymchat.js'
 
@@ -17,7 +17,10 @@ const allMax = 50
 
 const directText = 'sent directly, without confirmation of delivery'
 
-export async function register(context: NymchatCommandContext, nameInput: string): Promise<ExitCode> {
+export async function register(
+  context: NymchatCommandContext,
+  nameInput: string,
+): Promise<ExitCode> {
   const newName = parseNymchatName(nameInput)
   return withNymchat(context, { newName }, async ({ ask }) => {
     context.feedback.doing('Registering')
@@ -134,7 +137,10 @@ export async function inbox(
   })
 }
 
-export async function logIn({ feedback }: NymchatCommandContext, { ask }: NymchatCalls): Promise<void> {
+export async function logIn(
+  { feedback }: NymchatCommandContext,
+  { ask }: NymchatCalls,
+): Promise<void> {
   feedback.doing('Logging in')
   await ask('nymchat.login', {})
   feedback.done()
@@ -150,7 +156,10 @@ async function fetchAll({ feedback }: NymchatCommandContext, { ask }: NymchatCal
  * Acknowledges the fetched messages. A server that stores messages counts them as delivered if it hears from the client
  * about ten seconds after it sent them.
  */
-async function acknowledgeMessages({ feedback, signal }: NymchatCommandContext, { ask }: NymchatCalls): Promise<void> {
+async function acknowledgeMessages(
+  { feedback, signal }: NymchatCommandContext,
+  { ask }: NymchatCalls,
+): Promise<void> {
   feedback.doing('Confirming the messages')
   const { isConfirmed } = await ask('nymchat.confirm', {})
   feedback.done()
@@ -190,7 +199,14 @@ async function watchMessages(context: NymchatCommandContext, calls: NymchatCalls
 }
 
 /** Returns the fields of a message that `--json` prints. */
-function messageJsonOf({ place, isNew, isDirect, isVerified, outcome, ...text }: NymchatMessageData) {
+function messageJsonOf({
+  place,
+  isNew,
+  isDirect,
+  isVerified,
+  outcome,
+  ...text
+}: NymchatMessageData) {
   const isOwn = text.direction === 'out'
   return { ...text, ...(isOwn ? { outcome: outcome ?? 'unknown' } : { isDirect, isVerified }) }
 }

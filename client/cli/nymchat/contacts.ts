@@ -59,7 +59,10 @@ export function showContact(context: NymchatCommandContext, nameInput: string): 
 }
 
 /** Pins the key that the server currently has for the contact, replacing any earlier one. */
-export function acceptContact(context: NymchatCommandContext, nameInput: string): Promise<ExitCode> {
+export function acceptContact(
+  context: NymchatCommandContext,
+  nameInput: string,
+): Promise<ExitCode> {
   const typed = parseNymchatName(nameInput)
   return withNymchat(context, {}, async ({ ask }) => {
     context.feedback.doing('Asking the server')

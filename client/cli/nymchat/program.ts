@@ -2,19 +2,28 @@
 import yargs from 'yargs'
 import { parsePastedAddress } from '../../library/helpers.js'
 import { UsageError } from '../../rpc/failures.js'
-import { withNameArgument, withAsOption, withOwnNameArgument, runCommandLine } from '../command-line.js'
-import type { ExitCode } from '../exit-codes.js'
 import {
-  parseTimeoutMs,
+  type CommandEnvironment,
+  createCommandContext,
+  type ProgramOptions,
+} from '../command-context.js'
+import {
+  runCommandLine,
+  withAsOption,
+  withNameArgument,
+  withOwnNameArgument,
+} from '../command-line.js'
+import type { ExitCode } from '../exit-codes.js'
+import type { SplitCommandLine } from '../free-text.js'
+import {
   type Environment,
   flag,
   type GlobalArguments,
   globalOptions,
+  parseTimeoutMs,
 } from '../global-options.js'
-import { findHomeOption } from '../next-steps.js'
-import { createCommandContext, type ProgramOptions, type CommandEnvironment } from '../running.js'
 import { directOption, freeTextHelp } from '../send-options.js'
-import type { SplitCommandLine } from '../typed-text.js'
+import { findHomeOption } from '../suggested-commands.js'
 import * as commands from './commands.js'
 import type { NymchatCommandContext } from './with-nymchat.js'
 
@@ -63,7 +72,10 @@ export async function runNymchatProgram(
     }),
   }
   const options = nymchatOptions(words, env)
-  const all = defineContactCommands(defineMessageCommands(defineAccountCommands(options, context), context), context)
+  const all = defineContactCommands(
+    defineMessageCommands(defineAccountCommands(options, context), context),
+    context,
+  )
   await runCommandLine(all, {
     words,
     // Omit `rookery` from the prefix, to leave room in the help for each command's description.
@@ -75,7 +87,10 @@ export async function runNymchatProgram(
   return exitCode
 }
 
-function defineAccountCommands(y: NymchatArgv, { running, run }: NymchatDefinitionContext): NymchatArgv {
+function defineAccountCommands(
+  y: NymchatArgv,
+  { running, run }: NymchatDefinitionContext,
+): NymchatArgv {
   return y
     .command(
       'register <name>',
@@ -86,7 +101,11 @@ function defineAccountCommands(y: NymchatArgv, { running, run }: NymchatDefiniti
     .command(
       'login [name]',
       'connect and get new messages',
-      (c) => withOwnNameArgument(c).option('stay', flag('stay online and print new messages as they arrive')),
+      (c) =>
+        withOwnNameArgument(c).option(
+          'stay',
+          flag('stay online and print new messages as they arrive'),
+        ),
       (o) => run(commands.login(running({ ...o, as: o.name ?? o.as }), o.stay)),
     )
     .command(
@@ -112,7 +131,10 @@ function defineAccountCommands(y: NymchatArgv, { running, run }: NymchatDefiniti
     )
 }
 
-function defineMessageCommands(y: NymchatArgv, { running, run, text }: NymchatDefinitionContext): NymchatArgv {
+function defineMessageCommands(
+  y: NymchatArgv,
+  { running, run, text }: NymchatDefinitionContext,
+): NymchatArgv {
   return y
     .command(
       'send <name> [words..]',
@@ -141,7 +163,10 @@ function defineMessageCommands(y: NymchatArgv, { running, run, text }: NymchatDe
     )
 }
 
-function defineContactCommands(y: NymchatArgv, { running, run }: NymchatDefinitionContext): NymchatArgv {
+function defineContactCommands(
+  y: NymchatArgv,
+  { running, run }: NymchatDefinitionContext,
+): NymchatArgv {
   return y
     .command(
       'greet <name>',

@@ -3,30 +3,30 @@
  * open.
  */
 import {
-  type StoredNymchatAccount,
   type Home,
   type OnlineAccount,
   openHomeForCommand,
   parseStoredMixnet,
+  type StoredNymchatAccount,
   withNymchatAccount,
 } from '../../library/home.js'
 import type { CarrierConfiguration } from '../../library/index.js'
-import { runLocallyOrRemotely, exclusiveAccessError } from '../../rpc/connection/home-elsewhere.js'
+import { exclusiveAccessError, runLocallyOrRemotely } from '../../rpc/connection/locked-home.js'
 import type { RemoteCalls } from '../../rpc/connection/remote-calls.js'
 import { selectAccount } from '../../rpc/nymchat/accounts.js'
 import {
   type NymchatAnswer,
-  type NymchatRequestContext,
+  type NymchatMessageData,
   type NymchatMethod,
   type NymchatParameters,
-  nymchatRequests,
-  type NymchatMessageData,
+  type NymchatRequestContext,
   nymchatMessageData,
+  nymchatRequests,
 } from '../../rpc/nymchat/requests.js'
 import { deviceNotListedError } from '../../rpc/server/own-names.js'
+import type { CommandContext } from '../command-context.js'
 import { resolveMixnet } from '../mixnet.js'
 import { withHome } from '../open-home.js'
-import type { CommandContext } from '../running.js'
 
 export interface NymchatCommandContext extends CommandContext {
   /** The server's mixnet address. */
@@ -91,7 +91,8 @@ function withLocalAccount<T>(
         ? selectAccount(accounts.list(), context.as)
         : (accounts.list().find(({ name }) => name === newName) ?? accounts.create(newName))
     const memory = accounts.memory(account.name)
-    if (!isOffline) return withConnectedAccount(context, needs, { home, accounts, account, memory }, work)
+    if (!isOffline)
+      return withConnectedAccount(context, needs, { home, accounts, account, memory }, work)
     const online = () => {
       throw new TypeError('This command works offline.')
     }
@@ -118,7 +119,10 @@ async function withConnectedAccount<T>(
   const connecting = { mixnet: configuration, signal: context.signal, warn }
   try {
     return await withNymchatAccount(server, found, connecting, (online) => {
-      const calls = createLocalNymchatCalls({ account, memory, online: () => online }, context.signal)
+      const calls = createLocalNymchatCalls(
+        { account, memory, online: () => online },
+        context.signal,
+      )
       const working =
         staysAs === undefined
           ? work(calls)
@@ -131,7 +135,10 @@ async function withConnectedAccount<T>(
 }
 
 /** Creates the calls for an account that is open in this process. */
-export function createLocalNymchatCalls(requestContext: NymchatRequestContext, signal: AbortSignal): NymchatCalls {
+export function createLocalNymchatCalls(
+  requestContext: NymchatRequestContext,
+  signal: AbortSignal,
+): NymchatCalls {
   const call = { signal, tell: () => {} }
   return {
     name: requestContext.account.name,

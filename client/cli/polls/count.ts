@@ -5,12 +5,16 @@ import type { PollCount } from '../../library/index.js'
 import { mergePollFiles, pollScheme } from '../../library/offline-polls.js'
 import { expandTilde } from '../../platform/files/folders.js'
 import { readText } from '../../platform/files/text-file.js'
-import { withUsageErrors, UsageError } from '../../rpc/failures.js'
-import { type FileTarget, assertWritableTarget, writeTextFile } from '../../rpc/server/back-up.js'
+import { UsageError, withUsageErrors } from '../../rpc/failures.js'
+import {
+  assertWritableTarget,
+  type FileTarget,
+  writeTextFile,
+} from '../../rpc/server/write-backup.js'
 import { table } from '../../tui/text/table.js'
+import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
-import type { CommandContext } from '../running.js'
 
 /** The size limit of a result file. One with 100,000 ballots has about 50 MB. */
 const fileBytesMax = 268_435_456

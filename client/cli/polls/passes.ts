@@ -5,10 +5,10 @@ import { expandTilde } from '../../platform/files/folders.js'
 import { readText } from '../../platform/files/text-file.js'
 import { withUsageErrors } from '../../rpc/failures.js'
 import { parseDayMs } from '../../rpc/server/typed-days.js'
+import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
-import type { CommandContext } from '../running.js'
-import { parseDayCount } from './typed.js'
+import { parseDayCount } from './parse-days.js'
 
 /** The size limit of a service file. It exceeds that of any poll file in base64. */
 const serviceBytesMax = 131_072
@@ -72,7 +72,10 @@ export interface CheckPassOptions {
 }
 
 /** Verifies a pass. It needs no network and no home. */
-export async function checkPass(context: CommandContext, { service, pass }: CheckPassOptions): Promise<ExitCode> {
+export async function checkPass(
+  context: CommandContext,
+  { service, pass }: CheckPassOptions,
+): Promise<ExitCode> {
   const text = readServiceFile(context, service)
   const id = await withUsageErrors(() => verifyPass(text, pass))
   context.print({ ok: true, id }, [id])

@@ -1,22 +1,22 @@
 /** The commands `poll create`, `poll show` and `poll vote`. */
 
-import { withUsageErrors, RemoteError, UsageError } from '../../rpc/failures.js'
+import { RemoteError, UsageError, withUsageErrors } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import { parseDayMs } from '../../rpc/server/typed-days.js'
 import {
-  formatPollCard,
-  resolveChoice,
-  lastDayOf,
   formatOwnVote,
+  formatPollCard,
+  lastDayOf,
   type Poll,
+  resolveChoice,
 } from '../../tui/text/poll-lines.js'
+import type { CommandContext } from '../command-context.js'
 import { canPrompt, confirm } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
-import { addHomeOption } from '../next-steps.js'
-import type { CommandContext } from '../running.js'
+import { addHomeOption } from '../suggested-commands.js'
 import { pause } from '../waiting.js'
-import { parseDayCount } from './typed.js'
+import { parseDayCount } from './parse-days.js'
 
 export interface CreatePollOptions {
   readonly as: string | undefined
@@ -141,7 +141,11 @@ const ballotCheckIntervalMs = 200
  * Opens a poll, and waits until the request for the user's ballot has an outcome, the poll is over, or the timeout
  * passes.
  */
-async function openPollAndAwaitBallot(context: CommandContext, { ask }: HomeCalls, link: string): Promise<Poll> {
+async function openPollAndAwaitBallot(
+  context: CommandContext,
+  { ask }: HomeCalls,
+  link: string,
+): Promise<Poll> {
   const { feedback, signal, options } = context
   feedback.doing('Loading the poll')
   let poll = await withUsageErrors(() => ask('polls.open', { link }))

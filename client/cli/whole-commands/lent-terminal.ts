@@ -4,7 +4,7 @@
  */
 
 import { isObject, type RpcConnection } from '../../rpc/connection/rpc-connection.js'
-import { leaveScreen } from '../../tui/terminal/other-screen.js'
+import { leaveScreen } from '../../tui/terminal/alternate-screen.js'
 import type { Screen } from '../../tui/terminal/tty.js'
 import type { Terminal } from '../terminal.js'
 

@@ -14,7 +14,10 @@ type TerminalDescription = Readonly<Record<string, unknown>>
  * Creates the proxy, and starts handling key and resize notifications.
  * @param description The description of the terminal that the other process sent.
  */
-export function createRemoteTerminal(connection: RpcConnection, description: TerminalDescription): Terminal {
+export function createRemoteTerminal(
+  connection: RpcConnection,
+  description: TerminalDescription,
+): Terminal {
   const { folder, isFeedbackTerminal, screen } = description
   let lastWrite: Promise<unknown> = Promise.resolve()
   return {
@@ -71,7 +74,10 @@ function passphraseErrorOf(error: unknown): Error {
 
 /** Emulates as much of the TTY streams of Node.js as the chat uses. */
 function createRemoteScreen(connection: RpcConnection, description: TerminalDescription): Screen {
-  const sizeIn = ({ columns, rows }: TerminalDescription) => ({ columns: Number(columns), rows: Number(rows) })
+  const sizeIn = ({ columns, rows }: TerminalDescription) => ({
+    columns: Number(columns),
+    rows: Number(rows),
+  })
   const input = Object.assign(new PassThrough(), {
     isTTY: true,
     setRawMode(isRaw: boolean) {

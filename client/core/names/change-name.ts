@@ -10,23 +10,23 @@ import type { Registration } from '../../../proto/names/registration.js'
 import { describeReason } from '../../../proto/reasons.js'
 import type { Signer, Verified } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
+import { type Deadline, extendByOwnTime, withRetries } from '../deadlines.js'
 import { ClientError } from '../errors.js'
-import { clockSkewMs, timeAtNodeMs } from '../nodes/nodes-time.js'
+import { clockSkewMs, timeAtNodeMs } from '../nodes/clock-skew.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import { isRefusedFor } from '../requests/failures.js'
 import { showDuration, showTime } from '../show-time.js'
-import { type Deadline, extendByOwnTime, withRetries } from '../waiting.js'
-import { pickHomeNodes } from './drawing-homes.js'
 import {
-  dropInvitation,
   assertHasInvitation,
-  storeInvitation,
+  dropInvitation,
   needsInvitation,
   obtainVoucher,
+  storeInvitation,
 } from './invitation.js'
-import { lookupFieldsOf, type LookupResult, settledLookupAt } from './lookup.js'
+import { type LookupResult, lookupFieldsOf, settledLookupAt } from './lookup.js'
 import { hasPrivateKey } from './own-keys.js'
-import { requireSigner, type RegistrationIntent, intentOf, makeDraft } from './sign-registration.js'
+import { pickHomeNodes } from './pick-home-nodes.js'
+import { intentOf, makeDraft, type RegistrationIntent, requireSigner } from './sign-registration.js'
 import { isSameChange, submitRegistration, takenError } from './submit-registration.js'
 
 export interface NameChangeResult {
@@ -90,7 +90,8 @@ export async function register(
       throw takenError(name, certificate)
     }
     const previous = state.status === 'retired' ? state.certificate : undefined
-    const isReclaim = previous !== undefined && (await hasPrivateKey(keys, previous.registration.ownerKey))
+    const isReclaim =
+      previous !== undefined && (await hasPrivateKey(keys, previous.registration.ownerKey))
     if (previous !== undefined && !isReclaim) assertNotQuarantined(context, previous, node)
     // The grammar applies to first claims only (docs/protocol/names.md, "Normal form and grammar").
     const fault = previous ? undefined : describeNameFault(name, federation.newest.policy.names)
@@ -100,7 +101,9 @@ export async function register(
       ? await requireSigner(keys, previous.registration.ownerKey, name, undefined)
       : await findOrCreateKey(context, name, 'owner', previous === undefined)
     const mayReuse = previous === undefined || isReclaim
-    const devices = options.devices ?? [(await findOrCreateKey(context, name, 'device', mayReuse)).publicKey]
+    const devices = options.devices ?? [
+      (await findOrCreateKey(context, name, 'device', mayReuse)).publicKey,
+    ]
     federation.challenges.prefetch(node.address, 'register', nodeDeadline)
     const homeNodes = options.homeNodes ?? (await chooseHomeNodes(context, node, nodeDeadline))
     const intent = { action: 'claim', name, previous, owner, devices, homeNodes } as const
@@ -148,7 +151,12 @@ function assertNotQuarantined(
     wait: showDuration(leftMs),
   } as const
   const message = describeReason(reason)
-  const refusal = { code: 'quarantined', sentence: message, retry: true, retryAfterMs: leftMs } as const
+  const refusal = {
+    code: 'quarantined',
+    sentence: message,
+    retry: true,
+    retryAfterMs: leftMs,
+  } as const
   throw new ClientError('refused', reason, { refusal })
 }
 
@@ -225,7 +233,11 @@ export function rotate(
  * Retires a name. The holder of its owner key can reclaim it at once; others must wait for the quarantine that the
  * federation's policy sets.
  */
-export function retire(context: Context, name: string, deadline: Deadline): Promise<NameChangeResult> {
+export function retire(
+  context: Context,
+  name: string,
+  deadline: Deadline,
+): Promise<NameChangeResult> {
   return withNameState(context, name, deadline, async (state, node, nodeDeadline, resumed) => {
     if (state.status === 'retired' && (await hasPrivateKey(context.keys, state.holder.ownerKey))) {
       const { certificate } = state
@@ -256,7 +268,11 @@ function withNameState(
   deadline: Deadline,
   act: NameOperation,
 ): Promise<NameChangeResult> {
-  return withRetries(() => actAtOneNode(context, name, deadline, act), retryWhileUndecided, deadline)
+  return withRetries(
+    () => actAtOneNode(context, name, deadline, act),
+    retryWhileUndecided,
+    deadline,
+  )
 }
 
 /**
@@ -299,7 +315,10 @@ function actAtOneNode(
  * Returns the name state that a verified certificate proves. It overrides the response of a node that has not seen the
  * certificate yet.
  */
-function nameStateOf(certificate: Verified<Certificate>, { address: node }: IntroducedNode): NameState {
+function nameStateOf(
+  certificate: Verified<Certificate>,
+  { address: node }: IntroducedNode,
+): NameState {
   const { name } = certificate.registration
   const base = { name, node, quorum: undefined, formerHolder: undefined, settled: true }
   return { ...base, ...lookupFieldsOf(certificate) }

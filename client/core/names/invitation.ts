@@ -6,8 +6,8 @@ import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import {
   type InvitationCode,
-  parseInvitationCode,
   normaliseInvitationCode,
+  parseInvitationCode,
 } from '../../../proto/invites/invitation-code.js'
 import { parseInvite } from '../../../proto/invites/invite.js'
 import type { Member } from '../../../proto/members/manifest.js'
@@ -15,11 +15,11 @@ import type { Voucher } from '../../../proto/members/voucher.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
 import type { Registration } from '../../../proto/names/registration.js'
 import type { Context } from '../context.js'
+import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import type { Memory } from '../ports.js'
 import { isUnreachableError } from '../requests/failures.js'
-import type { Deadline } from '../waiting.js'
 
 /**
  * The number of registrations that we remember having presented a code for. The member remembers one, and after an
@@ -103,7 +103,10 @@ export async function obtainVoucher(
     throw new ClientError('not-invited', { code: 'invitation-of-other-federation' })
   }
   const before = stored.shown.filter(({ id }) => !equalBytes(id, draft.id))
-  await memory.saveInvitation?.({ code: stored.code, shown: [draft, ...before].slice(0, presentedMax) })
+  await memory.saveInvitation?.({
+    code: stored.code,
+    shown: [draft, ...before].slice(0, presentedMax),
+  })
   return requestVoucher(context, parsed, { draft, before, member, deadline })
 }
 

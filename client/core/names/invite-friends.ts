@@ -6,10 +6,10 @@ import { formatInvitationCode, invitationHash } from '../../../proto/invites/inv
 import { formatInvite, withInvitationCode } from '../../../proto/invites/invite.js'
 import { invitationSecretBytes } from '../../../proto/limits.js'
 import type { Context } from '../context.js'
+import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import { isUnreachableError } from '../requests/failures.js'
 import { loginAsOwnDevice } from '../requests/sessions.js'
-import type { Deadline } from '../waiting.js'
 import { lookup } from './lookup.js'
 
 /** The answer to a request for invitations that a user can give to friends. */

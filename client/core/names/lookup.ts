@@ -7,13 +7,13 @@ import type { Certificate } from '../../../proto/names/certificate.js'
 import { parseTypedName } from '../../../proto/names/names.js'
 import type { Verified } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
+import type { Deadline } from '../deadlines.js'
 import { ClientError, shortAddress } from '../errors.js'
 import { fingerprintOf } from '../fingerprint.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
-import type { Deadline } from '../waiting.js'
 import { hasPrivateKey } from './own-keys.js'
 import type { Holder, QuorumView } from './quorum-view.js'
-import { assertNotOlder } from './trust.js'
+import { assertNotOlder } from './verify-responses.js'
 
 /**
  * How many nodes a lookup asks. With `one`, the node cannot forge a registration, but could withhold one. With
@@ -201,7 +201,11 @@ export async function settledLookupAt(
   return found
 }
 
-async function assertNoStoredCertificate({ memory }: Context, name: string, node: string): Promise<void> {
+async function assertNoStoredCertificate(
+  { memory }: Context,
+  name: string,
+  node: string,
+): Promise<void> {
   if ((await memory.loadCertificate(name)) === undefined) return
   const message = `The node says that '${name}' is free, but a certificate for it has been verified here before.`
   throw new ClientError('outdated', message, { node })

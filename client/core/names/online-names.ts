@@ -4,8 +4,8 @@
  * name's messages, and have them deleted.
  */
 import type { Context, OnlineLane } from '../context.js'
+import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
-import type { Deadline } from '../waiting.js'
 
 export interface OnlineNamesDeps {
   /** Returns the context of the main lane, which the first name uses. */

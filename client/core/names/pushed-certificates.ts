@@ -5,7 +5,7 @@ import type { Signatures } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
 import { ClientError } from '../errors.js'
 import { storeNewestCertificate } from './lookup.js'
-import { verifyCertificateFor } from './trust.js'
+import { verifyCertificateFor } from './verify-responses.js'
 
 /**
  * Emits `decided` for each pushed certificate that is valid.
@@ -37,11 +37,18 @@ async function handlePushedCertificate(
   const { federation, memory, tell } = context
   const { name, slot } = certificate.registration
   try {
-    const verified = verifyCertificateFor(name, certificate, federation.chain, signatures, 'unknown')
+    const verified = verifyCertificateFor(
+      name,
+      certificate,
+      federation.chain,
+      signatures,
+      'unknown',
+    )
     if (verified === undefined) return
     tell({ kind: 'decided', certificate: verified })
     const draft = await memory.loadDraft(name)
-    if (draft && equalBytes(draft.slot, slot)) await storeNewestCertificate(context, verified, 'unknown')
+    if (draft && equalBytes(draft.slot, slot))
+      await storeNewestCertificate(context, verified, 'unknown')
   } catch (error) {
     if (!(error instanceof ClientError)) throw error
   }

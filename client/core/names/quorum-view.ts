@@ -56,18 +56,18 @@ export function countsTowardsQuorum({ said }: Pick<MemberView, 'said'>): boolean
   return countingAnswers.includes(said)
 }
 
-export function createQuorumView(epoch: number, members: readonly MemberView[], needed: number): QuorumView {
+export function createQuorumView(
+  epoch: number,
+  members: readonly MemberView[],
+  needed: number,
+): QuorumView {
   return { epoch, members, needed, agreeing: members.filter(countsTowardsQuorum).length }
 }
 
 /**
  * Returns the message of a `no-quorum` error: which members failed, and the newest registration that is known anyway.
  */
-export function noQuorumMessage(
-  name: string,
-  view: QuorumView,
-  known: Holder | undefined,
-): string {
+export function noQuorumMessage(name: string, view: QuorumView, known: Holder | undefined): string {
   const { agreeing, needed, members, epoch } = view
   const failed = members.filter((one) => !countsTowardsQuorum(one)).map(describeMemberAnswer)
   const best =
@@ -78,7 +78,10 @@ export function noQuorumMessage(
 }
 
 /** Describes a member's response in a short phrase, such as `member 2 does not answer`. */
-export function describeMemberAnswer({ member, said }: Pick<MemberView, 'member' | 'said'>): string {
+export function describeMemberAnswer({
+  member,
+  said,
+}: Pick<MemberView, 'member' | 'said'>): string {
   const texts: Readonly<Record<MemberAnswer, string>> = {
     held: 'answered',
     retired: 'answered',
@@ -96,5 +99,7 @@ export function describeMemberAnswer({ member, said }: Pick<MemberView, 'member'
 
 /** Returns a phrase such as `member 2 does not answer` for each member that was asked and whose answer does not count. */
 export function quorumFailures(members: readonly Pick<MemberView, 'member' | 'said'>[]): string[] {
-  return members.filter((one) => one.said !== 'not-asked' && !countsTowardsQuorum(one)).map(describeMemberAnswer)
+  return members
+    .filter((one) => one.said !== 'not-asked' && !countsTowardsQuorum(one))
+    .map(describeMemberAnswer)
 }

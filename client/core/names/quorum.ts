@@ -17,29 +17,29 @@
 import type { Manifest, Member } from '../../../proto/members/manifest.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
 import type { Verified } from '../../../proto/signatures/signatures.js'
-import { CarrierError } from '../../mixnet/carrier.js'
+import { CarrierError } from '../../mixnet/transport.js'
 import type { Context } from '../context.js'
+import { type Deadline, pause, remainingMs } from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import { discoverMembers, discoverThrough } from '../nodes/discover-members.js'
-import { type Deadline, pause, remainingMs } from '../waiting.js'
+import { askUntilEnough } from './ask-until-enough.js'
 import {
-  queryNode,
-  lookupFieldsOf,
   holderOf,
   type LookupResult,
-  storeNewestCertificate,
+  lookupFieldsOf,
   type NodeLookupResponse,
+  queryNode,
+  storeNewestCertificate,
 } from './lookup.js'
-import { askUntilEnough } from './poll.js'
 import {
   countsTowardsQuorum,
+  createQuorumView,
   type MemberAnswer,
   type MemberView,
   noQuorumMessage,
   type QuorumView,
-  createQuorumView,
 } from './quorum-view.js'
-import { assertNotOlder } from './trust.js'
+import { assertNotOlder } from './verify-responses.js'
 
 /** The pauses between rounds of requests. They give members time to finish a decision or to catch up. */
 const retryPausesMs = [500, 1_500, 3_000]
@@ -108,7 +108,11 @@ async function lookupInEpoch(
   }
 }
 
-async function askRound(context: Context, inquiry: QuorumLookup, deadline: Deadline): Promise<void> {
+async function askRound(
+  context: Context,
+  inquiry: QuorumLookup,
+  deadline: Deadline,
+): Promise<void> {
   const { federation, clock, memory, random } = context
   const { name, manifest, opinions } = inquiry
   const stored = await memory.loadCertificate(name)
@@ -183,7 +187,10 @@ function classifyFailure({ code, details, cause }: ClientError): MemberAnswer | 
  * @param stored The newest certificate that this client has verified. A member that returns an older one counts as
  *   lagging.
  */
-function summarise({ manifest, opinions }: QuorumLookup, stored: Certificate | undefined): QuorumView {
+function summarise(
+  { manifest, opinions }: QuorumLookup,
+  stored: Certificate | undefined,
+): QuorumView {
   const members = manifest.members.map((member, index) =>
     viewOfMember(member, index, opinions.get(index), stored),
   )
@@ -220,7 +227,10 @@ const reasons: Partial<Record<MemberAnswer, string>> = {
  * Returns the result of the lookup, or undefined while fewer than q responses count.
  * @throws ClientError `contradiction`
  */
-async function resultIfQuorum(context: Context, inquiry: QuorumLookup): Promise<LookupResult | undefined> {
+async function resultIfQuorum(
+  context: Context,
+  inquiry: QuorumLookup,
+): Promise<LookupResult | undefined> {
   const { name } = inquiry
   const quorum = summarise(inquiry, await context.memory.loadCertificate(name))
   const best = highestCertificate(inquiry)
@@ -281,7 +291,11 @@ function isRetryUseful({ opinions }: QuorumLookup, round: number): boolean {
 }
 
 /** Refreshes the members' addresses from a member that responded, since an unresponsive member may have moved. */
-async function refreshMemberAddresses(context: Context, inquiry: QuorumLookup, deadline: Deadline): Promise<void> {
+async function refreshMemberAddresses(
+  context: Context,
+  inquiry: QuorumLookup,
+  deadline: Deadline,
+): Promise<void> {
   const opinions = [...inquiry.opinions.values()]
   const isLost = opinions.some(({ said }) => said === 'silent' || said === 'unknown')
   const helper = opinions.find((one) => countsTowardsQuorum(one) && one.node !== undefined)?.node

@@ -2,9 +2,9 @@
  * Solves a proof of work in slices, so that the program stays responsive. See docs/protocol/names.md, "Proof of work".
  */
 import { findWork, type ProofOfWorkInput } from '../../../proto/names/proof-of-work.js'
+import { pause, throwIfAborted } from '../deadlines.js'
 import type { Tell } from '../events.js'
 import type { Clock } from '../ports.js'
-import { throwIfAborted, pause } from '../waiting.js'
 
 /** The number of hashes per slice, which take about ten milliseconds on a slow core. */
 const sliceLength = 4_096

@@ -11,11 +11,11 @@ import type { Registration } from '../../../proto/names/registration.js'
 import { type RegisterOutcome, registerSigningBytes } from '../../../proto/requests/requests.js'
 import type { Verified } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
+import { type Deadline, raceTimeout, remainingMs } from '../deadlines.js'
 import { ClientError, misbehaviour } from '../errors.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import { isRefusedFor } from '../requests/failures.js'
 import { showTime } from '../show-time.js'
-import { type Deadline, remainingMs, raceTimeout } from '../waiting.js'
 import { holderOf, lookupAt, verifyAndStoreCertificate } from './lookup.js'
 import { hasPrivateKey } from './own-keys.js'
 import { requireSigner } from './sign-registration.js'
@@ -224,7 +224,13 @@ async function verifyPushed(
   deadline: Deadline,
 ): Promise<Verified<Certificate> | undefined> {
   try {
-    const seen = await verifyAndStoreCertificate(context, draft.name, certificate, address, deadline)
+    const seen = await verifyAndStoreCertificate(
+      context,
+      draft.name,
+      certificate,
+      address,
+      deadline,
+    )
     return seen.certificate
   } catch (error) {
     if (error instanceof ClientError && error.code === 'misbehaviour') return undefined

@@ -1,8 +1,9 @@
 /** Discovers the addresses of the federation's members, so that the client has other nodes to fail over to. */
+
+import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
-import type { Deadline } from '../waiting.js'
 import type { Federation } from './federation.js'
-import { fetchPresences } from './nodes.js'
+import { fetchPresences } from './fetch-presences.js'
 import type { IntroducedNode } from './verified-answers.js'
 
 /**
@@ -21,7 +22,10 @@ export interface MemberDiscovery {
   ended(): Promise<void>
 }
 
-export function createMemberDiscovery(federation: Federation, until: () => Deadline): MemberDiscovery {
+export function createMemberDiscovery(
+  federation: Federation,
+  until: () => Deadline,
+): MemberDiscovery {
   let running: Promise<void> = Promise.resolve()
   return {
     start() {

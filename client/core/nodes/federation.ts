@@ -7,25 +7,29 @@ import type { Invite } from '../../../proto/invites/invite.js'
 import type { Manifest, ManifestChain, Member } from '../../../proto/members/manifest.js'
 import type { RequestBody } from '../../../proto/requests/requests.js'
 import type { Signatures } from '../../../proto/signatures/signatures.js'
+import { type Deadline, narrowDeadline, pause, remainingMs, timedBy } from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import type { Tell } from '../events.js'
-import { LookupBatcher } from '../names/shared-lookups.js'
+import { LookupBatcher } from '../names/lookup-batcher.js'
 import type { Clock, Memory, RandomBytes } from '../ports.js'
 import { askInTurn } from '../requests/ask-in-turn.js'
 import { Challenges } from '../requests/challenges.js'
-import type { NodeResponse, Exchange } from '../requests/exchange.js'
-import { rethrowUnlessFailoverHelps, isNodeTimeout, mostInformativeError } from '../requests/failures.js'
+import type { Exchange, NodeResponse } from '../requests/exchange.js'
+import {
+  isNodeTimeout,
+  mostInformativeError,
+  rethrowUnlessFailoverHelps,
+} from '../requests/failures.js'
 import { SharedWork } from '../requests/shared-work.js'
 import { Stopwatch } from '../stopwatch.js'
-import { type Deadline, pause, remainingMs, narrowDeadline, timedBy } from '../waiting.js'
-import { NodeClocks } from './clocks-seen.js'
 import { KnownNodes } from './known-nodes.js'
+import { NodeClocks } from './node-clocks.js'
 import {
   type Answer,
   type AnswerTo,
   type IntroducedNode,
-  type NodeKnowledge,
   loadStoredChain,
+  type NodeKnowledge,
   VerifiedAnswers,
 } from './verified-answers.js'
 
@@ -243,7 +247,9 @@ export class Federation {
         throw mostInformativeError(failures.length > 0 ? failures : this.#nodes.caught)
       }
       const deadlineFor = (position: number) =>
-        candidates.length === 1 ? deadline : this.share(deadline, candidates.length - position, round)
+        candidates.length === 1
+          ? deadline
+          : this.share(deadline, candidates.length - position, round)
       const stopwatch = new Stopwatch(deadline.clock)
       const introductions = askInTurn(candidates, {
         clock: this.#options.clock,
@@ -302,7 +308,9 @@ export class Federation {
     // Wait less for a node that recently timed out, but still long enough for a normal round trip.
     const usualTimeoutMs = this.#nodes.wasSilent(address) ? this.doubtMs : this.silenceMs
     try {
-      const helloTimeoutMs = isPatient ? Math.max(usualTimeoutMs, slowHelloTimeoutMs) : usualTimeoutMs
+      const helloTimeoutMs = isPatient
+        ? Math.max(usualTimeoutMs, slowHelloTimeoutMs)
+        : usualTimeoutMs
       const node = await this.answers.introduce(address, narrowDeadline(deadline, helloTimeoutMs))
       const result = await operation(node, deadline)
       this.#nodes.noteAnswer(address)

@@ -8,7 +8,7 @@ import type { Presence, Role } from '../../../proto/members/presence.js'
 import type { ClientError } from '../errors.js'
 import type { Clock, Memory, RandomBytes } from '../ports.js'
 import { shuffled } from '../shuffled.js'
-import { mergePresences } from './nodes-remembered.js'
+import { mergePresences } from './merge-presences.js'
 
 /** A node's presence is saved again at most this often, unless its address changes. */
 const resaveIntervalMs = 12 * 3_600_000
@@ -128,7 +128,9 @@ export class KnownNodes {
     const { clock } = this.#ports
     const startedMs = clock.nowMs() - clock.elapsedMs()
     const recent = [...this.#silentAtMs].filter(([address]) => this.wasSilent(address))
-    const silences = recent.map(([address, atMs]) => [address, Math.round(startedMs + atMs)] as const)
+    const silences = recent.map(
+      ([address, atMs]) => [address, Math.round(startedMs + atMs)] as const,
+    )
     await this.#memory.saveSilences?.(Object.fromEntries(silences))
   }
 
@@ -166,7 +168,11 @@ export class KnownNodes {
    * @param latestMs Presences issued after this time are ignored. A presence dated in the future would outrank all
    *   others of its node until then.
    */
-  async remember(presences: readonly Presence[], newest: Manifest, latestMs: number): Promise<void> {
+  async remember(
+    presences: readonly Presence[],
+    newest: Manifest,
+    latestMs: number,
+  ): Promise<void> {
     const isNew = (node: Presence) => {
       const known = this.#presences.find((one) => equalBytes(one.nodeKey, node.nodeKey))
       const isMoved = known?.mixnetAddress !== node.mixnetAddress

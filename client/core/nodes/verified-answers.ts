@@ -4,37 +4,41 @@
  */
 
 import { RefusedError } from '../../../proto/errors.js'
-import { type Manifest, type ManifestChain, newestManifestOf } from '../../../proto/members/manifest.js'
+import {
+  type Manifest,
+  type ManifestChain,
+  newestManifestOf,
+} from '../../../proto/members/manifest.js'
 import type { Presence } from '../../../proto/members/presence.js'
 import type { Absence } from '../../../proto/names/absence.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
 import {
+  blobStoreVersion,
   contactTokensVersion,
   helloVersions,
   keySharesVersion,
   pollVersion,
+  pushVersion,
   type RequestBody,
   type ResponseBody,
-  pushVersion,
-  blobStoreVersion,
 } from '../../../proto/requests/requests.js'
 import type { Signatures, Verified } from '../../../proto/signatures/signatures.js'
+import type { Deadline } from '../deadlines.js'
 import { ClientError, misbehaviour } from '../errors.js'
 import type { Tell } from '../events.js'
 import {
   type AbsenceRequest,
-  verifyPresenceInChain,
-  verifyPresenceAt,
-  verifyManifests,
   verifyAbsenceFor,
   verifyCertificateFor,
-} from '../names/trust.js'
+  verifyManifests,
+  verifyPresenceAt,
+  verifyPresenceInChain,
+} from '../names/verify-responses.js'
 import type { Clock, Memory } from '../ports.js'
 import type { SharedWork } from '../requests/shared-work.js'
-import type { Deadline } from '../waiting.js'
-import type { NodeClocks } from './clocks-seen.js'
+import { clockSkewMaxMs, clockSkewMs } from './clock-skew.js'
 import type { KnownNodes } from './known-nodes.js'
-import { clockSkewMaxMs, clockSkewMs } from './nodes-time.js'
+import type { NodeClocks } from './node-clocks.js'
 
 /** A node that has introduced itself: it has answered a Hello, and its presence is verified. */
 export interface IntroducedNode {
@@ -192,7 +196,8 @@ export class VerifiedAnswers {
       await this.#storePresences([presence])
       const node = this.#recordIntroduction(address, presence, body, roundTripMs)
       const hasMoved = body.timeMs - presence.issuedAtMs > presenceAgeMsMax
-      const isNewAddressUnknown = hasMoved && this.#knowledge.nodes.addressOf(presence.nodeKey) === address
+      const isNewAddressUnknown =
+        hasMoved && this.#knowledge.nodes.addressOf(presence.nodeKey) === address
       if (isNewAddressUnknown) await this.#deps.onLeft(node, deadline)
       return node
     }
@@ -312,7 +317,8 @@ export class VerifiedAnswers {
   ): Promise<Verified<Absence>> {
     const { signatures } = this.#deps
     const verify = () => verifyAbsenceFor(question, absence, this.chain, signatures)
-    const verified = verify() ?? (await this.#retryWithNewManifests(verify, question.node, deadline))
+    const verified =
+      verify() ?? (await this.#retryWithNewManifests(verify, question.node, deadline))
     if (verified !== undefined) return verified
     const message = `it is of epoch ${absence.epoch}, for which the node has no manifest.`
     throw misbehaviour(question.node, 'absence', message)

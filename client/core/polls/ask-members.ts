@@ -1,11 +1,11 @@
 /** Sends the same poll request to several members in parallel, and reports the outcome for each. */
 import type { Manifest } from '../../../proto/members/manifest.js'
 import type { PollFile } from '../../../proto/polls/poll-file.js'
+import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import { discoverMembers, discoverThrough } from '../nodes/discover-members.js'
 import type { Federation } from '../nodes/federation.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
-import type { Deadline } from '../waiting.js'
 
 export interface MemberOutcome<Answer> {
   /** The member's index in the manifest. */

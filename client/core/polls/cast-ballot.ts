@@ -7,10 +7,10 @@ import { type Ballot, ballotId, receiptSigningBytes } from '../../../proto/polls
 import type { PollFile } from '../../../proto/polls/poll-file.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import type { Context } from '../context.js'
+import type { Deadline } from '../deadlines.js'
 import { ClientError, misbehaviour } from '../errors.js'
 import type { Federation } from '../nodes/federation.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
-import type { Deadline } from '../waiting.js'
 import { askMembers, askWithFile } from './ask-members.js'
 
 /** A member's signed confirmation that it has stored the ballot. */

@@ -9,18 +9,22 @@ import { type Manifest, manifestOf } from '../../../proto/members/manifest.js'
 import { type Ballot, ballotId } from '../../../proto/polls/ballot.js'
 import { isValidBallot } from '../../../proto/polls/poll-checks.js'
 import { hasKeysIn, type PollFile } from '../../../proto/polls/poll-file.js'
-import { isBallotListSigned, type PollResult, type SignedBallotList } from '../../../proto/polls/result-file.js'
+import {
+  isBallotListSigned,
+  type PollResult,
+  type SignedBallotList,
+} from '../../../proto/polls/result-file.js'
 import type { PollRequestBody } from '../../../proto/requests/polls.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import type { Context } from '../context.js'
+import { type Deadline, narrowDeadline, pause, remainingMs } from '../deadlines.js'
 import { ClientError, misbehaviour } from '../errors.js'
 import type { Federation } from '../nodes/federation.js'
 import type { Answer, IntroducedNode } from '../nodes/verified-answers.js'
 import { shuffled } from '../shuffled.js'
-import { type Deadline, pause, remainingMs, narrowDeadline } from '../waiting.js'
 import { askMembers, askWithFile, type MemberOutcome } from './ask-members.js'
-import { createYielder } from './breathing.js'
 import type { CountChecks } from './count-result.js'
+import { createYielder } from './yielder.js'
 
 type Parts = Pick<Context, 'federation' | 'random'>
 
@@ -72,7 +76,9 @@ export async function collectBallots(
   // A list counts if all of its ballots were obtained, even if other members served them because this one was too slow.
   const completeLists = lists.filter(({ ids }) => ids.every((id) => ballots.has(bytesToHex(id))))
   const listedIds = new Set(completeLists.flatMap(({ ids }) => ids.map(bytesToHex)))
-  const sortedBallots = [...ballots].filter(([id]) => listedIds.has(id)).sort(([a], [b]) => (a < b ? -1 : 1))
+  const sortedBallots = [...ballots]
+    .filter(([id]) => listedIds.has(id))
+    .sort(([a], [b]) => (a < b ? -1 : 1))
   return {
     errors,
     result: {
@@ -97,7 +103,12 @@ async function collectLists(
     return askWithFile(federation, { address: node.address, file }, nodeDeadline, list)
   }
   const members = file.members.map(({ member }) => member)
-  const first = await askMembers(federation, manifest, { members, shareOf: halfDeadline, ask }, deadline)
+  const first = await askMembers(
+    federation,
+    manifest,
+    { members, shareOf: halfDeadline, ask },
+    deadline,
+  )
   const late = [...manifest.members.keys()].filter((member) => !hasKeysIn(file, member))
   // These members may be gone for good, so they get much time only if the count needs them.
   const isNeeded = first.length - errorsIn(first).length < manifest.quorum
@@ -211,7 +222,8 @@ async function fetchBallots(
       if (!equalBytes(id, ids[at + i] ?? new Uint8Array())) throw missingBallotsError(address)
       if (!isMissing(id)) continue
       await yieldIfDue()
-      if (!isValidBallot(file, ballot, manifest.quorum, signatures, check)) throw missingBallotsError(address)
+      if (!isValidBallot(file, ballot, manifest.quorum, signatures, check))
+        throw missingBallotsError(address)
       ballots.set(bytesToHex(id), ballot)
     }
   }

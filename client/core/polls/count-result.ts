@@ -13,7 +13,7 @@ import { portableSignatures } from '../../../proto/signatures/portable-signature
 import type { Signatures } from '../../../proto/signatures/signatures.js'
 import { ClientError } from '../errors.js'
 import { mostInformativeError } from '../requests/failures.js'
-import { createYielder } from './breathing.js'
+import { createYielder } from './yielder.js'
 
 export interface CountChecks {
   /** A faster check of BLS signatures than the built-in one, for example from a native library. */
@@ -70,7 +70,8 @@ export function countResult(
   const all = manifest.members.length
   if (counted < manifest.quorum) {
     const message = `Only ${counted} of ${all} members answered, and ${manifest.quorum} are needed to count the votes.`
-    const why = errors.length === 0 ? '' : ` Try again later. ${mostInformativeError(errors).message}`
+    const why =
+      errors.length === 0 ? '' : ` Try again later. ${mostInformativeError(errors).message}`
     throw new ClientError('no-quorum', message + why)
   }
   const count = countBallots(file.head.choices.length, all, ballots, lists)

@@ -18,10 +18,15 @@ import {
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import type { Signer, Verified } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
+import type { Deadline } from '../deadlines.js'
 import { ClientError, misbehaviour } from '../errors.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
-import type { Deadline } from '../waiting.js'
-import { askMembers, isPollsUnsupported, isFinalRefusal, type MemberOutcome } from './ask-members.js'
+import {
+  askMembers,
+  isFinalRefusal,
+  isPollsUnsupported,
+  type MemberOutcome,
+} from './ask-members.js'
 
 /**
  * A signed poll that the members have not stored yet. A member keeps only the first poll file that it receives, so
@@ -119,7 +124,8 @@ async function fetchPollKeys(
     const request = { kind: 'open-poll', head, signature, day: keys.length } as const
     const { body } = await federation.ask(address, request, deadline)
     if (body.keys.length === 0) throw misbehaviour(address, 'answer', 'it has no key for the poll.')
-    for (const key of body.keys) keys.push(verifyPollKey(address, presence.nodeKey, head, keys, key))
+    for (const key of body.keys)
+      keys.push(verifyPollKey(address, presence.nodeKey, head, keys, key))
   }
   return keys
 }
@@ -132,11 +138,15 @@ function verifyPollKey(
   key: PollKey,
 ): PollKey {
   const day = before.length
-  if (day < keysPerMember(head) && isValidPollKey(nodeKey, head, day, key, portableSignatures)) return key
+  if (day < keysPerMember(head) && isValidPollKey(nodeKey, head, day, key, portableSignatures))
+    return key
   throw misbehaviour(address, 'answer', 'its key for the poll is not valid.')
 }
 
-function tooFewMembersError(outcomes: readonly MemberOutcome<unknown>[], quorum: number): ClientError {
+function tooFewMembersError(
+  outcomes: readonly MemberOutcome<unknown>[],
+  quorum: number,
+): ClientError {
   const errors = outcomes.flatMap(({ error }) => error ?? [])
   const olderCount = errors.filter(isPollsUnsupported).length
   const all = outcomes.length

@@ -7,12 +7,12 @@ import type { PollFile } from '../../../proto/polls/poll-file.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import type { Verified } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
+import type { Deadline } from '../deadlines.js'
 import { ClientError, misbehaviour } from '../errors.js'
-import { askUntilEnough } from '../names/poll.js'
+import { askUntilEnough } from '../names/ask-until-enough.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import { isUnreachableError, mostInformativeError } from '../requests/failures.js'
 import { shuffled } from '../shuffled.js'
-import type { Deadline } from '../waiting.js'
 import { askMembers, isPollsUnsupported } from './ask-members.js'
 
 /** The fraction of a node's timeout after which a further member is asked as well. */
@@ -42,7 +42,8 @@ export async function readPoll(
     clock,
     async ask(member, stop) {
       const signal = deadline.signal ? AbortSignal.any([deadline.signal, stop]) : stop
-      const ask = (node: IntroducedNode, nodeDeadline: Deadline) => readAt(context, node, fileHash, nodeDeadline)
+      const ask = (node: IntroducedNode, nodeDeadline: Deadline) =>
+        readAt(context, node, fileHash, nodeDeadline)
       const question = { members: [member], ask }
       const asking = askMembers(federation, newest, question, { ...deadline, signal })
       const [outcome] = await asking

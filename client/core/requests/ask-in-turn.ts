@@ -1,9 +1,10 @@
 /**
  * Asks candidates one after another, with hedged requests: if a candidate is slow, the next one is asked in parallel.
  */
+
+import { deadlineIn, narrowDeadline, raceDeadline } from '../deadlines.js'
 import type { Clock } from '../ports.js'
 import { Stopwatch } from '../stopwatch.js'
-import { raceDeadline, deadlineIn, narrowDeadline } from '../waiting.js'
 
 export interface AskInTurnOptions<Asked, Answer> {
   readonly clock: Clock
@@ -67,7 +68,9 @@ export async function* askInTurn<Asked, Answer>(
     if (inFlight.size === 0) return
     const first = Promise.race(inFlight.values())
     const settled =
-      queue.length === 0 ? await first : await raceDeadline(first, narrowDeadline(never, doubtMs(), stopwatch))
+      queue.length === 0
+        ? await first
+        : await raceDeadline(first, narrowDeadline(never, doubtMs(), stopwatch))
     if (settled === undefined) {
       for (const request of notYetSlow()) {
         request.isDoubted = true

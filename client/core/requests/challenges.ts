@@ -1,7 +1,7 @@
 /** Asks nodes for challenges. A challenge can be requested early, while another request is under way, which saves a round trip. */
 import type { RequestBody } from '../../../proto/requests/requests.js'
+import { type Deadline, raceDeadline } from '../deadlines.js'
 import type { Clock } from '../ports.js'
-import { raceDeadline, type Deadline } from '../waiting.js'
 
 export type ChallengePurpose = Extract<RequestBody, { kind: 'challenge' }>['purpose']
 

@@ -12,26 +12,26 @@ import {
   type ResponseBody,
 } from '../../../proto/requests/requests.js'
 import {
-  type ClientTransport,
   CarrierError,
-  type TransportEvents,
-  type TransportState,
+  type ClientTransport,
   type Frame,
   type SendOptions,
-} from '../../mixnet/carrier.js'
+  type TransportEvents,
+  type TransportState,
+} from '../../mixnet/transport.js'
+import {
+  type Deadline,
+  narrowDeadline,
+  pauseWith,
+  raceDeadline,
+  raceTimeout,
+  remainingMs,
+  throwIfAborted,
+} from '../deadlines.js'
 import { ClientError, misbehaviour, shortAddress } from '../errors.js'
 import type { Clock, OpenCarrier, RandomBytes } from '../ports.js'
 import { Stopwatch } from '../stopwatch.js'
-import {
-  raceDeadline,
-  type Deadline,
-  throwIfAborted,
-  pauseWith,
-  remainingMs,
-  narrowDeadline,
-  raceTimeout,
-} from '../waiting.js'
-import { classifyFrame } from './answers.js'
+import { classifyFrame } from './classify-frame.js'
 import { ReplyBlockBudget } from './reply-blocks.js'
 import type { RoundTripEstimator } from './round-trips.js'
 

@@ -1,6 +1,6 @@
 /** Classifies the failures of nodes: whether trying another node can help, and which of several failures to report. */
 import type { RefusalCode } from '../../../proto/errors.js'
-import { CarrierError } from '../../mixnet/carrier.js'
+import { CarrierError } from '../../mixnet/transport.js'
 import { ClientError } from '../errors.js'
 
 /** The refusal codes that describe the node's own condition, and say nothing about the request. */

@@ -58,7 +58,10 @@ export class ReplyBlockBudget {
     const remaining = body.kind === 'login' ? 0 : (this.#remaining.get(address) ?? 0)
     const answer = packetsOfAnswer(body)
     const target = refillsPushBlocks[body.kind] ? Math.max(answer, replyBlocksKept) : answer
-    const needed = Math.max(target + extraBlocks.short, hasLongResponse(body) ? answer + extraBlocks.long : 0)
+    const needed = Math.max(
+      target + extraBlocks.short,
+      hasLongResponse(body) ? answer + extraBlocks.long : 0,
+    )
     const reserved = this.#reserved.get(address) ?? 0
     const blocks = Math.min(blocksMax, Math.max(1, Math.round(needed + reserved - remaining)))
     this.#remaining.set(address, remaining + blocks)
@@ -89,7 +92,9 @@ export class ReplyBlockBudget {
   }
 }
 
-function hasLongResponse(body: RequestBody): body is Extract<RequestBody, { kind: 'fetch' | 'take-piece' }> {
+function hasLongResponse(
+  body: RequestBody,
+): body is Extract<RequestBody, { kind: 'fetch' | 'take-piece' }> {
   return body.kind === 'fetch' || body.kind === 'take-piece'
 }
 

@@ -19,7 +19,11 @@ export interface RetransmissionTiming {
 /**
  * The default timing. A round trip takes about a second on the public network, and a lost packet should not cost ten.
  */
-export const retransmissionTimingDefault: RetransmissionTiming = { firstMs: 2_500, factor: 1.7, longestMs: 12_000 }
+export const retransmissionTimingDefault: RetransmissionTiming = {
+  firstMs: 2_500,
+  factor: 1.7,
+  longestMs: 12_000,
+}
 
 const meanGain = 1 / 8
 const deviationGain = 1 / 4

@@ -10,10 +10,10 @@ import {
 } from '../../../proto/requests/requests.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
+import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import { lookupAt } from '../names/lookup.js'
 import type { AnswerTo, IntroducedNode } from '../nodes/verified-answers.js'
-import type { Deadline } from '../waiting.js'
 import { isRefusedFor } from './failures.js'
 
 export interface Session {
@@ -84,7 +84,13 @@ export async function loginAsOwnDevice(
   name: string,
   deadline: Deadline,
 ): Promise<Session> {
-  return loginAt(context, node, name, await findDeviceSigner(context, node, name, deadline), deadline)
+  return loginAt(
+    context,
+    node,
+    name,
+    await findDeviceSigner(context, node, name, deadline),
+    deadline,
+  )
 }
 
 /** Ends a session at the node that has it. */
@@ -96,7 +102,14 @@ export function logout(
   return context.federation.withNodeAt(address, deadline, async (node, nodeDeadline) => {
     const signer = await findDeviceSigner(context, node, name, nodeDeadline)
     const withProof = (proof: DeviceProof): LogoutBody => ({ kind: 'logout', ...proof })
-    await sendWithDeviceProof(context, node, signer, { kind: 'logout', name }, withProof, nodeDeadline)
+    await sendWithDeviceProof(
+      context,
+      node,
+      signer,
+      { kind: 'logout', name },
+      withProof,
+      nodeDeadline,
+    )
   })
 }
 

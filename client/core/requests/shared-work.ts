@@ -1,5 +1,5 @@
+import { type Deadline, pauseWith, raceDeadline, timedBy } from '../deadlines.js'
 import { Stopwatch } from '../stopwatch.js'
-import { raceDeadline, type Deadline, pauseWith, timedBy } from '../waiting.js'
 
 interface RunningWork<Result> {
   /** Resolves when the work has ended, without a result if it has failed. */

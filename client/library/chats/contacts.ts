@@ -40,7 +40,8 @@ export function createContactsApi(
       const name = normaliseName(text)
       const activeMessenger = await messenger()
       const conversation = activeMessenger.conversation(`@${name}`)
-      if (conversation?.standing === 'request') return activeMessenger.dismissRequest(conversation.key)
+      if (conversation?.standing === 'request')
+        return activeMessenger.dismissRequest(conversation.key)
       const errorMessage = `There is no message request from '${name}'.`
       throw new ClientError('unknown-name', errorMessage)
     },
@@ -52,7 +53,9 @@ export function createContactsApi(
  * @throws ClientError `unknown-name`
  */
 function requireContact(activeMessenger: Pick<Messenger, 'contacts'>, name: string): Contact {
-  return activeMessenger.contacts().find((contact) => contact.name === name) ?? throwUnknownContact(name)
+  return (
+    activeMessenger.contacts().find((contact) => contact.name === name) ?? throwUnknownContact(name)
+  )
 }
 
 function throwUnknownContact(name: string): never {

@@ -5,7 +5,7 @@
 import { ClientError } from '../../core/errors.js'
 import type { Conversation } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
-import { type WaitLimits, waitForCondition } from '../messenger/waiting-for.js'
+import { type WaitLimits, waitForCondition } from '../messenger/wait-for-condition.js'
 
 type IsChangeApplied = (group: Conversation) => boolean
 

@@ -1,11 +1,11 @@
 /** Implements `rookery.groups`. */
 import type { CallOptions } from '../../core/connect.js'
+import { throwIfAborted } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import { normaliseName } from '../../core/names/lookup.js'
-import { throwIfAborted } from '../../core/waiting.js'
 import type { Conversation } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
-import type { WaitLimits } from '../messenger/waiting-for.js'
+import type { WaitLimits } from '../messenger/wait-for-condition.js'
 import type { Groups } from '../rookery.js'
 import { changeGroupAndWait } from './group-changes.js'
 import { createGroupLinksApi } from './group-links.js'
@@ -19,14 +19,22 @@ interface GroupDeps {
   readonly untilOf: (call?: CallOptions) => WaitLimits
 }
 
-export function createGroupsApi({ messenger, reading, sendGroup, sendFile, untilOf }: GroupDeps): Groups {
+export function createGroupsApi({
+  messenger,
+  reading,
+  sendGroup,
+  sendFile,
+  untilOf,
+}: GroupDeps): Groups {
   async function applyChange(
     key: string,
     call: CallOptions | undefined,
     change: (activeMessenger: Messenger) => Promise<(group: Conversation) => boolean>,
   ): Promise<Conversation> {
     const activeMessenger = await messenger()
-    if (await changeGroupAndWait(activeMessenger, key, untilOf(call), () => change(activeMessenger)))
+    if (
+      await changeGroupAndWait(activeMessenger, key, untilOf(call), () => change(activeMessenger))
+    )
       return requireGroup(activeMessenger, activeMessenger.currentGroup(key))
     throwIfAborted(call?.signal)
     throw new ClientError('timeout', 'The change is not confirmed yet. Rookery keeps trying.')
@@ -38,7 +46,10 @@ export function createGroupsApi({ messenger, reading, sendGroup, sendFile, until
     },
     async create(title, members, options) {
       const activeMessenger = await messenger()
-      return requireGroup(activeMessenger, await activeMessenger.createGroup(title, members.map(normaliseName), options))
+      return requireGroup(
+        activeMessenger,
+        await activeMessenger.createGroup(title, members.map(normaliseName), options),
+      )
     },
     send: sendGroup,
     sendFile,
@@ -104,7 +115,10 @@ export function createGroupsApi({ messenger, reading, sendGroup, sendFile, until
     },
     async recreate(key, reason) {
       const activeMessenger = await messenger()
-      return requireGroup(activeMessenger, await activeMessenger.recreate(requireGroup(activeMessenger, key).key, reason))
+      return requireGroup(
+        activeMessenger,
+        await activeMessenger.recreate(requireGroup(activeMessenger, key).key, reason),
+      )
     },
   }
 }

@@ -1,9 +1,9 @@
 /** Decodes, scales and encodes pictures in Node.js, which has no built-in support for that. */
 import { ClientError } from '../../core/errors.js'
 import { mediaTypeOf } from '../../messaging/files/media-type.js'
-import { readOrientation } from '../../messaging/files/picture-details/turn.js'
+import { readOrientation } from '../../messaging/files/picture-details/orientation.js'
 import { pictureSizeOf } from '../../messaging/files/picture-size.js'
-import { unreadablePictureError } from './fitting-picture.js'
+import { unreadablePictureError } from './fit-profile-picture.js'
 
 export interface Pixels {
   readonly width: number

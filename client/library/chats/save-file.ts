@@ -6,7 +6,7 @@ import { join, parse, resolve } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import type { CallOptions } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
-import { sanitiseFileName } from '../../messaging/content/harmless-name.js'
+import { sanitiseFileName } from '../../messaging/content/safe-file-name.js'
 import type { Message } from '../../messaging/events.js'
 import type { Rookery } from '../rookery.js'
 
@@ -86,7 +86,11 @@ function codeOf(error: unknown): unknown {
  * even if another process writes to the folder at the same time.
  * @param mayNumber Whether to append a number if the name is taken.
  */
-async function linkToFreeName(temporaryPath: string, targetPath: string, mayNumber: boolean): Promise<string> {
+async function linkToFreeName(
+  temporaryPath: string,
+  targetPath: string,
+  mayNumber: boolean,
+): Promise<string> {
   const { dir, name, ext } = parse(targetPath)
   for (let number = 1; number <= (mayNumber ? duplicateNumberMax : 1); number++) {
     const path = number === 1 ? targetPath : join(dir, `${name} (${number})${ext}`)

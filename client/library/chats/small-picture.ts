@@ -1,15 +1,15 @@
 /** Implements `smallPicture` and `pictureToSend` for Node.js. */
 import type { FileContent } from '../rookery.js'
-import { fitProfilePicture, unreadablePictureError } from './fitting-picture.js'
-import { readFileContent } from './given-file.js'
+import { fitProfilePicture, unreadablePictureError } from './fit-profile-picture.js'
 import {
-  renderWithinLimits,
   type PictureLimits,
   pictureLimits,
   previewLimits,
+  renderWithinLimits,
   sizeWithin,
 } from './picture-limits.js'
-import { renderJpeg, decodePixels, uprightSize } from './pixels.js'
+import { decodePixels, renderJpeg, uprightSize } from './pixels.js'
+import { readFileContent } from './read-file-content.js'
 
 /**
  * Makes a profile picture for `profiles.set`: crops a square from the centre of a JPEG or PNG, and scales it down. The

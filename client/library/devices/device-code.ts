@@ -56,12 +56,16 @@ export function nameInDeviceCode(text: string): string {
   return splitDeviceCode(text).name
 }
 
-function splitDeviceCode(text: string): Omit<DeviceCode, 'federationId'> & { readonly check: string } {
+function splitDeviceCode(
+  text: string,
+): Omit<DeviceCode, 'federationId'> & { readonly check: string } {
   const joined = normalisePastedText(text).toLowerCase().replace(/\s/g, '')
   const [, name = '', hex = '', check = ''] = codePattern.exec(joined) ?? []
   if (hex === '') {
     const hasScheme = joined.includes(scheme)
-    const problem = hasScheme ? 'This device code is cut off or damaged' : 'This is not a device code'
+    const problem = hasScheme
+      ? 'This device code is cut off or damaged'
+      : 'This is not a device code'
     throw new ClientError(
       'invalid-input',
       `${problem}. Its format is ${scheme}NAME@${digits.key} hex digits.${digits.check} hex digits.`,

@@ -20,7 +20,9 @@ export interface DeviceRequestStorage {
 async function hasOwnerKey({ keys, memory }: DeviceRequestStorage, name: string): Promise<boolean> {
   const owners = (await keys.list()).filter((one) => one.name === name && one.purpose === 'owner')
   const currentOwnerKey = (await memory.loadCertificate(name))?.registration.ownerKey
-  return owners.some(({ publicKey }) => currentOwnerKey === undefined || equalBytes(publicKey, currentOwnerKey))
+  return owners.some(
+    ({ publicKey }) => currentOwnerKey === undefined || equalBytes(publicKey, currentOwnerKey),
+  )
 }
 
 /**
@@ -56,14 +58,17 @@ export async function requestDevice(storage: DeviceRequestStorage, name: string)
  * Returns the device requests whose key is not in the locally stored registration of their name. Makes no network
  * request.
  */
-export async function pendingDeviceRequests(storage: DeviceRequestStorage): Promise<readonly DeviceRequest[]> {
+export async function pendingDeviceRequests(
+  storage: DeviceRequestStorage,
+): Promise<readonly DeviceRequest[]> {
   const entries = await storage.keys.list()
   const names = [...new Set(entries.map(({ name }) => name))]
   const found = await Promise.all(
     names.map(async (name) => {
       if (await hasOwnerKey(storage, name)) return []
       const known = (await storage.memory.loadCertificate(name))?.registration
-      const isListed = known !== undefined && listedDevices(known, entries).some(({ isHere }) => isHere)
+      const isListed =
+        known !== undefined && listedDevices(known, entries).some(({ isHere }) => isHere)
       const code = isListed ? undefined : await requestedDeviceCode(storage, name)
       return code === undefined ? [] : [{ name, code }]
     }),

@@ -3,20 +3,20 @@
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { loginKeys, type Registration } from '../../../proto/names/registration.js'
+import { pause, throwIfAborted } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import { normaliseName } from '../../core/names/lookup.js'
 import { systemClock } from '../../core/ports.js'
-import { throwIfAborted, pause } from '../../core/waiting.js'
-import { isRetryable } from '../../messaging/runtime/messenger-parts.js'
+import { isRetryable } from '../../messaging/runtime/messenger-deps.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 import type { Listeners } from '../listeners.js'
 import type { ActiveName } from '../messenger/active-name.js'
 import type { ChangeOptions, Device, Devices } from '../rookery.js'
 import { parseDeviceCode } from './device-code.js'
-import { requestDevice, requestedDeviceCode, pendingDeviceRequests } from './device-requests.js'
+import { pendingDeviceRequests, requestDevice, requestedDeviceCode } from './device-requests.js'
 import { listedDevices, withDeviceAdded, withDeviceRemoved } from './listed-devices.js'
 import { dropOtherDevices, importOwnerKey } from './lost-device.js'
-import { lookUpRegistration, lookUpOwnedRegistration } from './registrations.js'
+import { lookUpOwnedRegistration, lookUpRegistration } from './registrations.js'
 
 export interface DevicesDeps {
   readonly activeName: ActiveName
@@ -26,10 +26,18 @@ export interface DevicesDeps {
   readonly tell: Listeners['tell']
 }
 
-export function createDevicesApi({ activeName, place: storage, federationId, tell }: DevicesDeps): Devices {
+export function createDevicesApi({
+  activeName,
+  place: storage,
+  federationId,
+  tell,
+}: DevicesDeps): Devices {
   const { keys, memory } = storage
   const requestStorage = { keys, memory, federationId }
-  const withDefaultTimeout = (call: ChangeOptions = {}) => ({ timeoutMs: activeName.timeoutMs, ...call })
+  const withDefaultTimeout = (call: ChangeOptions = {}) => ({
+    timeoutMs: activeName.timeoutMs,
+    ...call,
+  })
   /**
    * The most recent `request` call. Calls run one after another, so that a concurrent call finds the key of the first
    * instead of creating another.
@@ -77,7 +85,11 @@ export function createDevicesApi({ activeName, place: storage, federationId, tel
     const client = activeName.requireClient()
     throwIfAborted(signal)
     try {
-      const registration = await lookUpRegistration(client, name, withDefaultTimeout(signal && { signal }))
+      const registration = await lookUpRegistration(
+        client,
+        name,
+        withDefaultTimeout(signal && { signal }),
+      )
       return listedDevices(registration, await keys.list()).some(({ isHere }) => isHere)
     } catch (error) {
       if (isRetryable(error)) return false
@@ -129,9 +141,15 @@ export function createDevicesApi({ activeName, place: storage, federationId, tel
     async remove(choice, given) {
       const name = activeName.requireName()
       const call = withDefaultTimeout(given)
-      const registration = await lookUpOwnedRegistration(activeName.requireClient(), keys, name, call)
+      const registration = await lookUpOwnedRegistration(
+        activeName.requireClient(),
+        keys,
+        name,
+        call,
+      )
       const entries = await keys.list()
-      const key = typeof choice === 'function' ? choice(listedDevices(registration, entries)) : choice
+      const key =
+        typeof choice === 'function' ? choice(listedDevices(registration, entries)) : choice
       return updateDevices(name, withDeviceRemoved(registration, key, entries), call)
     },
     async lost({ backup, passphrase = '', onRegistered, ...given } = {}) {
@@ -140,7 +158,7 @@ export function createDevicesApi({ activeName, place: storage, federationId, tel
       const call = withDefaultTimeout(given)
       let current: Registration | undefined
       if (backup !== undefined) {
-        const { readOwnerKeys: ownerKeysIn } = await import('../homes/restoring.js')
+        const { readOwnerKeys: ownerKeysIn } = await import('../homes/read-backup.js')
         const found = await ownerKeysIn(storage.cipher, backup, passphrase, name)
         current = await lookUpRegistration(client, name, call)
         await importOwnerKey(storage, current, found, 'backup')

@@ -14,7 +14,10 @@ type Listing = Pick<Registration, 'name' | 'ownerKey' | 'devices'>
  * Returns the devices that a registration lists.
  * @param entries The keys stored in this home, which identify the current device.
  */
-export function listedDevices(registration: Listing, entries: readonly KeyEntry[]): readonly Device[] {
+export function listedDevices(
+  registration: Listing,
+  entries: readonly KeyEntry[],
+): readonly Device[] {
   const own = deviceKeysOf(entries, registration.name)
   const here = new Set(own.map(({ publicKey }) => bytesToHex(publicKey)))
   return loginKeys(registration).map((key) => ({

@@ -23,7 +23,10 @@ export type KeyReplacementStorage = Pick<HomeStorage, 'keys' | 'memory' | 'saveS
 const keyToReplaceSetting = (name: string) => `owner key to replace of ${name}`
 
 /** Returns the public owner key whose replacement is unfinished, or undefined if no replacement is in progress. */
-export function keyToReplace(storage: Pick<HomeStorage, 'setting'>, name: string): Uint8Array | undefined {
+export function keyToReplace(
+  storage: Pick<HomeStorage, 'setting'>,
+  name: string,
+): Uint8Array | undefined {
   const key = storage.setting(keyToReplaceSetting(name)) ?? ''
   return key === '' ? undefined : hexToBytes(key)
 }
@@ -37,7 +40,9 @@ export async function saveKeyToReplace(
   name: string,
   key: Uint8Array | undefined,
 ): Promise<void> {
-  await storage.saveSettings({ [keyToReplaceSetting(name)]: key === undefined ? '' : bytesToHex(key) })
+  await storage.saveSettings({
+    [keyToReplaceSetting(name)]: key === undefined ? '' : bytesToHex(key),
+  })
 }
 
 /**
@@ -82,10 +87,15 @@ export async function dropOtherDevices(
 }
 
 /** @throws ClientError `not-owner` unless this device has the registration's owner key */
-async function assertOwner({ keys }: KeyReplacementStorage, registration: Registration): Promise<void> {
+async function assertOwner(
+  { keys }: KeyReplacementStorage,
+  registration: Registration,
+): Promise<void> {
   const { name, ownerKey } = registration
   if (await hasPrivateKey(keys, ownerKey)) return
-  const hadOwnerKey = (await keys.list()).some((one) => one.name === name && one.purpose === 'owner')
+  const hadOwnerKey = (await keys.list()).some(
+    (one) => one.name === name && one.purpose === 'owner',
+  )
   const errorMessage = hadOwnerKey
     ? `'${name}' has a new owner key, which this device does not have. If you replaced it yourself, use the device with the new key. Otherwise, somebody else took over the name.`
     : `This device does not have the owner key of '${name}'. Use the device that has it, a backup, or your 24 recovery words.`
@@ -96,7 +106,10 @@ async function assertOwner({ keys }: KeyReplacementStorage, registration: Regist
  * Returns the device key that this home keeps using, and creates one if needed. It is never an owner key, which the
  * lost device may also have.
  */
-async function deviceToKeep({ keys, memory }: KeyReplacementStorage, name: string): Promise<Uint8Array> {
+async function deviceToKeep(
+  { keys, memory }: KeyReplacementStorage,
+  name: string,
+): Promise<Uint8Array> {
   const own = (await keys.list()).filter((one) => one.name === name && one.purpose === 'device')
   const registration = (await memory.loadCertificate(name))?.registration
   const listed = registration && listedDevices(registration, own).find(({ isHere }) => isHere)

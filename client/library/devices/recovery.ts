@@ -8,10 +8,10 @@ import { hasPrivateKey } from '../../core/names/own-keys.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 import {
   dropOtherDevices,
-  keyToReplace,
-  type KeyReplacementStorage,
-  saveKeyToReplace,
   importOwnerKey,
+  type KeyReplacementStorage,
+  keyToReplace,
+  saveKeyToReplace,
 } from './lost-device.js'
 import { requireRegistration } from './registrations.js'
 
@@ -41,7 +41,7 @@ export async function recoveryPhraseOf(
   const key = await localOwnerKey(storage, name)
   if (key !== undefined) {
     // Imported lazily, because the word list is large and few calls need it.
-    const { formatRecoveryPhrase: wordsOfKey } = await import('./owner-words.js')
+    const { formatRecoveryPhrase: wordsOfKey } = await import('./recovery-phrase.js')
     return wordsOfKey(key.privateKey)
   }
   const errorMessage = `This device does not have the owner key of '${name}'. Show the words on the device that has it.`
@@ -118,7 +118,11 @@ export async function resumeKeyReplacement(
   }
 }
 
-const permanentErrorCodes: ReadonlySet<string> = new Set(['not-owner', 'superseded', 'unknown-name'])
+const permanentErrorCodes: ReadonlySet<string> = new Set([
+  'not-owner',
+  'superseded',
+  'unknown-name',
+])
 
 /** Returns the current registration of a name. If the name was retired with this key, it is registered again first. */
 async function lookUpOrReclaim(

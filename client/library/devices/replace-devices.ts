@@ -32,7 +32,8 @@ export async function replaceDevices(
   const isDone = withOwn === undefined && remaining.length === listed.length
   const result = isDone
     ? registration
-    : (await client.update(name, { ...call, devices: withOwn ?? remaining })).certificate.registration
+    : (await client.update(name, { ...call, devices: withOwn ?? remaining })).certificate
+        .registration
   if (former.length > 0) await saveFormerDevices(storage, name, [])
   return result
 }

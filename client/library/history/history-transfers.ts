@@ -1,19 +1,23 @@
 /** Runs the history transfers between the devices of one name, and resumes them after a restart. */
 import { messageIdBytes } from '../../../proto/limits.js'
+import { raceTimeout, throwIfAborted } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
-import { throwIfAborted, raceTimeout } from '../../core/waiting.js'
-import { endedTransfer, progressOf, transferKey } from '../../messaging/conversations/transfers.js'
+import {
+  endedTransfer,
+  progressOf,
+  transferKey,
+} from '../../messaging/conversations/transfer-rows.js'
 import type { HistoryProgress, MessengerEvent } from '../../messaging/events.js'
-import { type TransferStart, estimateRemainingMs } from '../../messaging/files/progress.js'
+import { estimateRemainingMs, type TransferStart } from '../../messaging/files/progress.js'
 import { hasKey } from '../../messaging/groups/group-states.js'
-import { errorMessageOf } from '../../messaging/runtime/messenger-parts.js'
+import { errorMessageOf } from '../../messaging/runtime/messenger-deps.js'
 import type { TransferRow } from '../../messaging/store/message-store.js'
 import type { HistorySize } from '../rookery.js'
 import { measureHistory } from './pack-part.js'
+import { receiveHistory } from './receive-history.js'
 import { sendHistory } from './send-history.js'
-import { receiveHistory } from './take-history.js'
-import type { HistoryDeps, TransferTask } from './transfer-work.js'
-import { transferReasonCode, transferReasons } from './troubles.js'
+import { transferReasonCode, transferReasons } from './transfer-reasons.js'
+import type { HistoryDeps, TransferTask } from './transfer-task.js'
 
 export interface HistoryTransfersDeps extends HistoryDeps {
   /** Emits the progress events that the messenger does not emit itself: a transfer has begun or stopped waiting. */

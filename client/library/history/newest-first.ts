@@ -41,7 +41,8 @@ export async function* newestFirst(
     }
     heads.splice(from, 0, head)
   }
-  for (const key of conversations) await add(readPartition(memory, 'history', key, pageRows, before))
+  for (const key of conversations)
+    await add(readPartition(memory, 'history', key, pageRows, before))
   for (let head = heads.pop(); head !== undefined; head = heads.pop()) {
     yield head.row
     await add(head.rest)

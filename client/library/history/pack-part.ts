@@ -1,6 +1,9 @@
 /** Packs the message history into parts, for a transfer to another device of the same name. */
 
-import type { TransferredContact, TransferredConversation } from '../../messaging/conversations/old-messages.js'
+import type {
+  TransferredContact,
+  TransferredConversation,
+} from '../../messaging/conversations/import-history.js'
 import { userMembershipOf } from '../../messaging/groups/awaited-groups.js'
 import type {
   Delivery,
@@ -9,7 +12,7 @@ import type {
   TransferRounds,
 } from '../../messaging/store/message-store.js'
 import { newestFirst } from './newest-first.js'
-import { encodePart, encodeMessageLine } from './part-content.js'
+import { encodeMessageLine, encodePart } from './part-format.js'
 
 type Reader = Pick<MessageStore, 'all' | 'get' | 'page'>
 
@@ -111,7 +114,9 @@ export async function measureHistory(memory: Reader, name: string): Promise<Hist
  * Returns the conversations to transfer. It skips message requests, because the other device asks the user about them
  * itself, and deleted conversations, of which only the keys remain.
  */
-async function conversationsToTransfer(memory: Reader): Promise<readonly TransferredConversation[]> {
+async function conversationsToTransfer(
+  memory: Reader,
+): Promise<readonly TransferredConversation[]> {
   const all = await memory.all('conversations')
   return all
     .filter(({ standing, isDeleted }) => standing !== 'request' && !isDeleted)

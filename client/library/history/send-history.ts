@@ -9,15 +9,15 @@ import { ClientError } from '../../core/errors.js'
 import type { AttachedFile } from '../../messaging/content/attached-file.js'
 import {
   countChunks,
-  fileSizeMax,
-  encryptedChunkBytes,
   encryptChunk,
-} from '../../messaging/files/sealed-pieces.js'
-import { uploadChunks } from '../../messaging/files/upload.js'
+  encryptedChunkBytes,
+  fileSizeMax,
+} from '../../messaging/files/encrypted-chunks.js'
+import { uploadChunks } from '../../messaging/files/upload-chunks.js'
 import type { TransferRounds, TransferRow } from '../../messaging/store/message-store.js'
 import { type PackedPart, packPart } from './pack-part.js'
-import { openAnonymousClient, type TransferTask, waitBeforeRetry } from './transfer-work.js'
-import { transferReasons } from './troubles.js'
+import { transferReasons } from './transfer-reasons.js'
+import { openAnonymousClient, type TransferTask, waitBeforeRetry } from './transfer-task.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -113,7 +113,8 @@ async function uploadPart(
   const { parts: deps, signal } = work
   const { clock, name } = deps
   const { file, content } = ready
-  const retentionPeriods = 1 + Math.max(0, Math.floor((clock.nowMs() - begunAt / 1_000) / retentionMs))
+  const retentionPeriods =
+    1 + Math.max(0, Math.floor((clock.nowMs() - begunAt / 1_000) / retentionMs))
   if (bytes + uploadedBytesOf(file) > retentionPeriods * storedBytesMax) {
     work.waitFor(transferReasons['half-sent'])
     await work.changed(hourMs)

@@ -5,7 +5,7 @@ import type { Verified } from '../../../proto/signatures/signatures.js'
 import { contextOf } from '../../core/client-context.js'
 import type { CallOptions, Client } from '../../core/connect.js'
 import { nodeShareMsDefault, timeoutMsDefault } from '../../core/default-timeouts.js'
-import { type Answer, toPingAnswer, memberIndex } from './nodes.js'
+import { type Answer, memberIndex, toPingAnswer } from './node-info.js'
 
 /** What a client knows about a node without asking. */
 export interface KnownNode {

@@ -2,33 +2,39 @@
 
 import { contextOf } from '../../core/client-context.js'
 import type { CallOptions, Client } from '../../core/connect.js'
+import { deadlineIn } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import type { Keys } from '../../core/ports.js'
-import { deadlineIn } from '../../core/waiting.js'
 import type { HomeState } from '../../messaging/mail/mail.js'
-import { lookUpRegistration, lookUpOwnedRegistration } from '../devices/registrations.js'
+import { lookUpOwnedRegistration, lookUpRegistration } from '../devices/registrations.js'
 import type { ActiveName } from '../messenger/active-name.js'
-import { fetchAllWaiting } from '../messenger/fetching.js'
+import { fetchAllWaiting } from '../messenger/fetch-all.js'
 import type { HomeNodeChoice, HomeNodes, LeavingOptions } from '../rookery.js'
 import {
+  assertCanAddHomeNodes,
+  changeHomeNodes,
+  hasNode,
   type PingContext,
   pingNode,
-  changeHomeNodes,
-  assertCanAddHomeNodes,
-  hasNode,
+  withHomeNodeRemoved,
   withHomeNodeReplaced,
   withHomeNodesAdded,
-  withHomeNodeRemoved,
-} from './home-changes.js'
-import { waitForHomeNodes, isTemporaryError } from './homes.js'
-import { memberIndex, shortKey } from './nodes.js'
+} from './change-home-nodes.js'
+import { memberIndex, shortKey } from './node-info.js'
+import { isTemporaryError, waitForHomeNodes } from './wait-for-home-nodes.js'
 
 type NodeKeys = readonly Uint8Array[]
 type ChooseHomeNodes = (pingContext: PingContext, before: NodeKeys) => NodeKeys | Promise<NodeKeys>
 
 export function createHomeNodesApi(activeName: ActiveName, keys: Keys): HomeNodes {
-  const withDefaultTimeout = (call: CallOptions = {}) => ({ timeoutMs: activeName.timeoutMs, ...call })
-  const pingContextOf = (client: Client, { timeoutMs, signal }: ReturnType<typeof withDefaultTimeout>) => ({
+  const withDefaultTimeout = (call: CallOptions = {}) => ({
+    timeoutMs: activeName.timeoutMs,
+    ...call,
+  })
+  const pingContextOf = (
+    client: Client,
+    { timeoutMs, signal }: ReturnType<typeof withDefaultTimeout>,
+  ) => ({
     client,
     deadline: () => deadlineIn(contextOf(client).clock, timeoutMs, signal),
   })
@@ -67,7 +73,10 @@ export function createHomeNodesApi(activeName: ActiveName, keys: Keys): HomeNode
    * Connects the messenger to the new home nodes, and returns their states. It ignores temporary failures, because the
    * registration has already changed.
    */
-  async function connectToHomeNodes(nodes: NodeKeys, call: CallOptions): Promise<readonly HomeState[]> {
+  async function connectToHomeNodes(
+    nodes: NodeKeys,
+    call: CallOptions,
+  ): Promise<readonly HomeState[]> {
     try {
       const messenger = await activeName.messenger()
       const isKnown = messenger.homes.every(({ node }) => hasNode(nodes, node))

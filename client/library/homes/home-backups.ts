@@ -1,12 +1,12 @@
 /** Writes and reads the backups of a home folder step by step, for programs that show progress and ask for passphrases. */
 
 import type { CallOptions, Client } from '../../core/connect.js'
-import { throwIfAborted } from '../../core/waiting.js'
+import { throwIfAborted } from '../../core/deadlines.js'
 import type { BackupHeader, BackupPart } from '../../store/backup-content.js'
 import type { Home } from '../../store/home.js'
-import { tryPassphrases, type Passphrase } from '../../store/passphrase.js'
+import { type Passphrase, tryPassphrases } from '../../store/passphrase.js'
 import type { PassphraseSource } from '../../store/sealed-keys.js'
-import type { RestoredHome } from './restoring.js'
+import type { RestoredHome } from './read-backup.js'
 
 /** What a backup contains. */
 export interface BackupSummary {
@@ -40,7 +40,7 @@ export async function createBackup(
     readonly onProgress?: (messages: number) => void
   } = {},
 ): Promise<NewBackup> {
-  const { backupParts } = await import('./backing-up.js')
+  const { backupParts } = await import('./backup.js')
   const { encodeBackup } = await import('../../store/backup-content.js')
   const { sealBackup } = await import('../../store/backup-file.js')
   const { parts, told } = counting(backupParts(home), (messages) => {

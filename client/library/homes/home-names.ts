@@ -7,7 +7,7 @@ import type { LookupResult } from '../../core/names/lookup.js'
 import type { KeyEntry } from '../../core/ports.js'
 import type { Home } from '../../store/home.js'
 import type { Device } from '../rookery.js'
-import { federationOf } from './invite-for.js'
+import { federationOf } from './choose-invite.js'
 
 /** Returns the sorted names for which the home has a key. */
 export async function namesIn(home: Home): Promise<readonly string[]> {

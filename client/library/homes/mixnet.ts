@@ -4,7 +4,6 @@
  */
 import type { ConnectOptions } from '../../core/connect.js'
 import { timeoutMsDefault } from '../../core/default-timeouts.js'
-import type { TransportEvents } from '../../mixnet/carrier.js'
 import { fileIdentityStore } from '../../mixnet/file-identity-store.js'
 import {
   type CarrierConfiguration,
@@ -14,6 +13,7 @@ import {
   openSeparateCarrier,
 } from '../../mixnet/open-carrier.js'
 import { TrafficControl } from '../../mixnet/traffic-modes.js'
+import type { TransportEvents } from '../../mixnet/transport.js'
 import type { Home } from '../../store/home.js'
 
 /** Functions that open connections to a mixnet, for a program that provides its own. */
@@ -39,7 +39,8 @@ export function createTransportFactories(
   const trafficControl = mode && new TrafficControl(mode)
   return {
     trafficControl,
-    openCarrier: (events: TransportEvents) => openCarrier(clientMixnet, events, identity, trafficControl),
+    openCarrier: (events: TransportEvents) =>
+      openCarrier(clientMixnet, events, identity, trafficControl),
     openSeparateCarrier: openSeparateCarrier(clientMixnet),
   }
 }

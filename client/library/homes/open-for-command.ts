@@ -2,9 +2,9 @@
 import type { Home } from '../../store/home.js'
 import type { CommonOptions, Rookery } from '../rookery.js'
 import {
-  type HomeConnectOptions,
-  type HomeConnection,
   type CommandHomeOptions,
+  type HomeConnection,
+  type HomeConnectOptions,
   type OpenedHome,
   openHomeForCommand,
 } from './opened-home.js'
@@ -28,7 +28,10 @@ export interface CommandSettings extends HomeConnection {
 export interface OpenForCommandOptions
   extends Omit<CommonOptions, 'name' | 'signal'>,
     Pick<CommandHomeOptions, 'passphrase'>,
-    Pick<CommandHomeOptions['command'], 'isWriting' | 'isStaying' | 'signal' | 'unlisted' | 'onLeaving'>,
+    Pick<
+      CommandHomeOptions['command'],
+      'isWriting' | 'isStaying' | 'signal' | 'unlisted' | 'onLeaving'
+    >,
     Pick<HomeConnectOptions, 'onConnecting' | 'onOffline' | 'ways'> {
   /** The home folder. Defaults to `defaultHome()`. */
   readonly folder: string | undefined

@@ -11,8 +11,8 @@ import { createListeners } from '../listeners.js'
 import type { ActiveNameDeps } from '../messenger/active-name.js'
 import { recordProblem } from '../report/problems.js'
 import type { CommonOptions, Rookery } from '../rookery.js'
-import { parseEnteredInvite } from './given-invite.js'
-import { type InviteErrors, chooseInvite } from './invite-for.js'
+import { chooseInvite, type InviteErrors } from './choose-invite.js'
+import { parseEnteredInvite } from './entered-invite.js'
 import type { HomeStorage } from './storage-location.js'
 
 export interface OpeningDeps {
@@ -96,7 +96,10 @@ export function readInvite(text: string, parse: (text: string) => Invite = parse
  * Returns the given invite, or else the stored one.
  * @throws ClientError `invalid-input` (there is neither), `memory` (they belong to different federations)
  */
-export function resolveInvite(storage: Pick<HomeStorage, 'setting'>, given: string | undefined): string {
+export function resolveInvite(
+  storage: Pick<HomeStorage, 'setting'>,
+  given: string | undefined,
+): string {
   const invite = given === undefined ? undefined : readInvite(given, parseEnteredInvite)
   return asInvalidInput(() => chooseInvite(storage.setting('invite'), invite, inviteErrors))
 }

@@ -14,11 +14,11 @@ import { createListeners } from '../listeners.js'
 import type { CommandOptions } from '../messenger/active-name.js'
 import type { ActiveNames } from '../messenger/active-names.js'
 import { loadNativeChecks } from '../polls/count-natively.js'
-import { saveProblems, loadProblems } from '../report/kept-problems.js'
 import { recordProblem } from '../report/problems.js'
+import { loadProblems, saveProblems } from '../report/saved-problems.js'
 import type { CommonOptions } from '../rookery.js'
-import { federationOf } from './invite-for.js'
-import { type TransportFactories, createTransportFactories } from './mixnet.js'
+import { federationOf } from './choose-invite.js'
+import { createTransportFactories, type TransportFactories } from './mixnet.js'
 
 /** The federation and the mixnet to which a home connects. */
 export interface HomeConnection {
@@ -91,7 +91,9 @@ export async function openHomeForCommand(opening: CommandHomeOptions): Promise<O
   const { home: homeOrFolder, create, passphrase, connecting, command } = opening
   const isOpen = typeof homeOrFolder === 'object'
   const { signal } = command
-  const home = isOpen ? homeOrFolder : openHome({ folder: homeOrFolder, create, passphrase, signal })
+  const home = isOpen
+    ? homeOrFolder
+    : openHome({ folder: homeOrFolder, create, passphrase, signal })
   if (!isOpen) loadProblems(home)
   const closeHome = async () => {
     if (isOpen) return
@@ -126,7 +128,11 @@ async function connectHome(
   const { invite, mixnet, invitation } = await choose(home)
   if (usesKeys) await home.keys.unlock()
   const { timeoutMs, assurance, onEvent } = options
-  const { openCarrier, openSeparateCarrier, trafficControl } = createTransportFactories(mixnet, home, timeoutMs)
+  const { openCarrier, openSeparateCarrier, trafficControl } = createTransportFactories(
+    mixnet,
+    home,
+    timeoutMs,
+  )
   const startedMs = performance.now()
   onConnecting()
   try {

@@ -1,15 +1,15 @@
 /** Implements `restoreHome` for Node.js: creates a new home on disk from a backup, as `rookery import` does. */
 import { resolve } from 'node:path'
-import { text, textOrCallback } from '../../../proto/basics/input-kinds.js'
+import { text, textOrCallback } from '../../../proto/basics/input-validators.js'
 import type { BackupPart } from '../../store/backup-content.js'
 import type { ScryptCost } from '../../store/cipher.js'
 import { assertNoHome, createHomeAtomically, openHome } from '../../store/home.js'
-import { type Restored, restore } from '../../store/restoring.js'
+import { type Restored, restore } from '../../store/restore.js'
 import type { PassphraseSource } from '../../store/sealed-keys.js'
 import { nativeCipher } from '../../store/sealing.js'
-import { validateInput, validateOptions } from '../checked-calls.js'
-import { restoreOptionsSchema } from '../option-kinds.js'
-import { type BackupFile, type RestoredHome, restoreFromBackup } from './restoring.js'
+import { restoreOptionsSchema } from '../option-schemas.js'
+import { validateInput, validateOptions } from '../validate-calls.js'
+import { type BackupFile, type RestoredHome, restoreFromBackup } from './read-backup.js'
 
 /** Options of `restoreHome`, which describe the new home. */
 export interface RestoreOptions {

@@ -7,11 +7,11 @@ import type { MessageStore } from '../../messaging/store/message-store.js'
 import { createInMemoryMessageStore } from '../../messaging/store/store-in-memory.js'
 import type { NymchatBackup } from '../../store/backup-content.js'
 import type { Cipher } from '../../store/cipher.js'
-import type { NymchatText } from '../../store/nymchat-memory.js'
+import type { NymchatText } from '../../store/nymchat-store.js'
 import type { NymchatArchive, PortableHome } from '../../store/portable-home.js'
 import { portableCipher } from '../../store/portable-sealing.js'
 import type { Vault } from '../../store/vault.js'
-import { createKeyStore } from './kept-keys.js'
+import { createKeyStore } from './key-store.js'
 
 /** The part of a `Home` that a Rookery uses. Properties that hold one are named `place`. */
 export interface HomeStorage extends PortableHome {

@@ -15,10 +15,10 @@ import type { TrafficControl } from '../../mixnet/traffic-modes.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 import type { Listeners } from '../listeners.js'
 import type { CommonOptions } from '../rookery.js'
-import { IncomingQueue } from './incoming.js'
+import { IncomingQueue } from './incoming-queue.js'
 import type { Messaging, MessagingDeps } from './messaging.js'
 import { findDeviceKey } from './own-names.js'
-import type { WaitLimits } from './waiting-for.js'
+import type { WaitLimits } from './wait-for-condition.js'
 
 /** The options that only a command of `rookery` sets. A program that uses the library has none. */
 export interface CommandOptions {
@@ -209,7 +209,11 @@ export class ActiveName {
       const name = this.requireName()
       const device = deviceKeysOf(await storage.keys.list(), name).at(-1)?.publicKey
       if (device === undefined) throw await this.#unlistedError(name)
-      return openMessaging({ ...this.#commonMessagingOptions(name, device), client: undefined, onEvent: () => {} })
+      return openMessaging({
+        ...this.#commonMessagingOptions(name, device),
+        client: undefined,
+        onEvent: () => {},
+      })
     }
     this.#reader ??= open().catch((error: unknown) => {
       this.#reader = undefined
@@ -323,7 +327,10 @@ export class ActiveName {
       fetchesPictures,
       signal: this.signal,
       isWriting: this.isWriting,
-      timings: timingsForReceiptDelay(receiptDelayMs, command && !command.isStaying && !command.isWriting),
+      timings: timingsForReceiptDelay(
+        receiptDelayMs,
+        command && !command.isStaying && !command.isWriting,
+      ),
     }
   }
 

@@ -53,7 +53,8 @@ export function createActiveNames(deps: Omit<ActiveNameDeps, 'listeners' | 'othe
       const name = requestedName === undefined ? only : normaliseName(requestedName)
       // There must be no `await` from here on, because a concurrent call may ask for the same name.
       const known = [...opened].find(
-        (entry) => entry.rookery.name === name && (name !== undefined || entry.names === names.join()),
+        (entry) =>
+          entry.rookery.name === name && (name !== undefined || entry.names === names.join()),
       )
       return (known ?? openActiveName(name, names)).rookery
     },

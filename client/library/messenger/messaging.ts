@@ -6,28 +6,31 @@ import { portableSignatures } from '../../../proto/signatures/portable-signature
 import type { Signatures } from '../../../proto/signatures/signatures.js'
 import { contextOf } from '../../core/client-context.js'
 import type { Client } from '../../core/connect.js'
+import { deadlineIn } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import { systemClock, systemRandom } from '../../core/ports.js'
 import { isUnreachableError } from '../../core/requests/failures.js'
-import { deadlineIn } from '../../core/waiting.js'
 import type { MessengerEvent } from '../../messaging/events.js'
 import { FileTransfers, type FileTransfersDeps } from '../../messaging/files/file-transfers.js'
-import { withStoreErrors, withCacheEviction } from '../../messaging/files/kept-files.js'
+import { withCacheEviction, withStoreErrors } from '../../messaging/files/local-files.js'
 import { anyHomeNodeKey } from '../../messaging/groups/resync/absence.js'
-import { type RecipientDirectory, createRecipientDirectory } from '../../messaging/mail/addressees.js'
 import { createMail } from '../../messaging/mail/create-mail.js'
 import { openMailbox } from '../../messaging/mail/mailbox.js'
+import {
+  createRecipientDirectory,
+  type RecipientDirectory,
+} from '../../messaging/mail/recipient-directory.js'
 import { type Messenger, type MessengerOptions, openMessenger } from '../../messaging/messenger.js'
 import type { Timings } from '../../messaging/runtime/timings.js'
 import type { MessageStore } from '../../messaging/store/message-store.js'
 import { removeOrphanedRows } from '../../messaging/store/orphaned-rows.js'
 import type { HistoryTransfers } from '../history/history-transfers.js'
 import type { HomeStorage } from '../homes/storage-location.js'
-import { migrateReadMarks } from './former-read-marks.js'
-import { createLazyMailbox } from './late-mailbox.js'
+import { createLazyMailbox } from './lazy-mailbox.js'
+import { migrateReadMarks } from './migrate-read-marks.js'
 import { offlineMail, offlineMailbox } from './offline.js'
 import { type PendingWork, watchPendingWork } from './pending-work.js'
-import { type ReadMarks, createReadMarks } from './read-marks.js'
+import { createReadMarks, type ReadMarks } from './read-marks.js'
 
 export interface MessagingDeps {
   readonly place: HomeStorage
@@ -227,7 +230,11 @@ function messengerTransportOf(
     earliestTimeMs: () => context.federation.earliestTimeMs,
     async openMailbox(options) {
       const open = () =>
-        openMailbox(context, { ...options, addressees: recipients }, deadlineIn(clock, timeoutMs, signal))
+        openMailbox(
+          context,
+          { ...options, addressees: recipients },
+          deadlineIn(clock, timeoutMs, signal),
+        )
       return isWriting ? createLazyMailbox(open) : open()
     },
   }

@@ -33,7 +33,10 @@ export async function findDeviceKey(
   const known = await findListedKey(storage, stored)
   if (known !== undefined) return known
   const found = await client?.lookup(name, call)
-  return findListedKey(storage, found?.status === 'held' ? found.certificate.registration : undefined)
+  return findListedKey(
+    storage,
+    found?.status === 'held' ? found.certificate.registration : undefined,
+  )
 }
 
 async function findListedKey(

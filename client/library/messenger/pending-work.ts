@@ -2,14 +2,22 @@
  * Tracks what a messenger still has to send. Before a command exits, it waits until each item has been tried once, so
  * that its receipts are sent, along with anything that an earlier command could not send.
  */
-import type { RowChange, MessageStore, Row, Table } from '../../messaging/store/message-store.js'
+import type { MessageStore, Row, RowChange, Table } from '../../messaging/store/message-store.js'
 
 /**
  * The tables whose rows have to be sent: messages and commits in flight, messages that are not encrypted yet
  * (`drafts`), pending group changes (`wishes`), receipts (`owed`), and checks whether a group has moved on without this
  * device (`doubts`).
  */
-const outgoingTables = ['outbox', 'drafts', 'pendings', 'unproven', 'wishes', 'owed', 'doubts'] as const
+const outgoingTables = [
+  'outbox',
+  'drafts',
+  'pendings',
+  'unproven',
+  'wishes',
+  'owed',
+  'doubts',
+] as const
 type OutgoingTable = (typeof outgoingTables)[number]
 
 export interface PendingWork {
@@ -43,7 +51,8 @@ export async function watchPendingWork(
     if (isDueSoon(row, extraDelayMs) && attemptsNow === attempts.get(id)) untried.add(id)
     else untried.delete(id)
   }
-  for (const table of outgoingTables) for (const row of await memory.all(table)) trackRow(table, row)
+  for (const table of outgoingTables)
+    for (const row of await memory.all(table)) trackRow(table, row)
   const trackChange = (change: RowChange) => {
     if (!isOutgoingTable(change.table)) return
     if ('put' in change) trackRow(change.table, change.put)

@@ -51,7 +51,8 @@ export function createReadMarks(
       const found = await Promise.all(rows.map(({ key }) => memory.get('history', key)))
       return found.flatMap((row) => (row === undefined ? [] : [messageOf(row)]))
     },
-    count: async (conversation) => (await unreadRowsOf(conversation, Number.POSITIVE_INFINITY)).length,
+    count: async (conversation) =>
+      (await unreadRowsOf(conversation, Number.POSITIVE_INFINITY)).length,
     async add(messages) {
       const incoming = messages.filter(({ direction }) => direction === 'in')
       if (incoming.length === 0) return

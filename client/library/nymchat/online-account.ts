@@ -3,8 +3,8 @@ import { p256Signer, portableSignatures } from '../../../proto/signatures/portab
 import { ClientError } from '../../core/errors.js'
 import { systemClock, systemRandom } from '../../core/ports.js'
 import { toShowable } from '../../messaging/content/showable.js'
-import type { Frame } from '../../mixnet/carrier.js'
 import type { CarrierConfiguration } from '../../mixnet/open-carrier.js'
+import type { Frame } from '../../mixnet/transport.js'
 import { createNymchatClient, freshSecrets, type NymchatClient } from '../../nymchat/client.js'
 import type { NymchatMessage, NymchatProblem } from '../../nymchat/ports.js'
 import type { Home } from '../../store/home.js'
@@ -13,7 +13,7 @@ import type {
   NymchatAccounts,
   NymchatMemory,
   NymchatText,
-} from '../../store/nymchat-memory.js'
+} from '../../store/nymchat-store.js'
 import { createTransportFactories } from '../homes/mixnet.js'
 
 /** An account that is connected to its nymCHAT server. */
@@ -74,7 +74,11 @@ export async function withOnlineAccount<T>(
   work: (account: OnlineAccount) => Promise<T>,
 ): Promise<T> {
   let handleFrame = (_frame: Frame) => {}
-  const { openCarrier, trafficControl } = createTransportFactories(mixnet, stored.home, server.timeoutMs)
+  const { openCarrier, trafficControl } = createTransportFactories(
+    mixnet,
+    stored.home,
+    server.timeoutMs,
+  )
   const carrier = await openCarrier({ onFrame: (frame) => handleFrame(frame) })
   try {
     const account = await openAccount(server, stored, carrier, warn)
@@ -180,7 +184,10 @@ export function toStoredMessage({
  * Warns the user about a problem. Duplicates are not reported: they are normal, because a server cannot know which
  * messages have arrived.
  */
-function warnAboutProblem({ code, sender }: NymchatProblem, warn: (sentence: string) => void): void {
+function warnAboutProblem(
+  { code, sender }: NymchatProblem,
+  warn: (sentence: string) => void,
+): void {
   if (code === 'repeated') return
   const senderLabel = sender === undefined ? 'somebody' : `'${toShowable(sender, 'line')}'`
   const warnings: Readonly<Record<Exclude<NymchatProblem['code'], 'repeated'>, string>> = {

@@ -1,25 +1,25 @@
 /** A home that stays open while its connections come and go, for a web client that also works offline. */
-import { text } from '../../../proto/basics/input-kinds.js'
+import { text } from '../../../proto/basics/input-validators.js'
 import { formatInvite, type Invite } from '../../../proto/invites/invite.js'
 import type { CallOptions } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import { deviceKeysOf } from '../../core/names/own-keys.js'
-import type { TransportState } from '../../mixnet/carrier.js'
 import type { TrafficControl } from '../../mixnet/traffic-modes.js'
+import type { TransportState } from '../../mixnet/transport.js'
 import type { ScryptCost } from '../../store/cipher.js'
 import { formerDevicesOf } from '../../store/former-devices.js'
 import type { Vault } from '../../store/vault.js'
-import { validateInput, validateOptions } from '../checked-calls.js'
 import { pendingDeviceRequests } from '../devices/device-requests.js'
-import { resumeKeyReplacement, localOwnerKey } from '../devices/recovery.js'
+import { localOwnerKey, resumeKeyReplacement } from '../devices/recovery.js'
 import { openInPlace } from '../homes/open-in-place.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 import { createListeners } from '../listeners.js'
 import { ownNames } from '../messenger/own-names.js'
-import { restoreOptionsSchema } from '../option-kinds.js'
+import { restoreOptionsSchema } from '../option-schemas.js'
 import type { CommonOptions, Rookery, RookeryEvent } from '../rookery.js'
-import { openPageHome, homeDatabaseName } from './home.js'
-import { mixnetSetting, type PageMixnet, browserTransports } from './ways.js'
+import { validateInput, validateOptions } from '../validate-calls.js'
+import { homeDatabaseName, openPageHome } from './home.js'
+import { browserTransports, mixnetSetting, type PageMixnet } from './transports.js'
 
 /** Identifies a home in this browser, and unlocks it. */
 export interface BrowserHomeOptions {
@@ -95,7 +95,11 @@ const optionKinds = restoreOptionsSchema(text)
  * @throws HomeError `locked` (another tab has it open), `passphrase`, `damaged`
  */
 export async function openBrowserHome(options: BrowserHomeOptions): Promise<BrowserHome> {
-  const { home, passphrase, scryptCost } = validateOptions(optionKinds, options, 'openBrowserHome()')
+  const { home, passphrase, scryptCost } = validateOptions(
+    optionKinds,
+    options,
+    'openBrowserHome()',
+  )
   validateInput(text, home, "'home' of openBrowserHome()")
   validateInput(text, passphrase, "'passphrase' of openBrowserHome()")
   const place = await openPageHome({ name: home, passphrase, scryptCost })
@@ -109,7 +113,9 @@ export async function openBrowserHome(options: BrowserHomeOptions): Promise<Brow
       return openInPlace({
         place: { ...place, close: () => {} },
         invite,
-        ways: connection && browserTransports(mixnet, home, { ...connection, timeoutMs, reopensSoon: true }),
+        ways:
+          connection &&
+          browserTransports(mixnet, home, { ...connection, timeoutMs, reopensSoon: true }),
         reopensSoon: true,
         settings: { invite: formatInvite(invite), mixnet: mixnetSetting(mixnet) },
         options: { ...common, onEvent: listeners.tell },
@@ -168,7 +174,10 @@ function isRestored(place: HomeStorage, name: string): boolean {
   return formerDevicesOf(place, name).length > 0
 }
 
-async function droppedName(place: HomeStorage, federationId: Uint8Array): Promise<string | undefined> {
+async function droppedName(
+  place: HomeStorage,
+  federationId: Uint8Array,
+): Promise<string | undefined> {
   if ((await ownNames(place)).length > 0) return undefined
   const { keys, memory } = place
   const entries = await keys.list()

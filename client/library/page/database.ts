@@ -1,5 +1,5 @@
 /** The IndexedDB database of a home in a browser. Writes are durable when they resolve. */
-import { recordWriteOutcome } from './disk-room.js'
+import { recordWriteOutcome } from './storage-quota.js'
 
 /**
  * A row of the key-value store `facts`, which holds settings, manifests, nodes, pending registrations and the data for
@@ -221,7 +221,9 @@ function copySharedBuffers(value: unknown): unknown {
   }
   if (Array.isArray(value)) return value.map(copySharedBuffers)
   if (typeof value !== 'object' || value === null) return value
-  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, copySharedBuffers(part)]))
+  return Object.fromEntries(
+    Object.entries(value).map(([key, part]) => [key, copySharedBuffers(part)]),
+  )
 }
 
 export function transactionDone(transaction: IDBTransaction): Promise<void> {

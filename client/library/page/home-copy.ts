@@ -18,14 +18,14 @@ import { createPageStorage } from './home.js'
 import {
   databaseOwnRowKeys,
   type HomeDatabase,
+  lockHome,
   makeHomeDatabase,
   openHomeDatabase,
   type PageHomeOptions,
-  lockHome,
 } from './home-database.js'
-import { accountOf, messageCopier, type RowCopier } from './messages.js'
+import { accountOf, messageCopier, type RowCopier } from './message-store.js'
 import { nymchatCopier } from './nymchat-archive.js'
-import { clientIdOf } from './ways.js'
+import { clientIdOf } from './transports.js'
 
 /** The number of rows that are written in one transaction. */
 const pageRows = 200
@@ -40,7 +40,11 @@ export interface CopyHomeOptions {
    * Called with both homes while no other page can open either. It decides which of them is used from then on.
    * @param names The names whose certificates the home has stored.
    */
-  readonly adopt: (former: HomeStorage, copy: HomeStorage, names: readonly string[]) => Promise<void>
+  readonly adopt: (
+    former: HomeStorage,
+    copy: HomeStorage,
+    names: readonly string[],
+  ) => Promise<void>
 }
 
 /**
@@ -64,7 +68,11 @@ export async function copyPageHome({
       const copy = await openHomeDatabase(to)
       try {
         const names = await read(former.database, 'certificates', (store) => store.getAllKeys())
-        await adopt(await createPageStorage(former), await openVerifiedCopy(former, copy), names as string[])
+        await adopt(
+          await createPageStorage(former),
+          await openVerifiedCopy(former, copy),
+          names as string[],
+        )
       } finally {
         copy.database.close()
       }

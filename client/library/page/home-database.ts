@@ -8,7 +8,7 @@ import { type ScryptCost, saltBytes, scryptCostDefault } from '../../store/ciphe
 import { HomeError } from '../../store/errors.js'
 import { portableCipher } from '../../store/portable-sealing.js'
 import { type KeyValueRow, openPageDatabase, type PageDatabase, read, write } from './database.js'
-import { type PageVault, createPageVault } from './sealing.js'
+import { createPageVault, type PageVault } from './vault.js'
 
 export interface PageHomeOptions {
   readonly name: string
@@ -107,7 +107,10 @@ async function openEmpty(factory: IDBFactory, home: string): Promise<PageDatabas
   throw new HomeError('exists', `The home '${home}' already exists in this browser.`)
 }
 
-async function recreateDatabase(factory: IDBFactory, database: PageDatabase): Promise<PageDatabase> {
+async function recreateDatabase(
+  factory: IDBFactory,
+  database: PageDatabase,
+): Promise<PageDatabase> {
   database.close()
   await removeDatabase(factory, database.name)
   return openPageDatabase(factory, database.name)

@@ -15,22 +15,28 @@ import {
 } from '../../../proto/names/registration.js'
 import type { Memory } from '../../core/ports.js'
 import { portableCipher } from '../../store/portable-sealing.js'
-import { type SealedKeyEntry, createKeyStore } from '../homes/kept-keys.js'
+import { createKeyStore, type SealedKeyEntry } from '../homes/key-store.js'
 import type { HomeStorage } from '../homes/storage-location.js'
-import { type CertificateRow, type KeyValueRow, type PageDatabase, read, write } from './database.js'
 import {
-  readValue,
+  type CertificateRow,
+  type KeyValueRow,
+  type PageDatabase,
+  read,
+  write,
+} from './database.js'
+import {
   type HomeDatabase,
+  lockHome,
   makeHomeDatabase,
   openHomeDatabase,
   type PageHomeOptions,
+  readValue,
   settingPrefix,
-  lockHome,
 } from './home-database.js'
-import { accountOf, createPageMessageStore } from './messages.js'
+import { accountOf, createPageMessageStore } from './message-store.js'
 import { pageNymchatArchive } from './nymchat-archive.js'
 
-export { type PageHomeOptions, homeDatabaseName } from './home-database.js'
+export { homeDatabaseName, type PageHomeOptions } from './home-database.js'
 
 /**
  * Locks and opens a home, and creates it if it does not exist.
@@ -152,7 +158,12 @@ function createDirectoryStore(database: PageDatabase): Memory {
     dropDraft: (name) => write(database, 'facts', (store) => store.delete(`draft ${name}`)),
     async loadInvitation() {
       const invitation = await load<StoredInvitation>('invitation')
-      return invitation && { code: invitation.code, shown: invitation.shown.map(decodeSignedRegistration) }
+      return (
+        invitation && {
+          code: invitation.code,
+          shown: invitation.shown.map(decodeSignedRegistration),
+        }
+      )
     },
     async saveInvitation(invitation) {
       if (invitation === undefined) {

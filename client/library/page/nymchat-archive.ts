@@ -6,11 +6,11 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { NymchatBackup } from '../../store/backup-content.js'
 import { decodeBytesJson, encodeBytesJson } from '../../store/bytes-json.js'
 import { HomeError } from '../../store/errors.js'
-import type { NymchatText } from '../../store/nymchat-memory.js'
+import type { NymchatText } from '../../store/nymchat-store.js'
 import type { NymchatArchive } from '../../store/portable-home.js'
 import type { Vault } from '../../store/vault.js'
 import { type MessageRow, type PageDatabase, read, write } from './database.js'
-import type { RowCopier } from './messages.js'
+import type { RowCopier } from './message-store.js'
 
 const accountsList = 'nymchat accounts'
 const textsList = ({ server, name }: { readonly server: string; readonly name: string }) =>

@@ -1,10 +1,10 @@
 /** Implements `restoreHome` for web pages: creates a new home in this browser from a backup. */
-import { text } from '../../../proto/basics/input-kinds.js'
+import { text } from '../../../proto/basics/input-validators.js'
 import type { ScryptCost } from '../../store/cipher.js'
 import { portableCipher } from '../../store/portable-sealing.js'
-import { validateInput, validateOptions } from '../checked-calls.js'
-import type { BackupFile, RestoredHome } from '../homes/restoring.js'
-import { restoreOptionsSchema } from '../option-kinds.js'
+import type { BackupFile, RestoredHome } from '../homes/read-backup.js'
+import { restoreOptionsSchema } from '../option-schemas.js'
+import { validateInput, validateOptions } from '../validate-calls.js'
 import { createPageHomeAtomically } from './home.js'
 
 /** Options of `restoreHome` in a browser, which describe the new home. */
@@ -37,8 +37,8 @@ export async function restoreHome(
   validateInput(text, backupPassphrase, 'The passphrase of the backup')
   // Few visits restore a backup, so a page's first load leaves this code out.
   const [{ restoreFromBackup: restoredFrom }, { restore }] = await Promise.all([
-    import('../homes/restoring.js'),
-    import('../../store/restoring.js'),
+    import('../homes/read-backup.js'),
+    import('../../store/restore.js'),
   ])
   return restoredFrom(portableCipher, file, backupPassphrase, (parts) => {
     const options = { name: home, passphrase, scryptCost }

@@ -1,5 +1,5 @@
 /** Implements `smallPicture` for web pages. */
-import { fitProfilePicture, unreadablePictureError } from '../chats/fitting-picture.js'
+import { fitProfilePicture, unreadablePictureError } from '../chats/fit-profile-picture.js'
 import { decodePicture } from './decode-picture.js'
 
 /**

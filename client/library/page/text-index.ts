@@ -8,9 +8,9 @@ import type { BareText, TextPage } from '../../messaging/store/bare-texts.js'
 import type { HistoryRow } from '../../messaging/store/message-store.js'
 import { toBareTexts } from '../../messaging/store/text-pages.js'
 import { nonceBytes } from '../../store/cipher.js'
-import { transactionDone, type MessageRow, type PageDatabase, read } from './database.js'
-import type { PageVault } from './sealing.js'
-import { readLastRows, positionRange, type Partition } from './shelves.js'
+import { type MessageRow, type PageDatabase, read, transactionDone } from './database.js'
+import { type Partition, positionRange, readLastRows } from './partitions.js'
+import type { PageVault } from './vault.js'
 
 /** The texts of all rows of a partition at the positions from `first` to `last`. Blocks never overlap. */
 interface TextBlock extends Partition {
@@ -49,7 +49,10 @@ export async function readIndexedTexts(
   const block = await blockBelow(database, shelf, before)
   if (block === undefined) return makeBlock(deps, shelf, 0, before)
   const afterBlock = block.last + 1
-  if (afterBlock < before && (await readLastRows(database, shelf, afterBlock, before, 1)).length > 0) {
+  if (
+    afterBlock < before &&
+    (await readLastRows(database, shelf, afterBlock, before, 1)).length > 0
+  ) {
     return makeBlock(deps, shelf, block.rows < mergeBelowRows ? block.first : afterBlock, before)
   }
   const [content] = await vault.unsealEach([{ sealed: block.sealed, label: labelOf(block) }])
@@ -170,7 +173,10 @@ export type ChangedRows =
  * Deletes the blocks that contain changed rows. Call it before the transaction changes the rows: IndexedDB runs
  * requests in order, so this still reads their old positions.
  */
-export function invalidateTextBlocks(transaction: IDBTransaction, changed: readonly ChangedRows[]): void {
+export function invalidateTextBlocks(
+  transaction: IDBTransaction,
+  changed: readonly ChangedRows[],
+): void {
   if (changed.length === 0) return
   const blocks = transaction.objectStore('texts')
   // If there are no blocks, as while a backup is restored, most requests can be skipped.
@@ -185,7 +191,8 @@ export function invalidateTextBlocks(transaction: IDBTransaction, changed: reado
     const request = transaction.objectStore('messages').get(change.key)
     request.onsuccess = () => {
       const row: MessageRow | undefined = request.result
-      if (firstBlock.result.length === 0 || row?.shelf === undefined || row.place === undefined) return
+      if (firstBlock.result.length === 0 || row?.shelf === undefined || row.place === undefined)
+        return
       dropBlocks(blocks, { space: row.space, shelf: row.shelf }, row.place, row.place)
     }
   }

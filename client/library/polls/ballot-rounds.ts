@@ -3,13 +3,18 @@
  * ticket or ballot is saved to disk before any request is sent.
  */
 import { decodeBallot, encodeBallot, makeBallot } from '../../../proto/polls/ballot.js'
+import type { Deadline } from '../../core/deadlines.js'
 import { castBallot } from '../../core/polls/cast-ballot.js'
-import { beginTicketRequest, advanceTicketRequest, isTicketSigned, assembleTicket } from '../../core/polls/draw-ticket.js'
-import type { Deadline } from '../../core/waiting.js'
+import {
+  advanceTicketRequest,
+  assembleTicket,
+  beginTicketRequest,
+  isTicketSigned,
+} from '../../core/polls/obtain-ticket.js'
 import type { PollRow } from '../../messaging/store/message-store.js'
 import type { OpenedPolls } from './opened-polls.js'
-import { firstDeviceSigner, type PollIdentity } from './organising.js'
 import { pickSendTimeMs } from './own-ballot.js'
+import { firstDeviceSigner, type PollIdentity } from './poll-setup.js'
 
 export async function runTicketRound(
   parts: PollIdentity,
@@ -27,12 +32,20 @@ export async function runTicketRound(
   const { row, file, manifest } = polls.facts(key)
   const before = row.draw ?? beginTicketRequest(file, random)
   if (row.draw === undefined) await polls.change(key, { draw: before })
-  const draw = await advanceTicketRequest(context, manifest, { file, draw: before, name, device }, deadline)
+  const draw = await advanceTicketRequest(
+    context,
+    manifest,
+    { file, draw: before, name, device },
+    deadline,
+  )
   const isNewlyComplete = isTicketSigned(draw, manifest) && !isTicketSigned(before, manifest)
   const drawnAtMs = federation.timeMs
   await polls.change(key, {
     draw,
-    ...(isNewlyComplete && { drawnAtMs, ...rescheduleVote(polls.facts(key).row, drawnAtMs, random) }),
+    ...(isNewlyComplete && {
+      drawnAtMs,
+      ...rescheduleVote(polls.facts(key).row, drawnAtMs, random),
+    }),
   })
 }
 

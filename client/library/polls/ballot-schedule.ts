@@ -3,14 +3,19 @@
  * docs/protocol/polls.md explains what the timing could reveal.
  */
 import type { Context } from '../../core/context.js'
+import { type Deadline, deadlineIn, raceTimeout } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
-import type { createKeyedMutex } from '../../core/turns.js'
-import { type Deadline, deadlineIn, raceTimeout } from '../../core/waiting.js'
+import type { createKeyedMutex } from '../../core/keyed-mutex.js'
 import { backoffMs } from '../../messaging/runtime/timings.js'
 import { runCastRound, runTicketRound } from './ballot-rounds.js'
 import type { OpenedPolls } from './opened-polls.js'
-import type { PollIdentity } from './organising.js'
-import { nextBallotStep, type PollState, postponeOverdueVote, type BallotStep } from './own-ballot.js'
+import {
+  type BallotStep,
+  nextBallotStep,
+  type PollState,
+  postponeOverdueVote,
+} from './own-ballot.js'
+import type { PollIdentity } from './poll-setup.js'
 
 export interface BallotScheduleDeps {
   readonly polls: OpenedPolls
@@ -117,7 +122,8 @@ export class BallotSchedule {
     if (!isStaying) return
     await ignoreClientErrors(() =>
       inTurn(key, async () => {
-        const vote = polls.has(key) && postponeOverdueVote(polls.facts(key), this.#timeMs, context.random)
+        const vote =
+          polls.has(key) && postponeOverdueVote(polls.facts(key), this.#timeMs, context.random)
         if (vote) await polls.change(key, { vote })
       }),
     )

@@ -5,7 +5,7 @@ import type { PollCount } from './polls.js'
 
 /** Loads the native signature check. It is called for the first count. */
 export async function loadNativeChecks(): Promise<CountChecks> {
-  const { loadBlsVerifier: loadSignerCheck } = await import('../../platform/native/signer-check.js')
+  const { loadBlsVerifier: loadSignerCheck } = await import('../../platform/native/bls-verifier.js')
   return { check: loadSignerCheck().check }
 }
 

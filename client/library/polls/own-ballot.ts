@@ -5,12 +5,12 @@
 import type { Manifest } from '../../../proto/members/manifest.js'
 import type { PollFile } from '../../../proto/polls/poll-file.js'
 import {
-  commonRefusal,
-  isTicketSigned,
-  isTicketRefused,
   ballotWarningOf,
+  commonRefusal,
+  isTicketRefused,
+  isTicketSigned,
   ticketRefusedError,
-} from '../../core/polls/draw-ticket.js'
+} from '../../core/polls/obtain-ticket.js'
 import type { RandomBytes } from '../../core/ports.js'
 import type { PollRow, VoteRow } from '../../messaging/store/message-store.js'
 import type { NoBallotCode, OwnBallot, OwnBallotState } from './polls.js'
@@ -75,7 +75,8 @@ export function postponeOverdueVote(
     return { ...vote, leavesAtMs: randomTimeMs(nowMs, spreadMs, random) }
   }
   const { missed = 0 } = vote
-  const spreadMs = Math.min(overdueDelayMsMax, leftMs / remainingTimeDivisor) / missedDelayDivisor ** missed
+  const spreadMs =
+    Math.min(overdueDelayMsMax, leftMs / remainingTimeDivisor) / missedDelayDivisor ** missed
   return { ...vote, leavesAtMs: randomTimeMs(nowMs, spreadMs, random), missed: missed + 1 }
 }
 
@@ -114,7 +115,11 @@ function stateOf(facts: PollState, nowMs: number): OwnBallotState {
 }
 
 /** The refusal codes that are meaningful to a voter, and so are passed on. */
-const voterRefusalCodes = ['has-ballot', 'too-young', 'poll-over'] as const satisfies readonly NoBallotCode[]
+const voterRefusalCodes = [
+  'has-ballot',
+  'too-young',
+  'poll-over',
+] as const satisfies readonly NoBallotCode[]
 
 /**
  * Whether the user cannot get a ticket until something changes. A complete ticket stays valid, whatever has changed

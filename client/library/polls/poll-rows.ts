@@ -4,12 +4,12 @@
  */
 import { ClientError } from '../../core/errors.js'
 import {
-  type RowChange,
   type MessageStore,
   NothingSavedError,
   type PassRow,
   type PollDraftRow,
   type PollRow,
+  type RowChange,
   type Tables,
 } from '../../messaging/store/message-store.js'
 import { createInMemoryMessageStore } from '../../messaging/store/store-in-memory.js'

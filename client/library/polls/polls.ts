@@ -2,7 +2,7 @@
  * The public interface of `rookery.polls`: secret votes among all names of a federation. docs/votes.md explains them.
  */
 import type { CallOptions } from '../../core/connect.js'
-import type { BallotWarning } from '../../core/polls/draw-ticket.js'
+import type { BallotWarning } from '../../core/polls/obtain-ticket.js'
 
 export type { BallotWarning }
 

@@ -41,7 +41,8 @@ export function readServiceFile(text: string): ServiceFile {
       'This service file is incomplete: it does not say how many members must sign a pass.',
     )
   const passes = parsePollFile(content.passes)
-  if (passes?.head.kind !== 'pass') throw invalidInputError('This service file is damaged. Get it again.')
+  if (passes?.head.kind !== 'pass')
+    throw invalidInputError('This service file is damaged. Get it again.')
   return { passes, quorum }
 }
 

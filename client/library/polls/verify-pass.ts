@@ -2,10 +2,10 @@
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { dayOf, formatDay } from '../../../proto/basics/days.js'
-import { number, options, text } from '../../../proto/basics/input-kinds.js'
+import { number, options, text } from '../../../proto/basics/input-validators.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { type Pass, parsePass, serviceMark } from '../../../proto/polls/pass.js'
-import { validateInput, validateOptions } from '../checked-calls.js'
+import { validateInput, validateOptions } from '../validate-calls.js'
 import { readServiceFile } from './service-file.js'
 
 /** The reason why a pass was rejected: the `code` of a PassError. */

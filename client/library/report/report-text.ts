@@ -45,5 +45,8 @@ function problemLines({ during, codes, places, times, hoursAgo }: ReportedProble
   const when = hoursAgo === 0 ? 'in the last hour' : `${countWithNoun(hoursAgo, 'hour')} ago`
   const timesText = times === 1 ? '' : `, ${times} times`
   const codeText = codes.length === 0 ? 'no code' : codes.join(', caused by ')
-  return [`- ${during}: ${codeText} (${when}${timesText})`, ...places.map((location) => `    ${location}`)]
+  return [
+    `- ${during}: ${codeText} (${when}${timesText})`,
+    ...places.map((location) => `    ${location}`),
+  ]
 }

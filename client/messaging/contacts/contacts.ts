@@ -11,12 +11,12 @@ import type { Contact } from '../events.js'
 import { syncGroupsWithRegistration } from '../groups/pending-changes.js'
 import { withLostEarlier, withUnlisted } from '../groups/removed-senders.js'
 import type { RecipientInfo } from '../mail/mail.js'
-import { type MessengerDeps, directConversationKey } from '../runtime/messenger-parts.js'
+import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ContactRow } from '../store/message-store.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
+import { dropProfile } from './drop-profile.js'
 import { keyChangeOf } from './key-changes.js'
-import { dropProfile } from './profiles.js'
-import { pruneUpdateSupport } from './reacting-devices.js'
+import { pruneUpdateSupport } from './update-support.js'
 
 /**
  * Creates a contact and pins its owner key, if the name is registered and not a contact yet.
@@ -43,7 +43,10 @@ export function pinContact(deps: MessengerDeps, transaction: Transaction, name: 
  * Applies a newer registration of a contact. Warns the user if the owner key has changed, and queues the changes that
  * bring the contact's groups in line with its devices.
  */
-export async function applyRegistration(deps: MessengerDeps, addressee: RecipientInfo): Promise<void> {
+export async function applyRegistration(
+  deps: MessengerDeps,
+  addressee: RecipientInfo,
+): Promise<void> {
   const { name, sequence } = addressee
   const known = deps.transactions.find('contacts', name)
   if (known === undefined || sequence <= known.sequence) return
@@ -161,7 +164,9 @@ export function listVisibleContacts(reading: RowReader): Contact[] {
   const shown = new Set(namesIn('kept'))
   const deleted = new Set(namesIn('deleted').filter((name) => !shown.has(name)))
   const isShown = ({ key, isBlocked = false }: ContactRow) =>
-    isBlocked || !deleted.has(key) || reading.find('conversations', directConversationKey(key)) !== undefined
+    isBlocked ||
+    !deleted.has(key) ||
+    reading.find('conversations', directConversationKey(key)) !== undefined
   return reading.list('contacts').filter(isShown).map(contactOf)
 }
 

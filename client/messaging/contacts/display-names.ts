@@ -35,7 +35,8 @@ export function normalizeDisplayName(text: string): string {
 
 /** Returns why a display name is not allowed, or undefined if it is. @param owner is the registered name of its user */
 export function displayNameFault(text: string, owner: string): DisplayNameFault | undefined {
-  const isMixed = (word: string) => confusableScripts.filter((letter) => letter.test(word)).length > 1
+  const isMixed = (word: string) =>
+    confusableScripts.filter((letter) => letter.test(word)).length > 1
   const isName =
     text.length <= displayNameLengthMax &&
     normalizeDisplayName(text) === text &&

@@ -4,12 +4,12 @@ import { messageIdBytes, profilePictureBytesMax, profilePixelsMax } from '../../
 import { ClientError } from '../../core/errors.js'
 import { stripProfilePicture } from '../content/profile-picture.js'
 import type { OwnProfile } from '../events.js'
-import type { MessengerDeps } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ConversationRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
-import { findLookAlike, displayNameFault, normalizeDisplayName } from './display-names.js'
-import { storeProfile } from './take-profile.js'
-import { sendProfileToOwnDevices } from './tell-profile.js'
+import { displayNameFault, findLookAlike, normalizeDisplayName } from './display-names.js'
+import { storeProfile } from './receive-profile.js'
+import { sendProfileToOwnDevices } from './send-profile.js'
 
 /** A change to the user's own profile. Omitted fields keep their values. */
 export interface ProfileChange {
@@ -68,7 +68,8 @@ function validateDisplayName(
   const fault = displayNameFault(text, name)
   if (fault !== undefined) throw new ClientError('invalid-input', faultMessages[fault])
   const chats = transaction.list('conversations')
-  const isOpenDirect = ({ kind, standing }: ConversationRow) => kind === 'pair' && standing === 'open'
+  const isOpenDirect = ({ kind, standing }: ConversationRow) =>
+    kind === 'pair' && standing === 'open'
   const others = chats.filter(isOpenDirect).map(({ key }) => key.slice(1))
   const alike = findLookAlike(others, text)
   if (alike === undefined) return text

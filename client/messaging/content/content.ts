@@ -8,11 +8,25 @@ import {
   groupIdBytes,
   messageIdBytes,
   mixnetAddressLengthMax,
-  systemMessageLengthMax,
   receiptIdsMax,
+  systemMessageLengthMax,
 } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
 import * as wire from '../../../proto/wire.js'
+import {
+  type GroupLinkContent,
+  type JoinRequestContent,
+  readGroupLink,
+  readJoinRequestContent,
+  writeGroupLink,
+  writeJoinRequestContent,
+} from './group-link-content.js'
+import { type HistoryContent, readHistoryStep, writeHistoryStep } from './history-content.js'
+import {
+  type LifetimeContent,
+  readLifetimeContent,
+  writeLifetimeContent,
+} from './message-lifetime.js'
 import {
   type DeletionContent,
   type EditContent,
@@ -22,21 +36,11 @@ import {
   readReaction,
   writeEdit,
   writeReaction,
-} from './amendments.js'
-import {
-  type GroupLinkContent,
-  type JoinRequestContent,
-  readGroupLink,
-  readJoinRequestContent,
-  writeGroupLink,
-  writeJoinRequestContent,
-} from './group-door.js'
-import { type HistoryContent, readHistoryStep, writeHistoryStep } from './history-content.js'
+} from './message-updates.js'
 import { type ProfileContent, readProfile, writeProfile } from './profile.js'
 import { malformed, readId } from './read-fields.js'
 import { expectShowable } from './showable.js'
 import { readText, type TextContent, writeText } from './text-content.js'
-import { type LifetimeContent, readLifetimeContent, writeLifetimeContent } from './text-lifetime.js'
 
 export type {
   DeletionContent,

@@ -40,7 +40,8 @@ export function stripProfilePicture(content: Uint8Array): Uint8Array | undefined
       if (!sides.every((side) => side >= 1 && side <= profilePixelsMax)) return undefined
     }
     if (marker === startOfScan) scans += 1
-    if (!(neededMarkers.includes(marker) || isMetadataMarker(marker)) || scans > scansMax) return undefined
+    if (!(neededMarkers.includes(marker) || isMetadataMarker(marker)) || scans > scansMax)
+      return undefined
     const after = marker === startOfScan ? endOfScan(content, next) : next
     if (!isMetadataMarker(marker)) kept.push(content.subarray(at, after))
     at = after

@@ -23,8 +23,8 @@ import {
   signatureBytes,
 } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
+import { domainBytes } from '../../../proto/signatures/domains.js'
 import type { Signatures, Signer } from '../../../proto/signatures/signatures.js'
-import { domainBytes } from '../../../proto/signatures/signing.js'
 import * as wire from '../../../proto/wire.js'
 
 export interface RejoinClaim {

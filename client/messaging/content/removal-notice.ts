@@ -12,8 +12,8 @@ import {
   rejoinRequestBytesMax,
   signatureBytes,
 } from '../../../proto/limits.js'
+import { domainBytes } from '../../../proto/signatures/domains.js'
 import type { Signatures, Signer } from '../../../proto/signatures/signatures.js'
-import { domainBytes } from '../../../proto/signatures/signing.js'
 import * as wire from '../../../proto/wire.js'
 
 export interface RemovalNotice {

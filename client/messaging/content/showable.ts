@@ -32,7 +32,10 @@ export function toShowable(text: string, shape: TextShape): string {
     shape === 'line'
       ? text.replace(/\r\n/g, '\n').replace(/\t/g, ' ')
       : text.replace(lineEnds, '\n')
-  return balanceBidiControls(lines.replace(controls[shape], '\ufffd').replace(hiddenCharacters, '$1'), shape)
+  return balanceBidiControls(
+    lines.replace(controls[shape], '\ufffd').replace(hiddenCharacters, '$1'),
+    shape,
+  )
 }
 
 /**

@@ -1,12 +1,12 @@
 /** A text message. An edit contains the same fields. */
 import { expectTime } from '../../../proto/codec.js'
 import { captionLengthMax, textLengthMax } from '../../../proto/limits.js'
-import { type ContactToken, readContactToken } from '../../../proto/requests/contact-words.js'
+import { type ContactToken, readContactToken } from '../../../proto/requests/contact-tokens.js'
 import type * as wire from '../../../proto/wire.js'
 import { type AttachedFile, readAttachedFile, writeAttachedFile } from './attached-file.js'
+import { type MessageLifetime, readLifetime, writeLifetime } from './message-lifetime.js'
 import { malformed, readId } from './read-fields.js'
 import { expectShowable } from './showable.js'
-import { readLifetime, type MessageLifetime, writeLifetime } from './text-lifetime.js'
 
 export interface TextContent {
   readonly kind: 'text'

@@ -7,15 +7,19 @@ import type { DecisionContent } from '../content/content.js'
 import type { ConversationMarks } from '../events.js'
 import { leaveGroup } from '../groups/change-group.js'
 import { groupKeysOf } from '../groups/group-states.js'
-import { dismissMessageRequest, handleDeclinedElsewhere, markRequestAccepted } from '../receive/strangers.js'
-import { historyPageMax, deletedMessageIdsMax } from '../runtime/limits.js'
-import type { MessengerDeps } from '../runtime/messenger-parts.js'
+import {
+  dismissMessageRequest,
+  handleDeclinedElsewhere,
+  markRequestAccepted,
+} from '../receive/requests-and-blocking.js'
+import { deletedMessageIdsMax, historyPageMax } from '../runtime/limits.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { sendDecisionToOwnDevices } from '../send/own-devices.js'
 import type { ConversationRow, HistoryRow } from '../store/message-store.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { rememberDeleted } from './early-amendments.js'
+import { conversationOf } from './conversation-view.js'
+import { rememberDeleted } from './early-message-updates.js'
 import { clearHistory } from './message-removal.js'
-import { conversationOf } from './views.js'
 
 /** The longest time by which a message's position in the history can precede its arrival. */
 const lateMsMax = 30 * 86_400_000
@@ -54,7 +58,11 @@ export function setArchived(
  * Mutes or pins a conversation, or undoes that.
  * @throws ClientError `unknown-name`
  */
-export function setConversationMarks(deps: MessengerDeps, key: string, marks: ConversationMarks): Promise<void> {
+export function setConversationMarks(
+  deps: MessengerDeps,
+  key: string,
+  marks: ConversationMarks,
+): Promise<void> {
   return updateConversation(deps, key, (row) => {
     const { isMuted = row.isMuted ?? false, isPinned = row.isPinned ?? false } = marks
     // A new message does not bring a muted conversation back from the archive.
@@ -82,7 +90,8 @@ function updateConversation(
  * @throws ClientError `unknown-name`
  */
 export async function deleteConversation(deps: MessengerDeps, key: string): Promise<void> {
-  if (requireConversation(deps.transactions, key).standing === 'request') return dismissMessageRequest(deps, key)
+  if (requireConversation(deps.transactions, key).standing === 'request')
+    return dismissMessageRequest(deps, key)
   await deps.transactions.step(async (transaction) => {
     const row = requireConversation(transaction, key)
     const atMs = await deletionCutoffMs(deps, transaction, key)

@@ -13,7 +13,14 @@ export type Reporter = 'node' | 'recipient' | 'user'
  * The delivery states in order of progress. The other states are final, unless the user retries or the recipient itself
  * reports.
  */
-const progressOrder: readonly DeliveryState[] = ['waiting', 'sent', 'queued', 'stored', 'held', 'delivered']
+const progressOrder: readonly DeliveryState[] = [
+  'waiting',
+  'sent',
+  'queued',
+  'stored',
+  'held',
+  'delivered',
+]
 
 /**
  * Returns the delivery state after a report. A node's report never moves the state back, because answers overtake each
@@ -47,7 +54,9 @@ function mergeReport(before: Delivery, reported: Delivery, reporter: Reporter): 
 export const deliveryStates: readonly DeliveryState[] = ['failed', 'expired', ...progressOrder]
 
 /** Returns the overall state of a message: the least advanced one among its recipients. */
-export function overallDeliveryState(deliveries: Readonly<Record<string, Delivery>>): DeliveryState {
+export function overallDeliveryState(
+  deliveries: Readonly<Record<string, Delivery>>,
+): DeliveryState {
   const states = Object.values(deliveries).map(({ state }) => state)
   return deliveryStates.find((state) => states.includes(state)) ?? 'delivered'
 }

@@ -4,13 +4,13 @@
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { HistoryContent } from '../content/content.js'
-import type { MessengerDeps } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { queueContent } from '../send/outgoing-messages.js'
-import { type Reachability, checkReachability, sendTransferMessage } from '../send/own-devices.js'
+import { checkReachability, type Reachability, sendTransferMessage } from '../send/own-devices.js'
 import type { GroupRow, TransferRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
-import type { TransferredHistory } from './old-messages.js'
-import { endedTransfer, putTransfer, transferKey } from './transfers.js'
+import type { TransferredHistory } from './import-history.js'
+import { endedTransfer, putTransfer, transferKey } from './transfer-rows.js'
 
 export interface TransferChange {
   readonly row: TransferRow
@@ -50,7 +50,8 @@ export function transfersOf(deps: MessengerDeps): Transfers {
   const { transactions } = deps
   return {
     list: () => transactions.list('transfers'),
-    reach: (device) => transactions.step((transaction) => checkReachability(deps, transaction, device)),
+    reach: (device) =>
+      transactions.step((transaction) => checkReachability(deps, transaction, device)),
     change: (key, decide) =>
       transactions.step(async (transaction) => {
         const change = decide(transaction.find('transfers', key))
@@ -63,7 +64,7 @@ export function transfersOf(deps: MessengerDeps): Transfers {
         return reachability
       }),
     // The module is loaded on demand, because most devices never import history.
-    add: async (messages) => (await import('./old-messages.js')).importHistory(deps, messages),
+    add: async (messages) => (await import('./import-history.js')).importHistory(deps, messages),
   }
 }
 

@@ -4,19 +4,25 @@
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { messageIdBytes, timeMsMax } from '../../../proto/limits.js'
 import type { AttachedFile } from '../content/attached-file.js'
-import { sanitiseFileName } from '../content/harmless-name.js'
-import type { MessageLifetime } from '../content/text-lifetime.js'
+import type { MessageLifetime } from '../content/message-lifetime.js'
+import { sanitiseFileName } from '../content/safe-file-name.js'
 import type { EditedText, Message } from '../events.js'
 import { historyPageMax } from '../runtime/limits.js'
-import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-parts.js'
-import type { Delivery, HistoryRow, NoteKind, MessageVersion, Upload } from '../store/message-store.js'
+import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
+import type {
+  Delivery,
+  HistoryRow,
+  MessageVersion,
+  NoteKind,
+  Upload,
+} from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
-import { unhideConversation, isDeletedGroup } from './conversations-put-away.js'
-import { nextDelivery, type Reporter, overallDeliveryState } from './delivery-states.js'
-import { consumeEarlyUpdates } from './early-amendments.js'
-import { applyEarlyRead, copyExpiryMs, putWithExpiry, unreadExpiryMs } from './endings.js'
+import { nextDelivery, overallDeliveryState, type Reporter } from './delivery-states.js'
+import { consumeEarlyUpdates } from './early-message-updates.js'
+import { isDeletedGroup, unhideConversation } from './hidden-conversations.js'
+import { applyEarlyRead, copyExpiryMs, putWithExpiry, unreadExpiryMs } from './message-expiry.js'
+import { lastEdit } from './message-versions.js'
 import { shownReactions } from './reactions.js'
-import { lastEdit } from './text-versions.js'
 import { unreadRowOf } from './unread-messages.js'
 
 /**

@@ -1,10 +1,10 @@
 /** Removes messages together with every row that belongs to them. All kinds of deletion and expiry go through this file. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { historyPageMax, messageVersionsMax } from '../runtime/limits.js'
-import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-parts.js'
-import { updatesPartitionOf, targetKeyOf } from '../store/amendment-shelf.js'
+import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import type { HistoryRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
+import { targetKeyOf, updatesPartitionOf } from '../store/update-rows.js'
 
 const allPositions = Number.MAX_SAFE_INTEGER
 const positionsPerMs = 1_000
@@ -35,10 +35,14 @@ export async function removeDependents(
   }
   // A message lists only its latest edits, and does not name the rows of our reactions.
   const searched = messages.filter(({ sender, versions = [], reactions = {} }) => {
-    return Object.hasOwn(reactions, name) || (sender === name && versions.length >= messageVersionsMax)
+    return (
+      Object.hasOwn(reactions, name) || (sender === name && versions.length >= messageVersionsMax)
+    )
   })
   const targets = new Set(searched.map(({ key }) => key))
-  for (const row of searched[0] ? await readUpdateRows(transaction, searched[0].conversation) : []) {
+  for (const row of searched[0]
+    ? await readUpdateRows(transaction, searched[0].conversation)
+    : []) {
     if (targets.has(targetKeyOf(row) ?? '')) keys.add(row.key)
   }
   for (const key of keys) removeRows(transaction, key)
@@ -116,7 +120,10 @@ function dropUnsent(transaction: Transaction, isGone: (message: string) => boole
   }
 }
 
-async function readUpdateRows(transaction: Transaction, conversation: string): Promise<HistoryRow[]> {
+async function readUpdateRows(
+  transaction: Transaction,
+  conversation: string,
+): Promise<HistoryRow[]> {
   const rows: HistoryRow[] = []
   for (;;) {
     const before = rows.at(-1)?.place ?? allPositions

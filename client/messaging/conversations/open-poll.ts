@@ -54,7 +54,9 @@ export function readOpenPoll(text: string): OpenPoll | undefined {
   const choices = lines.map((line, i): OpenChoice => {
     const emoji = emojis[i] ?? ''
     // Some keyboards omit the variation selector (U+FE0F) of a keycap emoji.
-    const begin = [emoji, withoutVariationSelector(emoji)].find((one) => one !== '' && line.startsWith(one)) ?? line
+    const begin =
+      [emoji, withoutVariationSelector(emoji)].find((one) => one !== '' && line.startsWith(one)) ??
+      line
     return { emoji, text: line.slice(begin.length).trim() }
   })
   const texts = choices.map((one) => one.text)
@@ -72,7 +74,9 @@ export function openPollVotes(
   reactions: readonly Reaction[] = [],
 ): readonly (readonly string[])[] {
   return choices.map(({ emoji }) => {
-    const those = reactions.filter((one) => withoutVariationSelector(one.emoji) === withoutVariationSelector(emoji))
+    const those = reactions.filter(
+      (one) => withoutVariationSelector(one.emoji) === withoutVariationSelector(emoji),
+    )
     return those.map(({ name }) => name)
   })
 }

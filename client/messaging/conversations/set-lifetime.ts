@@ -11,23 +11,23 @@ import {
   lifetimeSecondsMax,
   lifetimeSecondsMin,
   type MessageLifetime,
-} from '../content/text-lifetime.js'
-import { hasKey, loadGroup, activeGroupOf } from '../groups/group-states.js'
+} from '../content/message-lifetime.js'
+import { activeGroupOf, hasKey, loadGroup } from '../groups/group-states.js'
 import { assertPermission } from '../groups/roles/permissions.js'
 import type { Member } from '../mls/group.js'
-import { announcesMessageUpdates } from '../mls/versions.js'
-import { admitUpdate, type MessageContext } from '../receive/scene.js'
-import { isFromFuture, type MessengerDeps } from '../runtime/messenger-parts.js'
-import { requireRecipients } from '../send/amend-text.js'
-import { queueMessageUpdate } from '../send/outgoing-amendments.js'
+import { announcesMessageUpdates } from '../mls/leaf-capabilities.js'
+import { admitUpdate, type MessageContext } from '../receive/message-context.js'
+import { isFromFuture, type MessengerDeps } from '../runtime/messenger-deps.js'
+import { requireRecipients } from '../send/edit-react-delete.js'
+import { queueMessageUpdate } from '../send/outgoing-message-updates.js'
 import { queueContent } from '../send/outgoing-messages.js'
 import { retryNow } from '../send/retry-now.js'
 import type { ConversationRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
-import { putMessageUpdate } from './amendments.js'
-import { applyLifetimeSince } from './endings.js'
-import { putNote, nextSendTimeMs } from './history.js'
-import { conversationOf } from './views.js'
+import { conversationOf } from './conversation-view.js'
+import { nextSendTimeMs, putNote } from './history.js'
+import { applyLifetimeSince } from './message-expiry.js'
+import { putMessageUpdate } from './message-updates.js'
 
 /**
  * Validates a lifetime in milliseconds and returns it in seconds.
@@ -172,7 +172,8 @@ export async function sendLifetime(
   const opened = await loadGroup(deps, transaction, key)
   const keys = added.map(({ deviceKey }) => deviceKey)
   const supporting = group.members.filter(
-    ({ deviceKey, leafIndex }) => hasKey(keys, deviceKey) && announcesMessageUpdates(opened, leafIndex),
+    ({ deviceKey, leafIndex }) =>
+      hasKey(keys, deviceKey) && announcesMessageUpdates(opened, leafIndex),
   )
   if (supporting.length === 0) return
   const id = deps.random(messageIdBytes)

@@ -2,7 +2,7 @@
  * Tracks the received messages that have not been shown yet. Each has a row in the table `news`, stored in the same
  * transaction as the message, so unread messages are found without scanning the history.
  */
-import type { RowChange, HistoryRow, MessageStore, UnreadRow } from '../store/message-store.js'
+import type { HistoryRow, MessageStore, RowChange, UnreadRow } from '../store/message-store.js'
 
 /**
  * History positions are subtracted from this one. Partitions are read from the highest position, so the oldest message

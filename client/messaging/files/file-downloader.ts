@@ -1,15 +1,15 @@
+import { throwIfAborted } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
-import { throwIfAborted } from '../../core/waiting.js'
 import type { AttachedFile } from '../content/attached-file.js'
 import type { Message } from '../events.js'
-import { errorMessageOf } from '../runtime/messenger-parts.js'
+import { errorMessageOf } from '../runtime/messenger-deps.js'
+import { ChunkFetcher } from './chunk-fetcher.js'
+import { decryptChunk } from './encrypted-chunks.js'
 import type { FileNodes, FileTransfersDeps } from './file-nodes.js'
-import { runInOrder } from './in-order.js'
-import type { LocalFiles } from './kept-files.js'
 import { downloadWindow } from './limits.js'
-import { ChunkFetcher } from './piece-taker.js'
+import type { LocalFiles } from './local-files.js'
 import type { FileProgress, ProgressTracker } from './progress.js'
-import { decryptChunk } from './sealed-pieces.js'
+import { runInOrder } from './run-in-order.js'
 
 export class FileDownloader {
   readonly #deps: FileTransfersDeps

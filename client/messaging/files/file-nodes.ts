@@ -1,15 +1,15 @@
 import type { Context, DedicatedLane } from '../../core/context.js'
+import { backgroundDeadline, deadlineIn } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import type { Clock, RandomBytes } from '../../core/ports.js'
-import { backgroundDeadline, deadlineIn } from '../../core/waiting.js'
 import type { Message } from '../events.js'
 import { withNodeByKey } from '../mail/home-nodes.js'
 import type { Messenger } from '../messenger.js'
 import type { MessageStore } from '../store/message-store.js'
-import { quotaOwnerOf } from './file-homes.js'
 import { chooseNodeTimeoutMs, openLaneTimeoutMs, transfersMax } from './limits.js'
-import { createSemaphore } from './places-free.js'
-import { type Cancellation, isTransientError } from './shelf.js'
+import { quotaOwnerOf } from './quota-owner.js'
+import { type Cancellation, isTransientError } from './remote-blob-store.js'
+import { createSemaphore } from './semaphore.js'
 
 export interface FileTransfersDeps {
   readonly name: string
@@ -48,7 +48,9 @@ export class FileNodes {
       nodes: await homesOf(owner, { clock, signal }),
     })
     try {
-      return await locationOf(quotaOwnerOf(message, messenger.conversation(message.conversation), name))
+      return await locationOf(
+        quotaOwnerOf(message, messenger.conversation(message.conversation), name),
+      )
     } catch (error) {
       if (!(error instanceof ClientError && error.code === 'unknown-name')) throw error
       // A group's creator stays a member for a while after retiring the name.

@@ -1,5 +1,5 @@
 import { ClientError } from '../../core/errors.js'
-import { fileSizeMax } from './sealed-pieces.js'
+import { fileSizeMax } from './encrypted-chunks.js'
 
 /** Checks the size of a file, in bytes. @throws ClientError `invalid-input` if the file is too large to send */
 export function expectFileSize(size: number): void {

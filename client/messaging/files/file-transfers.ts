@@ -6,23 +6,23 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../proto/limits.js'
 import { contactFileId } from '../../../proto/requests/contact-file-id.js'
+import { pause } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
-import { pause } from '../../core/waiting.js'
 import type { AttachedFile } from '../content/attached-file.js'
 import { messageOf } from '../conversations/history.js'
 import type { Message, MessengerEvent } from '../events.js'
 import type { WriteOptions } from '../messenger.js'
-import { messageKeyOf } from '../runtime/messenger-parts.js'
+import { messageKeyOf } from '../runtime/messenger-deps.js'
 import type { Upload } from '../store/message-store.js'
+import { countChunks, encryptChunk, fileSizeMax } from './encrypted-chunks.js'
 import { FileDownloader } from './file-downloader.js'
 import { FileNodes, type FileTransfersDeps } from './file-nodes.js'
 import { expectFileSize } from './file-size.js'
 import { FileUploader } from './file-uploader.js'
-import { LocalFiles, withStoreErrors } from './kept-files.js'
 import { downloadTimeoutMs, prefetchBytesMax, prefetchDelayMs } from './limits.js'
+import { LocalFiles, withStoreErrors } from './local-files.js'
 import { mediaTypeOf } from './media-type.js'
 import { type FileProgress, ProgressTracker } from './progress.js'
-import { countChunks, fileSizeMax, encryptChunk } from './sealed-pieces.js'
 
 export type { FileTransfersDeps }
 
@@ -151,7 +151,8 @@ export class FileTransfers {
 
   /** Resumes the uploads that an earlier run did not finish. */
   resumeUploads(): void {
-    if (this.#deps.context !== undefined) this.#resuming = this.#runTask(() => this.#resumeUploads())
+    if (this.#deps.context !== undefined)
+      this.#resuming = this.#runTask(() => this.#resumeUploads())
   }
 
   async #resumeUploads(): Promise<void> {
@@ -160,7 +161,8 @@ export class FileTransfers {
       const message = await this.#messageOf(key)
       // The file's message was never sent, or has been deleted.
       if (message?.file === undefined) await this.#localFiles.remove(key)
-      else if (isLeaving || message.upload?.state === 'waiting') this.#startUpload(message, message.file)
+      else if (isLeaving || message.upload?.state === 'waiting')
+        this.#startUpload(message, message.file)
     }
   }
 

@@ -1,21 +1,21 @@
 /** Uploads a message's file, retries after temporary failures, and records the outcome in the message. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { DedicatedLane } from '../../core/context.js'
+import { pause } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
-import { pause } from '../../core/waiting.js'
 import type { AttachedFile } from '../content/attached-file.js'
 import type { Message } from '../events.js'
-import { errorMessageOf } from '../runtime/messenger-parts.js'
+import { errorMessageOf } from '../runtime/messenger-deps.js'
 import { backoffMs, defaultTimings } from '../runtime/timings.js'
 import type { Upload } from '../store/message-store.js'
 import { isDiskFullError } from '../store/transactions.js'
+import { chunkBytes } from './encrypted-chunks.js'
 import type { FileNodes, FileTransfersDeps } from './file-nodes.js'
-import type { LocalFiles } from './kept-files.js'
 import { uploadRetryMs, uploadTimeoutMs } from './limits.js'
+import type { LocalFiles } from './local-files.js'
 import type { ProgressTracker, TransferReporter } from './progress.js'
-import { chunkBytes } from './sealed-pieces.js'
-import { isTransientError } from './shelf.js'
-import { uploadChunks } from './upload.js'
+import { isTransientError } from './remote-blob-store.js'
+import { uploadChunks } from './upload-chunks.js'
 
 export class FileUploader {
   readonly #deps: FileTransfersDeps

@@ -6,7 +6,7 @@
  * It does not measure AVIF and HEIC, whose containers need not state the size of the video frames inside.
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { asciiAt } from './picture-details/plain-picture.js'
+import { asciiAt } from './picture-details/stripped-picture.js'
 
 /** The format and dimensions that a picture's header states. */
 export interface PictureSize {

@@ -5,23 +5,23 @@
  */
 
 import { putNote } from '../conversations/history.js'
-import { announcesRemovals } from '../mls/versions.js'
+import { announcesRemovals } from '../mls/leaf-capabilities.js'
 import { changesPerGroupMax } from '../runtime/limits.js'
-import { clampDueTime, type MessengerDeps } from '../runtime/messenger-parts.js'
+import { clampDueTime, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { earliestPerQueue, type WorkQueue } from '../runtime/work-queues.js'
 import { type Addressing, queueContent } from '../send/outgoing-messages.js'
-import type { GroupRow, AnnouncedRemoval } from '../store/message-store.js'
+import type { AnnouncedRemoval, GroupRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
-import { memberDevicesOf, loadGroup } from './group-states.js'
+import { loadGroup, memberDevicesOf } from './group-states.js'
 import { activeNames, currentGroupOf, isAwaited } from './membership.js'
+import { applyOwnRemoval } from './own-removal.js'
 import {
+  activeGroups,
   dropPendingAdditions,
   isRemovalQueued,
-  activeGroups,
   ownTurnIndex,
   queueGroupChange,
 } from './pending-changes.js'
-import { applyOwnRemoval } from './removals.js'
 
 export interface Announcement {
   /** The name that is removed. */

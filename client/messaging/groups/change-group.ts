@@ -2,14 +2,14 @@
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
-import { formerNamesMax } from '../content/group-door.js'
+import { formerNamesMax } from '../content/group-link-content.js'
+import { conversationOf } from '../conversations/conversation-view.js'
 import { putNote } from '../conversations/history.js'
 import { sendLifetime } from '../conversations/set-lifetime.js'
-import { conversationOf } from '../conversations/views.js'
 import { flushReceipts } from '../receive/receipts.js'
-import { callDeadline, type MessengerDeps } from '../runtime/messenger-parts.js'
-import { stepWithLookups } from '../runtime/step-asking.js'
-import { requireWritableGroup, queueContent } from '../send/outgoing-messages.js'
+import { callDeadline, type MessengerDeps } from '../runtime/messenger-deps.js'
+import { stepWithLookups } from '../runtime/step-with-lookups.js'
+import { queueContent, requireWritableGroup } from '../send/outgoing-messages.js'
 import type { ConversationRow, GroupRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
 import { notifyRemoved, removeName } from './announced-removals.js'
@@ -20,12 +20,12 @@ import {
   sequencerGoneReason,
 } from './commits/successors.js'
 import { awaitReturn } from './departures.js'
-import { requireGroupConversation, memberNamesOf, activeGroupOf } from './group-states.js'
+import { activeGroupOf, memberNamesOf, requireGroupConversation } from './group-states.js'
 import { sendLinkState } from './join-links/group-link.js'
-import { queueLeaveNote } from './left-notes.js'
+import { queueLeaveNote } from './leave-notes.js'
 import { activeNames, currentGroupOf, isAwaited } from './membership.js'
+import { createDirectGroup } from './new-direct-conversation.js'
 import { createMlsGroup, gatherKeyPackages } from './new-group.js'
-import { createDirectGroup } from './new-pair.js'
 import { queueGroupChange } from './pending-changes.js'
 import { assertPermission, isAdmin, mayRecreate } from './roles/permissions.js'
 import { firstClaim } from './roles/role-changes.js'
@@ -108,11 +108,7 @@ export async function inviteMembers(
  * Removes a member from a group.
  * @param name The member to remove, which must not be our own name.
  */
-export async function removeMember(
-  deps: MessengerDeps,
-  key: string,
-  name: string,
-): Promise<void> {
+export async function removeMember(deps: MessengerDeps, key: string, name: string): Promise<void> {
   await deps.transactions.step(async (transaction) => {
     const group = requireWritableGroup(transaction, requireGroupConversation(transaction, key))
     if (name === deps.name)
@@ -177,7 +173,11 @@ async function leaveOneGroup(
   })
 }
 
-export async function setGroupTitle(deps: MessengerDeps, key: string, title: string): Promise<void> {
+export async function setGroupTitle(
+  deps: MessengerDeps,
+  key: string,
+  title: string,
+): Promise<void> {
   await deps.transactions.step(async (transaction) => {
     const before = requireGroupConversation(transaction, key)
     const group = requireWritableGroup(transaction, before)

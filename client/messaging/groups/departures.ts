@@ -9,13 +9,13 @@
 
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { putNote } from '../conversations/history.js'
+import { announcesRemovals } from '../mls/leaf-capabilities.js'
 import type { ReceiveResult } from '../mls/messages.js'
-import { announcesRemovals } from '../mls/versions.js'
-import type { MessengerDeps } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { GroupRow, LeafRow } from '../store/message-store.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hasKey, memberDevicesOf, memberNamesOf } from './group-states.js'
-import { syncGroupsWithRegistration, isRemovalQueued, unseenSequence } from './pending-changes.js'
+import { isRemovalQueued, syncGroupsWithRegistration, unseenSequence } from './pending-changes.js'
 import { removedAtMs } from './removed-senders.js'
 
 /** The reason why a commit removed devices. */
@@ -58,7 +58,9 @@ export function departureOf(
 ): Departure {
   const isMarking = announcesRemovals(group, committer.leafIndex)
   const unlisted = removed
-    .filter(({ name }) => memberDevicesOf(after, name).length === 0 && !isLeaving(reading, before, name))
+    .filter(
+      ({ name }) => memberDevicesOf(after, name).length === 0 && !isLeaving(reading, before, name),
+    )
     .filter(({ leafIndex }) => !isMarking || unlistedLeaves.includes(leafIndex))
     .filter(({ name, deviceKey }) => nameCache.isUnlisted(name, deviceKey))
   // While our own leaf lacks support for announced removals, we would not be told if a member removed the name
@@ -79,7 +81,9 @@ export function handleDepartures(
   { unlisted, mayReturn }: Departure,
 ): string[] {
   const explained: string[] = []
-  for (const name of memberNamesOf(before).filter((one) => memberDevicesOf(after, one).length === 0)) {
+  for (const name of memberNamesOf(before).filter(
+    (one) => memberDevicesOf(after, one).length === 0,
+  )) {
     const leaves = before.members.filter((leaf) => leaf.name === name)
     const isUnlisted = leaves.every(({ leafIndex }) => unlisted.includes(leafIndex))
     if (!isUnlisted || isLeaving(transaction, before, name)) {

@@ -6,7 +6,7 @@ import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import type { Engine } from '../mls/engine.js'
 import { decodeGroup, describeGroup, encodeGroup, type Group, moveGroup } from '../mls/group.js'
-import type { MessengerDeps } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ConversationRow, GroupRow } from '../store/message-store.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
@@ -60,7 +60,11 @@ export function saveGroupAfterMessage(
 }
 
 /** Stores the MLS state of a group, and the public row that is derived from it. */
-export function saveGroup(transaction: Transaction, group: Group, marks: LocalGroupFields): GroupRow {
+export function saveGroup(
+  transaction: Transaction,
+  group: Group,
+  marks: LocalGroupFields,
+): GroupRow {
   return putGroup(transaction, group, encodeGroup(group), marks)
 }
 
@@ -195,7 +199,9 @@ export function groupKeysOf(reading: RowReader, conversation: string): string[] 
 export function receiptGroupOf(reading: RowReader, conversation: string): GroupRow | undefined {
   const known = reading.find('conversations', conversation)
   if (known !== undefined) return activeGroupOf(reading, known)
-  const groups = groupKeysOf(reading, conversation).flatMap((key) => reading.find('groups', key) ?? [])
+  const groups = groupKeysOf(reading, conversation).flatMap(
+    (key) => reading.find('groups', key) ?? [],
+  )
   return groups.findLast((group) => !group.isSuperseded)
 }
 
@@ -206,7 +212,9 @@ export function memberNamesOf(group: Pick<GroupRow, 'members'>): string[] {
 
 /** Returns the members of a group with admins who have a device that may not enforce roles. */
 export function namesWithOlderClients({ members, olderDevices = [] }: GroupRow): string[] {
-  return memberNamesOf({ members: members.filter(({ deviceKey }) => hasKey(olderDevices, deviceKey)) })
+  return memberNamesOf({
+    members: members.filter(({ deviceKey }) => hasKey(olderDevices, deviceKey)),
+  })
 }
 
 export function memberDevicesOf(group: Pick<GroupRow, 'members'>, name: string): Uint8Array[] {

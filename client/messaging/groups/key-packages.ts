@@ -7,8 +7,8 @@ import {
   makeKeyPackage,
   type OwnKeyPackage,
 } from '../mls/key-packages.js'
-import { lastResortsMax, keyPackageSecretsMax } from '../runtime/limits.js'
-import type { MessengerDeps } from '../runtime/messenger-parts.js'
+import { keyPackageSecretsMax, lastResortsMax } from '../runtime/limits.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { KeyPackageRow } from '../store/message-store.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
@@ -87,7 +87,9 @@ function reusableLastResort(
     row.isUsed && remainingMs(row) <= timings.lastResortLifetimeMs - dayMs
   return currentLastResorts(reading).find(
     (row) =>
-      !isSpent(row) && remainingMs(row) > renewedMs && remainingMs(row) <= timings.lastResortLifetimeMs,
+      !isSpent(row) &&
+      remainingMs(row) > renewedMs &&
+      remainingMs(row) <= timings.lastResortLifetimeMs,
   )
 }
 
@@ -122,7 +124,11 @@ function usableUntilMs(keyPackage: Uint8Array, isLastResort: boolean): number {
   return keyPackageExpiryMs(keyPackage) + graceMs + (isLastResort ? lastResortToleranceMs : 0)
 }
 
-function putKeyPackage(transaction: Transaction, one: OwnKeyPackage, { isLastResort = false } = {}): void {
+function putKeyPackage(
+  transaction: Transaction,
+  one: OwnKeyPackage,
+  { isLastResort = false } = {},
+): void {
   const { package: bytes, ref, secrets } = one
   const untilMs = usableUntilMs(bytes, isLastResort)
   const row = { key: bytesToHex(ref), place: transaction.nextNumber(), package: bytes, secrets }

@@ -6,22 +6,22 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupDevicesMax, groupIdBytes } from '../../../proto/limits.js'
 import type { DeviceKeyPackage } from '../../../proto/requests/messages.js'
+import { type Deadline, throwIfAborted } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
-import { type Deadline, throwIfAborted } from '../../core/waiting.js'
 import { pinContact } from '../contacts/contacts.js'
-import { adaptTextForOlderClients } from '../content/earlier-text.js'
+import { adaptTextForOlderClients } from '../content/older-client-text.js'
 import type { RecipientInfo } from '../mail/mail.js'
 import { commit } from '../mls/committing.js'
 import { createGroup, wipeGroup } from '../mls/group.js'
 import { type OpenedKeyPackage, openKeyPackage } from '../mls/key-packages.js'
+import { packagesAcceptFullText } from '../mls/leaf-capabilities.js'
 import type { RoleClaim } from '../mls/roles.js'
-import { packagesAcceptFullText } from '../mls/versions.js'
-import { type MessengerDeps, errorMessageOf } from '../runtime/messenger-parts.js'
-import { queueEnvelopes } from '../send/letters.js'
+import { errorMessageOf, type MessengerDeps } from '../runtime/messenger-deps.js'
+import { queueEnvelopes } from '../send/outgoing-envelopes.js'
 import { assertHasMailbox } from '../send/unreachable-names.js'
 import type { GroupRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
-import { hasKey, saveGroup, memberDevicesOf } from './group-states.js'
+import { hasKey, memberDevicesOf, saveGroup } from './group-states.js'
 import { queueGroupChange } from './pending-changes.js'
 
 /** The maximum number of stale key packages that are skipped per device. It is more than a device publishes at once. */
@@ -47,7 +47,8 @@ export async function gatherKeyPackages(
   const ofNames = names.map((name) => fetchKeyPackagesOf(deps, name, deadline))
   const gathered = (await Promise.all(ofNames)).flat()
   const own = await deps.nameCache.ask(deps.name, deadline)
-  if (own.devices.length > 1) gathered.push(...(await fetchValidPackages(deps, own, deadline)).addable)
+  if (own.devices.length > 1)
+    gathered.push(...(await fetchValidPackages(deps, own, deadline)).addable)
   if (gathered.length < groupDevicesMax) return gathered
   throw new ClientError('invalid-input', {
     code: 'group-too-large',
@@ -208,7 +209,9 @@ export async function createMlsGroup(
   }
   const groupId = random(groupIdBytes)
   const empty = await createGroup(engine, { groupId, ...facts }, clock.nowMs())
-  const { welcome, current, next } = await commit(engine, empty, { add, claim }).catch(throwInvalidInput)
+  const { welcome, current, next } = await commit(engine, empty, { add, claim }).catch(
+    throwInvalidInput,
+  )
   wipeGroup(current)
   for (const member of members) pinContact(deps, transaction, member.name)
   const key = bytesToHex(groupId)

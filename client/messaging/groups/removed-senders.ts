@@ -5,7 +5,7 @@
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { Member } from '../mls/group.js'
-import type { MessengerDeps } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ContactRow, GroupRow } from '../store/message-store.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hasKey, memberDevicesOf } from './group-states.js'
@@ -135,7 +135,11 @@ export function unlistedAtMs(
 }
 
 /** Returns the time at which the device left the group or was removed, if it was. */
-export function removedAtMs(reading: RowReader, group: GroupRow, sender: Member): number | undefined {
+export function removedAtMs(
+  reading: RowReader,
+  group: GroupRow,
+  sender: Member,
+): number | undefined {
   const recordedMs = reading.find('returns', keyOf(group.key, sender))?.atMs
   const announcedMs = group.removals?.find(({ name }) => name === sender.name)?.atMs
   if (recordedMs !== undefined || announcedMs !== undefined) return recordedMs ?? announcedMs
@@ -146,7 +150,8 @@ export function removedAtMs(reading: RowReader, group: GroupRow, sender: Member)
   while (key !== undefined && !visited.has(key)) {
     visited.add(key)
     const successor = reading.find('conversations', key)
-    const isOut = memberDevicesOf(reading.find('groups', key) ?? { members: [] }, sender.name).length === 0
+    const isOut =
+      memberDevicesOf(reading.find('groups', key) ?? { members: [] }, sender.name).length === 0
     if (isOut && successor?.formerMembers?.includes(sender.name)) {
       return reading.find('returns', keyOf(key, sender))?.atMs ?? longAgo
     }

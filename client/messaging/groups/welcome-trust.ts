@@ -4,12 +4,17 @@
  */
 import type { GroupDescription } from '../mls/group.js'
 import { areSameSettings } from '../mls/roles.js'
-import type { MessengerDeps } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/message-store.js'
 import type { RowReader } from '../store/transactions.js'
 import { hasKey, memberDevicesOf } from './group-states.js'
 import { removedAtMs } from './removed-senders.js'
-import { isAdmin, isResyncUnanswered, isUnansweredAfterAbsence, hasPermission } from './roles/permissions.js'
+import {
+  hasPermission,
+  isAdmin,
+  isResyncUnanswered,
+  isUnansweredAfterAbsence,
+} from './roles/permissions.js'
 
 /**
  * How far a Welcome is trusted. With `renewal`, it is accepted only because it keeps the roles, and its sender may not
@@ -36,7 +41,8 @@ export function trustInWelcome(
   // Any member can trigger a resync. Only a real absence shows that the roles may have changed without us.
   if (resync?.isAfterAbsence || known.inviter === sender) return 'full'
   const isExpected =
-    resync?.renewedBy === sender || (resync?.isForgotten && isResyncUnanswered(deps, reading, known.key))
+    resync?.renewedBy === sender ||
+    (resync?.isForgotten && isResyncUnanswered(deps, reading, known.key))
   return isExpected && keepsRoles(known, welcome) ? 'renewal' : 'none'
 }
 
@@ -47,7 +53,8 @@ export function trustInWelcome(
 function keepsRoles(known: GroupRow, { roles, members }: GroupDescription): boolean {
   if (!known.roles || !roles || !areSameSettings(roles, known.roles)) return false
   return members.some(
-    ({ name, deviceKey }) => isAdmin(known, name) && hasKey(memberDevicesOf(known, name), deviceKey),
+    ({ name, deviceKey }) =>
+      isAdmin(known, name) && hasKey(memberDevicesOf(known, name), deviceKey),
   )
 }
 

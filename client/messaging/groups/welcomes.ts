@@ -3,8 +3,8 @@ import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { pinContact } from '../contacts/contacts.js'
+import { conversationOf } from '../conversations/conversation-view.js'
 import { putNote } from '../conversations/history.js'
-import { conversationOf } from '../conversations/views.js'
 import { describeGroup, type GroupDescription, type Member } from '../mls/group.js'
 import { type JoinResult, joinGroup } from '../mls/joining.js'
 import { requestWithheld } from '../receive/receipts.js'
@@ -14,23 +14,27 @@ import {
   pairGroupsMax,
   requestsPerInviterMax,
 } from '../runtime/limits.js'
-import { type MessengerDeps, directConversationKey } from '../runtime/messenger-parts.js'
-import { restartDirectConversation } from '../send/repeats.js'
+import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
+import { restartDirectConversation } from '../send/resend.js'
 import { retryDraftsNow } from '../send/retry-now.js'
 import type { ConversationRow, KeyPackageRow } from '../store/message-store.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { retryWaitingMessages } from './commits/commits-of-others.js'
+import { retryWaitingMessages } from './commits/incoming-commits.js'
 import { firstLeafUpdate } from './commits/leaf-updates.js'
-import { declineInvitation } from './declining.js'
+import { declineInvitation } from './decline-invitation.js'
 import { dropCommits, dropGroup, groupKeysOf, hasKey, saveGroup } from './group-states.js'
-import { hasRequestedToJoin, settleJoining, syncJoinAccepted } from './join-links/joining.js'
+import {
+  hasRequestedToJoin,
+  settleJoining,
+  syncJoinAccepted,
+} from './join-links/outgoing-join-requests.js'
 import { consumeKeyPackage } from './key-packages.js'
-import { queueLeaveNote } from './left-notes.js'
-import { resendInNewDirectGroup } from './new-devices.js'
+import { queueLeaveNote } from './leave-notes.js'
 import { syncGroupsWithRegistration, unseenSequence } from './pending-changes.js'
 import { forgetRemovals } from './removed-senders.js'
-import { completeRejoin, startResync, finishResync } from './resync/doubts.js'
-import { pruneLeafUpdates } from './resync/missed-updates.js'
+import { resendInNewDirectGroup } from './resend-to-new-devices.js'
+import { pruneLeafUpdates } from './resync/missed-leaf-updates.js'
+import { completeRejoin, finishResync, startResync } from './resync/stale-groups.js'
 import { hasPermission, recordNewAdmins } from './roles/permissions.js'
 import { trustInWelcome } from './welcome-trust.js'
 
@@ -54,10 +58,13 @@ export async function handleWelcome(
   if (own === undefined) return true
   const joined = await tryJoin(deps, transaction, welcome, own)
   const description = typeof joined === 'string' ? undefined : describeGroup(joined.group)
-  const before = description && transaction.find('conversations', conversationKey(deps, description))
-  if (description && !before && transaction.list('conversations').length >= conversationsMax) return false
+  const before =
+    description && transaction.find('conversations', conversationKey(deps, description))
+  if (description && !before && transaction.list('conversations').length >= conversationsMax)
+    return false
   consumeKeyPackage(transaction, own)
-  if (typeof joined === 'string' || description === undefined) warnNotJoined(transaction, String(joined))
+  if (typeof joined === 'string' || description === undefined)
+    warnNotJoined(transaction, String(joined))
   else await acceptWelcome(deps, transaction, joined, description, arrivedAtMs)
   return true
 }
@@ -77,7 +84,8 @@ async function acceptWelcome(
     : 'full'
   if (known !== undefined && trust === 'none') {
     // The sender believes that our state is stale. A resync asks the other members whether that is true.
-    if (description.epoch > known.epoch && !isResyncing) startResync(deps, transaction, key, deps.timeMs())
+    if (description.epoch > known.epoch && !isResyncing)
+      startResync(deps, transaction, key, deps.timeMs())
     return
   }
   const fault = findGroupFault(deps, description)
@@ -86,9 +94,12 @@ async function acceptWelcome(
   const inviter = joined.inviter.name
   const before = transaction.find('conversations', conversationKey(deps, description))
   const wasRequested = description.kind === 'group' && hasRequestedToJoin(transaction, key)
-  const isTrustedInvitation = inviter === deps.name || wasRequested || sharesOpenConversation(transaction, inviter)
-  const isStranger = (name: string) => name === deps.name || !sharesOpenConversation(transaction, name)
-  const hasOnlyStrangers = wasRequested && !before && description.members.every(({ name }) => isStranger(name))
+  const isTrustedInvitation =
+    inviter === deps.name || wasRequested || sharesOpenConversation(transaction, inviter)
+  const isStranger = (name: string) =>
+    name === deps.name || !sharesOpenConversation(transaction, name)
+  const hasOnlyStrangers =
+    wasRequested && !before && description.members.every(({ name }) => isStranger(name))
   const { unchecked } = joined
   const checked = description.members.filter(({ deviceKey }) => !hasKey(unchecked, deviceKey))
   for (const { name } of checked) pinContact(deps, transaction, name)
@@ -100,7 +111,11 @@ async function acceptWelcome(
     leafUpdate: firstLeafUpdate(deps, description.members.length),
     ...(trust === 'full' && { inviter }),
   }
-  if (before === undefined && !wasRequested && isUnwanted(transaction, description, inviter, isTrustedInvitation)) {
+  if (
+    before === undefined &&
+    !wasRequested &&
+    isUnwanted(transaction, description, inviter, isTrustedInvitation)
+  ) {
     const conversation = conversationKey(deps, description)
     if (description.kind === 'pair' && known === undefined) {
       const groups = groupKeysOf(transaction, conversation)
@@ -109,7 +124,9 @@ async function acceptWelcome(
     saveGroup(transaction, joined.group, { ...fresh, conversation })
     // A direct conversation gets no answer until a message arrives. A new message from a stranger whose request was
     // deleted is a new request.
-    return description.kind === 'pair' ? retryWaitingMessages(transaction, key) : declineInvitation(deps, transaction, key)
+    return description.kind === 'pair'
+      ? retryWaitingMessages(transaction, key)
+      : declineInvitation(deps, transaction, key)
   }
   if (before?.standing === 'left' && isResyncing && !wasRequested) {
     // This Welcome answers our rejoin request. The members have not read our leave note, so it is sent again.
@@ -126,7 +143,13 @@ async function acceptWelcome(
     saveGroup(transaction, joined.group, { ...fresh, conversation: `declined-${key}` })
     return declineInvitation(deps, transaction, key)
   }
-  const conversation = joinedConversation(deps, transaction, description, inviter, isTrustedInvitation)
+  const conversation = joinedConversation(
+    deps,
+    transaction,
+    description,
+    inviter,
+    isTrustedInvitation,
+  )
   transaction.put('conversations', conversation)
   if (conversation.standing === 'open') requestWithheld(deps, transaction, conversation.key)
   if (known !== undefined) dropCommits(transaction, key)
@@ -143,12 +166,14 @@ async function acceptWelcome(
   // A device that joins a group that its name is already in has missed the earlier messages, and gets a note that says
   // so.
   const isNameAlreadyMember = description.kind === 'pair' || hasOtherDevices(deps, description)
-  const isLateJoin = description.epoch > 1 && (inviter === deps.name || (isNameAlreadyMember && !wasRequested))
+  const isLateJoin =
+    description.epoch > 1 && (inviter === deps.name || (isNameAlreadyMember && !wasRequested))
   if (wasRequested) {
     settleJoining(transaction, key)
     await syncJoinAccepted(deps, transaction, conversation.key)
   }
-  const isBrought = before?.groups.length === 0 && (await hasTransferredHistory(transaction, before.key))
+  const isBrought =
+    before?.groups.length === 0 && (await hasTransferredHistory(transaction, before.key))
   if (isResyncing) await completeRejoin(deps, transaction, group)
   else if (isLateJoin ? !isBrought : conversation.kind === 'group') {
     putNote(deps, transaction, {
@@ -183,7 +208,10 @@ async function acceptWelcome(
 }
 
 /** Whether the conversation has recent messages that were transferred from another of our devices. */
-async function hasTransferredHistory(transaction: Transaction, conversation: string): Promise<boolean> {
+async function hasTransferredHistory(
+  transaction: Transaction,
+  conversation: string,
+): Promise<boolean> {
   const last = await transaction.page(conversation, Number.MAX_SAFE_INTEGER, historyPageMax)
   return last.some(({ isBrought }) => isBrought)
 }
@@ -245,17 +273,23 @@ function warnNotJoined(transaction: Transaction, sentence: string): void {
 
 function conversationKey({ name }: MessengerDeps, description: GroupDescription): string {
   if (description.kind === 'group') return bytesToHex(description.groupId)
-  return directConversationKey(description.members.find((member) => member.name !== name)?.name ?? '')
+  return directConversationKey(
+    description.members.find((member) => member.name !== name)?.name ?? '',
+  )
 }
 
 /** Returns the reason why the group is invalid and must not be joined, if any. */
-function findGroupFault({ name, engine }: MessengerDeps, description: GroupDescription): string | undefined {
+function findGroupFault(
+  { name, engine }: MessengerDeps,
+  description: GroupDescription,
+): string | undefined {
   const names = new Set(description.members.map((member) => member.name))
   if (description.members.length > groupDevicesMax) return 'A group has too many devices.'
   if (description.kind === 'pair' && !(names.size === 2 && names.has(name))) {
     return 'A conversation of two is not of two names.'
   }
-  if (description.kind === 'pair' && description.roles) return 'A direct conversation cannot have admins.'
+  if (description.kind === 'pair' && description.roles)
+    return 'A direct conversation cannot have admins.'
   const isIn = description.members.some(({ deviceKey }) => equalBytes(deviceKey, engine.deviceKey))
   return isIn ? undefined : 'This device is not in the group.'
 }
@@ -302,10 +336,12 @@ function joinedConversation(
   const key = conversationKey(deps, description)
   const before = transaction.find('conversations', key)
   // This includes the MLS groups of a direct conversation that the user has deleted.
-  const others = description.kind === 'pair' ? groupKeysOf(transaction, key) : (before?.groups ?? [])
+  const others =
+    description.kind === 'pair' ? groupKeysOf(transaction, key) : (before?.groups ?? [])
   const groups = [...others.filter((one) => one !== group), group]
   const initialStanding = isTrustedInvitation ? 'open' : 'request'
-  const isAssumed = isTrustedInvitation && inviter === deps.name && description.creatorName !== deps.name
+  const isAssumed =
+    isTrustedInvitation && inviter === deps.name && description.creatorName !== deps.name
   if (before !== undefined) {
     const standing = before.standing === 'request' && isTrustedInvitation ? 'open' : before.standing
     const isBack = standing === 'left' || standing === 'removed'

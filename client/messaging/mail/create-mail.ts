@@ -1,11 +1,11 @@
 /** Assembles the `Mail` interface, which sends envelopes to the mailboxes of other names. */
 import type { Context } from '../../core/context.js'
-import { type RecipientDirectory, createRecipientDirectory } from './addressees.js'
 import { fetchDeliveryState } from './delivery-status.js'
-import { encodeDirectEnvelope } from './direct-letter.js'
+import { encodeDirectEnvelope } from './direct-envelope.js'
+import { EnvelopeSender } from './envelope-sender.js'
 import { fetchKeyPackages } from './fetch-key-packages.js'
 import type { Mail } from './mail.js'
-import { EnvelopeSender } from './send-letters.js'
+import { createRecipientDirectory, type RecipientDirectory } from './recipient-directory.js'
 
 /**
  * Creates the `Mail` of a client.

@@ -2,18 +2,24 @@
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { DeliveryState } from '../../../proto/requests/messages.js'
 import type { Context } from '../../core/context.js'
+import type { Deadline } from '../../core/deadlines.js'
 import type { ClientError } from '../../core/errors.js'
-import { rethrowUnlessNextNodeHelps, mostInformativeError } from '../../core/requests/failures.js'
-import type { Deadline } from '../../core/waiting.js'
-import type { RecipientDirectory } from './addressees.js'
+import { mostInformativeError, rethrowUnlessNextNodeHelps } from '../../core/requests/failures.js'
 import { withNodeByKey } from './home-nodes.js'
 import type { OutgoingEnvelope } from './mail.js'
+import type { RecipientDirectory } from './recipient-directory.js'
 
 /**
  * The states from least to most informative. `stored` outranks `expired`, because one home node may still have an
  * envelope that has expired at another.
  */
-const statesByPrecedence: readonly DeliveryState[] = ['unknown', 'queued', 'expired', 'stored', 'fetched']
+const statesByPrecedence: readonly DeliveryState[] = [
+  'unknown',
+  'queued',
+  'expired',
+  'stored',
+  'fetched',
+]
 
 interface NodeAnswer {
   readonly isHome: boolean
@@ -34,7 +40,8 @@ export async function fetchDeliveryState(
   deadline: Deadline,
 ): Promise<DeliveryState> {
   const { homeNodes } = await recipients.find(recipient, deadline)
-  const others = acceptedBy && !homeNodes.some((node) => equalBytes(node, acceptedBy)) ? [acceptedBy] : []
+  const others =
+    acceptedBy && !homeNodes.some((node) => equalBytes(node, acceptedBy)) ? [acceptedBy] : []
   const failures: ClientError[] = []
   const acceptingHome = homeNodes.find(
     (node) => acceptedBy && equalBytes(node, acceptedBy) && !context.federation.isSilent(node),

@@ -2,12 +2,12 @@
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { DeviceKeyPackage } from '../../../proto/requests/messages.js'
 import type { Context } from '../../core/context.js'
+import type { Deadline } from '../../core/deadlines.js'
 import type { ClientError } from '../../core/errors.js'
-import { rethrowUnlessNextNodeHelps, mostInformativeError } from '../../core/requests/failures.js'
-import type { Deadline } from '../../core/waiting.js'
-import { type RecipientDirectory, expectHomeNodes } from './addressees.js'
+import { mostInformativeError, rethrowUnlessNextNodeHelps } from '../../core/requests/failures.js'
 import { withNodeByKey } from './home-nodes.js'
 import type { RecipientInfo } from './mail.js'
+import { expectHomeNodes, type RecipientDirectory } from './recipient-directory.js'
 
 /**
  * Fetches key packages from the first home node that has any for the name, or for `device` if it is given. Packages of
@@ -65,7 +65,9 @@ async function fetchFromHomeNodes(
         owner = await recipients.findNewest(name, deadline)
       }
       const own = packages.filter(
-        (one) => isFromListedDevice(owner, one) && (device === undefined || equalBytes(one.device, device)),
+        (one) =>
+          isFromListedDevice(owner, one) &&
+          (device === undefined || equalBytes(one.device, device)),
       )
       found.push(...own)
     } catch (error) {
@@ -76,7 +78,10 @@ async function fetchFromHomeNodes(
   return found
 }
 
-function devicesWithoutPackage({ devices }: RecipientInfo, found: readonly DeviceKeyPackage[]): Uint8Array[] {
+function devicesWithoutPackage(
+  { devices }: RecipientInfo,
+  found: readonly DeviceKeyPackage[],
+): Uint8Array[] {
   return devices.filter((key) => !found.some(({ device }) => equalBytes(key, device)))
 }
 

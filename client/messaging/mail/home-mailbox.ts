@@ -1,27 +1,32 @@
 import { retryDelayMs } from '../../../proto/basics/exponential-delay.js'
+import type { RingPlace } from '../../../proto/requests/push.js'
 import type { RequestBody } from '../../../proto/requests/requests.js'
-import type { RingPlace } from '../../../proto/requests/rings.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../../core/context.js'
-import { ClientError } from '../../core/errors.js'
-import { findNewAddress } from '../../core/nodes/discover-members.js'
-import type { AnswerTo, IntroducedNode } from '../../core/nodes/verified-answers.js'
-import { isRefusedFor, isNodeUnresponsive } from '../../core/requests/failures.js'
-import { loginAt } from '../../core/requests/sessions.js'
 import {
   backgroundDeadline,
   type Deadline,
   deadlineIn,
-  remainingMs,
   raceTimeout,
-} from '../../core/waiting.js'
+  remainingMs,
+} from '../../core/deadlines.js'
+import { ClientError } from '../../core/errors.js'
+import { findNewAddress } from '../../core/nodes/discover-members.js'
+import type { AnswerTo, IntroducedNode } from '../../core/nodes/verified-answers.js'
+import { isNodeUnresponsive, isRefusedFor } from '../../core/requests/failures.js'
+import { loginAt } from '../../core/requests/sessions.js'
 import { FetchWaiters } from './fetch-waiters.js'
 import type { IncomingEnvelopes } from './incoming-envelopes.js'
-import { type ExchangeTokens, PublishedContactTokens } from './left-words.js'
 import type { HomeState, KeyPackageSupply, MailboxOptions } from './mail.js'
 import { MailboxReader } from './mailbox-reader.js'
+import { type ExchangeTokens, PublishedContactTokens } from './published-contact-tokens.js'
 import { PublishedKeyPackages } from './published-key-packages.js'
-import { type MailboxTimings, sessionRenewalFraction, sessionMsMax, sessionMsMin } from './timings.js'
+import {
+  type MailboxTimings,
+  sessionMsMax,
+  sessionMsMin,
+  sessionRenewalFraction,
+} from './timings.js'
 
 export interface HomeMailboxDeps {
   readonly context: Context
@@ -337,12 +342,17 @@ export class HomeMailbox {
     const isRefused = failure.code === 'refused' || failure.code === 'misbehaviour'
     this.#setState(isRefused ? 'refused' : 'unreachable', failure.message)
     this.#waiters.fail(failure, this.#nowMs)
-    this.#silentSinceMs = isNodeUnresponsive(failure) ? (this.#silentSinceMs ?? this.#nowMs) : undefined
+    this.#silentSinceMs = isNodeUnresponsive(failure)
+      ? (this.#silentSinceMs ?? this.#nowMs)
+      : undefined
     const isBrief = this.#nowMs < (this.#silentSinceMs ?? -never) + timings.briefMs
     const longestMs = isBrief ? timings.briefBackoffMsMax : timings.backoffMsMax
     const delayMs = retryDelayMs(this.#failures, { firstMs: timings.backoffMs, longestMs })
     this.#failures += 1
-    if (isNodeUnresponsive(failure) && this.#nowMs >= this.#addressLookupAtMs + timings.backoffMsMax) {
+    if (
+      isNodeUnresponsive(failure) &&
+      this.#nowMs >= this.#addressLookupAtMs + timings.backoffMsMax
+    ) {
       this.#addressLookupAtMs = this.#nowMs
       await this.#refreshAddress()
     }
@@ -383,7 +393,11 @@ export class HomeMailbox {
 
   async #ping(): Promise<void> {
     this.#pingedAtMs = this.#nowMs
-    const { sessionSeconds, timeMs } = await this.#ask({ kind: 'ping' }, undefined, this.#shortDeadline())
+    const { sessionSeconds, timeMs } = await this.#ask(
+      { kind: 'ping' },
+      undefined,
+      this.#shortDeadline(),
+    )
     this.#clockOffsetMs = timeMs - this.#nowMs
     await this.#reportRead()
     // The node reports the remaining time of the session, which may be less than it promised at the login.
@@ -407,7 +421,8 @@ export class HomeMailbox {
     const { federation } = this.#deps.context
     const { place: target } = setting
     const leave = async ({ address, hasRings }: IntroducedNode, share: Deadline) => {
-      if (hasRings) await federation.ask(address, { kind: 'leave-ring-number', place: target }, share)
+      if (hasRings)
+        await federation.ask(address, { kind: 'leave-ring-number', place: target }, share)
       return hasRings
     }
     const leaving = federation.withMember({ nodeKey: this.node }, this.#deadline(), leave)
@@ -427,7 +442,8 @@ export class HomeMailbox {
     const ask: ExchangeTokens = (tokens) =>
       federation.withMember({ nodeKey: this.node }, this.#deadline(), async (node, share) => {
         if (!node.knowsWords) return undefined
-        return (await federation.ask(node.address, { kind: 'contact-words', words: tokens }, share)).body
+        return (await federation.ask(node.address, { kind: 'contact-words', words: tokens }, share))
+          .body
       })
     return this.#contactTokens.leave(this.#nowMs, ask, { isOnlyDevice: this.#deps.isOnlyDevice })
   }

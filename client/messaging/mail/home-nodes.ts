@@ -1,9 +1,9 @@
 /** Sends requests to a node that is identified by its key, at whatever mixnet address it currently has. */
 import type { Context } from '../../core/context.js'
+import type { Deadline } from '../../core/deadlines.js'
 import { findNewAddress } from '../../core/nodes/discover-members.js'
 import type { IntroducedNode } from '../../core/nodes/verified-answers.js'
 import { isNodeUnresponsive } from '../../core/requests/failures.js'
-import type { Deadline } from '../../core/waiting.js'
 
 /**
  * Runs an operation that a live node answers at once. The node's address is looked up if it is unknown, and once more

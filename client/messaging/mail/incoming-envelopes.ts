@@ -4,7 +4,7 @@
 import { bytesToHex, concatBytes } from '../../../proto/basics/bytes.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { Tell } from '../../core/events.js'
-import type { ReceivedEnvelope, EnvelopeHandler } from './mail.js'
+import type { EnvelopeHandler, ReceivedEnvelope } from './mail.js'
 import { knownEnvelopesMax, pushedBytesMax, pushedMax } from './timings.js'
 
 /**
@@ -22,7 +22,10 @@ export interface IncomingEnvelopes {
   close(): Promise<void>
 }
 
-export function createIncomingEnvelopes(handleEnvelope: EnvelopeHandler, emit: Tell): IncomingEnvelopes {
+export function createIncomingEnvelopes(
+  handleEnvelope: EnvelopeHandler,
+  emit: Tell,
+): IncomingEnvelopes {
   const known = new Set<string>()
   let last: Promise<unknown> = Promise.resolve()
   let offered = 0

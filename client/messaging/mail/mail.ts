@@ -5,15 +5,15 @@
  */
 
 import type { Registration } from '../../../proto/names/registration.js'
-import type { ContactToken } from '../../../proto/requests/contact-words.js'
+import type { ContactToken } from '../../../proto/requests/contact-tokens.js'
 import type {
   CommitOrder,
   DeliveryState,
   DeviceKeyPackage,
 } from '../../../proto/requests/messages.js'
-import type { RingPlace } from '../../../proto/requests/rings.js'
+import type { RingPlace } from '../../../proto/requests/push.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
-import type { Deadline } from '../../core/waiting.js'
+import type { Deadline } from '../../core/deadlines.js'
 
 /**
  * The data that sending needs from the newest certified registration of a name. This client has verified the
@@ -104,7 +104,11 @@ export interface Mail {
    * @throws ClientError `unknown-name` if the name is not registered, or `pending` while its registration is being
    *   decided
    */
-  addressee(name: string, deadline: Deadline, options?: RecipientLookupOptions): Promise<RecipientInfo>
+  addressee(
+    name: string,
+    deadline: Deadline,
+    options?: RecipientLookupOptions,
+  ): Promise<RecipientInfo>
   /**
    * Returns the cached result of the last lookup of a name, whatever its purpose. Undefined if it was not looked up
    * recently.

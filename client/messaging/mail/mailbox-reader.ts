@@ -3,9 +3,9 @@ import { bytesToHex, hexToBytes } from '../../../proto/basics/bytes.js'
 import { acknowledgedMax } from '../../../proto/limits.js'
 import type { WaitingMessage } from '../../../proto/requests/messages.js'
 import type { RequestBody } from '../../../proto/requests/requests.js'
+import type { Deadline } from '../../core/deadlines.js'
 import { misbehaviour } from '../../core/errors.js'
 import type { AnswerTo } from '../../core/nodes/verified-answers.js'
-import type { Deadline } from '../../core/waiting.js'
 import type { IncomingEnvelopes } from './incoming-envelopes.js'
 import type { ReceivedEnvelope } from './mail.js'
 import { acknowledgementsMax, firstPageBytes, laterPageBytes, pagesMax } from './timings.js'
@@ -107,7 +107,8 @@ export class MailboxReader {
         this.#expected.delete(bytesToHex(message.messageId))
         const outcome = await this.#deps.incoming.take(receivedOf(message))
         if (outcome !== 'known') counts[outcome] += 1
-        if (outcome !== 'rejected') this.queueAcknowledgement(message.messageId, outcome === 'taken')
+        if (outcome !== 'rejected')
+          this.queueAcknowledgement(message.messageId, outcome === 'taken')
       }
       after = messages.at(-1)?.place ?? after
       isMore = more

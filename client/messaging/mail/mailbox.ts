@@ -1,22 +1,26 @@
 /** Opens and runs our own mailbox, at all home nodes of our name. */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import type { RingPlace } from '../../../proto/requests/rings.js'
+import type { RingPlace } from '../../../proto/requests/push.js'
 import type { Context, OnlineLane } from '../../core/context.js'
-import { ClientError } from '../../core/errors.js'
-import { mostInformativeError } from '../../core/requests/failures.js'
 import {
   backgroundDeadline,
   type Deadline,
   pause,
-  remainingMs,
   raceTimeout,
+  remainingMs,
   withRetries,
-} from '../../core/waiting.js'
-import { type RecipientDirectory, createRecipientDirectory, expectHomeNodes } from './addressees.js'
-import { readDirectEnvelope } from './direct-letter.js'
+} from '../../core/deadlines.js'
+import { ClientError } from '../../core/errors.js'
+import { mostInformativeError } from '../../core/requests/failures.js'
+import { readDirectEnvelope } from './direct-envelope.js'
 import { HomeMailbox, type HomeMailboxDeps, type PushSetting } from './home-mailbox.js'
 import { createIncomingEnvelopes, type EnvelopeOutcome } from './incoming-envelopes.js'
-import type { RecipientInfo, Mailbox, MailboxOptions } from './mail.js'
+import type { Mailbox, MailboxOptions, RecipientInfo } from './mail.js'
+import {
+  createRecipientDirectory,
+  expectHomeNodes,
+  type RecipientDirectory,
+} from './recipient-directory.js'
 import { type MailboxTimings, mailboxTimings } from './timings.js'
 
 /**
@@ -76,7 +80,10 @@ async function prepareLogins(
  * The retry policy for our own lookup. A name that was registered a moment ago may still be `pending` at the node that
  * is asked.
  */
-const retryWhilePending = { codes: ['pending'], delays: { firstMs: 250, longestMs: 2_000 } } as const
+const retryWhilePending = {
+  codes: ['pending'],
+  delays: { firstMs: 250, longestMs: 2_000 },
+} as const
 
 class OpenMailbox implements Mailbox {
   readonly #online: OnlineLane
@@ -152,7 +159,9 @@ class OpenMailbox implements Mailbox {
     )
     if (counts.length > 0) return counts.reduce((sum, count) => sum + count, 0)
     const failures = outcomes.flatMap((one) => (one.status === 'rejected' ? [one.reason] : []))
-    const [fault] = failures.filter((one) => !(one instanceof ClientError) || isAbortedOrClosed(one))
+    const [fault] = failures.filter(
+      (one) => !(one instanceof ClientError) || isAbortedOrClosed(one),
+    )
     if (fault !== undefined) throw fault
     if (this.#closing !== undefined) throw new ClientError('closed', 'The mailbox is closed.')
     const reason = 'No home node answered in time.'

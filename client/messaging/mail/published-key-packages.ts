@@ -2,7 +2,7 @@
 import type { PublishKeyPackagesBody } from '../../../proto/requests/messages.js'
 import type { Clock } from '../../core/ports.js'
 import type { KeyPackageSupply } from './mail.js'
-import { dayMs, keyPackagesTarget, keyPackagesMin, keyPackagesPerDayMax } from './timings.js'
+import { dayMs, keyPackagesMin, keyPackagesPerDayMax, keyPackagesTarget } from './timings.js'
 
 /** Publishes key packages, and returns how many the node says it now has. */
 export type PublishKeyPackages = (body: PublishKeyPackagesBody) => Promise<number>

@@ -5,14 +5,14 @@
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { pushTokenBytes } from '../../../proto/limits.js'
-import type { RingPlace } from '../../../proto/requests/rings.js'
+import type { RingPlace } from '../../../proto/requests/push.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { Context } from '../../core/context.js'
+import type { Deadline } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import type { Federation } from '../../core/nodes/federation.js'
 import { isUnreachableError } from '../../core/requests/failures.js'
 import { shuffled } from '../../core/shuffled.js'
-import type { Deadline } from '../../core/waiting.js'
 import { withNodeByKey } from './home-nodes.js'
 
 /** A registered push address, with all that is needed to renew or withdraw it. */

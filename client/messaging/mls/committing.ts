@@ -5,13 +5,14 @@ import { createCommit } from 'ts-mls/createCommit.js'
 import { encodeMlsMessage } from 'ts-mls/message.js'
 import { consumeRatchet } from 'ts-mls/secretTree.js'
 import { leafToNodeIndex, toLeafIndex } from 'ts-mls/treemath.js'
-import { RefusedError, catchRefusal } from '../../../proto/errors.js'
+import { catchRefusal, RefusedError } from '../../../proto/errors.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { describeReason } from '../../../proto/reasons.js'
-import { expectAddable } from './additions.js'
+import { expectAddable } from './check-additions.js'
 import { encodeCommitData } from './commit-data.js'
 import { CertificationUnknown, type Engine } from './engine.js'
 import {
+  consumeGroup,
   decodeGroup,
   encodeGroup,
   type Group,
@@ -19,12 +20,11 @@ import {
   liveState,
   memberOf,
   membersOf,
-  consumeGroup,
 } from './group.js'
 import { capabilities, decodeKeyPackage } from './key-packages.js'
 import { rolesAfter } from './role-transition.js'
 import { type CommitSummary, encodeRoles, type RoleClaim, rolesType } from './roles.js'
-import { expectStillSound, expectUniqueKeys, countLeaves } from './tree-checks.js'
+import { countLeaves, expectStillSound, expectUniqueKeys } from './tree-checks.js'
 
 const beyond64Bits = 1n << 64n
 
@@ -69,11 +69,19 @@ export interface CommitResult {
  * @throws RefusedError if the change is impossible (an uncertified key package, a duplicate member, a blank leaf), and
  *   any error of `isCertified`. The state that was passed in is then still usable.
  */
-export function commit(engine: Engine, group: Group, change: MembershipChange): Promise<CommitResult> {
+export function commit(
+  engine: Engine,
+  group: Group,
+  change: MembershipChange,
+): Promise<CommitResult> {
   return consumeGroup(group, (state) => commitFrom(engine, state, change))
 }
 
-async function commitFrom(engine: Engine, state: GroupState, change: MembershipChange): Promise<CommitResult> {
+async function commitFrom(
+  engine: Engine,
+  state: GroupState,
+  change: MembershipChange,
+): Promise<CommitResult> {
   expectNewKeys(state, change)
   const context = { state: withCurrentCapabilities(state, change), cipherSuite: engine.suite }
   const extraProposals = proposalsOf(change)
@@ -116,7 +124,10 @@ async function commitFrom(engine: Engine, state: GroupState, change: MembershipC
 }
 
 /** Describes our commit as its receivers will see it. */
-function summaryOf(state: GroupState, { add = [], remove = [], claim }: MembershipChange): CommitSummary {
+function summaryOf(
+  state: GroupState,
+  { add = [], remove = [], claim }: MembershipChange,
+): CommitSummary {
   const members = membersOf(state.ratchetTree)
   const own = members.find(({ leafIndex }) => leafIndex === state.privatePath.leafIndex)
   return {
@@ -131,7 +142,10 @@ function summaryOf(state: GroupState, { add = [], remove = [], claim }: Membersh
  * Returns the state to commit from. If the commit replaces our leaf, the new leaf announces this client's current
  * capabilities, not those it had when it joined. A commit that only adds members leaves our leaf unchanged.
  */
-function withCurrentCapabilities(state: ClientState, { add = [], remove = [] }: MembershipChange): ClientState {
+function withCurrentCapabilities(
+  state: ClientState,
+  { add = [], remove = [] }: MembershipChange,
+): ClientState {
   const at = state.privatePath.leafIndex * 2
   const own = state.ratchetTree[at]
   if (own?.nodeType !== 'leaf' || (add.length > 0 && remove.length === 0)) return state
@@ -158,7 +172,10 @@ export function describeDuplicateKey(
  * Checks that no added key package repeats a key in the tree.
  * @throws RefusedError that names the owner of the key
  */
-function expectNewKeys({ ratchetTree }: ClientState, { add = [], remove = [] }: MembershipChange): void {
+function expectNewKeys(
+  { ratchetTree }: ClientState,
+  { add = [], remove = [] }: MembershipChange,
+): void {
   expectNewKeysOf(withoutLeaves(ratchetTree, remove), add)
 }
 
@@ -182,7 +199,10 @@ function proposalsOf({ add = [], remove = [] }: MembershipChange): Proposal[] {
   return [
     ...remove.map((removed): Proposal => ({ proposalType: 'remove', remove: { removed } })),
     ...add.map((bytes): Proposal => {
-      return { proposalType: 'add', add: { keyPackage: withUnboundedLifetime(decodeKeyPackage(bytes)) } }
+      return {
+        proposalType: 'add',
+        add: { keyPackage: withUnboundedLifetime(decodeKeyPackage(bytes)) },
+      }
     }),
   ]
 }

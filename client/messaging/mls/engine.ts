@@ -101,7 +101,8 @@ export async function openEngine(deps: EngineDeps): Promise<Engine> {
       // MLS adds no padding, because the envelope does.
       paddingConfig: { kind: 'alwaysPad', paddingLength: 0 },
       authService: {
-        validateCredential: (credential, key) => validateCredential(deps.isCertified, credential, key),
+        validateCredential: (credential, key) =>
+          validateCredential(deps.isCertified, credential, key),
       },
     },
   }

@@ -43,7 +43,13 @@ const treeEncoder: BufferEncoder<RatchetTree> = contramapBufferEncoder(
 type FieldTypes<Whole, Names extends readonly (keyof Whole)[]> = {
   -readonly [At in keyof Names]: Whole[Names[At]]
 }
-type EpochFields = ['resumptionPsk', 'secretTree', 'ratchetTree', 'senderDataSecret', 'groupContext']
+type EpochFields = [
+  'resumptionPsk',
+  'secretTree',
+  'ratchetTree',
+  'senderDataSecret',
+  'groupContext',
+]
 type StateFields = [
   'groupContext',
   'keySchedule',

@@ -8,7 +8,12 @@ import { groupIdBytes, keyPackageLifetimeMsMax } from '../../../proto/limits.js'
 import { compressedKey } from './device-signatures.js'
 import { credentialName, type Engine } from './engine.js'
 import { encodeState } from './group-encoding.js'
-import { encodeGroupMetadata, groupMetadataOf, groupMetadataType, type GroupMetadata } from './group-facts.js'
+import {
+  encodeGroupMetadata,
+  type GroupMetadata,
+  groupMetadataOf,
+  groupMetadataType,
+} from './group-metadata.js'
 import { generateOwnPackage, lifetimeFrom } from './key-packages.js'
 import { decodeRoles, encodeRoles, type Roles, rolesType } from './roles.js'
 
@@ -98,7 +103,10 @@ export async function createGroup(
   nowMs: number,
 ): Promise<Group> {
   expectLength(groupId, groupIdBytes, 'Group id')
-  const extension = { extensionType: groupMetadataType, extensionData: encodeGroupMetadata(metadata) }
+  const extension = {
+    extensionType: groupMetadataType,
+    extensionData: encodeGroupMetadata(metadata),
+  }
   const lifetime = lifetimeFrom(nowMs, keyPackageLifetimeMsMax)
   const own = await generateOwnPackage(engine, lifetime)
   const { suite, config } = engine

@@ -16,7 +16,7 @@ import { RefusedError } from '../../../proto/errors.js'
 import { keyPackageBytesMax, keyPackageLifetimeMsMax } from '../../../proto/limits.js'
 import { compressedKey } from './device-signatures.js'
 import { credentialName, type Engine, nameCredential, suiteName } from './engine.js'
-import { groupMetadataType } from './group-facts.js'
+import { groupMetadataType } from './group-metadata.js'
 import { rolesType } from './roles.js'
 
 export interface OwnKeyPackage {

@@ -19,23 +19,23 @@ import { emptyPskIndex } from 'ts-mls/pskIndex.js'
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
-import { expectAddable } from './additions.js'
+import { expectAddable } from './check-additions.js'
 import { decodeCommitData } from './commit-data.js'
 import { compressedKey } from './device-signatures.js'
 import { CertificationUnknown, type Engine, keyRetention } from './engine.js'
 import {
+  consumeGroup,
   type Group,
   type GroupState,
   type Member,
   memberAt,
   memberOf,
   membersOf,
-  consumeGroup,
   wipeTree,
 } from './group.js'
 import { rolesAfter } from './role-transition.js'
 import type { CommitSummary } from './roles.js'
-import { expectStillSound, countLeaves } from './tree-checks.js'
+import { countLeaves, expectStillSound } from './tree-checks.js'
 
 /** The unencrypted part of an MLS message, which is visible to anyone who has opened its envelope. */
 export type MlsMessageHeader =
@@ -278,7 +278,10 @@ async function receiveCommit(
     const areAllowed = incoming.proposals.every(({ proposal }) => isAllowedProposal(proposal))
     return areAllowed && !isSelfRemoved ? 'accept' : 'reject'
   }
-  const accepting = { ...state, clientConfig: { ...state.clientConfig, authService: acceptAllCredentials } }
+  const accepting = {
+    ...state,
+    clientConfig: { ...state.clientConfig, authService: acceptAllCredentials },
+  }
   await expectAddable(engine.suite, accepting, await proposalsIn(engine, state, message), sender)
   const result = await processPrivateMessage(
     accepting,

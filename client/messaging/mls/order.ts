@@ -7,7 +7,7 @@ import type { CommitOrder } from '../../../proto/requests/messages.js'
 import type { Engine } from './engine.js'
 import { epochSecret } from './epoch-key.js'
 import { type Group, liveState } from './group.js'
-import { lacksSecretOrders } from './versions.js'
+import { lacksSecretOrders } from './leaf-capabilities.js'
 
 const label = 'rookery order'
 
@@ -20,6 +20,7 @@ export async function nextCommitOrder(engine: Engine, group: Group): Promise<Com
   const allSupportSecretIds = ratchetTree.every(
     (node) => node?.nodeType !== 'leaf' || !lacksSecretOrders(node.leaf),
   )
-  if (!allSupportSecretIds) return { group: groupContext.groupId, epoch: Number(groupContext.epoch) }
+  if (!allSupportSecretIds)
+    return { group: groupContext.groupId, epoch: Number(groupContext.epoch) }
   return { group: await epochSecret(engine, group, label, orderGroupBytes), epoch: 0 }
 }

@@ -1,7 +1,7 @@
 /** The committer and all receivers derive the next roles with this one function, so that they agree. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { type GroupState, membersOf } from './group.js'
-import { groupMetadataOf } from './group-facts.js'
+import { groupMetadataOf } from './group-metadata.js'
 import type { CommitSummary, Roles } from './roles.js'
 
 /** Returns the roles after a commit on `state`. It does not check that the committer was allowed to change them. */
@@ -15,7 +15,9 @@ export function rolesAfter(
   if (settings === undefined) return undefined
   const staying = membersOf(ratchetTree).filter(
     (member) =>
-      !removed.some((gone) => gone.name === member.name && equalBytes(gone.deviceKey, member.deviceKey)),
+      !removed.some(
+        (gone) => gone.name === member.name && equalBytes(gone.deviceKey, member.deviceKey),
+      ),
   )
   // Members who stay are ordered by leaf, and new ones by their proposals.
   const names = [...staying, ...added].map(({ name }) => name)

@@ -17,7 +17,7 @@ import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { credentialName, type Engine } from './engine.js'
 import { memberOf } from './group.js'
-import { groupMetadataType } from './group-facts.js'
+import { groupMetadataType } from './group-metadata.js'
 
 /** Whether the caller will check later that the device key (33 bytes) belongs to the name. */
 export type IsCheckDeferred = (name: string, deviceKey: Uint8Array) => boolean
@@ -158,7 +158,8 @@ async function expectValidLeaf(
   if (!(await isSigned(leaf, groupId, leafIndex, suite))) {
     throw new Error('A leaf is not signed by its device.')
   }
-  const isCapable = capabilities.extensions.includes(groupMetadataType) && leaf.extensions.length === 0
+  const isCapable =
+    capabilities.extensions.includes(groupMetadataType) && leaf.extensions.length === 0
   if (!isCapable || !capabilities.credentials.includes('basic')) {
     throw new Error('A leaf cannot do what the group needs.')
   }

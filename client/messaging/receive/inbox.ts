@@ -6,17 +6,22 @@
 import { bytesToHex, concatBytes } from '../../../proto/basics/bytes.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import { ClientError } from '../../core/errors.js'
-import { decodeInner } from '../content/envelope-content.js'
+import { decodeInner } from '../content/inner-message.js'
 import { arrivalOf, putNote } from '../conversations/history.js'
 import { openEnvelope } from '../envelope/envelope.js'
-import { recheckOwnCommit, mustDeferNextCommit, unconfirmedCommitOf, appendUnconfirmed } from '../groups/commits/commit-order.js'
-import { applyCommit } from '../groups/commits/commits-of-others.js'
-import { hasKey, memberDevicesOf, loadGroup } from '../groups/group-states.js'
-import { handleJoinRefusal } from '../groups/join-links/joining.js'
-import { handleJoinRequest } from '../groups/join-links/knocks.js'
-import { repeatLeaveNote, sendLeaveNoteToNewDevices } from '../groups/left-notes.js'
+import {
+  appendUnconfirmed,
+  mustDeferNextCommit,
+  recheckOwnCommit,
+  unconfirmedCommitOf,
+} from '../groups/commits/commit-order.js'
+import { applyCommit } from '../groups/commits/incoming-commits.js'
+import { hasKey, loadGroup, memberDevicesOf } from '../groups/group-states.js'
+import { handleJoinRequest } from '../groups/join-links/incoming-join-requests.js'
+import { handleJoinRefusal } from '../groups/join-links/outgoing-join-requests.js'
+import { repeatLeaveNote, sendLeaveNoteToNewDevices } from '../groups/leave-notes.js'
+import { handleRemovalNotice } from '../groups/own-removal.js'
 import { queueGroupChange } from '../groups/pending-changes.js'
-import { handleRemovalNotice } from '../groups/removals.js'
 import { recordRemoval } from '../groups/removed-senders.js'
 import { isKeyOverdue } from '../groups/resync/missed-commits.js'
 import { handleRejoinRequest } from '../groups/resync/rejoin-requests.js'
@@ -25,22 +30,27 @@ import { isCommitAllowed } from '../groups/roles/permissions.js'
 import { handleRefusedCommit } from '../groups/roles/role-effects.js'
 import { handleWelcome } from '../groups/welcomes.js'
 import type { ReceivedEnvelope as Arrived } from '../mail/mail.js'
-import { type ReceivedCommit, type MlsMessageHeader, readMessageHeader, receive } from '../mls/messages.js'
+import {
+  type MlsMessageHeader,
+  type ReceivedCommit,
+  readMessageHeader,
+  receive,
+} from '../mls/messages.js'
 import { seenEnvelopesMax, waitingMax, waitingPerGroupMax } from '../runtime/limits.js'
 import {
+  clampDueTime,
   isRetryable,
   longestRetryDelayMs,
-  clampDueTime,
   type MessengerDeps,
   retryAtMs,
-} from '../runtime/messenger-parts.js'
+} from '../runtime/messenger-deps.js'
 import { LookupNeeded } from '../runtime/name-cache.js'
-import { stepWithLookups } from '../runtime/step-asking.js'
+import { stepWithLookups } from '../runtime/step-with-lookups.js'
 import { earliestPerQueue, type WorkQueue } from '../runtime/work-queues.js'
 import {
   behindSinceMs,
-  resendOutdatedSettings,
   resendOutdatedMessages,
+  resendOutdatedSettings,
 } from '../send/outdated-messages.js'
 import type { GroupRow, WaitingRow } from '../store/message-store.js'
 import { seenPartition, type Transaction } from '../store/transactions.js'
@@ -69,7 +79,8 @@ export async function handleEnvelope(deps: MessengerDeps, arrived: Arrived): Pro
     await deps.transactions.step(async (transaction) => {
       if (await isSeen(transaction)) return
       putSeen(transaction, key)
-      if (mustWaitInOrder(transaction, incoming)) deferMessage(deps, transaction, incoming, 'in-order')
+      if (mustWaitInOrder(transaction, incoming))
+        deferMessage(deps, transaction, incoming, 'in-order')
       else await handleMlsMessage(deps, transaction, incoming)
     })
   } catch (error) {
@@ -233,7 +244,10 @@ async function handleUnconfirmedCommit(
 ): Promise<void> {
   const isHeld = received.isSelfRemoved
   const earlier = transaction.find('unproven', row.key)
-  const unproven = appendUnconfirmed(earlier, await unconfirmedCommitOf(deps, transaction, row, message, isHeld))
+  const unproven = appendUnconfirmed(
+    earlier,
+    await unconfirmedCommitOf(deps, transaction, row, message, isHeld),
+  )
   if (!isHeld) await applyCommit(deps, transaction, row, received, { message })
   const after = transaction.find('groups', row.key)
   if (after === undefined) return
@@ -330,7 +344,9 @@ function waitingDueAtMs(deps: MessengerDeps, { dueAtMs, untilMs }: WaitingRow): 
 
 export function dueWaitingMessages(deps: MessengerDeps): WorkQueue[] {
   const rows = deps.transactions.list('waiting')
-  return earliestPerQueue(rows.map((row) => ({ queue: queueOf(row), dueAtMs: waitingDueAtMs(deps, row) })))
+  return earliestPerQueue(
+    rows.map((row) => ({ queue: queueOf(row), dueAtMs: waitingDueAtMs(deps, row) })),
+  )
 }
 
 /**

@@ -5,10 +5,14 @@
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
-import { storeContactToken } from '../contacts/contact-words.js'
-import { recordUpdateSupport } from '../contacts/reacting-devices.js'
-import { handleProfile } from '../contacts/take-profile.js'
-import { recordProfileConfirmed, resendRequestedProfile, resendProfileToOwnDevice } from '../contacts/tell-profile.js'
+import { storeContactToken } from '../contacts/contact-tokens.js'
+import { handleProfile } from '../contacts/receive-profile.js'
+import {
+  recordProfileConfirmed,
+  resendProfileToOwnDevice,
+  resendRequestedProfile,
+} from '../contacts/send-profile.js'
+import { recordUpdateSupport } from '../contacts/update-support.js'
 import {
   type Content,
   type DecisionContent,
@@ -25,43 +29,51 @@ import {
   type TextContent,
   type TextStateContent,
 } from '../content/content.js'
+import { conversationOf } from '../conversations/conversation-view.js'
 import { handleConversationCleared } from '../conversations/delete-conversation.js'
-import { storeEarlyReceipt } from '../conversations/early-answers.js'
-import { startOwnExpiry, handleReadReceipt } from '../conversations/endings.js'
+import { storeEarlyReceipt } from '../conversations/early-receipts.js'
 import { putDelivery, putNote } from '../conversations/history.js'
 import { handleTransferMessage } from '../conversations/history-transfers.js'
+import { handleReadReceipt, startOwnExpiry } from '../conversations/message-expiry.js'
 import { handleLifetime } from '../conversations/set-lifetime.js'
-import { conversationOf } from '../conversations/views.js'
 import { acceptRemoval } from '../groups/announced-removals.js'
 import { releaseLeafUpdate } from '../groups/commits/leaf-updates.js'
 import { offerSuccessor, sequencerGoneReason } from '../groups/commits/successors.js'
-import { saveGroupAfterMessage, memberDevicesOf, memberNamesOf } from '../groups/group-states.js'
+import { memberDevicesOf, memberNamesOf, saveGroupAfterMessage } from '../groups/group-states.js'
 import { handleAdmission } from '../groups/join-links/admissions.js'
 import { handleLinkChange } from '../groups/join-links/group-link.js'
-import { handleForwardedJoinRequest } from '../groups/join-links/knocks.js'
-import { takeSuccessorAnswer } from '../groups/missed-successors.js'
-import { newDirectConversation } from '../groups/new-pair.js'
+import { handleForwardedJoinRequest } from '../groups/join-links/incoming-join-requests.js'
+import { newDirectConversation } from '../groups/new-direct-conversation.js'
 import { dropPendingAdditions, ownTurnIndex, queueGroupChange } from '../groups/pending-changes.js'
 import { recordRemoval, removedAtMs } from '../groups/removed-senders.js'
-import { checkResyncConfirmation } from '../groups/resync/doubts.js'
-import { confirmLeafUpdates } from '../groups/resync/missed-updates.js'
-import { isSenderVerified } from '../groups/unknown-members.js'
+import { confirmLeafUpdates } from '../groups/resync/missed-leaf-updates.js'
+import { takeSuccessorAnswer } from '../groups/resync/missed-successors.js'
+import { checkResyncConfirmation } from '../groups/resync/stale-groups.js'
+import { isSenderVerified } from '../groups/unchecked-members.js'
+import {
+  announcesMessageUpdates,
+  isEarlyClient,
+  supportsMessageStates,
+} from '../mls/leaf-capabilities.js'
 import type { ReceiveResult } from '../mls/messages.js'
-import { announcesMessageUpdates, isEarlyClient, supportsMessageStates } from '../mls/versions.js'
-import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-parts.js'
-import { resendWithheldBefore, resendRequested, handleWithheldOrRefused } from '../send/held-texts.js'
+import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { settleInvitations } from '../send/invitations.js'
-import { outboxKeyOf } from '../send/letters.js'
+import { outboxKeyOf } from '../send/outgoing-envelopes.js'
 import { flushCopies } from '../send/own-copies.js'
 import { announceUpdateSupport } from '../send/own-devices.js'
+import {
+  handleWithheldOrRefused,
+  resendRequested,
+  resendWithheldBefore,
+} from '../send/withheld-messages.js'
 import type { ConversationRow, GroupRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
 import { checkAuthority, checkUnreadable } from './authority.js'
-import { handleDeletion, handleReaction } from './incoming-amendments.js'
+import { handleDeletion, handleReaction } from './incoming-message-updates.js'
 import { handleText } from './incoming-texts.js'
-import { withholdMessage, scheduleRefusal } from './receipts.js'
-import { receiptTargetOf, type MessageContext } from './scene.js'
-import { handleDecision } from './strangers.js'
+import { type MessageContext, receiptTargetOf } from './message-context.js'
+import { scheduleRefusal, withholdMessage } from './receipts.js'
+import { handleDecision } from './requests-and-blocking.js'
 
 type Application = Extract<ReceiveResult, { kind: 'application' }>
 
@@ -108,7 +120,12 @@ export async function handleApplicationMessage(
   const context = { group, sender, arrivedAtMs, isByEarlierVersion, audience }
   if (!isAccepted) {
     if (conversation === undefined || content.kind !== 'text') return
-    return handleText(deps, transaction, { ...context, conversation, isAfterRemoval: true }, content)
+    return handleText(
+      deps,
+      transaction,
+      { ...context, conversation, isAfterRemoval: true },
+      content,
+    )
   }
   detectUpdateSupport(transaction, received, content)
   const { contactWord } = content.kind === 'text' ? content : {}
@@ -122,7 +139,13 @@ export async function handleApplicationMessage(
     return handleTransferMessage(deps, transaction, group, sender.deviceKey, content)
   }
   const { epoch } = received
-  checkResyncConfirmation(deps, transaction, group, { sender, content, epoch, answersRejoinRequests, arrivedAtMs })
+  checkResyncConfirmation(deps, transaction, group, {
+    sender,
+    content,
+    epoch,
+    answersRejoinRequests,
+    arrivedAtMs,
+  })
   if (content.kind === 'receipt') takeSuccessorAnswer(transaction, group, sender.name, content.ids)
   if (sender.name !== deps.name) {
     releaseLeafUpdate(deps, transaction, group.key)
@@ -169,7 +192,8 @@ function detectUpdateSupport(
   content: Content,
 ): void {
   const isSignalled = content.kind === 'receipt' && content.knowsReactions
-  if (isSignalled || announcesMessageUpdates(group, sender.leafIndex)) recordUpdateSupport(transaction, sender)
+  if (isSignalled || announcesMessageUpdates(group, sender.leafIndex))
+    recordUpdateSupport(transaction, sender)
 }
 
 /**
@@ -331,7 +355,13 @@ async function handleTextState(
       storeEarlyReceipt(transaction, key, name, state)
       continue
     }
-    const wasApplied = await handleWithheldOrRefused(transaction, conversation.key, key, name, state)
+    const wasApplied = await handleWithheldOrRefused(
+      transaction,
+      conversation.key,
+      key,
+      name,
+      state,
+    )
     if (wasApplied) await startOwnExpiry(deps, transaction, key)
   }
 }

@@ -2,22 +2,26 @@
 
 import { hasKeyChanged } from '../contacts/contacts.js'
 import type { EditContent, TextContent } from '../content/content.js'
-import { sanitiseFileName } from '../content/harmless-name.js'
-import { findEarlyUpdates, storeEarlyUpdates } from '../conversations/early-amendments.js'
-import { deliveryFromEarlyReceipt } from '../conversations/early-answers.js'
-import { copyExpiryMs, applicableLifetime, startExpiryOnReply } from '../conversations/endings.js'
+import { sanitiseFileName } from '../content/safe-file-name.js'
+import { findEarlyUpdates, storeEarlyUpdates } from '../conversations/early-message-updates.js'
+import { deliveryFromEarlyReceipt } from '../conversations/early-receipts.js'
 import { historyPositionOf, putChangedMessage, putMessage } from '../conversations/history.js'
+import {
+  applicableLifetime,
+  copyExpiryMs,
+  startExpiryOnReply,
+} from '../conversations/message-expiry.js'
+import { withVersion } from '../conversations/message-versions.js'
 import { isEditable } from '../conversations/open-poll.js'
 import { applyLifetime } from '../conversations/set-lifetime.js'
-import { withVersion } from '../conversations/text-versions.js'
 import { hasPermission } from '../groups/roles/permissions.js'
-import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-parts.js'
-import { markWithheldBy } from '../send/held-texts.js'
+import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
+import { markWithheldBy } from '../send/withheld-messages.js'
 import type { Delivery, HistoryRow, MessageVersion } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
-import { withholdMessage, scheduleReceipt, scheduleRefusal } from './receipts.js'
-import { receiptTargetOf, admitMessage, type MessageContext } from './scene.js'
-import { markRequestAccepted } from './strangers.js'
+import { admitMessage, type MessageContext, receiptTargetOf } from './message-context.js'
+import { scheduleReceipt, scheduleRefusal, withholdMessage } from './receipts.js'
+import { markRequestAccepted } from './requests-and-blocking.js'
 
 export async function handleText(
   deps: MessengerDeps,
@@ -42,26 +46,35 @@ export async function handleText(
     return handleEditedPoll(deps, transaction, context, before, content)
   }
   // The receipt for an edit also confirms the original, which is no longer needed.
-  const receiptTargets = (isEdit ? [textId, id] : [id]).map((one) => receiptTargetOf(conversation.key, context, one))
+  const receiptTargets = (isEdit ? [textId, id] : [id]).map((one) =>
+    receiptTargetOf(conversation.key, context, one),
+  )
   const isDeleted = before === undefined && (await findEarlyUpdates(transaction, key)).isDeleted
   const isNew = before === undefined ? !isDeleted : edited !== undefined
   if (!isOwn && isNew) {
     const length = text.length + (content.file?.preview?.length ?? 0)
     const kept = admitMessage(transaction, conversation, sender.name, { length })
     if (kept === undefined) {
-      for (const receiptTarget of before === undefined ? receiptTargets : receiptTargets.slice(-1)) {
+      for (const receiptTarget of before === undefined
+        ? receiptTargets
+        : receiptTargets.slice(-1)) {
         withholdMessage(deps, transaction, receiptTarget)
       }
       return
     }
     if (kept !== conversation) transaction.put('conversations', kept)
   }
-  if (!isOwn) for (const receiptTarget of receiptTargets) scheduleReceipt(deps, transaction, receiptTarget)
+  if (!isOwn)
+    for (const receiptTarget of receiptTargets) scheduleReceipt(deps, transaction, receiptTarget)
   if (before !== undefined) {
-    const isNewVersion = edited && !(isEdit && (await isEditStoredAsMessage(transaction, context, id)))
-    if (isNewVersion) return putChangedMessage(transaction, markIfKeyChanged(transaction, context, edited))
+    const isNewVersion =
+      edited && !(isEdit && (await isEditStoredAsMessage(transaction, context, id)))
+    if (isNewVersion)
+      return putChangedMessage(transaction, markIfKeyChanged(transaction, context, edited))
     const checked = isOwn || isEdit ? undefined : withAuthenticatedContent(before, content)
-    return checked && putChangedMessage(transaction, markIfKeyChanged(transaction, context, checked))
+    return (
+      checked && putChangedMessage(transaction, markIfKeyChanged(transaction, context, checked))
+    )
   }
   if (isDeleted) return
   // This copy of our own message was still in transit when the user deleted the conversation.
@@ -95,7 +108,10 @@ function handleEditedPoll(
  * Returns the row with the authenticated content in place of the one that a history transfer supplied.
  * @returns Undefined if the row was not transferred, or has been edited or deleted since.
  */
-function withAuthenticatedContent(before: HistoryRow, { text, replyTo, file }: TextContent | EditContent) {
+function withAuthenticatedContent(
+  before: HistoryRow,
+  { text, replyTo, file }: TextContent | EditContent,
+) {
   const { isBrought, replyTo: _, file: __, ...others } = before
   if (!isBrought || others.isDeleted || others.versions !== undefined) return undefined
   return {
@@ -116,11 +132,16 @@ async function isEditStoredAsMessage(
   id: Uint8Array,
 ): Promise<boolean> {
   return (
-    (await transaction.get('history', messageKeyOf(conversation.key, sender.name, id))) !== undefined
+    (await transaction.get('history', messageKeyOf(conversation.key, sender.name, id))) !==
+    undefined
   )
 }
 
-function markIfKeyChanged(transaction: Transaction, { sender }: MessageContext, row: HistoryRow): HistoryRow {
+function markIfKeyChanged(
+  transaction: Transaction,
+  { sender }: MessageContext,
+  row: HistoryRow,
+): HistoryRow {
   const contact = transaction.find('contacts', sender.name)
   return contact && hasKeyChanged(contact) ? { ...row, isDoubtful: true } : row
 }

@@ -8,15 +8,15 @@
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { receiptIdsMax } from '../../../proto/limits.js'
-import { sendProfile } from '../contacts/tell-profile.js'
+import { sendProfile } from '../contacts/send-profile.js'
 import type { Content } from '../content/content.js'
-import { receiptGroupOf, loadGroup } from '../groups/group-states.js'
-import { supportsMessageStates } from '../mls/versions.js'
+import { loadGroup, receiptGroupOf } from '../groups/group-states.js'
+import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { heldIdsMax, resendRequestsMax } from '../runtime/limits.js'
-import { clampDueTime, type MessengerDeps } from '../runtime/messenger-parts.js'
+import { clampDueTime, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { backoffMs, longestDelayMs, randomDelayMs } from '../runtime/timings.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
-import { queueReactions } from '../send/outgoing-amendments.js'
+import { queueReactions } from '../send/outgoing-message-updates.js'
 import { queueContent } from '../send/outgoing-messages.js'
 import type { GroupRow, PendingReceiptRow } from '../store/message-store.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
@@ -33,7 +33,11 @@ export interface ReceiptTarget {
  * Schedules the delivery receipt for a message. It is stored in the same transaction as the message, so a crash cannot
  * lose it.
  */
-export function scheduleReceipt(deps: MessengerDeps, transaction: Transaction, target: ReceiptTarget): void {
+export function scheduleReceipt(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  target: ReceiptTarget,
+): void {
   const { conversation, sender, isByEarlierVersion } = target
   const { clock, random, timings } = deps
   const toldUntilMs = transaction.find('contacts', sender)?.toldUntilMs ?? 0
@@ -69,7 +73,11 @@ export function stopRequesting(
  * Schedules a `held` receipt for a message that was not stored, and remembers its id so that it can be requested if the
  * user accepts the sender.
  */
-export function withholdMessage(deps: MessengerDeps, transaction: Transaction, target: ReceiptTarget): void {
+export function withholdMessage(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  target: ReceiptTarget,
+): void {
   const { conversation, sender: name } = target
   const { clock, random, timings } = deps
   const key = heldKey(conversation, name)
@@ -88,7 +96,10 @@ export function withholdMessage(deps: MessengerDeps, transaction: Transaction, t
  * Remembers the id of content that was deleted here, so that it is requested again if the user accepts its sender
  * later.
  */
-export function rememberForRequest(transaction: Transaction, target: Omit<ReceiptTarget, 'isByEarlierVersion'>): void {
+export function rememberForRequest(
+  transaction: Transaction,
+  target: Omit<ReceiptTarget, 'isByEarlierVersion'>,
+): void {
   const key = wantedKey(target.conversation, target.sender)
   const before = transaction.find('owed', key)
   const about = before?.about ?? 'deleted'
@@ -96,7 +107,11 @@ export function rememberForRequest(transaction: Transaction, target: Omit<Receip
 }
 
 /** Schedules a `refused` receipt for a message that this client cannot show. */
-export function scheduleRefusal(deps: MessengerDeps, transaction: Transaction, target: ReceiptTarget): void {
+export function scheduleRefusal(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  target: ReceiptTarget,
+): void {
   const { clock, random, timings } = deps
   const key = `${target.conversation}/${target.sender}/refused`
   const before = transaction.find('owed', key)
@@ -213,7 +228,11 @@ export async function flushReceipts(
   }
 }
 
-async function sendReceipt(deps: MessengerDeps, transaction: Transaction, key: string): Promise<void> {
+async function sendReceipt(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+): Promise<void> {
   const pending = transaction.find('owed', key)
   if (pending === undefined || isUndecided(pending)) return
   if (pending.about === 'wanted') return sendResendRequest(deps, transaction, pending)

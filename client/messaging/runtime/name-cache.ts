@@ -4,10 +4,10 @@
  * and the transaction runs again.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
+import type { Deadline } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import type { Clock } from '../../core/ports.js'
-import type { Deadline } from '../../core/waiting.js'
-import type { RecipientInfo, RecipientLookupOptions, Mail } from '../mail/mail.js'
+import type { Mail, RecipientInfo, RecipientLookupOptions } from '../mail/mail.js'
 
 /** Thrown when a transaction needs a name that was not looked up recently. */
 export class LookupNeeded extends Error {

@@ -5,8 +5,12 @@
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
-import { memberDevicesOf, activeGroupOf } from '../groups/group-states.js'
-import { clampDueTime, type MessengerDeps, directConversationKey } from '../runtime/messenger-parts.js'
+import { activeGroupOf, memberDevicesOf } from '../groups/group-states.js'
+import {
+  clampDueTime,
+  directConversationKey,
+  type MessengerDeps,
+} from '../runtime/messenger-deps.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
 import type { ConversationRow, OutboxRow } from '../store/message-store.js'
 import type { RowReader, Transaction } from '../store/transactions.js'

@@ -5,11 +5,11 @@
  */
 
 import { describeReason } from '../../../proto/reasons.js'
-import { sendProfile } from '../contacts/tell-profile.js'
+import { sendProfile } from '../contacts/send-profile.js'
 import { putDelivery } from '../conversations/history.js'
-import { memberNamesOf, activeGroupOf } from '../groups/group-states.js'
+import { activeGroupOf, memberNamesOf } from '../groups/group-states.js'
 import { draftsAtOnceMax, envelopesPerGroupMax } from '../runtime/limits.js'
-import type { MessengerDeps } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { DraftRow, GroupRow, HistoryRow } from '../store/message-store.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { queueMessage } from './outgoing-messages.js'
@@ -85,7 +85,14 @@ export async function queueDrafts(
     const row = await transaction.get('history', draft.key)
     const current = transaction.find('groups', group.key)
     if (row === undefined || current === undefined) continue
-    await queueMessage(deps, transaction, current, row, pendingRecipientsOf(row, current), draft.timesAgain)
+    await queueMessage(
+      deps,
+      transaction,
+      current,
+      row,
+      pendingRecipientsOf(row, current),
+      draft.timesAgain,
+    )
     await sendProfile(deps, transaction, conversation)
   }
   return true

@@ -7,16 +7,16 @@
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { describeReason } from '../../../proto/reasons.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
-import { hasKey, memberDevicesOf, loadGroup } from '../groups/group-states.js'
+import { hasKey, loadGroup, memberDevicesOf } from '../groups/group-states.js'
 import { activeGroups, ownTurnIndex, queueGroupChange } from '../groups/pending-changes.js'
 import { hasPermission } from '../groups/roles/permissions.js'
 import type { Member } from '../mls/group.js'
-import { supportsMessageStates } from '../mls/versions.js'
+import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { historyPageMax } from '../runtime/limits.js'
-import type { MessengerDeps } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { GroupRow, OutboxRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
-import { failAsUnreadable } from './repeats.js'
+import { failAsUnreadable } from './resend.js'
 
 /**
  * Re-invites the devices whose Welcome has expired unfetched. The old row stays in the outbox until a new Welcome

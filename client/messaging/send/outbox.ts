@@ -7,42 +7,53 @@
 import { describeReason } from '../../../proto/reasons.js'
 import type { DeliveryState as MailState } from '../../../proto/requests/messages.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
-import { startOwnExpiry } from '../conversations/endings.js'
 import { putDelivery } from '../conversations/history.js'
+import { startOwnExpiry } from '../conversations/message-expiry.js'
 import type { PostResult } from '../mail/mail.js'
 import { resendsMax } from '../runtime/limits.js'
 import {
   callDeadline,
-  isRetryable,
   clampDueTime,
-  hasOutboxExpired,
-  type MessengerDeps,
   directConversationKey,
-  retryAtMs,
   errorMessageOf,
-} from '../runtime/messenger-parts.js'
-import { lookUpIfRegistered } from '../runtime/step-asking.js'
+  hasOutboxExpired,
+  isRetryable,
+  type MessengerDeps,
+  retryAtMs,
+} from '../runtime/messenger-deps.js'
+import { lookUpIfRegistered } from '../runtime/step-with-lookups.js'
 import { backoffMs } from '../runtime/timings.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
 import type { Delivery, HistoryRow, OutboxRow } from '../store/message-store.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { directAddressOf } from './direct-mode.js'
-import { reinviteSilentMember, hasHeardFrom, repeatInvitation, withdrawInvitation } from './invitations.js'
-import { outgoingEnvelopeOf, queueRedundantCopy } from './letters.js'
+import {
+  hasHeardFrom,
+  reinviteSilentMember,
+  repeatInvitation,
+  withdrawInvitation,
+} from './invitations.js'
+import { outgoingEnvelopeOf, queueRedundantCopy } from './outgoing-envelopes.js'
 import { copyDueAtOf, isWaitingCopy } from './own-copies.js'
 import {
-  restartDirectConversation,
+  canResend,
+  failAsUnreadable,
   isExpiring,
   isFetchedButUnreadable,
-  canResend,
   recordUndeliverable,
-  revertToUnconfirmed,
   resendMessage,
+  restartDirectConversation,
+  revertToUnconfirmed,
   settleUnconfirmed,
-  failAsUnreadable,
   wasFetched,
-} from './repeats.js'
-import { nextUnreachableRetry, retryDueAtOf, assertHasMailbox, shouldWaitForUser, isUnreachable } from './unreachable-names.js'
+} from './resend.js'
+import {
+  assertHasMailbox,
+  isUnreachable,
+  nextUnreachableRetry,
+  retryDueAtOf,
+  shouldWaitForUser,
+} from './unreachable-names.js'
 
 /**
  * The prefix of the work queue that tracks one sent envelope. Each has its own, apart from the queue of its
@@ -206,7 +217,10 @@ async function handlePosted(
     untilMs: keptUntilMs,
     // The bytes of an envelope that a mailbox has stored are dropped, because it need not be posted again.
     envelope: isStored ? new Uint8Array() : row.envelope,
-    dueAtMs: isStored && isInDirectConversation(transaction, row) ? firstCheckAtMs(deps) : checkAtMs(deps, 0),
+    dueAtMs:
+      isStored && isInDirectConversation(transaction, row)
+        ? firstCheckAtMs(deps)
+        : checkAtMs(deps, 0),
   })
 }
 
@@ -224,7 +238,8 @@ async function giveUpEnvelope(
   transaction.remove('outbox', row.key)
   const group = transaction.find('groups', row.group)
   if (group === undefined || row.isExpendable) return
-  if (isInDirectConversation(transaction, row) && !group.isConfirmed) await restartDirectConversation(deps, transaction, group)
+  if (isInDirectConversation(transaction, row) && !group.isConfirmed)
+    await restartDirectConversation(deps, transaction, group)
   else if (row.invited === undefined) return
   else if (isForGood) await withdrawInvitation(deps, transaction, group, row)
   else await repeatInvitation(deps, transaction, row)
@@ -311,7 +326,12 @@ async function handleStatus(
  */
 function mayStillBeInMailbox(deps: MessengerDeps, row: OutboxRow): boolean {
   const isStored = row.text !== undefined && row.envelope.length === 0
-  return isStored && !canResend(row) && !isPastRetention(deps, row) && !hasOutboxExpired(deps, row.madeAtMs)
+  return (
+    isStored &&
+    !canResend(row) &&
+    !isPastRetention(deps, row) &&
+    !hasOutboxExpired(deps, row.madeAtMs)
+  )
 }
 
 async function handleExpired(
@@ -344,7 +364,8 @@ async function handleFetched(
   // A name that is out of the group may never have joined it, and then has no keys for the message.
   const isOut = members !== undefined && !members.some(({ name }) => name === row.recipient)
   if (isOut && (await wasFetched(transaction, row))) return failAsUnreadable(transaction, row)
-  if (await isFetchedButUnreadable(deps, transaction, row)) await revertToUnconfirmed(transaction, row)
+  if (await isFetchedButUnreadable(deps, transaction, row))
+    await revertToUnconfirmed(transaction, row)
   else if (!isOut) await recordDelivery(transaction, row, { state: 'delivered', reason })
   const { clock, timings } = deps
   const dueAtMs = clock.nowMs() + timings.confirmMs * 2 ** (row.timesAgain ?? 0)
@@ -429,7 +450,11 @@ async function checkLater(
   transaction.put('outbox', { ...row, attempts, envelope, dueAtMs: checkAtMs(deps, attempts) })
 }
 
-async function handleSendFailure(deps: MessengerDeps, row: OutboxRow, error: unknown): Promise<void> {
+async function handleSendFailure(
+  deps: MessengerDeps,
+  row: OutboxRow,
+  error: unknown,
+): Promise<void> {
   const reason = errorMessageOf(error)
   const isRepeatable = isRetryable(error)
   await withRow(deps, row, async (transaction, current) => {

@@ -5,34 +5,34 @@
 
 import { describeReason } from '../../../proto/reasons.js'
 import { ClientError } from '../../core/errors.js'
-import { supportsMessageUpdates, namesSupportingUpdates } from '../contacts/reacting-devices.js'
+import { namesSupportingUpdates, supportsMessageUpdates } from '../contacts/update-support.js'
 import { type Content, encodeContent, type TextContent } from '../content/content.js'
-import { toFallbackText } from '../content/earlier-content.js'
-import { adaptContentForOlderClients } from '../content/earlier-text.js'
-import { dropDeliveries } from '../conversations/amendments.js'
+import { toFallbackText } from '../content/fallback-content.js'
+import { adaptContentForOlderClients } from '../content/older-client-text.js'
 import { putDelivery } from '../conversations/history.js'
-import { lastEdit } from '../conversations/text-versions.js'
+import { dropDeliveries } from '../conversations/message-updates.js'
+import { lastEdit } from '../conversations/message-versions.js'
 import {
+  activeGroupOf,
   hasKey,
-  saveGroupAfterMessage,
+  loadGroup,
   memberDevicesOf,
   memberNamesOf,
   namesWithOlderClients,
-  loadGroup,
-  activeGroupOf,
+  saveGroupAfterMessage,
 } from '../groups/group-states.js'
 import { isRemoved } from '../groups/membership.js'
 import { queueGroupChange } from '../groups/pending-changes.js'
-import { repeatOwnLeafUpdates } from '../groups/resync/missed-updates.js'
+import { repeatOwnLeafUpdates } from '../groups/resync/missed-leaf-updates.js'
 import { recordSentSetting } from '../groups/sent-settings.js'
 import type { Group } from '../mls/group.js'
+import { groupAcceptsFullText } from '../mls/leaf-capabilities.js'
 import { encrypt } from '../mls/messages.js'
-import { groupAcceptsFullText } from '../mls/versions.js'
 import { messagesPerLeafKeyMax } from '../runtime/limits.js'
-import type { MessengerDeps } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ConversationRow, GroupRow, HistoryRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
-import { type OutgoingMessage, queueEnvelopes } from './letters.js'
+import { type OutgoingMessage, queueEnvelopes } from './outgoing-envelopes.js'
 
 export interface Addressing {
   /** The recipients. Defaults to all members of the group. */
@@ -63,7 +63,9 @@ export async function queueContent(
     memberDevicesOf(group, name).filter((key) => devices === undefined || hasKey(devices, key))
   const opened = await loadGroup(deps, transaction, group.key)
   const payload = withContactToken(deps, transaction, { group, opened, names }, content)
-  const bytes = encodeContent(groupAcceptsFullText(opened) ? payload : adaptContentForOlderClients(payload))
+  const bytes = encodeContent(
+    groupAcceptsFullText(opened) ? payload : adaptContentForOlderClients(payload),
+  )
   const encrypted = await encrypt(deps.engine, opened, bytes)
   saveGroupAfterMessage(deps, transaction, encrypted.group, {
     ...group,
@@ -116,7 +118,9 @@ function withContactToken(
 ): Content {
   const [contactWord] = transaction.find('words', name)?.words ?? []
   if (content.kind !== 'text' || contactWord === undefined) return content
-  const allSupportTokens = names.every((one) => supportsMessageUpdates(transaction, group, opened, one))
+  const allSupportTokens = names.every((one) =>
+    supportsMessageUpdates(transaction, group, opened, one),
+  )
   return allSupportTokens ? { ...content, contactWord } : content
 }
 
@@ -208,7 +212,10 @@ export async function queueMessage(
  * Returns the MLS group in which to write in a conversation.
  * @throws ClientError `refused` if we are not a member, or the group has been replaced
  */
-export function requireWritableGroup(transaction: Transaction, conversation: ConversationRow): GroupRow {
+export function requireWritableGroup(
+  transaction: Transaction,
+  conversation: ConversationRow,
+): GroupRow {
   // Only a successor that we have joined closes this group, because any member can name one that does not exist.
   const { successor } = conversation
   if (successor !== undefined && transaction.find('conversations', successor) !== undefined) {

@@ -4,8 +4,8 @@
  * device that the user is looking at asks for them, and gets them at once.
  */
 import { flushReadReceipts } from '../conversations/read-receipts.js'
-import { clampDueTime, type MessengerDeps } from '../runtime/messenger-parts.js'
-import { randomBelow, longestDelayMs, randomDelayMs } from '../runtime/timings.js'
+import { clampDueTime, type MessengerDeps } from '../runtime/messenger-deps.js'
+import { longestDelayMs, randomBelow, randomDelayMs } from '../runtime/timings.js'
 import type { OutboxRow } from '../store/message-store.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 

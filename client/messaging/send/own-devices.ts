@@ -3,12 +3,12 @@
  * and sent with the copies of messages.
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import { resendProfileToOwnDevice } from '../contacts/tell-profile.js'
+import { resendProfileToOwnDevice } from '../contacts/send-profile.js'
 import type { DecisionContent, HistoryContent } from '../content/content.js'
-import { receiptGroupOf, hasKey, loadGroup } from '../groups/group-states.js'
+import { hasKey, loadGroup, receiptGroupOf } from '../groups/group-states.js'
 import type { Member } from '../mls/group.js'
-import { announcesMessageUpdates, supportsMessageStates } from '../mls/versions.js'
-import type { MessengerDeps } from '../runtime/messenger-parts.js'
+import { announcesMessageUpdates, supportsMessageStates } from '../mls/leaf-capabilities.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
 import { queueContent } from './outgoing-messages.js'
@@ -72,10 +72,15 @@ export async function sendDecisionToOwnDevices(
   if (others.length === 0) return
   const conversationGroup = receiptGroupOf(transaction, conversation)
   const isShared = ({ key, members, isSuperseded }: GroupRow) =>
-    key !== conversationGroup?.key && !isSuperseded && members.some((leaf) => hasKey(others, leaf.deviceKey))
+    key !== conversationGroup?.key &&
+    !isSuperseded &&
+    members.some((leaf) => hasKey(others, leaf.deviceKey))
   // A decision about a group names no conversation, so it can only be sent in that group.
   const elsewhere = content.name === '' ? [] : transaction.list('groups').filter(isShared)
-  for (const group of [...(conversationGroup ? [conversationGroup] : []), ...elsewhere.slice(-groupsSearchedMax)]) {
+  for (const group of [
+    ...(conversationGroup ? [conversationGroup] : []),
+    ...elsewhere.slice(-groupsSearchedMax),
+  ]) {
     const devices = await devicesSupportingDecisions(deps, transaction, group, others)
     if (devices.length === 0) continue
     await queueContent(deps, transaction, group, content, {

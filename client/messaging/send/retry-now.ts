@@ -4,7 +4,7 @@
  */
 
 import { isOnlyLeafUpdatePending } from '../groups/pending-changes.js'
-import type { MessengerDeps } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { AwaitsRecipient } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
 import { retryNowAtMs } from './unreachable-names.js'
@@ -31,7 +31,8 @@ export function retryNow(
       : { dueAtMs: retryNowAtMs(deps, row) }
   const conversationOf = (group: string) => transaction.find('groups', group)?.conversation
   for (const row of transaction.list('drafts')) {
-    if (shouldRetry(row, row.conversation)) transaction.put('drafts', { ...row, ...resetBackoff(row) })
+    if (shouldRetry(row, row.conversation))
+      transaction.put('drafts', { ...row, ...resetBackoff(row) })
   }
   for (const row of transaction.list('outbox')) {
     if (row.stage !== 'waiting' || !shouldRetry(row, conversationOf(row.group))) continue
@@ -40,7 +41,8 @@ export function retryNow(
   for (const row of transaction.list('pendings')) {
     // A leaf update is not retried early. While the sequencer is down, every command would wait for it before exiting.
     if (isOnlyLeafUpdatePending(transaction, row.key)) continue
-    if (shouldRetry(row, conversationOf(row.key))) transaction.put('pendings', { ...row, ...resetBackoff(row) })
+    if (shouldRetry(row, conversationOf(row.key)))
+      transaction.put('pendings', { ...row, ...resetBackoff(row) })
   }
 }
 

@@ -4,7 +4,7 @@
  */
 import { ClientError } from '../../core/errors.js'
 import type { RecipientInfo } from '../mail/mail.js'
-import { clampDueTime, type MessengerDeps } from '../runtime/messenger-parts.js'
+import { clampDueTime, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { backoffMs } from '../runtime/timings.js'
 import type { AwaitsRecipient, HistoryRow } from '../store/message-store.js'
 

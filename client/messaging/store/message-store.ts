@@ -5,15 +5,15 @@
  *
  * The names of tables and of row properties are stored as they are, and must not change.
  */
-import type { ContactToken } from '../../../proto/requests/contact-words.js'
+import type { ContactToken } from '../../../proto/requests/contact-tokens.js'
 import type { CommitOrder } from '../../../proto/requests/messages.js'
 import type { Receipt } from '../../core/polls/cast-ballot.js'
-import type { TicketRequest } from '../../core/polls/draw-ticket.js'
+import type { TicketRequest } from '../../core/polls/obtain-ticket.js'
 import type { AttachedFile } from '../content/attached-file.js'
-import type { GroupEntry } from '../content/group-door.js'
+import type { GroupEntry } from '../content/group-link-content.js'
 import type { HistoryPart } from '../content/history-content.js'
-import type { JoinRefusalReason } from '../content/knock.js'
-import type { MessageLifetime } from '../content/text-lifetime.js'
+import type { JoinRefusalReason } from '../content/join-request.js'
+import type { MessageLifetime } from '../content/message-lifetime.js'
 import type { Roles } from '../mls/roles.js'
 import type { TextPage } from './bare-texts.js'
 
@@ -194,7 +194,7 @@ export interface HistoryRow extends Row {
   readonly endsAtMs?: number
   /**
    * Set if the row is not a message, but our own update of one. It has an id and deliveries like a message, so that it
-   * is delivered as reliably. Such rows have a partition of their own (`../conversations/amendments.ts`).
+   * is delivered as reliably. Such rows have a partition of their own (`../conversations/message-updates.ts`).
    */
   readonly amends?: UpdateTarget
 }
@@ -349,7 +349,7 @@ export interface GroupRow extends Row {
   readonly olderDevices?: readonly Uint8Array[]
   /**
    * The keys of member devices that only our inviter vouches for, and that were not looked up yet
-   * (`../groups/unknown-members.ts`).
+   * (`../groups/unchecked-members.ts`).
    */
   readonly unchecked?: readonly Uint8Array[]
   readonly removals?: readonly AnnouncedRemoval[]
@@ -603,7 +603,7 @@ export interface ContactRow extends Row {
   readonly keyChange?: KeyChange | undefined
   /**
    * The devices whose client supports reactions, edits, deletions, lifetimes and attachments
-   * (`../contacts/reacting-devices.ts`).
+   * (`../contacts/update-support.ts`).
    */
   readonly reactingDevices?: readonly Uint8Array[]
   /**
@@ -657,7 +657,7 @@ export interface ResyncRow extends Row {
 export interface RejoinRow extends Row {
   /** Rejoin requests that are not later than this time count as handled. */
   readonly atMs: number
-  /** Only in rows of `../groups/resync/missed-updates.ts`: a leaf update that is kept for absent members. */
+  /** Only in rows of `../groups/resync/missed-leaf-updates.ts`: a leaf update that is kept for absent members. */
   readonly commit?: Uint8Array
   /** The key of the device that made that update. */
   readonly committer?: Uint8Array
@@ -675,7 +675,7 @@ export interface RejoinRow extends Row {
 /** Records an envelope that was processed, to recognise duplicates. The position is its sequence number. */
 export interface SeenRow extends Row {
   /**
-   * The reactions to, or the deletion of, a message that has not arrived yet (`../conversations/early-amendments.ts`).
+   * The reactions to, or the deletion of, a message that has not arrived yet (`../conversations/early-message-updates.ts`).
    */
   readonly reactions?: Reactions
   readonly isDeleted?: boolean
@@ -690,7 +690,7 @@ export interface SeenRow extends Row {
 export interface UnreadRow extends Row {}
 
 /**
- * Schedules the expiry of a disappearing message (`../conversations/endings.ts`). The key is that of its history row,
+ * Schedules the expiry of a disappearing message (`../conversations/message-expiry.ts`). The key is that of its history row,
  * the partition is its conversation, and `endings` is the table's stored name.
  */
 export interface ExpiryRow extends Row {}
@@ -734,7 +734,7 @@ export interface TransferRounds {
   readonly toldTimes: number
 }
 
-/** A history transfer to or from another of our devices. `../conversations/transfers.ts` defines the key. */
+/** A history transfer to or from another of our devices. `../conversations/transfer-rows.ts` defines the key. */
 export interface TransferRow extends Row {
   readonly direction: 'in' | 'out'
   /** The key of the other device. */

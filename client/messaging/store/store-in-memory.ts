@@ -1,6 +1,6 @@
 /** Creates a message store that lasts only as long as the process, for tests and temporary conversations. */
-import type { RowChange, MessageStore, Row, Table, Tables } from './message-store.js'
-import { positionInPartition, normaliseLimit } from './places.js'
+import type { MessageStore, Row, RowChange, Table, Tables } from './message-store.js'
+import { normaliseLimit, positionInPartition } from './positions.js'
 
 export function createInMemoryMessageStore(): MessageStore {
   const tables = new Map<Table, Map<string, Row>>()

@@ -7,13 +7,13 @@ import { ClientError } from '../../core/errors.js'
 import type { MessengerEvent } from '../events.js'
 import type { TextPage } from './bare-texts.js'
 import {
-  type RowChange,
   type ExpiryRow,
   type FileRow,
   type HistoryRow,
   type MessageStore,
   NothingSavedError,
   type Row,
+  type RowChange,
   type Table,
   type Tables,
 } from './message-store.js'

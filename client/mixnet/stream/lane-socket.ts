@@ -1,4 +1,4 @@
-import { parseGatewayText, unlimitedBandwidth } from '../gateway-texts.js'
+import { parseGatewayText, unlimitedBandwidth } from '../gateway-text-frames.js'
 
 type Listener = (event: { readonly data: string | ArrayBufferLike }) => void
 

@@ -3,9 +3,9 @@
  * with its own sender tags.
  */
 import { PacketTraffic } from '../packet-traffic.js'
-import { ReplyBlockLimiter } from './block-requests.js'
 import type { PacketKind } from './pacer.js'
 import type { PausableClock } from './pausable-clock.js'
+import { ReplyBlockLimiter } from './reply-block-limiter.js'
 import type { NymClient } from './sdk-bindings.js'
 
 export type LaneJob =
@@ -128,10 +128,7 @@ export class Lane {
    */
   async #feed(client: NymClient): Promise<void> {
     for (const [id, job] of this.#jobs) {
-      if (
-        this.#deps.isPaced() &&
-        Math.max(this.#written, this.#expected) - this.#left > waitingMax
-      )
+      if (this.#deps.isPaced() && Math.max(this.#written, this.#expected) - this.#left > waitingMax)
         return
       this.#jobs.delete(id)
       this.#isFeeding = true

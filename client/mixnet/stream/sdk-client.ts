@@ -70,7 +70,10 @@ export async function startSdkClient(
  * Wraps IndexedDB so that its connections close when `stopped` fires. An open connection would keep the whole instance
  * in memory, and block the deletion of the database.
  */
-function closeConnectionsOnAbort(stopped: AbortSignal, factory: IDBFactory): Pick<IDBFactory, 'open'> {
+function closeConnectionsOnAbort(
+  stopped: AbortSignal,
+  factory: IDBFactory,
+): Pick<IDBFactory, 'open'> {
   return {
     open(name, version) {
       const request = factory.open(name, version)

@@ -6,7 +6,7 @@ import { databaseName } from '../browser-messages.js'
 import { withTopology } from '../client-override.js'
 import { awaitGateway, GatewayChoiceError, ownGatewayAttempts } from '../gateway-choice.js'
 import { watchOutage } from '../gateway-outage.js'
-import { createGatewayUrlResolver } from '../gateway-route.js'
+import { createGatewayUrlResolver } from '../gateway-url.js'
 import type { PlainSocket } from '../gateway-websocket.js'
 import {
   type DatabaseContent,
@@ -17,7 +17,7 @@ import {
 } from '../identity-content.js'
 import { forgetRegistration, putRows, readDatabase, writeDatabase } from '../indexed-db-content.js'
 import { NetworkDirectory } from '../network-directory.js'
-import type { FromWorker, ToWorker, WorkerStart } from '../nym-wasm-messages.js'
+import type { FromWorker, ToWorker, WorkerStart } from '../worker-messages.js'
 import { Stream } from './stream.js'
 
 /** The parts that differ between Node.js and browsers. */
@@ -56,7 +56,8 @@ async function run(start: WorkerStart, platform: WorkerPlatform): Promise<void> 
     onRefreshed(directory) {
       const { rotations } = directory
       if (rotations !== undefined) tell({ kind: 'rotations', rotations })
-      if (ownGateway !== undefined) tell({ kind: 'listing', isListed: directory.isListed(ownGateway) })
+      if (ownGateway !== undefined)
+        tell({ kind: 'listing', isListed: directory.isListed(ownGateway) })
     },
   })
   const hasFailed = registered !== undefined && start.failedBefore.includes(registered)
@@ -141,7 +142,8 @@ function serve(
   const reportTraffic = (): void => {
     const { sentBytes, receivedBytes } = stream.bytes
     const total = { sentBytes, receivedBytes: receivedBytes + directory.receivedBytes }
-    if (total.sentBytes === reported.sentBytes && total.receivedBytes === reported.receivedBytes) return
+    if (total.sentBytes === reported.sentBytes && total.receivedBytes === reported.receivedBytes)
+      return
     tell({
       kind: 'traffic',
       sentBytes: sentBytes - reported.sentBytes,

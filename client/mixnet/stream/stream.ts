@@ -3,19 +3,19 @@
  * goes to the client that expects it.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import type { TransportTraffic } from '../carrier.js'
 import { reencryptFrame } from '../gateway-authentication.js'
 import { type GatewayHooks, GatewayWebSocket, type PlainSocket } from '../gateway-websocket.js'
 import { type DatabaseContent, encryptionSecret, identityKeysOf } from '../identity-content.js'
-import { mainLane } from '../nym-wasm-messages.js'
 import type { Pace } from '../traffic-modes.js'
+import type { TransportTraffic } from '../transport.js'
+import { mainLane } from '../worker-messages.js'
 import { DummyGenerator, dummyPrefix } from './dummies.js'
+import { ackBytes, FrameRouter } from './frame-router.js'
 import { Lane } from './lane.js'
 import { LaneSocket } from './lane-socket.js'
 import { type PacketKind, replyDummies, supplyDummies } from './pacer.js'
 import { PacerClient } from './pacer-client.js'
 import { PausableClock } from './pausable-clock.js'
-import { ackBytes, FrameRouter } from './push-routes.js'
 import type { NymClient } from './sdk-bindings.js'
 import { type SdkClientDeps, type SdkEnvironment, startSdkClient } from './sdk-client.js'
 
@@ -255,8 +255,12 @@ export class Stream {
     const dummies = new DummyGenerator({ enqueue, onStuck: restart })
     this.#dummies = dummies
     const write = (packet: Uint8Array): void => dummies.write(packet)
-    this.#startAdditionalClient(dummyClient, running, dummyEnvironment(this.#deps.sdk), write, (_, tag) =>
-      dummies.receive(tag),
+    this.#startAdditionalClient(
+      dummyClient,
+      running,
+      dummyEnvironment(this.#deps.sdk),
+      write,
+      (_, tag) => dummies.receive(tag),
     ).then(
       ({ client, identity }) =>
         running.stop.signal.aborted || dummies.start(client, encryptionSecret(identity)),

@@ -6,7 +6,10 @@ export type Environment = Readonly<Record<string, string | undefined>>
  * Returns the variables whose names begin with `prefix`. An empty variable counts as unset. Values are trimmed and
  * unquoted, because env files may have Windows line endings and `docker run --env-file` keeps quotes.
  */
-export function readPrefixedVariables(environment: Environment, prefix: string): Record<string, string> {
+export function readPrefixedVariables(
+  environment: Environment,
+  prefix: string,
+): Record<string, string> {
   const entries = Object.entries(environment).flatMap(([name, value = '']) => {
     if (!name.startsWith(prefix)) return []
     const trimmed = value.trim()

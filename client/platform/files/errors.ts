@@ -1,4 +1,4 @@
-import { PathError } from './disk.js'
+import { PathError } from './disk-errors.js'
 
 export type FileFault =
   /** The path does not exist, is not a file, or may not be read. */

@@ -34,7 +34,8 @@ export function pathExists(path: string, option: string): boolean {
     return true
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? error.code : undefined
-    if (code === 'EACCES' || code === 'EPERM') throw new ForbiddenError(describeForbiddenPath(path, option))
+    if (code === 'EACCES' || code === 'EPERM')
+      throw new ForbiddenError(describeForbiddenPath(path, option))
     return false
   }
 }

@@ -1,7 +1,7 @@
 /** Reads a passphrase from a file. The passphrase is the first line exactly as written, including spaces. */
 import { FileError } from './errors.js'
-import { findLineEnd, readBytes } from './reading.js'
-import { decodeText, encodingOf } from './text.js'
+import { findLineEnd, readBytes } from './read-bytes.js'
+import { decodeText, encodingOf } from './text-encoding.js'
 
 /** The maximum length of the first line. A longer one cannot be meant as a passphrase. */
 const passphraseBytesMax = 65_536
@@ -39,13 +39,20 @@ export function readPassphraseFile(path: string): FilePassphrase {
   const [legacyReading = ''] = Buffer.from(bytes).toString('utf8').split(/\r?\n/, 1)
   try {
     const text = decodeText(line, `The passphrase file ${path}`).replace(/\r$/, '')
-    const earlier = new Set([legacyReading, ...legacyLatin1Readings(text, encodingOf(bytes) === 'utf-8')])
+    const earlier = new Set([
+      legacyReading,
+      ...legacyLatin1Readings(text, encodingOf(bytes) === 'utf-8'),
+    ])
     earlier.delete(text)
     earlier.delete('')
     return { text, earlier: [...earlier], fault: undefined }
   } catch (error) {
     if (!(error instanceof FileError)) throw error
-    return { text: undefined, earlier: legacyReading === '' ? [] : [legacyReading], fault: error.message }
+    return {
+      text: undefined,
+      earlier: legacyReading === '' ? [] : [legacyReading],
+      fault: error.message,
+    }
   }
 }
 

@@ -17,7 +17,8 @@ export function pictureSize(head: Uint8Array): PictureSize | undefined {
   const bytes = new DataView(head.buffer, head.byteOffset, head.byteLength)
   try {
     const size = pngSize(bytes) ?? gifSize(bytes) ?? webpSize(bytes) ?? jpegSize(bytes)
-    const isPlausible = size && [size.width, size.height].every((side) => side > 0 && side <= sideMax)
+    const isPlausible =
+      size && [size.width, size.height].every((side) => side > 0 && side <= sideMax)
     return isPlausible ? size : undefined
   } catch (error) {
     // The header is truncated.

@@ -21,7 +21,9 @@ export function qrCodeLines(text: string): string[] {
   const lines: string[] = []
   for (let row = 0; row < squares.length; row += 2) {
     const [upper = [], lower = []] = squares.slice(row, row + 2)
-    const line = upper.map((isDark, i) => halfBlocks[`${Number(isDark)}${Number(lower[i] ?? false)}`])
+    const line = upper.map(
+      (isDark, i) => halfBlocks[`${Number(isDark)}${Number(lower[i] ?? false)}`],
+    )
     lines.push(`${colours}${line.join('')}${resetColours}`)
   }
   return lines

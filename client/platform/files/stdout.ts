@@ -3,7 +3,7 @@ import { writeSync } from 'node:fs'
 import { Socket } from 'node:net'
 import type { Readable, Writable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import { PathError } from './disk.js'
+import { PathError } from './disk-errors.js'
 
 /** A command's output could not be written. */
 export class OutputError extends PathError {

@@ -1,7 +1,7 @@
 /** The single entry point for reading text that the user supplies in a file, a pipe or stdin. */
 import { parseJson } from './json.js'
-import { type ReadingOptions, readBytes, readStream } from './reading.js'
-import { decodeText } from './text.js'
+import { type ReadingOptions, readBytes, readStream } from './read-bytes.js'
+import { decodeText } from './text-encoding.js'
 
 /**
  * Reads a text file.

@@ -6,7 +6,7 @@ import { chmodSync, lstatSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
 import { connect, createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
-import { truncateMiddle } from '../../../proto/basics/brief.js'
+import { truncateMiddle } from '../../../proto/basics/truncate.js'
 import { HomeError } from '../../library/helpers.js'
 import { UsageError } from '../failures.js'
 

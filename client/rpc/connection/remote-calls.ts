@@ -62,7 +62,9 @@ export async function openRemoteCalls(
     connection.close()
     socket.unref()
   }
-  const settings = await unlessAborted(connection.request('settings'), signal).catch(() => undefined)
+  const settings = await unlessAborted(connection.request('settings'), signal).catch(
+    () => undefined,
+  )
   const info = parseRemoteHomeInfo(settings)
   if (info === undefined) {
     close()
@@ -102,7 +104,8 @@ export async function openRemoteCalls(
  * fields.
  */
 function parseRemoteHomeInfo(settings: unknown): RemoteHomeInfo | undefined {
-  if (!isObject(settings) || !('holder' in settings) || !Array.isArray(settings.names)) return undefined
+  if (!isObject(settings) || !('holder' in settings) || !Array.isArray(settings.names))
+    return undefined
   const stringOrUndefined = (value: unknown) => (typeof value === 'string' ? value : undefined)
   return {
     holder: String(settings.holder),

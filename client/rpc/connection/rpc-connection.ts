@@ -99,7 +99,8 @@ class StreamConnection implements RpcConnection {
         this.#answering.add(handling)
         handling.finally(() => this.#answering.delete(handling))
       },
-      onBadLine: (reason) => this.#respond(errorResponseWithoutId(JSONRPCErrorCode.ParseError, reason)),
+      onBadLine: (reason) =>
+        this.#respond(errorResponseWithoutId(JSONRPCErrorCode.ParseError, reason)),
     })
     const close = () => this.close()
     input.on('end', () => {
@@ -164,7 +165,9 @@ class StreamConnection implements RpcConnection {
     try {
       parsed = parseLine(line)
     } catch {
-      return this.#respond(errorResponseWithoutId(JSONRPCErrorCode.ParseError, 'This line is not JSON.'))
+      return this.#respond(
+        errorResponseWithoutId(JSONRPCErrorCode.ParseError, 'This line is not JSON.'),
+      )
     }
     const { content } = parsed
     if (!Array.isArray(content)) return this.#respond(await this.#answerWithId(content, parsed))

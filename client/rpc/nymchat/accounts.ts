@@ -1,8 +1,8 @@
 /** Selects the account at a nymCHAT server that a command acts as. */
-import { truncateMiddle } from '../../../proto/basics/brief.js'
+import { truncateMiddle } from '../../../proto/basics/truncate.js'
 import type { NymchatAccount } from '../../library/home.js'
 import { UsageError } from '../failures.js'
-import { parseNymchatName, matchKnownName } from './names.js'
+import { matchKnownName, parseNymchatName } from './names.js'
 
 /**
  * Returns the account with the given name, or the only account if no name is given.
@@ -13,7 +13,8 @@ export function selectAccount(
   typed: string | undefined,
 ): NymchatAccount {
   const names = accounts.map(({ name }) => name).sort()
-  const selectedName = typed === undefined ? undefined : matchKnownName(parseNymchatName(typed), names)
+  const selectedName =
+    typed === undefined ? undefined : matchKnownName(parseNymchatName(typed), names)
   const [only, ...others] = names
   if (only === undefined) {
     throw new UsageError(
@@ -27,5 +28,7 @@ export function selectAccount(
   }
   const account = accounts.find(({ name }) => name === (selectedName ?? only))
   if (account !== undefined) return account
-  throw new UsageError(`You do not have the name '${truncateMiddle(selectedName ?? '')}' at this server.`)
+  throw new UsageError(
+    `You do not have the name '${truncateMiddle(selectedName ?? '')}' at this server.`,
+  )
 }

@@ -2,7 +2,7 @@
  * Validates names at a nymCHAT server. Its rule is wider than Rookery's, and it is case-sensitive: `Bob` and `bob` are
  * two names.
  */
-import { trimCopiedName, nymchatFrameBytesMax } from '../../library/helpers.js'
+import { nymchatFrameBytesMax, trimCopiedName } from '../../library/helpers.js'
 import { UsageError } from '../failures.js'
 
 const nymchatNamePattern = /^[A-Za-z0-9_-]{1,64}$/

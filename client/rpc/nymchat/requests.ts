@@ -1,7 +1,7 @@
 /** The JSON-RPC methods for an account at a nymCHAT server. docs/serve.md lists them. */
 import { setTimeout as pause } from 'node:timers/promises'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import { NymchatError, registrationErrors, toShowable, showTime } from '../../library/helpers.js'
+import { NymchatError, registrationErrors, showTime, toShowable } from '../../library/helpers.js'
 import type {
   NymchatAccount,
   NymchatContact,
@@ -9,6 +9,7 @@ import type {
   NymchatText,
   OnlineAccount,
 } from '../../library/home.js'
+import { createMethodDefiner } from '../server/define-method.js'
 import {
   listOf,
   optional,
@@ -17,8 +18,7 @@ import {
   wholeNumber,
   yesOrNo,
 } from '../server/parameters.js'
-import { createMethodDefiner } from '../server/request.js'
-import { parseNymchatName, matchKnownName } from './names.js'
+import { matchKnownName, parseNymchatName } from './names.js'
 
 /** The account of the home that a request acts on. */
 export interface NymchatRequestContext {
@@ -97,12 +97,15 @@ export const nymchatRequests = {
       return { texts: (limit === undefined ? found : found.slice(-limit)).map(nymchatMessageData) }
     },
   ),
-  'nymchat.markRead': defineNymchatMethod({ places: listOf(place) }, async ({ places }, { memory }) => {
-    for (const one of places.flatMap((place) => memory.text(place) ?? [])) {
-      if (!one.isShown) memory.change({ ...one, isShown: true })
-    }
-    return {}
-  }),
+  'nymchat.markRead': defineNymchatMethod(
+    { places: listOf(place) },
+    async ({ places }, { memory }) => {
+      for (const one of places.flatMap((place) => memory.text(place) ?? [])) {
+        if (!one.isShown) memory.change({ ...one, isShown: true })
+      }
+      return {}
+    },
+  ),
   'nymchat.greet': defineNymchatMethod(nameParameter, async ({ name: asked }, { online }) => {
     const { client, memory, address } = useOnlineAccount({ online })
     const name = await resolveRecipient({ client, memory }, parseNymchatName(asked))
@@ -112,36 +115,42 @@ export const nymchatRequests = {
   'nymchat.contacts.list': defineNymchatMethod({}, async (_, { memory }) => ({
     contacts: memory.contactList().map(contactData),
   })),
-  'nymchat.contacts.check': defineNymchatMethod(nameParameter, async ({ name: asked }, { online }) => {
-    const { client, memory } = useOnlineAccount({ online })
-    const name = matchKnownName(parseNymchatName(asked), listKnownNames(memory))
-    const contact = memory.contactList().find((one) => one.name === name)
-    if (contact?.key === undefined) {
-      throw new NymchatError(
-        'unknown-name',
-        `'${name}' is not a contact yet. Send a message first.`,
-      )
-    }
-    const now = await client.keyAtServer(name)
-    const state = now === undefined ? 'gone' : equalBytes(now, contact.key) ? 'known' : 'changed'
-    return {
-      ...contactData(contact),
-      trustedKey: bytesToHex(contact.key),
-      state: state as 'gone' | 'known' | 'changed',
-      ...(now !== undefined && { keyNow: bytesToHex(now) }),
-    }
-  }),
-  'nymchat.contacts.accept': defineNymchatMethod(nameParameter, async ({ name: asked }, { online }) => {
-    const { client, memory } = useOnlineAccount({ online })
-    const name = await resolveRecipient({ client, memory }, parseNymchatName(asked))
-    const { key, former } = await client.accept(name)
-    return {
-      name,
-      changed: former === undefined || !equalBytes(former, key),
-      trustedKey: bytesToHex(key),
-      ...(former !== undefined && { formerKey: bytesToHex(former) }),
-    }
-  }),
+  'nymchat.contacts.check': defineNymchatMethod(
+    nameParameter,
+    async ({ name: asked }, { online }) => {
+      const { client, memory } = useOnlineAccount({ online })
+      const name = matchKnownName(parseNymchatName(asked), listKnownNames(memory))
+      const contact = memory.contactList().find((one) => one.name === name)
+      if (contact?.key === undefined) {
+        throw new NymchatError(
+          'unknown-name',
+          `'${name}' is not a contact yet. Send a message first.`,
+        )
+      }
+      const now = await client.keyAtServer(name)
+      const state = now === undefined ? 'gone' : equalBytes(now, contact.key) ? 'known' : 'changed'
+      return {
+        ...contactData(contact),
+        trustedKey: bytesToHex(contact.key),
+        state: state as 'gone' | 'known' | 'changed',
+        ...(now !== undefined && { keyNow: bytesToHex(now) }),
+      }
+    },
+  ),
+  'nymchat.contacts.accept': defineNymchatMethod(
+    nameParameter,
+    async ({ name: asked }, { online }) => {
+      const { client, memory } = useOnlineAccount({ online })
+      const name = await resolveRecipient({ client, memory }, parseNymchatName(asked))
+      const { key, former } = await client.accept(name)
+      return {
+        name,
+        changed: former === undefined || !equalBytes(former, key),
+        trustedKey: bytesToHex(key),
+        ...(former !== undefined && { formerKey: bytesToHex(former) }),
+      }
+    },
+  ),
 }
 
 export type NymchatMethod = keyof typeof nymchatRequests

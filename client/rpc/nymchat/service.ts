@@ -1,13 +1,13 @@
 /** Answers JSON-RPC requests about nymCHAT accounts, in the process that has the home open. */
 
 import type { Home, OnlineAccount } from '../../library/home.js'
-import { exclusiveAccessError } from '../connection/home-elsewhere.js'
+import { exclusiveAccessError } from '../connection/locked-home.js'
 import { isObject, type RpcConnection } from '../connection/rpc-connection.js'
-import { registerMethod } from '../server/answering.js'
 import { nymchatParameters } from '../server/common-parameters.js'
 import { parseParameters } from '../server/parameters.js'
+import { registerMethod } from '../server/register-methods.js'
 import { selectAccount } from './accounts.js'
-import { type NymchatRequestContext, nymchatRequests, nymchatMessageData } from './requests.js'
+import { type NymchatRequestContext, nymchatMessageData, nymchatRequests } from './requests.js'
 
 /** The nymCHAT account that is connected in this process. */
 export interface ConnectedNymchatAccount {
@@ -23,7 +23,10 @@ interface NymchatServiceState {
   readonly nymchat: ConnectedNymchatAccount | undefined
 }
 
-export function registerNymchatMethods(connection: RpcConnection, state: NymchatServiceState): void {
+export function registerNymchatMethods(
+  connection: RpcConnection,
+  state: NymchatServiceState,
+): void {
   for (const [method, { answer }] of Object.entries(nymchatRequests)) {
     registerMethod(connection, method, async (params, call) => {
       const { asked, rest } = await resolveRequestAccount(state, params)
@@ -32,14 +35,19 @@ export function registerNymchatMethods(connection: RpcConnection, state: Nymchat
   }
   connection.method('nymchat.subscribe', async (params) => {
     const { asked } = await resolveRequestAccount(state, params)
-    const stop = asked.online().onText((one) => connection.notify('nymchat.text', nymchatMessageData(one)))
+    const stop = asked
+      .online()
+      .onText((one) => connection.notify('nymchat.text', nymchatMessageData(one)))
     connection.signal.addEventListener('abort', stop)
     return {}
   })
 }
 
 /** Selects the account of a request. The parameter `server` is required, and `as` is optional. */
-async function resolveRequestAccount({ home, holder, nymchat }: NymchatServiceState, params: unknown) {
+async function resolveRequestAccount(
+  { home, holder, nymchat }: NymchatServiceState,
+  params: unknown,
+) {
   const { server, as, ...rest } = isObject(params) ? params : {}
   const selector = parseParameters({ server, as }, nymchatParameters)
   const accounts = await home.nymchat(selector.server)

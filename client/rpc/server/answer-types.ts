@@ -5,16 +5,16 @@ import type {
   historyTransferData,
   pollData,
   settledHomeData,
-} from '../answers/answer-data.js'
+} from '../answers/json-results.js'
 import type { conversationData, joinRequestData } from '../answers/message-data.js'
 import type { certificateData } from '../answers/name-data.js'
 import type { nodeData } from '../answers/node-data.js'
-import type { NymchatAnswer, NymchatMethod, NymchatMessageData } from '../nymchat/requests.js'
+import type { NymchatAnswer, NymchatMessageData, NymchatMethod } from '../nymchat/requests.js'
 import type { Told } from '../progress.js'
-import type { writeBackup } from './back-up.js'
 import type { HomeEvent } from './home-events.js'
-import type { ResultOf, Method, messageDataWithPosition, fileProgressData } from './methods.js'
-import type { settingsData } from './program-service.js'
+import type { fileProgressData, Method, messageDataWithPosition, ResultOf } from './methods.js'
+import type { settingsData } from './rpc-service.js'
+import type { writeBackup } from './write-backup.js'
 
 type Nothing = Readonly<Record<never, never>>
 

@@ -1,7 +1,7 @@
 /** The methods that a chat user interface needs: retrying a message, and loading and saving drafts. */
 import { base64url } from '@scure/base'
+import { defineMethod, type RequestContext } from './define-method.js'
 import { text } from './parameters.js'
-import { type RequestContext, defineMethod } from './request.js'
 
 export const chatRequests = {
   retry: defineMethod({ key: text }, async ({ key }, { rookery }) => {

@@ -17,11 +17,11 @@ import type {
   Rookery,
   SendFileOptions,
 } from '../../library/index.js'
-import { withDiskErrors } from '../../platform/files/disk.js'
+import { withDiskErrors } from '../../platform/files/disk-errors.js'
 import { FileError } from '../../platform/files/errors.js'
 import { expandTilde } from '../../platform/files/folders.js'
 import { pictureSize } from '../../platform/files/picture-size.js'
-import { describeReadError } from '../../platform/files/reading.js'
+import { describeReadError } from '../../platform/files/read-bytes.js'
 
 /**
  * Checks a file before any request is made. Pipes and devices are refused, because they may never end.
@@ -47,7 +47,9 @@ function sizeOf(path: string): number | undefined {
       return stats.isFile() ? stats.size : undefined
     }
   } catch (cause) {
-    throw new FileError('unreadable', `${path} cannot be read: ${describeReadError(cause)}`, { cause })
+    throw new FileError('unreadable', `${path} cannot be read: ${describeReadError(cause)}`, {
+      cause,
+    })
   }
   throw new FileError('unreadable', `${path} is a folder. To send it, create a ZIP file.`)
 }
@@ -132,5 +134,7 @@ export async function saveMessageFile(
   }
   const { saveFile } = await import('../../library/index.js')
   const message = (await rookery.message(key)) ?? { key }
-  return withDiskErrors(folder, async () => ({ path: await saveFile(rookery, message, path, options) }))
+  return withDiskErrors(folder, async () => ({
+    path: await saveFile(rookery, message, path, options),
+  }))
 }

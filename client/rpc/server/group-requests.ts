@@ -2,8 +2,8 @@
 
 import { groupEntries, memberRights } from '../../library/helpers.js'
 import { conversationData, joinRequestData } from '../answers/message-data.js'
+import { defineMethod } from './define-method.js'
 import { listOf, oneOf, optional, text, texts, timeoutMs, yesOrNo } from './parameters.js'
-import { defineMethod } from './request.js'
 
 export const entryChoices = [...groupEntries, 'nobody'] as const
 const group = text

@@ -1,9 +1,14 @@
 /** The events of a home, as programs and commands receive them. docs/serve.md lists them. */
 
 import type { Messenger, Rookery, RookeryEvent } from '../../library/index.js'
-import { contactData, historyTransferData, homeStateData, pollData } from '../answers/answer-data.js'
+import {
+  contactData,
+  historyTransferData,
+  homeStateData,
+  pollData,
+} from '../answers/json-results.js'
 import { conversationData, joinRequestData } from '../answers/message-data.js'
-import { messageDataWithPosition, fileProgressData } from './methods.js'
+import { fileProgressData, messageDataWithPosition } from './methods.js'
 
 export type HomeEvent = NonNullable<ReturnType<typeof homeEventOf>>
 

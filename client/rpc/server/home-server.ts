@@ -10,7 +10,7 @@ import {
 } from '../connection/rpc-connection.js'
 import { rpcErrorOf } from '../connection/rpc-errors.js'
 import type { ProgressOutput } from '../progress.js'
-import { createRpcService, type SharedHome } from './program-service.js'
+import { createRpcService, type SharedHome } from './rpc-service.js'
 
 /** The maximum length of a request. It is large enough for a message that a command has read from stdin. */
 export const lineBytesMax = 8 * 1024 * 1024

@@ -15,12 +15,13 @@ import {
   historyTransferData,
   homeNodeData,
   settledHomeData,
-} from '../answers/answer-data.js'
+} from '../answers/json-results.js'
 import { conversationData, joinRequestData, messageData } from '../answers/message-data.js'
 import { certificateData } from '../answers/name-data.js'
 import { loadNameStatuses } from '../answers/own-states.js'
 import { chatRequests } from './chat-requests.js'
-import { streamFile, prepareAttachment, saveMessageFile } from './files.js'
+import { defineMethod } from './define-method.js'
+import { prepareAttachment, saveMessageFile, streamFile } from './files.js'
 import { groupLinkRequests, groupRoleRequests } from './group-requests.js'
 import { nameRequests } from './name-requests.js'
 import {
@@ -34,19 +35,18 @@ import {
   wholeNumber,
   yesOrNo,
 } from './parameters.js'
+import { pollRequests } from './poll-requests.js'
+import { changeProfile, loadProfileLookup, ownProfileData, pictureData } from './profiles.js'
 import {
   addDevice,
   addHomeNodes,
   changeDevices,
-  requireClient,
   moveHomeNode,
-  resolveOwnDevice,
   removeDevice,
   removeHomeNode,
-} from './place-changes.js'
-import { pollRequests } from './poll-requests.js'
-import { changeProfile, ownProfileData, pictureData, loadProfileLookup } from './profiles.js'
-import { defineMethod } from './request.js'
+  requireClient,
+  resolveOwnDevice,
+} from './registration-changes.js'
 import { trafficRequests } from './traffic-requests.js'
 
 const waitChoices = ['written', 'stored', 'delivered'] as const
@@ -68,7 +68,12 @@ const attachmentParameters = {
 }
 const position = wholeNumber(0, Number.MAX_SAFE_INTEGER)
 const removalParameters = { leaveSilent: optional(yesOrNo), timeoutMs }
-const messageParameters = { text, wait: optional(oneOf(waitChoices)), replyTo: optional(text), timeoutMs }
+const messageParameters = {
+  text,
+  wait: optional(oneOf(waitChoices)),
+  replyTo: optional(text),
+  timeoutMs,
+}
 
 export const requests = {
   ...nameRequests,
@@ -111,8 +116,9 @@ export const requests = {
     const { name, key } = parseDeviceCode(code, hexToBytes(rookery.federationId))
     return { name, code, key: bytesToHex(key), fingerprint: fingerprintOf(key) }
   }),
-  'devices.add': defineMethod({ code: text, timeoutMs }, async ({ code, ...options }, { rookery }) =>
-    addDevice(rookery, code, options),
+  'devices.add': defineMethod(
+    { code: text, timeoutMs },
+    async ({ code, ...options }, { rookery }) => addDevice(rookery, code, options),
   ),
   'devices.remove': defineMethod(
     { device: text, timeoutMs },
@@ -122,7 +128,9 @@ export const requests = {
     { backup: optional(text), passphrase: optional(text), timeoutMs },
     async ({ backup: file, ...options }, { rookery }) => {
       const backup = file === undefined ? {} : { backup: streamFile(file) }
-      return changeDevices((callbacks) => rookery.devices.lost({ ...options, ...backup, ...callbacks }))
+      return changeDevices((callbacks) =>
+        rookery.devices.lost({ ...options, ...backup, ...callbacks }),
+      )
     },
   ),
   'devices.toBring': defineMethod({}, async (_, { rookery }) => ({
@@ -153,10 +161,13 @@ export const requests = {
     { nodes: optional(texts), timeoutMs },
     async ({ nodes = [], ...options }, { rookery }) => addHomeNodes(rookery, nodes, options),
   ),
-  'homeNodes.remove': defineMethod({ node: text, ...removalParameters }, async (params, { rookery }) => {
-    const { node, leaveSilent = false, ...options } = params
-    return removeHomeNode(rookery, node, { ...options, leaveSilent: () => leaveSilent })
-  }),
+  'homeNodes.remove': defineMethod(
+    { node: text, ...removalParameters },
+    async (params, { rookery }) => {
+      const { node, leaveSilent = false, ...options } = params
+      return removeHomeNode(rookery, node, { ...options, leaveSilent: () => leaveSilent })
+    },
+  ),
   'homeNodes.move': defineMethod(
     { from: text, to: optional(text), ...removalParameters },
     async ({ from, to, leaveSilent = false, ...options }, { rookery }) =>
@@ -174,11 +185,15 @@ export const requests = {
   }),
   unsent: defineMethod({}, async (_, { rookery }) => ({ unsent: await rookery.unsent() })),
 
-  send: defineMethod({ to: text, ...messageParameters }, async ({ to, text, ...options }, { rookery }) =>
-    sentData(await rookery.send(to, text, options)),
+  send: defineMethod(
+    { to: text, ...messageParameters },
+    async ({ to, text, ...options }, { rookery }) =>
+      sentData(await rookery.send(to, text, options)),
   ),
-  sendFile: defineMethod({ to: text, ...attachmentParameters }, async ({ to, ...file }, { rookery }) =>
-    sentData(await rookery.sendFile(to, ...(await prepareAttachment(file)))),
+  sendFile: defineMethod(
+    { to: text, ...attachmentParameters },
+    async ({ to, ...file }, { rookery }) =>
+      sentData(await rookery.sendFile(to, ...(await prepareAttachment(file)))),
   ),
   saveFile: defineMethod({ key: text, path: text, timeoutMs }, async (params, { rookery }) =>
     saveMessageFile(rookery, params),
@@ -233,10 +248,13 @@ export const requests = {
     async ({ conversation, lifetimeMs }, { rookery }) =>
       conversationData(await rookery.setLifetime(conversation, lifetimeMs)),
   ),
-  deleteConversation: defineMethod({ conversation: text }, async ({ conversation }, { rookery }) => {
-    await rookery.deleteConversation(conversation)
-    return {}
-  }),
+  deleteConversation: defineMethod(
+    { conversation: text },
+    async ({ conversation }, { rookery }) => {
+      await rookery.deleteConversation(conversation)
+      return {}
+    },
+  ),
   history: defineMethod(
     {
       conversation: text,
@@ -249,7 +267,11 @@ export const requests = {
   ),
 
   newMessages: defineMethod(
-    { conversation: text, after: optional(position), limit: optional(wholeNumber(1, historyPageMax)) },
+    {
+      conversation: text,
+      after: optional(position),
+      limit: optional(wholeNumber(1, historyPageMax)),
+    },
     async ({ conversation, ...page }, { rookery }) => ({
       messages: (await rookery.newMessages(conversation, page)).map(messageDataWithPosition),
     }),
@@ -277,13 +299,18 @@ export const requests = {
     async ({ title, members, hasAdmins }, { rookery }) =>
       conversationData(await rookery.groups.create(title, members, { hasAdmins })),
   ),
-  'groups.send': defineMethod({ group, ...messageParameters }, async ({ group, text, ...options }, { rookery }) =>
-    sentData(await rookery.groups.send(group, text, options)),
+  'groups.send': defineMethod(
+    { group, ...messageParameters },
+    async ({ group, text, ...options }, { rookery }) =>
+      sentData(await rookery.groups.send(group, text, options)),
   ),
-  'groups.sendFile': defineMethod({ group, ...attachmentParameters }, async (params, { rookery }) => {
-    const { group, ...file } = params
-    return sentData(await rookery.groups.sendFile(group, ...(await prepareAttachment(file))))
-  }),
+  'groups.sendFile': defineMethod(
+    { group, ...attachmentParameters },
+    async (params, { rookery }) => {
+      const { group, ...file } = params
+      return sentData(await rookery.groups.sendFile(group, ...(await prepareAttachment(file))))
+    },
+  ),
   'groups.invite': defineMethod({ group, names: texts, timeoutMs }, async (params, { rookery }) => {
     const { group, names, ...options } = params
     return conversationData(await rookery.groups.invite(group, names, options))

@@ -2,19 +2,19 @@
 import {
   assurances,
   ClientError,
+  describeNameFault,
   isTemporaryError,
   listNodes,
-  describeNameFault,
   newestManifestOf,
   normaliseName,
 } from '../../library/helpers.js'
 import type { CallOptions, Rookery } from '../../library/index.js'
-import { settledHomeData } from '../answers/answer-data.js'
+import { settledHomeData } from '../answers/json-results.js'
 import { certificateData, lookupData } from '../answers/name-data.js'
 import { membersWithout, missingMemberData, nodeData } from '../answers/node-data.js'
+import { defineMethod } from './define-method.js'
 import { oneOf, optional, text, timeoutMs, yesOrNo } from './parameters.js'
-import { requireClient } from './place-changes.js'
-import { defineMethod } from './request.js'
+import { requireClient } from './registration-changes.js'
 
 const nameParameters = { name: text, timeoutMs }
 const noHomes: readonly ReturnType<typeof settledHomeData>[] = []

@@ -1,7 +1,7 @@
 /** Declares and validates the named parameters of JSON-RPC methods. */
 import { base64 } from '@scure/base'
 import { Check, type XStatic } from 'typebox/schema'
-import { truncateMiddle } from '../../../proto/basics/brief.js'
+import { truncateMiddle } from '../../../proto/basics/truncate.js'
 import { isObject } from '../connection/rpc-connection.js'
 import { UsageError } from '../failures.js'
 
@@ -117,7 +117,10 @@ export const timeoutMs = optional(wholeNumber(1, 86_400_000))
  * @param params The parameters as received, or undefined if there are none.
  * @throws UsageError
  */
-export function parseParameters<Of extends ParameterTypes>(params: unknown, kinds: Of): Parameters<Of> {
+export function parseParameters<Of extends ParameterTypes>(
+  params: unknown,
+  kinds: Of,
+): Parameters<Of> {
   const given = params ?? {}
   if (!isObject(given)) throw new UsageError('Give the parameters by name, in an object.')
   const unknown = Object.keys(given).find((name) => !Object.hasOwn(kinds, name))

@@ -4,11 +4,19 @@ import { dayOf, formatDay } from '../../../proto/basics/days.js'
 import { ageDaysMax, choicesMax, passDaysMax } from '../../library/helpers.js'
 import { verifyPass } from '../../library/offline-polls.js'
 import { expandTilde } from '../../platform/files/folders.js'
-import { pollData } from '../answers/answer-data.js'
-import { assertWritableTarget, writeTextFile } from './back-up.js'
-import { type ParameterType, optional, text, texts, timeoutMs, wholeNumber, yesOrNo } from './parameters.js'
-import { defineMethod } from './request.js'
-import { tryParseDayMs, parseDayMs } from './typed-days.js'
+import { pollData } from '../answers/json-results.js'
+import { defineMethod } from './define-method.js'
+import {
+  optional,
+  type ParameterType,
+  text,
+  texts,
+  timeoutMs,
+  wholeNumber,
+  yesOrNo,
+} from './parameters.js'
+import { parseDayMs, tryParseDayMs } from './typed-days.js'
+import { assertWritableTarget, writeTextFile } from './write-backup.js'
 
 const day: ParameterType<string> = {
   what: 'a day in UTC, such as 2027-01-31',

@@ -17,8 +17,10 @@ import type { ParameterTypes } from './parameters.js'
 export function serviceSchema() {
   const common = { ...activeNameParameters, ...progressParameters }
   const nymchatCommon = { ...nymchatParameters, ...progressParameters }
-  const kindsOf = (table: Readonly<Record<string, { readonly kinds: ParameterTypes }>>, more: ParameterTypes) =>
-    Object.entries(table).map(([name, { kinds }]) => [name, { ...kinds, ...more }] as const)
+  const kindsOf = (
+    table: Readonly<Record<string, { readonly kinds: ParameterTypes }>>,
+    more: ParameterTypes,
+  ) => Object.entries(table).map(([name, { kinds }]) => [name, { ...kinds, ...more }] as const)
   const methods: readonly (readonly [string, ParameterTypes])[] = [
     ...kindsOf(requests, common),
     ...Object.entries({

@@ -1,8 +1,8 @@
 /** The methods for the traffic mode and the amount of data used. */
 import { ClientError, trafficModes } from '../../library/helpers.js'
 import type { Traffic, TrafficMode } from '../../library/index.js'
+import { defineMethod } from './define-method.js'
 import { oneOf } from './parameters.js'
-import { defineMethod } from './request.js'
 
 export interface TrafficData {
   readonly mode?: TrafficMode

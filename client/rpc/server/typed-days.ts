@@ -1,6 +1,7 @@
 /** Parses calendar days in the parameters of requests and commands. */
-import { truncateMiddle } from '../../../proto/basics/brief.js'
+
 import { dayOf, formatDay } from '../../../proto/basics/days.js'
+import { truncateMiddle } from '../../../proto/basics/truncate.js'
 import { UsageError } from '../failures.js'
 
 /**

@@ -2,7 +2,7 @@
 
 import type { Editor } from './editor.js'
 import type { Row, RowStyle } from './painter.js'
-import { truncateToWidth, firstGrapheme } from './width.js'
+import { firstGrapheme, truncateToWidth } from './width.js'
 import { type Span, wrap } from './wrap.js'
 
 const prompt = '> '

@@ -48,7 +48,9 @@ export function edit(editor: Editor, key: Key): Editor | undefined {
     case 'line-up':
       return lineBegin(editor) === 0 ? undefined : withCursor(editor, offsetAbove(editor))
     case 'line-down':
-      return lineEnd(editor) === editor.text.length ? undefined : withCursor(editor, offsetBelow(editor))
+      return lineEnd(editor) === editor.text.length
+        ? undefined
+        : withCursor(editor, offsetBelow(editor))
     default:
       return undefined
   }

@@ -122,7 +122,10 @@ export function readKeyboard(input: NodeJS.ReadableStream): Keyboard {
   }
 }
 
-function parseKeypress(text: string | undefined, { name = '', ctrl, meta }: Keypress): Key | undefined {
+function parseKeypress(
+  text: string | undefined,
+  { name = '', ctrl, meta }: Keypress,
+): Key | undefined {
   const keys = ctrl ? controlKeys : meta ? metaKeys : plainKeys
   const mapped = Object.hasOwn(keys, name) ? keys[name] : undefined
   if (mapped !== undefined) return { kind: 'key', name: mapped }

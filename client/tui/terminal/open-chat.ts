@@ -1,6 +1,7 @@
 /** Runs the chat on a real terminal: it switches to the alternate screen and raw mode, and restores both afterwards. */
+
+import { enterScreen, leaveScreen } from './alternate-screen.js'
 import { readKeyboard } from './keyboard.js'
-import { enterScreen, leaveScreen } from './other-screen.js'
 import { createPainter } from './painter.js'
 import { showPicture } from './picture-screen.js'
 import { type ScreenProps, showChat } from './screen.js'

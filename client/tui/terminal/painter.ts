@@ -2,7 +2,7 @@
  * Draws rows on the terminal. Each row is positioned explicitly, and one that is wider than expected is cut off at the
  * edge (see `alternate-screen.ts`). So however a terminal renders a character, the other rows stay in place.
  */
-import type { TextStyle } from './lay-out.js'
+import type { TextStyle } from './layout.js'
 import type { Span } from './wrap.js'
 
 export type RowStyle = TextStyle | 'title' | 'cursor'

@@ -41,7 +41,9 @@ export async function showPicture(
   content: Uint8Array,
   gone?: AbortSignal,
 ): Promise<void> {
-  const answer = readInputUntil(input, (all) => deviceAttributesReply.test(all), { timeoutMs: replyTimeoutMs })
+  const answer = readInputUntil(input, (all) => deviceAttributesReply.test(all), {
+    timeoutMs: replyTimeoutMs,
+  })
   output.write(identifyQueries)
   const reply = await answer
   if (gone?.aborted) return

@@ -1,13 +1,14 @@
 /** The chat screen: a title bar, the messages and the input editor. It handles keys and draws each frame. */
-import { anchorFor, markSelectedLine, moveSelection } from './choosing.js'
+
+import type { ChatPort, ChatView, SubmissionTarget, SubmitResult } from './chat-port.js'
 import { type Editor, edit, editorWith, emptyEditor } from './editor.js'
 import { editorRows } from './editor-rows.js'
 import type { Key, Keyboard } from './keyboard.js'
-import { createLayoutCache, type ConversationLayout, type Line } from './lay-out.js'
+import { type ConversationLayout, createLayoutCache, type Line } from './layout.js'
 import type { Painter, Row } from './painter.js'
 import { type Anchor, computeViewport, scrollBy } from './scrolling.js'
-import type { SubmissionTarget, ChatPort, ChatView, SubmitResult } from './view.js'
-import { truncateToWidth, toSafeLine, widthOf } from './width.js'
+import { anchorFor, markSelectedLine, moveSelection } from './selection.js'
+import { toSafeLine, truncateToWidth, widthOf } from './width.js'
 import { wrap } from './wrap.js'
 
 export interface Terminal {

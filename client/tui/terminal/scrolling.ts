@@ -2,7 +2,7 @@
  * Determines which lines of a conversation are visible. New messages do not move the lines that the user is reading.
  * Only the items near the visible area are examined, so the others need no layout.
  */
-import type { ConversationLayout, Line } from './lay-out.js'
+import type { ConversationLayout, Line } from './layout.js'
 
 /** The scroll position, as the lowest visible line. Undefined means that the view follows the newest message. */
 export type Anchor = { readonly item: string; readonly line: string } | undefined
@@ -20,7 +20,11 @@ interface LinePosition {
   readonly line: number
 }
 
-export function computeViewport(laidOut: ConversationLayout, anchor: Anchor, height: number): Viewport {
+export function computeViewport(
+  laidOut: ConversationLayout,
+  anchor: Anchor,
+  height: number,
+): Viewport {
   const last = lowestVisibleLine(laidOut, anchor, height)
   const lines: Line[] = []
   let { item, line } = last
@@ -41,7 +45,12 @@ export function computeViewport(laidOut: ConversationLayout, anchor: Anchor, hei
  * @param by The number of lines, negative for up.
  * @returns The new anchor.
  */
-export function scrollBy(laidOut: ConversationLayout, anchor: Anchor, height: number, by: number): Anchor {
+export function scrollBy(
+  laidOut: ConversationLayout,
+  anchor: Anchor,
+  height: number,
+  by: number,
+): Anchor {
   const { items, linesAt } = laidOut
   const wanted = movePosition(laidOut, lowestVisibleLine(laidOut, anchor, height), by)
   const { item, line } = clampToFullScreen(laidOut, wanted, height)
@@ -50,7 +59,11 @@ export function scrollBy(laidOut: ConversationLayout, anchor: Anchor, height: nu
   return { item: items[item]?.key ?? '', line: lines[line]?.key ?? '' }
 }
 
-function lowestVisibleLine(laidOut: ConversationLayout, anchor: Anchor, height: number): LinePosition {
+function lowestVisibleLine(
+  laidOut: ConversationLayout,
+  anchor: Anchor,
+  height: number,
+): LinePosition {
   const { items, linesAt } = laidOut
   const newest = items.length - 1
   const item = anchor === undefined ? -1 : items.findLastIndex(({ key }) => key === anchor.item)
@@ -62,7 +75,11 @@ function lowestVisibleLine(laidOut: ConversationLayout, anchor: Anchor, height: 
 }
 
 /** Moves a position down as far as needed for the screen to be full, if there are enough lines. */
-function clampToFullScreen(laidOut: ConversationLayout, position: LinePosition, height: number): LinePosition {
+function clampToFullScreen(
+  laidOut: ConversationLayout,
+  position: LinePosition,
+  height: number,
+): LinePosition {
   let missing = height - 1 - position.line
   for (let item = position.item - 1; item >= 0 && missing > 0; item--) {
     missing -= laidOut.linesAt(item).length
@@ -71,7 +88,11 @@ function clampToFullScreen(laidOut: ConversationLayout, position: LinePosition, 
 }
 
 /** Moves a position by a number of lines, but not beyond the first or last line. */
-function movePosition({ items, linesAt }: ConversationLayout, { item, line }: LinePosition, by: number): LinePosition {
+function movePosition(
+  { items, linesAt }: ConversationLayout,
+  { item, line }: LinePosition,
+  by: number,
+): LinePosition {
   let to = line + by
   let at = item
   while (to < 0 && at > 0) {

@@ -101,7 +101,10 @@ function mergeCells<Look>(line: readonly Cell<Look>[]): Span<Look>[] {
 }
 
 /** Returns a row unchanged if it fits, and otherwise the part that fits. */
-export function truncateRow<Look>(row: readonly Span<Look>[], columns: number): readonly Span<Look>[] {
+export function truncateRow<Look>(
+  row: readonly Span<Look>[],
+  columns: number,
+): readonly Span<Look>[] {
   const width = row.reduce((sum, { text }) => sum + widthOf(text), 0)
   return width <= columns ? row : (wrap(row, columns, 'anywhere')[0] ?? [])
 }

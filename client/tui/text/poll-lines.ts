@@ -1,7 +1,8 @@
 /** Shows a secret vote as lines of text, and reads the choice that a user types. */
-import { truncateMiddle } from '../../../proto/basics/brief.js'
+
 import { countWithNoun } from '../../../proto/basics/count-with-noun.js'
 import { dayOf, formatDay } from '../../../proto/basics/days.js'
+import { truncateMiddle } from '../../../proto/basics/truncate.js'
 import { UsageError } from '../../rpc/failures.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
 import { table } from './table.js'

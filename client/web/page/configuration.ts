@@ -1,7 +1,7 @@
 /** Loads `configuration.json`, in which the page's server names the federation and the mixnet. */
 import type { PageMixnet } from '../../library/browser.js'
-import { fetchWithTimeout } from './answered.js'
-import { translations } from './i18n/words.js'
+import { fetchWithTimeout } from './fetch-with-timeout.js'
+import { translations } from './i18n/translations.js'
 
 export interface Configuration {
   /** The invite of the federation that this page serves. If it is absent, the user has to provide one. */
@@ -16,9 +16,11 @@ const responseTimeoutMs = 20_000
  * @throws Error with a translated message if the server does not deliver it.
  */
 export async function loadConfiguration(): Promise<Configuration> {
-  const response = await fetchWithTimeout('configuration.json', responseTimeoutMs).catch((cause: unknown) => {
-    throw new Error(translations.value.broken.server, { cause })
-  })
+  const response = await fetchWithTimeout('configuration.json', responseTimeoutMs).catch(
+    (cause: unknown) => {
+      throw new Error(translations.value.broken.server, { cause })
+    },
+  )
   if (!response.ok) throw new Error(translations.value.broken.status(response.status))
   return (await response.json()) as Configuration
 }

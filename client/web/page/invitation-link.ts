@@ -24,7 +24,9 @@ export function invitationCodeOf(
     if (error instanceof ClientError) return { fault: 'cut' }
     throw error
   }
-  return equalBytes(parsed.federationId, federationId) ? { code: parsed.code } : { fault: 'foreign' }
+  return equalBytes(parsed.federationId, federationId)
+    ? { code: parsed.code }
+    : { fault: 'foreign' }
 }
 
 /**

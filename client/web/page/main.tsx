@@ -2,7 +2,7 @@
 import { render } from 'preact'
 import { recordProblem } from '../../library/browser.js'
 import { loadSettings } from './account/settings.js'
-import { loadPreferredLanguage } from './i18n/words.js'
+import { loadPreferredLanguage } from './i18n/translations.js'
 import { Page } from './page.js'
 import { trackToday } from './today.js'
 import { registerServiceWorker } from './updates.js'

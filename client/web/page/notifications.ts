@@ -4,12 +4,12 @@
  */
 import type { Message } from '../../library/browser.js'
 import type { Chats } from './account/chats.js'
-import type { RemovedMessages } from './account/gone-messages.js'
-import { genericNotificationTag } from './account/rung-pages.js'
+import { genericNotificationTag } from './account/push-to-pages.js'
+import type { RemovedMessages } from './account/removed-messages.js'
 import { settings } from './account/settings.js'
-import { translations } from './i18n/words.js'
+import { translations } from './i18n/translations.js'
 import { hrefOf } from './links.js'
-import { messageSummary } from './views/said-text.js'
+import { messageSummary } from './views/message-summary.js'
 
 /** The key of the message that each conversation's notification quotes, if this page has shown it. */
 const quotedKeys = new Map<string, string>()
@@ -54,7 +54,8 @@ export async function closeReadNotifications(chats: Chats): Promise<void> {
   const registration = await navigator.serviceWorker?.getRegistration()
   for (const notification of (await registration?.getNotifications()) ?? []) {
     const { tag } = notification
-    const unread = tag === genericNotificationTag ? chats.unread.peek() : chats.byKey.peek().get(tag)?.unread
+    const unread =
+      tag === genericNotificationTag ? chats.unread.peek() : chats.byKey.peek().get(tag)?.unread
     if (unread === 0) notification.close()
   }
 }
@@ -64,5 +65,6 @@ export async function closeNotificationOf({ conversation, key }: RemovedMessages
   const quoted = quotedKeys.get(conversation)
   if (key !== undefined && quoted !== undefined && quoted !== key) return
   const registration = await navigator.serviceWorker?.getRegistration()
-  for (const notification of (await registration?.getNotifications({ tag: conversation })) ?? []) notification.close()
+  for (const notification of (await registration?.getNotifications({ tag: conversation })) ?? [])
+    notification.close()
 }

@@ -18,11 +18,14 @@ import {
   restoreHome,
 } from '../../library/browser.js'
 import { Account } from './account/account.js'
-import { syncOnVisibilityChange } from './account/attention.js'
+import { BackupReminders } from './account/backup-reminders.js'
 import { Chats } from './account/chats.js'
 import { currentHome } from './account/current-home.js'
-import { trySaveLocally } from './account/disk.js'
+import { trySaveLocally } from './account/disk-full.js'
 import { Drafts, migrateDrafts } from './account/drafts.js'
+import { EncryptedLocalStorage } from './account/encrypted-local-storage.js'
+import { HistoryTransfers } from './account/history-transfers.js'
+import { cleanUpHomes } from './account/home-cleanup.js'
 import type { HomeCredentials } from './account/home-lock.js'
 import { replaceCurrentHome } from './account/home-restore.js'
 import {
@@ -33,23 +36,20 @@ import {
   unlockSecret,
   wasSecretStoredPlain,
 } from './account/home-secret.js'
-import { LazyPushNotifications } from './account/late-waking.js'
+import { LazyPushNotifications } from './account/lazy-push.js'
 import { MessageFiles } from './account/message-files.js'
-import { persistedSignal } from './account/noted-signal.js'
-import { HistoryTransfers } from './account/old-messages.js'
-import { loadPageValue, savePageValue } from './account/page-facts.js'
+import { MessageSearch } from './account/message-search.js'
+import { loadPageValue, savePageValue } from './account/page-store.js'
+import { persistedSignal } from './account/persisted-signal.js'
 import { Profiles } from './account/profiles.js'
-import { BackupReminders } from './account/safe-keeping.js'
-import { EncryptedLocalStorage } from './account/sealed-notes.js'
 import { settings } from './account/settings.js'
-import { cleanUpHomes } from './account/superfluous-homes.js'
-import { MessageSearch } from './account/text-search.js'
 import { PageTraffic } from './account/traffic.js'
 import { UnsavedEdits } from './account/unsaved-edits.js'
 import { UnsentFiles } from './account/unsent-files.js'
-import { UnsentMessages } from './account/unsent-texts.js'
+import { UnsentMessages } from './account/unsent-messages.js'
+import { syncOnVisibilityChange } from './account/visibility-sync.js'
 import { type Configuration, loadConfiguration } from './configuration.js'
-import { problemText, translations } from './i18n/words.js'
+import { problemText, translations } from './i18n/translations.js'
 import { withInvitationCode } from './invitation-link.js'
 import { route } from './route.js'
 
@@ -376,7 +376,9 @@ export class Page {
       }),
       stopVisibilitySync: syncOnVisibilityChange(account),
       drafts,
-      unsent: new UnsentMessages(account, localEntries, (conversation) => chats.answered(conversation)),
+      unsent: new UnsentMessages(account, localEntries, (conversation) =>
+        chats.answered(conversation),
+      ),
       unsentFiles: new UnsentFiles(account, localEntries, home, (conversation) =>
         chats.answered(conversation),
       ),
@@ -417,7 +419,16 @@ export class Page {
   }
 
   async #closeSession(session: Session): Promise<void> {
-    const { chats, profiles, account, unsent, unsentFiles, files, edits, reminders: keeping } = session
+    const {
+      chats,
+      profiles,
+      account,
+      unsent,
+      unsentFiles,
+      files,
+      edits,
+      reminders: keeping,
+    } = session
     session.stopVisibilitySync()
     session.waking.close()
     session.traffic.close()

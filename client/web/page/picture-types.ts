@@ -64,6 +64,9 @@ function checkedPicture(content: Uint8Array, pixelsMax: number): Blob | undefine
 export function pictureFileName(name: string, type: string, atMs: number): string {
   const extension = extensions[type] ?? 'jpg'
   if (name === '') return `rookery-${new Intl.DateTimeFormat('sv').format(atMs)}.${extension}`
-  const extensionPattern = new RegExp(`\\.(?:${extension}${extension === 'jpg' ? '|jpeg' : ''})$`, 'i')
+  const extensionPattern = new RegExp(
+    `\\.(?:${extension}${extension === 'jpg' ? '|jpeg' : ''})$`,
+    'i',
+  )
   return extensionPattern.test(name) ? name : `${name}.${extension}`
 }

@@ -1,6 +1,6 @@
 /** The route in the page's URL: the open conversation, and any invite to a federation. */
 import { type Signal, signal } from '@preact/signals'
-import { hrefOf, type Route, parseRoute } from './links.js'
+import { hrefOf, parseRoute, type Route } from './links.js'
 
 export const route: Signal<Route> = signal(parseRoute(location.hash))
 

@@ -2,16 +2,16 @@
  * The service worker. It caches the page so that it opens without its server, and handles pushes. All files of a
  * version are cached together, and the build supplies their names.
  */
-import { loadPageValue } from './account/page-facts.js'
+import { loadPageValue } from './account/page-store.js'
 import {
   askPagesToFetch,
+  genericNotificationTag,
   type PushMessageToPage,
   type PushTargetPage,
-  genericNotificationTag,
-} from './account/rung-pages.js'
+} from './account/push-to-pages.js'
 import type { Settings } from './account/settings.js'
-import { fetchWithTimeout, fetchOrCached } from './answered.js'
-import { type PushNotificationTexts, pushNotificationTexts } from './i18n/waking.js'
+import { fetchOrCached, fetchWithTimeout } from './fetch-with-timeout.js'
+import { type PushNotificationTexts, pushNotificationTexts } from './i18n/push-translations.js'
 
 declare const SITE_FILES: readonly string[]
 declare const SITE_VERSION: string
@@ -100,7 +100,9 @@ scope.addEventListener('fetch', (event) => {
   const url = new URL(request.url)
   if (request.method !== 'GET' || url.origin !== self.location.origin) return
   event.respondWith(
-    url.pathname.endsWith(`/${configurationFile}`) ? respondFresh(request) : respondFromCache(request),
+    url.pathname.endsWith(`/${configurationFile}`)
+      ? respondFresh(request)
+      : respondFromCache(request),
   )
 })
 
@@ -113,7 +115,9 @@ async function notifyUnlessPageFetches(textKey: keyof PushNotificationTexts): Pr
   if (await askPagesToFetch(pages)) return
   const { language } = (await loadPageValue<Partial<Settings>>('settings').catch(() => {})) ?? {}
   const preferred = [language ?? [], navigator.languages].flat().map((tag) => tag.slice(0, 2))
-  const texts = preferred.map((tag) => pushNotificationTexts[tag]).find((one) => one) ?? pushNotificationTexts.en
+  const texts =
+    preferred.map((tag) => pushNotificationTexts[tag]).find((one) => one) ??
+    pushNotificationTexts.en
   // The old notification is closed first, because a replacement would be silent.
   const shown = await scope.registration.getNotifications({ tag: genericNotificationTag })
   for (const notification of shown) notification.close()
@@ -169,7 +173,9 @@ async function respondFromCache(request: Request): Promise<Response> {
   const cache = await caches.open(cacheName)
   const cached = await cache.match(request, { ignoreSearch: true })
   // A new Response takes the URL of the request, including the query from which a worker reads its startup options.
-  return cached === undefined ? fetchWithTimeout(request, responseTimeoutMs) : new Response(cached.body, cached)
+  return cached === undefined
+    ? fetchWithTimeout(request, responseTimeoutMs)
+    : new Response(cached.body, cached)
 }
 
 async function respondFresh(request: Request): Promise<Response> {

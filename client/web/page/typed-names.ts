@@ -1,14 +1,14 @@
 /** Parses the names that the user types, and explains in the active language why one is invalid. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import {
+  cleanTypedName,
   defaultNameGrammar,
   findNameFault,
-  cleanTypedName,
   type NameGrammar,
   parseInvite,
   widestNameGrammar,
 } from '../../library/browser.js'
-import { translations } from './i18n/words.js'
+import { translations } from './i18n/translations.js'
 import { findChatLink } from './links.js'
 
 /**
@@ -51,7 +51,8 @@ export function requirePossibleName(name: string): string {
   const fault = findNameFault(name, widestNameGrammar)
   if (fault === undefined) return name
   throw new Error(
-    nameErrorText(name, defaultNameGrammar) ?? translations.value.nameFault(fault, widestNameGrammar),
+    nameErrorText(name, defaultNameGrammar) ??
+      translations.value.nameFault(fault, widestNameGrammar),
   )
 }
 

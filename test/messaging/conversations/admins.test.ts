@@ -5,9 +5,9 @@
 import t from 'tap'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { matches } from '../../support/matches.js'
-import { loadReleasedMessenger, openReleasedDevices, upgradeClient } from './earlier-messenger.js'
-import { closeAtEnd, forgeGroup, pretendAdmin, visibleState, takeOver } from './hostile.js'
-import { Device, openUser, register, type World, createWorld } from './people.js'
+import { closeAtEnd, forgeGroup, pretendAdmin, takeOver, visibleState } from './hostile.js'
+import { createWorld, Device, openUser, register, type World } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices, upgradeClient } from './released-messenger.js'
 import { createGroupOfThree } from './three-members.js'
 
 const hourMs = 3_600_000
@@ -432,7 +432,11 @@ t.test('an older client (f24a687) in a group with admins', async (t) => {
   const place = createWorld(5109)
   const { clock } = place
   const [alice, bob, carol] = await people(t, place, 'alice', 'bob', 'carol')
-  const [olga] = (await openReleasedDevices(place, 'olga', await loadReleasedMessenger('f24a687'))) as [Device]
+  const [olga] = (await openReleasedDevices(
+    place,
+    'olga',
+    await loadReleasedMessenger('f24a687'),
+  )) as [Device]
   closeAtEnd(t, olga)
   const key = await groupOf(place, alice, bob, olga)
   await alice.messenger.changeRoles(key, { restrict: ['rename'] })

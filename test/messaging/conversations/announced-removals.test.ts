@@ -1,9 +1,9 @@
 /** Tests that an announced removal takes effect before its commit, which has to wait while the sequencer is down. */
 import t, { type Test } from 'tap'
-import { loadReleasedMessenger, openReleasedDevices } from './earlier-messenger.js'
 import { takeOver } from './hostile.js'
-import { type Device, openUser, createWorld } from './people.js'
-import { closeAll, notesOf, createGroupOfThree } from './three-members.js'
+import { createWorld, type Device, openUser } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
+import { closeAll, createGroupOfThree, notesOf } from './three-members.js'
 
 const [hourMs, dayMs] = [3_600_000, 86_400_000]
 

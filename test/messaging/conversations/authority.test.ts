@@ -1,13 +1,21 @@
 /** Tests that a receiver checks who may send which content, whatever the sender's client does. */
 import t from 'tap'
 import type { Content } from '../../../client/messaging/content/content.js'
-import { encodeJoinRequest, linkProof } from '../../../client/messaging/content/knock.js'
+import { encodeJoinRequest, linkProof } from '../../../client/messaging/content/join-request.js'
 import { openPollText } from '../../../client/messaging/conversations/open-poll.js'
 import { removalGraceMs } from '../../../client/messaging/groups/removed-senders.js'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { matches } from '../../support/matches.js'
-import { closeAtEnd, visibleState, takeOver } from './hostile.js'
-import { Device, federationId, openUser, openDevices, register, type World, createWorld } from './people.js'
+import { closeAtEnd, takeOver, visibleState } from './hostile.js'
+import {
+  createWorld,
+  Device,
+  federationId,
+  openDevices,
+  openUser,
+  register,
+  type World,
+} from './people.js'
 import { createGroupOfThree } from './three-members.js'
 
 const minuteMs = 60_000
@@ -92,38 +100,35 @@ t.test('a stolen device changes nothing once its name has dropped it', async (t)
   t.equal(bob.messenger.conversation('@alice')?.lifetimeMs, 0, 'a marked text sets no timer')
 })
 
-t.test(
-  'a contact who cannot tell when a device was lost marks all its messages',
-  async (t) => {
-    const place = createWorld(5020)
-    const { clock } = place
-    const [laptop, phone] = (await openDevices(place, 'alice', 2)) as [Device, Device]
-    const bob = await openUser(place, 'bob')
-    closeAtEnd(t, bob)
-    await bob.messenger.send('alice', 'Where do I pay?')
-    await clock.pass(hourMs)
-    const { id } = await phone.messenger.send('bob', 'Pay to 1111')
-    await clock.pass(hourMs)
-    await Promise.all([laptop.messenger.close(), bob.messenger.close()])
-    const thief = await takeOver(phone, '@bob')
-    const newKey = phone.signer.publicKey.map((byte) => byte ^ 1)
-    register(place, 'alice', [laptop], 2, newKey)
-    await clock.pass(hourMs)
-    const sentAtMs = clock.nowMs()
-    await clock.pass(7 * hourMs)
-    register(place, 'alice', [laptop], 3, newKey)
-    await bob.open()
-    await clock.pass(7 * hourMs)
-    const before = await visibleState(bob, '@alice')
-    for (const content of changes(place, 'alice', id)) await thief(bob, content, sentAtMs)
-    t.strictSame(await visibleState(bob, '@alice'), before)
-    await thief(bob, text(place, 'Pay to 6666'), sentAtMs)
-    t.strictSame((await marks(bob, '@alice')).slice(1), [
-      ['Pay to 1111', false],
-      ['Pay to 6666', true],
-    ])
-  },
-)
+t.test('a contact who cannot tell when a device was lost marks all its messages', async (t) => {
+  const place = createWorld(5020)
+  const { clock } = place
+  const [laptop, phone] = (await openDevices(place, 'alice', 2)) as [Device, Device]
+  const bob = await openUser(place, 'bob')
+  closeAtEnd(t, bob)
+  await bob.messenger.send('alice', 'Where do I pay?')
+  await clock.pass(hourMs)
+  const { id } = await phone.messenger.send('bob', 'Pay to 1111')
+  await clock.pass(hourMs)
+  await Promise.all([laptop.messenger.close(), bob.messenger.close()])
+  const thief = await takeOver(phone, '@bob')
+  const newKey = phone.signer.publicKey.map((byte) => byte ^ 1)
+  register(place, 'alice', [laptop], 2, newKey)
+  await clock.pass(hourMs)
+  const sentAtMs = clock.nowMs()
+  await clock.pass(7 * hourMs)
+  register(place, 'alice', [laptop], 3, newKey)
+  await bob.open()
+  await clock.pass(7 * hourMs)
+  const before = await visibleState(bob, '@alice')
+  for (const content of changes(place, 'alice', id)) await thief(bob, content, sentAtMs)
+  t.strictSame(await visibleState(bob, '@alice'), before)
+  await thief(bob, text(place, 'Pay to 6666'), sentAtMs)
+  t.strictSame((await marks(bob, '@alice')).slice(1), [
+    ['Pay to 1111', false],
+    ['Pay to 6666', true],
+  ])
+})
 
 t.test('a stolen device is refused before a commit has removed it', async (t) => {
   const place = createWorld(5002)
@@ -232,29 +237,32 @@ t.test('a removal from a recreated group also applies to the old one', async (t)
   t.strictSame(await bob.texts(key), ['Still a member'])
 })
 
-t.test('a member cannot set an invisible title, or name a successor group that she did not create', async (t) => {
-  const place = createWorld(5007)
-  const { clock } = place
-  const { alice, bob, carol, key } = await createGroupOfThree(place)
-  closeAtEnd(t, alice, bob)
-  const other = await alice.messenger.createGroup('Tea', ['bob', 'carol'])
-  await clock.pass(hourMs)
-  const hostile = await takeOver(carol, key)
-  const before = await visibleState(bob, key)
-  for (const title of ['', ' ', 'x'.repeat(65)]) {
-    await hostile(bob, { kind: 'group-note', note: 'renamed', text: title })
-  }
-  await hostile(bob, {
-    kind: 'group-note',
-    note: 'recreated',
-    text: '',
-    groupId: hexToBytes(other),
-  })
-  await hostile(bob, { kind: 'decision', decision: 'cleared', name: '', atMs: clock.nowMs() })
-  t.strictSame(await visibleState(bob, key), before)
-  await hostile(bob, { kind: 'group-note', note: 'renamed', text: 'x'.repeat(64) })
-  t.equal(bob.messenger.conversation(key)?.title, 'x'.repeat(64))
-})
+t.test(
+  'a member cannot set an invisible title, or name a successor group that she did not create',
+  async (t) => {
+    const place = createWorld(5007)
+    const { clock } = place
+    const { alice, bob, carol, key } = await createGroupOfThree(place)
+    closeAtEnd(t, alice, bob)
+    const other = await alice.messenger.createGroup('Tea', ['bob', 'carol'])
+    await clock.pass(hourMs)
+    const hostile = await takeOver(carol, key)
+    const before = await visibleState(bob, key)
+    for (const title of ['', ' ', 'x'.repeat(65)]) {
+      await hostile(bob, { kind: 'group-note', note: 'renamed', text: title })
+    }
+    await hostile(bob, {
+      kind: 'group-note',
+      note: 'recreated',
+      text: '',
+      groupId: hexToBytes(other),
+    })
+    await hostile(bob, { kind: 'decision', decision: 'cleared', name: '', atMs: clock.nowMs() })
+    t.strictSame(await visibleState(bob, key), before)
+    await hostile(bob, { kind: 'group-note', note: 'renamed', text: 'x'.repeat(64) })
+    t.equal(bob.messenger.conversation(key)?.title, 'x'.repeat(64))
+  },
+)
 
 t.test('a backdated timer erases nothing, and its system message names the sender', async (t) => {
   for (const via of ['text', 'report', 'announcement'] as const) {

@@ -1,7 +1,7 @@
 /** Tests that on every device a reply is shown after the message it answers, however wrong the clocks are. */
 import t from 'tap'
 import { seededRandom } from '../../../client/mixnet/seeded-random.js'
-import { type Device, openUser, type World, createWorld } from './people.js'
+import { createWorld, type Device, openUser, type World } from './people.js'
 import { noFaults } from './post-office.js'
 
 const second = 1_000

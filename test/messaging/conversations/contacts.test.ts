@@ -1,7 +1,7 @@
 /** Tests trust in contacts: pinned keys, direct mode, and envelopes from senders that cannot be verified. */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
-import { type Device, openUser, register, createWorld } from './people.js'
+import { createWorld, type Device, openUser, register } from './people.js'
 
 async function told(place: ReturnType<typeof createWorld>, from: Device, to: Device, text: string) {
   await from.messenger.send(to.name, text)
@@ -11,33 +11,36 @@ async function told(place: ReturnType<typeof createWorld>, from: Device, to: Dev
 
 for (const isAnswered of [true, false]) {
   const which = isAnswered ? 'who has answered' : 'who has said nothing yet'
-  t.test(`a delivered message is not marked as failed after a key change of a contact ${which}`, async (t) => {
-    const place = createWorld(62)
-    const { clock } = place
-    const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
-    if (isAnswered) {
-      await told(place, alice, bob, 'before')
-      await told(place, bob, alice, 'also before')
-    }
-    await told(place, alice, bob, 'I am off')
-    await alice.messenger.close()
-    await clock.pass(20 * 86_400_000)
-    register(place, 'bob', [bob], 2, place.random(33).fill(2, 0, 1))
-    await alice.open()
-    await clock.pass(3_600_000)
-    const delivery = async () => {
-      const all = await alice.messenger.history('@bob')
-      return all.find(({ text }) => text === 'I am off')?.deliveries?.bob
-    }
-    const reason = "The key of 'bob' has changed. Compare the safety number, then accept it."
-    matches(t, await delivery(), { state: /^(stored|delivered|waiting)$/, reason })
-    await alice.messenger.accept('bob')
-    await clock.pass(2 * 3_600_000)
-    t.strictSame(await delivery(), { state: 'delivered' })
-    t.equal((await bob.texts('@alice')).filter((text) => text === 'I am off').length, 1)
-    await alice.messenger.close()
-    await bob.messenger.close()
-  })
+  t.test(
+    `a delivered message is not marked as failed after a key change of a contact ${which}`,
+    async (t) => {
+      const place = createWorld(62)
+      const { clock } = place
+      const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+      if (isAnswered) {
+        await told(place, alice, bob, 'before')
+        await told(place, bob, alice, 'also before')
+      }
+      await told(place, alice, bob, 'I am off')
+      await alice.messenger.close()
+      await clock.pass(20 * 86_400_000)
+      register(place, 'bob', [bob], 2, place.random(33).fill(2, 0, 1))
+      await alice.open()
+      await clock.pass(3_600_000)
+      const delivery = async () => {
+        const all = await alice.messenger.history('@bob')
+        return all.find(({ text }) => text === 'I am off')?.deliveries?.bob
+      }
+      const reason = "The key of 'bob' has changed. Compare the safety number, then accept it."
+      matches(t, await delivery(), { state: /^(stored|delivered|waiting)$/, reason })
+      await alice.messenger.accept('bob')
+      await clock.pass(2 * 3_600_000)
+      t.strictSame(await delivery(), { state: 'delivered' })
+      t.equal((await bob.texts('@alice')).filter((text) => text === 'I am off').length, 1)
+      await alice.messenger.close()
+      await bob.messenger.close()
+    },
+  )
 }
 
 t.test('warns about a changed key, and sends nothing until it is accepted', async (t) => {
@@ -111,54 +114,51 @@ t.test('refuses a Welcome from a device that no registration lists', async (t) =
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
-t.test(
-  'direct mode sends straight to the contact, and falls back to the home node',
-  async (t) => {
-    const place = createWorld(65)
-    const alice = await openUser(place, 'alice')
-    const bob = await openUser(place, 'bob')
-    for (const each of [alice, bob]) {
-      await each.messenger.close()
-      each.options = { isDirect: true }
-      await each.open()
-    }
-    await told(place, alice, bob, 'a1')
-    await told(place, bob, alice, 'b1')
-    // Wait until addresses are exchanged and the receipts for earlier messages are sent.
-    await place.clock.pass(3_600_000)
-    const posted = () => place.office.accepted.filter(({ recipient }) => recipient === 'bob').length
-    const before = posted()
-    await told(place, alice, bob, 'straight')
-    await place.clock.until(
-      async () => (await alice.messenger.history('@bob')).at(-1)?.state === 'delivered',
-      'receipted',
-    )
-    t.equal(posted(), before, 'no node had it')
+t.test('direct mode sends straight to the contact, and falls back to the home node', async (t) => {
+  const place = createWorld(65)
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
+  for (const each of [alice, bob]) {
+    await each.messenger.close()
+    each.options = { isDirect: true }
+    await each.open()
+  }
+  await told(place, alice, bob, 'a1')
+  await told(place, bob, alice, 'b1')
+  // Wait until addresses are exchanged and the receipts for earlier messages are sent.
+  await place.clock.pass(3_600_000)
+  const posted = () => place.office.accepted.filter(({ recipient }) => recipient === 'bob').length
+  const before = posted()
+  await told(place, alice, bob, 'straight')
+  await place.clock.until(
+    async () => (await alice.messenger.history('@bob')).at(-1)?.state === 'delivered',
+    'receipted',
+  )
+  t.equal(posted(), before, 'no node had it')
 
-    const take = place.office.direct.get(bob.address)
-    place.office.direct.delete(bob.address)
-    await alice.messenger.send('bob', 'by post')
-    await place.clock.until(async () => (await bob.texts('@alice')).includes('by post'), 'by post')
-    t.equal(posted(), before + 1)
-    // The delayed direct copy now arrives as a duplicate.
-    const letter = place.office.accepted.filter(({ recipient }) => recipient === 'bob').at(-1)
-    if (letter === undefined || take === undefined) throw new Error('No letter.')
-    await take({ ...letter, storedAtMs: undefined })
-    const commits = bob.commits
-    await take({ ...letter, storedAtMs: undefined })
-    t.equal(bob.commits, commits, 'known by its id')
-    t.equal((await bob.texts('@alice')).filter((text) => text === 'by post').length, 1)
+  const take = place.office.direct.get(bob.address)
+  place.office.direct.delete(bob.address)
+  await alice.messenger.send('bob', 'by post')
+  await place.clock.until(async () => (await bob.texts('@alice')).includes('by post'), 'by post')
+  t.equal(posted(), before + 1)
+  // The delayed direct copy now arrives as a duplicate.
+  const letter = place.office.accepted.filter(({ recipient }) => recipient === 'bob').at(-1)
+  if (letter === undefined || take === undefined) throw new Error('No letter.')
+  await take({ ...letter, storedAtMs: undefined })
+  const commits = bob.commits
+  await take({ ...letter, storedAtMs: undefined })
+  t.equal(bob.commits, commits, 'known by its id')
+  t.equal((await bob.texts('@alice')).filter((text) => text === 'by post').length, 1)
 
-    place.office.direct.set(bob.address, take)
-    await alice.messenger.close()
-    alice.options = {}
-    await alice.open()
-    await told(place, alice, bob, 'not direct any more')
-    t.equal(posted(), before + 2, 'who is not in direct mode posts, though it knows the address')
-    await alice.messenger.close()
-    await bob.messenger.close()
-  },
-)
+  place.office.direct.set(bob.address, take)
+  await alice.messenger.close()
+  alice.options = {}
+  await alice.open()
+  await told(place, alice, bob, 'not direct any more')
+  t.equal(posted(), before + 2, 'who is not in direct mode posts, though it knows the address')
+  await alice.messenger.close()
+  await bob.messenger.close()
+})
 
 t.test('corrupted and replayed envelopes change nothing and block nothing', async (t) => {
   const place = createWorld(66)

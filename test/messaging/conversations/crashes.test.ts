@@ -4,7 +4,14 @@
  * the second message would be dropped as a replay and so be missing.
  */
 import t from 'tap'
-import { type Device, openUser, reopenUntilAlive, sendDespiteCrashes, type World, createWorld } from './people.js'
+import {
+  createWorld,
+  type Device,
+  openUser,
+  reopenUntilAlive,
+  sendDespiteCrashes,
+  type World,
+} from './people.js'
 
 interface Outcome {
   /** Whether the device reached the planned crash point. */

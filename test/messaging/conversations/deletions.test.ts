@@ -1,6 +1,6 @@
 /** Tests deleting conversations when clocks differ, devices were offline, or a history transfer is running. */
 import t from 'tap'
-import { type Device, openUser, openDevices, type World, createWorld } from './people.js'
+import { createWorld, type Device, openDevices, openUser, type World } from './people.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -70,19 +70,22 @@ t.test('also deletes a message that has already expired on the deleting device',
   await closeAll(place, phone, laptop, carol)
 })
 
-t.test('a message sent after the deletion reaches the other device despite clock skew', async (t) => {
-  const { place, clock, phone, laptop, carol } = await friends(438)
-  await reopen(carol, { timeMs: () => clock.elapsedMs() + 10 * hourMs })
-  await carol.messenger.send('bob', 'good evening')
-  await clock.pass(hourMs)
-  await phone.messenger.send('carol', 'good morning')
-  await clock.pass(2 * hourMs)
-  await phone.messenger.deleteConversation('@carol')
-  await phone.messenger.send('carol', 'once more')
-  await clock.pass(2 * hourMs)
-  for (const device of [phone, laptop]) t.strictSame(await device.texts('@carol'), ['once more'])
-  await closeAll(place, phone, laptop, carol)
-})
+t.test(
+  'a message sent after the deletion reaches the other device despite clock skew',
+  async (t) => {
+    const { place, clock, phone, laptop, carol } = await friends(438)
+    await reopen(carol, { timeMs: () => clock.elapsedMs() + 10 * hourMs })
+    await carol.messenger.send('bob', 'good evening')
+    await clock.pass(hourMs)
+    await phone.messenger.send('carol', 'good morning')
+    await clock.pass(2 * hourMs)
+    await phone.messenger.deleteConversation('@carol')
+    await phone.messenger.send('carol', 'once more')
+    await clock.pass(2 * hourMs)
+    for (const device of [phone, laptop]) t.strictSame(await device.texts('@carol'), ['once more'])
+    await closeAll(place, phone, laptop, carol)
+  },
+)
 
 t.test('deleted messages do not count as unread', async (t) => {
   const { place, clock, phone, laptop, carol } = await friends(439)

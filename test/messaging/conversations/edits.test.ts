@@ -2,8 +2,8 @@
 import t from 'tap'
 import { messageVersionsMax } from '../../../client/messaging/runtime/limits.js'
 import { matches } from '../../support/matches.js'
-import { loadReleasedMessenger, openReleasedDevices } from './earlier-messenger.js'
-import { type Device, openUser, openDevices, createWorld } from './people.js'
+import { createWorld, type Device, openDevices, openUser } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 
 const hourMs = 3_600_000
 const earlier = await loadReleasedMessenger()
@@ -43,59 +43,68 @@ async function friends(seed: number) {
   return { place, clock: place.clock, office: place.office, bob, laptop, phone }
 }
 
-t.test('an edit replaces the text on all devices, and earlier versions stay readable', async (t) => {
-  const { clock, bob, laptop, phone } = await friends(321)
-  const { key } = await lastOf(laptop, '@bob')
-  matches(t, await laptop.messenger.edit(key, 'two'), { text: 'two', edited: { state: 'waiting' } })
-  await clock.pass(5_000)
-  t.strictSame(await seen(bob, '@alice'), ['two (one)'], 'it leaves at once')
-  await clock.pass(hourMs)
-  matches(t, await lastOf(laptop, '@bob'), { state: 'delivered', edited: { state: 'delivered' } })
-  // Both devices edit concurrently.
-  await Promise.all([laptop.messenger.edit(key, 'three'), phone.messenger.edit(key, 'four')])
-  await clock.pass(2 * hourMs)
-  const all = await Promise.all([seen(bob, '@alice'), seen(laptop, '@bob'), seen(phone, '@bob')])
-  matches(t, all[0], [/^(three|four) \(one\) \(two\) \((three|four)\)$/])
-  t.strictSame(all, [all[0], all[0], all[0]])
-  t.strictSame(await laptop.memory.all('outbox'), [])
-  await t.rejects(bob.messenger.edit((await lastOf(bob, '@alice')).key, 'x'), { code: 'refused' })
-  await t.rejects(laptop.messenger.edit(key, ''), { code: 'invalid-input' })
-  await closeAll(bob, laptop, phone)
-})
+t.test(
+  'an edit replaces the text on all devices, and earlier versions stay readable',
+  async (t) => {
+    const { clock, bob, laptop, phone } = await friends(321)
+    const { key } = await lastOf(laptop, '@bob')
+    matches(t, await laptop.messenger.edit(key, 'two'), {
+      text: 'two',
+      edited: { state: 'waiting' },
+    })
+    await clock.pass(5_000)
+    t.strictSame(await seen(bob, '@alice'), ['two (one)'], 'it leaves at once')
+    await clock.pass(hourMs)
+    matches(t, await lastOf(laptop, '@bob'), { state: 'delivered', edited: { state: 'delivered' } })
+    // Both devices edit concurrently.
+    await Promise.all([laptop.messenger.edit(key, 'three'), phone.messenger.edit(key, 'four')])
+    await clock.pass(2 * hourMs)
+    const all = await Promise.all([seen(bob, '@alice'), seen(laptop, '@bob'), seen(phone, '@bob')])
+    matches(t, all[0], [/^(three|four) \(one\) \(two\) \((three|four)\)$/])
+    t.strictSame(all, [all[0], all[0], all[0]])
+    t.strictSame(await laptop.memory.all('outbox'), [])
+    await t.rejects(bob.messenger.edit((await lastOf(bob, '@alice')).key, 'x'), { code: 'refused' })
+    await t.rejects(laptop.messenger.edit(key, ''), { code: 'invalid-input' })
+    await closeAll(bob, laptop, phone)
+  },
+)
 
-t.test('handles an edit that overtakes its message, or whose message is lost or withheld', async (t) => {
-  const { clock, office, bob, laptop, phone } = await friends(322)
-  await bob.messenger.close()
-  const { key } = await laptop.messenger.send('bob', 'two')
-  await laptop.messenger.edit(key, 'three')
-  await clock.pass(hourMs)
-  office.reverseQueue('bob', bob.signer.publicKey)
-  await bob.open()
-  await clock.pass(hourMs)
-  t.strictSame(await seen(bob, '@alice'), ['one', 'three (two)'])
+t.test(
+  'handles an edit that overtakes its message, or whose message is lost or withheld',
+  async (t) => {
+    const { clock, office, bob, laptop, phone } = await friends(322)
+    await bob.messenger.close()
+    const { key } = await laptop.messenger.send('bob', 'two')
+    await laptop.messenger.edit(key, 'three')
+    await clock.pass(hourMs)
+    office.reverseQueue('bob', bob.signer.publicKey)
+    await bob.open()
+    await clock.pass(hourMs)
+    t.strictSame(await seen(bob, '@alice'), ['one', 'three (two)'])
 
-  office.dropped.add('bob')
-  const lost = await laptop.messenger.send('bob', 'four')
-  await clock.pass(60_000)
-  office.dropped.delete('bob')
-  await laptop.messenger.edit(lost.key, 'five')
-  await clock.pass(hourMs)
-  t.strictSame(await seen(bob, '@alice'), ['one', 'three (two)', 'five'])
-  matches(t, await lastOf(laptop, '@bob'), { state: 'delivered', edited: { state: 'delivered' } })
+    office.dropped.add('bob')
+    const lost = await laptop.messenger.send('bob', 'four')
+    await clock.pass(60_000)
+    office.dropped.delete('bob')
+    await laptop.messenger.edit(lost.key, 'five')
+    await clock.pass(hourMs)
+    t.strictSame(await seen(bob, '@alice'), ['one', 'three (two)', 'five'])
+    matches(t, await lastOf(laptop, '@bob'), { state: 'delivered', edited: { state: 'delivered' } })
 
-  await bob.messenger.block('alice')
-  const held = await laptop.messenger.send('bob', 'six')
-  await clock.pass(hourMs)
-  await laptop.messenger.edit(held.key, 'seven')
-  await clock.pass(hourMs)
-  matches(t, await lastOf(laptop, '@bob'), { state: 'held', edited: { state: 'held' } })
-  await bob.messenger.unblock('alice')
-  await clock.pass(3 * hourMs)
-  t.strictSame(await seen(bob, '@alice'), ['one', 'three (two)', 'five', 'seven'])
-  matches(t, await lastOf(laptop, '@bob'), { state: 'delivered', edited: { state: 'delivered' } })
-  for (const device of [bob, laptop, phone]) t.strictSame(await device.memory.all('owed'), [])
-  await closeAll(bob, laptop, phone)
-})
+    await bob.messenger.block('alice')
+    const held = await laptop.messenger.send('bob', 'six')
+    await clock.pass(hourMs)
+    await laptop.messenger.edit(held.key, 'seven')
+    await clock.pass(hourMs)
+    matches(t, await lastOf(laptop, '@bob'), { state: 'held', edited: { state: 'held' } })
+    await bob.messenger.unblock('alice')
+    await clock.pass(3 * hourMs)
+    t.strictSame(await seen(bob, '@alice'), ['one', 'three (two)', 'five', 'seven'])
+    matches(t, await lastOf(laptop, '@bob'), { state: 'delivered', edited: { state: 'delivered' } })
+    for (const device of [bob, laptop, phone]) t.strictSame(await device.memory.all('owed'), [])
+    await closeAll(bob, laptop, phone)
+  },
+)
 
 t.test('a deleted message becomes a system message and does not reappear', async (t) => {
   const { clock, office, bob, laptop, phone } = await friends(323)
@@ -152,7 +161,8 @@ for (const ending of ['deleted', 'deleted on another device', 'expired'] as cons
       office.dropped.clear()
     }
     const { key } = await laptop.messenger.send('bob', 'secret 0')
-    for (let i = 1; i <= messageVersionsMax + 2; i++) await laptop.messenger.edit(key, `secret ${i}`)
+    for (let i = 1; i <= messageVersionsMax + 2; i++)
+      await laptop.messenger.edit(key, `secret ${i}`)
     if (ending === 'expired') await bob.messenger.send('alice', 'this carries the timer')
     await clock.pass(hourMs)
     if (ending === 'expired') await bob.messenger.noteShown([key.replace('@bob', '@alice')])

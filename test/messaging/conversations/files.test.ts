@@ -5,8 +5,8 @@
 import t from 'tap'
 import type { openMessenger } from '../../../client/messaging/messenger.js'
 import { matches } from '../../support/matches.js'
-import { loadReleasedMessenger, openReleasedDevices, upgradeClient } from './earlier-messenger.js'
-import { openUser, createWorld } from './people.js'
+import { createWorld, openUser } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices, upgradeClient } from './released-messenger.js'
 
 const hourMs = 3_600_000
 const found = await loadReleasedMessenger()

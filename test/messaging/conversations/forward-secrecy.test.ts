@@ -1,7 +1,7 @@
 /** Checks which recorded envelopes a thief can decrypt with a stolen store, and when devices replace their keys. */
 import t from 'tap'
 import { decodeContent } from '../../../client/messaging/content/content.js'
-import { decodeInner } from '../../../client/messaging/content/envelope-content.js'
+import { decodeInner } from '../../../client/messaging/content/inner-message.js'
 import { openEnvelope } from '../../../client/messaging/envelope/envelope.js'
 import type { MailboxOptions } from '../../../client/messaging/mail/mail.js'
 import { type MessengerOptions, openMessenger } from '../../../client/messaging/messenger.js'
@@ -10,7 +10,7 @@ import { decodeGroup, type Group } from '../../../client/messaging/mls/group.js'
 import { joinGroup } from '../../../client/messaging/mls/joining.js'
 import { readMessageHeader, receive } from '../../../client/messaging/mls/messages.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { Device, federationId, openUser, register, type World, createWorld } from './people.js'
+import { createWorld, Device, federationId, openUser, register, type World } from './people.js'
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
@@ -68,48 +68,58 @@ const epochsOf = async ({ memory }: Device) =>
 const lastResortsOf = async ({ memory }: Device) =>
   (await memory.all('packages')).filter(({ isLastResort }) => isLastResort)
 
-t.test('a thief gradually loses access to a chat that began with the last-resort key package', async (t) => {
-  const place = createWorld(701)
-  const alice = await openUser(place, 'alice')
-  const { device: bob, steal } = await victim(place, 'bob')
-  const write = async (text: string, thenMs: number) => {
-    await alice.messenger.send('bob', text)
-    await place.clock.pass(thenMs)
-  }
-  await write('first', minuteMs)
-  await bob.messenger.acceptRequest('@alice')
-  const beforeUpdate = await steal()
-  await place.clock.pass(26 * minuteMs)
-  await write('second', hourMs)
-  const afterUpdate = await steal()
-  await write('third', 28 * dayMs)
-  await write('fourth', hourMs)
-  await write('fifth', 3 * dayMs)
-  const afterDeletion = await steal()
+t.test(
+  'a thief gradually loses access to a chat that began with the last-resort key package',
+  async (t) => {
+    const place = createWorld(701)
+    const alice = await openUser(place, 'alice')
+    const { device: bob, steal } = await victim(place, 'bob')
+    const write = async (text: string, thenMs: number) => {
+      await alice.messenger.send('bob', text)
+      await place.clock.pass(thenMs)
+    }
+    await write('first', minuteMs)
+    await bob.messenger.acceptRequest('@alice')
+    const beforeUpdate = await steal()
+    await place.clock.pass(26 * minuteMs)
+    await write('second', hourMs)
+    const afterUpdate = await steal()
+    await write('third', 28 * dayMs)
+    await write('fourth', hourMs)
+    await write('fifth', 3 * dayMs)
+    const afterDeletion = await steal()
 
-  t.strictSame(await bob.texts('@alice'), ['first', 'second', 'third', 'fourth', 'fifth'])
-  t.strictSame(await beforeUpdate(), ['first'], 'the first update locks an early thief out')
-  t.strictSame(await afterUpdate(), ['first', 'third'], 'the monthly update locks a later one out')
-  t.strictSame(await afterDeletion(), [], 'the secret of the last resort is gone')
-  t.strictSame([alice.warnings(), bob.warnings()], [[], []])
-})
+    t.strictSame(await bob.texts('@alice'), ['first', 'second', 'third', 'fourth', 'fifth'])
+    t.strictSame(await beforeUpdate(), ['first'], 'the first update locks an early thief out')
+    t.strictSame(
+      await afterUpdate(),
+      ['first', 'third'],
+      'the monthly update locks a later one out',
+    )
+    t.strictSame(await afterDeletion(), [], 'the secret of the last resort is gone')
+    t.strictSame([alice.warnings(), bob.warnings()], [[], []])
+  },
+)
 
-t.test('a Welcome for a replaced last-resort key package still opens after 27 days in transit', async (t) => {
-  const place = createWorld(702)
-  const [alice, carol] = [await openUser(place, 'alice'), await openUser(place, 'carol')]
-  const { device: bob } = await victim(place, 'bob')
-  await alice.messenger.send('bob', 'hello')
-  await place.clock.pass(minuteMs)
-  place.office.relayed.add('bob')
-  await carol.messenger.send('bob', 'late')
-  await place.clock.pass(minuteMs)
-  carol.kill()
-  await place.clock.pass(27 * dayMs)
-  t.equal((await lastResortsOf(bob)).length, 2)
-  place.office.relay()
-  await place.clock.pass(minuteMs)
-  t.strictSame(await bob.texts('@carol'), ['late'])
-})
+t.test(
+  'a Welcome for a replaced last-resort key package still opens after 27 days in transit',
+  async (t) => {
+    const place = createWorld(702)
+    const [alice, carol] = [await openUser(place, 'alice'), await openUser(place, 'carol')]
+    const { device: bob } = await victim(place, 'bob')
+    await alice.messenger.send('bob', 'hello')
+    await place.clock.pass(minuteMs)
+    place.office.relayed.add('bob')
+    await carol.messenger.send('bob', 'late')
+    await place.clock.pass(minuteMs)
+    carol.kill()
+    await place.clock.pass(27 * dayMs)
+    t.equal((await lastResortsOf(bob)).length, 2)
+    place.office.relay()
+    await place.clock.pass(minuteMs)
+    t.strictSame(await bob.texts('@carol'), ['late'])
+  },
+)
 
 t.test('keeps the old secret while a home node may still serve its key package', async (t) => {
   const place = createWorld(703)
@@ -182,27 +192,30 @@ t.test('makes no leaf update in a message request or for a blocked name', async 
   t.strictSame((await epochsOf(bob)).sort(), [1, 2], 'the update follows the acceptance')
 })
 
-t.test('each member updates its leaf after joining, then monthly while the group is in use', async (t) => {
-  const place = createWorld(706)
-  const alice = await openUser(place, 'alice')
-  const others = [await openUser(place, 'bob'), await openUser(place, 'carol')]
-  const key = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
-  await place.clock.pass(minuteMs)
-  for (const { messenger } of others) await messenger.acceptRequest(key)
-  await place.clock.pass(36 * minuteMs)
-  t.strictSame(await epochsOf(alice), [3])
-  const write = async (text: string, thenMs: number) => {
-    await alice.messenger.sendGroup(key, text)
-    await place.clock.pass(thenMs)
-    return epochsOf(alice)
-  }
-  t.strictSame(await write('one', 20 * dayMs), [3], 'nothing is due before three weeks')
-  await place.clock.pass(9 * dayMs)
-  t.strictSame(await epochsOf(alice), [6], 'also the members who only read')
-  await place.clock.pass(40 * dayMs)
-  t.strictSame(await epochsOf(alice), [6], 'a silent conversation is left alone')
-  t.strictSame(await write('two', 2 * hourMs), [9], 'until the next message')
-  for (const device of others) t.strictSame(await device.texts(key), ['one', 'two'])
-  for (const device of others) await device.messenger.close()
-  t.strictSame(await write('three', 30 * dayMs), [9], 'nobody has answered')
-})
+t.test(
+  'each member updates its leaf after joining, then monthly while the group is in use',
+  async (t) => {
+    const place = createWorld(706)
+    const alice = await openUser(place, 'alice')
+    const others = [await openUser(place, 'bob'), await openUser(place, 'carol')]
+    const key = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
+    await place.clock.pass(minuteMs)
+    for (const { messenger } of others) await messenger.acceptRequest(key)
+    await place.clock.pass(36 * minuteMs)
+    t.strictSame(await epochsOf(alice), [3])
+    const write = async (text: string, thenMs: number) => {
+      await alice.messenger.sendGroup(key, text)
+      await place.clock.pass(thenMs)
+      return epochsOf(alice)
+    }
+    t.strictSame(await write('one', 20 * dayMs), [3], 'nothing is due before three weeks')
+    await place.clock.pass(9 * dayMs)
+    t.strictSame(await epochsOf(alice), [6], 'also the members who only read')
+    await place.clock.pass(40 * dayMs)
+    t.strictSame(await epochsOf(alice), [6], 'a silent conversation is left alone')
+    t.strictSame(await write('two', 2 * hourMs), [9], 'until the next message')
+    for (const device of others) t.strictSame(await device.texts(key), ['one', 'two'])
+    for (const device of others) await device.messenger.close()
+    t.strictSame(await write('three', 30 * dayMs), [9], 'nobody has answered')
+  },
+)

@@ -5,7 +5,7 @@
 import t from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
 import { matches } from '../../support/matches.js'
-import { type Device, openUser, type World, createWorld } from './people.js'
+import { createWorld, type Device, openUser, type World } from './people.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -106,53 +106,59 @@ t.test('a link set with a timestamp far in the future can still be turned off', 
   await close(alice, bob)
 })
 
-t.test('a request made with the old link is not admitted under the rule of the new one', async (t) => {
-  const place = createWorld(3724)
-  const { clock } = place
-  const { alice, bob, group, link } = await walks(place, 'by-hand')
-  const eve = await openUser(place, 'eve')
-  await alice.messenger.close()
-  const mail = place.office.mail(alice.address, () => true)
-  let isSilent = true
-  const addressee: typeof mail.addressee = async (name, ...others) => {
-    if (isSilent && name === 'eve') throw new ClientError('timeout', 'No answer came.')
-    return mail.addressee(name, ...others)
-  }
-  alice.options = { mail: { ...mail, addressee } }
-  await alice.open()
-  await eve.messenger.join(link)
-  await clock.pass(60_000)
-  await alice.messenger.changeLink(group, { isNew: true, entry: 'anybody' })
-  isSilent = false
-  await clock.until(() => eve.messenger.joining()[0]?.state === 'withdrawn', 'bob says so')
-  await clock.pass(hourMs)
-  t.notOk(isIn(eve, group))
-  await close(alice, bob, eve)
-})
+t.test(
+  'a request made with the old link is not admitted under the rule of the new one',
+  async (t) => {
+    const place = createWorld(3724)
+    const { clock } = place
+    const { alice, bob, group, link } = await walks(place, 'by-hand')
+    const eve = await openUser(place, 'eve')
+    await alice.messenger.close()
+    const mail = place.office.mail(alice.address, () => true)
+    let isSilent = true
+    const addressee: typeof mail.addressee = async (name, ...others) => {
+      if (isSilent && name === 'eve') throw new ClientError('timeout', 'No answer came.')
+      return mail.addressee(name, ...others)
+    }
+    alice.options = { mail: { ...mail, addressee } }
+    await alice.open()
+    await eve.messenger.join(link)
+    await clock.pass(60_000)
+    await alice.messenger.changeLink(group, { isNew: true, entry: 'anybody' })
+    isSilent = false
+    await clock.until(() => eve.messenger.joining()[0]?.state === 'withdrawn', 'bob says so')
+    await clock.pass(hourMs)
+    t.notOk(isIn(eve, group))
+    await close(alice, bob, eve)
+  },
+)
 
-t.test('the link keeps working when a member names a successor group that the others are not in', async (t) => {
-  const place = createWorld(3726)
-  const { clock } = place
-  const { alice, bob, group, link } = await walks(place)
-  const eve = await openUser(place, 'eve')
-  await bob.messenger.close()
-  const mail = place.office.mail(bob.address, () => true)
-  const withheld = new Set(['alice'])
-  const post: typeof mail.post = async (letter, deadline) => {
-    // Drop the first envelope to alice, which is her Welcome.
-    const posted = { outcome: 'stored', node: bob.signer.publicKey, untilMs: 0 } as const
-    return withheld.delete(letter.recipient) ? posted : mail.post(letter, deadline)
-  }
-  bob.options = { pace: { spreadMs: 0 }, mail: { ...mail, post } }
-  await bob.open()
-  await bob.messenger.recreate(group, 'because')
-  const isTold = () => alice.messenger.conversation(group)?.successor !== undefined
-  await clock.until(isTold, 'alice is told')
-  await eve.messenger.join(link)
-  await clock.until(() => isIn(eve, group), 'alice lets her in')
-  t.notOk(alice.messenger.conversations().length > 1)
-  await close(alice, bob, eve)
-})
+t.test(
+  'the link keeps working when a member names a successor group that the others are not in',
+  async (t) => {
+    const place = createWorld(3726)
+    const { clock } = place
+    const { alice, bob, group, link } = await walks(place)
+    const eve = await openUser(place, 'eve')
+    await bob.messenger.close()
+    const mail = place.office.mail(bob.address, () => true)
+    const withheld = new Set(['alice'])
+    const post: typeof mail.post = async (letter, deadline) => {
+      // Drop the first envelope to alice, which is her Welcome.
+      const posted = { outcome: 'stored', node: bob.signer.publicKey, untilMs: 0 } as const
+      return withheld.delete(letter.recipient) ? posted : mail.post(letter, deadline)
+    }
+    bob.options = { pace: { spreadMs: 0 }, mail: { ...mail, post } }
+    await bob.open()
+    await bob.messenger.recreate(group, 'because')
+    const isTold = () => alice.messenger.conversation(group)?.successor !== undefined
+    await clock.until(isTold, 'alice is told')
+    await eve.messenger.join(link)
+    await clock.until(() => isIn(eve, group), 'alice lets her in')
+    t.notOk(alice.messenger.conversations().length > 1)
+    await close(alice, bob, eve)
+  },
+)
 
 t.test('a deleted group reappears when the user is invited again', async (t) => {
   const place = createWorld(3727)

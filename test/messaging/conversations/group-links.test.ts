@@ -2,16 +2,24 @@
  * Tests joining groups through links: how requests are admitted, and what happens with links that are no longer valid.
  */
 import t from 'tap'
-import { deadlineIn } from '../../../client/core/waiting.js'
-import { encodeInner } from '../../../client/messaging/content/envelope-content.js'
-import { encodeJoinRequest, linkProof } from '../../../client/messaging/content/knock.js'
+import { deadlineIn } from '../../../client/core/deadlines.js'
+import { encodeInner } from '../../../client/messaging/content/inner-message.js'
+import { encodeJoinRequest, linkProof } from '../../../client/messaging/content/join-request.js'
 import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
 import { joinRequestsMax } from '../../../client/messaging/runtime/limits.js'
-import { formatSystemMessage } from '../../../client/tui/text/show-messages.js'
+import { formatSystemMessage } from '../../../client/tui/text/format-messages.js'
 import { parseGroupLink } from '../../../proto/invites/group-link.js'
 import { matches } from '../../support/matches.js'
-import { loadReleasedMessenger, openReleasedDevices } from './earlier-messenger.js'
-import { Device, federationId, openUser, openDevices, register, type World, createWorld } from './people.js'
+import {
+  createWorld,
+  Device,
+  federationId,
+  openDevices,
+  openUser,
+  register,
+  type World,
+} from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 
 const found = await loadReleasedMessenger()
 const skip = typeof found === 'string' ? found : false
@@ -62,55 +70,61 @@ async function walks(place: World, entry: 'by-hand' | 'known' | 'anybody') {
   return { alice, bob, group, link }
 }
 
-t.test('a link holder asks to join, a member approves, and she receives the next message', async (t) => {
-  const place = createWorld(3701)
-  const { clock } = place
-  const { alice, bob, group, link } = await walks(place, 'by-hand')
-  const eve = await openUser(place, 'eve')
-  t.match(link, /^rookery-group:[a-z2-7]+$/)
+t.test(
+  'a link holder asks to join, a member approves, and she receives the next message',
+  async (t) => {
+    const place = createWorld(3701)
+    const { clock } = place
+    const { alice, bob, group, link } = await walks(place, 'by-hand')
+    const eve = await openUser(place, 'eve')
+    t.match(link, /^rookery-group:[a-z2-7]+$/)
 
-  const asked = await eve.messenger.join(`Come to ${link.slice(0, 40)}\n${link.slice(40)} soon`)
-  matches(t, asked, { title: 'Walks', names: ['alice', 'bob'], state: 'asked' })
-  await clock.until(() => knocking(bob, group).includes('eve'), 'bob sees it, too')
-  t.strictSame(knocking(alice, group), ['eve'])
-  t.notOk(isIn(eve, group))
+    const asked = await eve.messenger.join(`Come to ${link.slice(0, 40)}\n${link.slice(40)} soon`)
+    matches(t, asked, { title: 'Walks', names: ['alice', 'bob'], state: 'asked' })
+    await clock.until(() => knocking(bob, group).includes('eve'), 'bob sees it, too')
+    t.strictSame(knocking(alice, group), ['eve'])
+    t.notOk(isIn(eve, group))
 
-  await bob.messenger.letIn(group, 'eve')
-  await clock.until(() => isIn(eve, group), 'eve is in')
-  t.strictSame(eve.messenger.joining(), [])
-  await alice.messenger.sendGroup(group, 'To the lake?')
-  await clock.until(async () => (await eve.texts(group)).length === 1, 'eve reads')
-  t.strictSame([...knocking(alice, group), ...knocking(bob, group)], [])
-  t.equal(eve.messenger.conversation(group)?.entry, 'by-hand', 'she knows the link now')
-  t.equal(await eve.messenger.join(link), group, 'the link leads to the group')
-  t.strictSame([...alice.warnings(), ...bob.warnings(), ...eve.warnings()], [])
-  await close(alice, bob, eve)
-})
+    await bob.messenger.letIn(group, 'eve')
+    await clock.until(() => isIn(eve, group), 'eve is in')
+    t.strictSame(eve.messenger.joining(), [])
+    await alice.messenger.sendGroup(group, 'To the lake?')
+    await clock.until(async () => (await eve.texts(group)).length === 1, 'eve reads')
+    t.strictSame([...knocking(alice, group), ...knocking(bob, group)], [])
+    t.equal(eve.messenger.conversation(group)?.entry, 'by-hand', 'she knows the link now')
+    t.equal(await eve.messenger.join(link), group, 'the link leads to the group')
+    t.strictSame([...alice.warnings(), ...bob.warnings(), ...eve.warnings()], [])
+    await close(alice, bob, eve)
+  },
+)
 
-t.test('contacts of a member are admitted automatically, and strangers wait for approval', async (t) => {
-  const place = createWorld(3702)
-  const { clock } = place
-  const { alice, bob, group, link } = await walks(place, 'known')
-  const friend = await openUser(place, 'friend')
-  const stranger = await openUser(place, 'stranger')
-  await bob.messenger.send('friend', 'Come along')
-  await clock.until(async () => (await friend.texts('@bob')).length === 1, 'they know each other')
-  // The requests go to alice, who knows neither user.
-  await friend.messenger.join(link)
-  await stranger.messenger.join(link)
-  await clock.until(() => isIn(friend, group), 'the friend is in')
-  await clock.until(() => knocking(bob, group).length === 1, 'the stranger waits')
-  t.strictSame(knocking(bob, group), ['stranger'])
-  t.notOk(isIn(stranger, group))
+t.test(
+  'contacts of a member are admitted automatically, and strangers wait for approval',
+  async (t) => {
+    const place = createWorld(3702)
+    const { clock } = place
+    const { alice, bob, group, link } = await walks(place, 'known')
+    const friend = await openUser(place, 'friend')
+    const stranger = await openUser(place, 'stranger')
+    await bob.messenger.send('friend', 'Come along')
+    await clock.until(async () => (await friend.texts('@bob')).length === 1, 'they know each other')
+    // The requests go to alice, who knows neither user.
+    await friend.messenger.join(link)
+    await stranger.messenger.join(link)
+    await clock.until(() => isIn(friend, group), 'the friend is in')
+    await clock.until(() => knocking(bob, group).length === 1, 'the stranger waits')
+    t.strictSame(knocking(bob, group), ['stranger'])
+    t.notOk(isIn(stranger, group))
 
-  await alice.messenger.turnAway(group, 'stranger')
-  t.strictSame(knocking(alice, group), [], 'alice is asked no more')
-  await stranger.messenger.join(link)
-  await clock.pass(60_000)
-  t.strictSame(knocking(alice, group), [], 'also when the stranger asks again')
-  t.strictSame(knocking(bob, group), ['stranger'])
-  await close(alice, bob, friend, stranger)
-})
+    await alice.messenger.turnAway(group, 'stranger')
+    t.strictSame(knocking(alice, group), [], 'alice is asked no more')
+    await stranger.messenger.join(link)
+    await clock.pass(60_000)
+    t.strictSame(knocking(alice, group), [], 'also when the stranger asks again')
+    t.strictSame(knocking(bob, group), ['stranger'])
+    await close(alice, bob, friend, stranger)
+  },
+)
 
 t.test(
   'members see how each user joined, and a newcomer sees whether she knows any member',
@@ -124,7 +138,9 @@ t.test(
       await openUser(place, 'late'),
     ]
     const notes = async (device: Device) =>
-      (await device.messenger.history(group)).filter(({ note }) => note !== undefined).map(formatSystemMessage)
+      (await device.messenger.history(group))
+        .filter(({ note }) => note !== undefined)
+        .map(formatSystemMessage)
     const comes = async (device: Device) => {
       await clock.until(() => isIn(device, group), `${device.name} is in`)
       await clock.pass(60_000)

@@ -5,9 +5,9 @@ import { decodeGroup } from '../../../client/messaging/mls/group.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import { matches } from '../../support/matches.js'
 import { encryptionKeyOf, withCopiedKey } from '../copied-key.js'
-import { Device, openUser, openDevices, register, createWorld } from './people.js'
+import { createWorld, Device, openDevices, openUser, register } from './people.js'
 import { noFaults } from './post-office.js'
-import { closeAll, joined, createGroupOfThree } from './three-members.js'
+import { closeAll, createGroupOfThree, joined } from './three-members.js'
 
 t.test('tracks the delivery of a group message per member', async (t) => {
   const place = createWorld(21)
@@ -29,28 +29,31 @@ t.test('tracks the delivery of a group message per member', async (t) => {
   await closeAll([alice, bob, carol])
 })
 
-t.test('the first message of a new group is shown after the note that the reader joined', async (t) => {
-  const place = createWorld(30)
-  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
-  place.office.faults = { ...noFaults, delayMsMax: 2_000 }
-  let key = ''
-  const begun = alice.messenger.createGroup('Walks', ['bob']).then((made) => {
-    key = made
-    return alice.messenger.sendGroup(made, 'To the lake?')
-  })
-  const hasText = async () => key !== '' && (await bob.texts(key)).length === 1
-  await place.clock.until(hasText, 'bob has it')
-  await begun
-  const shown = await bob.messenger.history(key)
-  t.strictSame(
-    shown.map(({ note, text }) => note ?? text),
-    ['joined', 'To the lake?'],
-  )
-  // Let envelopes in flight arrive first, because closing waits for them.
-  place.office.faults = noFaults
-  await place.clock.pass(60_000)
-  await closeAll([alice, bob])
-})
+t.test(
+  'the first message of a new group is shown after the note that the reader joined',
+  async (t) => {
+    const place = createWorld(30)
+    const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+    place.office.faults = { ...noFaults, delayMsMax: 2_000 }
+    let key = ''
+    const begun = alice.messenger.createGroup('Walks', ['bob']).then((made) => {
+      key = made
+      return alice.messenger.sendGroup(made, 'To the lake?')
+    })
+    const hasText = async () => key !== '' && (await bob.texts(key)).length === 1
+    await place.clock.until(hasText, 'bob has it')
+    await begun
+    const shown = await bob.messenger.history(key)
+    t.strictSame(
+      shown.map(({ note, text }) => note ?? text),
+      ['joined', 'To the lake?'],
+    )
+    // Let envelopes in flight arrive first, because closing waits for them.
+    place.office.faults = noFaults
+    await place.clock.pass(60_000)
+    await closeAll([alice, bob])
+  },
+)
 
 t.test('envelopes to several members are sent one by one, the first without delay', async (t) => {
   const place = createWorld(29)
@@ -78,24 +81,27 @@ t.test('envelopes to several members are sent one by one, the first without dela
   await closeAll([alice, bob, carol])
 })
 
-t.test('if two changes race, one wins the commit slot and the other is redone on top of it', async (t) => {
-  const place = createWorld(22)
-  const { alice, bob, carol, key } = await createGroupOfThree(place)
-  const dave = await openUser(place, 'dave')
-  const erin = await openUser(place, 'erin')
-  await Promise.all([bob.messenger.invite(key, ['dave']), carol.messenger.invite(key, ['erin'])])
-  for (const each of [alice, bob, carol, dave, erin]) {
-    const others = ['alice', 'bob', 'carol', 'dave', 'erin'].filter((name) => name !== each.name)
-    await place.clock.until(joined(each.messenger, key, others), `${each.name} sees all`)
-  }
-  await erin.messenger.acceptRequest(key)
-  await erin.messenger.sendGroup(key, 'Hello all')
-  for (const each of [alice, bob, carol, dave]) {
-    await place.clock.until(async () => (await each.texts(key)).includes('Hello all'), 'heard')
-    t.strictSame(each.warnings(), [])
-  }
-  await closeAll([alice, bob, carol, dave, erin])
-})
+t.test(
+  'if two changes race, one wins the commit slot and the other is redone on top of it',
+  async (t) => {
+    const place = createWorld(22)
+    const { alice, bob, carol, key } = await createGroupOfThree(place)
+    const dave = await openUser(place, 'dave')
+    const erin = await openUser(place, 'erin')
+    await Promise.all([bob.messenger.invite(key, ['dave']), carol.messenger.invite(key, ['erin'])])
+    for (const each of [alice, bob, carol, dave, erin]) {
+      const others = ['alice', 'bob', 'carol', 'dave', 'erin'].filter((name) => name !== each.name)
+      await place.clock.until(joined(each.messenger, key, others), `${each.name} sees all`)
+    }
+    await erin.messenger.acceptRequest(key)
+    await erin.messenger.sendGroup(key, 'Hello all')
+    for (const each of [alice, bob, carol, dave]) {
+      await place.clock.until(async () => (await each.texts(key)).includes('Hello all'), 'heard')
+      t.strictSame(each.warnings(), [])
+    }
+    await closeAll([alice, bob, carol, dave, erin])
+  },
+)
 
 t.test('a member that crashes while changing a group resumes the change', async (t) => {
   for (const isDurable of [false, true]) {
@@ -136,83 +142,96 @@ t.test('follows a commit that only the sequencer has because its sender crashed'
   await closeAll([alice, carol, erin])
 })
 
-t.test('a member that missed a commit buffers later messages, fetches the commit and reads them', async (t) => {
-  const place = createWorld(30)
-  const { alice, bob, carol, key } = await createGroupOfThree(place)
-  const dave = await openUser(place, 'dave')
-  place.office.swallowed.add('carol')
-  await bob.messenger.invite(key, ['dave'])
-  await place.clock.until(joined(dave.messenger, key, ['alice', 'bob', 'carol']), 'dave in')
-  await place.clock.pass(60_000)
-  place.office.swallowed.clear()
-  await bob.messenger.sendGroup(key, 'after it')
-  await place.clock.pass(60_000)
-  t.strictSame(await carol.texts(key), [], 'not yet')
-  await carol.messenger.close()
-  await carol.open()
-  await place.clock.until(async () => (await carol.texts(key)).includes('after it'), 'read')
-  t.strictSame(carol.messenger.conversation(key)?.members, ['alice', 'bob', 'dave'])
-  await closeAll([alice, bob, carol, dave])
-})
+t.test(
+  'a member that missed a commit buffers later messages, fetches the commit and reads them',
+  async (t) => {
+    const place = createWorld(30)
+    const { alice, bob, carol, key } = await createGroupOfThree(place)
+    const dave = await openUser(place, 'dave')
+    place.office.swallowed.add('carol')
+    await bob.messenger.invite(key, ['dave'])
+    await place.clock.until(joined(dave.messenger, key, ['alice', 'bob', 'carol']), 'dave in')
+    await place.clock.pass(60_000)
+    place.office.swallowed.clear()
+    await bob.messenger.sendGroup(key, 'after it')
+    await place.clock.pass(60_000)
+    t.strictSame(await carol.texts(key), [], 'not yet')
+    await carol.messenger.close()
+    await carol.open()
+    await place.clock.until(async () => (await carol.texts(key)).includes('after it'), 'read')
+    t.strictSame(carol.messenger.conversation(key)?.members, ['alice', 'bob', 'dave'])
+    await closeAll([alice, bob, carol, dave])
+  },
+)
 
-t.test('a removed member reads nothing further, and a leaving member is removed by another', async (t) => {
-  const place = createWorld(23)
-  const { alice, bob, carol, key } = await createGroupOfThree(place)
-  await alice.messenger.sendGroup(key, 'Hello')
-  await place.clock.until(async () => (await carol.texts(key)).length === 1, 'carol reads')
-  await bob.messenger.remove(key, 'carol')
-  await place.clock.until(
-    () => carol.messenger.conversation(key)?.standing === 'removed',
-    'carol knows',
-  )
-  await alice.messenger.sendGroup(key, 'Without carol')
-  await place.clock.until(async () => (await bob.texts(key)).length === 2, 'bob reads')
-  await place.clock.pass(60_000)
-  t.strictSame(await carol.texts(key), ['Hello'])
-  const [hello] = (await alice.messenger.history(key)).filter(({ text }) => text === 'Hello')
-  t.strictSame(hello?.deliveries?.carol, { state: 'delivered' }, 'carol says so when she has to go')
-  await t.rejects(carol.messenger.sendGroup(key, 'Hey'), { code: 'refused' })
-  await t.rejects(alice.messenger.remove(key, 'alice'), { code: 'invalid-input' })
-  await alice.messenger.sendGroup(key, 'Are you going?')
-  await place.clock.until(async () => (await bob.texts(key)).length === 3, 'bob reads')
-  await bob.messenger.leave(key)
-  t.equal(bob.messenger.conversation(key)?.standing, 'left')
-  await t.rejects(bob.messenger.sendGroup(key, 'Hm'), { code: 'refused' })
-  await place.clock.until(joined(alice.messenger, key, []), 'bob is gone')
-  const history = await alice.messenger.history(key)
-  const notes = history.flatMap(({ note, names }) => (note ? [`${note} ${names?.join()}`] : []))
-  t.strictSame(notes, ['created bob,carol', 'removed carol', 'left bob'])
-  const deliveries = history.find(({ text }) => text === 'Are you going?')?.deliveries
-  t.strictSame(
-    deliveries,
-    { bob: { state: 'delivered' } },
-    'what he has read, he says before he goes',
-  )
-  await closeAll([alice, bob, carol])
-})
+t.test(
+  'a removed member reads nothing further, and a leaving member is removed by another',
+  async (t) => {
+    const place = createWorld(23)
+    const { alice, bob, carol, key } = await createGroupOfThree(place)
+    await alice.messenger.sendGroup(key, 'Hello')
+    await place.clock.until(async () => (await carol.texts(key)).length === 1, 'carol reads')
+    await bob.messenger.remove(key, 'carol')
+    await place.clock.until(
+      () => carol.messenger.conversation(key)?.standing === 'removed',
+      'carol knows',
+    )
+    await alice.messenger.sendGroup(key, 'Without carol')
+    await place.clock.until(async () => (await bob.texts(key)).length === 2, 'bob reads')
+    await place.clock.pass(60_000)
+    t.strictSame(await carol.texts(key), ['Hello'])
+    const [hello] = (await alice.messenger.history(key)).filter(({ text }) => text === 'Hello')
+    t.strictSame(
+      hello?.deliveries?.carol,
+      { state: 'delivered' },
+      'carol says so when she has to go',
+    )
+    await t.rejects(carol.messenger.sendGroup(key, 'Hey'), { code: 'refused' })
+    await t.rejects(alice.messenger.remove(key, 'alice'), { code: 'invalid-input' })
+    await alice.messenger.sendGroup(key, 'Are you going?')
+    await place.clock.until(async () => (await bob.texts(key)).length === 3, 'bob reads')
+    await bob.messenger.leave(key)
+    t.equal(bob.messenger.conversation(key)?.standing, 'left')
+    await t.rejects(bob.messenger.sendGroup(key, 'Hm'), { code: 'refused' })
+    await place.clock.until(joined(alice.messenger, key, []), 'bob is gone')
+    const history = await alice.messenger.history(key)
+    const notes = history.flatMap(({ note, names }) => (note ? [`${note} ${names?.join()}`] : []))
+    t.strictSame(notes, ['created bob,carol', 'removed carol', 'left bob'])
+    const deliveries = history.find(({ text }) => text === 'Are you going?')?.deliveries
+    t.strictSame(
+      deliveries,
+      { bob: { state: 'delivered' } },
+      'what he has read, he says before he goes',
+    )
+    await closeAll([alice, bob, carol])
+  },
+)
 
-t.test('a member who was offline, removed and invited again reads the messages from before the removal', async (t) => {
-  const place = createWorld(27)
-  const alice = await openUser(place, 'alice')
-  const bob = await openUser(place, 'bob')
-  const carol = await openUser(place, 'carol')
-  await bob.messenger.close()
-  const key = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
-  await place.clock.pass(60_000)
-  await carol.messenger.acceptRequest(key)
-  await place.clock.pass(10 * 86_400_000)
-  await carol.messenger.sendGroup(key, 'Are you back?')
-  await place.clock.pass(60_000)
-  await alice.messenger.remove(key, 'bob')
-  // Bob's first invitation expires.
-  await place.clock.pass(5 * 86_400_000)
-  await alice.messenger.invite(key, ['bob'])
-  await place.clock.pass(60_000)
-  await bob.open()
-  await place.clock.pass(3_600_000)
-  t.strictSame(await bob.texts(key), ['Are you back?'])
-  await closeAll([alice, bob, carol])
-})
+t.test(
+  'a member who was offline, removed and invited again reads the messages from before the removal',
+  async (t) => {
+    const place = createWorld(27)
+    const alice = await openUser(place, 'alice')
+    const bob = await openUser(place, 'bob')
+    const carol = await openUser(place, 'carol')
+    await bob.messenger.close()
+    const key = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
+    await place.clock.pass(60_000)
+    await carol.messenger.acceptRequest(key)
+    await place.clock.pass(10 * 86_400_000)
+    await carol.messenger.sendGroup(key, 'Are you back?')
+    await place.clock.pass(60_000)
+    await alice.messenger.remove(key, 'bob')
+    // Bob's first invitation expires.
+    await place.clock.pass(5 * 86_400_000)
+    await alice.messenger.invite(key, ['bob'])
+    await place.clock.pass(60_000)
+    await bob.open()
+    await place.clock.pass(3_600_000)
+    t.strictSame(await bob.texts(key), ['Are you back?'])
+    await closeAll([alice, bob, carol])
+  },
+)
 
 t.test('a new title reaches all members', async (t) => {
   const place = createWorld(24)
@@ -228,19 +247,25 @@ t.test('a new title reaches all members', async (t) => {
   await closeAll([alice, bob, carol])
 })
 
-t.test('a group whose sequencer is gone can be recreated, and the old group names its successor', async (t) => {
-  const place = createWorld(25)
-  const { alice, bob, carol, key } = await createGroupOfThree(place)
-  const next = await bob.messenger.recreate(key, 'The home of alice is gone.')
-  await place.clock.until(() => carol.messenger.conversation(key)?.successor === next, 'carol told')
-  await place.clock.until(joined(carol.messenger, next, ['alice', 'bob']), 'carol in')
-  t.equal(carol.messenger.conversation(next)?.title, 'Walks')
-  t.equal(carol.messenger.conversation(next)?.creator, 'bob')
-  await t.rejects(bob.messenger.sendGroup(key, 'Old'), { code: 'refused' })
-  await bob.messenger.sendGroup(next, 'New')
-  await place.clock.until(async () => (await alice.texts(next)).includes('New'), 'goes on')
-  await closeAll([alice, bob, carol])
-})
+t.test(
+  'a group whose sequencer is gone can be recreated, and the old group names its successor',
+  async (t) => {
+    const place = createWorld(25)
+    const { alice, bob, carol, key } = await createGroupOfThree(place)
+    const next = await bob.messenger.recreate(key, 'The home of alice is gone.')
+    await place.clock.until(
+      () => carol.messenger.conversation(key)?.successor === next,
+      'carol told',
+    )
+    await place.clock.until(joined(carol.messenger, next, ['alice', 'bob']), 'carol in')
+    t.equal(carol.messenger.conversation(next)?.title, 'Walks')
+    t.equal(carol.messenger.conversation(next)?.creator, 'bob')
+    await t.rejects(bob.messenger.sendGroup(key, 'Old'), { code: 'refused' })
+    await bob.messenger.sendGroup(next, 'New')
+    await place.clock.until(async () => (await alice.texts(next)).includes('New'), 'goes on')
+    await closeAll([alice, bob, carol])
+  },
+)
 
 t.test('creates no group if one of the members cannot be reached', async (t) => {
   const place = createWorld(26)
@@ -309,28 +334,31 @@ t.test('removes a device of a contact that is no longer listed', async (t) => {
   await closeAll([laptop, bob])
 })
 
-t.test('does not remove an active member when a node reports the invitation as expired', async (t) => {
-  const place = createWorld(36)
-  const { alice, bob, carol, key } = await createGroupOfThree(place)
-  const dave = await openUser(place, 'dave')
-  await carol.messenger.close()
-  carol.options = {
-    mail: {
-      ...place.office.mail(carol.address, () => true),
-      stateOf: async () => 'expired',
-    },
-  }
-  await carol.open()
-  await carol.messenger.invite(key, ['dave'])
-  await place.clock.until(joined(dave.messenger, key, ['alice', 'bob', 'carol']), 'dave in')
-  await dave.messenger.acceptRequest(key)
-  await dave.messenger.sendGroup(key, 'Hello')
-  await place.clock.until(async () => (await carol.texts(key)).length === 1, 'heard')
-  await place.clock.pass(86_400_000)
-  t.strictSame(carol.messenger.conversation(key)?.members, ['alice', 'bob', 'dave'])
-  t.strictSame(carol.warnings(), [])
-  await closeAll([alice, bob, carol, dave])
-})
+t.test(
+  'does not remove an active member when a node reports the invitation as expired',
+  async (t) => {
+    const place = createWorld(36)
+    const { alice, bob, carol, key } = await createGroupOfThree(place)
+    const dave = await openUser(place, 'dave')
+    await carol.messenger.close()
+    carol.options = {
+      mail: {
+        ...place.office.mail(carol.address, () => true),
+        stateOf: async () => 'expired',
+      },
+    }
+    await carol.open()
+    await carol.messenger.invite(key, ['dave'])
+    await place.clock.until(joined(dave.messenger, key, ['alice', 'bob', 'carol']), 'dave in')
+    await dave.messenger.acceptRequest(key)
+    await dave.messenger.sendGroup(key, 'Hello')
+    await place.clock.until(async () => (await carol.texts(key)).length === 1, 'heard')
+    await place.clock.pass(86_400_000)
+    t.strictSame(carol.messenger.conversation(key)?.members, ['alice', 'bob', 'dave'])
+    t.strictSame(carol.warnings(), [])
+    await closeAll([alice, bob, carol, dave])
+  },
+)
 
 t.test(
   'an invited device that copies a member’s key is left out, and the others join',

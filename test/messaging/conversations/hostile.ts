@@ -1,6 +1,6 @@
 /** Lets a test act as a member whose client ignores the rules. */
 import { type Content, encodeContent } from '../../../client/messaging/content/content.js'
-import { encodeInner } from '../../../client/messaging/content/envelope-content.js'
+import { encodeInner } from '../../../client/messaging/content/inner-message.js'
 import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
 import { commit } from '../../../client/messaging/mls/committing.js'
 import { type Engine, openEngine } from '../../../client/messaging/mls/engine.js'

@@ -4,7 +4,7 @@
  */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
-import { type Device, openUser, openDevices, createWorld } from './people.js'
+import { createWorld, type Device, openDevices, openUser } from './people.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -111,85 +111,94 @@ t.test('repeats an invitation for both devices of a name', async (t) => {
   await closeAll(alice, ...bobs)
 })
 
-t.test('a sender who was offline learns from nodes that a re-invited member got her message', async (t) => {
-  const place = createWorld(509)
-  const { clock, office } = place
-  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
-  const carol = await openUser(place, 'carol')
-  const group = await bob.messenger.createGroup('Walks', ['alice', 'carol'])
-  await clock.pass(hourMs)
-  for (const each of [alice, carol]) await each.messenger.acceptRequest(group)
-  await alice.messenger.sendGroup(group, 'I am off')
-  await clock.pass(10_000)
-  await alice.messenger.close()
-  await clock.pass(5 * dayMs)
-  t.strictSame(await carol.texts(group), ['I am off'])
-  await bob.messenger.remove(group, 'carol')
-  await clock.pass(hourMs)
-  await bob.messenger.invite(group, ['carol'])
-  // By then carol's receipt has expired. The node's status answer arrives only after alice has read her mailbox.
-  await clock.pass(10 * dayMs)
-  const mail = office.mail(alice.address, () => true)
-  const stateOf: typeof mail.stateOf = async (...asked) => {
-    await clock.sleep(hourMs)
-    return mail.stateOf(...asked)
-  }
-  alice.options = { mail: { ...mail, stateOf } }
-  await alice.open()
-  await clock.pass(2 * dayMs)
-  const told = [{ text: 'I am off', state: 'delivered' }]
-  t.strictSame(await toldBy(alice, group, 'carol'), told)
-  t.strictSame(await carol.texts(group), ['I am off'], 'once')
-  await closeAll(alice, bob, carol)
-})
+t.test(
+  'a sender who was offline learns from nodes that a re-invited member got her message',
+  async (t) => {
+    const place = createWorld(509)
+    const { clock, office } = place
+    const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+    const carol = await openUser(place, 'carol')
+    const group = await bob.messenger.createGroup('Walks', ['alice', 'carol'])
+    await clock.pass(hourMs)
+    for (const each of [alice, carol]) await each.messenger.acceptRequest(group)
+    await alice.messenger.sendGroup(group, 'I am off')
+    await clock.pass(10_000)
+    await alice.messenger.close()
+    await clock.pass(5 * dayMs)
+    t.strictSame(await carol.texts(group), ['I am off'])
+    await bob.messenger.remove(group, 'carol')
+    await clock.pass(hourMs)
+    await bob.messenger.invite(group, ['carol'])
+    // By then carol's receipt has expired. The node's status answer arrives only after alice has read her mailbox.
+    await clock.pass(10 * dayMs)
+    const mail = office.mail(alice.address, () => true)
+    const stateOf: typeof mail.stateOf = async (...asked) => {
+      await clock.sleep(hourMs)
+      return mail.stateOf(...asked)
+    }
+    alice.options = { mail: { ...mail, stateOf } }
+    await alice.open()
+    await clock.pass(2 * dayMs)
+    const told = [{ text: 'I am off', state: 'delivered' }]
+    t.strictSame(await toldBy(alice, group, 'carol'), told)
+    t.strictSame(await carol.texts(group), ['I am off'], 'once')
+    await closeAll(alice, bob, carol)
+  },
+)
 
-t.test('an invitation succeeds although a node with a wrong clock serves outdated key packages first', async (t) => {
-  const place = createWorld(505)
-  const { clock, office } = place
-  const alice = await openUser(place, 'alice')
-  office.publishingAheadMs = 60 * dayMs
-  const bob = await openUser(place, 'bob')
-  await clock.pass(hourMs)
-  office.publishingAheadMs = 0
-  await bob.messenger.close()
-  await clock.pass(45 * dayMs)
-  const group = await alice.messenger.createGroup('Walks', ['bob'])
-  await clock.pass(hourMs)
-  await bob.open()
-  await clock.pass(hourMs)
-  await bob.messenger.acceptRequest(group)
-  await alice.messenger.sendGroup(group, 'There you are')
-  await clock.pass(hourMs)
-  t.strictSame(await bob.texts(group), ['There you are'])
-  await closeAll(alice, bob)
-})
+t.test(
+  'an invitation succeeds although a node with a wrong clock serves outdated key packages first',
+  async (t) => {
+    const place = createWorld(505)
+    const { clock, office } = place
+    const alice = await openUser(place, 'alice')
+    office.publishingAheadMs = 60 * dayMs
+    const bob = await openUser(place, 'bob')
+    await clock.pass(hourMs)
+    office.publishingAheadMs = 0
+    await bob.messenger.close()
+    await clock.pass(45 * dayMs)
+    const group = await alice.messenger.createGroup('Walks', ['bob'])
+    await clock.pass(hourMs)
+    await bob.open()
+    await clock.pass(hourMs)
+    await bob.messenger.acceptRequest(group)
+    await alice.messenger.sendGroup(group, 'There you are')
+    await clock.pass(hourMs)
+    t.strictSame(await bob.texts(group), ['There you are'])
+    await closeAll(alice, bob)
+  },
+)
 
-t.test('removes an invited user who is offline for more than a year, and allows a new invitation', async (t) => {
-  const place = createWorld(503)
-  const { clock, office } = place
-  const alice = await openUser(place, 'alice')
-  const dave = await openUser(place, 'dave')
-  await dave.messenger.close()
-  const group = await alice.messenger.createGroup('Walks', ['dave'])
-  await clock.pass(390 * dayMs)
-  t.strictSame(alice.messenger.conversation(group)?.members, ['dave'])
-  t.strictSame(alice.warnings(), [])
-  t.ok(office.accepted.length < 3 * 30, `${office.accepted.length} letters`)
-  await alice.messenger.sendGroup(group, 'Are you there?')
-  await clock.pass(30 * dayMs)
-  t.strictSame(alice.messenger.conversation(group)?.members, [])
-  matches(t, alice.warnings(), [/^not-changed: 'dave' could not be added/])
-  matches(t, await toldBy(alice, group, 'dave'), [{ state: 'failed' }])
-  t.strictSame(await alice.memory.all('outbox'), [])
-  await dave.open()
-  await clock.pass(dayMs)
-  await alice.messenger.invite(group, ['dave'])
-  await clock.pass(hourMs)
-  await alice.messenger.sendGroup(group, 'Welcome back')
-  await clock.pass(hourMs)
-  t.strictSame(await dave.texts(group), ['Welcome back'])
-  await closeAll(alice, dave)
-})
+t.test(
+  'removes an invited user who is offline for more than a year, and allows a new invitation',
+  async (t) => {
+    const place = createWorld(503)
+    const { clock, office } = place
+    const alice = await openUser(place, 'alice')
+    const dave = await openUser(place, 'dave')
+    await dave.messenger.close()
+    const group = await alice.messenger.createGroup('Walks', ['dave'])
+    await clock.pass(390 * dayMs)
+    t.strictSame(alice.messenger.conversation(group)?.members, ['dave'])
+    t.strictSame(alice.warnings(), [])
+    t.ok(office.accepted.length < 3 * 30, `${office.accepted.length} letters`)
+    await alice.messenger.sendGroup(group, 'Are you there?')
+    await clock.pass(30 * dayMs)
+    t.strictSame(alice.messenger.conversation(group)?.members, [])
+    matches(t, alice.warnings(), [/^not-changed: 'dave' could not be added/])
+    matches(t, await toldBy(alice, group, 'dave'), [{ state: 'failed' }])
+    t.strictSame(await alice.memory.all('outbox'), [])
+    await dave.open()
+    await clock.pass(dayMs)
+    await alice.messenger.invite(group, ['dave'])
+    await clock.pass(hourMs)
+    await alice.messenger.sendGroup(group, 'Welcome back')
+    await clock.pass(hourMs)
+    t.strictSame(await dave.texts(group), ['Welcome back'])
+    await closeAll(alice, dave)
+  },
+)
 
 t.test('a node that wrongly reports an invitation as expired locks no member out', async (t) => {
   const place = createWorld(504)
@@ -300,26 +309,29 @@ t.test('another member repeats the invitation after the inviter has left', async
   await closeAll(alice, bob, dave)
 })
 
-t.test('the last message of a member who leaves and is offline for weeks is not marked as failed', async (t) => {
-  const place = createWorld(507)
-  const { clock } = place
-  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
-  const group = await alice.messenger.createGroup('Walks', ['bob'])
-  await clock.pass(hourMs)
-  await bob.messenger.acceptRequest(group)
-  await bob.messenger.close()
-  await alice.messenger.sendGroup(group, 'Bye')
-  await clock.pass(hourMs)
-  await alice.messenger.leave(group)
-  await clock.pass(hourMs)
-  await alice.messenger.close()
-  await bob.open()
-  await clock.pass(30 * dayMs)
-  await alice.open()
-  await clock.pass(3 * dayMs)
-  t.strictSame(await bob.texts(group), ['Bye'])
-  const [told] = await toldBy(alice, group, 'bob')
-  t.ok(['stored', 'delivered'].includes(told?.state ?? ''), `it is ${told?.state}`)
-  t.strictSame(await alice.memory.all('outbox'), [])
-  await closeAll(alice, bob)
-})
+t.test(
+  'the last message of a member who leaves and is offline for weeks is not marked as failed',
+  async (t) => {
+    const place = createWorld(507)
+    const { clock } = place
+    const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+    const group = await alice.messenger.createGroup('Walks', ['bob'])
+    await clock.pass(hourMs)
+    await bob.messenger.acceptRequest(group)
+    await bob.messenger.close()
+    await alice.messenger.sendGroup(group, 'Bye')
+    await clock.pass(hourMs)
+    await alice.messenger.leave(group)
+    await clock.pass(hourMs)
+    await alice.messenger.close()
+    await bob.open()
+    await clock.pass(30 * dayMs)
+    await alice.open()
+    await clock.pass(3 * dayMs)
+    t.strictSame(await bob.texts(group), ['Bye'])
+    const [told] = await toldBy(alice, group, 'bob')
+    t.ok(['stored', 'delivered'].includes(told?.state ?? ''), `it is ${told?.state}`)
+    t.strictSame(await alice.memory.all('outbox'), [])
+    await closeAll(alice, bob)
+  },
+)

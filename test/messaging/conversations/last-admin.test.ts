@@ -1,7 +1,7 @@
 /** Tests the last admin's own device after she has left the group. */
 import t from 'tap'
 import { closeAtEnd } from './hostile.js'
-import { openUser, createWorld } from './people.js'
+import { createWorld, openUser } from './people.js'
 import { closeAll, createGroupOfThree } from './three-members.js'
 
 const hourMs = 3_600_000

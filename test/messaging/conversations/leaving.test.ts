@@ -1,7 +1,7 @@
 /** Checks that a member who has left is not also shown as removed. */
 import t from 'tap'
 import { closeAtEnd } from './hostile.js'
-import { openUser, createWorld } from './people.js'
+import { createWorld, openUser } from './people.js'
 import { notesOf } from './three-members.js'
 
 const hourMs = 3_600_000

@@ -2,9 +2,9 @@
  * Tests that disappearing messages expire on all devices, neither early nor much too late, and leave nothing behind.
  */
 import t from 'tap'
-import { unreadMsMax } from '../../../client/messaging/conversations/endings.js'
-import { loadReleasedMessenger, openReleasedDevices } from './earlier-messenger.js'
-import { type Device, openUser, openDevices, type World, createWorld } from './people.js'
+import { unreadMsMax } from '../../../client/messaging/conversations/message-expiry.js'
+import { createWorld, type Device, openDevices, openUser, type World } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
@@ -43,93 +43,106 @@ async function closeAll({ clock }: World, ...devices: readonly Device[]): Promis
   await clock.settle()
 }
 
-t.test('a message expires with its edits and reactions, counted from sending or reading', async (t) => {
-  const { place, clock, bob, laptop, phone } = await friends(421)
-  await bob.messenger.setLifetime('@alice', dayMs)
-  await clock.pass(hourMs)
-  for (const [device, key] of [
-    [bob, '@alice'],
-    [laptop, '@bob'],
-    [phone, '@bob'],
-  ] as const) {
-    t.equal(lifetimeOf(device, key), dayMs)
-    t.strictSame(await notesOf(device, key), [['bob', '86400']])
-  }
-  const { key } = await laptop.messenger.send('bob', 'a secret')
-  await laptop.messenger.edit(key, 'a better secret')
-  await clock.pass(10 * hourMs)
-  await read(bob, '@alice')
-  await bob.messenger.react(key.replace('@bob', '@alice'), '🤫')
-  await clock.pass(13 * hourMs)
-  t.strictSame(await laptop.texts('@bob'), ['one', 'a better secret'], 'it was not there for a day')
-  await clock.pass(hourMs + minuteMs)
-  t.strictSame(await laptop.texts('@bob'), ['one'])
-  t.strictSame(await bob.texts('@alice'), ['one', 'a better secret'], 'bob has read it later')
-  await clock.pass(10 * hourMs)
-  for (const [device, conversation] of [
-    [bob, '@alice'],
-    [laptop, '@bob'],
-    [phone, '@bob'],
-  ] as const) {
-    t.strictSame(await device.texts(conversation), ['one'], device.address)
-    const rows = await Promise.all(
-      (['history', 'news', 'endings', 'seen', 'drafts'] as const).map((table) =>
-        device.memory.all(table),
-      ),
+t.test(
+  'a message expires with its edits and reactions, counted from sending or reading',
+  async (t) => {
+    const { place, clock, bob, laptop, phone } = await friends(421)
+    await bob.messenger.setLifetime('@alice', dayMs)
+    await clock.pass(hourMs)
+    for (const [device, key] of [
+      [bob, '@alice'],
+      [laptop, '@bob'],
+      [phone, '@bob'],
+    ] as const) {
+      t.equal(lifetimeOf(device, key), dayMs)
+      t.strictSame(await notesOf(device, key), [['bob', '86400']])
+    }
+    const { key } = await laptop.messenger.send('bob', 'a secret')
+    await laptop.messenger.edit(key, 'a better secret')
+    await clock.pass(10 * hourMs)
+    await read(bob, '@alice')
+    await bob.messenger.react(key.replace('@bob', '@alice'), '🤫')
+    await clock.pass(13 * hourMs)
+    t.strictSame(
+      await laptop.texts('@bob'),
+      ['one', 'a better secret'],
+      'it was not there for a day',
     )
-    t.notMatch(JSON.stringify(rows), /secret|🤫/, 'nothing of it is kept')
-    t.strictSame(await device.memory.all('endings'), [])
-  }
-  t.ok(bob.events.some((event) => event.kind === 'message-removed'))
-  await laptop.messenger.setLifetime('@bob', 0)
-  await laptop.messenger.send('bob', 'this stays')
-  await clock.pass(40 * dayMs)
-  for (const device of [laptop, phone])
-    t.strictSame(await device.texts('@bob'), ['one', 'this stays'])
-  t.strictSame(await bob.texts('@alice'), ['one', 'this stays'])
-  await t.rejects(laptop.messenger.setLifetime('@bob', 1_500), { code: 'invalid-input' })
-  await t.rejects(laptop.messenger.setLifetime('@bob', 29 * dayMs), { code: 'invalid-input' })
-  await closeAll(place, bob, laptop, phone)
-})
+    await clock.pass(hourMs + minuteMs)
+    t.strictSame(await laptop.texts('@bob'), ['one'])
+    t.strictSame(await bob.texts('@alice'), ['one', 'a better secret'], 'bob has read it later')
+    await clock.pass(10 * hourMs)
+    for (const [device, conversation] of [
+      [bob, '@alice'],
+      [laptop, '@bob'],
+      [phone, '@bob'],
+    ] as const) {
+      t.strictSame(await device.texts(conversation), ['one'], device.address)
+      const rows = await Promise.all(
+        (['history', 'news', 'endings', 'seen', 'drafts'] as const).map((table) =>
+          device.memory.all(table),
+        ),
+      )
+      t.notMatch(JSON.stringify(rows), /secret|🤫/, 'nothing of it is kept')
+      t.strictSame(await device.memory.all('endings'), [])
+    }
+    t.ok(bob.events.some((event) => event.kind === 'message-removed'))
+    await laptop.messenger.setLifetime('@bob', 0)
+    await laptop.messenger.send('bob', 'this stays')
+    await clock.pass(40 * dayMs)
+    for (const device of [laptop, phone])
+      t.strictSame(await device.texts('@bob'), ['one', 'this stays'])
+    t.strictSame(await bob.texts('@alice'), ['one', 'this stays'])
+    await t.rejects(laptop.messenger.setLifetime('@bob', 1_500), { code: 'invalid-input' })
+    await t.rejects(laptop.messenger.setLifetime('@bob', 29 * dayMs), { code: 'invalid-input' })
+    await closeAll(place, bob, laptop, phone)
+  },
+)
 
-t.test('an offline device still gets the message, and an unread message expires eventually', async (t) => {
-  const { place, clock, bob, laptop, phone } = await friends(422)
-  await laptop.messenger.setLifetime('@bob', hourMs)
-  await clock.pass(hourMs)
-  await bob.messenger.close()
-  await phone.messenger.close()
-  await laptop.messenger.send('bob', 'two')
-  await clock.pass(5 * dayMs)
-  t.strictSame(await laptop.texts('@bob'), ['one'])
-  await phone.open()
-  await bob.open()
-  await clock.pass(minuteMs)
-  t.strictSame(await phone.texts('@bob'), ['one'], 'its time was over before it came')
-  t.strictSame(await bob.texts('@alice'), ['one', 'two'])
-  await clock.pass(8 * dayMs)
-  t.strictSame(await bob.texts('@alice'), ['one', 'two'], 'bob has not looked yet')
-  await clock.pass(unreadMsMax)
-  t.strictSame(await bob.texts('@alice'), ['one'])
-  await closeAll(place, bob, laptop, phone)
-})
+t.test(
+  'an offline device still gets the message, and an unread message expires eventually',
+  async (t) => {
+    const { place, clock, bob, laptop, phone } = await friends(422)
+    await laptop.messenger.setLifetime('@bob', hourMs)
+    await clock.pass(hourMs)
+    await bob.messenger.close()
+    await phone.messenger.close()
+    await laptop.messenger.send('bob', 'two')
+    await clock.pass(5 * dayMs)
+    t.strictSame(await laptop.texts('@bob'), ['one'])
+    await phone.open()
+    await bob.open()
+    await clock.pass(minuteMs)
+    t.strictSame(await phone.texts('@bob'), ['one'], 'its time was over before it came')
+    t.strictSame(await bob.texts('@alice'), ['one', 'two'])
+    await clock.pass(8 * dayMs)
+    t.strictSame(await bob.texts('@alice'), ['one', 'two'], 'bob has not looked yet')
+    await clock.pass(unreadMsMax)
+    t.strictSame(await bob.texts('@alice'), ['one'])
+    await closeAll(place, bob, laptop, phone)
+  },
+)
 
-t.test('a device that was offline removes messages that another device answered long ago', async (t) => {
-  const { place, clock, bob, laptop, phone } = await friends(428)
-  await laptop.messenger.setLifetime('@bob', hourMs)
-  await clock.pass(hourMs)
-  await phone.messenger.close()
-  const many = Array.from({ length: 120 }, (_, i) => `question ${i}`)
-  for (const text of many) await bob.messenger.send('alice', text)
-  await clock.pass(minuteMs)
-  t.equal((await laptop.texts('@bob')).length, 1 + many.length)
-  await laptop.messenger.send('bob', 'yes')
-  await clock.pass(dayMs)
-  await phone.open()
-  await clock.pass(hourMs)
-  t.strictSame(await phone.texts('@bob'), ['one'])
-  t.equal((await laptop.texts('@bob')).length, 1 + many.length, 'nobody has looked there')
-  await closeAll(place, bob, laptop, phone)
-})
+t.test(
+  'a device that was offline removes messages that another device answered long ago',
+  async (t) => {
+    const { place, clock, bob, laptop, phone } = await friends(428)
+    await laptop.messenger.setLifetime('@bob', hourMs)
+    await clock.pass(hourMs)
+    await phone.messenger.close()
+    const many = Array.from({ length: 120 }, (_, i) => `question ${i}`)
+    for (const text of many) await bob.messenger.send('alice', text)
+    await clock.pass(minuteMs)
+    t.equal((await laptop.texts('@bob')).length, 1 + many.length)
+    await laptop.messenger.send('bob', 'yes')
+    await clock.pass(dayMs)
+    await phone.open()
+    await clock.pass(hourMs)
+    t.strictSame(await phone.texts('@bob'), ['one'])
+    t.equal((await laptop.texts('@bob')).length, 1 + many.length, 'nobody has looked there')
+    await closeAll(place, bob, laptop, phone)
+  },
+)
 
 t.test(
   'all devices agree on which messages expire, even if some learn of the lifetime late',
@@ -169,27 +182,24 @@ t.test('concurrent lifetime changes converge on one value', async (t) => {
   await closeAll(place, bob, laptop, phone)
 })
 
-t.test(
-  'a message written just before the lifetime was set stays on all devices',
-  async (t) => {
-    const { place, clock, bob, laptop, phone } = await friends(430)
-    await laptop.messenger.send('bob', 'two')
-    await laptop.messenger.setLifetime('@bob', hourMs)
-    await laptop.messenger.send('bob', 'three')
-    await clock.pass(hourMs / 2)
-    await read(bob, '@alice')
-    t.strictSame(await bob.texts('@alice'), ['one', 'two', 'three'])
-    await clock.pass(dayMs)
-    for (const [device, conversation] of [
-      [bob, '@alice'],
-      [laptop, '@bob'],
-      [phone, '@bob'],
-    ] as const) {
-      t.strictSame(await device.texts(conversation), ['one', 'two'])
-    }
-    await closeAll(place, bob, laptop, phone)
-  },
-)
+t.test('a message written just before the lifetime was set stays on all devices', async (t) => {
+  const { place, clock, bob, laptop, phone } = await friends(430)
+  await laptop.messenger.send('bob', 'two')
+  await laptop.messenger.setLifetime('@bob', hourMs)
+  await laptop.messenger.send('bob', 'three')
+  await clock.pass(hourMs / 2)
+  await read(bob, '@alice')
+  t.strictSame(await bob.texts('@alice'), ['one', 'two', 'three'])
+  await clock.pass(dayMs)
+  for (const [device, conversation] of [
+    [bob, '@alice'],
+    [laptop, '@bob'],
+    [phone, '@bob'],
+  ] as const) {
+    t.strictSame(await device.texts(conversation), ['one', 'two'])
+  }
+  await closeAll(place, bob, laptop, phone)
+})
 
 t.test('a wrong clock neither keeps a message nor removes it early', async (t) => {
   const { place, clock, bob, laptop, phone } = await friends(424)
@@ -228,35 +238,38 @@ t.test('a wrong clock neither keeps a message nor removes it early', async (t) =
   await closeAll(place, bob, laptop, phone)
 })
 
-t.test('a running client waits for a node to confirm the time when its clock jumps by weeks', async (t) => {
-  const { place, clock, bob, laptop, phone } = await friends(427)
-  const leap = { ms: 0 }
-  const earliestTimeMs = () => clock.elapsedMs()
-  await bob.messenger.close()
-  bob.options = { timeMs: () => clock.elapsedMs() + leap.ms, earliestTimeMs }
-  await bob.open()
-  await laptop.messenger.setLifetime('@bob', 7 * dayMs)
-  await clock.pass(hourMs)
-  await laptop.messenger.send('bob', 'two')
-  await clock.pass(hourMs)
-  await read(bob, '@alice')
-  const removals = () => bob.events.filter(({ kind }) => kind === 'message-removed').length
-  leap.ms = 60 * dayMs
-  await clock.pass(2 * hourMs)
-  t.strictSame(await bob.texts('@alice'), ['one', 'two'], 'the clock may have been set')
-  t.equal(removals(), 0)
-  place.office.isDown = true
-  await clock.pass(2 * hourMs)
-  t.strictSame(await bob.texts('@alice'), ['one'], 'nobody can say so: it is hidden')
-  leap.ms = 0
-  place.office.isDown = false
-  await clock.pass(2 * hourMs)
-  t.strictSame(await bob.texts('@alice'), ['one', 'two'])
-  await clock.pass(7 * dayMs)
-  t.strictSame(await bob.texts('@alice'), ['one'])
-  t.strictSame(await bob.memory.all('endings'), [])
-  await closeAll(place, bob, laptop, phone)
-})
+t.test(
+  'a running client waits for a node to confirm the time when its clock jumps by weeks',
+  async (t) => {
+    const { place, clock, bob, laptop, phone } = await friends(427)
+    const leap = { ms: 0 }
+    const earliestTimeMs = () => clock.elapsedMs()
+    await bob.messenger.close()
+    bob.options = { timeMs: () => clock.elapsedMs() + leap.ms, earliestTimeMs }
+    await bob.open()
+    await laptop.messenger.setLifetime('@bob', 7 * dayMs)
+    await clock.pass(hourMs)
+    await laptop.messenger.send('bob', 'two')
+    await clock.pass(hourMs)
+    await read(bob, '@alice')
+    const removals = () => bob.events.filter(({ kind }) => kind === 'message-removed').length
+    leap.ms = 60 * dayMs
+    await clock.pass(2 * hourMs)
+    t.strictSame(await bob.texts('@alice'), ['one', 'two'], 'the clock may have been set')
+    t.equal(removals(), 0)
+    place.office.isDown = true
+    await clock.pass(2 * hourMs)
+    t.strictSame(await bob.texts('@alice'), ['one'], 'nobody can say so: it is hidden')
+    leap.ms = 0
+    place.office.isDown = false
+    await clock.pass(2 * hourMs)
+    t.strictSame(await bob.texts('@alice'), ['one', 'two'])
+    await clock.pass(7 * dayMs)
+    t.strictSame(await bob.texts('@alice'), ['one'])
+    t.strictSame(await bob.memory.all('endings'), [])
+    await closeAll(place, bob, laptop, phone)
+  },
+)
 
 const noMailbox: NonNullable<Device['options']['openMailbox']> = async () => ({
   homes: [],

@@ -5,7 +5,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import t from 'tap'
 import { exampleOf } from '../../support/manual.js'
 import { repositoryFile } from '../../support/vectors.js'
-import { Device, register, createWorld } from './people.js'
+import { createWorld, Device, register } from './people.js'
 
 t.test('the two users of the example greet each other', async (t) => {
   const example = exampleOf('docs/library.md', 'await openMessenger(')

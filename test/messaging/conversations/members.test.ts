@@ -1,7 +1,7 @@
 /** Tests that a device looks up unknown group members only when they write or are written to. */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
-import { type Device, openUser, register, type World, createWorld } from './people.js'
+import { createWorld, type Device, openUser, register, type World } from './people.js'
 
 /** Reopens a device, and returns a set that collects the names it looks up. */
 async function withNotes(place: World, device: Device): Promise<Set<string>> {
@@ -58,26 +58,29 @@ t.test(
   },
 )
 
-t.test('hides messages from a device that its name does not list, and removes the device', async (t) => {
-  const place = createWorld(102)
-  const { clock } = place
-  const alice = await openUser(place, 'alice')
-  const bob = await openUser(place, 'bob')
-  const stolen = await openUser(place, 'carol')
-  await bob.messenger.close()
-  const walks = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
-  await clock.until(() => stolen.messenger.conversation(walks) !== undefined, 'carol joined')
-  await alice.messenger.close()
-  // Carol has lost her device, and her name lists another one instead.
-  register(place, 'carol', [bob], 2, stolen.signer.publicKey)
-  await bob.open()
-  await clock.until(() => bob.messenger.conversation(walks) !== undefined, 'bob joined')
-  await stolen.messenger.acceptRequest(walks)
-  await stolen.messenger.sendGroup(walks, 'It is me')
-  await clock.until(() => bob.warnings().length > 0, 'not believed')
-  matches(t, bob.warnings(), [/^unreadable: A message from 'carol' is hidden/])
-  t.strictSame(await bob.texts(walks), [])
-  const isOut = () => !bob.messenger.conversation(walks)?.members.includes('carol')
-  await clock.until(isOut, 'taken out', 3_600_000)
-  for (const each of [bob, stolen]) if (each.isAlive) await each.messenger.close()
-})
+t.test(
+  'hides messages from a device that its name does not list, and removes the device',
+  async (t) => {
+    const place = createWorld(102)
+    const { clock } = place
+    const alice = await openUser(place, 'alice')
+    const bob = await openUser(place, 'bob')
+    const stolen = await openUser(place, 'carol')
+    await bob.messenger.close()
+    const walks = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
+    await clock.until(() => stolen.messenger.conversation(walks) !== undefined, 'carol joined')
+    await alice.messenger.close()
+    // Carol has lost her device, and her name lists another one instead.
+    register(place, 'carol', [bob], 2, stolen.signer.publicKey)
+    await bob.open()
+    await clock.until(() => bob.messenger.conversation(walks) !== undefined, 'bob joined')
+    await stolen.messenger.acceptRequest(walks)
+    await stolen.messenger.sendGroup(walks, 'It is me')
+    await clock.until(() => bob.warnings().length > 0, 'not believed')
+    matches(t, bob.warnings(), [/^unreadable: A message from 'carol' is hidden/])
+    t.strictSame(await bob.texts(walks), [])
+    const isOut = () => !bob.messenger.conversation(walks)?.members.includes('carol')
+    await clock.until(isOut, 'taken out', 3_600_000)
+    for (const each of [bob, stolen]) if (each.isAlive) await each.messenger.close()
+  },
+)

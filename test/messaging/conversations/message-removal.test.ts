@@ -1,13 +1,13 @@
 /** Tests that no table keeps a row of a removed message, whichever way it was removed. */
 import t from 'tap'
-import { LocalFiles } from '../../../client/messaging/files/kept-files.js'
+import { LocalFiles } from '../../../client/messaging/files/local-files.js'
 import {
   type MessageStore,
   NothingSavedError,
   type Table,
 } from '../../../client/messaging/store/message-store.js'
 import { removeOrphanedRows } from '../../../client/messaging/store/orphaned-rows.js'
-import { type Device, openUser, openDevices, type World, createWorld } from './people.js'
+import { createWorld, type Device, openDevices, openUser, type World } from './people.js'
 import { closeAll } from './three-members.js'
 
 const hourMs = 3_600_000
@@ -55,7 +55,10 @@ async function download({ memory }: Device): Promise<void> {
   const kept = await LocalFiles.open(memory)
   for (const row of await memory.all('history')) {
     if (row.file === undefined || row.amends !== undefined) continue
-    await kept.addCompleteFile({ key: row.key, pieces: 2, keptAtMs: 0, isLeaving: false }, () => filled)
+    await kept.addCompleteFile(
+      { key: row.key, pieces: 2, keptAtMs: 0, isLeaving: false },
+      () => filled,
+    )
   }
 }
 
@@ -107,27 +110,30 @@ for (const [way, refuse] of Object.entries(refusals)) {
   }
 }
 
-t.test('a device that learns of a dismissal late keeps only the messages that arrived since', async (t) => {
-  const { place, phone, laptop, eve } = await setUp(502)
-  await eve.messenger.send('bob', 'hello')
-  await eve.messenger.setLifetime('@bob', weekMs)
-  await write(place, eve, '@bob')
-  await download(laptop)
-  await phone.messenger.close()
-  const before = await rowsIn(laptop.memory)
-  await write(place, eve, '@bob')
-  await download(laptop)
-  const since = (await rowsIn(laptop.memory)).filter((row) => !before.includes(row))
-  t.equal(since.length, 6)
-  // The phone has not fetched the second message yet.
-  const { openMailbox } = phone.begin()
-  phone.options = { openMailbox: (options) => openMailbox({ ...options, take: async () => {} }) }
-  await phone.open()
-  await phone.messenger.dismissRequest('@eve')
-  await place.clock.pass(6 * hourMs)
-  t.strictSame(await rowsIn(laptop.memory), since)
-  await closeAll([phone, laptop, eve])
-})
+t.test(
+  'a device that learns of a dismissal late keeps only the messages that arrived since',
+  async (t) => {
+    const { place, phone, laptop, eve } = await setUp(502)
+    await eve.messenger.send('bob', 'hello')
+    await eve.messenger.setLifetime('@bob', weekMs)
+    await write(place, eve, '@bob')
+    await download(laptop)
+    await phone.messenger.close()
+    const before = await rowsIn(laptop.memory)
+    await write(place, eve, '@bob')
+    await download(laptop)
+    const since = (await rowsIn(laptop.memory)).filter((row) => !before.includes(row))
+    t.equal(since.length, 6)
+    // The phone has not fetched the second message yet.
+    const { openMailbox } = phone.begin()
+    phone.options = { openMailbox: (options) => openMailbox({ ...options, take: async () => {} }) }
+    await phone.open()
+    await phone.messenger.dismissRequest('@eve')
+    await place.clock.pass(6 * hourMs)
+    t.strictSame(await rowsIn(laptop.memory), since)
+    await closeAll([phone, laptop, eve])
+  },
+)
 
 /** Sets up a group of eve and bob, who is the admin. Her message has his reactions, and is the only new one. */
 async function withMessage(seed: number) {

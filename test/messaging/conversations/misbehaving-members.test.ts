@@ -1,11 +1,11 @@
 /** Tests members whose client breaks the rules. The tests get such a client by editing what a device has stored. */
 import t from 'tap'
-import { encodeInner } from '../../../client/messaging/content/envelope-content.js'
+import { encodeInner } from '../../../client/messaging/content/inner-message.js'
 import { encodeRemovalNotice } from '../../../client/messaging/content/removal-notice.js'
 import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
 import type { RowChange } from '../../../client/messaging/store/message-store.js'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
-import { type Device, federationId, openUser, createWorld } from './people.js'
+import { createWorld, type Device, federationId, openUser } from './people.js'
 import { closeAll, createGroupOfThree } from './three-members.js'
 
 const hourMs = 3_600_000

@@ -2,11 +2,11 @@
 import t from 'tap'
 import { encodeMlsMessage } from 'ts-mls'
 import { ClientError } from '../../../client/core/errors.js'
-import { encodeInner } from '../../../client/messaging/content/envelope-content.js'
+import { encodeInner } from '../../../client/messaging/content/inner-message.js'
 import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
 import { waitingMax } from '../../../client/messaging/runtime/limits.js'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
-import { Device, federationId, openUser, register, type World, createWorld } from './people.js'
+import { createWorld, Device, federationId, openUser, register, type World } from './people.js'
 import { noFaults } from './post-office.js'
 
 async function last(device: Device, conversation: string) {
@@ -18,33 +18,30 @@ async function stateOf(device: Device, conversation: string) {
   return (await last(device, conversation))?.state
 }
 
-t.test(
-  'reaches a contact who has only a new device, as after restoring a backup',
-  async (t) => {
-    for (const isNoticed of [true, false]) {
-      const place = createWorld(isNoticed ? 81 : 82)
-      const { clock } = place
-      const alice = await openUser(place, 'alice')
-      const bob = await openUser(place, 'bob')
-      await alice.messenger.send('bob', 'Hello')
-      await clock.until(async () => (await stateOf(alice, '@bob')) === 'delivered', 'hello')
-      bob.kill()
-      const restored = new Device(place, 'bob')
-      register(place, 'bob', [restored], 2, bob.signer.publicKey)
-      await restored.open()
-      await alice.messenger.checkContact('bob')
-      // Test both cases: the lost device has been removed from the group, or not yet.
-      if (isNoticed) await clock.pass(3_600_000)
-      await alice.messenger.send('bob', 'Are you back?')
-      await clock.until(async () => (await stateOf(alice, '@bob')) === 'delivered', 'delivered')
-      t.strictSame(await restored.texts('@alice'), ['Are you back?'])
-      await restored.messenger.send('alice', 'I am.')
-      await clock.until(async () => (await stateOf(restored, '@alice')) === 'delivered', 'answer')
-      t.equal((await alice.texts('@bob')).at(-1), 'I am.')
-      for (const each of [alice, restored]) await each.messenger.close()
-    }
-  },
-)
+t.test('reaches a contact who has only a new device, as after restoring a backup', async (t) => {
+  for (const isNoticed of [true, false]) {
+    const place = createWorld(isNoticed ? 81 : 82)
+    const { clock } = place
+    const alice = await openUser(place, 'alice')
+    const bob = await openUser(place, 'bob')
+    await alice.messenger.send('bob', 'Hello')
+    await clock.until(async () => (await stateOf(alice, '@bob')) === 'delivered', 'hello')
+    bob.kill()
+    const restored = new Device(place, 'bob')
+    register(place, 'bob', [restored], 2, bob.signer.publicKey)
+    await restored.open()
+    await alice.messenger.checkContact('bob')
+    // Test both cases: the lost device has been removed from the group, or not yet.
+    if (isNoticed) await clock.pass(3_600_000)
+    await alice.messenger.send('bob', 'Are you back?')
+    await clock.until(async () => (await stateOf(alice, '@bob')) === 'delivered', 'delivered')
+    t.strictSame(await restored.texts('@alice'), ['Are you back?'])
+    await restored.messenger.send('alice', 'I am.')
+    await clock.until(async () => (await stateOf(restored, '@alice')) === 'delivered', 'answer')
+    t.equal((await alice.texts('@bob')).at(-1), 'I am.')
+    for (const each of [alice, restored]) await each.messenger.close()
+  }
+})
 
 t.test('a first message that expired with its Welcome arrives when it is retried', async (t) => {
   const place = createWorld(83)
@@ -212,39 +209,42 @@ t.test('gives up with a warning on a change that loses its commit slot every tim
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
-t.test('a group stays usable if its announced successor does not include this device', async (t) => {
-  const place = createWorld(90)
-  const { clock, office } = place
-  const alice = await openUser(place, 'alice')
-  const bob = await openUser(place, 'bob')
-  const mallory = await openUser(place, 'mallory')
-  const walks = await alice.messenger.createGroup('Walks', ['bob', 'mallory'])
-  const isIn = (each: Device) => each.messenger.conversation(walks) !== undefined
-  await clock.until(() => isIn(bob) && isIn(mallory), 'joined')
-  mallory.kill()
-  const mail = office.mail(mallory.address, () => true)
-  const withheld = new Set(['alice', 'bob'])
-  mallory.options = {
-    pace: { spreadMs: 0 },
-    mail: {
-      ...mail,
-      async post(letter, deadline) {
-        // Drop the first envelope to each member, which is the Welcome.
-        const posted = { outcome: 'stored', node: mallory.signer.publicKey, untilMs: 0 } as const
-        return withheld.delete(letter.recipient) ? posted : mail.post(letter, deadline)
+t.test(
+  'a group stays usable if its announced successor does not include this device',
+  async (t) => {
+    const place = createWorld(90)
+    const { clock, office } = place
+    const alice = await openUser(place, 'alice')
+    const bob = await openUser(place, 'bob')
+    const mallory = await openUser(place, 'mallory')
+    const walks = await alice.messenger.createGroup('Walks', ['bob', 'mallory'])
+    const isIn = (each: Device) => each.messenger.conversation(walks) !== undefined
+    await clock.until(() => isIn(bob) && isIn(mallory), 'joined')
+    mallory.kill()
+    const mail = office.mail(mallory.address, () => true)
+    const withheld = new Set(['alice', 'bob'])
+    mallory.options = {
+      pace: { spreadMs: 0 },
+      mail: {
+        ...mail,
+        async post(letter, deadline) {
+          // Drop the first envelope to each member, which is the Welcome.
+          const posted = { outcome: 'stored', node: mallory.signer.publicKey, untilMs: 0 } as const
+          return withheld.delete(letter.recipient) ? posted : mail.post(letter, deadline)
+        },
       },
-    },
-  }
-  await mallory.open()
-  await mallory.messenger.acceptRequest(walks)
-  await mallory.messenger.recreate(walks, 'because')
-  const isTold = () => bob.messenger.conversation(walks)?.successor !== undefined
-  await clock.until(isTold, 'told')
-  await alice.messenger.sendGroup(walks, 'To the lake?')
-  await clock.until(async () => (await bob.texts(walks)).length > 0, 'read')
-  t.strictSame(await bob.texts(walks), ['To the lake?'])
-  for (const each of [alice, bob, mallory]) await each.messenger.close()
-})
+    }
+    await mallory.open()
+    await mallory.messenger.acceptRequest(walks)
+    await mallory.messenger.recreate(walks, 'because')
+    const isTold = () => bob.messenger.conversation(walks)?.successor !== undefined
+    await clock.until(isTold, 'told')
+    await alice.messenger.sendGroup(walks, 'To the lake?')
+    await clock.until(async () => (await bob.texts(walks)).length > 0, 'read')
+    t.strictSame(await bob.texts(walks), ['To the lake?'])
+    for (const each of [alice, bob, mallory]) await each.messenger.close()
+  },
+)
 
 t.test('an invitation from an unknown name does not delay later messages', async (t) => {
   const place = createWorld(91)
@@ -277,28 +277,31 @@ t.test('an invitation from an unknown name does not delay later messages', async
   for (const each of [alice, bob, mallory]) await each.messenger.close()
 })
 
-t.test('fetch() resolves only after processing messages whose sender had to be looked up', async (t) => {
-  const place = createWorld(92)
-  const { clock, office } = place
-  const alice = await openUser(place, 'alice')
-  const bob = await openUser(place, 'bob')
-  await bob.messenger.close()
-  await alice.messenger.send('bob', 'Hello')
-  await clock.until(async () => (await stateOf(alice, '@bob')) === 'stored', 'stored')
-  office.faults = { ...noFaults, delayMsMax: 2_000 }
-  await bob.open()
-  // Wait until both envelopes are buffered: the Welcome from an unknown name, and the message.
-  await clock.until(async () => (await bob.memory.all('waiting')).length === 2, 'taken')
-  t.strictSame(await bob.texts('@alice'), [])
-  const fetched = bob.messenger.fetch()
-  let isOver = false
-  void fetched.then(() => {
-    isOver = true
-  })
-  await clock.until(() => isOver, 'fetched')
-  t.strictSame(await bob.texts('@alice'), ['Hello'])
-  for (const each of [alice, bob]) await each.messenger.close()
-})
+t.test(
+  'fetch() resolves only after processing messages whose sender had to be looked up',
+  async (t) => {
+    const place = createWorld(92)
+    const { clock, office } = place
+    const alice = await openUser(place, 'alice')
+    const bob = await openUser(place, 'bob')
+    await bob.messenger.close()
+    await alice.messenger.send('bob', 'Hello')
+    await clock.until(async () => (await stateOf(alice, '@bob')) === 'stored', 'stored')
+    office.faults = { ...noFaults, delayMsMax: 2_000 }
+    await bob.open()
+    // Wait until both envelopes are buffered: the Welcome from an unknown name, and the message.
+    await clock.until(async () => (await bob.memory.all('waiting')).length === 2, 'taken')
+    t.strictSame(await bob.texts('@alice'), [])
+    const fetched = bob.messenger.fetch()
+    let isOver = false
+    void fetched.then(() => {
+      isOver = true
+    })
+    await clock.until(() => isOver, 'fetched')
+    t.strictSame(await bob.texts('@alice'), ['Hello'])
+    for (const each of [alice, bob]) await each.messenger.close()
+  },
+)
 
 t.test('no message is left waiting after a clock that was far ahead is set back', async (t) => {
   const place = createWorld(93)

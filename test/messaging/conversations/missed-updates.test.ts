@@ -2,10 +2,10 @@
 import t, { type Test } from 'tap'
 import { keptUpdatesMax, pastEpochsMax } from '../../../client/messaging/runtime/limits.js'
 import { matches } from '../../support/matches.js'
-import { loadReleasedMessenger, openReleasedDevices, upgradeClient } from './earlier-messenger.js'
 import { closeAtEnd } from './hostile.js'
-import { type Device, openUser, openDevices, type World, createWorld } from './people.js'
-import { notesOf, createGroupOfThree } from './three-members.js'
+import { createWorld, type Device, openDevices, openUser, type World } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices, upgradeClient } from './released-messenger.js'
+import { createGroupOfThree, notesOf } from './three-members.js'
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
@@ -106,29 +106,32 @@ for (const isReleased of [false, true]) {
   })
 }
 
-t.test('a second device that was offline reads the messages that the first one has confirmed', async (t) => {
-  const place = createWorld(803)
-  const { clock } = place
-  const [phone, tablet] = (await openDevices(place, 'alice', 2)) as [Device, Device]
-  const bob = await openUser(place, 'bob')
-  closeAtEnd(t, phone, tablet, bob)
-  await phone.messenger.send('bob', 'Hello')
-  await clock.pass(hourMs)
-  await tablet.messenger.close()
-  await bob.messenger.acceptRequest('@alice')
-  await clock.pass(hourMs)
-  await phone.messenger.send('bob', 'This one expires')
-  await clock.pass(10 * dayMs)
-  await bob.messenger.send('alice', 'For both')
-  await clock.pass(8 * dayMs)
-  for (const { messenger } of [phone, bob]) await messenger.close()
-  await tablet.open()
-  await clock.pass(6 * hourMs)
-  await phone.open()
-  await clock.pass(hourMs)
-  t.strictSame(await tablet.texts('@bob'), ['Hello', 'For both'])
-  await expectNoLoss(t, tablet, '@bob')
-})
+t.test(
+  'a second device that was offline reads the messages that the first one has confirmed',
+  async (t) => {
+    const place = createWorld(803)
+    const { clock } = place
+    const [phone, tablet] = (await openDevices(place, 'alice', 2)) as [Device, Device]
+    const bob = await openUser(place, 'bob')
+    closeAtEnd(t, phone, tablet, bob)
+    await phone.messenger.send('bob', 'Hello')
+    await clock.pass(hourMs)
+    await tablet.messenger.close()
+    await bob.messenger.acceptRequest('@alice')
+    await clock.pass(hourMs)
+    await phone.messenger.send('bob', 'This one expires')
+    await clock.pass(10 * dayMs)
+    await bob.messenger.send('alice', 'For both')
+    await clock.pass(8 * dayMs)
+    for (const { messenger } of [phone, bob]) await messenger.close()
+    await tablet.open()
+    await clock.pass(6 * hourMs)
+    await phone.open()
+    await clock.pass(hourMs)
+    t.strictSame(await tablet.texts('@bob'), ['Hello', 'For both'])
+    await expectNoLoss(t, tablet, '@bob')
+  },
+)
 
 t.test('an update is repeated at most hourly, and only until another name answers', async (t) => {
   const place = createWorld(804)
@@ -179,22 +182,25 @@ for (const [missed, awayDays] of [
   [keptUpdatesMax, 15],
   [keptUpdatesMax + 1, 15],
 ] as const) {
-  t.test(`a member writes before she has read ${missed} updates from ${awayDays} days ago`, async (t) => {
-    const { alice, carol, key, clock, office } = await afterAbsence(t, missed, awayDays)
-    const epoch = await epochOf(alice)
-    await carol.messenger.sendGroup(key, 'Back again')
-    await carol.messenger.rename(key, 'Hikes')
-    await carol.messenger.changeLink(key, { entry: 'by-hand' })
-    office.isDown = false
-    await clock.pass(4 * minuteMs)
-    t.strictSame(await alice.texts(key), ['Back again'])
-    matches(t, alice.messenger.conversation(key), { title: 'Hikes', entry: 'by-hand' })
-    const additions = missed > keptUpdatesMax ? 1 : 0
-    t.equal(await epochOf(carol), epoch + additions, 'she is added again only beyond the limit')
-    await updateLeaf(alice, pastEpochsMax + 1)
-    const renamings = (await notesOf(alice, key)).filter((note) => note.includes('renamed'))
-    t.equal(renamings.length, 1)
-  })
+  t.test(
+    `a member writes before she has read ${missed} updates from ${awayDays} days ago`,
+    async (t) => {
+      const { alice, carol, key, clock, office } = await afterAbsence(t, missed, awayDays)
+      const epoch = await epochOf(alice)
+      await carol.messenger.sendGroup(key, 'Back again')
+      await carol.messenger.rename(key, 'Hikes')
+      await carol.messenger.changeLink(key, { entry: 'by-hand' })
+      office.isDown = false
+      await clock.pass(4 * minuteMs)
+      t.strictSame(await alice.texts(key), ['Back again'])
+      matches(t, alice.messenger.conversation(key), { title: 'Hikes', entry: 'by-hand' })
+      const additions = missed > keptUpdatesMax ? 1 : 0
+      t.equal(await epochOf(carol), epoch + additions, 'she is added again only beyond the limit')
+      await updateLeaf(alice, pastEpochsMax + 1)
+      const renamings = (await notesOf(alice, key)).filter((note) => note.includes('renamed'))
+      t.equal(renamings.length, 1)
+    },
+  )
 }
 
 for (const [missed, awayDays] of [
@@ -202,42 +208,48 @@ for (const [missed, awayDays] of [
   [pastEpochsMax + 1, 15],
   [keptUpdatesMax + 1, 15],
 ] as const) {
-  t.test(`a member leaves before she has read ${missed} updates from ${awayDays} days ago`, async (t) => {
-    const { alice, carol, key, clock, office } = await afterAbsence(t, missed, awayDays)
-    await carol.messenger.leave(key)
-    office.isDown = false
-    await clock.pass(hourMs)
-    t.strictSame(alice.messenger.conversation(key)?.members, ['bob'])
-    t.equal((await notesOf(alice, key)).at(-1), 'carol left carol')
-    t.equal(carol.messenger.conversation(key)?.standing, 'left')
-    t.strictSame(await carol.memory.all('groups'), [])
-  })
+  t.test(
+    `a member leaves before she has read ${missed} updates from ${awayDays} days ago`,
+    async (t) => {
+      const { alice, carol, key, clock, office } = await afterAbsence(t, missed, awayDays)
+      await carol.messenger.leave(key)
+      office.isDown = false
+      await clock.pass(hourMs)
+      t.strictSame(alice.messenger.conversation(key)?.members, ['bob'])
+      t.equal((await notesOf(alice, key)).at(-1), 'carol left carol')
+      t.equal(carol.messenger.conversation(key)?.standing, 'left')
+      t.strictSame(await carol.memory.all('groups'), [])
+    },
+  )
 }
 
-t.test('an update that waits for the sequencer delays no message and causes no warning', async (t) => {
-  const place = createWorld(807)
-  const { clock, office } = place
-  const { alice, bob, carol, key } = await createGroupOfThree(place)
-  closeAtEnd(t, alice, bob, carol)
-  await carol.messenger.close()
-  await clock.pass(hourMs)
-  // Carol finds bob's update, which the sequencer cannot confirm to her, and bob makes another one.
-  office.silent.add('alice')
-  await carol.open()
-  await t.rejects(updateLeaf(bob), /No update/)
-  await clock.pass(12 * hourMs)
-  t.equal((await bob.memory.all('pendings')).length, 1)
-  t.equal((await carol.memory.all('unproven')).length, 1)
-  await bob.messenger.sendGroup(key, 'Still here')
-  await clock.pass(10_000)
-  for (const device of [alice, carol]) t.strictSame(await device.texts(key), ['Still here'])
-  t.strictSame([bob.warnings(), carol.warnings()], [[], []])
-  await openUser(place, 'dave').then((dave) => closeAtEnd(t, dave))
-  for (const { messenger } of [bob, carol]) await messenger.invite(key, ['dave'])
-  await clock.pass(20 * minuteMs)
-  for (const device of [bob, carol])
-    matches(t, device.warnings(), [/^group-stuck/], 'an invitation waits')
-})
+t.test(
+  'an update that waits for the sequencer delays no message and causes no warning',
+  async (t) => {
+    const place = createWorld(807)
+    const { clock, office } = place
+    const { alice, bob, carol, key } = await createGroupOfThree(place)
+    closeAtEnd(t, alice, bob, carol)
+    await carol.messenger.close()
+    await clock.pass(hourMs)
+    // Carol finds bob's update, which the sequencer cannot confirm to her, and bob makes another one.
+    office.silent.add('alice')
+    await carol.open()
+    await t.rejects(updateLeaf(bob), /No update/)
+    await clock.pass(12 * hourMs)
+    t.equal((await bob.memory.all('pendings')).length, 1)
+    t.equal((await carol.memory.all('unproven')).length, 1)
+    await bob.messenger.sendGroup(key, 'Still here')
+    await clock.pass(10_000)
+    for (const device of [alice, carol]) t.strictSame(await device.texts(key), ['Still here'])
+    t.strictSame([bob.warnings(), carol.warnings()], [[], []])
+    await openUser(place, 'dave').then((dave) => closeAtEnd(t, dave))
+    for (const { messenger } of [bob, carol]) await messenger.invite(key, ['dave'])
+    await clock.pass(20 * minuteMs)
+    for (const device of [bob, carol])
+      matches(t, device.warnings(), [/^group-stuck/], 'an invitation waits')
+  },
+)
 
 t.test('a leaf of f24a687 is replaced once after an upgrade', async (t) => {
   const place = createWorld(808)

@@ -3,10 +3,10 @@
  * updated before a result is used.
  */
 import t from 'tap'
-import { deadlineIn } from '../../../client/core/waiting.js'
-import { LookupCache } from '../../../client/messaging/mail/addressees.js'
+import { deadlineIn } from '../../../client/core/deadlines.js'
 import type { RecipientInfo } from '../../../client/messaging/mail/mail.js'
-import { NameCache, LookupNeeded } from '../../../client/messaging/runtime/name-cache.js'
+import { LookupCache } from '../../../client/messaging/mail/recipient-directory.js'
+import { LookupNeeded, NameCache } from '../../../client/messaging/runtime/name-cache.js'
 
 const phone = new Uint8Array(33).fill(1)
 const laptop = new Uint8Array(33).fill(2)

@@ -1,7 +1,7 @@
 /** Tests that new devices of a name join its conversations and receive the messages meant for them. */
 import t from 'tap'
-import { Device, openUser, register, createWorld } from './people.js'
-import { closeAll, joined, createGroupOfThree } from './three-members.js'
+import { createWorld, Device, openUser, register } from './people.js'
+import { closeAll, createGroupOfThree, joined } from './three-members.js'
 
 t.test('a new device joins every conversation, and a lost one is removed', async (t) => {
   const place = createWorld(27)
@@ -106,20 +106,23 @@ t.test('a restored device that replaces the old one stays in its groups', async 
   await closeAll([second, bob, carol])
 })
 
-t.test('a new device of a contact with a changed key is added only once the key is accepted', async (t) => {
-  const place = createWorld(33)
-  const { alice, bob, carol, key } = await createGroupOfThree(place)
-  alice.kill()
-  const second = new Device(place, 'alice')
-  register(place, 'alice', [alice, second], 2, second.signer.publicKey)
-  await second.open()
-  await bob.messenger.checkContact('alice')
-  await place.clock.pass(3_600_000)
-  t.equal(second.messenger.conversation(key), undefined)
-  await bob.messenger.accept('alice')
-  await place.clock.until(joined(second.messenger, key, ['bob', 'carol']), 'in the group')
-  await closeAll([second, bob, carol])
-})
+t.test(
+  'a new device of a contact with a changed key is added only once the key is accepted',
+  async (t) => {
+    const place = createWorld(33)
+    const { alice, bob, carol, key } = await createGroupOfThree(place)
+    alice.kill()
+    const second = new Device(place, 'alice')
+    register(place, 'alice', [alice, second], 2, second.signer.publicKey)
+    await second.open()
+    await bob.messenger.checkContact('alice')
+    await place.clock.pass(3_600_000)
+    t.equal(second.messenger.conversation(key), undefined)
+    await bob.messenger.accept('alice')
+    await place.clock.until(joined(second.messenger, key, ['bob', 'carol']), 'in the group')
+    await closeAll([second, bob, carol])
+  },
+)
 
 t.test('a removed member does not get back in with a new device', async (t) => {
   const place = createWorld(34)
@@ -137,26 +140,29 @@ t.test('a removed member does not get back in with a new device', async (t) => {
   await closeAll([alice, bob, second])
 })
 
-t.test("a message written offline reaches a recipient's device that was switched off", async (t) => {
-  const place = createWorld(41)
-  const alice = await openUser(place, 'alice')
-  const phone = new Device(place, 'bob')
-  const tablet = new Device(place, 'bob')
-  register(place, 'bob', [phone, tablet], 1)
-  await phone.open()
-  // Alice writes before her client has looked bob up.
-  place.office.isDown = true
-  await alice.messenger.send('bob', 'Hello')
-  await place.clock.pass(60_000)
-  place.office.isDown = false
-  await place.clock.until(async () => (await phone.texts('@alice')).length === 1, 'the phone')
-  await place.clock.pass(3_600_000)
-  await tablet.open()
-  await place.clock.until(async () => (await tablet.texts('@alice')).length === 1, 'the tablet')
-  await place.clock.pass(86_400_000)
-  for (const device of [phone, tablet]) t.strictSame(await device.texts('@alice'), ['Hello'])
-  await closeAll([alice, phone, tablet])
-})
+t.test(
+  "a message written offline reaches a recipient's device that was switched off",
+  async (t) => {
+    const place = createWorld(41)
+    const alice = await openUser(place, 'alice')
+    const phone = new Device(place, 'bob')
+    const tablet = new Device(place, 'bob')
+    register(place, 'bob', [phone, tablet], 1)
+    await phone.open()
+    // Alice writes before her client has looked bob up.
+    place.office.isDown = true
+    await alice.messenger.send('bob', 'Hello')
+    await place.clock.pass(60_000)
+    place.office.isDown = false
+    await place.clock.until(async () => (await phone.texts('@alice')).length === 1, 'the phone')
+    await place.clock.pass(3_600_000)
+    await tablet.open()
+    await place.clock.until(async () => (await tablet.texts('@alice')).length === 1, 'the tablet')
+    await place.clock.pass(86_400_000)
+    for (const device of [phone, tablet]) t.strictSame(await device.texts('@alice'), ['Hello'])
+    await closeAll([alice, phone, tablet])
+  },
+)
 
 t.test('a chat that starts before a new device has logged in reaches it soon after', async (t) => {
   const place = createWorld(5021)

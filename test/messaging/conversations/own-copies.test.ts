@@ -3,7 +3,7 @@
  * recipient.
  */
 import t from 'tap'
-import { Device, openUser, openDevices, register, type World, createWorld } from './people.js'
+import { createWorld, Device, openDevices, openUser, register, type World } from './people.js'
 
 const minuteMs = 60_000
 
@@ -71,32 +71,38 @@ t.test('copies arrive immediately when the user turns to another device', async 
   await close([laptop, phone, bob])
 })
 
-t.test('flushing sends copies within seconds, and a killed client sends them after its restart', async (t) => {
-  const { place, laptop, phone, bob } = await acquainted(63)
-  await laptop.messenger.send('bob', 'before the end')
-  await laptop.messenger.hurry()
-  await place.clock.until(isThere(phone, 'before the end'), 'the copy', 10_500)
-  await laptop.messenger.send('bob', 'and then the battery was empty')
-  await place.clock.pass(1_000)
-  laptop.kill()
-  await place.clock.pass(60 * minuteMs)
-  t.notOk(await isThere(phone, 'and then the battery was empty')())
-  await laptop.open()
-  await place.clock.until(isThere(phone, 'and then the battery was empty'), 'the copy', 5_000)
-  await close([laptop, phone, bob])
-})
+t.test(
+  'flushing sends copies within seconds, and a killed client sends them after its restart',
+  async (t) => {
+    const { place, laptop, phone, bob } = await acquainted(63)
+    await laptop.messenger.send('bob', 'before the end')
+    await laptop.messenger.hurry()
+    await place.clock.until(isThere(phone, 'before the end'), 'the copy', 10_500)
+    await laptop.messenger.send('bob', 'and then the battery was empty')
+    await place.clock.pass(1_000)
+    laptop.kill()
+    await place.clock.pass(60 * minuteMs)
+    t.notOk(await isThere(phone, 'and then the battery was empty')())
+    await laptop.open()
+    await place.clock.until(isThere(phone, 'and then the battery was empty'), 'the copy', 5_000)
+    await close([laptop, phone, bob])
+  },
+)
 
-t.test('isCurrentWith() is true only while all devices of the recipient are in the conversation', async (t) => {
-  const { place, laptop, phone, bob } = await acquainted(64)
-  t.ok(await laptop.messenger.isCurrentWith('bob'))
-  const tablet = new Device(place, 'bob')
-  register(place, 'bob', [bob, tablet], 2)
-  // Wait until the cached lookup has expired.
-  await place.clock.pass(11 * minuteMs)
-  t.notOk(await laptop.messenger.isCurrentWith('bob'))
-  await tablet.open()
-  await bob.messenger.syncDevices()
-  await place.clock.until(() => laptop.messenger.isCurrentWith('bob'), 'the tablet is in it')
-  t.ok(await bob.messenger.isCurrentWith('carol'), 'nobody has written to her')
-  await close([laptop, phone, bob, tablet])
-})
+t.test(
+  'isCurrentWith() is true only while all devices of the recipient are in the conversation',
+  async (t) => {
+    const { place, laptop, phone, bob } = await acquainted(64)
+    t.ok(await laptop.messenger.isCurrentWith('bob'))
+    const tablet = new Device(place, 'bob')
+    register(place, 'bob', [bob, tablet], 2)
+    // Wait until the cached lookup has expired.
+    await place.clock.pass(11 * minuteMs)
+    t.notOk(await laptop.messenger.isCurrentWith('bob'))
+    await tablet.open()
+    await bob.messenger.syncDevices()
+    await place.clock.until(() => laptop.messenger.isCurrentWith('bob'), 'the tablet is in it')
+    t.ok(await bob.messenger.isCurrentWith('carol'), 'nobody has written to her')
+    await close([laptop, phone, bob, tablet])
+  },
+)

@@ -3,7 +3,7 @@ import t from 'tap'
 import { requestCharactersMax } from '../../../client/messaging/runtime/limits.js'
 import { defaultTimings } from '../../../client/messaging/runtime/timings.js'
 import { matches } from '../../support/matches.js'
-import { Device, openUser, openDevices, register, type World, createWorld } from './people.js'
+import { createWorld, Device, openDevices, openUser, register, type World } from './people.js'
 
 const hourMs = 3_600_000
 
@@ -32,23 +32,26 @@ async function closeAll(...devices: readonly Device[]): Promise<void> {
   for (const each of devices) await each.messenger.close()
 }
 
-t.test('a reply on the phone accepts the request on the tablet, which then gets all messages', async (t) => {
-  const { place, phone, tablet, eve } = await asked(211)
-  const long = 'x'.repeat(requestCharactersMax / 20 - 10)
-  // The tablet withholds some of these messages, because it does not know yet that eve is accepted.
-  await phone.messenger.send('eve', 'hello')
-  for (let i = 0; i < 24; i++) await eve.messenger.send('bob', `${`${i}`.padEnd(8)}${long}`)
-  await place.clock.pass(10_000)
-  t.strictSame(standings(phone, tablet), ['open', 'request'])
-  t.equal((await phone.texts('@eve')).length, 26)
-  t.ok((await tablet.texts('@eve')).length < 24)
-  await place.clock.pass(3 * hourMs)
-  t.strictSame(standings(phone, tablet), ['open', 'open'])
-  t.equal((await tablet.texts('@eve')).length, 26)
-  const states = (await eve.messenger.history('@bob')).flatMap(({ state }) => state ?? [])
-  t.strictSame(new Set(states), new Set(['delivered']))
-  await closeAll(phone, tablet, eve)
-})
+t.test(
+  'a reply on the phone accepts the request on the tablet, which then gets all messages',
+  async (t) => {
+    const { place, phone, tablet, eve } = await asked(211)
+    const long = 'x'.repeat(requestCharactersMax / 20 - 10)
+    // The tablet withholds some of these messages, because it does not know yet that eve is accepted.
+    await phone.messenger.send('eve', 'hello')
+    for (let i = 0; i < 24; i++) await eve.messenger.send('bob', `${`${i}`.padEnd(8)}${long}`)
+    await place.clock.pass(10_000)
+    t.strictSame(standings(phone, tablet), ['open', 'request'])
+    t.equal((await phone.texts('@eve')).length, 26)
+    t.ok((await tablet.texts('@eve')).length < 24)
+    await place.clock.pass(3 * hourMs)
+    t.strictSame(standings(phone, tablet), ['open', 'open'])
+    t.equal((await tablet.texts('@eve')).length, 26)
+    const states = (await eve.messenger.history('@bob')).flatMap(({ state }) => state ?? [])
+    t.strictSame(new Set(states), new Set(['delivered']))
+    await closeAll(phone, tablet, eve)
+  },
+)
 
 t.test('accepting and blocking explicitly reach the other device', async (t) => {
   const { place, phone, tablet, eve } = await asked(212)
@@ -131,39 +134,36 @@ t.test("accepting or declining a stranger's group applies to both devices", asyn
   await closeAll(phone, tablet, eve)
 })
 
-t.test(
-  'a device that is added later also shows requests, and hides blocked senders',
-  async (t) => {
-    const { place, phone, tablet, eve } = await asked(216)
-    const mallory = await openUser(place, 'mallory')
-    await mallory.messenger.send('bob', 'buy this')
-    await place.clock.pass(hourMs)
-    matches(t, await phone.messenger.block('mallory'), { name: 'mallory', isBlocked: true })
-    const group = await eve.messenger.createGroup('Walks', ['bob'])
-    await place.clock.pass(hourMs)
+t.test('a device that is added later also shows requests, and hides blocked senders', async (t) => {
+  const { place, phone, tablet, eve } = await asked(216)
+  const mallory = await openUser(place, 'mallory')
+  await mallory.messenger.send('bob', 'buy this')
+  await place.clock.pass(hourMs)
+  matches(t, await phone.messenger.block('mallory'), { name: 'mallory', isBlocked: true })
+  const group = await eve.messenger.createGroup('Walks', ['bob'])
+  await place.clock.pass(hourMs)
 
-    const laptop = new Device(place, 'bob')
-    register(place, 'bob', [phone, tablet, laptop], 2)
-    await laptop.open()
-    await phone.messenger.syncDevices()
-    // The phone has deleted the chat with mallory. Her client adds the laptop when it next checks its contacts.
-    await place.clock.pass(defaultTimings.contactCheckMs + hourMs)
-    t.strictSame(standings(phone, tablet, laptop), ['request', 'request', 'request'])
-    t.equal(laptop.messenger.conversation(group)?.standing, 'request')
-    matches(
-      t,
-      laptop.messenger.contacts().find(({ name }) => name === 'mallory'),
-      { isBlocked: true },
-    )
-    await mallory.messenger.send('bob', 'are you there?')
-    await place.clock.pass(hourMs)
-    t.strictSame(await laptop.texts('@mallory'), [])
+  const laptop = new Device(place, 'bob')
+  register(place, 'bob', [phone, tablet, laptop], 2)
+  await laptop.open()
+  await phone.messenger.syncDevices()
+  // The phone has deleted the chat with mallory. Her client adds the laptop when it next checks its contacts.
+  await place.clock.pass(defaultTimings.contactCheckMs + hourMs)
+  t.strictSame(standings(phone, tablet, laptop), ['request', 'request', 'request'])
+  t.equal(laptop.messenger.conversation(group)?.standing, 'request')
+  matches(
+    t,
+    laptop.messenger.contacts().find(({ name }) => name === 'mallory'),
+    { isBlocked: true },
+  )
+  await mallory.messenger.send('bob', 'are you there?')
+  await place.clock.pass(hourMs)
+  t.strictSame(await laptop.texts('@mallory'), [])
 
-    matches(t, await laptop.messenger.unblock('mallory'), { name: 'mallory', isBlocked: false })
-    await laptop.messenger.acceptRequest('@eve')
-    await place.clock.pass(3 * hourMs)
-    t.strictSame(standings(phone, tablet, laptop), ['open', 'open', 'open'])
-    t.strictSame([...phone.warnings(), ...laptop.warnings()], [])
-    await closeAll(phone, tablet, laptop, eve, mallory)
-  },
-)
+  matches(t, await laptop.messenger.unblock('mallory'), { name: 'mallory', isBlocked: false })
+  await laptop.messenger.acceptRequest('@eve')
+  await place.clock.pass(3 * hourMs)
+  t.strictSame(standings(phone, tablet, laptop), ['open', 'open', 'open'])
+  t.strictSame([...phone.warnings(), ...laptop.warnings()], [])
+  await closeAll(phone, tablet, laptop, eve, mallory)
+})

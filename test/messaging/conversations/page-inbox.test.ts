@@ -2,9 +2,9 @@
 import t from 'tap'
 import 'fake-indexeddb/auto'
 import { openPageDatabase } from '../../../client/library/page/database.js'
-import { createPageMessageStore } from '../../../client/library/page/messages.js'
-import { createPageVault } from '../../../client/library/page/sealing.js'
-import { openUser, createWorld } from './people.js'
+import { createPageMessageStore } from '../../../client/library/page/message-store.js'
+import { createPageVault } from '../../../client/library/page/vault.js'
+import { createWorld, openUser } from './people.js'
 
 t.test('a page processes about 600 envelopes and still receives the next one', async (t) => {
   const place = createWorld(600)

@@ -3,18 +3,18 @@
  * delays, duplicates and reorders. It implements the interface in `mail.ts` as documented there.
  */
 import { ClientError } from '../../../client/core/errors.js'
-import { LookupCache } from '../../../client/messaging/mail/addressees.js'
-import { PublishedContactTokens } from '../../../client/messaging/mail/left-words.js'
 import type {
-  RecipientInfo,
+  EnvelopeHandler,
   HomeState,
-  OutgoingEnvelope,
   Mail,
   Mailbox,
   MailboxOptions,
+  OutgoingEnvelope,
   ReceivedEnvelope,
-  EnvelopeHandler,
+  RecipientInfo,
 } from '../../../client/messaging/mail/mail.js'
+import { PublishedContactTokens } from '../../../client/messaging/mail/published-contact-tokens.js'
+import { LookupCache } from '../../../client/messaging/mail/recipient-directory.js'
 import { seededRandom } from '../../../client/mixnet/seeded-random.js'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import {
@@ -22,7 +22,7 @@ import {
   type ContactTokensAnswer,
   contactMessageId,
   selectValidTokens,
-} from '../../../proto/requests/contact-words.js'
+} from '../../../proto/requests/contact-tokens.js'
 import type { CommitOrder } from '../../../proto/requests/messages.js'
 import type { VirtualClock } from './virtual-clock.js'
 
@@ -483,6 +483,9 @@ function queueOf(name: string, device: Uint8Array): string {
   return `${name}/${bytesToHex(device)}`
 }
 
-function letterKey({ recipient, messageId }: Pick<OutgoingEnvelope, 'recipient' | 'messageId'>): string {
+function letterKey({
+  recipient,
+  messageId,
+}: Pick<OutgoingEnvelope, 'recipient' | 'messageId'>): string {
   return `${recipient}/${bytesToHex(messageId)}`
 }

@@ -3,8 +3,8 @@ import t from 'tap'
 import { stripProfilePicture } from '../../../client/messaging/content/profile-picture.js'
 import { matches } from '../../support/matches.js'
 import { smallJpeg } from '../../support/small-jpeg.js'
-import { loadReleasedMessenger, openReleasedDevices } from './earlier-messenger.js'
-import { Device, openUser, openDevices, register, type World, createWorld } from './people.js'
+import { createWorld, Device, openDevices, openUser, register, type World } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs

@@ -8,12 +8,12 @@ import t from 'tap'
 import type { Message } from '../../../client/messaging/events.js'
 import {
   counted,
+  createWorld,
   type Device,
   openDevices,
   reopenUntilAlive,
   sendDespiteCrashes,
   type World,
-  createWorld,
 } from './people.js'
 
 const names = ['alice', 'bob', 'carol', 'dave', 'erin', 'frank']
@@ -60,7 +60,11 @@ class Town {
     const isIn = await this.isIn(device, group)
     if (isIn && this.draw(2) === 0) await sendDespiteCrashes(device, group, text)
     else
-      await sendDespiteCrashes(device, `@${this.pick(names.filter((one) => one !== device.name))}`, text)
+      await sendDespiteCrashes(
+        device,
+        `@${this.pick(names.filter((one) => one !== device.name))}`,
+        text,
+      )
     if (this.draw(3) === 0) {
       const victim = this.pick(this.devices)
       victim.cut = {
@@ -200,65 +204,68 @@ class Town {
 }
 
 for (const seed of [11]) {
-  t.test(`seed ${seed}: every message arrives exactly once, states are accurate, and groups agree`, async (t) => {
-    const place = createWorld(seed)
-    const town = new Town(place)
-    await town.settle()
-    const beginning = town.begin()
-    await place.clock.until(() => town.groups.length === 2, 'two groups')
-    await beginning
-    place.office.faults = { loss: 0.08, repeat: 0.1, reorder: 0.3, delayMsMax: 3_000 }
-    for (let round = 0; round < rounds; round++) {
-      for (let i = 0; i < 3; i++) {
-        await town.live()
-        await town.amend()
+  t.test(
+    `seed ${seed}: every message arrives exactly once, states are accurate, and groups agree`,
+    async (t) => {
+      const place = createWorld(seed)
+      const town = new Town(place)
+      await town.settle()
+      const beginning = town.begin()
+      await place.clock.until(() => town.groups.length === 2, 'two groups')
+      await beginning
+      place.office.faults = { loss: 0.08, repeat: 0.1, reorder: 0.3, delayMsMax: 3_000 }
+      for (let round = 0; round < rounds; round++) {
+        for (let i = 0; i < 3; i++) {
+          await town.live()
+          await town.amend()
+        }
+        await place.clock.pass(town.draw(30_000))
+        if (round === rounds / 2) {
+          town.moveAlice()
+          await town.inviteTwice()
+        }
+        await town.revive()
       }
-      await place.clock.pass(town.draw(30_000))
-      if (round === rounds / 2) {
-        town.moveAlice()
-        await town.inviteTwice()
-      }
+      for (const device of town.devices) device.cut = undefined
       await town.revive()
-    }
-    for (const device of town.devices) device.cut = undefined
-    await town.revive()
-    await place.clock.pass(3_600_000)
-    // Each member sends a last message to each group. A device on a forked state would not receive it.
-    for (const group of town.groups) {
-      for (const device of town.devices) {
-        if (await town.isIn(device, group))
-          await sendDespiteCrashes(device, group, `last of ${device.address} in ${group}`)
+      await place.clock.pass(3_600_000)
+      // Each member sends a last message to each group. A device on a forked state would not receive it.
+      for (const group of town.groups) {
+        for (const device of town.devices) {
+          if (await town.isIn(device, group))
+            await sendDespiteCrashes(device, group, `last of ${device.address} in ${group}`)
+        }
       }
-    }
-    // Copies for the sender's own devices arrive after a node has reported delivery to all others, so wait for both.
-    const isCalm = async () =>
-      (await town.undelivered()).length === 0 &&
-      (await town.faults()).length === 0 &&
-      (await town.differences()).length === 0
-    await place.clock.until(isCalm, 'calm', 2 * 86_400_000).catch(() => undefined)
-    t.strictSame(await town.undelivered(), [], 'every sender knows')
-    t.strictSame(await town.faults(), [], 'every text once')
-    t.strictSame(await town.differences(), [], 'the same everywhere')
-    t.ok(town.amendments > rounds)
-    for (const group of town.groups) {
-      const views = town.devices.flatMap((device) => {
-        const seen = device.messenger.conversation(group)
-        return seen ? [[device.name, ...seen.members].sort().join()] : []
-      })
-      t.equal(
-        new Set(views).size,
-        1,
-        `all see the same members: ${[...new Set(views)].join(' / ')}`,
-      )
-    }
-    const walks = town.devices[0]?.messenger.conversation(town.groups[0] ?? '')
-    t.strictSame(walks?.members, ['bob', 'carol', 'dave', 'erin'])
-    const unread = town.devices
-      .flatMap((one) => one.warnings())
-      .filter((one) => !/memory|ended/.test(one))
-    t.strictSame(unread, [])
-    const closing = town.devices.map((device) => device.messenger.close())
-    await place.clock.pass(60_000)
-    await Promise.all(closing)
-  })
+      // Copies for the sender's own devices arrive after a node has reported delivery to all others, so wait for both.
+      const isCalm = async () =>
+        (await town.undelivered()).length === 0 &&
+        (await town.faults()).length === 0 &&
+        (await town.differences()).length === 0
+      await place.clock.until(isCalm, 'calm', 2 * 86_400_000).catch(() => undefined)
+      t.strictSame(await town.undelivered(), [], 'every sender knows')
+      t.strictSame(await town.faults(), [], 'every text once')
+      t.strictSame(await town.differences(), [], 'the same everywhere')
+      t.ok(town.amendments > rounds)
+      for (const group of town.groups) {
+        const views = town.devices.flatMap((device) => {
+          const seen = device.messenger.conversation(group)
+          return seen ? [[device.name, ...seen.members].sort().join()] : []
+        })
+        t.equal(
+          new Set(views).size,
+          1,
+          `all see the same members: ${[...new Set(views)].join(' / ')}`,
+        )
+      }
+      const walks = town.devices[0]?.messenger.conversation(town.groups[0] ?? '')
+      t.strictSame(walks?.members, ['bob', 'carol', 'dave', 'erin'])
+      const unread = town.devices
+        .flatMap((one) => one.warnings())
+        .filter((one) => !/memory|ended/.test(one))
+      t.strictSame(unread, [])
+      const closing = town.devices.map((device) => device.messenger.close())
+      await place.clock.pass(60_000)
+      await Promise.all(closing)
+    },
+  )
 }

@@ -4,8 +4,8 @@
  */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
-import { loadReleasedMessenger, openReleasedDevices } from './earlier-messenger.js'
-import { type Device, openUser, openDevices, createWorld } from './people.js'
+import { createWorld, type Device, openDevices, openUser } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 
 const hourMs = 3_600_000
 const earlier = await loadReleasedMessenger()

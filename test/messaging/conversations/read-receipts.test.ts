@@ -1,8 +1,8 @@
 /** Tests that a disappearing message that was read on one device also disappears from the reader's other devices. */
 import t from 'tap'
 import { readIdOf } from '../../../client/messaging/conversations/read-receipts.js'
-import { loadReleasedMessenger } from './earlier-messenger.js'
-import { Device, openUser, register, type World, createWorld } from './people.js'
+import { createWorld, Device, openUser, register, type World } from './people.js'
+import { loadReleasedMessenger } from './released-messenger.js'
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
@@ -50,21 +50,24 @@ t.test('only read messages disappear, and no sooner than their timer allows', as
   await closeAll(place, bob, phone, laptop)
 })
 
-t.test("the receipt goes only to the reader's own name, and is sent before the client closes", async (t) => {
-  const { place, clock, bob, phone, laptop } = await friends(442)
-  await bob.messenger.send('alice', 'code')
-  await clock.pass(2 * hourMs)
-  const seenByBob = await bob.memory.all('seen')
-  await read(phone, '@bob', /code/)
-  await phone.messenger.hurry()
-  await clock.pass(5_000)
-  await phone.messenger.close()
-  await clock.pass(hourMs)
-  t.strictSame(await bob.memory.all('seen'), seenByBob, 'bob has received nothing')
-  await clock.pass(dayMs - hourMs + minuteMs)
-  t.strictSame(await laptop.texts('@bob'), ['one'])
-  await closeAll(place, bob, laptop)
-})
+t.test(
+  "the receipt goes only to the reader's own name, and is sent before the client closes",
+  async (t) => {
+    const { place, clock, bob, phone, laptop } = await friends(442)
+    await bob.messenger.send('alice', 'code')
+    await clock.pass(2 * hourMs)
+    const seenByBob = await bob.memory.all('seen')
+    await read(phone, '@bob', /code/)
+    await phone.messenger.hurry()
+    await clock.pass(5_000)
+    await phone.messenger.close()
+    await clock.pass(hourMs)
+    t.strictSame(await bob.memory.all('seen'), seenByBob, 'bob has received nothing')
+    await clock.pass(dayMs - hourMs + minuteMs)
+    t.strictSame(await laptop.texts('@bob'), ['one'])
+    await closeAll(place, bob, laptop)
+  },
+)
 
 for (const order of ['after', 'before'] as const) {
   t.test(`a device that was off gets the receipt ${order} the message`, async (t) => {

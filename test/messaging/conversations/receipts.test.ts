@@ -7,7 +7,7 @@ import { randomDelayMs } from '../../../client/messaging/runtime/timings.js'
 import type { Delivery } from '../../../client/messaging/store/message-store.js'
 import { seededRandom } from '../../../client/mixnet/seeded-random.js'
 import { matches } from '../../support/matches.js'
-import { type Device, openUser, createWorld } from './people.js'
+import { createWorld, type Device, openUser } from './people.js'
 import { closeAll, createGroupOfThree } from './three-members.js'
 
 const minuteMs = 60_000
@@ -28,24 +28,27 @@ t.test('delays are random and have the configured mean', async (t) => {
   t.equal(randomDelayMs(0, bytes), 0)
 })
 
-t.test('the home node reports a fetched message at once, and the receipt follows later', async (t) => {
-  const place = createWorld(41)
-  const { clock, office } = place
-  const alice = await openUser(place, 'alice')
-  const bob = await openUser(place, 'bob')
-  const lettersTo = (name: string) =>
-    office.accepted.filter(({ recipient }) => recipient === name).length
-  await alice.messenger.send('bob', 'Are you there?')
-  const isDelivered = async () => (await lastDelivery(alice))?.state === 'delivered'
-  await clock.until(isDelivered, 'by the word of the home node', 10_000)
-  matches(t, await lastDelivery(alice), { reason: /Confirmed by the home node of 'bob'/ })
-  t.equal(lettersTo('alice'), 0, 'nothing that a node could see')
+t.test(
+  'the home node reports a fetched message at once, and the receipt follows later',
+  async (t) => {
+    const place = createWorld(41)
+    const { clock, office } = place
+    const alice = await openUser(place, 'alice')
+    const bob = await openUser(place, 'bob')
+    const lettersTo = (name: string) =>
+      office.accepted.filter(({ recipient }) => recipient === name).length
+    await alice.messenger.send('bob', 'Are you there?')
+    const isDelivered = async () => (await lastDelivery(alice))?.state === 'delivered'
+    await clock.until(isDelivered, 'by the word of the home node', 10_000)
+    matches(t, await lastDelivery(alice), { reason: /Confirmed by the home node of 'bob'/ })
+    t.equal(lettersTo('alice'), 0, 'nothing that a node could see')
 
-  await clock.pass(hourMs)
-  t.strictSame(await lastDelivery(alice), { state: 'delivered' }, 'bob has said so himself')
-  t.equal(lettersTo('alice'), 1)
-  for (const each of [alice, bob]) await each.messenger.close()
-})
+    await clock.pass(hourMs)
+    t.strictSame(await lastDelivery(alice), { state: 'delivered' }, 'bob has said so himself')
+    t.equal(lettersTo('alice'), 1)
+    for (const each of [alice, bob]) await each.messenger.close()
+  },
+)
 
 t.test('sends receipts immediately if the delay is set to zero', async (t) => {
   const place = createWorld(42)

@@ -4,9 +4,9 @@ import { ClientError } from '../../../client/core/errors.js'
 import type { RecipientInfo } from '../../../client/messaging/mail/mail.js'
 import { shouldWaitForUser } from '../../../client/messaging/send/unreachable-names.js'
 import type { DeliveryState } from '../../../client/messaging/store/message-store.js'
-import { loadReleasedMessenger, openReleasedDevices } from './earlier-messenger.js'
-import { Device, openUser, register, type World, createWorld } from './people.js'
-import { closeAll, notesOf, createGroupOfThree } from './three-members.js'
+import { createWorld, Device, openUser, register, type World } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
+import { closeAll, createGroupOfThree, notesOf } from './three-members.js'
 
 const [hourMs, dayMs] = [3_600_000, 86_400_000]
 

@@ -1,7 +1,7 @@
 /** Tests removing a device from its name before the recipients have read its messages. */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
-import { Device, openUser, openDevices, register, createWorld } from './people.js'
+import { createWorld, Device, openDevices, openUser, register } from './people.js'
 
 const hourMs = 3_600_000
 
@@ -32,21 +32,24 @@ async function phoneGone(seed: number) {
   }
 }
 
-t.test('a conversation that the removed device started still arrives with its messages', async (t) => {
-  const { clock, laptop, phone, bob, removePhone, close } = await phoneGone(441)
-  await bob.messenger.close()
-  await phone.messenger.send('bob', 'from the phone')
-  await clock.pass(hourMs)
-  await laptop.messenger.send('bob', 'from the laptop')
-  await clock.pass(hourMs)
-  await removePhone()
-  await bob.open()
-  await clock.pass(2 * hourMs)
-  t.strictSame(await bob.texts('@alice'), ['from the phone', 'from the laptop'])
-  const said = await laptop.messenger.history('@bob')
-  matches(t, said, [{ state: 'delivered' }, { state: 'delivered' }])
-  await close()
-})
+t.test(
+  'a conversation that the removed device started still arrives with its messages',
+  async (t) => {
+    const { clock, laptop, phone, bob, removePhone, close } = await phoneGone(441)
+    await bob.messenger.close()
+    await phone.messenger.send('bob', 'from the phone')
+    await clock.pass(hourMs)
+    await laptop.messenger.send('bob', 'from the laptop')
+    await clock.pass(hourMs)
+    await removePhone()
+    await bob.open()
+    await clock.pass(2 * hourMs)
+    t.strictSame(await bob.texts('@alice'), ['from the phone', 'from the laptop'])
+    const said = await laptop.messenger.history('@bob')
+    matches(t, said, [{ state: 'delivered' }, { state: 'delivered' }])
+    await close()
+  },
+)
 
 t.test('messages that the recipients already have are not shown twice', async (t) => {
   const { clock, laptop, phone, bob, removePhone, close } = await phoneGone(442)

@@ -2,12 +2,12 @@
 import t from 'tap'
 import {
   requestCharactersMax,
-  requestsPerInviterMax,
   requestMessagesMax,
+  requestsPerInviterMax,
 } from '../../../client/messaging/runtime/limits.js'
 import type { Delivery } from '../../../client/messaging/store/message-store.js'
 import { matches } from '../../support/matches.js'
-import { type Device, openUser, type World, createWorld } from './people.js'
+import { createWorld, type Device, openUser, type World } from './people.js'
 
 const hourMs = 3_600_000
 

@@ -1,7 +1,7 @@
 /** Tests a change of roles that waits for an unresponsive sequencer. */
 import t from 'tap'
 import { closeAtEnd } from './hostile.js'
-import { openUser, createWorld } from './people.js'
+import { createWorld, openUser } from './people.js'
 
 const hourMs = 3_600_000
 

@@ -1,10 +1,10 @@
 /** Tests that a group continues in a successor when its commits can no longer be ordered. */
 import t, { type Test } from 'tap'
 import { sequencerGoneReason } from '../../../client/messaging/groups/commits/successors.js'
-import { replacedIdOf } from '../../../client/messaging/groups/missed-successors.js'
+import { replacedIdOf } from '../../../client/messaging/groups/resync/missed-successors.js'
 import { takeOver } from './hostile.js'
-import { Device, openUser, register, createWorld } from './people.js'
-import { closeAll, notesOf, createGroupOfThree } from './three-members.js'
+import { createWorld, Device, openUser, register } from './people.js'
+import { closeAll, createGroupOfThree, notesOf } from './three-members.js'
 
 const [hourMs, dayMs] = [3_600_000, 86_400_000]
 

@@ -3,19 +3,19 @@
  * shown twice.
  */
 import t from 'tap'
-import { deadlineIn } from '../../../client/core/waiting.js'
-import { encodeInner } from '../../../client/messaging/content/envelope-content.js'
+import { deadlineIn } from '../../../client/core/deadlines.js'
+import { encodeInner } from '../../../client/messaging/content/inner-message.js'
 import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
 import { openEngine } from '../../../client/messaging/mls/engine.js'
 import { decodeGroup, encodeGroup } from '../../../client/messaging/mls/group.js'
 import { encrypt } from '../../../client/messaging/mls/messages.js'
 import { envelopesPerGroupMax } from '../../../client/messaging/runtime/limits.js'
-import { messageKeyOf } from '../../../client/messaging/runtime/messenger-parts.js'
+import { messageKeyOf } from '../../../client/messaging/runtime/messenger-deps.js'
 import type { Delivery } from '../../../client/messaging/store/message-store.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import * as wire from '../../../proto/wire.js'
 import { matches } from '../../support/matches.js'
-import { Device, federationId, openUser, register, createWorld } from './people.js'
+import { createWorld, Device, federationId, openUser, register } from './people.js'
 import { createGroupOfThree } from './three-members.js'
 
 const hourMs = 3_600_000
@@ -68,27 +68,30 @@ t.test('repeats a lost Welcome, followed by all messages in order', async (t) =>
   await closeAll(alice, bob)
 })
 
-t.test('a message that is never confirmed does not count as delivered, whatever the home node reports', async (t) => {
-  const place = createWorld(173)
-  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
-  place.office.dropped.add('bob')
-  await alice.messenger.send('bob', 'one')
-  await place.clock.pass(dayMs)
-  await alice.messenger.send('bob', 'two')
-  await place.clock.pass(30 * dayMs)
-  for (const text of ['one', 'two']) {
-    const reason = /never confirmed it, although it was sent again/
-    matches(t, await deliveryOf(alice, '@bob', text), { state: 'expired', reason }, text)
-  }
-  t.strictSame(await alice.memory.all('outbox'), [])
-  t.ok(place.office.accepted.length < 20, `${place.office.accepted.length} letters`)
-  place.office.dropped.clear()
-  const [message] = await alice.messenger.history('@bob')
-  await alice.messenger.retry(message?.key ?? '')
-  await place.clock.pass(hourMs)
-  t.strictSame(await deliveryOf(alice, '@bob', 'one'), { state: 'delivered' })
-  await closeAll(alice, bob)
-})
+t.test(
+  'a message that is never confirmed does not count as delivered, whatever the home node reports',
+  async (t) => {
+    const place = createWorld(173)
+    const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+    place.office.dropped.add('bob')
+    await alice.messenger.send('bob', 'one')
+    await place.clock.pass(dayMs)
+    await alice.messenger.send('bob', 'two')
+    await place.clock.pass(30 * dayMs)
+    for (const text of ['one', 'two']) {
+      const reason = /never confirmed it, although it was sent again/
+      matches(t, await deliveryOf(alice, '@bob', text), { state: 'expired', reason }, text)
+    }
+    t.strictSame(await alice.memory.all('outbox'), [])
+    t.ok(place.office.accepted.length < 20, `${place.office.accepted.length} letters`)
+    place.office.dropped.clear()
+    const [message] = await alice.messenger.history('@bob')
+    await alice.messenger.retry(message?.key ?? '')
+    await place.clock.pass(hourMs)
+    t.strictSame(await deliveryOf(alice, '@bob', 'one'), { state: 'delivered' })
+    await closeAll(alice, bob)
+  },
+)
 
 t.test(
   'a message that is fetched twice but not confirmed no longer counts as delivered',
@@ -124,36 +127,42 @@ t.test(
   },
 )
 
-t.test('a fetched and lost message does not stay delivered when its recipient goes offline', async (t) => {
-  const place = createWorld(181)
-  const { clock, office } = place
-  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
-  await alice.messenger.send('bob', 'one')
-  await clock.pass(hourMs)
-  office.dropped.add('bob')
-  await alice.messenger.send('bob', 'two')
-  await clock.pass(hourMs)
-  await bob.messenger.close()
-  office.dropped.clear()
-  matches(t, await deliveryOf(alice, '@bob', 'two'), { state: 'delivered' })
-  await clock.pass(17 * dayMs)
-  const reason = /received it, but never confirmed it/
-  matches(t, await deliveryOf(alice, '@bob', 'two'), { state: 'expired', reason })
-  await closeAll(alice)
-})
+t.test(
+  'a fetched and lost message does not stay delivered when its recipient goes offline',
+  async (t) => {
+    const place = createWorld(181)
+    const { clock, office } = place
+    const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+    await alice.messenger.send('bob', 'one')
+    await clock.pass(hourMs)
+    office.dropped.add('bob')
+    await alice.messenger.send('bob', 'two')
+    await clock.pass(hourMs)
+    await bob.messenger.close()
+    office.dropped.clear()
+    matches(t, await deliveryOf(alice, '@bob', 'two'), { state: 'delivered' })
+    await clock.pass(17 * dayMs)
+    const reason = /received it, but never confirmed it/
+    matches(t, await deliveryOf(alice, '@bob', 'two'), { state: 'expired', reason })
+    await closeAll(alice)
+  },
+)
 
-t.test('does not give up on a message that no node knows while a mailbox may still hold it', async (t) => {
-  const place = createWorld(180)
-  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
-  place.office.swallowed.add('bob')
-  await alice.messenger.send('bob', 'one')
-  await place.clock.pass(13 * dayMs)
-  t.strictSame(await deliveryOf(alice, '@bob', 'one'), { state: 'stored' })
-  await place.clock.pass(2 * dayMs)
-  matches(t, await deliveryOf(alice, '@bob', 'one'), { state: 'expired' })
-  t.strictSame(await alice.memory.all('outbox'), [])
-  await closeAll(alice, bob)
-})
+t.test(
+  'does not give up on a message that no node knows while a mailbox may still hold it',
+  async (t) => {
+    const place = createWorld(180)
+    const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+    place.office.swallowed.add('bob')
+    await alice.messenger.send('bob', 'one')
+    await place.clock.pass(13 * dayMs)
+    t.strictSame(await deliveryOf(alice, '@bob', 'one'), { state: 'stored' })
+    await place.clock.pass(2 * dayMs)
+    matches(t, await deliveryOf(alice, '@bob', 'one'), { state: 'expired' })
+    t.strictSame(await alice.memory.all('outbox'), [])
+    await closeAll(alice, bob)
+  },
+)
 
 t.test('the sender learns that the recipient cannot show a message', async (t) => {
   const place = createWorld(178)

@@ -1,6 +1,6 @@
 /** Tests that deleting a conversation cancels its unsent messages. */
 import t from 'tap'
-import { openUser, createWorld } from './people.js'
+import { createWorld, openUser } from './people.js'
 import { closeAll } from './three-members.js'
 
 const hourMs = 3_600_000

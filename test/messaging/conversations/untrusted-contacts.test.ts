@@ -1,7 +1,7 @@
 /** Tests that changes from a contact are ignored while it is blocked, or while its new key is not accepted. */
 import t, { type Test } from 'tap'
 import { matches } from '../../support/matches.js'
-import { openUser, register, createWorld } from './people.js'
+import { createWorld, openUser, register } from './people.js'
 import { closeAll } from './three-members.js'
 
 const hourMs = 3_600_000

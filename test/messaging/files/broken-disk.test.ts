@@ -2,7 +2,7 @@
 import t from 'tap'
 import { FileTransfers } from '../../../client/messaging/files/file-transfers.js'
 import type { MessageStore } from '../../../client/messaging/store/message-store.js'
-import { openUser, createWorld } from '../conversations/people.js'
+import { createWorld, openUser } from '../conversations/people.js'
 
 t.test('a file that cannot be removed or saved does not crash the program', async (t) => {
   const place = createWorld(431)

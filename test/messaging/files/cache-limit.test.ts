@@ -1,7 +1,7 @@
 /** Tests that the limit on stored files evicts cached ones, and never the only copy of an unsent one. */
 import t from 'tap'
-import { LocalFiles, cacheBytesMax } from '../../../client/messaging/files/kept-files.js'
-import { encryptedChunkBytes } from '../../../client/messaging/files/sealed-pieces.js'
+import { encryptedChunkBytes } from '../../../client/messaging/files/encrypted-chunks.js'
+import { cacheBytesMax, LocalFiles } from '../../../client/messaging/files/local-files.js'
 import { createInMemoryMessageStore } from '../../../client/messaging/store/store-in-memory.js'
 
 t.test('the oldest cached file is evicted, and an older unsent one stays', async (t) => {

@@ -7,8 +7,8 @@ import {
   NothingSavedError,
 } from '../../../client/messaging/store/message-store.js'
 import { closeAtEnd } from '../conversations/hostile.js'
-import { openUser, createWorld } from '../conversations/people.js'
-import { clientOf, createFakeBlobStore } from './shelves.js'
+import { createWorld, openUser } from '../conversations/people.js'
+import { clientOf, createFakeBlobStore } from './fake-blob-stores.js'
 
 /** Creates a message whose file is not uploaded yet, and returns a function that starts the uploads. */
 async function unsentFile(t: Parameters<typeof closeAtEnd>[0]) {

@@ -6,7 +6,13 @@ import type { Message, MessengerEvent } from '../../../client/messaging/events.j
 import { FileTransfers } from '../../../client/messaging/files/file-transfers.js'
 import type { HistoryRow, Standing } from '../../../client/messaging/store/message-store.js'
 import { createInMemoryMessageStore } from '../../../client/messaging/store/store-in-memory.js'
-import { clientOf, fileOf, jumpingClock, encryptedChunksOf, createFakeBlobStore } from './shelves.js'
+import {
+  clientOf,
+  createFakeBlobStore,
+  encryptedChunksOf,
+  fileOf,
+  jumpingClock,
+} from './fake-blob-stores.js'
 
 async function bob(standing: Standing) {
   const memory = createInMemoryMessageStore()

@@ -1,16 +1,23 @@
 /** Tests uploading and downloading chunks when nodes are down, are full, have no blob store, or lie. */
 import { randomBytes } from 'node:crypto'
 import t from 'tap'
-import { ChunkFetcher } from '../../../client/messaging/files/piece-taker.js'
+import { ChunkFetcher } from '../../../client/messaging/files/chunk-fetcher.js'
 import {
+  chunkBytes,
   countChunks,
   decryptChunk,
-  chunkBytes,
   encryptChunk,
-} from '../../../client/messaging/files/sealed-pieces.js'
-import { isTransientError } from '../../../client/messaging/files/shelf.js'
-import { uploadChunks } from '../../../client/messaging/files/upload.js'
-import { clientOf, fileOf, jumpingClock, type FakeBlobStore, encryptedChunksOf, createFakeBlobStore } from './shelves.js'
+} from '../../../client/messaging/files/encrypted-chunks.js'
+import { isTransientError } from '../../../client/messaging/files/remote-blob-store.js'
+import { uploadChunks } from '../../../client/messaging/files/upload-chunks.js'
+import {
+  clientOf,
+  createFakeBlobStore,
+  encryptedChunksOf,
+  type FakeBlobStore,
+  fileOf,
+  jumpingClock,
+} from './fake-blob-stores.js'
 
 const content = new Uint8Array(randomBytes(5 * chunkBytes - 7))
 
@@ -51,20 +58,23 @@ async function sending(content: Uint8Array, ...shelves: readonly FakeBlobStore[]
   return { pieces, counts, run }
 }
 
-t.test('a chunk decrypts only with its own key, id and number, and hides the file size', async (t) => {
-  const file = fileOf(content, new Uint8Array(32))
-  const sealed = encryptChunk(file, 4, content)
-  t.equal(decryptChunk(file, 4, sealed)?.length, chunkBytes - 7)
-  t.equal(decryptChunk(file, 3, sealed), undefined)
-  t.equal(decryptChunk({ ...file, key: fileOf(content, file.node).key }, 4, sealed), undefined)
-  t.equal(decryptChunk({ ...file, id: fileOf(content, file.node).id }, 4, sealed), undefined)
-  const changed = sealed.slice()
-  changed[100] = (changed[100] ?? 0) ^ 1
-  t.equal(decryptChunk(file, 4, changed), undefined)
-  t.equal(decryptChunk(file, 4, sealed.subarray(1)), undefined)
-  t.equal(encryptChunk(file, 0, new Uint8Array()).length, sealed.length)
-  t.strictSame([0, 1, chunkBytes, chunkBytes + 1].map(countChunks), [1, 1, 1, 2])
-})
+t.test(
+  'a chunk decrypts only with its own key, id and number, and hides the file size',
+  async (t) => {
+    const file = fileOf(content, new Uint8Array(32))
+    const sealed = encryptChunk(file, 4, content)
+    t.equal(decryptChunk(file, 4, sealed)?.length, chunkBytes - 7)
+    t.equal(decryptChunk(file, 3, sealed), undefined)
+    t.equal(decryptChunk({ ...file, key: fileOf(content, file.node).key }, 4, sealed), undefined)
+    t.equal(decryptChunk({ ...file, id: fileOf(content, file.node).id }, 4, sealed), undefined)
+    const changed = sealed.slice()
+    changed[100] = (changed[100] ?? 0) ^ 1
+    t.equal(decryptChunk(file, 4, changed), undefined)
+    t.equal(decryptChunk(file, 4, sealed.subarray(1)), undefined)
+    t.equal(encryptChunk(file, 0, new Uint8Array()).length, sealed.length)
+    t.strictSame([0, 1, chunkBytes, chunkBytes + 1].map(countChunks), [1, 1, 1, 2])
+  },
+)
 
 t.test('skips chunks that the node already has', async (t) => {
   const home = createFakeBlobStore()
@@ -100,8 +110,20 @@ t.test('distinguishes temporary upload failures from permanent ones', async (t) 
   }
   const noShelf = { hasShelf: false }
   t.notOk(isTransientError(await failureOf(createFakeBlobStore(noShelf))))
-  t.notOk(isTransientError(await failureOf(createFakeBlobStore({ refusal: 'mailbox-full' }), createFakeBlobStore(noShelf))))
-  t.ok(isTransientError(await failureOf(createFakeBlobStore(noShelf), createFakeBlobStore({ isGone: true }))), 'it may come back')
+  t.notOk(
+    isTransientError(
+      await failureOf(
+        createFakeBlobStore({ refusal: 'mailbox-full' }),
+        createFakeBlobStore(noShelf),
+      ),
+    ),
+  )
+  t.ok(
+    isTransientError(
+      await failureOf(createFakeBlobStore(noShelf), createFakeBlobStore({ isGone: true })),
+    ),
+    'it may come back',
+  )
   t.notOk(isTransientError(await failureOf(createFakeBlobStore({ refusal: 'malformed' }))))
 })
 
@@ -129,18 +151,21 @@ t.test('switches to another node if one serves wrong chunks', async (t) => {
   await t.rejects(taken(taking(wrongKey, liar, honest), 1), { code: 'misbehaviour' })
 })
 
-t.test('downloads a file while it is still being uploaded, also to another home node', async (t) => {
-  const home = createFakeBlobStore()
-  const gone = createFakeBlobStore({ isGone: true })
-  const file = fileOf(content, gone.key)
-  const pieces = encryptedChunksOf(file, content)
-  let asked = 0
-  home.onRequest = () => {
-    asked += 1
-    if (asked % 3 === 0) home.pieces[home.pieces.length] = pieces[home.pieces.length]
-  }
-  t.ok((await taken(taking(file, gone, home), file.pieces)).equals(content))
-})
+t.test(
+  'downloads a file while it is still being uploaded, also to another home node',
+  async (t) => {
+    const home = createFakeBlobStore()
+    const gone = createFakeBlobStore({ isGone: true })
+    const file = fileOf(content, gone.key)
+    const pieces = encryptedChunksOf(file, content)
+    let asked = 0
+    home.onRequest = () => {
+      asked += 1
+      if (asked % 3 === 0) home.pieces[home.pieces.length] = pieces[home.pieces.length]
+    }
+    t.ok((await taken(taking(file, gone, home), file.pieces)).equals(content))
+  },
+)
 
 t.test('times out with a reason if chunks do not appear', async (t) => {
   const home = createFakeBlobStore()

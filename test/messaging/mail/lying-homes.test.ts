@@ -2,9 +2,9 @@
 import t from 'tap'
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { WaitingMessage } from '../../../proto/requests/messages.js'
-import type { ResponseRewriter } from '../../client/hand-made-node.js'
+import type { ResponseRewriter } from '../../client/fake-node.js'
 import { refusal } from '../mailbox-node.js'
-import { testEnvelope, postOffice } from '../post-office.js'
+import { postOffice, testEnvelope } from '../post-office.js'
 
 const message = (number: number, place = number): WaitingMessage => {
   const { messageId, envelope } = testEnvelope('bob', number)

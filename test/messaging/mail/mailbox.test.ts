@@ -1,16 +1,16 @@
 /** Tests this device's mailbox from login to close, with nodes that restart and a network that loses packets. */
 import t from 'tap'
-import { fetchAllWaiting } from '../../../client/library/messenger/fetching.js'
+import { fetchAllWaiting } from '../../../client/library/messenger/fetch-all.js'
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { filled } from '../../client/small-federation.js'
 import { matches } from '../../support/matches.js'
 import { refusal } from '../mailbox-node.js'
 import {
-  type TestClient,
-  testEnvelope,
   type OpenedMailbox,
   type PostOffice,
   postOffice,
+  type TestClient,
+  testEnvelope,
 } from '../post-office.js'
 
 const send = (recipient: string, number: number, bytes?: number) =>
@@ -105,21 +105,24 @@ t.test('periodic polling finds envelopes whose push was lost', async (t) => {
   t.strictSame(numbersOf(box), [1, 3, 2], 'the acknowledgement of one told of another')
 })
 
-t.test('handles an envelope once, even if both home nodes have it and it is pushed again', async (t) => {
-  const office = await postOffice(t)
-  const device = office.name('bob', [2, 1])
-  const bob = await office.enter()
-  const box = await office.open(bob, 'bob', device)
-  await office.clock.settle()
-  for (const home of [1, 2]) office.at(home).store(send('bob', 1))
-  await office.clock.settle()
-  const { messageId, envelope } = testEnvelope('bob', 1)
-  const message = { place: 1, messageId, envelope, storedAtMs: 5 }
-  await office.place.at(2).push({ kind: 'arrived', message, waiting: 0 })
-  await office.clock.run(1_000)
-  t.strictSame(numbersOf(box), [1])
-  for (const home of [1, 2]) t.equal(office.at(home).waiting(device.publicKey).length, 0)
-})
+t.test(
+  'handles an envelope once, even if both home nodes have it and it is pushed again',
+  async (t) => {
+    const office = await postOffice(t)
+    const device = office.name('bob', [2, 1])
+    const bob = await office.enter()
+    const box = await office.open(bob, 'bob', device)
+    await office.clock.settle()
+    for (const home of [1, 2]) office.at(home).store(send('bob', 1))
+    await office.clock.settle()
+    const { messageId, envelope } = testEnvelope('bob', 1)
+    const message = { place: 1, messageId, envelope, storedAtMs: 5 }
+    await office.place.at(2).push({ kind: 'arrived', message, waiting: 0 })
+    await office.clock.run(1_000)
+    t.strictSame(numbersOf(box), [1])
+    for (const home of [1, 2]) t.equal(office.at(home).waiting(device.publicKey).length, 0)
+  },
+)
 
 t.test(
   'fetches a pushed envelope from further home nodes only if the first does not have it',
@@ -382,25 +385,30 @@ t.test('fetch() succeeds although an earlier connection attempt fails meanwhile'
   t.strictSame(statesOf(box), ['live'])
 })
 
-t.test('waits only once, for a few seconds, for a dead home node, and uses the others', async (t) => {
-  const office = await postOffice(t)
-  const device = office.name('bob', [2, 1])
-  const only = office.name('carol', [2])
-  const sender = await office.enter()
-  await office.place.at(2).close()
-  const posted = await office.clock.outcome(sender.mail.post(testEnvelope('bob', 1), sender.within()))
-  t.strictSame(posted.node, office.nodeKey(1))
-  const bob = await office.enter()
-  const soonMs = 10_000
-  const box = await office.open(bob, 'bob', device)
-  t.equal(await office.clock.outcome(box.mailbox.fetch(bob.within()), soonMs), 1)
-  t.strictSame(statesOf(box), ['unreachable', 'live'])
-  const carol = await office.enter()
-  const lonely = await office.open(carol, 'carol', only)
-  await t.rejects(office.clock.outcome(lonely.mailbox.fetch(carol.within()), soonMs), {
-    code: 'timeout',
-  })
-})
+t.test(
+  'waits only once, for a few seconds, for a dead home node, and uses the others',
+  async (t) => {
+    const office = await postOffice(t)
+    const device = office.name('bob', [2, 1])
+    const only = office.name('carol', [2])
+    const sender = await office.enter()
+    await office.place.at(2).close()
+    const posted = await office.clock.outcome(
+      sender.mail.post(testEnvelope('bob', 1), sender.within()),
+    )
+    t.strictSame(posted.node, office.nodeKey(1))
+    const bob = await office.enter()
+    const soonMs = 10_000
+    const box = await office.open(bob, 'bob', device)
+    t.equal(await office.clock.outcome(box.mailbox.fetch(bob.within()), soonMs), 1)
+    t.strictSame(statesOf(box), ['unreachable', 'live'])
+    const carol = await office.enter()
+    const lonely = await office.open(carol, 'carol', only)
+    await t.rejects(office.clock.outcome(lonely.mailbox.fetch(carol.within()), soonMs), {
+      code: 'timeout',
+    })
+  },
+)
 
 t.test('follows the home nodes of the newest registration', async (t) => {
   const office = await postOffice(t)
@@ -421,58 +429,58 @@ t.test('follows the home nodes of the newest registration', async (t) => {
   t.ok(lookups.every(({ body }) => body.kind === 'lookup' || body.kind === 'presence'))
 })
 
-t.test('refuses to open for an unknown name, a name without home nodes, or an unlisted device', async (t) => {
-  const office = await postOffice(t)
-  const device = office.name('bob', [2])
-  office.name('carol', [])
-  const bob = await office.enter()
-  await t.rejects(office.open(bob, 'dave', device), { code: 'unknown-name' })
-  await t.rejects(office.open(bob, 'carol', device), { code: 'no-mailbox' })
-  const other = office.name('erin', [2])
-  await t.rejects(office.open(bob, 'bob', other), { code: 'not-owner' })
-})
-
 t.test(
-  'closing acknowledges the envelopes already handled, and handles no more',
+  'refuses to open for an unknown name, a name without home nodes, or an unlisted device',
   async (t) => {
     const office = await postOffice(t)
     const device = office.name('bob', [2])
+    office.name('carol', [])
     const bob = await office.enter()
-    let goOn = () => {}
-    const box = await office.open(bob, 'bob', device, {
-      take: () =>
-        new Promise((resolve) => {
-          goOn = resolve
-        }),
-    })
-    await office.clock.settle()
-    for (const number of [1, 2, 3]) office.at(2).store(send('bob', number))
-    await office.clock.settle()
-    const fetching = box.mailbox.fetch(bob.within())
-    const closed = box.mailbox.close()
-    goOn()
-    await Promise.all([
-      office.clock.outcome(closed),
-      t.rejects(office.clock.outcome(fetching), { code: 'closed' }),
-    ])
-    t.strictSame(numbersOf(box), [1])
-    t.strictSame(
-      office
-        .at(2)
-        .waiting(device.publicKey)
-        .map(({ messageId }) => messageId[1]),
-      [2, 3],
-    )
-    const heard = office.place.nodes.map((node) => node.heard.length)
-    await office.clock.run(3_600_000)
-    t.strictSame(
-      office.place.nodes.map((node) => node.heard.length),
-      heard,
-    )
-    await t.rejects(box.mailbox.fetch(bob.within()), { code: 'closed' })
-    await box.mailbox.close()
+    await t.rejects(office.open(bob, 'dave', device), { code: 'unknown-name' })
+    await t.rejects(office.open(bob, 'carol', device), { code: 'no-mailbox' })
+    const other = office.name('erin', [2])
+    await t.rejects(office.open(bob, 'bob', other), { code: 'not-owner' })
   },
 )
+
+t.test('closing acknowledges the envelopes already handled, and handles no more', async (t) => {
+  const office = await postOffice(t)
+  const device = office.name('bob', [2])
+  const bob = await office.enter()
+  let goOn = () => {}
+  const box = await office.open(bob, 'bob', device, {
+    take: () =>
+      new Promise((resolve) => {
+        goOn = resolve
+      }),
+  })
+  await office.clock.settle()
+  for (const number of [1, 2, 3]) office.at(2).store(send('bob', number))
+  await office.clock.settle()
+  const fetching = box.mailbox.fetch(bob.within())
+  const closed = box.mailbox.close()
+  goOn()
+  await Promise.all([
+    office.clock.outcome(closed),
+    t.rejects(office.clock.outcome(fetching), { code: 'closed' }),
+  ])
+  t.strictSame(numbersOf(box), [1])
+  t.strictSame(
+    office
+      .at(2)
+      .waiting(device.publicKey)
+      .map(({ messageId }) => messageId[1]),
+    [2, 3],
+  )
+  const heard = office.place.nodes.map((node) => node.heard.length)
+  await office.clock.run(3_600_000)
+  t.strictSame(
+    office.place.nodes.map((node) => node.heard.length),
+    heard,
+  )
+  await t.rejects(box.mailbox.fetch(bob.within()), { code: 'closed' })
+  await box.mailbox.close()
+})
 
 t.test('closing the client closes its mailbox', async (t) => {
   const office = await postOffice(t)

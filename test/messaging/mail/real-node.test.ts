@@ -2,9 +2,9 @@
 import { join } from 'node:path'
 import t from 'tap'
 import { connect, contextOf } from '../../../client/core/connect.js'
+import { deadlineIn } from '../../../client/core/deadlines.js'
 import { type OpenCarrier, systemClock } from '../../../client/core/ports.js'
 import { createInMemoryKeys, createInMemoryStore } from '../../../client/core/store-in-memory.js'
-import { deadlineIn } from '../../../client/core/waiting.js'
 import { createMail } from '../../../client/messaging/mail/create-mail.js'
 import { openMailbox } from '../../../client/messaging/mail/mailbox.js'
 import { mailboxTimings } from '../../../client/messaging/mail/timings.js'
@@ -12,10 +12,10 @@ import {
   createMemoryNetwork,
   type MemoryNetworkOptions,
 } from '../../../client/mixnet/memory-carrier.js'
-import { startNode } from '../../../node/compose.js'
 import { createLoggers } from '../../../node/loggers.js'
 import { initialise } from '../../../node/membership/new-data-directory.js'
 import { defaultSettings } from '../../../node/settings.js'
+import { startNode } from '../../../node/start-node.js'
 import { uint32Bytes } from '../../../proto/basics/bytes.js'
 import { loginKeys } from '../../../proto/names/registration.js'
 import { temporaryFolder } from '../../client/local-federation.js'
@@ -23,7 +23,7 @@ import { fastRetransmission } from '../../client/rig.js'
 import { filled } from '../../client/small-federation.js'
 import { matches } from '../../support/matches.js'
 import { until } from '../../support/until.js'
-import { testEnvelope, receiptKey } from '../post-office.js'
+import { receiptKey, testEnvelope } from '../post-office.js'
 
 interface Place {
   teardown(run: () => unknown): void
@@ -118,7 +118,9 @@ t.test('delivers an envelope, and lets the sender query its state', async (t) =>
   ])
   const order = { group: filled(3), epoch: 0 }
   const [home = filled(0)] = homeNodes
-  matches(t, await mail.postInOrder(testEnvelope('bob', 2), order, home, within()), { outcome: 'stored' })
+  matches(t, await mail.postInOrder(testEnvelope('bob', 2), order, home, within()), {
+    outcome: 'stored',
+  })
   matches(t, await mail.postInOrder(testEnvelope('bob', 3), order, home, within()), {
     outcome: 'conflict',
     messageId: testEnvelope('bob', 2).messageId,
@@ -162,19 +164,22 @@ t.test('with a single permanent Nym client, only one name is online at a time', 
 })
 
 for (const seed of [1, 2]) {
-  t.test(`delivers each envelope once despite loss, duplication and reordering (seed ${seed})`, async (t) => {
-    const place = await realPlace(t, { seed, loss: 0.1, duplication: 0.2, reordering: 0.3 })
-    const { mailbox, taken } = await openBob(place)
-    const { mail } = await place.enter()
-    const numbers = Array.from({ length: 60 }, (_, i) => i + 1)
-    await Promise.all(numbers.map((number) => mail.post(testEnvelope('bob', number), within())))
-    await until(() => taken.length >= 60)
-    t.strictSame(
-      taken.toSorted((a, b) => a - b),
-      numbers,
-      'each once',
-    )
-    t.equal(await mailbox.fetch(within()), 0)
-    t.ok(place.network.counts.lost > 0)
-  })
+  t.test(
+    `delivers each envelope once despite loss, duplication and reordering (seed ${seed})`,
+    async (t) => {
+      const place = await realPlace(t, { seed, loss: 0.1, duplication: 0.2, reordering: 0.3 })
+      const { mailbox, taken } = await openBob(place)
+      const { mail } = await place.enter()
+      const numbers = Array.from({ length: 60 }, (_, i) => i + 1)
+      await Promise.all(numbers.map((number) => mail.post(testEnvelope('bob', number), within())))
+      await until(() => taken.length >= 60)
+      t.strictSame(
+        taken.toSorted((a, b) => a - b),
+        numbers,
+        'each once',
+      )
+      t.equal(await mailbox.fetch(within()), 0)
+      t.ok(place.network.counts.lost > 0)
+    },
+  )
 }

@@ -1,7 +1,7 @@
 /** A minimal client for the local mixnet that only sends requests and retries them. */
 import { randomBytes } from 'node:crypto'
-import type { ServerTransport } from '../../../client/mixnet/carrier.js'
 import { openCarrier } from '../../../client/mixnet/open-carrier.js'
+import type { ServerTransport } from '../../../client/mixnet/transport.js'
 import {
   decodeResponse,
   encodeRequest,
@@ -21,7 +21,10 @@ export class MixnetCaller {
   #answers = 0
   readonly #waiting: Map<string, (body: ResponseBody) => void>
 
-  private constructor(carrier: ServerTransport, waiting: Map<string, (body: ResponseBody) => void>) {
+  private constructor(
+    carrier: ServerTransport,
+    waiting: Map<string, (body: ResponseBody) => void>,
+  ) {
     this.#carrier = carrier
     this.#waiting = waiting
   }

@@ -4,13 +4,13 @@
  */
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
-import type { IdentityStore, SenderTag } from '../../../client/mixnet/carrier.js'
 import { createMemoryNetwork, type MemoryNetwork } from '../../../client/mixnet/memory-carrier.js'
-import { type NodeOptions, type RunningNode, startNode } from '../../../node/compose.js'
+import type { IdentityStore, SenderTag } from '../../../client/mixnet/transport.js'
 import { nodeP256Signer } from '../../../node/keys/signatures.js'
 import { createLoggers } from '../../../node/loggers.js'
 import { initialise } from '../../../node/membership/new-data-directory.js'
 import { defaultSettings, type NodeSettings } from '../../../node/settings.js'
+import { type NodeOptions, type RunningNode, startNode } from '../../../node/start-node.js'
 import { findWork } from '../../../proto/names/proof-of-work.js'
 import {
   type Registration,

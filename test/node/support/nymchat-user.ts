@@ -1,7 +1,7 @@
 /** A simulated nymCHAT client with its own transport, which sends frames and records the replies. */
 import { randomBytes } from 'node:crypto'
-import type { ServerTransport } from '../../../client/mixnet/carrier.js'
 import type { MemoryNetwork } from '../../../client/mixnet/memory-carrier.js'
+import type { ServerTransport } from '../../../client/mixnet/transport.js'
 import { freshSecrets } from '../../../client/nymchat/client.js'
 import { openBody, sealBody } from '../../../proto/nymchat/encryption.js'
 import {

@@ -1,12 +1,11 @@
 /** Helpers that act as organisers and voters of polls at real nodes, through a `Caller`. */
 
 import { randomBytes } from 'node:crypto'
-import type { RunningNode } from '../../../node/compose.js'
 import { nodeEd25519Signer } from '../../../node/keys/signatures.js'
+import type { RunningNode } from '../../../node/start-node.js'
 import { dayOf } from '../../../proto/basics/days.js'
 import { type Ballot, makeBallot, type Ticket, ticketMessage } from '../../../proto/polls/ballot.js'
 import { type Blinded, blind, unblind } from '../../../proto/polls/blind-signatures.js'
-import type { TicketRequest, TicketAck } from '../../../proto/polls/drawing.js'
 import {
   encodePollFile,
   encodePollHead,
@@ -16,6 +15,7 @@ import {
   pollSigningBytes,
   type SignedPollHead,
 } from '../../../proto/polls/poll-file.js'
+import type { TicketAck, TicketRequest } from '../../../proto/polls/ticket-request.js'
 import { ticketRequestSigningBytes } from '../../../proto/requests/polls.js'
 import type { ResponseBody } from '../../../proto/requests/requests.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'

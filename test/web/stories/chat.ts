@@ -46,15 +46,12 @@ export async function chat(
     t.equal(await alice.safetyNumberWith('bob'), await bob.safetyNumberWith('alice'))
   })
 
-  await t.test(
-    "warns before the first message to a name that looks like a contact's",
-    async () => {
-      await alice.page.goto(`${url}#/b0b`)
-      await alice.see('b0b is not your contact bob. The names look alike.')
-      await alice.button('Message bob')
-      await alice.hears('hello alice')
-    },
-  )
+  await t.test("warns before the first message to a name that looks like a contact's", async () => {
+    await alice.page.goto(`${url}#/b0b`)
+    await alice.see('b0b is not your contact bob. The names look alike.')
+    await alice.button('Message bob')
+    await alice.hears('hello alice')
+  })
 
   await t.test('creates a group with a user of the command line', async (t) => {
     await alice.button('New chat')
@@ -100,23 +97,26 @@ export async function chat(
     await alice.button('Close')
   })
 
-  await t.test('notifies about a message while the page is hidden, without naming the sender', async () => {
-    await alice.context.grantPermissions(['notifications'])
-    await alice.button('Settings')
-    await alice.page.getByLabel('Without name and message').check()
-    await alice.button('Close')
-    // Record the notifications that the page requests. Whether and how long a headless browser shows them is not under
-    // test.
-    await recordNotifications(alice.page)
-    const told = (times: number) =>
-      alice.page.locator(`html[data-told="${'Rookery: You have a new message. '.repeat(times)}"]`)
-    await bob.open('alice')
-    await bob.write('are you there?')
-    await told(1).waitFor()
-    await bob.write('hello?')
-    await told(2).waitFor()
-    await alice.page.locator('html[data-shown="1"]').waitFor()
-  })
+  await t.test(
+    'notifies about a message while the page is hidden, without naming the sender',
+    async () => {
+      await alice.context.grantPermissions(['notifications'])
+      await alice.button('Settings')
+      await alice.page.getByLabel('Without name and message').check()
+      await alice.button('Close')
+      // Record the notifications that the page requests. Whether and how long a headless browser shows them is not under
+      // test.
+      await recordNotifications(alice.page)
+      const told = (times: number) =>
+        alice.page.locator(`html[data-told="${'Rookery: You have a new message. '.repeat(times)}"]`)
+      await bob.open('alice')
+      await bob.write('are you there?')
+      await told(1).waitFor()
+      await bob.write('hello?')
+      await told(2).waitFor()
+      await alice.page.locator('html[data-shown="1"]').waitFor()
+    },
+  )
 
   await t.test(
     'clicking a notification opens the chat without a reload, and reading closes the notification',

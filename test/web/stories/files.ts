@@ -130,22 +130,25 @@ export async function files(t: Test, { cluster, browser, site, register }: Stage
     t.equal(await fay.page.getByText('For today').count(), 2, 'once, and in the list of chats')
   })
 
-  await t.test('a received picture is downloaded on a tap, and can be opened and saved', async (t) => {
-    const { page } = fay
-    const facts = { name: 'sea.exe', width: 1800, height: 2400, keepDetails: true }
-    await fred.sendFile('fay', photo, facts)
-    await page.getByRole('button', { name: /^Download the picture/ }).click()
-    const picture = page.locator('.message.in').getByRole('button', { name: 'Open the picture' })
-    await picture.click()
-    await page.getByRole('dialog', { name: 'Picture' }).getByRole('img').waitFor()
-    t.strictSame(await accessibilityFaults(page), [], 'everybody can use the large picture')
-    const saving = page.waitForEvent('download')
-    await dialog().getByRole('button', { name: 'Save' }).click()
-    const saved = await saving
-    t.equal(saved.suggestedFilename(), 'sea.exe.jpg')
-    t.ok(photo.equals(await readFile(await saved.path())))
-    await fay.button('Close')
-  })
+  await t.test(
+    'a received picture is downloaded on a tap, and can be opened and saved',
+    async (t) => {
+      const { page } = fay
+      const facts = { name: 'sea.exe', width: 1800, height: 2400, keepDetails: true }
+      await fred.sendFile('fay', photo, facts)
+      await page.getByRole('button', { name: /^Download the picture/ }).click()
+      const picture = page.locator('.message.in').getByRole('button', { name: 'Open the picture' })
+      await picture.click()
+      await page.getByRole('dialog', { name: 'Picture' }).getByRole('img').waitFor()
+      t.strictSame(await accessibilityFaults(page), [], 'everybody can use the large picture')
+      const saving = page.waitForEvent('download')
+      await dialog().getByRole('button', { name: 'Save' }).click()
+      const saved = await saving
+      t.equal(saved.suggestedFilename(), 'sea.exe.jpg')
+      t.ok(photo.equals(await readFile(await saved.path())))
+      await fay.button('Close')
+    },
+  )
 
   await t.test('an SVG with a script can only be saved, not displayed', async (t) => {
     const { page } = fay
@@ -160,24 +163,27 @@ export async function files(t: Test, { cluster, browser, site, register }: Stage
     t.equal(await row.locator('img').count(), 0)
   })
 
-  await t.test('a deleted picture disappears from the open viewer and the search results', async (t) => {
-    const { key } = await fred.sendFile('fay', await drawnPicture(fay.page, 200, 200), {
-      text: 'zebra by mistake',
-    })
-    const row = fay.page.locator('li.message', { hasText: 'zebra' })
-    await row.waitFor()
-    const search = fay.page.locator('nav.list input[type=search]')
-    await search.fill('zebra')
-    const results = fay.page.locator('nav.list .found')
-    await results.waitFor()
-    await row.getByRole('button', { name: 'Open the picture' }).click()
-    await fay.page.locator('dialog.viewer img').waitFor()
-    await fred.deleteForAll(key)
-    await row.waitFor({ state: 'detached' })
-    t.equal(await fay.page.locator('dialog.viewer').count(), 0)
-    t.equal(await results.count(), 0)
-    await search.fill('')
-  })
+  await t.test(
+    'a deleted picture disappears from the open viewer and the search results',
+    async (t) => {
+      const { key } = await fred.sendFile('fay', await drawnPicture(fay.page, 200, 200), {
+        text: 'zebra by mistake',
+      })
+      const row = fay.page.locator('li.message', { hasText: 'zebra' })
+      await row.waitFor()
+      const search = fay.page.locator('nav.list input[type=search]')
+      await search.fill('zebra')
+      const results = fay.page.locator('nav.list .found')
+      await results.waitFor()
+      await row.getByRole('button', { name: 'Open the picture' }).click()
+      await fay.page.locator('dialog.viewer img').waitFor()
+      await fred.deleteForAll(key)
+      await row.waitFor({ state: 'detached' })
+      t.equal(await fay.page.locator('dialog.viewer').count(), 0)
+      t.equal(await results.count(), 0)
+      await search.fill('')
+    },
+  )
 
   // Check for errors now, because the next test stops a node, which the browser logs as errors.
   t.strictSame(faults.flat(), [], 'no page had an error')

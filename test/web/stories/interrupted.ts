@@ -4,10 +4,10 @@
  */
 import type { Page } from 'playwright-core'
 import type { Test } from 'tap'
-import { parseRecoveryPhrase } from '../../../client/library/devices/owner-words.js'
+import { parseRecoveryPhrase } from '../../../client/library/devices/recovery-phrase.js'
 import { createInMemoryStorage } from '../../../client/library/homes/storage-location.js'
 import { matches } from '../../support/matches.js'
-import { openOnStorage } from '../../support/own-place.js'
+import { openOnStorage } from '../../support/open-on-storage.js'
 import { accessibilityFaults } from '../accessibility.js'
 import { ChatUser } from '../chat-user.js'
 import type { Stage } from '../stage.js'
@@ -18,19 +18,22 @@ export async function interruptedRecovery(
 ): Promise<void> {
   const { carol, kim } = await register('carol', 'kim')
 
-  await t.test('finishes a recovery after the page closed right after saving the owner key', async (t) => {
-    await carol.send('kim', 'hello')
-    const found = await ChatUser.open(browser, site.url)
-    await found.page.getByText('Already have a name?').click()
-    await found.fill('Name on your paper', 'kim')
-    await found.fill('Your 24 words, in order', await kim.words())
-    await endWithOwnerKey(found.page)
-    await found.button('Get the name back')
-    await found.isHere('kim')
-    await found.see(/^Your name has a new key/)
-    matches(t, await carol.contacts.check('kim'), { keyChange: 'devices-dropped' })
-    await found.context.close()
-  })
+  await t.test(
+    'finishes a recovery after the page closed right after saving the owner key',
+    async (t) => {
+      await carol.send('kim', 'hello')
+      const found = await ChatUser.open(browser, site.url)
+      await found.page.getByText('Already have a name?').click()
+      await found.fill('Name on your paper', 'kim')
+      await found.fill('Your 24 words, in order', await kim.words())
+      await endWithOwnerKey(found.page)
+      await found.button('Get the name back')
+      await found.isHere('kim')
+      await found.see(/^Your name has a new key/)
+      matches(t, await carol.contacts.check('kim'), { keyChange: 'devices-dropped' })
+      await found.context.close()
+    },
+  )
 
   await t.test('a browser that another device has replaced can add itself again', async (t) => {
     const dora = await ChatUser.open(browser, site.url)

@@ -74,17 +74,20 @@ export async function lockedProfile(t: Test, { site, register }: Stage): Promise
   t.equal(secret.length, 32)
   t.strictSame(others, [])
 
-  await t.test('a profile locked by an older version still contains the plain secret', async (t) => {
-    const { wasNeverPlain: _, ...sealed } = await sealSecret(
-      secret.toString('hex'),
-      'a',
-      secretScryptCost,
-    )
-    await first.page.evaluate(saveAsSecret, sealed as unknown as Record<string, unknown>)
-    t.strictSame(await secretsOf(first), [], 'a later one has taken its place')
-    await first.context.close()
-    t.ok(filesWith(profile, ...halvesOf(secret)).length > 0, 'the log still has it')
-  })
+  await t.test(
+    'a profile locked by an older version still contains the plain secret',
+    async (t) => {
+      const { wasNeverPlain: _, ...sealed } = await sealSecret(
+        secret.toString('hex'),
+        'a',
+        secretScryptCost,
+      )
+      await first.page.evaluate(saveAsSecret, sealed as unknown as Record<string, unknown>)
+      t.strictSame(await secretsOf(first), [], 'a later one has taken its place')
+      await first.context.close()
+      t.ok(filesWith(profile, ...halvesOf(secret)).length > 0, 'the log still has it')
+    },
+  )
 
   await t.test('the plain secret is gone after the next unlock', async (t) => {
     const second = await openBrowser()

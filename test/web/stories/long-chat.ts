@@ -89,12 +89,15 @@ export async function longChat(t: Test, { browser, site, register }: Stage): Pro
     t.strictSame((await ann.texts()).slice(-2), [numbered(1), newestText])
   })
 
-  await t.test('a message sent while scrolled far up appears at the end and is scrolled into view', async (t) => {
-    while ((await ann.texts()).includes(newestText)) await jumpAtTop(page)
-    await ann.type('from above')
-    await ann.hears('from above')
-    await ann.seesEnd()
-    t.strictSame((await ann.texts()).slice(-2), [newestText, 'from above'])
-  })
+  await t.test(
+    'a message sent while scrolled far up appears at the end and is scrolled into view',
+    async (t) => {
+      while ((await ann.texts()).includes(newestText)) await jumpAtTop(page)
+      await ann.type('from above')
+      await ann.hears('from above')
+      await ann.seesEnd()
+      t.strictSame((await ann.texts()).slice(-2), [newestText, 'from above'])
+    },
+  )
   t.strictSame(ann.faults, [], 'the page had no error')
 }

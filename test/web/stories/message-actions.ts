@@ -59,14 +59,17 @@ export async function messageActions(t: Test, { browser, site, register }: Stage
     await row('hello amy').getByRole('button', { name: 'You', pressed: true }).waitFor()
   })
 
-  await t.test('the keyboard reaches a message, and the arrow keys move between its buttons', async () => {
-    await page.locator('.log').focus()
-    await amy.tabTo('More')
-    await keyboard.press('ArrowLeft')
-    await keyboard.press('Enter')
-    await amy.see('Replying to yourself: hello ben')
-    await press('Cancel reply')
-  })
+  await t.test(
+    'the keyboard reaches a message, and the arrow keys move between its buttons',
+    async () => {
+      await page.locator('.log').focus()
+      await amy.tabTo('More')
+      await keyboard.press('ArrowLeft')
+      await keyboard.press('Enter')
+      await amy.see('Replying to yourself: hello ben')
+      await press('Cancel reply')
+    },
+  )
 
   await t.test('an edit preserves the draft, and the earlier version can be shown', async (t) => {
     await page.getByRole('textbox', { name: 'Message to ben' }).fill('half a thought')

@@ -148,37 +148,34 @@ export async function securityPolicies(t: Test): Promise<void> {
     },
   )
 
-  await t.test(
-    'a cached page adopts changed headers from its server',
-    async (t) => {
-      const page = await browser.newPage()
-      page.setDefaultTimeout(60_000)
-      await page.goto(server.url)
-      await page.evaluate(async () => {
-        await navigator.serviceWorker.register('service-worker.js')
-        await navigator.serviceWorker.ready
-      })
-      const { port } = new URL(server.url)
-      await server.close()
-      await page.reload()
-      t.equal(await page.locator('#app').count(), 1, 'it opens without its server')
-      const other = readSite({ mixnet: { kind: 'local', apiUrl: otherApiUrl } })
-      server = await serveSite(other, { port: Number(port) })
-      await page.reload()
-      const workerPolicy = () =>
-        page
-          .evaluate(
-            async () => (await fetch('worker.js')).headers.get('content-security-policy') ?? '',
-          )
-          .catch(() => '')
-      // The page reloads when the new service worker takes over, so poll until the policy has changed.
-      let policy = ''
-      while (!policy.includes(new URL(otherApiUrl).origin))
-        policy = await setTimeout(50).then(workerPolicy)
-      t.notOk(policy.includes(new URL(apiUrl).origin))
-      await page.close()
-    },
-  )
+  await t.test('a cached page adopts changed headers from its server', async (t) => {
+    const page = await browser.newPage()
+    page.setDefaultTimeout(60_000)
+    await page.goto(server.url)
+    await page.evaluate(async () => {
+      await navigator.serviceWorker.register('service-worker.js')
+      await navigator.serviceWorker.ready
+    })
+    const { port } = new URL(server.url)
+    await server.close()
+    await page.reload()
+    t.equal(await page.locator('#app').count(), 1, 'it opens without its server')
+    const other = readSite({ mixnet: { kind: 'local', apiUrl: otherApiUrl } })
+    server = await serveSite(other, { port: Number(port) })
+    await page.reload()
+    const workerPolicy = () =>
+      page
+        .evaluate(
+          async () => (await fetch('worker.js')).headers.get('content-security-policy') ?? '',
+        )
+        .catch(() => '')
+    // The page reloads when the new service worker takes over, so poll until the policy has changed.
+    let policy = ''
+    while (!policy.includes(new URL(otherApiUrl).origin))
+      policy = await setTimeout(50).then(workerPolicy)
+    t.notOk(policy.includes(new URL(apiUrl).origin))
+    await page.close()
+  })
 
   await browser.close()
   const [gateway] = network.gateways

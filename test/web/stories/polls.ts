@@ -69,39 +69,44 @@ export async function polls(t: Test, { browser, site, register }: Stage): Promis
     while (!(await isHeard())) await pause(100)
   })
 
-  await t.test('a secret vote is shared as a link, and its ballot waits before it is sent', async (t) => {
-    await paula.page.getByRole('textbox', { name: /^Message to/ }).fill('')
-    await beginPoll()
-    await keyboard.type('Shall we buy a cargo bike?')
-    for (const choice of ['Yes', 'No']) {
-      await keyboard.press('Enter')
-      await keyboard.type(choice)
-    }
-    await paula.page.getByLabel('Secret vote in the whole community').check()
-    await paula.button('Create vote')
-    await paula.see(/^Only names registered on .* or earlier can vote, and yours (is|may be) newer/)
-    await paula.page.getByRole('button', { name: 'Create anyway' }).waitFor()
-    await paula.page.getByLabel('Minimum age of a name').selectOption('None')
-    t.strictSame(await accessibilityFaults(paula.page), [], 'everybody can open a vote')
-    await paula.button('Create vote')
-    await paula.page.getByRole('dialog').waitFor({ state: 'detached' })
-    t.match(await paula.typed(), /^Shall we buy a cargo bike\?\nrookery-poll:[a-z2-7]+$/)
-    await paula.button('Send')
-    await paula.see('Tap a choice to vote. No one will learn which.')
-    await choiceOf(paula, 'Yes').click()
-    await paula.see('Vote for “Yes”? You cannot change it later.')
-    t.strictSame(await accessibilityFaults(paula.page), [], 'everybody can vote')
-    await paula.button('Cancel')
+  await t.test(
+    'a secret vote is shared as a link, and its ballot waits before it is sent',
+    async (t) => {
+      await paula.page.getByRole('textbox', { name: /^Message to/ }).fill('')
+      await beginPoll()
+      await keyboard.type('Shall we buy a cargo bike?')
+      for (const choice of ['Yes', 'No']) {
+        await keyboard.press('Enter')
+        await keyboard.type(choice)
+      }
+      await paula.page.getByLabel('Secret vote in the whole community').check()
+      await paula.button('Create vote')
+      await paula.see(
+        /^Only names registered on .* or earlier can vote, and yours (is|may be) newer/,
+      )
+      await paula.page.getByRole('button', { name: 'Create anyway' }).waitFor()
+      await paula.page.getByLabel('Minimum age of a name').selectOption('None')
+      t.strictSame(await accessibilityFaults(paula.page), [], 'everybody can open a vote')
+      await paula.button('Create vote')
+      await paula.page.getByRole('dialog').waitFor({ state: 'detached' })
+      t.match(await paula.typed(), /^Shall we buy a cargo bike\?\nrookery-poll:[a-z2-7]+$/)
+      await paula.button('Send')
+      await paula.see('Tap a choice to vote. No one will learn which.')
+      await choiceOf(paula, 'Yes').click()
+      await paula.see('Vote for “Yes”? You cannot change it later.')
+      t.strictSame(await accessibilityFaults(paula.page), [], 'everybody can vote')
+      await paula.button('Cancel')
 
-    await pete.see('Tap a choice to vote. No one will learn which.')
-    await pete.see(/^Every name has one vote. The nodes know who takes part/)
-    await choiceOf(pete, 'No').tap()
-    await pete.button('Vote')
-    await pete.see(/^Your vote will be sent at a random time/)
-    t.equal(await choiceOf(pete, 'No').getAttribute('aria-pressed'), 'true')
-    await pete.page.reload()
-    await pete.see(/^Your vote will be sent at a random time/)
-    t.equal(await choiceOf(pete, 'No').getAttribute('aria-pressed'), 'true', 'it is kept')
-  })
+      await pete.see('Tap a choice to vote. No one will learn which.')
+      await pete.see(/^Every name has one vote. The nodes know who takes part/)
+      await choiceOf(pete, 'No').tap()
+      await pete.button('Vote')
+      await pete.see(/^Your vote will be sent at a random time/)
+      t.equal(await choiceOf(pete, 'No').getAttribute('aria-pressed'), 'true')
+      await pete.page.reload()
+      await pete.see(/^Your vote will be sent at a random time/)
+      t.equal(await choiceOf(pete, 'No').getAttribute('aria-pressed'), 'true', 'it is kept')
+    },
+  )
   t.strictSame([...paula.faults, ...pete.faults], [], 'no page had an error')
 }

@@ -14,53 +14,59 @@ export async function profiles(t: Test, { browser, site, register }: Stage): Pro
   const { page } = ida
   await ida.register('ida')
 
-  await t.test("shows a contact's display name and picture beside the registered name", async (t) => {
-    await bill.profiles.set({
-      displayName: 'William Miller',
-      picture: await smallPicture(smallJpeg(0x40, 300)),
-    })
-    await ida.talkTo('bill')
-    await ida.write('hello')
-    await bill.send('ida', 'hi ida')
-    await ida.hears('hi ida')
-    const row = page.locator('.chats a.row')
-    await row.filter({ hasText: 'William Miller bill' }).locator('img.avatar').waitFor()
-    const head = page.locator('.who')
-    t.strictSame(await head.locator('h2, span').allTextContents(), ['William Miller', 'bill'])
-    await head.click()
-    await ida.see('Only the name bill is registered.')
-    t.strictSame(await accessibilityFaults(page), [], 'everybody can use the card')
-    await ida.button('Close')
-  })
+  await t.test(
+    "shows a contact's display name and picture beside the registered name",
+    async (t) => {
+      await bill.profiles.set({
+        displayName: 'William Miller',
+        picture: await smallPicture(smallJpeg(0x40, 300)),
+      })
+      await ida.talkTo('bill')
+      await ida.write('hello')
+      await bill.send('ida', 'hi ida')
+      await ida.hears('hi ida')
+      const row = page.locator('.chats a.row')
+      await row.filter({ hasText: 'William Miller bill' }).locator('img.avatar').waitFor()
+      const head = page.locator('.who')
+      t.strictSame(await head.locator('h2, span').allTextContents(), ['William Miller', 'bill'])
+      await head.click()
+      await ida.see('Only the name bill is registered.')
+      t.strictSame(await accessibilityFaults(page), [], 'everybody can use the card')
+      await ida.button('Close')
+    },
+  )
 
-  await t.test('the user sets both in the settings, and contacts get them with the next message', async (t) => {
-    await ida.button('Settings')
-    const section = page.getByRole('region', { name: 'Your profile' })
-    const save = section.getByRole('button', { name: 'Save', exact: true })
-    await ida.fill('Display name', 'Bill')
-    await save.click()
-    await ida.see('People could mistake you for bill.')
-    await ida.fill('Display name', 'Ida Bell')
-    await save.click()
-    await section.locator('strong').getByText('Ida Bell').waitFor()
-    const choosing = page.waitForEvent('filechooser')
-    await ida.button('Choose a picture')
-    const buffer = heldUpright(await drawnPicture(page, 1_600, 1_200))
-    await (await choosing).setFiles({ name: 'sea.jpg', mimeType: 'image/jpeg', buffer })
-    await section.locator('img.avatar').waitFor()
-    t.strictSame(await accessibilityFaults(page), [], 'everybody can use the settings')
-    await ida.button('Close')
-    t.strictSame(await bill.profiles.list(), [])
-    const isTold = new Promise<void>((resolve) => {
-      bill.onEvent(({ kind }) => kind === 'profile-changed' && resolve())
-    })
-    await ida.write('see you at five')
-    await isTold
-    matches(t, await bill.profiles.list(), [{ name: 'ida', displayName: 'Ida Bell' }])
-    const picture = (await bill.profiles.picture('ida')) ?? new Uint8Array()
-    t.ok(picture.length > 1_000 && picture.length <= 10_000)
-    t.notMatch(Buffer.from(picture).toString('latin1'), 'Exif')
-  })
+  await t.test(
+    'the user sets both in the settings, and contacts get them with the next message',
+    async (t) => {
+      await ida.button('Settings')
+      const section = page.getByRole('region', { name: 'Your profile' })
+      const save = section.getByRole('button', { name: 'Save', exact: true })
+      await ida.fill('Display name', 'Bill')
+      await save.click()
+      await ida.see('People could mistake you for bill.')
+      await ida.fill('Display name', 'Ida Bell')
+      await save.click()
+      await section.locator('strong').getByText('Ida Bell').waitFor()
+      const choosing = page.waitForEvent('filechooser')
+      await ida.button('Choose a picture')
+      const buffer = heldUpright(await drawnPicture(page, 1_600, 1_200))
+      await (await choosing).setFiles({ name: 'sea.jpg', mimeType: 'image/jpeg', buffer })
+      await section.locator('img.avatar').waitFor()
+      t.strictSame(await accessibilityFaults(page), [], 'everybody can use the settings')
+      await ida.button('Close')
+      t.strictSame(await bill.profiles.list(), [])
+      const isTold = new Promise<void>((resolve) => {
+        bill.onEvent(({ kind }) => kind === 'profile-changed' && resolve())
+      })
+      await ida.write('see you at five')
+      await isTold
+      matches(t, await bill.profiles.list(), [{ name: 'ida', displayName: 'Ida Bell' }])
+      const picture = (await bill.profiles.picture('ida')) ?? new Uint8Array()
+      t.ok(picture.length > 1_000 && picture.length <= 10_000)
+      t.notMatch(Buffer.from(picture).toString('latin1'), 'Exif')
+    },
+  )
 
   await t.test('the user removes the picture again', async (t) => {
     await page.reload()

@@ -43,39 +43,42 @@ export async function voiceMessages(t: Test, { browser, site, register }: Stage)
     await page.getByRole('group', { name: 'Voice message' }).waitFor({ state: 'detached' })
   })
 
-  await t.test('a recording survives the page, and is sent only when the user chooses', async (t) => {
-    await page.evaluate(() => {
-      const { start } = MediaRecorder.prototype
-      MediaRecorder.prototype.start = function (this: MediaRecorder, sliceMs) {
-        document.documentElement.dataset.sliceMs = String(sliceMs)
-        start.call(this, sliceMs)
+  await t.test(
+    'a recording survives the page, and is sent only when the user chooses',
+    async (t) => {
+      await page.evaluate(() => {
+        const { start } = MediaRecorder.prototype
+        MediaRecorder.prototype.start = function (this: MediaRecorder, sliceMs) {
+          document.documentElement.dataset.sliceMs = String(sliceMs)
+          start.call(this, sliceMs)
+        }
+      })
+      await record.click()
+      // The note of an unsent file has a numbered key, and is written after the file's content.
+      await page.waitForFunction(
+        () => Object.keys(localStorage).some((key) => /^rookery sealed \S+ \d+$/.test(key)),
+        undefined,
+        { polling: 200 },
+      )
+      t.equal(
+        await page.locator('html').getAttribute('data-slice-ms'),
+        '3000',
+        'at most 3 s can be lost',
+      )
+      await page.reload()
+      await vera.button('Send the voice message')
+      for await (const message of max.messages()) {
+        matches(t, message, { text: '', file: { name: '', type: 'audio/webm' } })
+        const { durationMs = 0 } = message.file ?? {}
+        t.ok(durationMs >= 2_900, `${durationMs} ms`)
+        const parts: Uint8Array[] = []
+        for await (const part of max.fileOf(message.key)) parts.push(part)
+        await max.sendFile('vera', new Blob(parts as BlobPart[]), { durationMs, wait: 'written' })
+        await message.done()
+        break
       }
-    })
-    await record.click()
-    // The note of an unsent file has a numbered key, and is written after the file's content.
-    await page.waitForFunction(
-      () => Object.keys(localStorage).some((key) => /^rookery sealed \S+ \d+$/.test(key)),
-      undefined,
-      { polling: 200 },
-    )
-    t.equal(
-      await page.locator('html').getAttribute('data-slice-ms'),
-      '3000',
-      'at most 3 s can be lost',
-    )
-    await page.reload()
-    await vera.button('Send the voice message')
-    for await (const message of max.messages()) {
-      matches(t, message, { text: '', file: { name: '', type: 'audio/webm' } })
-      const { durationMs = 0 } = message.file ?? {}
-      t.ok(durationMs >= 2_900, `${durationMs} ms`)
-      const parts: Uint8Array[] = []
-      for await (const part of max.fileOf(message.key)) parts.push(part)
-      await max.sendFile('vera', new Blob(parts as BlobPart[]), { durationMs, wait: 'written' })
-      await message.done()
-      break
-    }
-  })
+    },
+  )
 
   await t.test('a received voice message is downloaded and played on a click', async (t) => {
     await play(page.locator('.message.in'))

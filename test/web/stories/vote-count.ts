@@ -3,7 +3,7 @@ import { openRookery } from '../../../client/library/index.js'
 import { serveSite } from '../../../client/web/serve-site.js'
 import { readSite } from '../../../client/web/site-files.js'
 import { injectMixnetFault } from '../../../tools/cluster/mixnet-faults.js'
-import { setClock } from '../../../tools/cluster/node-asks.js'
+import { setClock } from '../../../tools/cluster/operator-requests.js'
 import { ChatUser } from '../chat-user.js'
 import type { Stage } from '../stage.js'
 

@@ -15,7 +15,7 @@ import { encodeRequest } from '../../../proto/requests/requests.js'
 import { importFrom } from '../../release/installed-release.js'
 import { nextRequestId } from '../in-process-node.js'
 import type { Row } from '../measure.js'
-import { type Comparison, compare, rowsOf, type BenchSetup } from './comparison.js'
+import { type BenchSetup, type Comparison, compare, rowsOf } from './comparison.js'
 import type { ConversationFigures } from './conversation.js'
 import { gateways, type Network, type Version } from './network.js'
 
@@ -83,7 +83,11 @@ async function measureAnswers(network: Network, version: Version) {
 }
 
 /** Sends a further lookup for each answer, until the returned carrier is closed. */
-async function startLookupLoop({ apiUrl, gateway }: Network, address: string, onAnswer: () => void) {
+async function startLookupLoop(
+  { apiUrl, gateway }: Network,
+  address: string,
+  onAnswer: () => void,
+) {
   const ask = (replyBlocks: number): void => {
     const body = { kind: 'lookup', name: 'nobody', more: [] } as const
     carrier

@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { openNewcomer } from '../../people/newcomer.js'
 import { quantile, type Row } from '../measure.js'
-import { compare, rowsOf, type BenchSetup } from './comparison.js'
+import { type BenchSetup, compare, rowsOf } from './comparison.js'
 import { gateways, type Network, type Version } from './network.js'
 import { startUser } from './user.js'
 

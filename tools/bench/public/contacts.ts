@@ -1,7 +1,7 @@
 /** Measures the memory of a client that has just sent a message to each of 30 contacts. */
 import { openRookery } from '../../../client/library/index.js'
 import { type Row, throughput, timed } from '../measure.js'
-import { compare, rowsOf, type BenchSetup } from './comparison.js'
+import { type BenchSetup, compare, rowsOf } from './comparison.js'
 import { connectionsMin, gateways, type Network } from './network.js'
 import { startUser } from './user.js'
 

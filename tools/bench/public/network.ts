@@ -1,11 +1,11 @@
 /** Starts a mixnet with the public network's delay and loss, and four nodes of the current build on it. */
 import { join } from 'node:path'
 import { defaultPolicy } from '../../../node/membership/default-policy.js'
-import { foundFederation } from '../../../node/membership/found-federation.js'
+import { foundFederation } from '../../../node/membership/found-locally.js'
 import { formatInvite, parseInvite } from '../../../proto/invites/invite.js'
 import { type ChildProgram, startProgram } from '../../cluster/child-program.js'
 import { freePorts } from '../../cluster/free-ports.js'
-import { fetchNodeStatus, isNodeHealthy } from '../../cluster/node-facts.js'
+import { fetchNodeStatus, isNodeHealthy } from '../../cluster/node-status.js'
 import type { GatewayTraffic } from '../../localnet/gateway/traffic-meter.js'
 import type { LocalnetCounters } from '../../localnet/index.js'
 import { until } from '../cluster-processes.js'

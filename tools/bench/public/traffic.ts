@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { TrafficControl } from '../../../client/mixnet/traffic-modes.js'
 import type { Row } from '../measure.js'
-import { rowsOf, type BenchSetup } from './comparison.js'
+import { type BenchSetup, rowsOf } from './comparison.js'
 import { gateways } from './network.js'
 import { startUser, type User } from './user.js'
 

@@ -7,14 +7,14 @@ import {
   pageNumber,
 } from '../../../proto/nym-api/documents.js'
 import type { GuardLimits } from '../network/connection-guard.js'
-import { fetchFromNymApi } from './ask-nym-api.js'
+import { type AdvertisedAddress, resolveAdvertisedAddress } from './advertised-address.js'
 import {
   createDocumentServer,
   type DocumentServer,
   readJsonBody,
   sendJson,
 } from './document-server.js'
-import { type AdvertisedAddress, resolveAdvertisedAddress } from './reached-by.js'
+import { fetchFromNymApi } from './fetch-nym-api.js'
 
 export interface ApiDeps {
   view(reached: AdvertisedAddress): NetworkView
@@ -89,8 +89,15 @@ async function serve(
     if (delayMs > 0) await sleep(delayMs)
     if (elsewhere !== undefined) {
       const upstreamRequest = { path: `${document.path}?${query}`, method: document.method, body }
-      const { status, answer } = (await fetchFromNymApi(elsewhere, upstreamRequest, readUpstreamResponse)) ?? badGatewayResponse
-      sendJson(response, status, rewriteNodeAddresses(reached, announced, answer), crossOriginHeaders)
+      const { status, answer } =
+        (await fetchFromNymApi(elsewhere, upstreamRequest, readUpstreamResponse)) ??
+        badGatewayResponse
+      sendJson(
+        response,
+        status,
+        rewriteNodeAddresses(reached, announced, answer),
+        crossOriginHeaders,
+      )
       return
     }
     const documentRequest = { page: pageNumber(new URLSearchParams(query).get('page')), body }

@@ -1,15 +1,15 @@
 import {
   type AuthenticationRequest,
-  isSealedWith,
   hasValidSignature,
+  isSealedWith,
 } from '../protocol/authentication-request.js'
 import { authenticated, gatewayProtocol } from '../protocol/responses.js'
 import { nonceBytes } from '../protocol/sealed-frame.js'
 import type { Connection } from './connection.js'
-import type { SessionDeps } from './gateway-parts.js'
 import type { Registration } from './gateway-store.js'
+import { pushQueuedMessages } from './queued-messages.js'
 import { refusedAuthentication, storageFailed } from './refusal.js'
-import { pushQueuedMessages } from './waiting-messages.js'
+import type { SessionDeps } from './session-deps.js'
 
 /** The maximum difference between the clocks of client and gateway. */
 const skewMsMax = 120_000

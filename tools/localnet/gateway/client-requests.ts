@@ -2,7 +2,7 @@ import type { ClientRequest } from '../protocol/requests.js'
 import * as responses from '../protocol/responses.js'
 import { SealError, unseal } from '../protocol/sealed-frame.js'
 import type { ActiveClient } from './active-clients.js'
-import type { SessionDeps } from './gateway-parts.js'
+import type { SessionDeps } from './session-deps.js'
 
 /** A client's request cannot be granted. The message is the one that a real gateway sends. */
 export class WrongRequestError extends Error {

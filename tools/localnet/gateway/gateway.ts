@@ -1,6 +1,6 @@
 import type { SecureContext } from 'node:tls'
 import type { Clock, NodeCounters } from '../network/counters.js'
-import type { Router, PacketInTransit } from '../network/router.js'
+import type { PacketInTransit, Router } from '../network/router.js'
 import { openingRoundTrips } from '../profiles.js'
 import { splitFinalMessage } from '../protocol/final-message.js'
 import { NodeAddressError } from '../protocol/node-address.js'
@@ -11,12 +11,17 @@ import { type FinalHop, recoverPlaintext } from '../sphinx/hop.js'
 import { ActiveClients } from './active-clients.js'
 import { BandwidthMeter } from './bandwidth.js'
 import { Connection } from './connection.js'
-import { type GatewayServer, type GatewayServerLimits, type GatewayPorts, startGatewayServer } from './door.js'
-import type { SessionLimits, SessionDeps } from './gateway-parts.js'
+import { publishGatewayEvent } from './gateway-events.js'
 import type { GatewayStore } from './gateway-store.js'
-import { publishGatewayEvent } from './gateway-view.js'
 import { serveSession } from './session.js'
+import type { SessionDeps, SessionLimits } from './session-deps.js'
 import { TrafficMeter } from './traffic-meter.js'
+import {
+  type GatewayPorts,
+  type GatewayServer,
+  type GatewayServerLimits,
+  startGatewayServer,
+} from './websocket-server.js'
 
 export interface GatewayLimits extends SessionLimits, GatewayServerLimits {}
 

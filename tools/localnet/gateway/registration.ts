@@ -9,9 +9,9 @@ import * as responses from '../protocol/responses.js'
 import { generateEncryptionKeyPair } from '../sphinx/keys.js'
 import type { LoginResult } from './authentication.js'
 import type { Connection } from './connection.js'
-import type { SessionDeps } from './gateway-parts.js'
+import { pushQueuedMessages } from './queued-messages.js'
 import { alreadyConnected, refusedRegistration, storageFailed } from './refusal.js'
-import { pushQueuedMessages } from './waiting-messages.js'
+import type { SessionDeps } from './session-deps.js'
 
 const identityBytes = 32
 

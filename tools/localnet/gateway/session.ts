@@ -7,9 +7,9 @@ import { openFrame, SealError } from '../protocol/sealed-frame.js'
 import type { ActiveClient } from './active-clients.js'
 import { handleClientRequest, WrongRequestError } from './client-requests.js'
 import type { Connection, Frame } from './connection.js'
-import { handleLogin } from './entrance.js'
-import type { SessionLimits, SessionDeps } from './gateway-parts.js'
-import { publishGatewayEvent } from './gateway-view.js'
+import { publishGatewayEvent } from './gateway-events.js'
+import { handleLogin } from './login.js'
+import type { SessionDeps, SessionLimits } from './session-deps.js'
 
 /**
  * Serves one client connection, from its first frame until it closes.
@@ -52,7 +52,8 @@ function serveClient(client: ActiveClient, deps: SessionDeps): void {
   }
   connection.listen((frame: Frame) => {
     if (frame.type === 'binary') handlePacket(client, frame.data, origin, deps, refuse)
-    else if (frame.type === 'text') handleTextRequest(client, frame.data.toString('utf8'), deps, refuse)
+    else if (frame.type === 'text')
+      handleTextRequest(client, frame.data.toString('utf8'), deps, refuse)
     else if (frame.type === 'end') deps.clients.remove(client)
   })
 }
@@ -90,7 +91,12 @@ function handlePacket(
   }
 }
 
-function handleTextRequest(client: ActiveClient, text: string, deps: SessionDeps, refuse: Refuse): void {
+function handleTextRequest(
+  client: ActiveClient,
+  text: string,
+  deps: SessionDeps,
+  refuse: Refuse,
+): void {
   let answer: string
   try {
     answer = handleClientRequest(client, parseClientRequest(text), deps)

@@ -110,7 +110,8 @@ export class Router {
       return
     }
     const receiver = this.#admit(from, port, transit)
-    if (receiver !== undefined) this.#deliverAfterDelay({ station: receiver, transit }, this.#delayMs(delayNs))
+    if (receiver !== undefined)
+      this.#deliverAfterDelay({ station: receiver, transit }, this.#delayMs(delayNs))
   }
 
   inTransit(): { readonly packets: number; readonly bytes: number } {

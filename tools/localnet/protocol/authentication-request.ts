@@ -2,8 +2,8 @@ import {
   base64Field,
   byteField,
   bytesField,
-  type RequestFields,
   RequestError,
+  type RequestFields,
   requireFields,
 } from './request-fields.js'
 import { seal } from './sealed-frame.js'

@@ -2,8 +2,8 @@ import { type AuthenticationRequest, parseAuthentication } from './authenticatio
 import {
   byteField,
   bytesField,
-  type RequestFields,
   RequestError,
+  type RequestFields,
   requireFields,
 } from './request-fields.js'
 

@@ -91,7 +91,11 @@ export function buildHeader(inputs: HeaderInputs): BuiltHeader {
  * @param payloadBytes The size of the packet class, minus the header.
  * @throws SphinxError as {@link buildHeader} and {@link wrapPayload}
  */
-export function buildPacket(inputs: HeaderInputs, message: Uint8Array, payloadBytes: number): Buffer {
+export function buildPacket(
+  inputs: HeaderInputs,
+  message: Uint8Array,
+  payloadBytes: number,
+): Buffer {
   const padded = padPayload(message, payloadBytes)
   const { header, payloadKeyMaterial } = buildHeader(inputs)
   const form = payloadKeyForm(inputs.version)

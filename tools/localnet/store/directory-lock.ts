@@ -37,7 +37,11 @@ const heldLockIds = new Set<string>()
  */
 export async function lockDirectory(directory: string): Promise<() => Promise<void>> {
   const path = join(directory, 'lock')
-  const owner: LockOwner = { pid: process.pid, host: hostname(), id: randomBytes(8).toString('hex') }
+  const owner: LockOwner = {
+    pid: process.pid,
+    host: hostname(),
+    id: randomBytes(8).toString('hex'),
+  }
   heldLockIds.add(owner.id)
   try {
     for (let attempt = 0; attempt < attemptsMax; attempt++) {

@@ -64,7 +64,11 @@ export function countMixes({ nodes }: NetworkState, inLayer: number): number {
   return nodes.filter(({ kind, layer }) => kind === 'mix' && layer === inLayer).length
 }
 
-function createNodeState({ nodes }: NetworkState, kind: 'mix' | 'gateway', layer: number): NodeState {
+function createNodeState(
+  { nodes }: NetworkState,
+  kind: 'mix' | 'gateway',
+  layer: number,
+): NodeState {
   const id = nodes.reduce((highest, node) => Math.max(highest, node.id), 0) + 1
   return {
     id,
@@ -136,7 +140,12 @@ function decodeNode(node: Record<string, unknown>): NodeState {
   }
 }
 
-function integerField(from: Record<string, unknown>, name: string, min: number, max: number): number {
+function integerField(
+  from: Record<string, unknown>,
+  name: string,
+  min: number,
+  max: number,
+): number {
   const value = from[name]
   if (!Number.isInteger(value) || (value as number) < min || (value as number) > max) {
     throw new Error(`${name} is no integer from ${min} to ${max}`)

@@ -74,11 +74,14 @@ export function createQueueIndex<B>(limits: StoreLimits) {
     clients: (): string[] => [...queues.keys()],
     removeThrough(client: string, sequence: number): number {
       const queue = queues.get(client)
-      return queue === undefined ? 0 : removeFromHead(client, queue, (entry) => entry.sequence <= sequence)
+      return queue === undefined
+        ? 0
+        : removeFromHead(client, queue, (entry) => entry.sequence <= sequence)
     },
     expire(oldestMs: number): number {
       let gone = 0
-      for (const [client, queue] of queues) gone += removeFromHead(client, queue, (e) => e.atMs < oldestMs)
+      for (const [client, queue] of queues)
+        gone += removeFromHead(client, queue, (e) => e.atMs < oldestMs)
       return gone
     },
     *all(): Generator<readonly [string, QueueEntry<B>]> {

@@ -4,18 +4,18 @@ import { quorumOf } from '../../../proto/decisions/quorum.js'
 import { type Ballot, ballotId } from '../../../proto/polls/ballot.js'
 import {
   type BallotCount,
+  type BallotList,
   type CountRules,
   countBallots,
   countRules,
-  type BallotList,
 } from '../../../proto/polls/counting.js'
-import { createRandomStream } from '../chance.js'
+import { createRandomStream } from '../random-streams.js'
+import { startColluders } from './poll-colluders.js'
 import type { PollFault } from './poll-faults.js'
-import { startColluders } from './poll-friends.js'
 import { createMember } from './poll-member.js'
 import { choices, endMs, type PollScenario, slackMs } from './poll-scenario.js'
-import { idOf, type PollWorld, createPollWorld } from './poll-stage.js'
 import { startVoter, type Voter } from './poll-voters.js'
+import { createPollWorld, idOf, type PollWorld } from './poll-world.js'
 
 export type PollPromise = 'one vote' | 'counted' | 'closed' | 'kept' | 'same numbers'
 
@@ -71,7 +71,10 @@ function publish({ members, isBallot }: PollWorld): PublishedBallots {
   }
 }
 
-function countAll({ scenario, planted }: PollWorld, { ballots, lists }: PublishedBallots): BallotCount {
+function countAll(
+  { scenario, planted }: PollWorld,
+  { ballots, lists }: PublishedBallots,
+): BallotCount {
   const members = scenario.members.length
   const counted =
     planted === 'last-list-counts'

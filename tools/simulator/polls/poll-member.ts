@@ -1,15 +1,21 @@
 /** A member in a poll. An honest one follows docs/protocol/polls.md, and a liar helps the colluding voters. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { Ballot } from '../../../proto/polls/ballot.js'
-import { type TicketRequest, type TicketAck, ticketAckSigningBytes } from '../../../proto/polls/drawing.js'
-import { createRandomStream } from '../chance.js'
+import {
+  type TicketAck,
+  type TicketRequest,
+  ticketAckSigningBytes,
+} from '../../../proto/polls/ticket-request.js'
+import { createRandomStream } from '../random-streams.js'
 import { cheapKey, signPoint } from './cheap-tickets.js'
 import { choices, endMs, type PollLie } from './poll-scenario.js'
-import { idOf, type PollMember, type PollWorld } from './poll-stage.js'
+import { idOf, type PollMember, type PollWorld } from './poll-world.js'
 
 export function createMember(world: PollWorld, memberIndex: number): PollMember {
   const lies = world.scenario.members[memberIndex]?.lies
-  return lies === undefined ? createHonestMember(world, memberIndex) : createLyingMember(world, memberIndex, lies)
+  return lies === undefined
+    ? createHonestMember(world, memberIndex)
+    : createLyingMember(world, memberIndex, lies)
 }
 
 function signAcknowledgement({ nodes }: PollWorld, member: number, draw: TicketRequest): TicketAck {
@@ -53,7 +59,11 @@ function createHonestMember(world: PollWorld, memberIndex: number): PollMember {
   }
 }
 
-function createLyingMember(world: PollWorld, memberIndex: number, lies: readonly PollLie[]): PollMember {
+function createLyingMember(
+  world: PollWorld,
+  memberIndex: number,
+  lies: readonly PollLie[],
+): PollMember {
   const { scenario, members } = world
   const chance = createRandomStream(scenario.seed, `liar ${memberIndex}`)
   const known = new Map<string, Ballot>()

@@ -1,9 +1,9 @@
 /** Honest voters, who follow the rules. */
 import { type Ballot, makeBallot } from '../../../proto/polls/ballot.js'
-import { createRandomStream } from '../chance.js'
-import { createTicketRequest, createUnsignedTicket, assembleTicket } from './paper.js'
+import { createRandomStream } from '../random-streams.js'
 import { slackMs, type VoterPlan } from './poll-scenario.js'
-import { idOf, type PollWorld } from './poll-stage.js'
+import { idOf, type PollWorld } from './poll-world.js'
+import { assembleTicket, createTicketRequest, createUnsignedTicket } from './unsigned-ticket.js'
 
 export interface Voter {
   /** The voter's ballot, or undefined if the voter has not obtained a ticket. */
@@ -41,7 +41,9 @@ export function startVoter(world: PollWorld, plan: VoterPlan): Voter {
       time.after(chance.between(0, slackMs), () => {
         const isHeld = member.cast(own)
         if (isHeld) holders += 1
-        world.trace(() => `member ${memberIndex} ${isHeld ? 'holds' : 'refuses'} the ballot of ${name}`)
+        world.trace(
+          () => `member ${memberIndex} ${isHeld ? 'holds' : 'refuses'} the ballot of ${name}`,
+        )
       })
     }
   }

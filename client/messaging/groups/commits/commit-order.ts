@@ -7,15 +7,20 @@ import { hexToBytes } from '../../../../proto/basics/bytes.js'
 import { devicesMax } from '../../../../proto/limits.js'
 import type { CommitOrder } from '../../../../proto/requests/messages.js'
 import { ClientError } from '../../../core/errors.js'
-import { decodeInner } from '../../content/envelope-content.js'
+import { decodeInner } from '../../content/inner-message.js'
 import { openEnvelope } from '../../envelope/envelope.js'
 import { epochKey } from '../../mls/epoch-key.js'
 import { decodeGroup, type Group } from '../../mls/group.js'
 import { nextCommitOrder } from '../../mls/order.js'
 import { unprovenCommitsMax } from '../../runtime/limits.js'
-import type { MessengerDeps } from '../../runtime/messenger-parts.js'
-import { sealEnvelopeFor } from '../../send/letters.js'
-import type { GroupRow, StoredCommitEnvelope, PendingCommitRow, UnprovenCommitRow } from '../../store/message-store.js'
+import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import { sealEnvelopeFor } from '../../send/outgoing-envelopes.js'
+import type {
+  GroupRow,
+  PendingCommitRow,
+  StoredCommitEnvelope,
+  UnprovenCommitRow,
+} from '../../store/message-store.js'
 import type { Transaction } from '../../store/transactions.js'
 import { dropCommits } from '../group-states.js'
 
@@ -41,7 +46,11 @@ export async function sealForSequencer(
 }
 
 /** Returns the identifier by which the sequencer knows the slot of a commit. */
-export function commitSlotOf({ key, epoch, order }: PendingCommitRow | UnprovenCommitRow): CommitOrder {
+export function commitSlotOf({
+  key,
+  epoch,
+  order,
+}: PendingCommitRow | UnprovenCommitRow): CommitOrder {
   return order ?? { group: hexToBytes(key), epoch }
 }
 
@@ -178,7 +187,10 @@ export function mustDeferNextCommit(transaction: Pick<Transaction, 'find'>, key:
  * Appends a commit to the chain of unconfirmed commits.
  * @param earlier The commit that was unconfirmed when `next` arrived, if any.
  */
-export function appendUnconfirmed(earlier: UnprovenCommitRow | undefined, next: UnprovenCommitRow): UnprovenCommitRow {
+export function appendUnconfirmed(
+  earlier: UnprovenCommitRow | undefined,
+  next: UnprovenCommitRow,
+): UnprovenCommitRow {
   if (earlier === undefined || earlier.isOwn) return next
   return { ...earlier, later: [...(earlier.later ?? []), next] }
 }

@@ -9,13 +9,13 @@ import { ClientError } from '../../../core/errors.js'
 import type { OrderedPostResult } from '../../mail/mail.js'
 import { decodeGroup, describeGroup } from '../../mls/group.js'
 import { receive } from '../../mls/messages.js'
-import type { MessengerDeps } from '../../runtime/messenger-parts.js'
-import { stepWithLookups } from '../../runtime/step-asking.js'
+import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import type { GroupRow, PendingCommitRow, UnprovenCommitRow } from '../../store/message-store.js'
-import { isUnconfirmedAfterAbsence } from '../resync/doubts.js'
+import { isUnconfirmedAfterAbsence } from '../resync/stale-groups.js'
 import { isCommitAllowed, isTakeover } from '../roles/permissions.js'
-import { openWinningCommit, commitSlotOf } from './commit-order.js'
-import { postToSequencer } from './left-sequencer.js'
+import { commitSlotOf, openWinningCommit } from './commit-order.js'
+import { postToSequencer } from './sequencer-failover.js'
 
 /**
  * The maximum number of slots that are tried per epoch, at one request each. A member who fills them all blocks every

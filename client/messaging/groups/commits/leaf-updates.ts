@@ -5,13 +5,13 @@
  *
  * `../resync/missed-leaf-updates.ts` helps members who were away for longer than their mailboxes kept the commit.
  */
-import { announcesRemovals } from '../../mls/versions.js'
-import { clampDueTime, type MessengerDeps } from '../../runtime/messenger-parts.js'
+import { announcesRemovals } from '../../mls/leaf-capabilities.js'
+import { clampDueTime, type MessengerDeps } from '../../runtime/messenger-deps.js'
 import { randomBelow, randomDelayMs } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import type { GroupRow } from '../../store/message-store.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
-import { loadGroup, activeGroupOf } from '../group-states.js'
+import { activeGroupOf, loadGroup } from '../group-states.js'
 import { activeGroups, queueGroupChange } from '../pending-changes.js'
 import { isUpToDate } from '../resync/absence.js'
 

@@ -10,46 +10,71 @@ import { groupDevicesMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import { pinContact } from '../../contacts/contacts.js'
 import { sendLifetime } from '../../conversations/set-lifetime.js'
-import { type MembershipChange, commit, describeDuplicateKey } from '../../mls/committing.js'
+import { commit, describeDuplicateKey, type MembershipChange } from '../../mls/committing.js'
 import { decodeGroup, describeGroup, encodeGroup, wipeGroup } from '../../mls/group.js'
 import { commitTriesMax } from '../../runtime/limits.js'
 import {
   callDeadline,
-  isRetryable,
   clampDueTime,
+  errorMessageOf,
+  isRetryable,
   type MessengerDeps,
   retryAtMs,
-  errorMessageOf,
-} from '../../runtime/messenger-parts.js'
-import { stepWithLookups } from '../../runtime/step-asking.js'
+} from '../../runtime/messenger-deps.js'
+import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import { earliestPerQueue, type WorkQueue } from '../../runtime/work-queues.js'
 import { replaceInvitations } from '../../send/invitations.js'
-import { queueEnvelopes, queueRedundantCopy } from '../../send/letters.js'
+import { queueEnvelopes, queueRedundantCopy } from '../../send/outgoing-envelopes.js'
 import { syncNewOwnDevices } from '../../send/own-devices.js'
-import { resendToRejoined } from '../../send/repeats.js'
-import type { GroupChangeRow, GroupRow, LeafRow, PendingCommitRow } from '../../store/message-store.js'
+import { resendToRejoined } from '../../send/resend.js'
+import type {
+  GroupChangeRow,
+  GroupRow,
+  LeafRow,
+  PendingCommitRow,
+} from '../../store/message-store.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { repeatAnnouncements } from '../announced-removals.js'
 import { handleDepartures, isOnlyUnlisted } from '../departures.js'
-import { hasKey, saveGroup, loadGroup } from '../group-states.js'
+import { hasKey, loadGroup, saveGroup } from '../group-states.js'
 import { admissionsOf, announceAdmissions } from '../join-links/admissions.js'
 import { sendLinkState } from '../join-links/group-link.js'
 import { isRemoved } from '../membership.js'
-import { resendToNewDevices } from '../new-devices.js'
 import { type AddableDevice, deviceKeysByName, fetchKeyPackagesOf } from '../new-group.js'
 import { giveUpChange, isOnlyLeafUpdatePending } from '../pending-changes.js'
+import { resendToNewDevices } from '../resend-to-new-devices.js'
 import { isUpToDate } from '../resync/absence.js'
-import { askAboutAbsence, markStateStale, forgetAbsence, mayCommit } from '../resync/doubts.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
-import { keepLeafUpdate, pruneLeafUpdates } from '../resync/missed-updates.js'
+import { keepLeafUpdate, pruneLeafUpdates } from '../resync/missed-leaf-updates.js'
 import { recordRejoins } from '../resync/rejoin-requests.js'
+import {
+  askAboutAbsence,
+  forgetAbsence,
+  markStateStale,
+  mayCommit,
+} from '../resync/stale-groups.js'
 import { isCommitAllowed } from '../roles/permissions.js'
-import { claimOf, isRoleChange, isRoleChangeDone, filterAllowedChanges } from '../roles/role-changes.js'
-import { isSlotForgotten, hasUnconfirmedCommit, ownUnconfirmedCommitOf, sealForSequencer } from './commit-order.js'
+import {
+  claimOf,
+  filterAllowedChanges,
+  isRoleChange,
+  isRoleChangeDone,
+} from '../roles/role-changes.js'
+import {
+  hasUnconfirmedCommit,
+  isSlotForgotten,
+  ownUnconfirmedCommitOf,
+  sealForSequencer,
+} from './commit-order.js'
 import { claimSlot, type Slot } from './commit-slots.js'
-import { recordMembershipChanges, handleCommitConflict } from './commits-of-others.js'
+import { handleCommitConflict, recordMembershipChanges } from './incoming-commits.js'
 import { nextLeafUpdate } from './leaf-updates.js'
-import { recreateIfSequencerGone, isSequencerGone, needsMembers, silentSinceMs } from './left-sequencer.js'
+import {
+  isSequencerGone,
+  needsMembers,
+  recreateIfSequencerGone,
+  silentSinceMs,
+} from './sequencer-failover.js'
 
 export function dueGroupChanges(deps: MessengerDeps): WorkQueue[] {
   const { transactions, timings } = deps
@@ -102,7 +127,9 @@ export async function runGroupChanges(deps: MessengerDeps, key: string): Promise
   }
   const doable = changes.filter((change) => !failed.some((one) => one.change === change))
   try {
-    await stepWithLookups(deps, (transaction) => createPendingCommit(deps, transaction, key, doable, addable))
+    await stepWithLookups(deps, (transaction) =>
+      createPendingCommit(deps, transaction, key, doable, addable),
+    )
   } catch (error) {
     if (deps.signal.aborted) return
     const refused = error instanceof RefusedError
@@ -180,7 +207,9 @@ async function createPendingCommit(
   // Our role may have changed while the key packages were fetched.
   const changes = filterAllowedChanges(deps, transaction, row, wanted)
   const addable = gathered.filter((one) =>
-    changes.some((change) => changeTargets('add', change, one) || changeTargets('renew', change, one)),
+    changes.some(
+      (change) => changeTargets('add', change, one) || changeTargets('renew', change, one),
+    ),
   )
   // A device that is re-added has its old leaf removed in the same commit.
   const isRenewed = (leaf: LeafRow) =>
@@ -188,7 +217,9 @@ async function createPendingCommit(
     addable.some((one) => equalBytes(one.deviceKey, leaf.deviceKey))
   const remove = row.members
     .filter((leaf) => leaf.leafIndex !== row.ownLeaf)
-    .filter((leaf) => isRenewed(leaf) || changes.some((change) => changeTargets('remove', change, leaf)))
+    .filter(
+      (leaf) => isRenewed(leaf) || changes.some((change) => changeTargets('remove', change, leaf)),
+    )
   const removed = remove.map(({ leafIndex }) => leafIndex)
   const staying = row.members.filter((leaf) => !isRenewed(leaf))
   const keys = staying.map(({ deviceKey }) => deviceKey)
@@ -293,9 +324,7 @@ async function postPendingCommit(deps: MessengerDeps, pending: PendingCommitRow)
     return postponePendingCommit(deps, silent, isRetryable(error), errorMessageOf(error))
   }
   if (ordered.isDisputed) {
-    await deps.transactions.step(async (transaction) =>
-      askAboutAbsence(deps, transaction, row.key),
-    )
+    await deps.transactions.step(async (transaction) => askAboutAbsence(deps, transaction, row.key))
   } else if (ordered.outcome === 'stored' || equalBytes(ordered.messageId, pending.messageId)) {
     // The slot may be free only because the members moved on so long ago that the sequencer has forgotten it. Then no
     // member would follow our commit.
@@ -307,7 +336,9 @@ async function postPendingCommit(deps: MessengerDeps, pending: PendingCommitRow)
     })
   } else {
     const { envelope } = ordered
-    await stepWithLookups(deps, (transaction) => handleCommitConflict(deps, transaction, pending, envelope))
+    await stepWithLookups(deps, (transaction) =>
+      handleCommitConflict(deps, transaction, pending, envelope),
+    )
   }
 }
 
@@ -396,7 +427,12 @@ async function distributeCommit(
     .get(creator)
     ?.some((key) => !equalBytes(key, deps.engine.deviceKey))
   if (isForCreator && !conversation.startsWith('@')) {
-    queueRedundantCopy(deps, transaction, { ...pending, recipient: creator, group }, before.sequencer)
+    queueRedundantCopy(
+      deps,
+      transaction,
+      { ...pending, recipient: creator, group },
+      before.sequencer,
+    )
   }
   recipients.delete(creator)
   const change = { conversation, group, isChange: true }

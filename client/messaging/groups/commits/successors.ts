@@ -7,18 +7,22 @@ import { hexToBytes } from '../../../../proto/basics/bytes.js'
 import { groupDevicesMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import { hasKeyChanged } from '../../contacts/contacts.js'
+import { conversationOf } from '../../conversations/conversation-view.js'
 import { putNote } from '../../conversations/history.js'
-import { conversationOf } from '../../conversations/views.js'
 import { changesPerGroupMax } from '../../runtime/limits.js'
-import { callDeadline, isRetryable, type MessengerDeps } from '../../runtime/messenger-parts.js'
+import { callDeadline, isRetryable, type MessengerDeps } from '../../runtime/messenger-deps.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { queueContent } from '../../send/outgoing-messages.js'
 import type { GroupRow, SuccessorOffer } from '../../store/message-store.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { acceptRemoval, notifyRemoved, removeName } from '../announced-removals.js'
 import { activeNames, currentGroupOf, isRemoved } from '../membership.js'
-import { type AddableDevice, gatherKeyPackages, fetchKeyPackagesOf } from '../new-group.js'
-import { syncGroupsWithRegistration, isRemovalQueued, queueGroupChange } from '../pending-changes.js'
+import { type AddableDevice, fetchKeyPackagesOf, gatherKeyPackages } from '../new-group.js'
+import {
+  isRemovalQueued,
+  queueGroupChange,
+  syncGroupsWithRegistration,
+} from '../pending-changes.js'
 import { dropChanges } from './commit-order.js'
 
 /** The text of a `RECREATED` note that no user asked for. It is part of the protocol, and older clients show it as the reason. */
@@ -184,7 +188,8 @@ async function moveChanges(
       queueGroupChange(deps, transaction, key, { want, name })
     else if (mayChangeRoles && roleChanges.includes(want))
       queueGroupChange(deps, transaction, key, { want, name })
-    else if (deviceKey !== undefined && contact) syncGroupsWithRegistration(deps, transaction, contact)
+    else if (deviceKey !== undefined && contact)
+      syncGroupsWithRegistration(deps, transaction, contact)
   }
   dropChanges(transaction, old.key)
 }

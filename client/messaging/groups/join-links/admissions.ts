@@ -3,11 +3,11 @@
  * others once its commit has won. The others' `added` note names that member, with or without the rule.
  */
 
-import { namesSupportingUpdates } from '../../contacts/reacting-devices.js'
-import type { GroupEntry, JoinRequestContent } from '../../content/group-door.js'
+import { namesSupportingUpdates } from '../../contacts/update-support.js'
+import type { GroupEntry, JoinRequestContent } from '../../content/group-link-content.js'
 import { putChangedMessage } from '../../conversations/history.js'
-import type { MessageContext } from '../../receive/scene.js'
-import type { MessengerDeps } from '../../runtime/messenger-parts.js'
+import type { MessageContext } from '../../receive/message-context.js'
+import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { queueContent } from '../../send/outgoing-messages.js'
 import type { GroupRow, StoredJoinRequest } from '../../store/message-store.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
@@ -25,7 +25,9 @@ export type Admission = StoredJoinRequest & { readonly admitted: GroupEntry }
 export function admissionsOf(reading: RowReader, after: GroupRow): readonly Admission[] {
   const joinRequests = reading.find('conversations', after.conversation)?.door?.knocks ?? []
   const members = memberNamesOf(after)
-  return joinRequests.filter((one): one is Admission => 'admitted' in one && members.includes(one.name))
+  return joinRequests.filter(
+    (one): one is Admission => 'admitted' in one && members.includes(one.name),
+  )
 }
 
 export async function announceAdmissions(
@@ -39,7 +41,14 @@ export async function announceAdmissions(
     if (group === undefined) return
     const others = memberNamesOf(group).filter((one) => one !== name)
     const names = await namesSupportingUpdates(deps, transaction, group, others)
-    const content: JoinRequestContent = { kind: 'knock', id, name, deviceKey, sentAtMs: atMs, admitted }
+    const content: JoinRequestContent = {
+      kind: 'knock',
+      id,
+      name,
+      deviceKey,
+      sentAtMs: atMs,
+      admitted,
+    }
     await queueContent(deps, transaction, group, content, { names })
   }
 }

@@ -3,20 +3,29 @@
  * group has no admins. `door` is the stored name of the link's state.
  */
 import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
-import { formatGroupLink, linkNamesMax, groupMarkOf } from '../../../../proto/invites/group-link.js'
+import { formatGroupLink, groupMarkOf, linkNamesMax } from '../../../../proto/invites/group-link.js'
 import { linkSecretBytes, messageIdBytes } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
-import { namesSupportingUpdates } from '../../contacts/reacting-devices.js'
-import { formerNamesMax, type GroupEntry, type GroupLinkContent } from '../../content/group-door.js'
-import { conversationOf } from '../../conversations/views.js'
+import { namesSupportingUpdates } from '../../contacts/update-support.js'
+import {
+  formerNamesMax,
+  type GroupEntry,
+  type GroupLinkContent,
+} from '../../content/group-link-content.js'
+import { conversationOf } from '../../conversations/conversation-view.js'
 import type { Member } from '../../mls/group.js'
-import type { MessageContext } from '../../receive/scene.js'
+import type { MessageContext } from '../../receive/message-context.js'
 import { formerLinksMax } from '../../runtime/limits.js'
-import { isFromFuture, type MessengerDeps } from '../../runtime/messenger-parts.js'
-import { requireWritableGroup, queueContent } from '../../send/outgoing-messages.js'
-import type { ConversationRow, JoinLinkState, GroupRow, StoredJoinLink } from '../../store/message-store.js'
+import { isFromFuture, type MessengerDeps } from '../../runtime/messenger-deps.js'
+import { queueContent, requireWritableGroup } from '../../send/outgoing-messages.js'
+import type {
+  ConversationRow,
+  GroupRow,
+  JoinLinkState,
+  StoredJoinLink,
+} from '../../store/message-store.js'
 import type { Transaction } from '../../store/transactions.js'
-import { requireGroupConversation, hasKey, memberNamesOf } from '../group-states.js'
+import { hasKey, memberNamesOf, requireGroupConversation } from '../group-states.js'
 import { assertPermission, hasPermission } from '../roles/permissions.js'
 
 /** A change to the join link of a group. */
@@ -112,7 +121,8 @@ function applyLinkChange(
   { id, link, setAtMs }: GroupLinkContent,
 ): void {
   const before = row.door
-  const replacesFutureSetting = before && isFromFuture(deps, before.setAtMs) && !isFromFuture(deps, setAtMs)
+  const replacesFutureSetting =
+    before && isFromFuture(deps, before.setAtMs) && !isFromFuture(deps, setAtMs)
   const isLater = before === undefined || replacesFutureSetting || isAfter({ id, setAtMs }, before)
   const present = isLater ? link : before.link
   const isSame = before?.link && present && equalBytes(before.link.secret, present.secret)

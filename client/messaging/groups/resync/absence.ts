@@ -5,10 +5,10 @@
  * resynced first (`stale-groups.ts`).
  */
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
-import type { MessengerDeps } from '../../runtime/messenger-parts.js'
-import { groupsLeftSince } from '../left-notes.js'
+import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import { groupsLeftSince } from '../leave-notes.js'
 import { activeGroups } from '../pending-changes.js'
-import { startResync } from './doubts.js'
+import { startResync } from './stale-groups.js'
 
 /** The key of the row that stands for all home nodes, for the time before reads were recorded per node. */
 export const anyHomeNodeKey = ''

@@ -3,7 +3,7 @@
  * knows the group's id and can send any number. So after a false alarm, such messages start the next check only a day
  * later.
  */
-import type { MessengerDeps } from '../../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import type { WaitingRow } from '../../store/message-store.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 
@@ -38,11 +38,7 @@ export function isMissingCommits(deps: MessengerDeps, reading: RowReader, key: s
  * Records that the messages of later epochs were a false alarm. Call it when the sequencer has shown no further commit
  * and a member has confirmed our state.
  */
-export function recordFalseAlarm(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  key: string,
-): void {
+export function recordFalseAlarm(deps: MessengerDeps, transaction: Transaction, key: string): void {
   if (!isMissingCommits(deps, transaction, key)) return
   transaction.put('returns', { key: falseAlarmKey(key), shelf: key, atMs: deps.timeMs() })
 }

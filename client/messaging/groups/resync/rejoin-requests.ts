@@ -11,17 +11,17 @@ import { decodeRejoinRequest, type RejoinRequest } from '../../content/rejoin-re
 import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
 import { scheduleReceipt } from '../../receive/receipts.js'
-import type { MessengerDeps } from '../../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import type { GroupRow } from '../../store/message-store.js'
 import type { Transaction } from '../../store/transactions.js'
-import { hasKey, memberDevicesOf, loadGroup } from '../group-states.js'
+import { hasKey, loadGroup, memberDevicesOf } from '../group-states.js'
 import { sendLinkState } from '../join-links/group-link.js'
 import { currentGroupOf } from '../membership.js'
-import { answerInSuccessor } from '../missed-successors.js'
+import { queueRemovalNotice } from '../own-removal.js'
 import { activeGroups, queueGroupChange } from '../pending-changes.js'
-import { queueRemovalNotice } from '../removals.js'
-import { rejoinRecordKey } from './doubts.js'
-import { sendMissedLeafUpdates } from './missed-updates.js'
+import { sendMissedLeafUpdates } from './missed-leaf-updates.js'
+import { answerInSuccessor } from './missed-successors.js'
+import { rejoinRecordKey } from './stale-groups.js'
 
 /**
  * The maximum age of a request. It is the longest time that an envelope can wait in its sender's outbox and then in a
@@ -93,7 +93,13 @@ async function answerRejoinRequest(
   // If the requester's epoch is later than ours, the commits that lead there get time to arrive first.
   const aheadMs = request.epoch > row.epoch ? deps.timings.catchUpMs : 0
   const delayMs = request.turn * deps.timings.turnMs + aheadMs
-  queueGroupChange(deps, transaction, key, { want: 'renew', name, deviceKey, request: signed, delayMs })
+  queueGroupChange(deps, transaction, key, {
+    want: 'renew',
+    name,
+    deviceKey,
+    request: signed,
+    delayMs,
+  })
 }
 
 /**

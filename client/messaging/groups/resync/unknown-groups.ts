@@ -6,9 +6,9 @@
 import { equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { epochAuthenticatorBytes, messageIdBytes } from '../../../../proto/limits.js'
 import { encodeRejoinRequest } from '../../content/rejoin-request.js'
-import { supportsMessageStates } from '../../mls/versions.js'
-import type { MessengerDeps } from '../../runtime/messenger-parts.js'
-import { queueEnvelopes } from '../../send/letters.js'
+import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
+import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import { queueEnvelopes } from '../../send/outgoing-envelopes.js'
 import type { Transaction } from '../../store/transactions.js'
 import { loadGroup } from '../group-states.js'
 

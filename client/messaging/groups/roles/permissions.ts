@@ -14,7 +14,7 @@ import {
   type MemberRight,
   type Roles,
 } from '../../mls/roles.js'
-import type { MessengerDeps } from '../../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import type { GroupRow } from '../../store/message-store.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { hasKey } from '../group-states.js'
@@ -34,7 +34,11 @@ export function isAdmin(
 }
 
 /** Whether a member may perform an action. In a group without admins, every member may do everything. */
-export function hasPermission(group: Pick<GroupRow, 'roles'>, name: string, action: Action): boolean {
+export function hasPermission(
+  group: Pick<GroupRow, 'roles'>,
+  name: string,
+  action: Action,
+): boolean {
   if (group.roles === undefined || isAdmin(group, name)) return true
   return action !== 'manage' && group.roles.rights.includes(action)
 }
@@ -44,7 +48,12 @@ export function hasPermission(group: Pick<GroupRow, 'roles'>, name: string, acti
  * @param what Completes the sentence "Only admins of this group can …".
  * @throws ClientError `refused`
  */
-export function assertPermission(group: GroupRow, name: string, action: Action, what: string): void {
+export function assertPermission(
+  group: GroupRow,
+  name: string,
+  action: Action,
+  what: string,
+): void {
   if (!hasPermission(group, name, action)) {
     throw new ClientError('refused', { code: 'admins-only', action: what })
   }
@@ -62,7 +71,9 @@ export function isUnansweredAfterAbsence(
   reading: RowReader,
   key: string,
 ): boolean {
-  return reading.find('doubts', key)?.isAfterAbsence === true && isResyncUnanswered(deps, reading, key)
+  return (
+    reading.find('doubts', key)?.isAfterAbsence === true && isResyncUnanswered(deps, reading, key)
+  )
 }
 
 const adminsSinceKey = (group: string): string => `${group}/admins-since`

@@ -13,21 +13,27 @@ import {
   type RoleClaim,
   type RoleSettings,
 } from '../../mls/roles.js'
-import type { MessengerDeps } from '../../runtime/messenger-parts.js'
-import { stepWithLookups } from '../../runtime/step-asking.js'
+import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { requireWritableGroup } from '../../send/outgoing-messages.js'
 import type { GroupChangeRow, GroupRow } from '../../store/message-store.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
-import { requireGroupConversation, hasKey, memberNamesOf } from '../group-states.js'
+import { hasKey, memberNamesOf, requireGroupConversation } from '../group-states.js'
 import {
-  changeKey,
-  giveUpChange,
   activeGroups,
-  queueGroupChange,
+  changeKey,
   type GroupChange,
+  giveUpChange,
+  queueGroupChange,
 } from '../pending-changes.js'
-import { assertPermission, isAdmin, isCommitAllowed, hasPermission, adminSuccessorOf } from './permissions.js'
+import {
+  adminSuccessorOf,
+  assertPermission,
+  hasPermission,
+  isAdmin,
+  isCommitAllowed,
+} from './permissions.js'
 
 /** A change to the roles of a group. Omitted fields leave the roles as they are. */
 export interface RoleChange {
@@ -106,7 +112,10 @@ export async function changeRoles(
   })
 }
 
-function assertValidRoleChange(group: GroupRow, change: Record<keyof RoleChange, readonly string[]>): void {
+function assertValidRoleChange(
+  group: GroupRow,
+  change: Record<keyof RoleChange, readonly string[]>,
+): void {
   const { promote, demote, allow, restrict } = change
   const stranger = [...promote, ...demote].find((name) => !memberNamesOf(group).includes(name))
   if (stranger !== undefined) {
@@ -128,7 +137,11 @@ function assertValidRoleChange(group: GroupRow, change: Record<keyof RoleChange,
   }
 }
 
-function settingsAfter(group: GroupRow, ownName: string, changes: readonly GroupChange[]): RoleSettings {
+function settingsAfter(
+  group: GroupRow,
+  ownName: string,
+  changes: readonly GroupChange[],
+): RoleSettings {
   const before = group.roles ?? firstClaim(ownName)
   const has = (want: GroupChange['want'], name: string): boolean =>
     changes.some((change) => change.want === want && change.name === name)
@@ -210,11 +223,17 @@ function isAllowed(
   if (isRoleChange(change)) return false
   if (name === sender) return true
   if (want === 'renew') return request !== undefined
-  return want === 'add' && hasPermission(group, sender, 'invite') && !memberNamesOf(group).includes(name)
+  return (
+    want === 'add' && hasPermission(group, sender, 'invite') && !memberNamesOf(group).includes(name)
+  )
 }
 
 /** Returns the groups in which we appear to be the successor of the admins. The commit looks their registrations up again. */
-export function dueAdminSuccessions({ transactions, mail, name: ownName }: MessengerDeps): WorkQueue[] {
+export function dueAdminSuccessions({
+  transactions,
+  mail,
+  name: ownName,
+}: MessengerDeps): WorkQueue[] {
   const isUnlisted = ({ name, deviceKey }: Device): boolean => {
     const answer = mail.remembered(name)
     return answer !== undefined && !hasKey(answer.addressee?.devices ?? [], deviceKey)
@@ -232,5 +251,7 @@ export function dueAdminSuccessions({ transactions, mail, name: ownName }: Messe
 
 export function runAdminSuccession(deps: MessengerDeps, key: string): Promise<void> {
   const wanted = { want: 'succeed', name: deps.name, delayMs: successionDelayMs } as const
-  return deps.transactions.step(async (transaction) => queueGroupChange(deps, transaction, key, wanted))
+  return deps.transactions.step(async (transaction) =>
+    queueGroupChange(deps, transaction, key, wanted),
+  )
 }

@@ -6,11 +6,11 @@ import type { Member } from '../../mls/group.js'
 import type { ReceivedCommit } from '../../mls/messages.js'
 import { memberRights } from '../../mls/roles.js'
 import { changesPerGroupMax } from '../../runtime/limits.js'
-import type { MessengerDeps } from '../../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import type { GroupRow } from '../../store/message-store.js'
 import type { Transaction } from '../../store/transactions.js'
 import { hasKey, memberNamesOf } from '../group-states.js'
-import { syncGroupsWithRegistration, queueGroupChange } from '../pending-changes.js'
+import { queueGroupChange, syncGroupsWithRegistration } from '../pending-changes.js'
 import { removedAtMs } from '../removed-senders.js'
 import { isAdmin } from './permissions.js'
 
@@ -24,7 +24,9 @@ export function applyRoleEffects(
 ): void {
   const { roles, conversation } = after
   if (roles === undefined) return
-  const changed = memberNamesOf(after).filter((name) => isAdmin(before, name) !== isAdmin(after, name))
+  const changed = memberNamesOf(after).filter(
+    (name) => isAdmin(before, name) !== isAdmin(after, name),
+  )
   for (const note of ['promoted', 'demoted'] as const) {
     const names = changed.filter((name) => isAdmin(after, name) === (note === 'promoted'))
     if (names.length > 0) putNote(deps, transaction, { conversation, note, sender, names })
@@ -55,7 +57,8 @@ export function sendMissedRoles(
   { committer, added, summary }: ReceivedCommit,
 ): void {
   if (summary.claim !== undefined) return
-  const supportsRoles = ({ deviceKey }: Member): boolean => !hasKey(group.olderDevices ?? [], deviceKey)
+  const supportsRoles = ({ deviceKey }: Member): boolean =>
+    !hasKey(group.olderDevices ?? [], deviceKey)
   queueReadditions(deps, transaction, group, [committer, ...added].filter(supportsRoles))
 }
 

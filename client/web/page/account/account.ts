@@ -6,7 +6,6 @@ import { type Signal, signal } from '@preact/signals'
 import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
 import {
   type BrowserHome,
-  type TransportState,
   ClientError,
   type ConnectionOptions,
   type Invite,
@@ -14,10 +13,11 @@ import {
   type PageMixnet,
   type Rookery,
   type RookeryEvent,
+  type TransportState,
   type Vault,
 } from '../../../library/browser.js'
+import { ConnectionMonitor, type ConnectionStatus } from './connection-status.js'
 import { secretScryptCost } from './home-secret.js'
-import { type ConnectionStatus, ConnectionMonitor } from './reach.js'
 import type { PageTraffic } from './traffic.js'
 
 export interface AccountOptions {

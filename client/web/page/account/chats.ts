@@ -9,8 +9,8 @@ import type {
   RookeryEvent,
 } from '../../../library/browser.js'
 import type { Account } from './account.js'
-import { migrateChatMarks } from './former-marks.js'
-import type { EncryptedLocalStorage } from './sealed-notes.js'
+import type { EncryptedLocalStorage } from './encrypted-local-storage.js'
+import { migrateChatMarks } from './migrate-chat-marks.js'
 
 export interface Chat {
   readonly conversation: Conversation

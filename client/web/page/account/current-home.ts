@@ -2,7 +2,7 @@
  * Tracks which home database in this browser belongs to a federation. Restoring a backup or setting a passphrase
  * switches to a new one.
  */
-import { loadPageValue } from './page-facts.js'
+import { loadPageValue } from './page-store.js'
 
 /**
  * Returns the page store key that holds the name of a federation's current home.

@@ -6,9 +6,9 @@
 import type { Signal } from '@preact/signals'
 import { base64 } from '@scure/base'
 import type { Message, RookeryEvent } from '../../../library/browser.js'
-import { type ValueCodec, persistedSignal } from './noted-signal.js'
-import { pageValuesWithPrefix, deletePageValue } from './page-facts.js'
-import { type EncryptedLocalStorage, localStorageKeyOf } from './sealed-notes.js'
+import { type EncryptedLocalStorage, localStorageKeyOf } from './encrypted-local-storage.js'
+import { deletePageValue, pageValuesWithPrefix } from './page-store.js'
+import { persistedSignal, type ValueCodec } from './persisted-signal.js'
 
 /** The fields of a message that the composer shows while the user replies to it. */
 export type ReplyTarget = Pick<Message, 'id' | 'direction' | 'sender' | 'text'>
@@ -62,18 +62,30 @@ export class Draft {
 
   /** The message that the new message replies to. */
   get answered(): Signal<ReplyTarget | undefined> {
-    this.#replyTarget ??= persistedSignal(this.#localEntries, replyEntryName(this.#conversation), replyTargetCodec)
+    this.#replyTarget ??= persistedSignal(
+      this.#localEntries,
+      replyEntryName(this.#conversation),
+      replyTargetCodec,
+    )
     return this.#replyTarget
   }
 
   get edited(): Signal<EditTarget | undefined> {
-    this.#editTarget ??= persistedSignal(this.#localEntries, `edit ${this.#conversation}`, editTargetCodec)
+    this.#editTarget ??= persistedSignal(
+      this.#localEntries,
+      `edit ${this.#conversation}`,
+      editTargetCodec,
+    )
     return this.#editTarget
   }
 
   /** The new text for the message being edited. */
   get words(): Signal<string> {
-    this.#editText ??= persistedSignal(this.#localEntries, `edited words ${this.#conversation}`, textCodec)
+    this.#editText ??= persistedSignal(
+      this.#localEntries,
+      `edited words ${this.#conversation}`,
+      textCodec,
+    )
     return this.#editText
   }
 

@@ -8,11 +8,11 @@
 import { type CopiedHome, copyHome, listHomes } from '../../../library/browser.js'
 import { currentHomeKey, newHomeName } from './current-home.js'
 import { draftEntryNames, migrateDrafts } from './drafts.js'
-import { newSecret, type SealedSecret, homeSecretKey, secretScryptCost } from './home-secret.js'
-import { moveToNewPageStore, savePageValue } from './page-facts.js'
-import { indexEntryName, EncryptedLocalStorage } from './sealed-notes.js'
-import { withHomesLock, markStrayHomes, removeMarkedHomes, removalMarkKey } from './superfluous-homes.js'
-import { unsentEntryName } from './unsent-texts.js'
+import { EncryptedLocalStorage, indexEntryName } from './encrypted-local-storage.js'
+import { markStrayHomes, removalMarkKey, removeMarkedHomes, withHomesLock } from './home-cleanup.js'
+import { homeSecretKey, newSecret, type SealedSecret, secretScryptCost } from './home-secret.js'
+import { moveToNewPageStore, savePageValue } from './page-store.js'
+import { unsentEntryName } from './unsent-messages.js'
 
 export interface HomeCredentials {
   readonly home: string

@@ -3,10 +3,10 @@
  * remains.
  */
 import { currentHome, currentHomeKey, newHomeName } from './current-home.js'
+import { removalMarkKey, removeMarkedHomes, withHomesLock } from './home-cleanup.js'
 import type { HomeCredentials } from './home-lock.js'
 import { loadOrCreateSecret } from './home-secret.js'
-import { updatePageValues, savePageValue } from './page-facts.js'
-import { withHomesLock, removeMarkedHomes, removalMarkKey } from './superfluous-homes.js'
+import { savePageValue, updatePageValues } from './page-store.js'
 
 export interface ReplaceHomeSteps {
   /** Creates the complete new home, or throws. */
@@ -19,7 +19,10 @@ export interface ReplaceHomeSteps {
  * Creates a new home, makes it the federation's current one, and removes the old one.
  * @throws Any error of `make`. Nothing has changed in that case.
  */
-export function replaceCurrentHome(federation: string, { make, leave }: ReplaceHomeSteps): Promise<HomeCredentials> {
+export function replaceCurrentHome(
+  federation: string,
+  { make, leave }: ReplaceHomeSteps,
+): Promise<HomeCredentials> {
   return withHomesLock(async () => {
     const former = await currentHome(federation)
     const home = newHomeName(federation)

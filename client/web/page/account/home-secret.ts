@@ -10,7 +10,7 @@ import {
   sealWithPassphrase,
   unsealWithPassphrase,
 } from '../../../library/browser.js'
-import { loadPageValue, savePageValue } from './page-facts.js'
+import { loadPageValue, savePageValue } from './page-store.js'
 
 /** The secret of a locked home, encrypted with the user's passphrase. */
 export interface SealedSecret extends PassphraseSealed {

@@ -22,7 +22,9 @@ export class MessageFiles {
   constructor(account: Account) {
     this.#account = account
     const unsubscribeEvents = account.onEvent((event) => this.#handleEvent(event))
-    const unsubscribeReload = account.turn.subscribe(() => void this.#reloadProgress().catch(() => {}))
+    const unsubscribeReload = account.turn.subscribe(
+      () => void this.#reloadProgress().catch(() => {}),
+    )
     this.#stop = () => {
       unsubscribeEvents()
       unsubscribeReload()

@@ -69,7 +69,8 @@ export class Profiles {
 
   #handleEvent({ kind }: RookeryEvent): void {
     // Accepting or blocking a contact also changes how the profile is shown.
-    if (['profile-changed', 'contact-changed', 'group-changed'].includes(kind)) this.#scheduleReload()
+    if (['profile-changed', 'contact-changed', 'group-changed'].includes(kind))
+      this.#scheduleReload()
   }
 
   #scheduleReload(): void {

@@ -2,7 +2,7 @@
 import { type Signal, signal } from '@preact/signals'
 import type { TrafficMode } from '../../../library/browser.js'
 import { isQuotaExceeded } from '../../../library/browser-storage.js'
-import { loadPageValue, savePageValue } from './page-facts.js'
+import { loadPageValue, savePageValue } from './page-store.js'
 
 export interface Settings {
   /** The language tag. If it is absent, the browser's language is used. */

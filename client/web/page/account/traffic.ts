@@ -9,8 +9,8 @@ import {
   TrafficControl,
   type TrafficMode,
 } from '../../../library/browser.js'
-import { isSameDay, updateToday, today } from '../today.js'
-import { trySaveLocally } from './disk.js'
+import { isSameDay, today, updateToday } from '../today.js'
+import { trySaveLocally } from './disk-full.js'
 import { settings } from './settings.js'
 
 interface Usage {

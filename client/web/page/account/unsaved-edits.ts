@@ -4,9 +4,9 @@
  */
 import { type Signal, signal } from '@preact/signals'
 import type { Rookery } from '../../../library/browser.js'
-import { SaveQueue } from './saving-in-turn.js'
-import type { EncryptedLocalStorage } from './sealed-notes.js'
-import { errorCodeOf } from './unsent-texts.js'
+import type { EncryptedLocalStorage } from './encrypted-local-storage.js'
+import { SaveQueue } from './save-queue.js'
+import { errorCodeOf } from './unsent-messages.js'
 
 export interface UnsavedEdit {
   /** An increasing sequence number that orders the edits. */
@@ -59,7 +59,11 @@ export class UnsavedEdits {
 
   add(conversation: string, key: string, text: string): void {
     const former = this.of(key)
-    const last = Math.max(0, ...this.#localEntries.numbers(editsEntryName), this.all.peek().at(-1)?.number ?? 0)
+    const last = Math.max(
+      0,
+      ...this.#localEntries.numbers(editsEntryName),
+      this.all.peek().at(-1)?.number ?? 0,
+    )
     const edit = { number: Math.max(Date.now(), last + 1), conversation, key, text }
     this.#localEntries.write(editsEntryName, JSON.stringify(edit), edit.number)
     this.all.value = [...this.all.peek(), edit]

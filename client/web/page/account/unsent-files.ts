@@ -13,9 +13,14 @@ import {
   sealWithKey,
   unsealWithKey,
 } from '../../../library/browser.js'
-import { pageValuesWithPrefix, deletePageValue, loadPageValue, savePageValue } from './page-facts.js'
-import { SaveQueue } from './saving-in-turn.js'
-import type { EncryptedLocalStorage } from './sealed-notes.js'
+import type { EncryptedLocalStorage } from './encrypted-local-storage.js'
+import {
+  deletePageValue,
+  loadPageValue,
+  pageValuesWithPrefix,
+  savePageValue,
+} from './page-store.js'
+import { SaveQueue } from './save-queue.js'
 
 /** The metadata that is sent with a file. */
 export type FileMetadata = Pick<
@@ -150,7 +155,11 @@ export class UnsentFiles {
   }
 
   #newNumber(): number {
-    const last = Math.max(0, ...this.#localEntries.numbers(entryName), this.all.peek().at(-1)?.number ?? 0)
+    const last = Math.max(
+      0,
+      ...this.#localEntries.numbers(entryName),
+      this.all.peek().at(-1)?.number ?? 0,
+    )
     return Math.max(Date.now(), last + 1)
   }
 
@@ -247,7 +256,11 @@ export class UnsentFiles {
   }
 
   #writeEntry({ preview, ...file }: UnsentFile, key: string): boolean {
-    const entry: StoredFileEntry = { ...file, key, ...(preview && { preview: base64.encode(preview) }) }
+    const entry: StoredFileEntry = {
+      ...file,
+      key,
+      ...(preview && { preview: base64.encode(preview) }),
+    }
     return this.#localEntries.write(entryName, JSON.stringify(entry), file.number)
   }
 

@@ -8,7 +8,7 @@ import {
   type ReasonTranslations,
 } from '../../../library/browser.js'
 import type { RecoveryPhraseProblem } from '../../../library/browser-words.js'
-import type { Reminder } from '../account/safe-keeping.js'
+import type { Reminder } from '../account/backup-reminders.js'
 
 /** The name of the person who acted, or undefined for the user. */
 export type Actor = string | undefined

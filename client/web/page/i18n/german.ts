@@ -340,7 +340,8 @@ export const german: Translations = {
     you: 'dich',
     youAfterWith: 'dir',
     created: (who) => `${subjectWithHaben(who)} diesen Chat begonnen.`,
-    createdGroup: (who, title, whom) => `${subjectWithHaben(who)} mit ${whom} die Gruppe „${title}“ erstellt.`,
+    createdGroup: (who, title, whom) =>
+      `${subjectWithHaben(who)} mit ${whom} die Gruppe „${title}“ erstellt.`,
     brought: (who, whom) => `${subjectWithHaben(who)} ${whom} hinzugefügt.`,
     byLink: {
       anybody: (who, whom) => `${whom} ist mit dem Gruppenlink beigetreten, über ${who ?? 'dich'}.`,
@@ -369,7 +370,8 @@ export const german: Translations = {
       rename: 'die Gruppe umbenennen',
       timer: 'verschwindende Nachrichten einstellen',
     },
-    allowed: (who, actions) => `${subjectWithHaben(who)} die Berechtigungen geändert: Alle können ${actions}.`,
+    allowed: (who, actions) =>
+      `${subjectWithHaben(who)} die Berechtigungen geändert: Alle können ${actions}.`,
     restricted: (who, actions) =>
       `${subjectWithHaben(who)} die Berechtigungen geändert: Nur Admins können ${actions}.`,
     lifetime: (who, time) =>

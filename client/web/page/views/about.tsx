@@ -1,4 +1,4 @@
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 
 /** The logo and a short description of Rookery, for first-time visitors. */
 export function About() {

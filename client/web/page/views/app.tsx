@@ -1,10 +1,16 @@
 /** The root component, which renders the current screen. */
 import { useEffect } from 'preact/hooks'
-import { language, translations } from '../i18n/words.js'
+import { language, translations } from '../i18n/translations.js'
 import type { Page } from '../page.js'
-import { OtherTabScreen, UnlockScreen, LockingScreen, DataLostScreen, InviteScreen } from './before-chat.js'
-import { RegistrationScreen } from './begin.js'
-import { ChatScreen } from './chat.js'
+import { ChatScreen } from './chat-screen.js'
+import { RegistrationScreen } from './registration-screen.js'
+import {
+  DataLostScreen,
+  InviteScreen,
+  LockingScreen,
+  OtherTabScreen,
+  UnlockScreen,
+} from './startup-screens.js'
 
 export function App({ page }: { readonly page: Page }) {
   const screen = page.screen.value
@@ -28,7 +34,8 @@ export function App({ page }: { readonly page: Page }) {
       return <ErrorScreen problem={screen.problem} />
     case 'open': {
       const { session } = screen
-      if (session.account.name.value === undefined) return <RegistrationScreen page={page} session={session} />
+      if (session.account.name.value === undefined)
+        return <RegistrationScreen page={page} session={session} />
       return <ChatScreen page={page} session={session} />
     }
   }

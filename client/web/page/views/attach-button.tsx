@@ -1,10 +1,10 @@
 import { useSignal } from '@preact/signals'
 import { useRef } from 'preact/hooks'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
+import type { ComposerState } from './composer-state.js'
 import { Icon } from './icon.js'
-import { lazyComponent } from './later.js'
+import { lazyComponent } from './lazy-component.js'
 import type { AnchorRect } from './sheet.js'
-import type { ComposerState } from './writing.js'
 
 const AttachMenu = lazyComponent(async () => (await import('./attach-menu.js')).AttachMenu)
 

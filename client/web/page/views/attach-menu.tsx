@@ -1,8 +1,8 @@
 import { useRef } from 'preact/hooks'
-import { pollTranslations } from '../i18n/poll-words.js'
-import { translations } from '../i18n/words.js'
+import { pollTranslations } from '../i18n/poll-translations.js'
+import { translations } from '../i18n/translations.js'
 import { Icon } from './icon.js'
-import { Sheet, type AnchorRect } from './sheet.js'
+import { type AnchorRect, Sheet } from './sheet.js'
 
 export interface AttachMenuProps {
   readonly spot: AnchorRect

@@ -39,7 +39,9 @@ export function PersonAvatar({ session: { profiles }, name }: PersonProps) {
 
 /** A person's display name, always followed by the registered name, which is unique. */
 export function PersonName({ session: { profiles }, name }: PersonProps) {
-  return <DisplayAndRegisteredName name={name} called={profiles.byName.value.get(name)?.displayName} />
+  return (
+    <DisplayAndRegisteredName name={name} called={profiles.byName.value.get(name)?.displayName} />
+  )
 }
 
 interface DisplayAndRegisteredNameProps {

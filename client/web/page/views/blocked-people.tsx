@@ -1,6 +1,6 @@
 /** The list of blocked contacts, and the controls for blocking and unblocking. */
 
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 import type { Session } from '../page.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'

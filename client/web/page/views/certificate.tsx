@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { FoundName, ManifestChain, Member } from '../../../library/browser.js'
-import { problemText, translations } from '../i18n/words.js'
+import { problemText, translations } from '../i18n/translations.js'
 import type { Session } from '../page.js'
-import { dateText } from './titles.js'
+import { dateText } from './format-text.js'
 
 interface CertifiedName {
   readonly found: FoundName

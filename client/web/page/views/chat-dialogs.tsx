@@ -1,20 +1,24 @@
 /** Renders the open dialog of the chat screen. This module is loaded when the user first opens a dialog. */
 import type { Page, Session } from '../page.js'
-import { BackupDialog } from './backup-window.js'
+import { BackupDialog } from './backup-dialog.js'
 import { ChatMenu } from './chat-menu.js'
+import { ContactDetails } from './contact-details.js'
 import { DeleteChat } from './delete-chat.js'
 import type { Dialog } from './dialogs.js'
-import { GroupDetails } from './group-card.js'
+import { GroupDetails } from './group-details.js'
 import { JoinGroup } from './join-group.js'
-import { lazyComponent } from './later.js'
+import { lazyComponent } from './lazy-component.js'
 import { LifetimeDialog } from './lifetime-dialog.js'
 import { NewGroup } from './new-group.js'
-import { ContactDetails } from './person-card.js'
 import { SettingsScreen } from './settings-screen.js'
 import { StartChat } from './start-chat.js'
 
-const RecoveryPhraseDialog = lazyComponent(async () => (await import('./paper-words.js')).RecoveryPhraseDialog)
-const RecoveryPhraseCheck = lazyComponent(async () => (await import('./paper-words.js')).RecoveryPhraseCheck)
+const RecoveryPhraseDialog = lazyComponent(
+  async () => (await import('./recovery-phrase.js')).RecoveryPhraseDialog,
+)
+const RecoveryPhraseCheck = lazyComponent(
+  async () => (await import('./recovery-phrase.js')).RecoveryPhraseCheck,
+)
 
 export interface ChatDialogsProps {
   readonly page: Page
@@ -46,7 +50,9 @@ export function ChatDialogs(props: ChatDialogsProps) {
     case 'new-group':
       return <NewGroup session={session} onClose={onClose} onOpen={onOpen} />
     case 'settings':
-      return <SettingsScreen page={page} session={session} onClose={onClose} onShowPhrase={showPhrase} />
+      return (
+        <SettingsScreen page={page} session={session} onClose={onClose} onShowPhrase={showPhrase} />
+      )
     case 'backup':
       return <BackupDialog session={session} onClose={onClose} onShowPhrase={showPhrase} />
     case 'words':

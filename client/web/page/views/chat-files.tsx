@@ -5,13 +5,15 @@
 import { useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
 import type { OpenChat } from '../account/open-chat.js'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 import type { Session } from '../page.js'
-import { lazyComponent } from './later.js'
+import type { ComposerState } from './composer-state.js'
+import { lazyComponent } from './lazy-component.js'
 import { viewedPicture } from './viewed-picture.js'
-import type { ComposerState } from './writing.js'
 
-const SendFileDialog = lazyComponent(async () => (await import('./file-sender.js')).SendFileDialog)
+const SendFileDialog = lazyComponent(
+  async () => (await import('./send-file-dialog.js')).SendFileDialog,
+)
 const PictureViewer = lazyComponent(async () => (await import('./picture-viewer.js')).PictureViewer)
 const VoiceRecorder = lazyComponent(async () => (await import('./voice-recorder.js')).VoiceRecorder)
 

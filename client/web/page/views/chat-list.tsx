@@ -9,24 +9,26 @@ import {
   titleOf,
 } from '../../../library/browser.js'
 import type { Chat } from '../account/chats.js'
-import { isTransferActive } from '../account/old-messages.js'
-import { foldForSearch, isSearchable, applyEventToResults } from '../account/search.js'
-import { translations } from '../i18n/words.js'
+import { isTransferActive } from '../account/history-transfers.js'
+import { applyEventToResults, foldForSearch, isSearchable } from '../account/search-matching.js'
+import { translations } from '../i18n/translations.js'
 import { hrefOf } from '../links.js'
 import type { Session } from '../page.js'
 import { newVersion } from '../updates.js'
 import { Avatar, PersonAvatar, PersonName } from './avatar.js'
+import { ConnectionStatusLine } from './connection-status-line.js'
+import { DeviceRemovedBanner } from './device-removed-banner.js'
 import type { Dialog, SearchResultPosition } from './dialogs.js'
-import { DeviceRemovedBanner } from './dropped-banner.js'
+import { shortTimeText, systemMessageText } from './format-text.js'
 import { Icon } from './icon.js'
-import { lazyComponent } from './later.js'
-import { ConnectionStatusLine } from './reach-line.js'
+import { lazyComponent } from './lazy-component.js'
+import { messageSummary } from './message-summary.js'
 import { ReminderBanner } from './reminder-banner.js'
-import { messageSummary } from './said-text.js'
-import { systemMessageText, shortTimeText } from './titles.js'
 import { useLongPress } from './use-long-press.js'
 
-const HistoryTransferBanner = lazyComponent(async () => (await import('./bring-messages.js')).HistoryTransferBanner)
+const HistoryTransferBanner = lazyComponent(
+  async () => (await import('./history-transfer.js')).HistoryTransferBanner,
+)
 
 interface ChatListProps {
   readonly session: Session
@@ -102,7 +104,9 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
       ) : (
         <ReminderBanner session={session} onDialog={onDialog} />
       )}
-      {oldMessages.transfers.value.some(isTransferActive) && <HistoryTransferBanner session={session} />}
+      {oldMessages.transfers.value.some(isTransferActive) && (
+        <HistoryTransferBanner session={session} />
+      )}
       <input
         type="search"
         class="search"
@@ -235,13 +239,18 @@ function StatusIcon({ name, text }: { readonly name: 'muted' | 'pin'; readonly t
   )
 }
 
-function previewTextOf({ account, chats }: Session, { conversation }: Chat, message: Message): string {
+function previewTextOf(
+  { account, chats }: Session,
+  { conversation }: Chat,
+  message: Message,
+): string {
   const own = account.name.value ?? ''
   if (chats.contacts.value.get(conversation.key.slice(1))?.isBlocked) {
     return translations.value.blocked.mark
   }
   if (message.kind === 'note') return systemMessageText(message, own)
-  if (message.direction === 'out') return `${translations.value.chats.you}: ${messageSummary(message)}`
+  if (message.direction === 'out')
+    return `${translations.value.chats.you}: ${messageSummary(message)}`
   const text = messageSummary(message)
   return conversation.kind === 'group' ? `${message.sender}: ${text}` : text
 }
@@ -270,7 +279,10 @@ function SearchResults({ session, typed: query, opened, onFound }: SearchResults
       const { signal } = controller
       const show = (texts: readonly Message[]) => {
         if (signal.aborted) return
-        found.value = eventsSinceStart.reduce((results, event) => applyEventToResults(results, event, query), texts)
+        found.value = eventsSinceStart.reduce(
+          (results, event) => applyEventToResults(results, event, query),
+          texts,
+        )
       }
       show(await session.search.find(query, { countMax: resultsMax, signal, onFound: show }))
       if (!signal.aborted) isRunning.value = false

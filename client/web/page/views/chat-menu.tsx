@@ -1,10 +1,10 @@
 /** The menu of a chat: pin, mute, archive, disappearing messages and delete. */
 import { useRef } from 'preact/hooks'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 import type { Session } from '../page.js'
 import type { Dialog } from './dialogs.js'
 import { Icon } from './icon.js'
-import { Sheet, type AnchorRect } from './sheet.js'
+import { type AnchorRect, Sheet } from './sheet.js'
 
 interface ChatMenuProps {
   readonly session: Session

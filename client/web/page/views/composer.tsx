@@ -2,15 +2,15 @@
 import { useSignal } from '@preact/signals'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { inputLimits } from '../../../library/browser.js'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 import type { Session } from '../page.js'
 import { AttachButton } from './attach-button.js'
+import type { ComposerState } from './composer-state.js'
 import { EmojiPicker } from './emoji-picker.js'
 import { Icon } from './icon.js'
-import { lazyComponent } from './later.js'
-import { isSendKey } from './sending-key.js'
+import { lazyComponent } from './lazy-component.js'
+import { isSendKey } from './send-key.js'
 import { canRecord, VoiceButton } from './voice-button.js'
-import type { ComposerState } from './writing.js'
 
 const NewPoll = lazyComponent(async () => (await import('./new-poll.js')).NewPoll)
 

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 
 interface ConfirmButtonProps {
   /** The question that is shown before the action runs. */

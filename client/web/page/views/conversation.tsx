@@ -2,22 +2,22 @@
 import { useEffect, useMemo } from 'preact/hooks'
 import { isAllowedTo, titleOf } from '../../../library/browser.js'
 import { OpenChat } from '../account/open-chat.js'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 import { hrefOf } from '../links.js'
 import type { Session } from '../page.js'
 import { Avatar, PersonAvatar } from './avatar.js'
 import { ChatFiles, ChatViewer } from './chat-files.js'
 import { Composer } from './composer.js'
+import { ComposerState } from './composer-state.js'
+import { ConversationNotice } from './conversation-notice.js'
 import type { Dialog } from './dialogs.js'
+import { durationText } from './format-text.js'
 import { Icon } from './icon.js'
-import { lazyComponent } from './later.js'
+import { lazyComponent } from './lazy-component.js'
 import { MessageLog } from './message-log.js'
-import { ConversationNotice } from './notice.js'
 import { DiskFullBanner } from './reminder-banner.js'
-import { durationText } from './titles.js'
-import { ComposerState } from './writing.js'
 
-const JoinRequests = lazyComponent(async () => (await import('./knocks.js')).JoinRequests)
+const JoinRequests = lazyComponent(async () => (await import('./join-requests.js')).JoinRequests)
 
 interface ConversationProps {
   readonly session: Session
@@ -103,7 +103,12 @@ export function Conversation({ session, conversation, at, onDialog }: Conversati
       {info?.knocks !== undefined && isAllowedTo(info, account.name.value ?? '', 'invite') && (
         <JoinRequests session={session} group={info} />
       )}
-      <ConversationNotice session={session} conversation={conversation} facts={info} onDialog={onDialog} />
+      <ConversationNotice
+        session={session}
+        conversation={conversation}
+        facts={info}
+        onDialog={onDialog}
+      />
       <ChatFiles
         session={session}
         conversation={conversation}

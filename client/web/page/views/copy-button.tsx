@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 
 /** A button that copies text to the clipboard, and then confirms it in its label. */
 export function CopyButton({ text }: { readonly text: string }) {

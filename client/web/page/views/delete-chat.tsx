@@ -1,7 +1,7 @@
 /** The dialog that explains the consequences of deleting a chat, and asks for confirmation. */
 import { needsSuccessor, titleOf } from '../../../library/browser.js'
-import { groupAdminTranslations } from '../i18n/group-admin-words.js'
-import { translations } from '../i18n/words.js'
+import { groupAdminTranslations } from '../i18n/group-admin-translations.js'
+import { translations } from '../i18n/translations.js'
 import type { Session } from '../page.js'
 import { goTo, route } from '../route.js'
 import { Modal } from './modal.js'

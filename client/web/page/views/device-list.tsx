@@ -2,17 +2,17 @@
 import { useCallback, useEffect, useState } from 'preact/hooks'
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { type Device, parseDeviceCode, type Rookery } from '../../../library/browser.js'
-import { isTransferActive } from '../account/old-messages.js'
-import { translations } from '../i18n/words.js'
+import { isTransferActive } from '../account/history-transfers.js'
+import { translations } from '../i18n/translations.js'
 import type { Session } from '../page.js'
-import { CreateBackup } from './backup-maker.js'
-import { HistoryTransferProgress, HistoryTransferOffer } from './bring-messages.js'
-import { runAsOwner } from './by-owner.js'
 import { ConfirmButton } from './confirm-button.js'
+import { CreateBackup } from './create-backup.js'
 import { submitHandler } from './form.js'
+import { HistoryTransferOffer, HistoryTransferProgress } from './history-transfer.js'
 import { LostDevice } from './lost-device.js'
 import { Problem } from './problem.js'
 import { QrScanner } from './qr-scanner.js'
+import { runAsOwner } from './run-as-owner.js'
 import { useTask } from './use-task.js'
 
 export function DeviceList({ session }: { readonly session: Session }) {
@@ -92,7 +92,11 @@ export function DeviceList({ session }: { readonly session: Session }) {
         })}
       </ul>
       {offered !== undefined && (
-        <HistoryTransferOffer session={session} device={offered} onAnswer={() => setOffered(undefined)} />
+        <HistoryTransferOffer
+          session={session}
+          device={offered}
+          onAnswer={() => setOffered(undefined)}
+        />
       )}
       <Problem text={task.problem} />
       {task.isRunning && <p role="status">{labels.asking}</p>}

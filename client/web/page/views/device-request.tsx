@@ -3,9 +3,9 @@
  */
 import { useEffect, useState } from 'preact/hooks'
 import type { DeviceRequest as Request } from '../../../library/browser.js'
-import { problemText, translations } from '../i18n/words.js'
+import { problemText, translations } from '../i18n/translations.js'
 import type { Session } from '../page.js'
-import { requirePossibleName, parseTypedName } from '../typed-names.js'
+import { parseTypedName, requirePossibleName } from '../typed-names.js'
 import { CopyButton } from './copy-button.js'
 import { submitHandler } from './form.js'
 import { NameField } from './name-field.js'
@@ -44,7 +44,13 @@ export function DeviceRequest({ session }: { readonly session: Session }) {
   )
 }
 
-function DeviceCodeView({ session, request }: { readonly session: Session; readonly request: Request }) {
+function DeviceCodeView({
+  session,
+  request,
+}: {
+  readonly session: Session
+  readonly request: Request
+}) {
   const { joining } = translations.value
   const { account } = session
   const { name, code } = request

@@ -1,5 +1,5 @@
 import { useRef } from 'preact/hooks'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 import { Icon } from './icon.js'
 
 /** The most commonly used emoji. Any other can be typed. */

@@ -1,5 +1,5 @@
-import { translations } from '../i18n/words.js'
-import { sizeText } from './file-sizes.js'
+import { translations } from '../i18n/translations.js'
+import { sizeText } from './format-sizes.js'
 import { Icon } from './icon.js'
 
 /** Shows a file's icon, name and size. An empty name is replaced with a generic label. */

@@ -8,7 +8,7 @@ import {
   isInvitingRestricted,
   type LinkChange,
 } from '../../../library/browser.js'
-import { groupLinkTranslations } from '../i18n/group-link-words.js'
+import { groupLinkTranslations } from '../i18n/group-link-translations.js'
 import { hrefOfGroupLink } from '../links.js'
 import type { Session } from '../page.js'
 import { ConfirmButton } from './confirm-button.js'

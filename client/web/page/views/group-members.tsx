@@ -5,8 +5,8 @@ import {
   isAllowedTo,
   type RoleChange,
 } from '../../../library/browser.js'
-import { groupAdminTranslations } from '../i18n/group-admin-words.js'
-import { translations } from '../i18n/words.js'
+import { groupAdminTranslations } from '../i18n/group-admin-translations.js'
+import { translations } from '../i18n/translations.js'
 import type { Session } from '../page.js'
 import { PersonAvatar, PersonName } from './avatar.js'
 import { ConfirmButton } from './confirm-button.js'

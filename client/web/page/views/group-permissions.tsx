@@ -7,9 +7,9 @@ import {
   memberRights,
   type RoleChange,
 } from '../../../library/browser.js'
-import { groupAdminTranslations } from '../i18n/group-admin-words.js'
+import { groupAdminTranslations } from '../i18n/group-admin-translations.js'
 import { ConfirmButton } from './confirm-button.js'
-import { listText, restrictedActions } from './titles.js'
+import { listText, restrictedActions } from './format-text.js'
 
 interface GroupPermissionsProps {
   readonly group: Conversation

@@ -2,10 +2,10 @@
 import { useCallback, useEffect, useState } from 'preact/hooks'
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { type HomeNode, inputLimits, type Rookery } from '../../../library/browser.js'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 import type { Session } from '../page.js'
-import { runAsOwner } from './by-owner.js'
 import { Problem } from './problem.js'
+import { runAsOwner } from './run-as-owner.js'
 import { useTask } from './use-task.js'
 
 export function HomeNodeList({ session: { account } }: { readonly session: Session }) {

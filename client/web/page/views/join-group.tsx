@@ -3,7 +3,7 @@
  */
 import { useEffect, useState } from 'preact/hooks'
 import { ClientError, type Joining, previewGroupLink } from '../../../library/browser.js'
-import { groupLinkTranslations } from '../i18n/group-link-words.js'
+import { groupLinkTranslations } from '../i18n/group-link-translations.js'
 import type { Session } from '../page.js'
 import { Icon } from './icon.js'
 import { Modal } from './modal.js'
@@ -35,7 +35,8 @@ export function JoinGroup({ session, link, onClose, onOpen }: JoinGroupProps) {
     }
     void read().catch(() => {})
     return account.onEvent((event) => {
-      if (event.kind === 'joining-changed' && isForThisLink(event.joining)) setJoining(event.joining)
+      if (event.kind === 'joining-changed' && isForThisLink(event.joining))
+        setJoining(event.joining)
     })
   }, [link])
   const group = chats.ordered.value.find(({ conversation: { key, kind, standing } }) => {
@@ -67,7 +68,9 @@ export function JoinGroup({ session, link, onClose, onOpen }: JoinGroupProps) {
   const names = parsedLink.names.filter((name) => name !== own).join(', ')
   return (
     <Modal title={labels.join(parsedLink.title)} onClose={onClose}>
-      <p role="status">{joining === undefined ? labels.whom(names) : labels.states[joining.state]}</p>
+      <p role="status">
+        {joining === undefined ? labels.whom(names) : labels.states[joining.state]}
+      </p>
       <Problem text={task.problem} />
       {canAsk && (
         <button

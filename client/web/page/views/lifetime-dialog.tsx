@@ -3,13 +3,13 @@
  * it.
  */
 import { isAllowedTo } from '../../../library/browser.js'
-import { groupAdminTranslations } from '../i18n/group-admin-words.js'
-import { translations } from '../i18n/words.js'
+import { groupAdminTranslations } from '../i18n/group-admin-translations.js'
+import { translations } from '../i18n/translations.js'
 import type { Session } from '../page.js'
 import { submitHandler } from './form.js'
+import { durationText } from './format-text.js'
 import { Modal } from './modal.js'
 import { Problem } from './problem.js'
-import { durationText } from './titles.js'
 import { useTask } from './use-task.js'
 
 const hourMs = 3_600_000

@@ -1,11 +1,11 @@
 /** The form for a lost or stolen device: it gives the name a new owner key and removes all other devices. */
 import { useEffect, useState } from 'preact/hooks'
 import type { Device, LossOptions } from '../../../library/browser.js'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 import type { Session } from '../page.js'
 import { Problem } from './problem.js'
+import { RecoverName } from './recover-name.js'
 import { useTask } from './use-task.js'
-import { RecoverName } from './words-opener.js'
 
 interface LostDeviceProps {
   readonly session: Session

@@ -6,14 +6,18 @@ import type { RefObject } from 'preact'
 import { useRef } from 'preact/hooks'
 import type { AttachedFile, Message } from '../../../library/browser.js'
 import { FileName } from './file-name.js'
-import { lazyComponent } from './later.js'
+import { lazyComponent } from './lazy-component.js'
+import { isVoice } from './message-summary.js'
 import { PictureFrame } from './picture-frame.js'
-import { isVoice } from './said-text.js'
 import type { MessageActions } from './use-message-actions.js'
 
-const PictureAttachment = lazyComponent(async () => (await import('./shown-file.js')).PictureAttachment)
-const FileButton = lazyComponent(async () => (await import('./shown-file.js')).FileButton)
-const VoiceAttachment = lazyComponent(async () => (await import('./shown-file.js')).VoiceAttachment)
+const PictureAttachment = lazyComponent(
+  async () => (await import('./attachments.js')).PictureAttachment,
+)
+const FileButton = lazyComponent(async () => (await import('./attachments.js')).FileButton)
+const VoiceAttachment = lazyComponent(
+  async () => (await import('./attachments.js')).VoiceAttachment,
+)
 
 interface MessageFileProps {
   readonly message: Message

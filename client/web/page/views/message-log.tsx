@@ -8,20 +8,20 @@ import {
   shownAtMs,
 } from '../../../library/browser.js'
 import type { OpenChat } from '../account/open-chat.js'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 import type { Session } from '../page.js'
 import { isSameDay } from '../today.js'
+import type { ComposerState } from './composer-state.js'
+import { dayText } from './format-text.js'
 import { Icon } from './icon.js'
-import { lazyComponent } from './later.js'
+import { lazyComponent } from './lazy-component.js'
 import { MessageRow } from './message-row.js'
-import { dayText } from './titles.js'
 import { unsavedMessagesIn } from './unsaved-messages.js'
 import { UnsentFileRows } from './unsent-file-rows.js'
-import { useRenderedRows } from './use-drawn-rows.js'
-import { useLogScroll } from './use-log-view.js'
+import { useLogScroll } from './use-log-scroll.js'
 import { useLongPress } from './use-long-press.js'
 import { useMessageActions } from './use-message-actions.js'
-import type { ComposerState } from './writing.js'
+import { useRenderedRows } from './use-rendered-rows.js'
 
 const MessageMenu = lazyComponent(async () => (await import('./message-menu.js')).MessageMenu)
 
@@ -86,7 +86,13 @@ export function MessageLog(props: MessageLogProps) {
   const byId = new Map(messages.map((message) => [message.id, message]))
   const replyTargetOf = ({ replyTo }: Message) =>
     replyTo === undefined ? undefined : byId.get(replyTo)
-  const { actions, menu, problem } = useMessageActions(session, writing, log, unsaved, replyTargetOf)
+  const { actions, menu, problem } = useMessageActions(
+    session,
+    writing,
+    log,
+    unsaved,
+    replyTargetOf,
+  )
   const isChangeable = (message: Message) => isAccepted && saved.includes(message)
   useLongPress(log, (pressed) => {
     const row = pressed.closest('.message')
@@ -114,7 +120,9 @@ export function MessageLog(props: MessageLogProps) {
             {talk.earlier}
           </button>
         ) : (
-          open.isRead.value && <p class="note">{conversationStartText(facts, account.name.value, title)}</p>
+          open.isRead.value && (
+            <p class="note">{conversationStartText(facts, account.name.value, title)}</p>
+          )
         )}
         <ol>
           {/* The list is flat: nested arrays match by index, so loading earlier messages would recreate all rows. */}
@@ -209,7 +217,11 @@ function ActionProblem({ problem }: { readonly problem: Signal<string | undefine
   )
 }
 
-function conversationStartText(facts: Facts | undefined, ownName: string | undefined, title: string): string {
+function conversationStartText(
+  facts: Facts | undefined,
+  ownName: string | undefined,
+  title: string,
+): string {
   const { talk } = translations.value
   if (facts?.kind !== 'group') return talk.begun(title)
   return facts.creator === ownName ? '' : talk.begunGroup

@@ -2,12 +2,12 @@
 import { useSignal } from '@preact/signals'
 import { useRef } from 'preact/hooks'
 import { type Message, readOpenPoll } from '../../../library/browser.js'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 import { EmojiButtons } from './emoji-picker.js'
 import { Icon } from './icon.js'
-import { reactorNamesText, groupReactions } from './reactions.js'
-import { messageSummary } from './said-text.js'
-import { Sheet, type AnchorRect } from './sheet.js'
+import { messageSummary } from './message-summary.js'
+import { groupReactions, reactorNamesText } from './reactions.js'
+import { type AnchorRect, Sheet } from './sheet.js'
 import type { MessageActions } from './use-message-actions.js'
 
 /** The most commonly used reactions. */
@@ -31,7 +31,16 @@ export interface MessageMenuProps {
 }
 
 export function MessageMenu(props: MessageMenuProps) {
-  const { message, ownName, spot, isReactionsOnly: isShort, isWritable, isChangeable, actions, onClose } = props
+  const {
+    message,
+    ownName,
+    spot,
+    isReactionsOnly: isShort,
+    isWritable,
+    isChangeable,
+    actions,
+    onClose,
+  } = props
   const { talk } = translations.value
   const dialog = useRef<HTMLDialogElement>(null)
   const view = useSignal<'actions' | 'emoji' | 'delete'>('actions')
@@ -42,7 +51,8 @@ export function MessageMenu(props: MessageMenuProps) {
     action()
   }
   const ownReaction = message.reactions?.find(({ name }) => name === ownName)?.emoji
-  const react = (emoji: string) => closeAndRun(() => actions.react(message, emoji === ownReaction ? '' : emoji))
+  const react = (emoji: string) =>
+    closeAndRun(() => actions.react(message, emoji === ownReaction ? '' : emoji))
   return (
     <Sheet dialog={dialog} label={talk.tools} spot={spot} view={view.value} onClose={onClose}>
       {view.value === 'emoji' && (
@@ -101,9 +111,15 @@ export function MessageMenu(props: MessageMenuProps) {
           <p class="whole" dir="auto">
             {message.text}
           </p>
-          {message.isBrought && <p class="hint">{translations.value.bringing.brought(message.sender)}</p>}
+          {message.isBrought && (
+            <p class="hint">{translations.value.bringing.brought(message.sender)}</p>
+          )}
           {isWritable && (
-            <button type="button" class="item" onClick={() => closeAndRun(() => actions.reply(message))}>
+            <button
+              type="button"
+              class="item"
+              onClick={() => closeAndRun(() => actions.reply(message))}
+            >
               <Icon name="reply" /> {talk.reply}
             </button>
           )}
@@ -117,7 +133,11 @@ export function MessageMenu(props: MessageMenuProps) {
             </button>
           )}
           {isOwn && isChangeable && (
-            <button type="button" class="item" onClick={() => closeAndRun(() => actions.edit(message))}>
+            <button
+              type="button"
+              class="item"
+              onClick={() => closeAndRun(() => actions.edit(message))}
+            >
               <Icon name="edit" /> {talk.edit}
             </button>
           )}

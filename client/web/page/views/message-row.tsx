@@ -9,18 +9,18 @@ import {
   shownAtMs,
 } from '../../../library/browser.js'
 import type { UnsavedEdit } from '../account/unsaved-edits.js'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 import { findPollLink } from '../links.js'
 import { DisplayAndRegisteredName } from './avatar.js'
+import { dateTimeText, systemMessageText, timeText } from './format-text.js'
 import { Icon } from './icon.js'
 import { MessageFile } from './message-file.js'
 import { Deliveries, deliveryProgressOf, stateIcons, stateText } from './message-state.js'
+import { messageSummary } from './message-summary.js'
 import { MessageText } from './message-text.js'
-import { MessageToolbar } from './message-tools.js'
+import { MessageToolbar } from './message-toolbar.js'
 import { PollCard } from './poll-card.js'
 import { Reactions } from './reactions.js'
-import { messageSummary } from './said-text.js'
-import { dateTimeText, systemMessageText, timeText } from './titles.js'
 import type { MessageActions } from './use-message-actions.js'
 
 interface MessageRowProps {
@@ -48,7 +48,17 @@ interface MessageRowProps {
 }
 
 export function MessageRow(props: MessageRowProps) {
-  const { message, ownName, called, answered, edit, isContinuation: isNext, isLast, isGroup, isFound } = props
+  const {
+    message,
+    ownName,
+    called,
+    answered,
+    edit,
+    isContinuation: isNext,
+    isLast,
+    isGroup,
+    isFound,
+  } = props
   const { isSaved, isWritable, isChangeable, actions } = props
   const { talk, chats } = translations.value
   const isDetailed = useSignal(false)

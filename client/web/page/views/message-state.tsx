@@ -2,7 +2,7 @@
 
 import { type Delivery, type Message, reasonOf } from '../../../library/browser.js'
 import type { UnsavedEdit } from '../account/unsaved-edits.js'
-import { translatedReasonOf, reasonText, translations } from '../i18n/words.js'
+import { reasonText, translatedReasonOf, translations } from '../i18n/translations.js'
 
 export type DeliveryProgress = Pick<Message, 'state' | 'deliveries'>
 
@@ -21,13 +21,18 @@ export const stateIcons = {
  * Returns the delivery state of the text that is shown. For an edited message that is the edit's state, since the
  * original may have arrived long ago.
  */
-export function deliveryProgressOf(message: Message, edit: UnsavedEdit | undefined): DeliveryProgress {
+export function deliveryProgressOf(
+  message: Message,
+  edit: UnsavedEdit | undefined,
+): DeliveryProgress {
   const { edited, conversation, upload } = message
   if (edit === undefined) {
     const progress = edited?.state === undefined ? message : edited
     // The message may arrive long before its file, so the upload's state takes precedence.
     const isUploadPending = upload !== undefined && !hasFailed(progress)
-    return isUploadPending ? { state: upload.state, deliveries: { [conversation]: upload } } : progress
+    return isUploadPending
+      ? { state: upload.state, deliveries: { [conversation]: upload } }
+      : progress
   }
   if (edit.problem === undefined) return { state: 'waiting' }
   const reason = translatedReasonOf(edit.problem)
@@ -44,7 +49,11 @@ export function hasUploadFailed(message: Message): boolean {
 }
 
 /** Lists the delivery state for each recipient, with its reason. */
-export function Deliveries({ progress: { deliveries = {} } }: { readonly progress: DeliveryProgress }) {
+export function Deliveries({
+  progress: { deliveries = {} },
+}: {
+  readonly progress: DeliveryProgress
+}) {
   const all = Object.entries(deliveries)
   return (
     <ul class="deliveries">

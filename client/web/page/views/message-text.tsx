@@ -1,7 +1,7 @@
 /** Renders the text of a message: URLs become links, and a long text is collapsed. */
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 import { findChatLink } from '../links.js'
 
 const collapsedLength = 1_200
@@ -51,7 +51,12 @@ export function linkify(text: string): (string | JSX.Element)[] {
     if (!URL.canParse(url)) continue
     parts.push(text.slice(from, index))
     parts.push(
-      <a key={index} href={url} target={isLinkToThisPage(url) ? '' : '_blank'} rel="noopener noreferrer">
+      <a
+        key={index}
+        href={url}
+        target={isLinkToThisPage(url) ? '' : '_blank'}
+        rel="noopener noreferrer"
+      >
         {shown}
       </a>,
     )

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact'
 import { useRef } from 'preact/hooks'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 import { Icon } from './icon.js'
-import { useModalDialog } from './use-shown-dialog.js'
+import { useModalDialog } from './use-modal-dialog.js'
 
 /** A modal dialog. The browser keeps the focus inside it, and Escape closes it. */
 export function Modal({

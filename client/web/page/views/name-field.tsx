@@ -1,7 +1,7 @@
 import { useSignal } from '@preact/signals'
 import { useId } from 'preact/hooks'
 import type { Account } from '../account/account.js'
-import { partialNameErrorText, parseTypedName, parseTypedNames } from '../typed-names.js'
+import { parseTypedName, parseTypedNames, partialNameErrorText } from '../typed-names.js'
 import { useNameGrammar } from './use-name-grammar.js'
 
 interface NameFieldProps {

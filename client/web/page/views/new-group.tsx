@@ -1,13 +1,13 @@
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 import type { Session } from '../page.js'
-import { requirePossibleName, parseTypedNames } from '../typed-names.js'
+import { parseTypedNames, requirePossibleName } from '../typed-names.js'
 import { PersonName } from './avatar.js'
 import { submitHandler } from './form.js'
-import { LookAlikeWarning } from './likeness-warning.js'
+import { LookAlikeWarning } from './look-alike-warning.js'
 import { Modal } from './modal.js'
 import { NameField } from './name-field.js'
 import { Problem } from './problem.js'
-import { useLookAlikeWarnings } from './use-likenesses.js'
+import { useLookAlikeWarnings } from './use-look-alike-warnings.js'
 import { useTask } from './use-task.js'
 
 interface NewGroupProps {

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 import { submitHandler } from './form.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
@@ -25,7 +25,9 @@ export function NewPassphrase({
     onChosen(first)
   }
   return (
-    <form onSubmit={submitHandler(({ first = '', second }) => check.run(() => choose(first, second)))}>
+    <form
+      onSubmit={submitHandler(({ first = '', second }) => check.run(() => choose(first, second)))}
+    >
       <label>
         {labels.passphrase}
         <input type="password" name="first" required autocomplete="new-password" />

@@ -3,16 +3,16 @@
 import { type Signal, signal, useSignal } from '@preact/signals'
 import { dayMs } from '../../../../proto/basics/days.js'
 import { type AgeWarning, inputLimits, openPollText } from '../../../library/browser.js'
-import { withPollErrorText, pollTranslations } from '../i18n/poll-words.js'
-import { language } from '../i18n/words.js'
+import { pollTranslations, withPollErrorText } from '../i18n/poll-translations.js'
+import { language } from '../i18n/translations.js'
 import type { Session } from '../page.js'
+import type { ComposerState } from './composer-state.js'
 import { submitHandler } from './form.js'
+import { durationText } from './format-text.js'
 import { Modal } from './modal.js'
 import { Problem } from './problem.js'
-import { isSendKey } from './sending-key.js'
-import { durationText } from './titles.js'
+import { isSendKey } from './send-key.js'
 import { useTask } from './use-task.js'
-import type { ComposerState } from './writing.js'
 
 const defaultDays = 7
 const ageChoicesDays: readonly number[] = [0, defaultDays, 30, 90]
@@ -76,7 +76,9 @@ export function NewPoll({ session, conversation, writing, onClose }: NewPollProp
     <Modal title={labels.title} onClose={onClose}>
       <form
         class="asking"
-        onSubmit={submitHandler(({ lastDay = '', age }) => task.run(() => createPoll(lastDay, Number(age))))}
+        onSubmit={submitHandler(({ lastDay = '', age }) =>
+          task.run(() => createPoll(lastDay, Number(age))),
+        )}
       >
         <label>
           {labels.question}

@@ -1,12 +1,12 @@
 /** Renders an open poll: its choices, and who has voted for each. A vote is a reaction to the poll's message. */
 import { useRef } from 'preact/hooks'
 import { type OpenPoll, openPollVotes } from '../../../library/browser.js'
-import { pollTranslations } from '../i18n/poll-words.js'
-import { translations } from '../i18n/words.js'
+import { pollTranslations } from '../i18n/poll-translations.js'
+import { translations } from '../i18n/translations.js'
+import { listText } from './format-text.js'
 import type { PollCardProps } from './poll-card-props.js'
 import { PollChoice } from './poll-choice.js'
-import { listText } from './titles.js'
-import { useKeepEndInView } from './use-log-view.js'
+import { useKeepEndInView } from './use-log-scroll.js'
 
 export function OpenPollCard(props: PollCardProps & { readonly poll: OpenPoll }) {
   const { poll, message, ownName, isChangeable, actions } = props

@@ -1,5 +1,5 @@
 import { formatInvite } from '../../../library/browser.js'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 import { hrefOf, parseRoute } from '../links.js'
 import type { Session } from '../page.js'
 import { CopyButton } from './copy-button.js'

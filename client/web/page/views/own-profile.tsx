@@ -1,16 +1,16 @@
 /** The form for the user's display name and profile picture, which contacts see. */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import {
-  findLookAlike,
   type Conversation,
   displayNameFault,
+  findLookAlike,
   inputLimits,
+  normalizeDisplayName,
   type OwnProfile as Profile,
   type ProfileChange,
   smallPicture,
-  normalizeDisplayName,
 } from '../../../library/browser.js'
-import { profileTranslations } from '../i18n/profile-words.js'
+import { profileTranslations } from '../i18n/profile-translations.js'
 import type { Session } from '../page.js'
 import { Avatar } from './avatar.js'
 import { submitHandler } from './form.js'
@@ -80,7 +80,9 @@ export function OwnProfile({ session: { account, chats } }: { readonly session: 
       </p>
       <form
         class="one-line"
-        onSubmit={submitHandler(({ displayName: typed }) => change(() => displayNameChangeFor(typed)))}
+        onSubmit={submitHandler(({ displayName: typed }) =>
+          change(() => displayNameChangeFor(typed)),
+        )}
       >
         <label>
           {labels.displayName}

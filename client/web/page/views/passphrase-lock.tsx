@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'preact/hooks'
 import { savePlainSecret } from '../account/home-secret.js'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 import type { Page, Session } from '../page.js'
 import { NewPassphrase } from './new-passphrase.js'
 import { Problem } from './problem.js'

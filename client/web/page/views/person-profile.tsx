@@ -1,6 +1,6 @@
 /** Shows a contact's display name and picture. The contact chooses both, and neither is verified. */
 import type { HiddenDisplayName } from '../../../library/browser.js'
-import { profileTranslations } from '../i18n/profile-words.js'
+import { profileTranslations } from '../i18n/profile-translations.js'
 import type { Session } from '../page.js'
 import { PersonAvatar } from './avatar.js'
 

@@ -2,9 +2,11 @@
  * The frame of a picture in a chat. It has its final size before the picture loads, so that the layout does not shift.
  */
 import type { ComponentChildren, RefObject } from 'preact'
-import { lazyComponent } from './later.js'
+import { lazyComponent } from './lazy-component.js'
 
-const PicturePreview = lazyComponent(async () => (await import('./picture-preview.js')).PicturePreview)
+const PicturePreview = lazyComponent(
+  async () => (await import('./picture-preview.js')).PicturePreview,
+)
 
 const widthMax = 300
 const heightMax = 360

@@ -1,10 +1,10 @@
 /** Shows a picture at full screen size. */
 import { useRef } from 'preact/hooks'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 import { saveBlob } from '../save-blob.js'
 import { Icon } from './icon.js'
+import { useModalDialog } from './use-modal-dialog.js'
 import { useObjectUrl } from './use-object-url.js'
-import { useModalDialog } from './use-shown-dialog.js'
 import type { ViewedPicture } from './viewed-picture.js'
 
 interface PictureViewerProps {

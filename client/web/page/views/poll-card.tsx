@@ -4,7 +4,7 @@
  */
 import type { OpenPoll } from '../../../library/browser.js'
 import { findPollLink } from '../links.js'
-import { lazyComponent } from './later.js'
+import { lazyComponent } from './lazy-component.js'
 import { MessageText } from './message-text.js'
 import type { PollCardProps } from './poll-card-props.js'
 

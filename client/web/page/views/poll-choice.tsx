@@ -1,4 +1,4 @@
-import { pollTranslations } from '../i18n/poll-words.js'
+import { pollTranslations } from '../i18n/poll-translations.js'
 
 interface PollChoiceProps {
   readonly text: string

@@ -1,6 +1,6 @@
 /** Creates a diagnostic report for a person who helps the user. The user sees all of it, and decides who gets it. */
 import { useState } from 'preact/hooks'
-import { reportTranslations } from '../i18n/report-words.js'
+import { reportTranslations } from '../i18n/report-translations.js'
 import type { Session } from '../page.js'
 import { CopyButton } from './copy-button.js'
 import { Problem } from './problem.js'

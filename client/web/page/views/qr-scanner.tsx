@@ -1,6 +1,6 @@
 /** Reads a QR code with the camera. The camera's frames never leave the page. */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 
 const scanIntervalMs = 150
 /** The longest side of a scanned frame, in pixels. It is enough for a code that fills half of the frame. */

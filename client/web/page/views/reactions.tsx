@@ -1,8 +1,8 @@
 /** Renders the reactions to a message, with one chip for each emoji. */
 import type { RefObject } from 'preact'
 import type { Message, Reaction } from '../../../library/browser.js'
-import { translations } from '../i18n/words.js'
-import { listText } from './titles.js'
+import { translations } from '../i18n/translations.js'
+import { listText } from './format-text.js'
 import type { MessageActions } from './use-message-actions.js'
 
 export interface ReactionGroup {

@@ -2,9 +2,10 @@
  * Reminds the user to write down the recovery phrase or save a backup, before either is needed but not before the first
  * chat.
  */
-import { isDiskFull } from '../account/disk.js'
-import type { Reminder } from '../account/safe-keeping.js'
-import { translations } from '../i18n/words.js'
+
+import type { Reminder } from '../account/backup-reminders.js'
+import { isDiskFull } from '../account/disk-full.js'
+import { translations } from '../i18n/translations.js'
 import type { Session } from '../page.js'
 import type { Dialog } from './dialogs.js'
 
@@ -14,7 +15,9 @@ interface BannerProps {
 }
 
 /** The dialogs that each reminder's buttons open, in the order of the buttons. */
-const dialogsByReminder: Readonly<Record<Reminder, readonly ('words' | 'check-words' | 'backup')[]>> = {
+const dialogsByReminder: Readonly<
+  Record<Reminder, readonly ('words' | 'check-words' | 'backup')[]>
+> = {
   words: ['words', 'backup'],
   'new-words': ['words', 'backup'],
   backup: ['backup'],

@@ -2,15 +2,15 @@
 import { useSignal } from '@preact/signals'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import type { BallotWarning, OwnBallot, Poll, PollCount } from '../../../library/browser.js'
-import { pollTranslations } from '../i18n/poll-words.js'
-import { translations } from '../i18n/words.js'
+import { pollTranslations } from '../i18n/poll-translations.js'
+import { translations } from '../i18n/translations.js'
 import { saveBlob } from '../save-blob.js'
+import { dateTimeText, listText } from './format-text.js'
 import { MessageText } from './message-text.js'
 import type { PollCardProps } from './poll-card-props.js'
 import { PollChoice } from './poll-choice.js'
 import { Problem } from './problem.js'
-import { listText, dateTimeText } from './titles.js'
-import { useKeepEndInView } from './use-log-view.js'
+import { useKeepEndInView } from './use-log-scroll.js'
 import { type SecretPoll, useSecretPoll } from './use-secret-poll.js'
 
 export function SecretPollCard(props: PollCardProps & { readonly link: string }) {
@@ -26,7 +26,9 @@ export function SecretPollCard(props: PollCardProps & { readonly link: string })
   const surroundingText = text.replace(link, '').trim()
   return (
     <div class="poll" ref={card}>
-      {surroundingText !== '' && surroundingText !== poll?.question && <MessageText text={surroundingText} />}
+      {surroundingText !== '' && surroundingText !== poll?.question && (
+        <MessageText text={surroundingText} />
+      )}
       {poll !== undefined && <SecretPollBody poll={poll} secret={secret} />}
       {poll === undefined && isShown && task.problem === undefined && (
         <p class="hint" role="status">
@@ -154,7 +156,8 @@ function Confirmation({
 /** Returns the status text for the user's ballot and for the vote. */
 function statusTextOf({ own, isOver }: Poll): string {
   const labels = pollTranslations.value
-  if (own.state === 'refused' && (!isOver || own.code === 'too-late')) return labels.refused[own.code]
+  if (own.state === 'refused' && (!isOver || own.code === 'too-late'))
+    return labels.refused[own.code]
   if (isOver || own.state === 'refused') {
     return own.state === 'leaving' ? `${labels.over} ${labels.late}` : labels.over
   }
@@ -192,7 +195,9 @@ function Result({ count, file }: { readonly count: PollCount; readonly file: str
       </p>
       <button
         type="button"
-        onClick={() => saveBlob(new Blob([file], { type: 'application/json' }), resultFileName(question))}
+        onClick={() =>
+          saveBlob(new Blob([file], { type: 'application/json' }), resultFileName(question))
+        }
       >
         {labels.save}
       </button>

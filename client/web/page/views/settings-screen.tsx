@@ -2,9 +2,9 @@
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { formatInvite } from '../../../library/browser.js'
 import { changeSettings, settings } from '../account/settings.js'
-import { chooseLanguage, language, languages, translations } from '../i18n/words.js'
+import { chooseLanguage, language, languages, translations } from '../i18n/translations.js'
 import type { Page, Session } from '../page.js'
-import { BackupSection } from './backup-window.js'
+import { BackupSection } from './backup-dialog.js'
 import { BlockedPeople } from './blocked-people.js'
 import { DeviceList } from './device-list.js'
 import { HomeNodeList } from './home-node-list.js'
@@ -13,9 +13,9 @@ import { OwnProfile } from './own-profile.js'
 import { PassphraseLock } from './passphrase-lock.js'
 import { Problem } from './problem.js'
 import { ProblemReport } from './problem-report.js'
+import { PushSwitch } from './push-switch.js'
 import { TrafficSetting } from './traffic-setting.js'
 import { useTask } from './use-task.js'
-import { PushSwitch } from './wake-switch.js'
 
 interface SettingsProps {
   readonly page: Page

@@ -1,6 +1,6 @@
 import type { ComponentChildren, RefObject } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import { useModalDialog } from './use-shown-dialog.js'
+import { useModalDialog } from './use-modal-dialog.js'
 
 /** The rectangle on the screen beside which a menu opens. */
 export type AnchorRect = Pick<DOMRect, 'left' | 'right' | 'top' | 'bottom'>

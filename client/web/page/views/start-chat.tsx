@@ -2,13 +2,13 @@
  * The dialog for a new chat. It opens a chat by name or link, leads to creating a group, and shows the user's own link.
  */
 
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 import { findChatLink, parseRoute } from '../links.js'
 import type { Session } from '../page.js'
-import { requirePossibleName, isLinkToOtherFederation, parseTypedName } from '../typed-names.js'
+import { isLinkToOtherFederation, parseTypedName, requirePossibleName } from '../typed-names.js'
 import { submitHandler } from './form.js'
 import { OwnJoinRequests } from './join-group.js'
-import { lazyComponent } from './later.js'
+import { lazyComponent } from './lazy-component.js'
 import { Modal } from './modal.js'
 import { NameField } from './name-field.js'
 import { OwnLink } from './own-link.js'
@@ -33,7 +33,8 @@ export function StartChat({ session, onClose, onOpen, onGroup, onJoin }: StartCh
   const { account, chats } = session
   const task = useTask()
   const open = async (typed: string) => {
-    if (isLinkToOtherFederation(typed, session.invite.federationId)) throw new Error(start.elsewhere)
+    if (isLinkToOtherFederation(typed, session.invite.federationId))
+      throw new Error(start.elsewhere)
     const groupLink = parseRoute(typed).groupLink
     if (groupLink !== undefined) return onJoin(groupLink)
     const linked = findChatLink(typed)?.conversation

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 
 /** Shows whether the browser has granted persistent storage, and offers a button to request it. */
 export function StorageState() {

@@ -2,8 +2,8 @@
 import { trafficModes } from '../../../library/browser.js'
 import { changeSettings } from '../account/settings.js'
 import type { PageTraffic } from '../account/traffic.js'
-import { trafficTranslations } from '../i18n/traffic-words.js'
-import { sizeText } from './file-sizes.js'
+import { trafficTranslations } from '../i18n/traffic-translations.js'
+import { sizeText } from './format-sizes.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 

@@ -1,7 +1,7 @@
 /** Presents messages that were sent but not yet saved as `Message` objects, so that the log can render them. */
 import type { Message } from '../../../library/browser.js'
-import type { UnsentMessage } from '../account/unsent-texts.js'
-import { translatedReasonOf } from '../i18n/words.js'
+import type { UnsentMessage } from '../account/unsent-messages.js'
+import { translatedReasonOf } from '../i18n/translations.js'
 import type { Session } from '../page.js'
 
 export interface UnsavedMessage {
@@ -26,7 +26,10 @@ export function unsavedMessagesIn(
     .map((text, i) => {
       const hasFailed = problem !== undefined && i === 0
       const sender = account.name.value ?? ''
-      return { text, message: messageOf(text, sender, hasFailed ? translatedReasonOf(problem) : undefined) }
+      return {
+        text,
+        message: messageOf(text, sender, hasFailed ? translatedReasonOf(problem) : undefined),
+      }
     })
 }
 

@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'preact/hooks'
 import type { Message } from '../../../library/browser.js'
 import { isSentAs, type UnsentFile } from '../account/unsent-files.js'
-import { problemText, translations } from '../i18n/words.js'
+import { problemText, translations } from '../i18n/translations.js'
 import type { Session } from '../page.js'
 import { FileName } from './file-name.js'
 import { Icon } from './icon.js'

@@ -4,7 +4,7 @@ import type { RefObject } from 'preact'
 import { useEffect } from 'preact/hooks'
 import type { Message } from '../../../library/browser.js'
 import type { FileDeps, MessageFiles } from '../account/message-files.js'
-import { problemText } from '../i18n/words.js'
+import { problemText } from '../i18n/translations.js'
 
 /**
  * The time after a message's arrival before the page fetches its file automatically. By then the library has fetched it

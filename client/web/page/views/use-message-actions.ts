@@ -5,13 +5,13 @@ import { useRef } from 'preact/hooks'
 import type { Message, Rookery } from '../../../library/browser.js'
 import type { Account } from '../account/account.js'
 import type { MessageFiles } from '../account/message-files.js'
-import { problemText } from '../i18n/words.js'
+import { problemText } from '../i18n/translations.js'
 import type { Session } from '../page.js'
+import type { ComposerState } from './composer-state.js'
 import { hasUploadFailed } from './message-state.js'
-import { messageSummary } from './said-text.js'
+import { messageSummary } from './message-summary.js'
 import type { AnchorRect } from './sheet.js'
 import type { UnsavedMessage } from './unsaved-messages.js'
-import type { ComposerState } from './writing.js'
 
 export interface MessageActions {
   readonly account: Account
@@ -66,7 +66,11 @@ export function useMessageActions(
     account,
     files,
     show: ({ key }, pressed, what) => {
-      menu.value = { key, spot: pressed.getBoundingClientRect(), isReactionsOnly: what === 'reactions' }
+      menu.value = {
+        key,
+        spot: pressed.getBoundingClientRect(),
+        isReactionsOnly: what === 'reactions',
+      }
     },
     reply: (message) => {
       writing.leaveEdit()
@@ -89,7 +93,8 @@ export function useMessageActions(
     takeBack: async (message) => {
       const text = unsavedOf(message)
       if (text === undefined) writing.edit(message)
-      else if (await unsent.takeBack(text)) writing.restoreToDraft(message.text, replyTargetOf(message))
+      else if (await unsent.takeBack(text))
+        writing.restoreToDraft(message.text, replyTargetOf(message))
     },
   }
   const actions = useRef(current)

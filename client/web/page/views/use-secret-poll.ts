@@ -3,7 +3,7 @@ import { type Signal, signal, useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import type { CountedPoll, Poll } from '../../../library/browser.js'
 import type { Account } from '../account/account.js'
-import { withPollErrorText, pollTranslations } from '../i18n/poll-words.js'
+import { pollTranslations, withPollErrorText } from '../i18n/poll-translations.js'
 import { type Task, useTask } from './use-task.js'
 
 export interface SecretPoll {
@@ -33,7 +33,9 @@ export function useSecretPoll(
   const task = useTask()
   const poll = useSignal<Poll | undefined>(undefined)
   const run = (work: (account: Account) => Promise<unknown>, refused?: string) =>
-    task.run(() => withPollErrorText(async () => account && work(account), refused ? { refused } : {}))
+    task.run(() =>
+      withPollErrorText(async () => account && work(account), refused ? { refused } : {}),
+    )
   /** Reads the vote from the home database without contacting a node. If that fails, the next event delivers it. */
   const loadStored = async () => {
     const known = await account

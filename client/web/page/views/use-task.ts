@@ -1,6 +1,6 @@
 /** The state of an asynchronous action that a button starts and that may fail. */
 import { useCallback, useState } from 'preact/hooks'
-import { problemText } from '../i18n/words.js'
+import { problemText } from '../i18n/translations.js'
 
 export interface Task {
   readonly isRunning: boolean

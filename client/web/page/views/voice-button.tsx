@@ -1,6 +1,6 @@
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
+import type { ComposerState } from './composer-state.js'
 import { Icon } from './icon.js'
-import type { ComposerState } from './writing.js'
 
 /** If the button is held at least this long, releasing it ends the recording. */
 const holdMs = 600

@@ -2,14 +2,14 @@
 import { useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
 import type { UnsentFile, UnsentFiles } from '../account/unsent-files.js'
-import { problemText, translations } from '../i18n/words.js'
-import { audioBlobOf } from '../sound-types.js'
+import { audioBlobOf } from '../audio-types.js'
+import { problemText, translations } from '../i18n/translations.js'
 import { recordVoice, type VoiceRecording } from '../voice-recording.js'
-import { playTimeText } from './file-sizes.js'
+import { AudioPlayer } from './audio-player.js'
+import type { ComposerState } from './composer-state.js'
+import { playTimeText } from './format-sizes.js'
 import { Icon } from './icon.js'
 import { Problem } from './problem.js'
-import { AudioPlayer } from './sound-player.js'
-import type { ComposerState } from './writing.js'
 
 interface VoiceRecorderProps {
   readonly writing: ComposerState

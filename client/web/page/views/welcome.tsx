@@ -1,4 +1,4 @@
-import { translations } from '../i18n/words.js'
+import { translations } from '../i18n/translations.js'
 import type { Session } from '../page.js'
 import { Certificate } from './certificate.js'
 import { OwnLink } from './own-link.js'

@@ -1,11 +1,11 @@
-import { presence, unreachableSinceMs, status } from '../node-data.js'
+import { presence, status, unreachableSinceMs } from '../node-data.js'
 import { Contested } from './contested.js'
+import { CurrentFigures } from './current-figures.js'
+import { formatTime, shortKey } from './format.js'
 import { Members } from './members.js'
 import { MixNodeTable } from './mix-node-table.js'
-import { CurrentFigures } from './now.js'
 import { Plots } from './plots.js'
 import { QualityMatrix } from './quality-matrix.js'
-import { shortKey, formatTime } from './values.js'
 
 export function Dashboard() {
   const now = status.value
@@ -26,7 +26,8 @@ export function Dashboard() {
       <main>
         {silent !== undefined && (
           <p role="alert" class="notice">
-            The node has not answered since {formatTime(silent)}. This page shows its last known status.
+            The node has not answered since {formatTime(silent)}. This page shows its last known
+            status.
           </p>
         )}
         {now !== undefined && (

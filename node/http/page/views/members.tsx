@@ -1,6 +1,6 @@
 /** The table of all nodes of the federation that this node knows. */
 import { type Presence, presence } from '../node-data.js'
-import { formatAgo, formatNumber, shortKey } from './values.js'
+import { formatAgo, formatNumber, shortKey } from './format.js'
 import { WideTable } from './wide-table.js'
 
 type PresentNode = Presence['nodes'][number]

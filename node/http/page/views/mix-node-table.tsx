@@ -1,6 +1,6 @@
 /** The table of known mix nodes and gateways, with the role, response rate and packet counts of each. */
 import { mixNodes } from '../node-data.js'
-import { formatNumber, shortKey } from './values.js'
+import { formatNumber, shortKey } from './format.js'
 import { WideTable } from './wide-table.js'
 
 export function MixNodeTable() {

@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'preact/hooks'
 import uPlot from 'uplot'
 import { type Figures, figures } from '../node-data.js'
 import { ratesOf } from '../rates.js'
-import { formatNumber, formatTime } from './values.js'
+import { formatNumber, formatTime } from './format.js'
 
 interface PlotSpec {
   readonly title: string

@@ -1,6 +1,6 @@
 /** The matrix of round-trip times and losses through the mixnet between each pair of members. */
 import { quality } from '../node-data.js'
-import { formatNumber, shortKey } from './values.js'
+import { formatNumber, shortKey } from './format.js'
 import { WideTable } from './wide-table.js'
 
 /** The loss above which a cell is marked as bad. A network that is merely busy loses less. */

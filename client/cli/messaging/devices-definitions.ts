@@ -1,0 +1,97 @@
+/** Defines the arguments and options of the `devices` commands. */
+import { backupPassphraseOption } from '../backup-options.js'
+import { requiredPositional, withAsOption, withNameArgument } from '../command-line.js'
+import type { DefinitionContext } from '../definition-context.js'
+import { coercePath, flag, type GlobalArgv } from '../global-options.js'
+
+export function defineDevicesCommand(
+  y: GlobalArgv,
+  { env, running, run }: DefinitionContext,
+): GlobalArgv {
+  const load = () => import('./devices.js')
+  return y.command('devices', 'list, add and remove devices', (c) =>
+    c
+      .command(
+        'list <name>',
+        'list the devices of a name',
+        (d) => withNameArgument(d),
+        (o) => run(load().then((m) => m.listDevices(running(o), o.name))),
+      )
+      .command(
+        'request <name>',
+        'create a key and show its code; run it on the new device',
+        (d) => withNameArgument(d),
+        (o) => run(load().then((m) => m.requestDevice(running(o), o.name))),
+      )
+      .command(
+        'add <code>',
+        'add a new device by its code; run it on the device with the owner key',
+        (d) =>
+          d
+            .positional('code', requiredPositional('code from rookery devices request'))
+            .option('bring', flag('copy earlier messages to it without asking')),
+        (o) => run(load().then((m) => m.addDevice(running(o), o.code, o.bring))),
+      )
+      .command(
+        'bring [device]',
+        'copy earlier messages to another device; run it on both',
+        (d) =>
+          withAsOption(d, env)
+            .positional('device', {
+              type: 'string',
+              describe:
+                'its number in the list, its code, or the first digits of its key or fingerprint; leave it out to continue copying',
+            })
+            .option('stop', flag('stop copying'))
+            .epilogue(
+              'Copying continues whenever both devices are online; Ctrl-C only pauses it. While rookery chat or serve runs, it continues by itself.',
+            ),
+        (o) =>
+          run(
+            import('./history-transfer.js').then((m) =>
+              m.transferHistory(running(o), o.device, { as: o.as, stop: o.stop }),
+            ),
+          ),
+      )
+      .command(
+        'remove <device>',
+        'remove a device; run it on the device with the owner key',
+        (d) =>
+          withAsOption(d, env).positional(
+            'device',
+            requiredPositional(
+              'its number in the list, its code, or the first digits of its key or fingerprint',
+            ),
+          ),
+        (o) => run(load().then((m) => m.removeDevice(running(o), o.device, o.as))),
+      )
+      .command(
+        'lost',
+        'replace the owner key and remove all other devices, after a loss or theft',
+        (d) =>
+          withAsOption(d, env)
+            .option('backup', {
+              type: 'string',
+              requiresArg: true,
+              coerce: coercePath('--backup'),
+              describe: 'backup with the owner key, if this device does not have it',
+            })
+            .option('backup-passphrase-file', backupPassphraseOption(env))
+            .option('yes', flag('do not ask for confirmation'))
+            .epilogue(
+              'Do this soon: somebody who has a lost device with the owner key can do the same. To add your other devices again, use rookery devices request.',
+            ),
+        (o) =>
+          run(
+            import('./lost-device.js').then((m) =>
+              m.removeLostDevices(running(o), {
+                ...o,
+                backup: o.backup,
+                backupPassphraseFile: o.backupPassphraseFile,
+              }),
+            ),
+          ),
+      )
+      .demandCommand(1, 'Missing command. Try: rookery devices list alice'),
+  )
+}

@@ -1,0 +1,287 @@
+/**
+ * The commands for names and the federation: `init`, `register`, `rotate`, `retire`, `lookup`, `nodes` and `whoami`.
+ * Each returns its exit code and throws on failure.
+ */
+import { bytesToHex } from '../../proto/basics/bytes.js'
+import { countWithNoun } from '../../proto/basics/count-with-noun.js'
+import { ClientError, formatInvite, newestManifestOf, normaliseName } from '../library/helpers.js'
+import { defaultHome } from '../library/home.js'
+import type { Assurance } from '../library/index.js'
+import { presenceData } from '../rpc/answers/node-data.js'
+import { exclusiveAccessError, runLocallyOrRemotely } from '../rpc/connection/locked-home.js'
+import type { HomeCalls } from '../rpc/home-calls.js'
+import type { ResultOf } from '../rpc/server/methods.js'
+import { table } from '../tui/text/table.js'
+import type { CommandContext } from './command-context.js'
+import { confirmRetirement } from './confirm-retirement.js'
+import { type ExitCode, exitCodes } from './exit-codes.js'
+import { missingMemberLines, nodeLines } from './format-nodes.js'
+import { quorumText } from './format-quorum.js'
+import { certificateLines } from './format-results.js'
+import { withHomeCalls } from './home-calls.js'
+import { fetchInvite, parseInviteUrl } from './invite-site.js'
+import { consumeInviter, parseInviter, saveInviter } from './inviter.js'
+import { withClient } from './open-home.js'
+import { addHomeOption } from './suggested-commands.js'
+
+const roundToTenth = (ms: number) => Math.round(ms * 10) / 10
+
+export async function init(context: CommandContext, input: string): Promise<ExitCode> {
+  const newInvite = (await fetchInviteFromSite(context, input)) ?? input
+  return runLocallyOrRemotely(
+    context,
+    () => joinFederation(context, newInvite),
+    async (remote) => {
+      throw exclusiveAccessError('rookery init', remote)
+    },
+  )
+}
+
+function joinFederation(context: CommandContext, newInvite: string): Promise<ExitCode> {
+  return withClient(context, { newInvite }, async ({ client, home, connectMs }) => {
+    context.feedback.doing('Looking for more nodes')
+    const { signal, options } = context
+    const nodes = await client.nodes({ timeoutMs: options.timeoutMs, signal })
+    const { manifest } = newestManifestOf(client.manifests)
+    const data = {
+      ok: true,
+      home: home.folder,
+      federationId: bytesToHex(client.federationId),
+      epoch: manifest.epoch,
+      members: manifest.members.length,
+      quorum: manifest.quorum,
+      nodes: nodes.map(presenceData),
+      connectMs: roundToTenth(connectMs),
+    }
+    saveInviter(home.folder, newInvite)
+    context.feedback.done()
+    context.print(data, [
+      ...table([
+        ['federation', data.federationId],
+        ['epoch', `${data.epoch}, ${countWithNoun(data.members, 'member')}, quorum ${data.quorum}`],
+        ['nodes', `${nodes.length} known`],
+        ['home', data.home],
+        ['verified', 'yes: the list of members matches the federation id of the invite'],
+      ]),
+      addHomeOption('Next: rookery register NAME', context.options.typedHome),
+    ])
+    return exitCodes.ok
+  })
+}
+
+const siteTimeoutMsMax = 20_000
+
+/**
+ * Downloads the invite if the input is the address of a web site. Returns undefined for any other input, which should
+ * then be an invite itself.
+ */
+async function fetchInviteFromSite(
+  context: CommandContext,
+  input: string,
+): Promise<string | undefined> {
+  const address = parseInviteUrl(input)
+  if (address === undefined) return undefined
+  const { feedback, signal, options } = context
+  feedback.doing(`Getting the invite from ${address.host}`)
+  const timeout = AbortSignal.timeout(Math.min(siteTimeoutMsMax, options.timeoutMs))
+  try {
+    const fetchOptions = { fetch, signal: AbortSignal.any([signal, timeout]) }
+    const invite = await fetchInvite(address, fetchOptions)
+    feedback.show(
+      `${address.host} has an invite for federation ${bytesToHex(invite.federationId)}.`,
+    )
+    feedback.show(
+      'That website can see who gets the invite. An invite that begins with rookery: is more private.',
+    )
+    return formatInvite(invite)
+  } catch (error) {
+    if (signal.aborted) throw new ClientError('aborted', 'Stopped.')
+    throw error
+  } finally {
+    feedback.done()
+  }
+}
+
+type NameAction = 'register' | 'rotate' | 'retire'
+
+const doneTexts: Readonly<Record<NameAction, readonly [changed: string, unchanged: string]>> = {
+  register: ['Registered.', 'You already have this name.'],
+  rotate: ['The owner key was replaced.', 'Nothing to change.'],
+  retire: ['The name is retired.', 'The name is already retired.'],
+}
+
+/**
+ * Registers, rotates or retires a name, and prints the resulting certificate.
+ * @param invitation The invitation code or link, for `register`.
+ */
+export function runNameAction(
+  context: CommandContext,
+  action: NameAction,
+  nameInput: string,
+  invitation?: string,
+): Promise<ExitCode> {
+  const name = normaliseName(nameInput)
+  return withHomeCalls(context, { as: name, isNameless: true }, async (calls) => {
+    const startedMs = performance.now()
+    const done = await requestNameChange(calls, action, name, invitation)
+    const ms = roundToTenth(performance.now() - startedMs)
+    const { changed, regained, ...shown } = done
+    const regainedField = regained ? { regained } : {}
+    const connectMs = roundToTenth(calls.connectMs)
+    context.print({ ok: true, ...shown, changed, ...regainedField, ms, connectMs }, [
+      ...certificateLines(done),
+      regained ? 'You have the name again.' : doneTexts[action][changed ? 0 : 1],
+    ])
+    if (action === 'register') {
+      // Imported lazily, like all messaging code, so that other commands start faster.
+      const { loginAndReportReachability: becomeReachable } = await import(
+        './messaging/reachability.js'
+      )
+      await becomeReachable(context, calls, name)
+      suggestFirstChat(context, name, invitation)
+    }
+    return exitCodes.ok
+  })
+}
+
+/** Suggests a first message to the friend whose invitation link the new user joined with. */
+function suggestFirstChat({ options, feedback }: CommandContext, own: string, link = ''): void {
+  const savedInviter = consumeInviter(options.home ?? defaultHome())
+  const inviter = parseInviter(link) ?? savedInviter
+  if (inviter === undefined || inviter === own) return
+  feedback.show(`Your link is from '${inviter}'. Say hello: rookery send ${inviter} Hello`)
+}
+
+type NameChangeResult = ResultOf<'rotate'>
+
+async function requestNameChange(
+  { ask }: HomeCalls,
+  action: NameAction,
+  name: string,
+  invitation: string | undefined,
+): Promise<NameChangeResult> {
+  if (action !== 'register') return ask(action, { name })
+  // Skip the login, so that the result of the registration is printed before any home node is contacted.
+  const { homes, ...registered } = await ask(action, {
+    name,
+    login: false,
+    ...(invitation !== undefined && { invitation }),
+  })
+  return registered
+}
+
+/**
+ * Retires a name.
+ * @param isConfirmed Skips the confirmation prompt.
+ */
+export async function retire(
+  context: CommandContext,
+  nameInput: string,
+  isConfirmed: boolean,
+): Promise<ExitCode> {
+  const name = normaliseName(nameInput)
+  if (!isConfirmed) await confirmRetirement(context, name)
+  return runNameAction(context, 'retire', name)
+}
+
+export function lookUp(
+  context: CommandContext,
+  nameInput: string,
+  assurance: Assurance,
+): Promise<ExitCode> {
+  const name = normaliseName(nameInput)
+  return withHomeCalls(context, { isNameless: true, uses: 'names' }, async (calls) => {
+    context.feedback.doing('Looking up the name')
+    const startedMs = performance.now()
+    const found = await calls.ask('lookup', { name, assurance })
+    const ms = roundToTenth(performance.now() - startedMs)
+    context.feedback.done()
+    return showLookup(context, found, { ms, connectMs: roundToTenth(calls.connectMs) })
+  })
+}
+
+function showLookup(
+  context: CommandContext,
+  { nameFault, ...found }: ResultOf<'lookup'>,
+  times: { readonly ms: number; readonly connectMs: number },
+): ExitCode {
+  const { status, name, quorum } = found
+  const data = { ok: status === 'held', ...found, ...times }
+  if (status === 'pending') {
+    const quorumLines = quorum ? table([['members', quorumText(quorum)]]) : []
+    context.print(data, [
+      `'${name}' is being registered right now. Try again in a moment.`,
+      ...quorumLines,
+    ])
+    return exitCodes.timeout
+  }
+  if (status === 'absent') {
+    context.print(data, absentLines(found))
+    if (nameFault !== undefined) {
+      context.feedback.show(`Nobody can register this name in this federation: ${nameFault}`)
+    }
+    return exitCodes.notFound
+  }
+  const lines = certificateLines(found, quorum)
+  if (!found.settled) {
+    context.feedback.show('Warning: no node is up to date. This registration may be outdated.')
+  }
+  if (status === 'held') context.print(data, lines)
+  else context.print(data, [...lines, `'${name}' is retired. Nobody has it now.`])
+  return status === 'held' ? exitCodes.ok : exitCodes.notFound
+}
+
+type Absent = Extract<ResultOf<'lookup'>, { readonly status: 'absent' }>
+
+function absentLines({ name, epoch, quorum }: Omit<Absent, 'nameFault'>): string[] {
+  if (quorum !== undefined) {
+    const line = `'${name}' is not registered. Each of these members has signed this, and the signatures are valid.`
+    return [line, ...table([['members', quorumText(quorum)]])]
+  }
+  const line = `'${name}' is not registered. The node has signed this for epoch ${epoch}, and the signature is valid.`
+  return [
+    line,
+    'A single node could hide a name. To ask a majority of the members, add --assurance quorum.',
+  ]
+}
+
+/** Lists the nodes whose presence is known, and the members for which there is no presence. */
+export function listNodes(context: CommandContext, ask: boolean): Promise<ExitCode> {
+  return withHomeCalls(context, { isNameless: true, uses: 'names' }, async (calls) => {
+    context.feedback.doing(ask ? 'Checking each node' : 'Getting the list of nodes')
+    const { nodes, missing } = await calls.ask('nodes', { ask })
+    context.feedback.done()
+    const blocks = [...nodes.map(nodeLines), ...missing.map(missingMemberLines)]
+    context.print(
+      { ok: true, nodes, missing },
+      blocks.flatMap((lines, i) => (i === 0 ? lines : ['', ...lines])),
+    )
+    return exitCodes.ok
+  })
+}
+
+/**
+ * Prints the names and keys of this home from certificates that were verified earlier. It needs no network and no
+ * passphrase.
+ */
+export function whoAmI(context: CommandContext): Promise<ExitCode> {
+  return withHomeCalls(context, { isNameless: true, uses: 'home' }, async ({ ask }) => {
+    const { home, federationId, names } = await ask('whoami', {})
+    context.print({ ok: true, home, federationId, names }, [
+      ...table([
+        ['home', home],
+        ['federation', federationId],
+        ['names', names.length === 0 ? 'none yet' : String(names.length)],
+      ]),
+      ...names.flatMap((state) => [
+        '',
+        ...table([
+          ['name', `${state.name}: ${state.status}`],
+          ['owner key', state.fingerprint ?? 'none'],
+          ['device key here', state.device ?? 'none'],
+        ]),
+      ]),
+    ])
+    return exitCodes.ok
+  })
+}

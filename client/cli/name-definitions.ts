@@ -1,0 +1,159 @@
+/** Defines the arguments and options of the commands for names and nodes. */
+
+import { assurances } from '../library/helpers.js'
+import type { Assurance } from '../library/index.js'
+import { lastOptionValue } from '../platform/command-line/repeated-option.js'
+import { UsageError } from '../rpc/failures.js'
+import { withNameArgument } from './command-line.js'
+import type { DefinitionContext } from './definition-context.js'
+import { flag, type GlobalArgv } from './global-options.js'
+import { ownNameOption } from './send-options.js'
+
+export function defineNameCommands(y: GlobalArgv, context: DefinitionContext): GlobalArgv {
+  return defineStatusCommands(
+    defineOwnershipCommands(defineInviteCommands(y, context), context),
+    context,
+  )
+}
+
+function defineInviteCommands(y: GlobalArgv, { env, running, run }: DefinitionContext): GlobalArgv {
+  return y
+    .command(
+      'init [from..]',
+      'join a federation with an invite',
+      (y) =>
+        y
+          .positional('from', {
+            type: 'string',
+            array: true,
+            default: [],
+            describe: 'an invite, or the website of a community such as community.example',
+          })
+          .option('invite', {
+            type: 'string',
+            requiresArg: true,
+            coerce: lastOptionValue<string | undefined>,
+            describe: 'the invite: rookery:<federation id>@<mixnet address>[,…]',
+          })
+          .example(
+            '$0 init rookery:… --mixnet local --mixnet-api http://127.0.0.1:8000/api',
+            'join a federation on a local network',
+          ),
+      (options) => {
+        const input = options.invite ?? options.from.join(' ')
+        if (input.trim() !== '') return run(load().then((m) => m.init(running(options), input)))
+        throw new UsageError(
+          'Missing invite. Use: rookery init INVITE, or rookery init community.example',
+        )
+      },
+    )
+    .command(
+      'invite',
+      'show the invite of your federation, to share with others',
+      (y) =>
+        y
+          .option('friend', flag('create a link that lets one friend register a name'))
+          .option('page', {
+            type: 'string',
+            requiresArg: true,
+            coerce: lastOptionValue<string | undefined>,
+            describe:
+              "with --friend: your community's chat page. The link opens a chat with you there",
+          })
+          .option('as', ownNameOption(env)),
+      ({ friend, page, as: name, ...options }) =>
+        run(
+          import('./invite.js').then((m) =>
+            friend || page !== undefined
+              ? m.inviteFriend(running(options), name, page)
+              : m.invite(running(options)),
+          ),
+        ),
+    )
+}
+
+function defineOwnershipCommands(
+  y: GlobalArgv,
+  { env, running, run }: DefinitionContext,
+): GlobalArgv {
+  return y
+    .command(
+      'register <name>',
+      'register a name',
+      (y) =>
+        withNameArgument(y).option('invitation', {
+          type: 'string',
+          requiresArg: true,
+          coerce: lastOptionValue<string | undefined>,
+          describe:
+            'invitation code or link, if the federation needs one; not needed if you gave it to init',
+        }),
+      ({ name, invitation, ...options }) =>
+        run(load().then((m) => m.runNameAction(running(options), 'register', name, invitation))),
+    )
+    .command(
+      'lookup <name>',
+      'look up a name and verify who has it',
+      (y) =>
+        withNameArgument(y).option('assurance', {
+          type: 'string',
+          requiresArg: true,
+          default: env.ROOKERY_ASSURANCE ?? 'one',
+          coerce: (value: string | readonly string[]) => parseAssurance(lastOptionValue(value)),
+          describe: 'one: ask one node [default]; quorum: ask a majority of the members',
+        }),
+      (options) =>
+        run(load().then((m) => m.lookUp(running(options), options.name, options.assurance))),
+    )
+    .command(
+      'rotate <name>',
+      'replace the owner key of a name',
+      (y) => withNameArgument(y),
+      (options) =>
+        run(load().then((m) => m.runNameAction(running(options), 'rotate', options.name))),
+    )
+    .command(
+      'retire <name>',
+      'give up a name',
+      (y) =>
+        withNameArgument(y)
+          .option('yes', flag('do not ask for confirmation'))
+          .epilogue(
+            'You will no longer receive messages for this name. You can register it again; others can after a waiting period, usually 30 days.',
+          ),
+      (options) => run(load().then((m) => m.retire(running(options), options.name, options.yes))),
+    )
+}
+
+function defineStatusCommands(y: GlobalArgv, { running, run }: DefinitionContext): GlobalArgv {
+  return y
+    .command(
+      'whoami',
+      'list your names and keys',
+      (y) => y,
+      (o) => run(load().then((m) => m.whoAmI(running(o)))),
+    )
+    .command(
+      'nodes',
+      'list the nodes of the federation',
+      (y) => y.option('ask', flag('check whether each node answers')),
+      (options) => run(load().then((m) => m.listNodes(running(options), options.ask))),
+    )
+    .command(
+      'report',
+      'print a problem report without names',
+      (y) => y,
+      (options) => run(import('./problem-report.js').then((m) => m.report(running(options)))),
+    )
+}
+
+function parseAssurance(value: string): Assurance {
+  const assurance = assurances.find((one) => one === value)
+  if (assurance !== undefined) return assurance
+  throw new UsageError(`--assurance must be one of ${assurances.join(', ')}, not ${value}.`)
+}
+
+/** Imports the implementations lazily, because help and shell completion do not need them. */
+function load() {
+  return import('./name-commands.js')
+}

@@ -1,0 +1,111 @@
+/** Implements the Rookery's methods for sending and downloading files. rookery.ts documents them. */
+
+import { raceTimeout } from '../../core/deadlines.js'
+import { normaliseName } from '../../core/names/lookup.js'
+import { systemClock } from '../../core/ports.js'
+import type { FileTransfers, PreparedFile } from '../../messaging/files/file-transfers.js'
+import type { ActiveName } from '../messenger/active-name.js'
+import type { FileContent, Groups, Rookery, SendFileOptions, SentMessage } from '../rookery.js'
+import type { MessageSender } from './message-sender.js'
+import { readFileContent } from './read-file-content.js'
+
+/** The default time that `sendFile` waits for the upload. Ten megabytes take some minutes. */
+const uploadWaitMsDefault = 600_000
+
+type FileApi = Pick<Rookery, 'sendFile' | 'fileOf' | 'retryFile' | 'stopFile' | 'filesUnderWay'> & {
+  readonly sendGroupFile: Groups['sendFile']
+}
+
+export function createFileApi(activeName: ActiveName, sender: MessageSender): FileApi {
+  const transfers = async (): Promise<FileTransfers> => {
+    activeName.assertOpen()
+    return (await activeName.messaging()).files
+  }
+
+  async function send(
+    conversation: string,
+    file: FileContent,
+    options: SendFileOptions,
+    write: (prepared: PreparedFile) => Promise<SentMessage>,
+  ): Promise<SentMessage> {
+    const { width, height, durationMs, signal, keepDetails = false } = options
+    const { content: original, name } = await readFileContent(file)
+    // Imported lazily, so that a web page downloads this code only when the user first sends a file.
+    const { stripMetadata: withoutDetails } = await import(
+      '../../messaging/files/picture-details/strip-metadata.js'
+    )
+    const stripMetadata = (picture: Uint8Array) => (keepDetails ? picture : withoutDetails(picture))
+    const content = stripMetadata(original)
+    const preview = options.preview && stripMetadata(options.preview)
+    const files = await transfers()
+    const attachment = {
+      content,
+      name: options.name ?? name,
+      ...(preview && { preview }),
+      ...(width !== undefined && { width }),
+      ...(height !== undefined && { height }),
+      ...(durationMs !== undefined && { durationMs }),
+    }
+    const prepared = await files.prepare(conversation, attachment, signal)
+    let sent: SentMessage
+    try {
+      sent = await write(prepared)
+    } finally {
+      await files.discard(prepared.key)
+    }
+    return options.wait === 'written' ? sent : waitForUpload(files, sent, options)
+  }
+
+  async function waitForUpload(
+    files: FileTransfers,
+    sent: SentMessage,
+    { timeoutMs = uploadWaitMsDefault, signal }: SendFileOptions,
+  ): Promise<SentMessage> {
+    const abortSignal =
+      signal === undefined ? activeName.signal : AbortSignal.any([signal, activeName.signal])
+    // The upload continues even if the caller stops waiting for it.
+    const uploadEnded = files.settled(sent.key).then((upload) => ({ upload }))
+    const settled = await raceTimeout(uploadEnded, timeoutMs, {
+      clock: systemClock,
+      signal: abortSignal,
+    }).catch((error: unknown) => {
+      if (!abortSignal.aborted) throw error
+    })
+    if (!settled) return sent
+    const { upload: _, ...others } = sent
+    return settled.upload === undefined ? others : { ...others, upload: settled.upload }
+  }
+
+  return {
+    async sendFile(to, file, options = {}) {
+      const name = normaliseName(to)
+      const { text = '' } = options
+      return send(`@${name}`, file, options, (prepared) =>
+        sender.send(name, text, textOptions(options), prepared.options),
+      )
+    },
+    async sendGroupFile(key, file, options = {}) {
+      activeName.assertOpen()
+      const group = (await activeName.messenger()).currentGroup(key)
+      return send(group, file, options, (prepared) =>
+        sender.sendGroup(group, options.text ?? '', textOptions(options), prepared.options),
+      )
+    },
+    async *fileOf(key, { timeoutMs, signal } = {}) {
+      activeName.assertOpen()
+      yield* (await activeName.reading()).files.contentOf(key, { signal, patienceMs: timeoutMs })
+    },
+    retryFile: async (key) => (await transfers()).retry(key),
+    stopFile: async (key) => (await transfers()).stop(key),
+    filesUnderWay: async () => (await transfers()).underWay(),
+  }
+}
+
+function textOptions({ wait, replyTo, timeoutMs, signal }: SendFileOptions) {
+  return {
+    ...(wait && { wait }),
+    ...(replyTo !== undefined && { replyTo }),
+    ...(timeoutMs !== undefined && { timeoutMs }),
+    ...(signal && { signal }),
+  }
+}

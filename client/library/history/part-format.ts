@@ -1,0 +1,140 @@
+/**
+ * The file format of one part of a history transfer. It is gzipped JSON lines: one line for the conversations and
+ * contacts, and then one for each message, in the form that backups use.
+ */
+import { concatBytes } from '../../../proto/basics/bytes.js'
+import { chunksOf } from '../../../proto/basics/stream-chunks.js'
+import { ClientError } from '../../core/errors.js'
+import type {
+  TransferredContact,
+  TransferredConversation,
+  TransferredHistory,
+} from '../../messaging/conversations/import-history.js'
+import { messageKeyOf } from '../../messaging/runtime/messenger-deps.js'
+import type { HistoryRow } from '../../messaging/store/message-store.js'
+import { positionInPartition } from '../../messaging/store/positions.js'
+import { readConversation, readHistory } from '../../store/backup-content.js'
+import { decodeBytesJson, encodeBytesJson } from '../../store/bytes-json.js'
+import { JsonReader } from '../../store/json-reader.js'
+
+export interface PartHeader {
+  readonly conversations: readonly TransferredConversation[]
+  readonly contacts: readonly TransferredContact[]
+}
+
+/** The maximum size of a decompressed part. No honest client produces a larger one. */
+const contentBytesMax = 64 * 1_024 * 1_024
+const lineEnd = 0x0a
+
+/** Encodes a message as one line of JSON. It omits the fields that the receiver can derive from the others. */
+export function encodeMessageLine(row: HistoryRow): Uint8Array {
+  const { key: _, shelf: __, direction: ___, ...fields } = row
+  return encodeBytesJson(fields)
+}
+
+/**
+ * Joins the header and the messages, and compresses them.
+ * @param messages Lines from `encodeMessageLine`.
+ */
+export async function encodePart(
+  header: PartHeader,
+  messages: readonly Uint8Array[],
+): Promise<Uint8Array> {
+  const lines = [encodeBytesJson(header), ...messages].flatMap((line) => [
+    line,
+    Uint8Array.of(lineEnd),
+  ])
+  return pipeThroughTransform(concatBytes(...lines), new CompressionStream('gzip'))
+}
+
+/**
+ * Decodes a part, and skips messages of kinds that only newer clients know.
+ * @throws ClientError `misbehaviour` if the part is malformed
+ */
+export async function decodePart(part: Uint8Array): Promise<Omit<TransferredHistory, 'isLast'>> {
+  try {
+    const content = await pipeThroughTransform(part, new DecompressionStream('gzip'))
+    const [first = new Uint8Array(), ...lines] = splitLines(content)
+    const header = new JsonReader(decodeBytesJson(first), 'facts')
+    return {
+      conversations: header.list('conversations', readOldConversation),
+      contacts: header.list('contacts', readContact),
+      messages: lines.flatMap((line) => decodeMessageLine(line) ?? []),
+    }
+  } catch (cause) {
+    const errorMessage =
+      'The other device runs a newer version of Rookery. Update this one to receive earlier messages.'
+    throw new ClientError('misbehaviour', errorMessage, {}, { cause })
+  }
+}
+
+function splitLines(content: Uint8Array): Uint8Array[] {
+  const lines: Uint8Array[] = []
+  let from = 0
+  for (let at = content.indexOf(lineEnd); at !== -1; at = content.indexOf(lineEnd, from)) {
+    lines.push(content.subarray(from, at))
+    from = at + 1
+  }
+  return lines
+}
+
+function decodeMessageLine(line: Uint8Array): HistoryRow | undefined {
+  const fields = decodeBytesJson(line) as Partial<HistoryRow>
+  const { conversation = '', sender = '', id = new Uint8Array() } = fields
+  const derived = {
+    key: messageKeyOf(conversation, sender, id),
+    shelf: conversation,
+    direction: 'in',
+  }
+  try {
+    const row = readHistory(new JsonReader({ ...fields, ...derived }, 'message'))
+    // Throws for a row with an invalid position, which the message store would refuse.
+    positionInPartition(row)
+    return row
+  } catch (error) {
+    if (error instanceof RangeError) return undefined
+    throw error
+  }
+}
+
+function readOldConversation(conversation: JsonReader): TransferredConversation {
+  const isAssumed = conversation.maybe('isAssumed', (one) => one.flag('isAssumed'))
+  const formerMembers = conversation.maybe('formerMembers', (one) => one.textList('formerMembers'))
+  return {
+    ...readConversation(conversation),
+    ...(isAssumed && { isAssumed }),
+    ...(formerMembers && { formerMembers }),
+  }
+}
+
+function readContact(contact: JsonReader): TransferredContact {
+  const isBlocked = contact.maybe('isBlocked', (one) => one.flag('isBlocked'))
+  const blockedAtMs = contact.maybe('blockedAtMs', (one) => one.number('blockedAtMs'))
+  return {
+    key: contact.text('key'),
+    pinnedKey: contact.bytes('pinnedKey'),
+    ownerKey: contact.bytes('ownerKey'),
+    firstSeenMs: contact.number('firstSeenMs'),
+    ...(isBlocked !== undefined && { isBlocked }),
+    ...(blockedAtMs !== undefined && { blockedAtMs }),
+  }
+}
+
+/**
+ * Passes bytes through a compression or decompression stream.
+ * @throws RangeError if the output is too long
+ */
+async function pipeThroughTransform(
+  bytes: Uint8Array,
+  transform: CompressionStream | DecompressionStream,
+): Promise<Uint8Array> {
+  const stream = new Blob([new Uint8Array(bytes)]).stream().pipeThrough(transform)
+  const chunks: Uint8Array[] = []
+  let length = 0
+  for await (const chunk of chunksOf(stream)) {
+    length += chunk.length
+    if (length > contentBytesMax) throw new RangeError('It is too long.')
+    chunks.push(chunk)
+  }
+  return concatBytes(...chunks)
+}

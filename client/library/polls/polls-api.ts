@@ -1,0 +1,161 @@
+/**
+ * Implements `rookery.polls`. It loads `poll-service.ts` on first use, or at startup if a ballot may still have to be
+ * sent.
+ */
+import type { CertifiedManifest } from '../../../proto/members/manifest.js'
+import { contextOf } from '../../core/client-context.js'
+import type { CallOptions, Client } from '../../core/connect.js'
+import { type Deadline, deadlineIn } from '../../core/deadlines.js'
+import { ClientError } from '../../core/errors.js'
+import { systemClock } from '../../core/ports.js'
+import type { HomeStorage } from '../homes/storage-location.js'
+import type { ActiveName, ActiveNameDeps, BackgroundTask } from '../messenger/active-name.js'
+import { openPollRows } from './poll-rows.js'
+import type { PollService } from './poll-service.js'
+import type { PollEvent, Polls } from './polls.js'
+
+interface PollsDeps {
+  readonly activeName: ActiveName
+  readonly place: HomeStorage
+  /** Undefined when offline. */
+  readonly client: Client | undefined
+  readonly federationId: Uint8Array
+  readonly tell: (event: PollEvent) => void
+  readonly checks: ActiveNameDeps['countChecks']
+}
+
+interface OpenService {
+  readonly name: string | undefined
+  readonly desk: Promise<PollService>
+}
+
+/** The lowest default timeout of `count`. Fetching the ballots of a large poll through a mixnet takes some minutes. */
+const countTimeoutMsMin = 15 * 60_000
+
+export interface PollsApi extends Polls {
+  readonly backgroundTask: BackgroundTask
+  /** Keeps the storage open until `work` has ended. */
+  readonly whileOpen: <Answer>(work: Promise<Answer>) => Promise<Answer>
+}
+
+export function createPollsApi(deps: PollsDeps): PollsApi {
+  const { activeName, place: storage, client } = deps
+  const context = client && contextOf(client)
+  /** The running calls. They use the storage, so it is closed only after them. */
+  const runningCalls = new Set<Promise<unknown>>()
+  let open: OpenService | undefined
+  let resuming: Promise<void> | undefined
+
+  async function openService(name: string | undefined): Promise<PollService> {
+    const { PollService: PollDesk } = await import('./poll-service.js')
+    const manifests: readonly CertifiedManifest[] =
+      context === undefined ? await storage.memory.loadManifests() : []
+    const { federationId, tell, checks } = deps
+    const { keys } = storage
+    const { signal, isStaying } = activeName
+    const rows = await openPollRows(storage, name)
+    return PollDesk.open({
+      name,
+      rows,
+      keys,
+      context,
+      federationId,
+      manifests,
+      tell,
+      checks,
+      isStaying,
+      signal,
+    })
+  }
+
+  async function currentService(): Promise<PollService> {
+    activeName.assertOpen()
+    const { name } = activeName
+    if (open === undefined || open.name !== name) {
+      // This is the first use, or a name has become active since the service was opened.
+      const before = open
+      const opening = openService(name)
+      open = { name, desk: opening }
+      opening.catch(() => {
+        if (open?.desk === opening) open = undefined
+      })
+      await closeService(before)
+    }
+    return open.desk
+  }
+
+  function whileOpen<Answer>(work: Promise<Answer>): Promise<Answer> {
+    const ended = work.then(
+      () => {},
+      () => {},
+    )
+    runningCalls.add(ended)
+    void ended.then(() => runningCalls.delete(ended))
+    return work
+  }
+
+  async function withService<Answer>(
+    useService: (currentService: PollService) => Promise<Answer> | Answer,
+  ): Promise<Answer> {
+    return whileOpen(currentService().then(useService))
+  }
+
+  function deadlineOf({ timeoutMs = activeName.timeoutMs, signal }: CallOptions = {}): Deadline {
+    const signals = signal ? AbortSignal.any([signal, activeName.signal]) : activeName.signal
+    return deadlineIn(context?.clock ?? systemClock, timeoutMs, signals)
+  }
+
+  /** Resumes the ballots of polls that are still open. If there are none, the poll service is not loaded. */
+  async function resumeBallots(): Promise<void> {
+    const nowMs = context?.federation.timeMs ?? 0
+    const storedPolls = await (await openPollRows(storage, activeName.name)).polls()
+    if (storedPolls.some(({ endsAtMs }) => endsAtMs > nowMs)) (await currentService()).resume()
+  }
+
+  return {
+    whileOpen,
+    async checkAge(call = {}) {
+      activeName.requireName()
+      return withService((service) => service.checkAge(call, deadlineOf(call)))
+    },
+    async create(question, choices, call = {}) {
+      activeName.requireName()
+      return withService((service) => service.create(question, choices, call, deadlineOf(call)))
+    },
+    open: (link, call) => withService((service) => service.open(link, deadlineOf(call))),
+    list: () => withService((service) => service.list()),
+    async vote(link, choice, call = {}) {
+      activeName.requireName()
+      return withService((service) => service.vote(link, choice, call, deadlineOf(call)))
+    },
+    count(link, call = {}) {
+      const timeoutMs = Math.max(countTimeoutMsMin, activeName.timeoutMs)
+      return withService((service) => service.count(link, deadlineOf({ timeoutMs, ...call })))
+    },
+    backgroundTask: {
+      resume() {
+        if (context === undefined) return
+        resuming = resumeBallots().catch((error: unknown) => {
+          // A ClientError is expected here if the Rookery was closed in the meantime.
+          if (!(error instanceof ClientError)) throw error
+        })
+      },
+      async settle(timeoutMs, signal) {
+        await resuming
+        await (await serviceIfOpened(open))?.settle(timeoutMs, signal)
+      },
+      async close() {
+        await Promise.all([resuming, ...runningCalls])
+        await closeService(open)
+      },
+    },
+  }
+}
+
+async function serviceIfOpened(service: OpenService | undefined): Promise<PollService | undefined> {
+  return service?.desk.catch(() => undefined)
+}
+
+async function closeService(service: OpenService | undefined): Promise<void> {
+  await (await serviceIfOpened(service))?.close()
+}

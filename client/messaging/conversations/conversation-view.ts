@@ -1,0 +1,54 @@
+/** Converts a stored conversation row to the public `Conversation`. */
+
+import type { Conversation } from '../events.js'
+import {
+  activeGroupOf,
+  memberDevicesOf,
+  memberNamesOf,
+  namesWithOlderClients,
+} from '../groups/group-states.js'
+import type { ConversationRow } from '../store/message-store.js'
+import type { RowReader } from '../store/transactions.js'
+
+export function conversationOf(
+  reading: RowReader,
+  row: ConversationRow,
+  ownName: string,
+): Conversation {
+  const { key, kind, title, creator, inviter, standing, successor, archived, lifetime, door } = row
+  const { isAwaited } = row
+  const group = activeGroupOf(reading, row)
+  const members = group === undefined ? [] : memberNamesOf(group).filter((name) => name !== ownName)
+  const changes = reading.list('wishes').filter((change) => change.group === group?.key)
+  const isBeingAdded = (name: string) =>
+    changes.some((one) => one.want === 'add' && one.name === name)
+  const knocks = (standing === 'open' ? (door?.knocks ?? []) : [])
+    .filter(({ state, name }) => state === 'waiting' && !reading.find('contacts', name)?.isBlocked)
+    .map(({ name, atMs }) => ({ name, atMs, isComing: isBeingAdded(name) }))
+  return {
+    key,
+    kind,
+    title,
+    creator,
+    ...(inviter !== undefined && { inviter }),
+    standing,
+    ...(isAwaited && standing === 'removed' && { isAwaited }),
+    members: kind === 'pair' ? [key.slice(1)] : members,
+    ownDevices: group === undefined ? 0 : memberDevicesOf(group, ownName).length,
+    ...(successor !== undefined && { successor }),
+    changesWaiting: changes.filter(({ want }) => want !== 'refresh').length,
+    isArchived: archived !== undefined,
+    ...(row.isMuted && { isMuted: true }),
+    ...(row.isPinned && { isPinned: true }),
+    lifetimeMs: (lifetime?.seconds ?? 0) * 1_000,
+    ...(door?.link && { entry: door.link.entry }),
+    ...(knocks.length > 0 && { knocks }),
+    ...(group?.roles && {
+      roles: {
+        admins: group.roles.admins,
+        rights: group.roles.rights,
+        olderClients: namesWithOlderClients(group),
+      },
+    }),
+  }
+}

@@ -1,0 +1,351 @@
+/**
+ * Expires disappearing messages. The timer of our own message starts when a node has accepted it. That of a received
+ * message starts when the user reads it on any device (`read-receipts.ts`). Its sender is not told about that, so an
+ * unread message eventually expires too. The table `endings` holds the expiry times.
+ *
+ * Messages are deleted only by the nodes' time, because the local clock may be wrong. Until a node has reported the
+ * time, messages that seem expired are only hidden. A client that is online soon learns whether the clock was changed
+ * or the computer slept for days.
+ */
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import type { MessageLifetime } from '../content/message-lifetime.js'
+import { historyPageMax } from '../runtime/limits.js'
+import { isOnline, type MessengerDeps } from '../runtime/messenger-deps.js'
+import type { WorkQueue } from '../runtime/work-queues.js'
+import type {
+  ConversationRow,
+  DeliveryState,
+  ExpiryRow,
+  HistoryRow,
+} from '../store/message-store.js'
+import type { Transaction } from '../store/transactions.js'
+import { storeEarlyUpdates } from './early-message-updates.js'
+import { emitRemoved, removeDependents, removeRows } from './message-removal.js'
+import { earlyReadAtMs, readIdOf, scheduleReadReceipt, storeEarlyRead } from './read-receipts.js'
+
+/**
+ * The time after its arrival at which an unread message counts as read. Mailboxes keep unfetched messages just as long.
+ */
+export const unreadMsMax = 14 * 86_400_000
+/** The delay before the next check, if a message seems expired but no node has reported the time. */
+const recheckDelayMs = 3_600_000
+/** The number of history rows that are read at once. */
+const pageRows = 50
+/**
+ * Expiry times are subtracted from this position. Partitions are read from the highest position, so the message that
+ * expires first is read first.
+ */
+const positionMax = Number.MAX_SAFE_INTEGER - 1
+
+export function expiryRowOf({ key, conversation }: HistoryRow, endsAtMs: number): ExpiryRow {
+  return { key, shelf: conversation, place: positionMax - Math.floor(endsAtMs) }
+}
+
+const expiryOf = ({ place = positionMax }: ExpiryRow) => positionMax - place
+
+/** The fields that determine the expiry of a message that has not been read yet. */
+interface ExpiryInput extends Pick<HistoryRow, 'sentAtMs' | 'arrivedAtMs'> {
+  readonly lifetime?: MessageLifetime | undefined
+}
+
+/** Returns when a received message expires if it is never read, or undefined if it has no lifetime. */
+export function unreadExpiryMs(
+  { timeMs }: MessengerDeps,
+  { lifetime }: ExpiryInput,
+): number | undefined {
+  return lifetime?.seconds ? timeMs() + unreadMsMax + lifetimeMsOf(lifetime) : undefined
+}
+
+/**
+ * Returns when the copy of a message from another of our devices expires. It counts from the later of the send time and
+ * the arrival time, because either clock may be behind.
+ * @returns Undefined if the message has no lifetime.
+ */
+export function copyExpiryMs(
+  { timeMs }: MessengerDeps,
+  { lifetime, sentAtMs, arrivedAtMs }: ExpiryInput,
+): number | undefined {
+  if (!lifetime?.seconds) return undefined
+  return Math.min(timeMs(), Math.max(sentAtMs, arrivedAtMs)) + lifetimeMsOf(lifetime)
+}
+
+export function lifetimeMsOf({ seconds }: MessageLifetime): number {
+  return seconds * 1_000
+}
+
+/** Stores a history row and schedules it to expire at `endsAtMs`. */
+export function putWithExpiry(transaction: Transaction, row: HistoryRow, endsAtMs: number): void {
+  transaction.put('history', { ...row, endsAtMs })
+  transaction.put('endings', expiryRowOf(row, endsAtMs))
+  const conversation = transaction.find('conversations', row.conversation)
+  if (
+    conversation === undefined ||
+    endsAtMs >= (conversation.nextEndMs ?? Number.POSITIVE_INFINITY)
+  )
+    return
+  transaction.put('conversations', { ...conversation, nextEndMs: endsAtMs })
+}
+
+/**
+ * Returns the conversation's lifetime if it was set before the message was sent. It applies to a message that states no
+ * lifetime, whose author may not have received the setting yet.
+ */
+export function applicableLifetime(
+  lifetime: MessageLifetime | undefined,
+  sentAtMs: number,
+): MessageLifetime | undefined {
+  return lifetime !== undefined && sentAtMs >= lifetime.setAtMs ? lifetime : undefined
+}
+
+/**
+ * Applies a lifetime to messages that were read or written while its announcement waited in our mailbox. Earlier messages
+ * stay, whatever time the announcement claims: its sender could backdate it.
+ */
+export async function applyLifetimeSince(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  conversation: string,
+  lifetime: MessageLifetime,
+  announcedAtMs: number,
+): Promise<void> {
+  if (lifetime.seconds === 0) return
+  for (let before = Number.MAX_SAFE_INTEGER, isMore = true; isMore; ) {
+    const page = await transaction.page(conversation, before, pageRows)
+    for (const row of page) {
+      const isAffected = row.kind === 'text' && row.lifetime === undefined && !row.isDeleted
+      if (!isAffected || row.arrivedAtMs < announcedAtMs) continue
+      if (applicableLifetime(lifetime, row.sentAtMs) === undefined) continue
+      const after = { ...row, lifetime }
+      const endsAtMs = await storedExpiryMs(deps, transaction, after)
+      if (endsAtMs === undefined) transaction.put('history', after)
+      else putWithExpiry(transaction, after, endsAtMs)
+    }
+    const last = page.at(-1)
+    before = last?.place ?? 0
+    isMore = page.length === pageRows && (last?.arrivedAtMs ?? 0) >= announcedAtMs
+  }
+}
+
+/**
+ * Returns when a stored message expires under the lifetime that it has just been given, or undefined if it is ours and
+ * not sent yet.
+ */
+async function storedExpiryMs(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: HistoryRow & { readonly lifetime: MessageLifetime },
+): Promise<number | undefined> {
+  if (row.direction === 'out') {
+    const isUnsent = Object.values(row.deliveries ?? {}).some(({ state }) => state === 'waiting')
+    return isUnsent ? undefined : copyExpiryMs(deps, row)
+  }
+  const isUnread = (await transaction.get('news', row.key)) !== undefined
+  return isUnread ? unreadExpiryMs(deps, row) : deps.timeMs() + lifetimeMsOf(row.lifetime)
+}
+
+/** Starts the timer of our own message or message update, once a node or the recipient has it. */
+export async function startOwnExpiry(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string | undefined,
+): Promise<void> {
+  const row = key === undefined ? undefined : await transaction.get('history', key)
+  if (row?.lifetime === undefined || row.lifetime.seconds === 0 || row.endsAtMs !== undefined)
+    return
+  // The timer waits for the upload. Otherwise the file could be deleted with the message before any recipient can
+  // download it.
+  if (row.upload?.state === 'waiting') return
+  putWithExpiry(transaction, row, deps.timeMs() + lifetimeMsOf(row.lifetime))
+}
+
+/**
+ * Starts the timer of our own message after its upload has finished or failed, if the message itself was sent before
+ * that.
+ */
+export async function startExpiryAfterUpload(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+): Promise<void> {
+  const { deliveries = {} } = (await transaction.get('history', key)) ?? {}
+  const wasSent = Object.values(deliveries).some(({ state }) => sentStates.includes(state))
+  if (wasSent) await startOwnExpiry(deps, transaction, key)
+}
+
+const sentStates: readonly DeliveryState[] = ['queued', 'stored', 'held', 'delivered']
+
+/**
+ * Starts the timers of messages that the user has read on this device, and schedules read receipts for our other
+ * devices.
+ */
+export async function startExpiryOnRead(
+  deps: MessengerDeps,
+  keys: readonly string[],
+): Promise<void> {
+  const { transactions, timeMs } = deps
+  const isAffected = (key: string) => {
+    const conversation = key.slice(0, key.indexOf('/'))
+    return transactions.find('conversations', conversation)?.nextEndMs !== undefined
+  }
+  const some = keys.filter(isAffected)
+  if (some.length === 0) return
+  await transactions.step(async (transaction) => {
+    for (const key of some) {
+      const row = await transaction.get('history', key)
+      if (row === undefined || !startTimer(transaction, row, timeMs())) continue
+      if (row.direction === 'in') scheduleReadReceipt(deps, transaction, row)
+    }
+  })
+}
+
+/** Starts the timer of a message that was read. @returns false if it has no timer, or expires sooner anyway */
+function startTimer(transaction: Transaction, row: HistoryRow, readAtMs: number): boolean {
+  if (row.lifetime === undefined || row.endsAtMs === undefined) return false
+  // The read time is at least the arrival time, even if the clocks disagree.
+  const endsAtMs = Math.max(readAtMs, row.arrivedAtMs) + lifetimeMsOf(row.lifetime)
+  if (endsAtMs >= row.endsAtMs) return false
+  putWithExpiry(transaction, row, endsAtMs)
+  return true
+}
+
+/**
+ * Starts the timers of the messages that a receipt from another device of ours lists as read.
+ * @param readAtMs when the receipt reached our mailbox, since it carries no time of its own
+ */
+export async function handleReadReceipt(
+  transaction: Transaction,
+  { key: conversation, nextEndMs }: ConversationRow,
+  ids: readonly Uint8Array[],
+  readAtMs: number,
+): Promise<void> {
+  const missing = new Set(ids.map((id) => bytesToHex(id)))
+  let before = Number.MAX_SAFE_INTEGER
+  for (let isMore = nextEndMs !== undefined; isMore && missing.size > 0; ) {
+    const page = await transaction.page(conversation, before, pageRows)
+    for (const row of page) {
+      if (row.direction === 'out' || row.endsAtMs === undefined) continue
+      if (missing.delete(bytesToHex(readIdOf(row.key)))) startTimer(transaction, row, readAtMs)
+    }
+    before = page.at(-1)?.place ?? 0
+    // Paging stops at messages so old that they already count as read.
+    isMore = page.some(({ arrivedAtMs }) => arrivedAtMs > readAtMs - unreadMsMax)
+  }
+  for (const id of missing) storeEarlyRead(transaction, id, readAtMs)
+}
+
+/** Starts the timer of a message that has just arrived, if another device of ours has read it already. */
+export async function applyEarlyRead(transaction: Transaction, row: HistoryRow): Promise<void> {
+  const readAtMs = await earlyReadAtMs(transaction, row.key)
+  if (readAtMs !== undefined) startTimer(transaction, row, readAtMs)
+}
+
+/**
+ * Starts the timers of the messages before a reply that the user wrote on another device. The reply shows that they
+ * were read there.
+ */
+export async function startExpiryOnReply(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { conversation, place = 0, sentAtMs }: Pick<HistoryRow, 'conversation' | 'place' | 'sentAtMs'>,
+): Promise<void> {
+  if (transaction.find('conversations', conversation)?.nextEndMs === undefined) return
+  const readAtMs = Math.min(sentAtMs, deps.timeMs())
+  // Paging stops when a page changes nothing: if its messages were read already, so were the older ones.
+  for (let before = place, isMore = true; isMore; ) {
+    const page = await transaction.page(conversation, before, pageRows)
+    before = page.at(-1)?.place ?? 0
+    isMore = false
+    for (const row of page) {
+      const { direction, lifetime, endsAtMs, arrivedAtMs } = row
+      if (direction === 'out' || lifetime === undefined || arrivedAtMs > readAtMs) continue
+      const endMs = readAtMs + lifetimeMsOf(lifetime)
+      if (endMs >= (endsAtMs ?? 0)) continue
+      putWithExpiry(transaction, row, endMs)
+      isMore = page.length === pageRows
+    }
+  }
+}
+
+/**
+ * The largest clock jump that is trusted, such as a night of sleep. After a longer one, the next node that answers is
+ * asked for the time.
+ */
+const clockJumpMsMax = 86_400_000
+
+/**
+ * Returns the current time for expiring messages. If `isSure` is false, messages that have expired by that time may be
+ * hidden but not deleted.
+ */
+export function expiryClock(deps: MessengerDeps): { nowMs: number; isSure: boolean } {
+  const [nowMs, earliestMs] = [deps.timeMs(), deps.earliestTimeMs()]
+  const isSure = deps.isTimeKnown()
+  if (nowMs - earliestMs <= clockJumpMsMax) return { nowMs, isSure }
+  return isOnline(deps) ? { nowMs: earliestMs, isSure } : { nowMs, isSure: false }
+}
+
+/** Whether the message has expired and must no longer be shown. */
+export function hasExpired({ endsAtMs }: Pick<HistoryRow, 'endsAtMs'>, nowMs: number): boolean {
+  return endsAtMs !== undefined && endsAtMs <= nowMs
+}
+
+export function dueExpiries(deps: MessengerDeps): WorkQueue[] {
+  const { transactions, clock } = deps
+  const { nowMs } = expiryClock(deps)
+  return transactions.list('conversations').flatMap(({ key, nextEndMs }) => {
+    if (nextEndMs === undefined) return []
+    return [{ queue: key, dueAtMs: clock.nowMs() + Math.max(0, nextEndMs - nowMs) }]
+  })
+}
+
+/** Makes the expiry check of every conversation due. Call it when the nodes' time becomes known. */
+export function recheckExpiries(transaction: Transaction): void {
+  for (const row of transaction.list('conversations'))
+    if (row.nextEndMs !== undefined) transaction.put('conversations', { ...row, nextEndMs: 0 })
+}
+
+/** Removes the expired messages of a conversation, and schedules the next check. */
+export async function runExpiries(deps: MessengerDeps, key: string): Promise<void> {
+  await deps.transactions.step(async (transaction) => {
+    const { nowMs, isSure } = expiryClock(deps)
+    const rows = await transaction.endings(key, Number.MAX_SAFE_INTEGER, historyPageMax)
+    const over = rows.filter((row) => expiryOf(row) <= nowMs)
+    const expired = await messagesOf(transaction, over)
+    if (isSure) await removeExpired(deps, transaction, over, expired)
+    for (const message of expired) emitRemoved(transaction, message)
+    const [next] = await transaction.endings(key, positionMax - nowMs, 1)
+    const conversation = transaction.find('conversations', key)
+    if (conversation === undefined) return
+    const { nextEndMs: _, ...others } = conversation
+    const nextEndMs = next && expiryOf(next)
+    if (isSure && over.length === historyPageMax) {
+      transaction.put('conversations', { ...others, nextEndMs: 0 })
+    } else if (nextEndMs !== undefined) {
+      transaction.put('conversations', { ...others, nextEndMs })
+    } else if (!isSure && over.length > 0) {
+      transaction.put('conversations', { ...others, nextEndMs: nowMs + recheckDelayMs })
+    } else {
+      transaction.put('conversations', others)
+    }
+  })
+}
+
+/** Returns the messages that these expiry rows belong to, without our own edits and reactions. */
+async function messagesOf(
+  transaction: Transaction,
+  expiries: readonly ExpiryRow[],
+): Promise<HistoryRow[]> {
+  const rows = await Promise.all(expiries.map(({ key }) => transaction.get('history', key)))
+  return rows.flatMap((row) => (row === undefined || row.amends !== undefined ? [] : [row]))
+}
+
+async function removeExpired(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  expiries: readonly ExpiryRow[],
+  messages: readonly HistoryRow[],
+): Promise<void> {
+  await removeDependents(deps, transaction, messages)
+  for (const { key } of expiries) removeRows(transaction, key)
+  // The messages are remembered as deleted, so that a resend or an edit does not bring them back.
+  for (const { key } of messages) storeEarlyUpdates(transaction, key, { isDeleted: true })
+}

@@ -1,0 +1,180 @@
+/**
+ * Strips metadata from HEIC and AVIF. These formats consist of nested boxes with offsets from the start of the file, so
+ * nothing can be cut out. Instead, everything that is not part of the picture is overwritten with zeros.
+ */
+import { asciiAt, type StrippedPicture } from './stripped-picture.js'
+
+interface Box {
+  readonly type: string
+  /** The offset of the box's header, which holds its size and type. The payload is `from` to `to`. */
+  readonly at: number
+  readonly from: number
+  readonly to: number
+}
+
+/** The byte range of one part of an item. */
+interface Extent {
+  readonly item: number
+  readonly from: number
+  readonly to: number
+}
+
+/** The item types of coded images, and of images that are derived from others. */
+const imageItemTypes = new Set([
+  ...['hvc1', 'hev1', 'lhv1', 'av01', 'avc1', 'vvc1'],
+  ...['grid', 'iovl', 'iden', 'tmap'],
+])
+/** The item types of metadata: Exif, XMP and links. */
+const metadataItemTypes = new Set(['Exif', 'mime', 'uri '])
+const keptTopLevelBoxes = new Set(['ftyp', 'meta', 'mdat'])
+const keptInMeta = new Set([
+  ...['hdlr', 'pitm', 'iinf', 'iloc', 'iref', 'iprp', 'idat', 'dinf', 'grpl'],
+])
+/** The properties that hold metadata: descriptions, timestamps and vendor-specific data. */
+const metadataProperties = new Set(['udes', 'crtt', 'mdft', 'uuid'])
+/** An Exif item with only the header offset, the byte order and an empty list of tags. Some programs expect these. */
+const emptyExif = Uint8Array.of(0, 0, 0, 0, 0x4d, 0x4d, 0, 0x2a, 0, 0, 0, 8, 0, 0, 0, 0, 0, 0)
+
+/** Returns the picture without metadata, or undefined if it is damaged, animated, or has an unsupported structure. */
+export function stripHeif(given: Uint8Array): StrippedPicture | undefined {
+  const content = given.slice()
+  try {
+    const end = zeroMetadata(content)
+    return end === undefined ? undefined : { parts: [content.subarray(0, end)], end: given.length }
+  } catch (error) {
+    // A size or offset points outside the file.
+    if (error instanceof RangeError) return undefined
+    throw error
+  }
+}
+
+/**
+ * Zeroes the metadata in place. Returns the end of the last needed box, or undefined if the structure is not supported.
+ */
+function zeroMetadata(content: Uint8Array): number | undefined {
+  const view = new DataView(content.buffer)
+  const outside = boxesIn(view, 0, content.length)
+  const meta = outside.filter(({ type }) => type === 'meta')
+  const [only] = meta
+  if (only === undefined || meta.length > 1) return undefined
+  if (outside.some(({ type }) => type === 'moov' || type === 'moof')) return undefined
+  const inside = boxesIn(view, only.from + 4, only.to)
+  const findBox = (type: string) => inside.find((box) => box.type === type)
+  const [info, location, data, properties] = [
+    findBox('iinf'),
+    findBox('iloc'),
+    findBox('idat'),
+    findBox('iprp'),
+  ]
+  if (info === undefined || location === undefined || properties === undefined) return undefined
+  const types = itemTypes(view, info)
+  const extents = extentsIn(view, location, data)
+  if (types === undefined || extents === undefined) return undefined
+  if ([...types.values()].some((type) => !imageItemTypes.has(type) && !metadataItemTypes.has(type)))
+    return undefined
+
+  const stores = [...outside.filter(({ type }) => type === 'mdat'), ...(data ? [data] : [])]
+  const isStored = ({ from, to }: Extent) =>
+    stores.some((store) => from >= store.from && to <= store.to)
+  if (!extents.every((extent) => types.has(extent.item) && isStored(extent))) return undefined
+  const needed = extents.filter(({ item }) => imageItemTypes.has(types.get(item) ?? ''))
+  for (const store of stores) clearBetween(content, store, needed)
+  for (const { item, from, to } of extents) {
+    if (types.get(item) === 'Exif' && to - from >= emptyExif.length) content.set(emptyExif, from)
+  }
+  const lists = boxesIn(view, properties.from, properties.to)
+  const described = lists
+    .filter(({ type }) => type === 'ipco')
+    .flatMap(({ from, to }) => boxesIn(view, from, to))
+  for (const box of described) if (metadataProperties.has(box.type)) freeBox(content, box)
+  for (const box of inside) if (!keptInMeta.has(box.type)) freeBox(content, box)
+  for (const box of outside) if (!keptTopLevelBoxes.has(box.type)) freeBox(content, box)
+  return outside.findLast(({ type }) => keptTopLevelBoxes.has(type))?.to
+}
+
+/**
+ * Lists the boxes in a byte range.
+ * @throws RangeError if a box extends beyond the range
+ */
+function boxesIn(view: DataView, from: number, to: number): Box[] {
+  const boxes: Box[] = []
+  for (let at = from; at < to; ) {
+    const statedSize = view.getUint32(at)
+    // A size of 1 means that a 64-bit size follows, and 0 that the box extends to the end.
+    const size =
+      statedSize === 1 ? Number(view.getBigUint64(at + 8)) : statedSize === 0 ? to - at : statedSize
+    const box = { at, from: at + (statedSize === 1 ? 16 : 8), to: at + size }
+    if (box.from > box.to || box.to > to) throw new RangeError('A box ends outside.')
+    const type = asciiAt(new Uint8Array(view.buffer), at + 4, 4)
+    boxes.push({ ...box, type })
+    at = box.to
+  }
+  return boxes
+}
+
+/** Returns the type of each item, by id. Returns undefined for old versions of the entry, which no phone writes. */
+function itemTypes(view: DataView, { from, to }: Box): Map<number, string> | undefined {
+  const isShort = view.getUint8(from) === 0
+  const types = new Map<number, string>()
+  for (const entry of boxesIn(view, from + (isShort ? 6 : 8), to)) {
+    const version = view.getUint8(entry.from)
+    if (entry.type !== 'infe' || (version !== 2 && version !== 3)) return undefined
+    const at = entry.from + 4
+    const item = version === 2 ? view.getUint16(at) : view.getUint32(at)
+    types.set(item, asciiAt(new Uint8Array(view.buffer), at + (version === 2 ? 4 : 6), 4))
+  }
+  return types
+}
+
+/**
+ * Returns the byte ranges of all items, or undefined if one is in another file, is in another item, or has no stated
+ * length.
+ */
+function extentsIn(view: DataView, { from }: Box, data: Box | undefined): Extent[] | undefined {
+  let at = from + 4
+  const next = (bytes: number): number => {
+    let value = 0
+    for (let i = 0; i < bytes; i++) value = 256 * value + view.getUint8(at + i)
+    at += bytes
+    return value
+  }
+  const version = view.getUint8(from)
+  if (version > 2) return undefined
+  const [sizes, more] = [next(1), next(1)]
+  const [offsetBytes, lengthBytes, baseBytes] = [sizes >> 4, sizes & 15, more >> 4]
+  const indexBytes = version === 0 ? 0 : more & 15
+  const idBytes = version === 2 ? 4 : 2
+  const extents: Extent[] = []
+  for (let left = next(idBytes); left > 0; left--) {
+    const item = next(idBytes)
+    const method = version === 0 ? 0 : next(2) & 15
+    const isElsewhere = next(2) !== 0
+    const begin = method === 1 ? data?.from : 0
+    if (isElsewhere || method > 1 || begin === undefined) return undefined
+    const base = begin + next(baseBytes)
+    for (let parts = next(2); parts > 0; parts--) {
+      next(indexBytes)
+      const start = base + next(offsetBytes)
+      const length = next(lengthBytes)
+      if (length === 0) return undefined
+      extents.push({ item, from: start, to: start + length })
+    }
+  }
+  return extents
+}
+
+function clearBetween(content: Uint8Array, store: Box, needed: readonly Extent[]): void {
+  let at = store.from
+  const inOrder = needed.filter(({ from, to }) => from >= store.from && to <= store.to)
+  for (const { from, to } of inOrder.sort((a, b) => a.from - b.from)) {
+    if (from > at) content.fill(0, at, from)
+    at = Math.max(at, to)
+  }
+  content.fill(0, at, store.to)
+}
+
+/** Turns a box into a zeroed `free` box, which decoders skip. */
+function freeBox(content: Uint8Array, { at, from, to }: Box): void {
+  content.set([0x66, 0x72, 0x65, 0x65], at + 4)
+  content.fill(0, from, to)
+}

@@ -1,0 +1,70 @@
+/** Removes the metadata that reveals where, when and with which camera a picture was taken. No pixel changes. */
+import { concatBytes, plainBytes } from '../../../../proto/basics/bytes.js'
+import { ClientError } from '../../../core/errors.js'
+import { mediaTypeOf, unknownMediaType } from '../media-type.js'
+import { stripHeif } from './strip-heif.js'
+import { stripJpeg } from './strip-jpeg.js'
+import { stripPng } from './strip-png.js'
+import { stripWebp } from './strip-webp.js'
+import type { StrippedPicture } from './stripped-picture.js'
+
+const strippers: Readonly<Record<string, (content: Uint8Array) => StrippedPicture | undefined>> = {
+  'image/jpeg': stripJpeg,
+  'image/png': stripPng,
+  'image/webp': stripWebp,
+  'image/heic': stripHeif,
+  'image/avif': stripHeif,
+}
+
+/** The byte sequences with which Exif, XMP and Photoshop metadata begin, in any container. */
+const metadataSignatures = [
+  'II*\0\x08\0\0\0',
+  'MM\0*\0\0\0\x08',
+  'http://ns.adobe.com/',
+  'Photoshop 3.0\0',
+]
+/** The maximum size of unrecognised data after a picture that is assumed to be the camera's own metadata. */
+const cameraTrailerBytesMax = 65_536
+
+/**
+ * Returns a picture without its metadata. Content that is not a picture, or only resembles one, is returned unchanged.
+ * @throws ClientError `invalid-input` if the picture may have metadata that cannot be removed reliably
+ */
+export function stripMetadata(given: Uint8Array): Uint8Array {
+  // `slice` of a Node.js Buffer does not copy, unlike that of a plain Uint8Array.
+  const content = plainBytes(given)
+  const type = mediaTypeOf(content)
+  const stripped = Object.hasOwn(strippers, type) ? strippers[type]?.(content) : undefined
+  if (stripped !== undefined) {
+    if (isCameraTrailer(content.subarray(stripped.end))) return concatBytes(...stripped.parts)
+    throw cannotStripError('This picture contains another file, which would be lost')
+  }
+  if (Object.hasOwn(strippers, type) && mayContainMetadata(content)) {
+    throw cannotStripError('This picture is damaged or has an unusual format')
+  }
+  return content
+}
+
+function cannotStripError(reason: string): ClientError {
+  const message = `${reason}, so Rookery cannot remove its location. Save it again as JPEG, or send it with all details: rookery send --keep-details, or keepDetails in a program.`
+  return new ClientError('invalid-input', message)
+}
+
+function mayContainMetadata(content: Uint8Array): boolean {
+  // Latin-1 maps each byte to one character, and leaves the bytes below 128 unchanged.
+  const text = new TextDecoder('latin1').decode(content)
+  return metadataSignatures.some((signature) => text.includes(signature))
+}
+
+/** Whether the data after a picture was appended by the camera: a video, further pictures, or metadata. */
+function isCameraTrailer(rest: Uint8Array): boolean {
+  const begin = rest.findIndex((byte) => byte !== 0)
+  if (begin === -1) return true
+  const type = mediaTypeOf(rest.subarray(begin))
+  const isMedia = /^(?:image|video)\//.test(type) || mediaTypeOf(rest).startsWith('video/')
+  // Samsung ends its trailer, which may contain a video, with `SEFT`.
+  const isSamsung = new TextDecoder('latin1').decode(rest.subarray(-4)) === 'SEFT'
+  const isSmall =
+    rest.length <= cameraTrailerBytesMax && [unknownMediaType, 'text/plain'].includes(type)
+  return isMedia || isSamsung || isSmall
+}

@@ -1,0 +1,257 @@
+/**
+ * Confirms that an applied commit has won its slot. A member could send a commit to some members without the sequencer
+ * seeing it, which would leave them on a branch of their own. So the receiver offers the same commit to the sequencer,
+ * which returns the one that holds the slot. If that is a different commit, the receiver rolls back and applies it.
+ */
+
+import { equalBytes } from '../../../../proto/basics/bytes.js'
+import type { OrderedPostResult } from '../../mail/mail.js'
+import { decodeGroup, describeGroup } from '../../mls/group.js'
+import { type ReceivedCommit, receive } from '../../mls/messages.js'
+import { commitTriesMax } from '../../runtime/limits.js'
+import {
+  clampDueTime,
+  errorMessageOf,
+  isRetryable,
+  longestRetryDelayMs,
+  type MessengerDeps,
+  retryAtMs,
+} from '../../runtime/messenger-deps.js'
+import { stepWithLookups } from '../../runtime/step-with-lookups.js'
+import type { WorkQueue } from '../../runtime/work-queues.js'
+import { queueEnvelopes } from '../../send/outgoing-envelopes.js'
+import { queueMessage } from '../../send/outgoing-messages.js'
+import type { GroupRow, OutboxRow, UnprovenCommitRow } from '../../store/message-store.js'
+import type { Transaction } from '../../store/transactions.js'
+import { isOnlyUnlisted } from '../departures.js'
+import { loadGroup, memberDevicesOf } from '../group-states.js'
+import { deviceKeysByName } from '../new-group.js'
+import { isOnlyLeafUpdatePending, queueGroupChange } from '../pending-changes.js'
+import { isKeptLeafUpdate } from '../resync/missed-leaf-updates.js'
+import { markStateStale } from '../resync/stale-groups.js'
+import { isSlotForgotten, openWinningCommit } from './commit-order.js'
+import { claimSlot } from './commit-slots.js'
+import { applyCommit, retryWaitingMessages } from './incoming-commits.js'
+import { needsMembers, recreateIfSequencerGone, silentSinceMs } from './sequencer-failover.js'
+
+export function dueCommitConfirmations(deps: MessengerDeps): WorkQueue[] {
+  const delayMsMax = longestRetryDelayMs(deps.timings)
+  return deps.transactions.list('unproven').map(({ key, dueAtMs }) => {
+    return { queue: key, dueAtMs: clampDueTime(deps, dueAtMs, delayMsMax) }
+  })
+}
+
+export async function runCommitConfirmation(deps: MessengerDeps, key: string): Promise<void> {
+  const row = deps.transactions.find('unproven', key)
+  const group = deps.transactions.find('groups', key)
+  if (row === undefined || group === undefined) return
+  const { signal } = deps
+  try {
+    const ordered = await claimSlot(deps, group, row)
+    await stepWithLookups(deps, (transaction) =>
+      handleSequencerAnswer(deps, transaction, row, ordered),
+    )
+  } catch (error) {
+    if (signal.aborted) return
+    if (isSlotForgotten(error))
+      return deps.transactions.step((transaction) => markConfirmed(deps, transaction, row))
+    const sinceMs = silentSinceMs(deps, error, row.silentSinceMs)
+    // Our own changes wait for this confirmation, so they would never find out by themselves that the sequencer is
+    // gone.
+    const isBlocking =
+      !row.isOwn && deps.transactions.list('wishes').some((one) => one.group === key)
+    if (
+      (isBlocking && (await recreateIfSequencerGone(deps, group, error, sinceMs))) ||
+      signal.aborted
+    )
+      return
+    if (needsMembers(deps, group, error, sinceMs))
+      await deps.transactions.step(async (transaction) => markStateStale(deps, transaction, key))
+    await postponeConfirmation(
+      deps,
+      { ...row, silentSinceMs: sinceMs },
+      isRetryable(error),
+      errorMessageOf(error),
+    )
+  }
+}
+
+async function handleSequencerAnswer(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: UnprovenCommitRow,
+  ordered: OrderedPostResult,
+): Promise<void> {
+  const group = groupIfStillUnconfirmed(transaction, row)
+  if (group === undefined) return
+  if (ordered.outcome === 'stored' || equalBytes(ordered.messageId, row.messageId)) {
+    // The slot was free, so the committer had not sent the commit to the sequencer, and perhaps not to the other
+    // members.
+    if (!row.isOwn) await forwardCommit(deps, transaction, row, group)
+    return markConfirmed(deps, transaction, row)
+  }
+  const before = decodeGroup(deps.engine, row.before)
+  const winner = await openWinningCommit(deps, before, group.creator, ordered.envelope)
+  if (winner !== undefined && equalBytes(winner, row.commit))
+    return markConfirmed(deps, transaction, row)
+  const received = winner && (await receive(deps.engine, before, winner))
+  if (received?.kind === 'commit') return rollBack(deps, transaction, row, group, received)
+  transaction.remove('unproven', row.key)
+  // The winning commit belongs to another branch. A member on that branch can add this device again.
+  markStateStale(deps, transaction, row.key)
+}
+
+/**
+ * Replaces a commit that lost its slot with the winner, and resends the messages that were encrypted since.
+ * @param received The winning commit, processed in the state before the losing one.
+ */
+async function rollBack(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: UnprovenCommitRow,
+  group: GroupRow,
+  received: ReceivedCommit,
+): Promise<void> {
+  const lost = row.isHeld ? [] : envelopesSince(transaction, row)
+  for (const outboxRow of lost) transaction.remove('outbox', outboxRow.key)
+  if (!row.isHeld) {
+    const sentence = `The last change of this group was replaced by another one (number ${row.epoch}).`
+    const { conversation } = group
+    transaction.tell({ kind: 'warning', code: 'change-undone', sentence, conversation })
+  }
+  const { members, roles } = describeGroup(decodeGroup(deps.engine, row.before))
+  const { roles: _, ...rest } = group
+  const origin = { ...rest, members, ...(roles && { roles }) }
+  await applyCommit(deps, transaction, group, received, { origin })
+  if (transaction.find('groups', row.key) === undefined) return
+  if (row.isOwn) requeueChanges(deps, transaction, row, group)
+  for (const outboxRow of lost) await resendAfterRollback(deps, transaction, outboxRow)
+}
+
+/** Returns the group, if the commit that the sequencer was asked about is still its first unconfirmed one. */
+function groupIfStillUnconfirmed(
+  transaction: Transaction,
+  { key, messageId }: UnprovenCommitRow,
+): GroupRow | undefined {
+  const current = transaction.find('unproven', key)
+  const isSame = current !== undefined && equalBytes(current.messageId, messageId)
+  return isSame ? transaction.find('groups', key) : undefined
+}
+
+/** Marks a commit as confirmed, applies it if it was deferred, and retries the messages that waited for it. */
+async function markConfirmed(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: UnprovenCommitRow,
+): Promise<void> {
+  const group = groupIfStillUnconfirmed(transaction, row)
+  if (group === undefined) return
+  const [next, ...later] = transaction.find('unproven', row.key)?.later ?? []
+  if (next === undefined) transaction.remove('unproven', row.key)
+  else transaction.put('unproven', { ...next, ...(later.length > 0 && { later }) })
+  retryWaitingMessages(transaction, row.key)
+  if (!row.isHeld) return
+  const received = await receive(
+    deps.engine,
+    await loadGroup(deps, transaction, row.key),
+    row.commit,
+  )
+  if (received.kind === 'commit') await applyCommit(deps, transaction, group, received)
+}
+
+/** Forwards a commit to all members but the creator, whose mailbox got it through the sequencer. */
+async function forwardCommit(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { commit: message, before }: UnprovenCommitRow,
+  { conversation, key: group, creator }: GroupRow,
+): Promise<void> {
+  const { members } = describeGroup(decodeGroup(deps.engine, before))
+  const recipients = deviceKeysByName(members)
+  recipients.delete(creator)
+  await queueEnvelopes(deps, transaction, { conversation, group, message, recipients })
+}
+
+/**
+ * Returns the envelopes queued since the commit was applied. Only members who applied the same commit can decrypt them.
+ */
+function envelopesSince(
+  transaction: Transaction,
+  { key, takenAtMs }: UnprovenCommitRow,
+): OutboxRow[] {
+  return transaction.list('outbox').filter((row) => row.group === key && row.madeAtMs >= takenAtMs)
+}
+
+/**
+ * Queues the additions and removals of our rolled-back commit again. Those that the winning commit has made too are
+ * skipped later.
+ */
+function requeueChanges(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { key, before }: UnprovenCommitRow,
+  group: GroupRow,
+): void {
+  const had = { members: describeGroup(decodeGroup(deps.engine, before)).members }
+  const change = (want: 'add' | 'remove', from: typeof had, to: typeof had) => {
+    for (const leaf of from.members) {
+      const { name, deviceKey } = leaf
+      const others = memberDevicesOf(to, name)
+      if (others.some((one) => equalBytes(one, deviceKey))) continue
+      // A name that was added or removed as a whole is queued as a whole, so the change covers its current devices.
+      const isOfDevice =
+        others.length > 0 || (want === 'remove' && isOnlyUnlisted(transaction, group, leaf))
+      queueGroupChange(deps, transaction, key, { want, name, ...(isOfDevice && { deviceKey }) })
+    }
+  }
+  change('add', { members: [...group.members] }, had)
+  change('remove', had, { members: [...group.members] })
+}
+
+/**
+ * Resends a message whose envelope was encrypted on the losing branch. It goes only to that envelope's recipient,
+ * because the group may have other members than it seemed to have when the message was written. A device that has the
+ * message already recognizes its id.
+ */
+async function resendAfterRollback(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  outboxRow: OutboxRow,
+): Promise<void> {
+  const { text: key, recipient } = outboxRow
+  const group = transaction.find('groups', outboxRow.group)
+  const text = key === undefined ? undefined : await transaction.get('history', key)
+  if (group === undefined || text === undefined || recipient === deps.name) return
+  if (memberDevicesOf(group, recipient).length > 0)
+    await queueMessage(deps, transaction, group, text, [recipient])
+}
+
+async function postponeConfirmation(
+  deps: MessengerDeps,
+  row: UnprovenCommitRow,
+  isWorthRepeating: boolean,
+  reason: string,
+): Promise<void> {
+  await deps.transactions.step(async (transaction) => {
+    const group = groupIfStillUnconfirmed(transaction, row)
+    const current = transaction.find('unproven', row.key)
+    if (group === undefined || current === undefined) return
+    // An unconfirmed leaf update is reported only once a change of the user waits for it.
+    const isQuiet =
+      isKeptLeafUpdate(transaction, row) && isOnlyLeafUpdatePending(transaction, row.key)
+    const attempts = isQuiet ? Math.min(row.attempts + 1, commitTriesMax - 1) : row.attempts + 1
+    const dueAtMs = isWorthRepeating
+      ? retryAtMs(deps, attempts)
+      : deps.clock.nowMs() + deps.timings.checkMaxMs
+    transaction.put('unproven', { ...current, attempts, dueAtMs, silentSinceMs: row.silentSinceMs })
+    // After the first failure, the next commit no longer waits for this confirmation.
+    if (attempts === 1) retryWaitingMessages(transaction, row.key)
+    if (isQuiet || (isWorthRepeating && attempts !== commitTriesMax)) return
+    transaction.tell({
+      kind: 'warning',
+      code: 'group-stuck',
+      conversation: group.conversation,
+      sentence: `The home node that confirms changes of this group did not confirm the last one: ${reason}`,
+    })
+  })
+}

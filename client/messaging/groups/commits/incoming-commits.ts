@@ -1,0 +1,237 @@
+/**
+ * Applies the commits of other members, whether they arrive in the mailbox or the sequencer returns them because they
+ * won against ours.
+ */
+
+import { describeReason } from '../../../../proto/reasons.js'
+import { pinContact } from '../../contacts/contacts.js'
+import { conversationOf } from '../../conversations/conversation-view.js'
+import { putNote } from '../../conversations/history.js'
+import { sendLifetime } from '../../conversations/set-lifetime.js'
+import type { Group } from '../../mls/group.js'
+import { type ReceivedCommit, receive } from '../../mls/messages.js'
+import { commitTriesMax } from '../../runtime/limits.js'
+import { type MessengerDeps, retryAtMs } from '../../runtime/messenger-deps.js'
+import { replaceInvitations } from '../../send/invitations.js'
+import { syncNewOwnDevices } from '../../send/own-devices.js'
+import { resendToRejoined } from '../../send/resend.js'
+import type { GroupRow, PendingCommitRow } from '../../store/message-store.js'
+import type { Transaction } from '../../store/transactions.js'
+import { repeatAnnouncements } from '../announced-removals.js'
+import { departureOf, handleDepartures } from '../departures.js'
+import { dropCommits, dropGroup, loadGroup, memberNamesOf, saveGroup } from '../group-states.js'
+import type { Admission } from '../join-links/admissions.js'
+import { sendLinkState } from '../join-links/group-link.js'
+import { settleJoinRequests } from '../join-links/incoming-join-requests.js'
+import { applyOwnRemoval } from '../own-removal.js'
+import { giveUpChange, syncGroupsWithRegistration } from '../pending-changes.js'
+import { recordCommit } from '../removed-senders.js'
+import { resendToNewDevices } from '../resend-to-new-devices.js'
+import { keepLeafUpdate, pruneLeafUpdates } from '../resync/missed-leaf-updates.js'
+import { recordRejoins } from '../resync/rejoin-requests.js'
+import { markStateStale, postponeResync } from '../resync/stale-groups.js'
+import { hasPermission, isAdmin } from '../roles/permissions.js'
+import { applyRoleEffects, sendMissedRoles } from '../roles/role-effects.js'
+import { openWinningCommit } from './commit-order.js'
+
+interface CommitContext {
+  /** The commit's bytes, which are kept for absent members if it changes no membership. */
+  readonly message?: Uint8Array | undefined
+  /** The group that the commit was made for, if we have since applied another commit that it undoes. */
+  readonly origin?: GroupRow
+}
+
+/** @throws LookupNeeded */
+export async function applyCommit(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  before: GroupRow,
+  received: ReceivedCommit,
+  { message, origin = before }: CommitContext = {},
+): Promise<void> {
+  dropCommits(transaction, before.key)
+  if (received.isSelfRenewed)
+    return awaitWelcome(deps, transaction, before.key, received.committer.name)
+  const conversation = transaction.find('conversations', before.conversation)
+  if (received.isSelfRemoved) {
+    const isUnlisted =
+      received.unlistedLeaves.includes(before.ownLeaf) &&
+      deps.nameCache.isUnlisted(deps.name, deps.engine.deviceKey)
+    return applyOwnRemoval(
+      deps,
+      transaction,
+      before,
+      isUnlisted ? undefined : received.committer.name,
+    )
+  }
+  for (const { name } of received.added) pinContact(deps, transaction, name)
+  const isConfirmed = before.isConfirmed || received.committer.name !== deps.name
+  const unlisted = received.added.filter(
+    ({ name, deviceKey }) => !deps.nameCache.isListed(name, deviceKey),
+  )
+  const unchecked = [...(before.unchecked ?? []), ...unlisted.map(({ deviceKey }) => deviceKey)]
+  const after = saveGroup(transaction, withVerifiedRoles(deps, before, received), {
+    ...before,
+    isConfirmed,
+    unchecked,
+  })
+  if (conversation?.kind === 'pair' && memberNamesOf(after).length > 2) {
+    // A direct conversation must not have a third name, so this MLS group is no longer read or written.
+    dropGroup(transaction, after.key)
+    const sentence = `'${received.committer.name}' added people to a one-to-one conversation.`
+    transaction.tell({
+      kind: 'warning',
+      code: 'group-stuck',
+      sentence,
+      conversation: conversation.key,
+    })
+    return
+  }
+  pruneLeafUpdates(transaction, after.key, after.epoch - 1)
+  if (message !== undefined && received.added.length + received.removed.length === 0)
+    keepLeafUpdate(deps, transaction, before, message, received.committer)
+  postponeResync(deps, transaction, after.key)
+  const departure = departureOf(deps, transaction, before, after, received)
+  const explained = handleDepartures(deps, transaction, before, after, departure)
+  recordMembershipChanges(deps, transaction, received.committer.name, before, after, explained, {
+    origin,
+  })
+  sendMissedRoles(deps, transaction, after, received)
+  replaceInvitations(transaction, before.key, received.added)
+  await resendToNewDevices(deps, transaction, before, after, received.added)
+  await syncNewOwnDevices(deps, transaction, after.key, received.added)
+  if (isAdmin(after, deps.name) && !isAdmin(before, received.committer.name)) {
+    // The new devices accept these settings only from a member who may change them.
+    await sendLinkState(deps, transaction, after, received.added)
+    if (!hasPermission(after, received.committer.name, 'timer'))
+      await sendLifetime(deps, transaction, after.key, received.added)
+  }
+  await resendToRejoined(deps, transaction, before, received.added)
+  recordRejoins(deps, transaction, before, received.added)
+  await repeatAnnouncements(deps, transaction, after.key)
+  for (const { name } of unlisted) {
+    const contact = transaction.find('contacts', name)
+    if (contact !== undefined) syncGroupsWithRegistration(deps, transaction, contact)
+  }
+  retryWaitingMessages(transaction, after.key)
+}
+
+/**
+ * Returns the state after the commit, without roles that it was not entitled to introduce. Any member can add a device
+ * under the creator's name, so a commit turns admins on only if the creator lists its device. Members who disagree
+ * about that still follow the same commit, and those without roles get them from an admin later.
+ * @throws LookupNeeded
+ */
+function withVerifiedRoles(
+  deps: MessengerDeps,
+  before: GroupRow,
+  { group, committer }: ReceivedCommit,
+): Group {
+  if (before.roles !== undefined || group.mls.roles === undefined) return group
+  const isPair = before.conversation.startsWith('@')
+  const isValid = !isPair && deps.nameCache.isListed(committer.name, committer.deviceKey)
+  return isValid ? group : { mls: { ...group.mls, roles: undefined } }
+}
+
+/**
+ * Waits for the Welcome of a commit that has removed and re-added this device. If none arrives, the members are asked.
+ */
+function awaitWelcome(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  renewedBy: string,
+): void {
+  markStateStale(deps, transaction, key)
+  const doubt = transaction.find('doubts', key)
+  const dueAtMs = deps.clock.nowMs() + deps.timings.catchUpMs
+  if (doubt !== undefined) transaction.put('doubts', { ...doubt, dueAtMs, renewedBy })
+}
+
+/** Makes the undecrypted messages of a group due at once, because the state that they waited for may have arrived. */
+export function retryWaitingMessages(transaction: Transaction, group: string): void {
+  for (const row of transaction.list('waiting')) {
+    if (row.group === group && row.dueAtMs > 0) transaction.put('waiting', { ...row, dueAtMs: 0 })
+  }
+}
+
+/**
+ * Tells which names came and went; devices of a name that stays are not told one by one.
+ * @param explained names whose departure has another cause than `sender`
+ * @param origin the notes state the changes since this state, because `sender` has not undone another member's commit
+ */
+export function recordMembershipChanges(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  sender: string,
+  before: GroupRow,
+  after: GroupRow,
+  explained: readonly string[],
+  { admissions = [], origin = before }: { admissions?: readonly Admission[]; origin?: GroupRow },
+): void {
+  recordCommit(deps, transaction, before, after)
+  const known = transaction.find('conversations', after.conversation)
+  if (known === undefined) return
+  const conversation = settleJoinRequests(
+    transaction,
+    known,
+    after.key,
+    changedNames(before, after),
+  )
+  const { added, removed } = changedNames(origin, after)
+  applyRoleEffects(deps, transaction, sender, origin, after)
+  const { key } = conversation
+  const adding = { conversation: key, note: 'added', sender } as const
+  const invited = added.filter((name) => !admissions.some((one) => one.name === name))
+  if (invited.length > 0) putNote(deps, transaction, { ...adding, names: invited })
+  for (const { name, admitted } of admissions) {
+    putNote(deps, transaction, { ...adding, names: [name], text: admitted })
+  }
+  const unexplained = removed.filter((name) => !explained.includes(name))
+  if (unexplained.length > 0) {
+    putNote(deps, transaction, { conversation: key, note: 'removed', sender, names: unexplained })
+  }
+  transaction.tell({
+    kind: 'group-changed',
+    conversation: conversationOf(transaction, conversation, deps.name),
+  })
+}
+
+function changedNames(before: GroupRow, after: GroupRow): { added: string[]; removed: string[] } {
+  const [had, has] = [memberNamesOf(before), memberNamesOf(after)]
+  return {
+    added: has.filter((name) => !had.includes(name)),
+    removed: had.filter((name) => !has.includes(name)),
+  }
+}
+
+/**
+ * Handles the loss of a slot to another member's commit. Applies the winner, discards our commit, and retries its
+ * changes in the new epoch.
+ * @throws LookupNeeded
+ */
+export async function handleCommitConflict(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  pending: PendingCommitRow,
+  envelope: Uint8Array,
+): Promise<void> {
+  const row = transaction.find('groups', pending.key)
+  if (row === undefined || transaction.find('pendings', pending.key) === undefined) return
+  const group = await loadGroup(deps, transaction, pending.key)
+  const winner = await openWinningCommit(deps, group, row.creator, envelope)
+  const received = winner && (await receive(deps.engine, group, winner))
+  for (const change of transaction.list('wishes')) {
+    if (change.group !== pending.key) continue
+    const attempts = change.attempts + 1
+    if (attempts >= commitTriesMax) {
+      const sentence = describeReason({ code: 'concurrent-group-change' })
+      giveUpChange(deps, transaction, change, sentence)
+    } else transaction.put('wishes', { ...change, attempts, dueAtMs: retryAtMs(deps, 0) })
+  }
+  if (received?.kind === 'commit')
+    return applyCommit(deps, transaction, row, received, { message: winner })
+  // The winner is either our own commit, whose resulting state we have lost, or belongs to another branch. In both
+  // cases a member must add this device again.
+  markStateStale(deps, transaction, row.key)
+}

@@ -1,0 +1,224 @@
+/**
+ * Handles a sequencer that is no longer available. A home node orders a group's commits for as long as the creator
+ * lists it. If the creator has left that node, all members switch to the same one of the creator's other home nodes. If
+ * the node is gone but still listed, or the creator's name is retired, the conversation moves to a new group with all
+ * current devices. Older clients know only the first node, so a conversation that includes one moves in both cases.
+ */
+
+import { bytesToHex, concatBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
+import { sha256 } from '../../../../proto/signatures/sha256.js'
+import { ClientError } from '../../../core/errors.js'
+import { isNodeUnresponsive } from '../../../core/requests/failures.js'
+import type { OrderedPostResult } from '../../mail/mail.js'
+import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
+import { callDeadline, isOnline, type MessengerDeps } from '../../runtime/messenger-deps.js'
+import { outgoingEnvelopeOf } from '../../send/outgoing-envelopes.js'
+import type { GroupRow, PendingCommitRow, UnprovenCommitRow } from '../../store/message-store.js'
+import { recreateConversation } from '../change-group.js'
+import { hasKey, loadGroup } from '../group-states.js'
+import { ownTurnIndex } from '../pending-changes.js'
+import { isMissingCommits } from '../resync/missed-commits.js'
+import { commitSlotOf, dropChanges } from './commit-order.js'
+import { sequencerGoneReason } from './successors.js'
+
+/**
+ * The delay between the turns of the devices in a direct conversation, so that only one recreates it and the others
+ * learn of that in time.
+ */
+const recreateTurnMs = 1_800_000
+
+/**
+ * Returns since when the sequencer has not answered, by the nodes' clocks. Silence counts only while one of our own
+ * home nodes answers, because otherwise this device may be the one that is offline.
+ * @param beforeMs The result after the previous attempt.
+ */
+export function silentSinceMs(
+  deps: MessengerDeps,
+  error: unknown,
+  beforeMs: number | undefined,
+): number | undefined {
+  return isNodeUnresponsive(error) && isOnline(deps) ? (beforeMs ?? deps.timeMs()) : undefined
+}
+
+/**
+ * Posts a commit to the sequencer, which either gives it the slot or returns the commit that holds it. The group's
+ * original sequencer is always asked first, even if it is no longer a home node of the creator, because it still knows
+ * the slots that it has given out.
+ */
+export async function postToSequencer(
+  deps: MessengerDeps,
+  group: GroupRow,
+  commit: PendingCommitRow | UnprovenCommitRow,
+): Promise<OrderedPostResult> {
+  const envelope = outgoingEnvelopeOf(group.creator, commit)
+  const ask = (sequencer: Uint8Array) =>
+    deps.mail.postInOrder(envelope, commitSlotOf(commit), sequencer, callDeadline(deps))
+  try {
+    return await ask(group.sequencer)
+  } catch (error) {
+    const next = await nextSequencer(deps, group, error)
+    if (next === undefined) throw error
+    return ask(next)
+  }
+}
+
+/** Returns the node that replaces the group's original sequencer after this error, or undefined if none does. */
+async function nextSequencer(
+  deps: MessengerDeps,
+  { key, creator, sequencer, members }: GroupRow,
+  error: unknown,
+): Promise<Uint8Array | undefined> {
+  const isRefused = isNotHome(error)
+  const { transactions } = deps
+  if (!(isRefused || isNodeUnresponsive(error))) return undefined
+  const { homeNodes } = await deps.nameCache.ask(creator, callDeadline(deps), {
+    isFresh: isRefused,
+  })
+  if (hasKey(homeNodes, sequencer)) return undefined
+  // Older clients know only the original sequencer, so switching would split the group.
+  const allSupportFailover = await transactions.step(async (transaction) => {
+    const group = await loadGroup(deps, transaction, key)
+    return members.every(({ leafIndex }) => supportsMessageStates(group, leafIndex))
+  })
+  return allSupportFailover ? chooseSequencer(homeNodes, key) : undefined
+}
+
+/**
+ * Picks the replacement sequencer by rendezvous hashing. All members get the same node, which stays chosen when other
+ * nodes leave the list.
+ */
+function chooseSequencer(nodes: readonly Uint8Array[], group: string): Uint8Array | undefined {
+  const rank = (node: Uint8Array) => bytesToHex(sha256(concatBytes(hexToBytes(group), node)))
+  return [...nodes].sort((a, b) => (rank(a) < rank(b) ? -1 : 1))[0]
+}
+
+function isNotHome(error: unknown): boolean {
+  return error instanceof ClientError && error.details.refusal?.code === 'not-home'
+}
+
+/**
+ * Whether the sequencer has been silent for long enough to count as gone. Nodes are often off for hours and then
+ * return.
+ */
+export function isSequencerGone(
+  { timings, earliestTimeMs }: MessengerDeps,
+  sinceMs: number | undefined,
+): sinceMs is number {
+  return sinceMs !== undefined && earliestTimeMs() - sinceMs > timings.goneMs
+}
+
+/**
+ * Moves the conversation to a new group if its sequencer is gone for good. The creator's registration decides whether
+ * the node is still a home node, not the node's own refusal.
+ * @param error The error with which posting a commit failed.
+ * @param sinceMs Since when the sequencer has been silent.
+ * @returns Whether the conversation continues in a new group. If that cannot be created now, the caller retries the
+ *   change later.
+ */
+export async function recreateIfSequencerGone(
+  deps: MessengerDeps,
+  group: GroupRow,
+  error: unknown,
+  sinceMs: number | undefined,
+): Promise<boolean> {
+  const { key, conversation } = group
+  const { transactions } = deps
+  const row = transactions.find('conversations', conversation)
+  const isPair = row?.kind === 'pair'
+  const hasSuccessor = transactions.find('conversations', row?.successor ?? '') !== undefined
+  try {
+    const mustRecreate = isPair ? mustRecreateDirect : mustRecreateGroup
+    const isReplaced = row?.continuedIn !== undefined
+    if (!isReplaced && !(await mustRecreate(deps, group, error, sinceMs))) return false
+    // Another device may have recreated the group already. Then only the old group's pending changes remain to be
+    // dropped.
+    if (transactions.find('groups', key)?.isSuperseded === false && !hasSuccessor && !isReplaced)
+      await recreateConversation(deps, conversation, isPair ? '' : sequencerGoneReason)
+  } catch (failure) {
+    if (failure instanceof ClientError) return false
+    throw failure
+  }
+  await deps.transactions.step(async (transaction) => dropChanges(transaction, key))
+  return true
+}
+
+/**
+ * Whether we have missed commits of a group that its sequencer will not show: it refuses for good, or has been silent for a day.
+ * Only the members can help then.
+ */
+export function needsMembers(
+  deps: MessengerDeps,
+  { key, conversation }: GroupRow,
+  error: unknown,
+  sinceMs: number | undefined,
+): boolean {
+  const { transactions } = deps
+  if (conversation.startsWith('@') || transactions.find('doubts', key)?.isForgotten) return false
+  const isLost = isNotHome(error) || isUnknownName(error) || isSequencerGone(deps, sinceMs)
+  return isLost && isMissingCommits(deps, transactions, key)
+}
+
+async function mustRecreateDirect(
+  deps: MessengerDeps,
+  group: GroupRow,
+  error: unknown,
+  sinceMs: number | undefined,
+): Promise<boolean> {
+  const isRefused = isNotHome(error)
+  if (!(isRefused || isNodeUnresponsive(error))) return false
+  const turnMs = ownTurnIndex(group, '', []) * recreateTurnMs
+  const { homeNodes } = await deps.nameCache.ask(group.creator, callDeadline(deps), {
+    isFresh: isRefused,
+  })
+  return (
+    !hasKey(homeNodes, group.sequencer) ||
+    isSequencerGone(deps, sinceMs === undefined ? undefined : sinceMs + turnMs)
+  )
+}
+
+async function mustRecreateGroup(
+  deps: MessengerDeps,
+  group: GroupRow,
+  error: unknown,
+  sinceMs: number | undefined,
+): Promise<boolean> {
+  const { transactions, timings, nameCache } = deps
+  if (!knowsMembers(deps, group)) return false
+  if (isNotHome(error) || isUnknownName(error)) {
+    try {
+      const { homeNodes } = await nameCache.ask(group.creator, callDeadline(deps), {
+        isFresh: true,
+      })
+      return !hasKey(homeNodes, group.sequencer)
+    } catch (failure) {
+      if (isUnknownName(failure)) return true
+      throw failure
+    }
+  }
+  const hasMembershipChange = transactions
+    .list('wishes')
+    .some((change) => change.group === group.key && !['refresh', 'renew'].includes(change.want))
+  const graceMs = hasMembershipChange ? 0 : timings.goneForRenewalsMs - timings.goneMs
+  return isSequencerGone(deps, sinceMs === undefined ? undefined : sinceMs + graceMs)
+}
+
+function isUnknownName(error: unknown): boolean {
+  return (
+    error instanceof ClientError &&
+    [error.code, error.details.refusal?.code].includes('unknown-name')
+  )
+}
+
+/**
+ * Whether this device knows the membership well enough to create a successor. One that has missed a commit would bring
+ * removed members back, and one that is being removed must not decide.
+ */
+function knowsMembers({ transactions }: MessengerDeps, { key, conversation }: GroupRow): boolean {
+  const unproven = transactions.find('unproven', key)
+  return (
+    transactions.find('conversations', conversation)?.standing === 'open' &&
+    transactions.find('doubts', key) === undefined &&
+    !transactions.list('waiting').some((row) => row.group === key) &&
+    ![unproven, ...(unproven?.later ?? [])].some((row) => row?.isHeld)
+  )
+}

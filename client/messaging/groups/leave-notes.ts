@@ -1,0 +1,85 @@
+/**
+ * Sends and repeats the note that tells a group that we have left. The note expires in a mailbox like any envelope, so
+ * a member who was away for longer would otherwise keep writing to us and add our new devices.
+ */
+
+import type { Member } from '../mls/group.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { isOutdated } from '../send/outdated-messages.js'
+import { queueContent } from '../send/outgoing-messages.js'
+import type { GroupRow } from '../store/message-store.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+
+const keyOf = (group: string) => `${group}/left`
+
+function recordLeaveNoteSent(
+  { timeMs }: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+): void {
+  const { key, epoch } = group
+  transaction.put('returns', { key: keyOf(key), shelf: key, atMs: timeMs(), epoch })
+}
+
+/** Returns the groups that we have left after `sinceMs`, and that still contain this device. */
+export function groupsLeftSince(reading: RowReader, sinceMs: number): GroupRow[] {
+  return reading.list('groups').filter(({ key, conversation }) => {
+    const isLeft = reading.find('conversations', conversation)?.standing === 'left'
+    return isLeft && (reading.find('returns', keyOf(key))?.atMs ?? sinceMs) > sinceMs
+  })
+}
+
+export async function queueLeaveNote(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+): Promise<void> {
+  await queueContent(deps, transaction, group, { kind: 'group-note', note: 'left', text: '' })
+  recordLeaveNoteSent(deps, transaction, group)
+}
+
+/**
+ * Repeats the leave note if a member still writes to us long after it, or if the members no longer have the keys of its
+ * epoch.
+ * @param arrivedAtMs When that member's message reached our mailbox. A message that merely waited there proves nothing,
+ *   because we may have been removed and invited again since.
+ */
+export async function repeatLeaveNote(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  arrivedAtMs: number,
+): Promise<void> {
+  const group = transaction.find('groups', key)
+  if (!group || transaction.find('conversations', group.conversation)?.standing !== 'left') return
+  const lastSent = transaction.find('returns', keyOf(key))
+  // Another of our devices has sent the leave note.
+  if (lastSent === undefined) return recordLeaveNoteSent(deps, transaction, group)
+  if (isOutdated(group, lastSent) || arrivedAtMs - lastSent.atMs > deps.timings.awayMs)
+    await queueLeaveNote(deps, transaction, group)
+}
+
+/**
+ * Sends the leave note to newly added devices in a group with admins, where our devices stay until an admin removes
+ * them. The new devices must know that we have left in order to accept an admin's successor.
+ */
+export async function sendLeaveNoteToNewDevices(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  added: readonly Member[],
+): Promise<void> {
+  const group = transaction.find('groups', key)
+  if (!group?.roles || transaction.find('conversations', group.conversation)?.standing !== 'left')
+    return
+  await queueContent(
+    deps,
+    transaction,
+    group,
+    { kind: 'group-note', note: 'left', text: '' },
+    {
+      names: [...new Set(added.map(({ name }) => name))],
+      devices: added.map(({ deviceKey }) => deviceKey),
+    },
+  )
+}

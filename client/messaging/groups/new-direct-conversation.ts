@@ -1,0 +1,136 @@
+/**
+ * Creates direct conversations, whose stored kind is `pair`. The first message triggers that, and waits as a draft
+ * until the MLS group exists or cannot be created.
+ */
+
+import { assertKeysTrusted } from '../contacts/contacts.js'
+import { putDelivery } from '../conversations/history.js'
+import { pairGroupsMax } from '../runtime/limits.js'
+import {
+  callDeadline,
+  directConversationKey,
+  errorMessageOf,
+  hasOutboxExpired,
+  isRetryable,
+  type MessengerDeps,
+  retryAtMs,
+} from '../runtime/messenger-deps.js'
+import { stepWithLookups } from '../runtime/step-with-lookups.js'
+import { earliestPerQueue, type WorkQueue } from '../runtime/work-queues.js'
+import { draftsOf, isOutboxFull, queueDrafts, runGroupDrafts } from '../send/drafts.js'
+import { nextUnreachableRetry, retryDueAtOf, shouldWaitForUser } from '../send/unreachable-names.js'
+import type { ConversationRow } from '../store/message-store.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { activeGroupOf, dropGroup, groupKeysOf } from './group-states.js'
+import { createMlsGroup, gatherKeyPackages } from './new-group.js'
+import { resendInNewDirectGroup } from './resend-to-new-devices.js'
+
+export function dueDrafts(deps: MessengerDeps): WorkQueue[] {
+  const { transactions } = deps
+  const queues = earliestPerQueue(
+    transactions.list('drafts').map((draft) => {
+      return { queue: draft.conversation, dueAtMs: retryDueAtOf(deps, draft) }
+    }),
+  )
+  return queues.filter(({ queue }) => {
+    const group = activeGroupOf(transactions, transactions.find('conversations', queue))
+    return group === undefined || !isOutboxFull(transactions, group.key)
+  })
+}
+
+/**
+ * Encrypts the drafts of a conversation. For a direct conversation without an MLS group, it creates the group first.
+ */
+export async function runDrafts(deps: MessengerDeps, key: string): Promise<void> {
+  if (!key.startsWith('@')) return runGroupDrafts(deps, key)
+  const peer = key.slice(1)
+  try {
+    const hasGroup = await deps.transactions.step((transaction) =>
+      queueDrafts(deps, transaction, key),
+    )
+    if (hasGroup) return
+    const members = await gatherKeyPackages(deps, [peer], callDeadline(deps))
+    await stepWithLookups(deps, async (transaction) => {
+      assertKeysTrusted(transaction, [peer])
+      if (await queueDrafts(deps, transaction, key)) return
+      await createDirectGroup(deps, transaction, peer, members)
+      await queueDrafts(deps, transaction, key)
+    })
+  } catch (error) {
+    if (deps.signal.aborted) return
+    await postponeDrafts(deps, key, error)
+  }
+}
+
+export async function createDirectGroup(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  peer: string,
+  members: Parameters<typeof createMlsGroup>[2]['members'],
+): Promise<void> {
+  const key = directConversationKey(peer)
+  const row = await createMlsGroup(deps, transaction, {
+    kind: 'pair',
+    title: '',
+    members,
+    conversation: key,
+  })
+  const before =
+    transaction.find('conversations', key) ?? newDirectConversation(deps, transaction, peer)
+  const others = before.groups.filter((one) => one !== row.key)
+  const kept = others.slice(-pairGroupsMax)
+  transaction.put('conversations', { ...before, standing: 'open', groups: [...kept, row.key] })
+  const former = transaction.find('groups', others.at(-1) ?? '')
+  if (former !== undefined) await resendInNewDirectGroup(deps, transaction, former, row)
+  for (const one of others.slice(0, -pairGroupsMax)) dropGroup(transaction, one)
+}
+
+/** Returns the row for a direct conversation that the user starts, or resumes after deleting it. */
+export function newDirectConversation(
+  { name }: MessengerDeps,
+  reading: RowReader,
+  peer: string,
+): ConversationRow {
+  const key = directConversationKey(peer)
+  return {
+    key,
+    kind: 'pair',
+    title: '',
+    creator: name,
+    standing: 'open',
+    groups: groupKeysOf(reading, key),
+    requestTexts: 0,
+  }
+}
+
+/**
+ * Schedules a retry of the drafts if waiting can help. Otherwise marks their messages as failed or expired, with the
+ * reason.
+ */
+async function postponeDrafts(deps: MessengerDeps, key: string, error: unknown): Promise<void> {
+  const peer = key.slice(1)
+  const reason = errorMessageOf(error)
+  const isRepeatable = isRetryable(error)
+  await deps.transactions.step(async (transaction) => {
+    for (const draft of draftsOf(transaction, key)) {
+      const attempts = draft.attempts + 1
+      const hasTime = !hasOutboxExpired(deps, draft.madeAtMs)
+      const shouldWait = shouldWaitForUser(
+        error,
+        draft,
+        await transaction.get('history', draft.key),
+      )
+      if (shouldWait && hasTime) {
+        transaction.put('drafts', { ...draft, ...nextUnreachableRetry(deps, draft) })
+        await putDelivery(transaction, draft.key, peer, { state: 'waiting', reason })
+      } else if (isRepeatable && hasTime) {
+        const dueAtMs = retryAtMs(deps, attempts)
+        transaction.put('drafts', { ...draft, attempts, dueAtMs, unreadyAtMs: undefined })
+      } else {
+        transaction.remove('drafts', draft.key)
+        const state = shouldWait || isRepeatable ? 'expired' : 'failed'
+        await putDelivery(transaction, draft.key, peer, { state, reason })
+      }
+    }
+  })
+}

@@ -1,0 +1,105 @@
+/**
+ * Handles our own removal from a group. We learn of it from a commit, or from a member's removal notice if that commit
+ * expired while we were away. One member's notice is enough, if that member may remove others.
+ */
+import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
+import { RefusedError } from '../../../proto/errors.js'
+import type { RejoinClaim } from '../content/rejoin-request.js'
+import {
+  decodeRemovalNotice,
+  encodeRemovalNotice,
+  type RemovalNotice,
+} from '../content/removal-notice.js'
+import { conversationOf } from '../conversations/conversation-view.js'
+import { putNote } from '../conversations/history.js'
+import { flushReceipts } from '../receive/receipts.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { queueEnvelopes } from '../send/outgoing-envelopes.js'
+import type { GroupRow } from '../store/message-store.js'
+import type { Transaction } from '../store/transactions.js'
+import { dropGroup } from './group-states.js'
+import { hasPermission, isUnansweredAfterAbsence } from './roles/permissions.js'
+
+/**
+ * Drops the MLS group and marks its conversation as removed.
+ * @param by The member who removed us, or undefined if this device was removed only because our name no longer lists
+ *   it.
+ */
+export async function applyOwnRemoval(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  by: string | undefined,
+): Promise<void> {
+  // Pending receipts are sent first. The members can still decrypt messages of the epoch before the removal.
+  await flushReceipts(deps, transaction, group.conversation)
+  dropGroup(transaction, group.key)
+  transaction.remove('doubts', group.key)
+  const current = transaction.find('conversations', group.conversation)
+  if (current === undefined || current.groups.length > 0) return
+  // The user has deleted the conversation, which was kept only until this removal.
+  if (current.isDeleted) return transaction.remove('conversations', current.key)
+  const standing = current.standing === 'left' ? 'left' : 'removed'
+  const removed = { ...current, standing } as const
+  transaction.put('conversations', removed)
+  if (standing === 'removed') {
+    const note =
+      by === undefined
+        ? ({ note: 'left', sender: deps.name, text: 'no-device' } as const)
+        : ({ note: 'removed', sender: by } as const)
+    putNote(deps, transaction, { ...note, conversation: current.key, names: [deps.name] })
+  }
+  transaction.tell({
+    kind: 'group-changed',
+    conversation: conversationOf(transaction, removed, deps.name),
+  })
+}
+
+/** Answers a rejoin request with a removal notice, because the requester's name is no longer in the group. */
+export function queueRemovalNotice(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { key, conversation }: GroupRow,
+  request: RejoinClaim,
+): Promise<void> {
+  const { federationId, engine } = deps
+  return queueEnvelopes(deps, transaction, {
+    conversation,
+    group: key,
+    message: encodeRemovalNotice(federationId, engine.signer, {
+      request: request.id,
+      groupId: request.groupId,
+      deviceKey: engine.deviceKey,
+    }),
+    messageKind: 'removal',
+    recipients: new Map([[request.name, [request.deviceKey]]]),
+    isExpendable: true,
+  })
+}
+
+export async function handleRemovalNotice(deps: MessengerDeps, message: Uint8Array): Promise<void> {
+  const { transactions, federationId, engine } = deps
+  let notice: RemovalNotice
+  try {
+    notice = decodeRemovalNotice(federationId, engine.signatures, message)
+  } catch (error) {
+    if (!(error instanceof RefusedError)) throw error
+    const sentence = `A message cannot be used: ${error.message}`
+    return transactions.step(async (transaction) =>
+      transaction.tell({ kind: 'warning', code: 'unreadable', sentence }),
+    )
+  }
+  await transactions.step(async (transaction) => {
+    const group = transaction.find('groups', bytesToHex(notice.groupId))
+    const doubt = transaction.find('doubts', bytesToHex(notice.groupId))
+    const isAnswer = doubt?.asked.some((id) => equalBytes(id, notice.request))
+    const member = group?.members.find((one) => equalBytes(one.deviceKey, notice.deviceKey))
+    if (group === undefined || !isAnswer || member === undefined) return
+    if (
+      !hasPermission(group, member.name, 'manage') &&
+      !isUnansweredAfterAbsence(deps, transaction, group.key)
+    )
+      return
+    await applyOwnRemoval(deps, transaction, group, member.name)
+  })
+}

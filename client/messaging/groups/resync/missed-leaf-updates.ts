@@ -1,0 +1,142 @@
+/**
+ * Repeats leaf updates for members who have missed them. A mailbox drops a commit after 14 days, and its owner could
+ * then read none of the newer messages that it still holds. So each device keeps the last commits that changed no
+ * membership, and sends them again in two cases:
+ *
+ * - Along with its own messages, until another name has shown that it has them. In a direct conversation, no third
+ *   member could help.
+ * - To a device that is back and sends a rejoin request.
+ *
+ * A repeat is the same MLS message in a new envelope, which every released client applies or silently ignores. Commits
+ * that add or remove devices are never repeated, because receivers date a removal by the arrival of its commit.
+ */
+import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
+import type { RejoinClaim } from '../../content/rejoin-request.js'
+import type { Member } from '../../mls/group.js'
+import { keptUpdatesMax } from '../../runtime/limits.js'
+import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import { queueEnvelopes } from '../../send/outgoing-envelopes.js'
+import type { GroupRow, RejoinRow, UnprovenCommitRow } from '../../store/message-store.js'
+import type { RowReader, Transaction } from '../../store/transactions.js'
+import { memberDevicesOf } from '../group-states.js'
+import { activeNames, isRemoved } from '../membership.js'
+
+type KeptUpdate = RejoinRow & Required<Pick<RejoinRow, 'commit' | 'committer'>>
+
+/**
+ * The minimum time between two repeats of a commit. A message can outlive the last repeat of its commit by this time.
+ */
+const repeatIntervalMs = 3_600_000
+
+// The commits are rows of the table `returns`, which are deleted with their group.
+const prefixOf = (group: string): string => `${group}/update/`
+
+/** Returns the kept commit that ended `epoch`, if any. */
+function findUpdate(reading: RowReader, group: string, epoch: number): KeptUpdate | undefined {
+  const row = reading.find('returns', prefixOf(group) + epoch)
+  return row?.commit && row.committer && { ...row, commit: row.commit, committer: row.committer }
+}
+
+/** Whether the commit that ended this epoch of the group changed no membership. */
+export function isKeptLeafUpdate(reading: RowReader, { key, epoch }: UnprovenCommitRow): boolean {
+  return findUpdate(reading, key, epoch) !== undefined
+}
+
+/** Deletes the kept commits that are too old, and those from `epoch` on, which belong to a branch that this device has left. */
+export function pruneLeafUpdates(transaction: Transaction, group: string, epoch: number): void {
+  const prefix = prefixOf(group)
+  for (const { key } of transaction.list('returns')) {
+    if (!key.startsWith(prefix)) continue
+    const age = epoch - Number(key.slice(prefix.length))
+    if (age <= 0 || age >= keptUpdatesMax) transaction.remove('returns', key)
+  }
+}
+
+/** Keeps the commit that has ended the epoch of `before`. The caller checks that it adds and removes no device. */
+export function keepLeafUpdate(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { key: group, epoch }: GroupRow,
+  commit: Uint8Array,
+  { name, deviceKey }: Pick<Member, 'name' | 'deviceKey'>,
+): void {
+  const isOwn = name === deps.name
+  const row = { key: prefixOf(group) + epoch, shelf: group, atMs: deps.timeMs(), commit }
+  transaction.put('returns', { ...row, committer: deviceKey, ...(isOwn && { repeatedAtMs: 0 }) })
+}
+
+/** Returns the updates of our own name that lead to `epoch` and that no other name has confirmed, oldest first. */
+function unconfirmedUpdates(reading: RowReader, group: string, epoch: number): KeptUpdate[] {
+  const update = findUpdate(reading, group, epoch - 1)
+  if (update?.repeatedAtMs === undefined) return []
+  return [...unconfirmedUpdates(reading, group, epoch - 1), update]
+}
+
+/** Stops the repeats of updates before `epoch`, since another name has sent something in that epoch. */
+export function confirmLeafUpdates(transaction: Transaction, group: string, epoch: number): void {
+  for (const { repeatedAtMs: _, ...update } of unconfirmedUpdates(transaction, group, epoch))
+    transaction.put('returns', update)
+}
+
+/** Sends the unconfirmed updates of our own name to the other names, along with a message that depends on them. */
+export async function repeatOwnLeafUpdates(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+): Promise<void> {
+  const nowMs = deps.clock.nowMs()
+  for (const update of unconfirmedUpdates(transaction, group.key, group.epoch)) {
+    if (Math.abs(nowMs - (update.repeatedAtMs ?? 0)) < repeatIntervalMs) continue
+    transaction.put('returns', { ...update, repeatedAtMs: nowMs })
+    const names = activeNames(group).filter((name) => name !== deps.name)
+    const recipients = new Map(names.map((name) => [name, memberDevicesOf(group, name)]))
+    await queueUpdate(deps, transaction, group, update, recipients)
+  }
+}
+
+/**
+ * Answers the request of a device that is behind with the updates that it has missed.
+ * @returns false if they are not kept, or have not helped before. The device must then be added again
+ */
+export async function sendMissedLeafUpdates(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  { name, deviceKey, epoch: firstEpoch, sentAtMs }: RejoinClaim,
+): Promise<boolean> {
+  const { timeMs, timings } = deps
+  if (isRemoved(group, name)) return false
+  const missed: KeptUpdate[] = []
+  for (let epoch = firstEpoch; epoch < group.epoch; epoch++) {
+    const update = findUpdate(transaction, group.key, epoch)
+    if (update === undefined) break
+    // A device cannot apply its own commit once it has lost the state that follows it.
+    if (equalBytes(update.committer, deviceKey)) return false
+    // Newer commits are still in the device's mailbox.
+    if (missed.length > 0 && timeMs() - update.atMs < timings.awayMs) break
+    missed.push(update)
+  }
+  if (missed.length === 0) return false
+  const key = `${group.key}/caught-up/${bytesToHex(deviceKey)}`
+  const last = transaction.find('returns', key)
+  // A device gets each commit once. A request that it sent before the commits could reach it needs no answer.
+  if (last?.epoch !== undefined && firstEpoch < last.epoch)
+    return sentAtMs < last.atMs + timings.catchUpMs
+  const epoch = firstEpoch + missed.length
+  transaction.put('returns', { key, shelf: group.key, atMs: timeMs(), epoch })
+  for (const update of missed)
+    await queueUpdate(deps, transaction, group, update, new Map([[name, [deviceKey]]]))
+  return true
+}
+
+/** Queues a kept commit. Its envelopes have queues of their own, so that no message waits for them. */
+function queueUpdate(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { conversation, key: group }: GroupRow,
+  { commit: message }: KeptUpdate,
+  recipients: ReadonlyMap<string, readonly Uint8Array[]>,
+): Promise<void> {
+  const outgoing = { conversation, group, message, recipients, isAside: true, isExpendable: true }
+  return queueEnvelopes(deps, transaction, outgoing)
+}

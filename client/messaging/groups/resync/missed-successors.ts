@@ -1,0 +1,59 @@
+/**
+ * Tells a device that is behind in a group which successor has replaced that group. The device cannot read the `RECREATED` note,
+ * and no commit can add it again. So the successor's creator answers its `RejoinRequest` in the successor, with a receipt whose id
+ * is derived from the request's. Older clients find no message with that id.
+ */
+import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
+import { messageIdBytes } from '../../../../proto/limits.js'
+import { sha256 } from '../../../../proto/signatures/sha256.js'
+import type { RejoinClaim } from '../../content/rejoin-request.js'
+import { scheduleReceipt } from '../../receive/receipts.js'
+import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import type { GroupRow } from '../../store/message-store.js'
+import type { Transaction } from '../../store/transactions.js'
+import { offerSuccessor } from '../commits/successors.js'
+import { hasKey, memberDevicesOf } from '../group-states.js'
+import { currentGroupOf } from '../membership.js'
+import { hasPermission } from '../roles/permissions.js'
+import { sendMissedLeafUpdates } from './missed-leaf-updates.js'
+
+export function replacedIdOf(request: Uint8Array): Uint8Array {
+  const label = new TextEncoder().encode(`replaced ${bytesToHex(request)}`)
+  return sha256(label).slice(0, messageIdBytes)
+}
+
+/** Answers the request of a device in `old`, which a successor has replaced. */
+export async function answerInSuccessor(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  old: GroupRow,
+  request: RejoinClaim,
+): Promise<void> {
+  const { name, deviceKey } = request
+  const next = transaction.find('groups', currentGroupOf(transaction, old.key))
+  if (next === undefined || !hasKey(memberDevicesOf(next, name), deviceKey)) return
+  await sendMissedLeafUpdates(deps, transaction, old, request)
+  if (next.creator !== deps.name) return
+  const id = replacedIdOf(request.id)
+  const { conversation } = next
+  scheduleReceipt(deps, transaction, { conversation, sender: name, id, isByEarlierVersion: true })
+}
+
+/** Handles a receipt in `next`. Its sender needs the same trust as the sender of a Welcome that replaces the old group's state. */
+export function takeSuccessorAnswer(
+  transaction: Transaction,
+  next: GroupRow,
+  sender: string,
+  ids: readonly Uint8Array[],
+): void {
+  const isAnswered = (request: Uint8Array): boolean => {
+    const expected = replacedIdOf(request)
+    return ids.some((id) => equalBytes(id, expected))
+  }
+  for (const { key, asked, isAfterAbsence } of transaction.list('doubts')) {
+    const old = transaction.find('groups', key)
+    if (old === undefined || !asked.some(isAnswered)) continue
+    if (isAfterAbsence || hasPermission(old, sender, 'manage'))
+      offerSuccessor(transaction, key, { key: next.key, by: sender })
+  }
+}

@@ -1,0 +1,434 @@
+/**
+ * Resyncs groups whose state may be stale. Each has a row in the table `doubts`. Only members can tell whether the
+ * state is current. They are asked by a rejoin request outside MLS (`../../content/rejoin-request.ts`), because both
+ * sides may no longer share any keys. This device commits none of its changes until a member has confirmed the state.
+ *
+ * If the state is stale, the sequencer may still return the missed commits one by one. If it has forgotten them, a
+ * member repeats them (`missed-leaf-updates.ts`) or adds this device again. Failing that, a direct conversation is
+ * recreated.
+ */
+import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
+import { messageIdBytes } from '../../../../proto/limits.js'
+import type { Content } from '../../content/content.js'
+import { encodeRejoinRequest, type RejoinClaim } from '../../content/rejoin-request.js'
+import { putNote } from '../../conversations/history.js'
+import { epochAuthenticator } from '../../mls/epoch-key.js'
+import type { Member } from '../../mls/group.js'
+import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
+import { decryptTriesMax, historyPageMax, membersAskedAtOnceMax } from '../../runtime/limits.js'
+import {
+  clampDueTime,
+  isRetryable,
+  longestRetryDelayMs,
+  type MessengerDeps,
+  retryAtMs,
+} from '../../runtime/messenger-deps.js'
+import { backoffMs } from '../../runtime/timings.js'
+import type { WorkQueue } from '../../runtime/work-queues.js'
+import { behindSinceMs, resendOutdatedSettings } from '../../send/outdated-messages.js'
+import { queueEnvelopes } from '../../send/outgoing-envelopes.js'
+import { queueHistoryRow, queueMessage } from '../../send/outgoing-messages.js'
+import { restartDirectConversation } from '../../send/resend.js'
+import type { GroupRow, LeafRow, ResyncRow } from '../../store/message-store.js'
+import type { RowReader, Transaction } from '../../store/transactions.js'
+import { updatesPartitionOf } from '../../store/update-rows.js'
+import { recreateConversation } from '../change-group.js'
+import { dropChanges } from '../commits/commit-order.js'
+import { loadGroup } from '../group-states.js'
+import { groupsLeftSince } from '../leave-notes.js'
+import { deviceKeysByName } from '../new-group.js'
+import { activeGroups, dropPendingAdditions, queueGroupChange } from '../pending-changes.js'
+import { isMissingCommits, recordFalseAlarm } from './missed-commits.js'
+
+/**
+ * Marks the state of a group as possibly stale, which starts a resync.
+ * @param sinceMs When the resync starts, by the nodes' clocks.
+ */
+export function startResync(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: string,
+  sinceMs: number,
+  cause: Pick<ResyncRow, 'isAfterAbsence'> = {},
+): void {
+  // Our pending commit is dropped, because it would claim a slot that may have been taken long ago.
+  transaction.remove('pendings', group)
+  const known = transaction.find('groups', group)
+  if (known?.awaited !== undefined) {
+    // Members without a device are no longer awaited, because we may have missed the announcement of their removal.
+    const { awaited, ...current } = known
+    for (const name of awaited) dropPendingAdditions(transaction, group, name)
+    transaction.put('groups', current)
+  }
+  const dueAtMs = deps.clock.nowMs()
+  const row = { key: group, sinceMs, asked: [], isForgotten: false, attempts: 0, dueAtMs }
+  transaction.put('doubts', { ...row, ...cause })
+}
+
+/**
+ * Whether this device may commit in a group. During a resync it may only if commits are known to be missing, because
+ * the sequencer then answers with the commit that holds the slot.
+ */
+export function mayCommit(deps: MessengerDeps, key: string): boolean {
+  const resync = deps.transactions.find('doubts', key)
+  if (resync === undefined) return true
+  return !resync.isForgotten && isMissingCommits(deps, deps.transactions, key)
+}
+
+/**
+ * Marks our group state as stale beyond what the sequencer can repair, so that a member has to help. Either the slot of
+ * our commit was free although the group has moved on, or it is taken by a commit that we cannot get.
+ */
+export function markStateStale(deps: MessengerDeps, transaction: Transaction, key: string): void {
+  const before = transaction.find('doubts', key)
+  if (before === undefined) startResync(deps, transaction, key, deps.timeMs())
+  else transaction.remove('pendings', key)
+  for (const change of transaction.list('wishes')) {
+    if (change.group === key && change.want === 'refresh') transaction.remove('wishes', change.key)
+  }
+  const resync = transaction.find('doubts', key)
+  if (resync === undefined) return
+  const dueAtMs = deps.clock.nowMs()
+  const forgottenEpoch = transaction.find('groups', key)?.epoch
+  transaction.put('doubts', { ...resync, isForgotten: true, forgottenEpoch, attempts: 0, dueAtMs })
+}
+
+// The row is in the table `returns`, and is deleted with its group.
+const absenceKey = (group: string): string => `${group}/unconfirmed-absence`
+
+/** Whether neither a member nor the sequencer has confirmed our state since a long absence. */
+export function isUnconfirmedAfterAbsence(reading: RowReader, key: string): boolean {
+  const hasTimedOut = reading.find('returns', absenceKey(key)) !== undefined
+  return hasTimedOut || reading.find('doubts', key)?.isAfterAbsence === true
+}
+
+export function forgetAbsence(transaction: Transaction, key: string): void {
+  if (transaction.find('returns', absenceKey(key))) transaction.remove('returns', absenceKey(key))
+}
+
+/** Stops our changes until a member answers, also if we had stopped waiting for an answer after our absence. */
+export function askAboutAbsence(deps: MessengerDeps, transaction: Transaction, key: string): void {
+  if (transaction.find('groups', key) === undefined) return
+  markStateStale(deps, transaction, key)
+  const resync = transaction.find('doubts', key)
+  if (resync !== undefined) transaction.put('doubts', { ...resync, isAfterAbsence: true })
+}
+
+/**
+ * Postpones the next resync check after a missed commit has arrived, so that the commits after it have time to arrive
+ * too.
+ */
+export function postponeResync(deps: MessengerDeps, transaction: Transaction, key: string): void {
+  const resync = transaction.find('doubts', key)
+  if (resync === undefined || !(resync.isForgotten || resync.asked.length > 0)) return
+  transaction.put('doubts', { ...resync, dueAtMs: deps.clock.nowMs() + deps.timings.turnMs })
+}
+
+/** Ends the resync of a group whose state is current, and resumes its pending changes. */
+export function finishResync(deps: MessengerDeps, transaction: Transaction, key: string): void {
+  if (transaction.find('doubts', key)?.isForgotten) recordFalseAlarm(deps, transaction, key)
+  transaction.remove('doubts', key)
+  forgetAbsence(transaction, key)
+  const nowMs = deps.clock.nowMs()
+  for (const change of transaction.list('wishes')) {
+    if (change.group === key && change.dueAtMs > nowMs)
+      transaction.put('wishes', { ...change, dueAtMs: nowMs })
+  }
+}
+
+/**
+ * Gives up the waiting messages of epochs that this device never had, and adds a `messages-lost` note.
+ * @param epoch The first epoch that can be decrypted.
+ */
+function dropWaitingMessages(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: string,
+  conversation: string,
+  epoch: number,
+): void {
+  const lost = transaction.list('waiting').filter((row) => row.group === group && row.epoch < epoch)
+  for (const row of lost) transaction.remove('waiting', row.key)
+  if (lost.length > 0)
+    putNote(deps, transaction, { conversation, note: 'messages-lost', sender: deps.name })
+}
+
+/**
+ * Completes a resync after a member has added this device again. Messages that wait for the keys of missed epochs are
+ * lost. Our own messages since the absence were probably unreadable, so they are resent. A recipient that has one
+ * already recognizes its id.
+ */
+export async function completeRejoin(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+): Promise<void> {
+  const { conversation, key, epoch } = group
+  const sinceMs = behindSinceMs(transaction, key, deps.timeMs())
+  // The commits that we missed may have removed these names and added them again.
+  const { removals: _, ...rejoined } = group
+  transaction.put('groups', rejoined)
+  await resendOutdatedSettings(deps, transaction, key, sinceMs)
+  finishResync(deps, transaction, key)
+  dropWaitingMessages(deps, transaction, key, conversation, epoch)
+  const newest = await Promise.all(
+    [updatesPartitionOf(conversation), conversation].map((shelf) =>
+      transaction.page(shelf, Number.MAX_SAFE_INTEGER, historyPageMax),
+    ),
+  )
+  const own = newest.flat().filter(({ deliveries, sentAtMs }) => deliveries && sentAtMs >= sinceMs)
+  for (const row of own.reverse()) {
+    const names = Object.entries(row.deliveries ?? {})
+      .filter(([, { state, reason }]) => state !== 'delivered' || reason !== undefined)
+      .map(([name]) => name)
+      .filter((name) => group.members.some((leaf) => leaf.name === name))
+    const current = transaction.find('groups', key)
+    if (current !== undefined && names.length > 0)
+      await queueMessage(deps, transaction, current, row, names)
+  }
+}
+
+/** A member's decrypted message, with the details that a resync needs. */
+export interface MemberMessage {
+  readonly sender: Member
+  readonly content: Content
+  readonly epoch: number
+  /** Whether the sender's client answers rejoin requests. */
+  readonly answersRejoinRequests: boolean
+  readonly arrivedAtMs: number
+}
+
+/**
+ * Ends a resync if this message confirms our state, as the receipt for a rejoin request does. For a client without
+ * rejoin requests, any message in our epoch counts, if it is so recent that a later commit would still be in our
+ * mailbox. Messages of newer clients prove nothing, because those members may have been away too.
+ */
+export function checkResyncConfirmation(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  { sender, content, epoch, answersRejoinRequests, arrivedAtMs }: MemberMessage,
+): void {
+  const ids = content.kind === 'receipt' ? content.ids : []
+  for (const { key, asked } of transaction.list('doubts')) {
+    if (asked.some((id) => ids.some((one) => equalBytes(one, id))))
+      finishResync(deps, transaction, key)
+  }
+  const resync = transaction.find('doubts', group.key)
+  if (
+    resync === undefined ||
+    answersRejoinRequests ||
+    epoch !== group.epoch ||
+    sender.name === deps.name
+  )
+    return
+  const writtenAtMs =
+    content.kind === 'text' ? Math.min(content.sentAtMs, arrivedAtMs) : arrivedAtMs
+  const sinceMs = resync.sinceMs - (content.kind === 'text' ? deps.timings.awayMs : 0)
+  if (writtenAtMs >= sinceMs) finishResync(deps, transaction, group.key)
+}
+
+export function dueResyncs(deps: MessengerDeps): WorkQueue[] {
+  const delayMsMax = longestRetryDelayMs(deps.timings)
+  return deps.transactions.list('doubts').map(({ key, dueAtMs }) => {
+    return { queue: key, dueAtMs: clampDueTime(deps, dueAtMs, delayMsMax) }
+  })
+}
+
+export async function runResync(deps: MessengerDeps, key: string): Promise<void> {
+  const { transactions, signal } = deps
+  const pair = await transactions.step((transaction) => advanceResync(deps, transaction, key))
+  if (pair === undefined) return
+  try {
+    await recreateConversation(deps, pair, '')
+    await transactions.step(async (transaction) => {
+      transaction.remove('doubts', key)
+      dropChanges(transaction, key)
+      const old = transaction.find('groups', key)
+      if (old !== undefined) await restartDirectConversation(deps, transaction, old)
+      dropWaitingMessages(deps, transaction, key, pair, Number.MAX_SAFE_INTEGER)
+    })
+  } catch (error) {
+    // The resync is retried when its row is due again.
+    if (!signal.aborted) isRetryable(error)
+  }
+}
+
+/**
+ * Performs the next step of a group's resync.
+ * @returns The key of a direct conversation that must be recreated, if any.
+ */
+async function advanceResync(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+): Promise<string | undefined> {
+  const { timings, timeMs, clock } = deps
+  const resync = transaction.find('doubts', key)
+  // A group that we have left is still resynced for as long as the outbox keeps an envelope, so that the members can
+  // decrypt our leave note.
+  const left = groupsLeftSince(transaction, timeMs() - timings.outboxMs)
+  const group = [...activeGroups(transaction), ...left].find((one) => one.key === key)
+  if (resync === undefined) return undefined
+  if (group === undefined) {
+    transaction.remove('doubts', key)
+    dropChanges(transaction, key)
+    return undefined
+  }
+  if (resync.isForgotten && (resync.forgottenEpoch ?? group.epoch) < group.epoch) {
+    transaction.put('doubts', { ...resync, isForgotten: false, attempts: 0 })
+    return undefined
+  }
+  const attempts = resync.attempts + 1
+  const delayMs = backoffMs(attempts, timings.catchUpMs, timings.checkMaxMs, deps.random)
+  // A start time in the future came from a wrong clock.
+  const sinceMs = Math.min(resync.sinceMs, timeMs())
+  const next: ResyncRow = { ...resync, sinceMs, attempts, dueAtMs: clock.nowMs() + delayMs }
+  transaction.put('doubts', next)
+  if (!resync.isForgotten && isMissingCommits(deps, transaction, key)) {
+    queueGroupChange(deps, transaction, key, { want: 'refresh', name: deps.name })
+    return undefined
+  }
+  // Waiting messages are read first. They may show that commits are missing, and would be unreadable once a member
+  // re-adds this device.
+  const isReading = transaction.list('waiting').some((row) => row.group === key)
+  if (!resync.isForgotten && isReading && attempts <= decryptTriesMax) {
+    transaction.put('doubts', { ...next, dueAtMs: retryAtMs(deps, attempts) })
+    return undefined
+  }
+  const isPair = transaction.find('conversations', group.conversation)?.kind === 'pair'
+  if (resync.isForgotten && isPair && !(await awaitsLeafUpdates(deps, transaction, group, next)))
+    return group.conversation
+  if (!resync.isForgotten && timeMs() - sinceMs > timings.doubtMs) {
+    // No member has answered and nothing shows that commits are missing. The resync ends, so that our changes do not
+    // wait for ever.
+    finishResync(deps, transaction, key)
+    if (resync.isAfterAbsence && group.roles)
+      transaction.put('returns', { key: absenceKey(key), shelf: key, atMs: timeMs() })
+    return undefined
+  }
+  await askMembers(deps, transaction, group, next)
+  return undefined
+}
+
+/**
+ * Whether to put off recreating a direct conversation, because its waiting messages become readable once another device
+ * repeats the missed leaf updates. If a message of ours may be unreadable for the peer, only one request is awaited.
+ */
+async function awaitsLeafUpdates(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: GroupRow,
+  { sinceMs, attempts }: ResyncRow,
+): Promise<boolean> {
+  if (!transaction.list('waiting').some(({ group }) => group === row.key)) return false
+  const isWriting = transaction.list('outbox').some(({ group, text }) => group === row.key && text)
+  if (attempts > 1 && (isWriting || deps.timeMs() - sinceMs > deps.timings.doubtMs)) return false
+  return (await answeringLeaves(deps, transaction, row)).length > 0
+}
+
+/** Returns the other devices whose clients answer rejoin requests. */
+async function answeringLeaves(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { key, members, ownLeaf }: GroupRow,
+): Promise<LeafRow[]> {
+  const group = await loadGroup(deps, transaction, key)
+  return members.filter(
+    ({ leafIndex }) => leafIndex !== ownLeaf && supportsMessageStates(group, leafIndex),
+  )
+}
+
+/** Asks a few members whether our state is current, different ones on each attempt. */
+async function askMembers(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: GroupRow,
+  resync: ResyncRow,
+): Promise<void> {
+  const able = await answeringLeaves(deps, transaction, row)
+  if (able.length > 0) return sendRejoinRequests(deps, transaction, row, resync, able)
+  if (!resync.isForgotten) return probeWithLastMessage(deps, transaction, row)
+  if (resync.attempts > 1) return
+  transaction.tell({
+    kind: 'warning',
+    code: 'group-stuck',
+    sentence:
+      'This group changed while this device was offline. Ask a member to remove you and add you again, or create a new group.',
+    conversation: row.conversation,
+  })
+}
+
+async function sendRejoinRequests(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: GroupRow,
+  resync: ResyncRow,
+  able: readonly LeafRow[],
+): Promise<void> {
+  const { engine, federationId, random, name, timeMs } = deps
+  const claim: RejoinClaim = {
+    id: random(messageIdBytes),
+    groupId: hexToBytes(row.key),
+    epoch: row.epoch,
+    epochAuthenticator: epochAuthenticator(await loadGroup(deps, transaction, row.key)),
+    name,
+    deviceKey: engine.deviceKey,
+    sentAtMs: timeMs(),
+  }
+  const devices = deviceKeysByName(able)
+  const names = namesToAsk([...devices.keys()], resync.attempts)
+  for (const [turn, recipient] of names.entries()) {
+    await queueEnvelopes(deps, transaction, {
+      conversation: row.conversation,
+      group: row.key,
+      message: encodeRejoinRequest(federationId, engine.signer, { ...claim, turn }),
+      messageKind: 'rejoin',
+      recipients: new Map([[recipient, devices.get(recipient) ?? []]]),
+      isExpendable: true,
+    })
+  }
+  transaction.put('doubts', {
+    ...resync,
+    asked: [claim.id, ...resync.asked].slice(0, membersAskedAtOnceMax),
+  })
+}
+
+/**
+ * Returns the names to ask on this attempt, rotating through the list.
+ * @param attempts The number of the attempt, starting at 1.
+ */
+function namesToAsk(names: readonly string[], attempts: number): string[] {
+  const from = ((attempts - 1) * membersAskedAtOnceMax) % names.length
+  return [...names.slice(from), ...names.slice(0, from)].slice(0, membersAskedAtOnceMax)
+}
+
+/**
+ * Probes clients that do not support rejoin requests by resending our last message. They answer a duplicate with
+ * another receipt if they can still decrypt it. Only members who already have the message get it.
+ */
+async function probeWithLastMessage(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: GroupRow,
+): Promise<void> {
+  const newest = await transaction.page(row.conversation, Number.MAX_SAFE_INTEGER, historyPageMax)
+  const lastMessage = newest.find(({ kind, sender, isDeleted }) => {
+    return kind === 'text' && sender === deps.name && !isDeleted
+  })
+  if (lastMessage === undefined) return
+  const names = Object.entries(lastMessage.deliveries ?? {})
+    .filter(([, { state }]) => state === 'delivered')
+    .map(([name]) => name)
+    .filter((name) => row.members.some((leaf) => leaf.name === name))
+  if (names.length === 0) return
+  await queueHistoryRow(deps, transaction, row, lastMessage, {
+    names: names.slice(0, membersAskedAtOnceMax),
+    isExpendable: true,
+  })
+}
+
+/** Returns the key of the row in `returns` that records a device's last rejoin request in a group. */
+export function rejoinRecordKey(group: string, deviceKey: Uint8Array): string {
+  return `${group}/${bytesToHex(deviceKey)}`
+}

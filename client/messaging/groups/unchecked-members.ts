@@ -1,0 +1,69 @@
+/**
+ * Verifies group members whose registrations this device has not seen. Looking them all up on joining would cost a
+ * request each, and would show nodes who is in the group. So a member is looked up when it first sends a message, or
+ * when we first write to it.
+ */
+
+import { applyRegistration, pinContact } from '../contacts/contacts.js'
+import type { RecipientInfo } from '../mail/mail.js'
+import type { Member } from '../mls/group.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { takeOverMessages } from '../send/take-over-messages.js'
+import type { GroupRow } from '../store/message-store.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { hasKey, memberDevicesOf } from './group-states.js'
+import { syncGroupsWithRegistration } from './pending-changes.js'
+
+function uncheckedOf(group: GroupRow, name: string): Uint8Array[] {
+  return memberDevicesOf(group, name).filter((key) => hasKey(group.unchecked ?? [], key))
+}
+
+function isUnchecked(reading: RowReader, name: string): boolean {
+  return reading.list('groups').some((group) => uncheckedOf(group, name).length > 0)
+}
+
+/** Applies the result of a name lookup to the contact, and to group members that were still unchecked. */
+export async function handleLookupResult(
+  deps: MessengerDeps,
+  addressee: RecipientInfo,
+): Promise<void> {
+  await takeOverMessages(deps, addressee)
+  await applyRegistration(deps, addressee)
+  const { transactions } = deps
+  if (!isUnchecked(transactions, addressee.name)) return
+  await transactions.step(async (transaction) => checkMember(deps, transaction, addressee.name))
+}
+
+/**
+ * Pins a name that was unknown, marks its listed devices as checked, and queues the removal of the others from its
+ * groups.
+ * @throws LookupNeeded
+ */
+function checkMember(deps: MessengerDeps, transaction: Transaction, name: string): void {
+  pinContact(deps, transaction, name)
+  const contact = transaction.find('contacts', name)
+  if (contact === undefined) return
+  for (const group of transaction.list('groups')) {
+    const listed = uncheckedOf(group, name).filter((key) => hasKey(contact.devices, key))
+    if (listed.length === 0) continue
+    const unchecked = (group.unchecked ?? []).filter((key) => !hasKey(listed, key))
+    transaction.put('groups', { ...group, unchecked })
+  }
+  syncGroupsWithRegistration(deps, transaction, contact)
+}
+
+/**
+ * Whether the sender's device really belongs to the name in its credential. An unchecked device is verified now.
+ * @throws LookupNeeded
+ */
+export function isSenderVerified(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  { name, deviceKey }: Member,
+): boolean {
+  if (!hasKey(group.unchecked ?? [], deviceKey)) return true
+  const isListed = deps.nameCache.isListed(name, deviceKey)
+  checkMember(deps, transaction, name)
+  return isListed
+}

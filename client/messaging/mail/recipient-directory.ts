@@ -1,0 +1,118 @@
+/** Looks up the devices and home nodes of recipients in their certified registrations, and caches the results. */
+import { loginKeys } from '../../../proto/names/registration.js'
+import type { Context } from '../../core/context.js'
+import type { Deadline } from '../../core/deadlines.js'
+import { ClientError } from '../../core/errors.js'
+import { lookup } from '../../core/names/lookup.js'
+import type { Clock } from '../../core/ports.js'
+import { SharedWork } from '../../core/requests/shared-work.js'
+import type { CachedLookup, Mail, RecipientInfo } from './mail.js'
+
+/**
+ * How long a lookup result is reused. This saves a lookup for each message, and is the longest that a recipient's new
+ * device goes unnoticed.
+ */
+const cacheMaxAgeMs = 5 * 60_000
+/** The maximum number of cached names. The least recently looked up are evicted. */
+const cachedNamesMax = 1_024
+
+/**
+ * Caches the results of the name lookups in this run. It is the only such cache, so that no name is looked up twice.
+ */
+export class LookupCache {
+  readonly #clock: Pick<Clock, 'elapsedMs'>
+  readonly #answers = new Map<
+    string,
+    { readonly addressee?: RecipientInfo; readonly atMs: number }
+  >()
+
+  constructor(clock: Pick<Clock, 'elapsedMs'>) {
+    this.#clock = clock
+  }
+
+  /** Returns the cached result and its age, or undefined if the name was not looked up recently. */
+  get(name: string): CachedLookup | undefined {
+    const answer = this.#answers.get(name)
+    if (answer === undefined) return undefined
+    return { addressee: answer.addressee, ageMs: this.#clock.elapsedMs() - answer.atMs }
+  }
+
+  /**
+   * Caches a lookup result, and returns the newest known one. That stays the same object until there is a later
+   * registration.
+   */
+  keep(recipient: RecipientInfo): RecipientInfo {
+    const earlier = this.#answers.get(recipient.name)?.addressee
+    // Concurrent lookups can finish out of order: client/core only refuses results older than what it had verified when
+    // each began.
+    const newest = earlier && earlier.sequence >= recipient.sequence ? earlier : recipient
+    this.#set(recipient.name, { addressee: newest, atMs: this.#clock.elapsedMs() })
+    return newest
+  }
+
+  keepUnregistered(name: string): void {
+    this.#set(name, { atMs: this.#clock.elapsedMs() })
+  }
+
+  #set(name: string, answer: { readonly addressee?: RecipientInfo; readonly atMs: number }): void {
+    this.#answers.delete(name)
+    this.#answers.set(name, answer)
+    const [oldest] = this.#answers.keys()
+    if (this.#answers.size > cachedNamesMax && oldest !== undefined) this.#answers.delete(oldest)
+  }
+}
+
+export interface RecipientDirectory {
+  /**
+   * Returns the recipient from a result of the last few minutes, or else looks the name up.
+   * @throws ClientError `unknown-name`, `pending`, and the errors of `lookup`
+   */
+  find(name: string, deadline: Deadline): Promise<RecipientInfo>
+  /**
+   * Looks the name up at a node, bypassing the cache.
+   * @throws ClientError as `find` does
+   */
+  findNewest(name: string, deadline: Deadline): Promise<RecipientInfo>
+  readonly remembered: Mail['remembered']
+}
+
+export function createRecipientDirectory(context: Context): RecipientDirectory {
+  const names = new LookupCache(context.clock)
+  const lookups = new SharedWork<RecipientInfo>()
+
+  async function findNewest(name: string, deadline: Deadline): Promise<RecipientInfo> {
+    const found = await context.about(name, deadline, (about) => lookup(about, name, deadline))
+    if (found.status === 'pending') {
+      throw new ClientError('pending', `'${name}' is being registered right now.`)
+    }
+    if (found.status !== 'held') {
+      names.keepUnregistered(name)
+      throw new ClientError('unknown-name', { code: 'name-not-registered', name })
+    }
+    const { registration } = found.certificate
+    const { sequence, issuedAtMs, ownerKey, homeNodes } = registration
+    const devices = loginKeys(registration)
+    return names.keep({ name, sequence, issuedAtMs, ownerKey, devices, homeNodes, registration })
+  }
+
+  return {
+    async find(name, deadline) {
+      const known = names.get(name)
+      // A cached "not registered" is not reused, because the name may have been registered since.
+      if (known?.addressee !== undefined && known.ageMs < cacheMaxAgeMs) return known.addressee
+      return lookups.run(name, deadline, (own) => findNewest(name, own))
+    },
+    findNewest,
+    remembered: (name) => names.get(name),
+  }
+}
+
+/**
+ * Returns the home nodes of a recipient.
+ * @throws ClientError `no-mailbox` if there are none
+ */
+export function expectHomeNodes({ name, homeNodes }: RecipientInfo): readonly Uint8Array[] {
+  if (homeNodes.length > 0) return homeNodes
+  const message = `'${name}' has no home node and cannot receive messages.`
+  throw new ClientError('no-mailbox', message)
+}

@@ -1,0 +1,72 @@
+/**
+ * Reads from a member's leaf which features its client supports, so that older clients are sent only what they can
+ * handle.
+ */
+import type { LeafNode } from 'ts-mls'
+import { type Group, liveState } from './group.js'
+import {
+  decodeKeyPackage,
+  fullTextType,
+  messageUpdatesType,
+  removalType,
+  secretOrderType,
+  signedRequestType,
+  textStateType,
+} from './key-packages.js'
+
+export function lacksSecretOrders({ capabilities }: LeafNode): boolean {
+  return !capabilities.extensions.includes(secretOrderType)
+}
+
+/** Whether a member's client predates secret commit orders. Returns false if the leaf no longer exists. */
+export function isEarlyClient(group: Group, leafIndex: number): boolean {
+  const node = liveState(group).ratchetTree[leafIndex * 2]
+  return node?.nodeType === 'leaf' && lacksSecretOrders(node.leaf)
+}
+
+/**
+ * Whether a member's client supports message states that a recipient reports, and rejoin requests. Returns false if the
+ * leaf no longer exists.
+ */
+export function supportsMessageStates(group: Group, leafIndex: number): boolean {
+  return hasCapability(group, leafIndex, textStateType)
+}
+
+/**
+ * Whether a member's leaf announces support for reactions, edits, deletions, lifetimes and attachments. False is not
+ * final: the leaf may be older than the client, which then signals its support in another way
+ * (`../contacts/update-support.ts`).
+ */
+export function announcesMessageUpdates(group: Group, leafIndex: number): boolean {
+  return hasCapability(group, leafIndex, messageUpdatesType)
+}
+
+/** Whether a member's leaf says that its client accepts the signature in a forwarded join request. */
+export function acceptsSignedRequests(group: Group, leafIndex: number): boolean {
+  return hasCapability(group, leafIndex, signedRequestType)
+}
+
+/** Whether a member's leaf says that its client understands announced removals, and marks unlisted devices in its commits. */
+export function announcesRemovals(group: Group, leafIndex: number): boolean {
+  return hasCapability(group, leafIndex, removalType)
+}
+
+function hasCapability(group: Group, leafIndex: number, type: number): boolean {
+  const node = liveState(group).ratchetTree[leafIndex * 2]
+  return node?.nodeType === 'leaf' && node.leaf.capabilities.extensions.includes(type)
+}
+
+/** Whether all members accept text with tabs, and with invisible characters other than the joiners. */
+export function groupAcceptsFullText(group: Group): boolean {
+  const nodes = liveState(group).ratchetTree
+  return nodes.every((node) => node?.nodeType !== 'leaf' || acceptsFullText(node.leaf))
+}
+
+/** Whether all devices that are about to form a new group accept such text, judged by their key packages. */
+export function packagesAcceptFullText(keyPackages: readonly Uint8Array[]): boolean {
+  return keyPackages.every((bytes) => acceptsFullText(decodeKeyPackage(bytes).leafNode))
+}
+
+function acceptsFullText({ capabilities }: LeafNode): boolean {
+  return capabilities.extensions.includes(fullTextType)
+}

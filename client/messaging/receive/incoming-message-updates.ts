@@ -1,0 +1,65 @@
+/** Handles incoming reactions and deletions. `incoming-texts.ts` handles edits. */
+
+import { hasKeyChanged } from '../contacts/contacts.js'
+import type { DeletionContent, ReactionContent } from '../content/content.js'
+import { findEarlyUpdates, storeEarlyUpdates } from '../conversations/early-message-updates.js'
+import { putChangedMessage } from '../conversations/history.js'
+import { eraseContent } from '../conversations/message-removal.js'
+import { tombstoneOf } from '../conversations/message-versions.js'
+import { withReaction } from '../conversations/reactions.js'
+import { mayAdminsDelete } from '../groups/roles/permissions.js'
+import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
+import type { Transaction } from '../store/transactions.js'
+import { admitUpdate, type MessageContext, receiptTargetOf } from './message-context.js'
+import { scheduleReceipt } from './receipts.js'
+
+export async function handleReaction(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  scene: MessageContext,
+  { id, writer, of, emoji, sentAtMs }: ReactionContent,
+): Promise<void> {
+  if (!admitUpdate(deps, transaction, scene, id, emoji)) return
+  const { conversation, sender } = scene
+  const key = messageKeyOf(conversation.key, writer, of)
+  const row = await transaction.get('history', key)
+  const before = row ?? (await findEarlyUpdates(transaction, key))
+  const reaction = { emoji, atMs: sentAtMs }
+  const reactions = withReaction(before.reactions, sender.name, reaction)
+  if (reactions === undefined || before.isDeleted) return
+  if (row === undefined) storeEarlyUpdates(transaction, key, { reactions })
+  else if (row.kind === 'text' && row.amends === undefined)
+    putChangedMessage(transaction, { ...row, reactions })
+}
+
+/**
+ * Deletes a message of the sender, or one of `writer`. In the second case `authority.ts` has checked that the sender is
+ * an admin.
+ */
+export async function handleDeletion(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  scene: MessageContext,
+  { id, of, writer = scene.sender.name }: DeletionContent,
+): Promise<void> {
+  const { conversation, sender } = scene
+  const contact = transaction.find('contacts', sender.name)
+  // After a key change the sender may be a different person, who must not erase anything. No receipt is sent, so the
+  // sender repeats the deletion.
+  if (contact && hasKeyChanged(contact)) return
+  if (!admitUpdate(deps, transaction, scene, id, '')) return
+  // The deleted message is confirmed too, so that its author does not resend it.
+  const isByWriter = writer === sender.name
+  if (isByWriter && writer !== deps.name)
+    scheduleReceipt(deps, transaction, receiptTargetOf(conversation.key, scene, of))
+  const key = messageKeyOf(conversation.key, writer, of)
+  const row = await transaction.get('history', key)
+  if (row === undefined) return storeEarlyUpdates(transaction, key, { isDeleted: true })
+  if (row.isDeleted || row.kind !== 'text' || row.amends !== undefined) return
+  if (!isByWriter && !mayAdminsDelete(transaction, scene.group.key, row.arrivedAtMs)) return
+  await eraseContent(deps, transaction, row)
+  putChangedMessage(transaction, {
+    ...tombstoneOf(row),
+    ...(!isByWriter && { names: [sender.name] }),
+  })
+}

@@ -1,0 +1,69 @@
+/** Defines the context of an incoming message, and decides whether the message is stored or withheld. */
+import type { Member } from '../mls/group.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import type { ConversationRow, GroupRow } from '../store/message-store.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { type ReceiptTarget, scheduleReceipt, withholdMessage } from './receipts.js'
+import { countAgainstQuota } from './requests-and-blocking.js'
+
+/** The group, conversation, sender and arrival time of an incoming message. */
+export interface MessageContext {
+  readonly group: GroupRow
+  readonly conversation: ConversationRow
+  readonly sender: Member
+  /** Whether the sender runs an older client, which relies on quick receipts. */
+  readonly isByEarlierVersion: boolean
+  /** The sorted names that can decrypt the message. */
+  readonly audience: readonly string[]
+  readonly arrivedAtMs: number
+  /** True if the message arrived shortly after the sender's device was removed (`authority.ts`). */
+  readonly isAfterRemoval?: boolean
+}
+
+export function receiptTargetOf(
+  conversation: string,
+  { sender, isByEarlierVersion }: Pick<MessageContext, 'sender' | 'isByEarlierVersion'>,
+  id: Uint8Array,
+): ReceiptTarget {
+  return { conversation, sender: sender.name, id, isByEarlierVersion }
+}
+
+/**
+ * Returns the conversation with one more message counted, or undefined if the message must be withheld because its
+ * sender is blocked or over the quota.
+ */
+export function admitMessage(
+  reading: RowReader,
+  conversation: ConversationRow,
+  sender: string,
+  text: { readonly length: number },
+): ConversationRow | undefined {
+  const isBlocked = reading.find('contacts', sender)?.isBlocked
+  if (isBlocked && conversation.kind === 'pair') return undefined
+  if (conversation.standing !== 'request') return conversation
+  return countAgainstQuota(reading, conversation, sender, text)
+}
+
+/**
+ * Returns whether a message update is accepted, and schedules its receipt. It is withheld wherever a message would be.
+ */
+export function admitUpdate(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  context: MessageContext,
+  id: Uint8Array,
+  text: string,
+): boolean {
+  const { conversation, sender } = context
+  if (sender.name === deps.name) return true
+  if (conversation.standing === 'left') return false
+  const kept = admitMessage(transaction, conversation, sender.name, text)
+  const target = receiptTargetOf(conversation.key, context, id)
+  if (kept === undefined) {
+    withholdMessage(deps, transaction, target)
+    return false
+  }
+  if (kept !== conversation) transaction.put('conversations', kept)
+  scheduleReceipt(deps, transaction, target)
+  return true
+}

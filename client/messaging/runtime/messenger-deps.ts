@@ -1,0 +1,130 @@
+/** The dependencies that all modules of a messenger receive, and the small helpers that they share. */
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { backgroundDeadline, type Deadline } from '../../core/deadlines.js'
+import { ClientError } from '../../core/errors.js'
+import type { Opener } from '../../core/hpke.js'
+import type { Clock, RandomBytes } from '../../core/ports.js'
+import type { HomeState, Mail } from '../mail/mail.js'
+import type { Engine } from '../mls/engine.js'
+import type { Transactions } from '../store/transactions.js'
+import type { NameCache } from './name-cache.js'
+import { backoffMs, type Timings } from './timings.js'
+
+export interface MessengerDeps {
+  readonly name: string
+  readonly federationId: Uint8Array
+  readonly engine: Engine
+  /** Opens envelopes that are sealed for this device. */
+  readonly opener: Opener
+  readonly transactions: Transactions
+  readonly nameCache: NameCache
+  readonly mail: Mail
+  /** Returns the current state of our home nodes. */
+  readonly homes: () => readonly HomeState[]
+  readonly clock: Clock
+  /** Returns the time by the nodes' clocks, with which our messages are dated. */
+  readonly timeMs: () => number
+  /** Returns a lower bound of the current time. Timeouts that abandon work use it, so that they never fire early. */
+  readonly earliestTimeMs: () => number
+  /**
+   * Whether a node has been reached since the messenger was opened, so that the time rests on more than this computer's
+   * clock.
+   */
+  readonly isTimeKnown: () => boolean
+  readonly random: RandomBytes
+  readonly timings: Timings
+  /** Whether direct mode is on: contacts are given our mixnet address, and we send to theirs. */
+  readonly isDirect: boolean
+  /** Aborts when the messenger is closed. */
+  readonly signal: AbortSignal
+}
+
+export function callDeadline({ clock, timings, signal }: MessengerDeps): Deadline {
+  return backgroundDeadline(clock, timings.callTimeoutMs, signal)
+}
+
+/** Returns when to retry an operation that has failed this number of times. */
+export function retryAtMs(deps: MessengerDeps, attempts: number): number {
+  const { clock, timings, random } = deps
+  return clock.nowMs() + backoffMs(attempts, timings.repeatFromMs, timings.repeatMaxMs, random)
+}
+
+/** Whether at least one of our home nodes is currently reachable. */
+export function isOnline({ homes }: Pick<MessengerDeps, 'homes'>): boolean {
+  return homes().some(({ state }) => state === 'live')
+}
+
+/**
+ * Whether an outgoing message has waited longer than `outboxMs`. Only the nodes' time decides that, because a local
+ * clock that is ahead for an hour must not cost a message. So while no node is reachable, the message keeps waiting.
+ */
+export function hasOutboxExpired(deps: MessengerDeps, madeAtMs: number): boolean {
+  const { earliestTimeMs, timings } = deps
+  return isOnline(deps) && earliestTimeMs() - madeAtMs > timings.outboxMs
+}
+
+/** The most that a node's clock can be ahead. */
+const clockAheadMsMax = 86_400_000
+
+/**
+ * Whether a setting claims a time far in the future. Normally the later of two settings wins, but such a setting yields
+ * to any other. Otherwise it could never be changed again.
+ */
+export function isFromFuture({ timeMs }: MessengerDeps, setAtMs: number): boolean {
+  return setAtMs > timeMs() + clockAheadMsMax
+}
+
+/** Returns the longest delay before a retry, a delivery check or a request for missing commits. */
+export function longestRetryDelayMs({ catchUpMs, checkMaxMs, repeatMaxMs }: Timings): number {
+  return Math.max(catchUpMs, checkMaxMs, repeatMaxMs)
+}
+
+/**
+ * Returns the due time of work that was postponed by at most `delayMsMax`. If it seems to be due later than that, the
+ * clock was ahead when it was postponed, so it is due now.
+ */
+export function clampDueTime(
+  { clock }: MessengerDeps,
+  dueAtMs: number,
+  delayMsMax: number,
+): number {
+  return dueAtMs > clock.nowMs() + delayMsMax ? 0 : dueAtMs
+}
+
+/**
+ * Whether a failed operation may succeed when it is retried. If not, the error's message says why.
+ * @throws the error itself if it is a failure of the store or a bug, rather than that of a node request
+ */
+export function isRetryable(error: unknown): boolean {
+  if (!(error instanceof ClientError)) throw error
+  switch (error.code) {
+    case 'refused':
+      return error.details.refusal?.retry ?? true
+    case 'unknown-name':
+    case 'no-mailbox':
+    case 'no-device':
+    case 'key-changed':
+    case 'invalid-name':
+    case 'invalid-input':
+      return false
+    case 'memory':
+      throw error
+    default:
+      return true
+  }
+}
+
+export function errorMessageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error)
+}
+
+export function directConversationKey(name: string): string {
+  return `@${name}`
+}
+
+/**
+ * Returns the key of a message. It includes the sender, so that no member can take over the id of another's message.
+ */
+export function messageKeyOf(conversation: string, sender: string, id: Uint8Array): string {
+  return `${conversation}/${sender}/${bytesToHex(id)}`
+}

@@ -1,0 +1,159 @@
+/** Implements the user's updates to a message: reacting to it, editing it, and deleting it for everyone. */
+
+import { ClientError } from '../../core/errors.js'
+import { assertKeysTrusted } from '../contacts/contacts.js'
+import { putChangedMessage } from '../conversations/history.js'
+import { eraseContent } from '../conversations/message-removal.js'
+import { putMessageUpdate } from '../conversations/message-updates.js'
+import { tombstoneOf, versionsOf, withVersion } from '../conversations/message-versions.js'
+import { isEditable } from '../conversations/open-poll.js'
+import { withReaction } from '../conversations/reactions.js'
+import { activeGroupOf } from '../groups/group-states.js'
+import { activeNames } from '../groups/membership.js'
+import { isAdmin } from '../groups/roles/permissions.js'
+import { assertNotBlocked } from '../receive/requests-and-blocking.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import type { HistoryRow } from '../store/message-store.js'
+import type { Transaction } from '../store/transactions.js'
+import { expectMessageInput } from '../user-input.js'
+import { queueMessageUpdate, scheduleReaction } from './outgoing-message-updates.js'
+import { retryNow } from './retry-now.js'
+
+/**
+ * Returns a message that can be updated.
+ * @throws ClientError `unknown-name` if there is no such message, `refused` if its conversation is not open
+ */
+async function requireMessage(transaction: Transaction, key: string): Promise<HistoryRow> {
+  const row = await transaction.get('history', key)
+  if (row?.kind !== 'text' || row.amends !== undefined || row.isDeleted) {
+    throw new ClientError('unknown-name', 'Message not found.')
+  }
+  const conversation = transaction.find('conversations', row.conversation)
+  if (conversation?.standing !== 'open') {
+    throw new ClientError('refused', { code: 'not-in-conversation' })
+  }
+  return row
+}
+
+/**
+ * Returns the other members of a conversation, after checking that we may send to them.
+ * @throws ClientError `key-changed`, `refused`
+ */
+export function requireRecipients(
+  { name }: MessengerDeps,
+  transaction: Transaction,
+  conversation: string,
+): readonly string[] {
+  const isPair = conversation.startsWith('@')
+  const group = activeGroupOf(transaction, transaction.find('conversations', conversation))
+  const members = group === undefined ? [] : activeNames(group).filter((one) => one !== name)
+  const names = isPair ? [conversation.slice(1)] : members
+  assertKeysTrusted(transaction, names)
+  if (isPair) assertNotBlocked(transaction, conversation.slice(1))
+  return names
+}
+
+/**
+ * Sets the user's reaction to a message.
+ * @param emoji An empty string removes the reaction.
+ */
+export function react(deps: MessengerDeps, key: string, emoji: string): Promise<HistoryRow> {
+  return deps.transactions.step(async (transaction) => {
+    const row = await requireMessage(transaction, key)
+    const { conversation, sender: writer, id, lifetime, endsAtMs } = row
+    const before = row.reactions?.[deps.name]
+    if (emoji === (before?.emoji ?? '')) return row
+    const names = requireRecipients(deps, transaction, conversation)
+    const atMs = Math.max(deps.timeMs(), (before?.atMs ?? 0) + 1)
+    const reactions = withReaction(row.reactions, deps.name, { emoji, atMs })
+    const after = { ...row, ...(reactions && { reactions }) }
+    putChangedMessage(transaction, after)
+    const amends = { what: 'reaction', writer, id, sentAtMs: row.sentAtMs } as const
+    const update = { conversation, names, amends, text: emoji, atMs, lifetime, endsAtMs }
+    await scheduleReaction(deps, transaction, putMessageUpdate(deps, transaction, update))
+    return after
+  })
+}
+
+/**
+ * Returns a message that the user wrote.
+ * @throws ClientError as `requireMessage`, and `refused` if another member wrote it
+ */
+async function requireOwnMessage(
+  { name }: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+): Promise<HistoryRow> {
+  const row = await requireMessage(transaction, key)
+  if (row.sender === name) return row
+  throw new ClientError('refused', { code: 'edit-not-own' })
+}
+
+/** Returns the original recipients of a message that are still in its conversation. */
+function remainingRecipientsOf(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { conversation, deliveries = {} }: HistoryRow,
+): readonly string[] {
+  return requireRecipients(deps, transaction, conversation).filter((name) => name in deliveries)
+}
+
+export function edit(deps: MessengerDeps, key: string, text: string): Promise<HistoryRow> {
+  return deps.transactions.step(async (transaction) => {
+    const row = await requireOwnMessage(deps, transaction, key)
+    expectMessageInput(text, { file: row.file })
+    if (text === row.text) return row
+    // The edit would bring its file to members who never got the original, without the mark.
+    if (row.isAfterRemoval)
+      throw new ClientError(
+        'refused',
+        'This message came from a removed device. You can only delete it.',
+      )
+    if (!isEditable(row.text, text)) {
+      throw new ClientError('refused', 'A poll cannot be edited. Send a new one instead.')
+    }
+    const { conversation, sender: writer, id, sentAtMs, replyTo, file, lifetime, endsAtMs } = row
+    const names = remainingRecipientsOf(deps, transaction, row)
+    // The edit must be dated after the latest version, even if the clocks disagree.
+    const atMs = Math.max(deps.timeMs(), (versionsOf(row).at(-1)?.atMs ?? 0) + 1)
+    const amends = { what: 'edit', writer, id, sentAtMs } as const
+    const fields = { text, replyTo, file, atMs, lifetime, endsAtMs }
+    const updateRow = putMessageUpdate(deps, transaction, {
+      conversation,
+      names,
+      amends,
+      ...fields,
+    })
+    const { deliveries: editDeliveries = {} } = updateRow
+    const after = { ...(withVersion(row, { id: updateRow.id, text, atMs }) ?? row), editDeliveries }
+    putChangedMessage(transaction, after)
+    await queueMessageUpdate(deps, transaction, updateRow)
+    retryNow(deps, transaction, conversation)
+    return after
+  })
+}
+
+export function deleteForAll(deps: MessengerDeps, key: string): Promise<HistoryRow> {
+  return deps.transactions.step(async (transaction) => {
+    const row = await requireMessage(transaction, key)
+    const { conversation, sender: writer, id, sentAtMs } = row
+    const isOwn = writer === deps.name
+    const group = activeGroupOf(transaction, transaction.find('conversations', conversation))
+    if (!isOwn && !isAdmin(group, deps.name)) {
+      throw new ClientError('refused', { code: 'delete-not-own' })
+    }
+    const names = isOwn
+      ? remainingRecipientsOf(deps, transaction, row)
+      : requireRecipients(deps, transaction, conversation)
+    const after = { ...tombstoneOf(row), ...(!isOwn && { names: [deps.name] }) }
+    await eraseContent(deps, transaction, row)
+    putChangedMessage(transaction, after)
+    // Without an MLS group the message was never sent, so no deletion needs to be.
+    if (transaction.find('conversations', conversation)?.groups.length === 0) return after
+    const amends = { what: 'deletion', writer, id, sentAtMs } as const
+    const update = { conversation, names, amends, text: '', atMs: deps.timeMs() }
+    await queueMessageUpdate(deps, transaction, putMessageUpdate(deps, transaction, update))
+    retryNow(deps, transaction, conversation)
+    return after
+  })
+}

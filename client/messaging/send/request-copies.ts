@@ -1,0 +1,46 @@
+/**
+ * Requests the delayed message copies from our other devices, so that the device in use shows what the user wrote
+ * elsewhere.
+ */
+
+import { activeGroupOf, hasKey, loadGroup } from '../groups/group-states.js'
+import { supportsMessageStates } from '../mls/leaf-capabilities.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import type { GroupRow } from '../store/message-store.js'
+import type { Transaction } from '../store/transactions.js'
+import { queueContent } from './outgoing-messages.js'
+
+/** Asks our other devices to send their waiting copies at once. Older clients do not delay copies. */
+export async function requestCopies(deps: MessengerDeps, transaction: Transaction): Promise<void> {
+  const group = await findSharedGroup(deps, transaction)
+  if (group === undefined) return
+  const content = { kind: 'text-state', state: 'wanted', ids: [] } as const
+  await queueContent(deps, transaction, group, content, {
+    names: [deps.name],
+    isExpendable: true,
+  })
+}
+
+/** The number of shared groups that are checked for the capabilities of our other devices. */
+const groupsSearchedMax = 3
+
+/** Returns a group that contains other devices of ours, all of which support the request, if there is one. */
+async function findSharedGroup(
+  deps: MessengerDeps,
+  transaction: Transaction,
+): Promise<GroupRow | undefined> {
+  const { name, engine } = deps
+  const shared = transaction.list('conversations').flatMap((conversation) => {
+    const group =
+      conversation.standing === 'open' ? activeGroupOf(transaction, conversation) : undefined
+    const others = (group?.members ?? []).filter(
+      (leaf) => leaf.name === name && !hasKey([engine.deviceKey], leaf.deviceKey),
+    )
+    return group && others.length > 0 ? [{ group, others }] : []
+  })
+  for (const { group, others } of shared.slice(-groupsSearchedMax)) {
+    const opened = await loadGroup(deps, transaction, group.key)
+    if (others.every(({ leafIndex }) => supportsMessageStates(opened, leafIndex))) return group
+  }
+  return undefined
+}

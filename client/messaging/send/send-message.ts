@@ -1,0 +1,172 @@
+/** Sends the messages that the user writes, and retries failed ones. */
+
+import { messageIdBytes } from '../../../proto/limits.js'
+import { ClientError } from '../../core/errors.js'
+import { assertKeysTrusted } from '../contacts/contacts.js'
+import { sendProfile } from '../contacts/send-profile.js'
+import type { AttachedFile } from '../content/attached-file.js'
+import { nextSendTimeMs, putDelivery, putMessage } from '../conversations/history.js'
+import { lastEdit } from '../conversations/message-versions.js'
+import { activeGroupOf } from '../groups/group-states.js'
+import { activeNames } from '../groups/membership.js'
+import { newDirectConversation } from '../groups/new-direct-conversation.js'
+import { asAccepted, assertNotBlocked } from '../receive/requests-and-blocking.js'
+import { unsentMax } from '../runtime/limits.js'
+import {
+  directConversationKey,
+  type MessengerDeps,
+  messageKeyOf,
+} from '../runtime/messenger-deps.js'
+import type { Delivery, HistoryRow, Upload } from '../store/message-store.js'
+import type { Transaction } from '../store/transactions.js'
+import { countUnsent, mustQueueAsDraft, putDraft } from './drafts.js'
+import { queueMessage, requireWritableGroup } from './outgoing-messages.js'
+import { retryNow } from './retry-now.js'
+
+export interface MessageInput {
+  readonly text: string
+  readonly replyTo?: Uint8Array | undefined
+  readonly file?: AttachedFile | undefined
+  readonly upload?: Upload | undefined
+  /** The id of the message. Defaults to a random one. */
+  readonly id?: Uint8Array | undefined
+}
+
+/**
+ * Stores a new message of ours in the history, before its MLS group is chosen.
+ * @throws ClientError `refused` if too many messages are unsent
+ */
+async function putOwnMessage(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  conversation: string,
+  names: readonly string[],
+  { text, replyTo, file, upload, id = deps.random(messageIdBytes) }: MessageInput,
+): Promise<HistoryRow> {
+  if (countUnsent(transaction) >= unsentMax) {
+    throw new ClientError('refused', { code: 'too-many-unsent', limit: String(unsentMax) })
+  }
+  const waiting: Delivery = { state: 'waiting' }
+  return putMessage(deps, transaction, {
+    conversation,
+    sender: deps.name,
+    id,
+    text,
+    replyTo,
+    file,
+    upload,
+    lifetime: transaction.find('conversations', conversation)?.lifetime,
+    sentAtMs: await nextSendTimeMs(deps, transaction, conversation),
+    arrivedAtMs: deps.timeMs(),
+    isWrittenHere: true,
+    deliveries: Object.fromEntries(names.map((name) => [name, waiting])),
+  })
+}
+
+/**
+ * Sends a message to one name. It is encrypted at once if the direct conversation has an MLS group, and otherwise
+ * becomes a draft (`./drafts.ts`).
+ */
+export function sendDirectMessage(
+  deps: MessengerDeps,
+  peer: string,
+  input: MessageInput,
+): Promise<HistoryRow> {
+  return deps.transactions.step(async (transaction) => {
+    assertKeysTrusted(transaction, [peer])
+    assertNotBlocked(transaction, peer)
+    const key = directConversationKey(peer)
+    const known = transaction.find('conversations', key)
+    // Replying to a stranger accepts the message request, even one that the user has deleted.
+    const conversation =
+      known?.standing === 'open'
+        ? known
+        : asAccepted(deps, transaction, known ?? newDirectConversation(deps, transaction, peer))
+    transaction.put('conversations', conversation)
+    const row = await putOwnMessage(deps, transaction, key, [peer], input)
+    const group = activeGroupOf(transaction, conversation)
+    // A message must not overtake earlier drafts.
+    const canSendNow = group !== undefined && !mustQueueAsDraft(transaction, group)
+    if (canSendNow) {
+      await queueMessage(deps, transaction, group, row, [peer])
+      await sendProfile(deps, transaction, key)
+    } else putDraft(deps, transaction, row)
+    retryNow(deps, transaction, key)
+    return row
+  })
+}
+
+export function sendGroupMessage(
+  deps: MessengerDeps,
+  key: string,
+  input: MessageInput,
+): Promise<HistoryRow> {
+  return deps.transactions.step(async (transaction) => {
+    const conversation = transaction.find('conversations', key)
+    if (conversation?.kind !== 'group') {
+      throw new ClientError('unknown-name', 'Group not found.')
+    }
+    const group = requireWritableGroup(transaction, conversation)
+    const names = activeNames(group).filter((name) => name !== deps.name)
+    assertKeysTrusted(transaction, names)
+    const row = await putOwnMessage(deps, transaction, key, names, input)
+    if (mustQueueAsDraft(transaction, group)) putDraft(deps, transaction, row)
+    else {
+      await queueMessage(deps, transaction, group, row, names)
+      await sendProfile(deps, transaction, key)
+    }
+    retryNow(deps, transaction, key)
+    return row
+  })
+}
+
+/**
+ * Sends a failed or expired message, or its latest edit, again to the recipients that it did not reach.
+ * @throws ClientError `unknown-name` if there is no such message of ours, `refused` if it needs no retry or cannot be
+ *   retried
+ */
+export async function retryFailedMessage(deps: MessengerDeps, key: string): Promise<void> {
+  await deps.transactions.step(async (transaction) => {
+    const text = await transaction.get('history', key)
+    if (text?.deliveries === undefined) {
+      throw new ClientError('unknown-name', 'Message not found.')
+    }
+    const row = failedRecipientsOf(text).length > 0 ? text : await lastEditOf(transaction, text)
+    const lost = failedRecipientsOf(row)
+    if (row === undefined || lost.length === 0) {
+      throw new ClientError('refused', 'This message has not failed.')
+    }
+    const conversation = transaction.find('conversations', row.conversation)
+    if (conversation === undefined)
+      throw new ClientError('refused', { code: 'conversation-deleted' })
+    for (const name of lost) {
+      await putDelivery(transaction, row.key, name, { state: 'waiting' }, 'user')
+    }
+    if (conversation.kind === 'pair') {
+      assertKeysTrusted(transaction, lost)
+      return putDraft(deps, transaction, row)
+    }
+    const group = requireWritableGroup(transaction, conversation)
+    const members = activeNames(group)
+    const names = lost.filter((name) => members.includes(name))
+    if (names.length === 0) throw new ClientError('refused', { code: 'recipients-left' })
+    assertKeysTrusted(transaction, names)
+    await queueMessage(deps, transaction, group, row, names)
+  })
+}
+
+/** Returns the recipients for which a message has failed or expired. */
+function failedRecipientsOf(row: HistoryRow | undefined): string[] {
+  return Object.entries(row?.deliveries ?? {})
+    .filter(([, { state }]) => state === 'failed' || state === 'expired')
+    .map(([name]) => name)
+}
+
+/** Returns the row of a message's latest edit, if that edit was made on this device. */
+async function lastEditOf(
+  transaction: Transaction,
+  text: HistoryRow,
+): Promise<HistoryRow | undefined> {
+  const edit = lastEdit(text)
+  return edit && transaction.get('history', messageKeyOf(text.conversation, text.sender, edit.id))
+}

@@ -1,0 +1,142 @@
+/**
+ * Takes over the undelivered messages of one of our devices that is no longer listed. That device resends nothing, and
+ * recipients refuse its Welcomes, so those messages would never arrive. Our remaining devices resend them from their
+ * copies.
+ */
+import { equalBytes } from '../../../proto/basics/bytes.js'
+import { activeGroupOf, hasKey } from '../groups/group-states.js'
+import type { RecipientInfo } from '../mail/mail.js'
+import { historyPageMax } from '../runtime/limits.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import type { ConversationRow, Delivery, GroupRow, HistoryRow } from '../store/message-store.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { putDraft } from './drafts.js'
+import { outboxKeyOf } from './outgoing-envelopes.js'
+import { queueMessage } from './outgoing-messages.js'
+import { resendAgeMsMax, restartDirectConversation } from './resend.js'
+
+/**
+ * The maximum number of recent messages that are taken over per conversation. A member who was away for weeks finds
+ * most of the messages in the mailbox anyway.
+ */
+const messagesMax = 200
+
+/**
+ * Returns our devices that a newer registration no longer lists. Returns none if this device is unlisted too, or if the
+ * owner key has changed: then the devices were lost, and a thief may have written their messages.
+ */
+function unlistedOwnDevices(
+  { name, engine, transactions }: MessengerDeps,
+  addressee: RecipientInfo,
+): readonly Uint8Array[] {
+  const known = name === addressee.name ? transactions.find('contacts', name) : undefined
+  const isNewer = known !== undefined && known.sequence < addressee.sequence
+  if (!isNewer || !equalBytes(known.ownerKey, addressee.ownerKey)) return []
+  if (!hasKey(addressee.devices, engine.deviceKey)) return []
+  return known.devices.filter((key) => !hasKey(addressee.devices, key))
+}
+
+/**
+ * Resends the unconfirmed messages of our devices that a registration unlists. Call it before the registration is
+ * stored, so that it runs again after a crash in between.
+ */
+export async function takeOverMessages(
+  deps: MessengerDeps,
+  addressee: RecipientInfo,
+): Promise<void> {
+  const gone = unlistedOwnDevices(deps, addressee)
+  if (gone.length === 0) return
+  await deps.transactions.step(async (transaction) => {
+    for (const conversation of transaction.list('conversations')) {
+      const peer = transaction.find('contacts', conversation.key.slice(1))
+      if (conversation.standing !== 'open' || peer?.isBlocked) continue
+      const group = activeGroupOf(transaction, conversation)
+      if (group && isOrphanedDirectGroup(group, gone))
+        await restartDirectConversation(deps, transaction, group)
+      for (const row of await unconfirmedCopies(deps, transaction, conversation)) {
+        await requeue(deps, transaction, conversation, row)
+      }
+    }
+  })
+}
+
+/**
+ * Whether an unlisted device created this direct conversation and the peer has never written in it. The peer refuses a
+ * Welcome from such a device.
+ */
+function isOrphanedDirectGroup(
+  { conversation, members, isConfirmed }: GroupRow,
+  gone: readonly Uint8Array[],
+): boolean {
+  const creatorLeaf = members.find(({ leafIndex }) => leafIndex === 0)
+  return (
+    conversation.startsWith('@') &&
+    !isConfirmed &&
+    !!creatorLeaf &&
+    hasKey(gone, creatorLeaf.deviceKey)
+  )
+}
+
+/** Returns the recent messages of our other devices that may not have arrived, oldest first. */
+async function unconfirmedCopies(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { key }: ConversationRow,
+): Promise<readonly HistoryRow[]> {
+  const sinceMs = deps.earliestTimeMs() - resendAgeMsMax
+  const found: HistoryRow[] = []
+  for (let before = Number.MAX_SAFE_INTEGER, isMore = true; isMore; ) {
+    const page = await transaction.page(key, before, historyPageMax)
+    found.push(
+      ...page.filter(
+        (row) => row.sentAtMs >= sinceMs && missingRecipientsOf(transaction, row).length > 0,
+      ),
+    )
+    const last = page.at(-1)
+    before = last?.place ?? 0
+    isMore = page.length === historyPageMax && (last?.arrivedAtMs ?? 0) >= sinceMs
+    isMore &&= found.length < messagesMax
+  }
+  return found.slice(0, messagesMax).reverse()
+}
+
+/**
+ * Returns the recipients that may lack a message of another of our devices. Messages written on this device are
+ * skipped, because they are in the outbox or in a final state.
+ */
+function missingRecipientsOf(
+  reading: RowReader,
+  { key, isDeleted, isBrought = false, deliveries = {} }: HistoryRow,
+): string[] {
+  if (isDeleted || reading.find('drafts', key) !== undefined) return []
+  return Object.entries(deliveries).flatMap(([name, delivery]) => {
+    const isInOutbox = reading.find('outbox', outboxKeyOf(key, name)) !== undefined
+    return isUnsettled(delivery, isBrought) && !isInOutbox ? [name] : []
+  })
+}
+
+/**
+ * Whether a delivery still needs a resend. A transferred message carries the state that it had on the other device, so
+ * more states count for it.
+ */
+function isUnsettled({ state, reason }: Delivery, isBrought: boolean): boolean {
+  if (state === 'delivered') return isBrought && reason !== undefined
+  return (
+    ['waiting', 'sent', 'queued', 'stored'].includes(state) && (isBrought || reason === undefined)
+  )
+}
+
+async function requeue(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  conversation: ConversationRow,
+  row: HistoryRow,
+): Promise<void> {
+  if (conversation.kind === 'pair') return putDraft(deps, transaction, row, 1)
+  const group = activeGroupOf(transaction, conversation)
+  const names = missingRecipientsOf(transaction, row).filter((name) =>
+    group?.members.some((member) => member.name === name),
+  )
+  if (group !== undefined && names.length > 0)
+    await queueMessage(deps, transaction, group, row, names, 1)
+}

@@ -1,0 +1,47 @@
+/**
+ * Implements the mixnet transport for Node.js: Nym's SDK runs in worker threads, and the caller's store keeps its
+ * identity.
+ */
+
+import { startNodeThreads } from './client-thread.js'
+import { openConnected } from './early-frames.js'
+import { decodeIdentity } from './identity-content.js'
+import { SdkTransport, type SdkTransportOptions } from './sdk-transport.js'
+import type { IdentityStore, ServerTransport, TransportEvents } from './transport.js'
+
+export interface NymWasmTransportOptions extends SdkTransportOptions {
+  /** Keeps the address across restarts. Without a store, each opening creates a new address. */
+  readonly identityStore?: IdentityStore
+  /** For a new identity: the base58 key of its gateway, or `best`. */
+  readonly preferredGateway?: string
+  /** For a new identity without `preferredGateway`: the base58 key of the gateway to use unless it fails. */
+  readonly suggestedGateway?: string
+  /** Whether the client may move to another gateway, and so change its address, if its own is unreachable. */
+  readonly mayMove?: boolean
+}
+
+/**
+ * Starts the Nym WASM client in a worker thread, and resolves once it is connected.
+ * @throws CarrierError `identity`, `configuration`, `disconnected` (the connection timed out)
+ */
+export async function openNymWasmTransport(
+  options: NymWasmTransportOptions,
+  events: TransportEvents,
+): Promise<ServerTransport> {
+  const {
+    identityStore,
+    preferredGateway: preferred,
+    suggestedGateway: suggested,
+    mayMove = false,
+  } = options
+  const identity = await identityStore?.load()
+  if (identity !== undefined) decodeIdentity(identity)
+  const platform = {
+    // A fixed id is enough, because each thread has its own IndexedDB.
+    clientId: 'rookery',
+    wish: { preferred, suggested, mayMove },
+    startThreads: startNodeThreads,
+    identity: { stored: identity, save: async (bytes: Uint8Array) => identityStore?.save(bytes) },
+  }
+  return openConnected(events, (held) => new SdkTransport(options, platform, held))
+}

@@ -1,0 +1,554 @@
+/** Starts the threads that run Nym's SDK, replaces them when they fail, and shares their connection among lanes. */
+import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
+import { gatewayOf } from './address.js'
+import { closedError } from './checks.js'
+import { clientOverride, type NymClientTuning } from './client-override.js'
+import {
+  type GatewayCriteria,
+  nextAttempt,
+  ownGatewayAttempts,
+  SilentGatewayError,
+} from './gateway-choice.js'
+import { outageMsMax } from './gateway-outage.js'
+import { explainStartFailure } from './gateway-refusal.js'
+import type { KeyRotations } from './network-directory.js'
+import {
+  closeGraceMsDefault,
+  connectTimeoutMsDefault,
+  messageBytesMaxDefault,
+  timerMsMax,
+  waitMsMaxDefault,
+} from './settings.js'
+import {
+  type Pace,
+  type TrafficChange,
+  type TrafficChoice,
+  TrafficControl,
+  trafficModeOf,
+} from './traffic-modes.js'
+import {
+  CarrierError,
+  type ClientTransport,
+  type SenderTag,
+  type SendOptions,
+  type ServerTransport,
+  type TransportEvents,
+  type TransportState,
+  type TransportTraffic,
+} from './transport.js'
+import { TransportLane } from './transport-lane.js'
+import {
+  type FromWorker,
+  mainLane,
+  type StartThreads,
+  type Threads,
+  type ToWorker,
+  type WorkerStart,
+} from './worker-messages.js'
+
+export interface SdkTransportOptions extends NymClientTuning, TrafficChoice {
+  /** The base URL of nym-api, for example http://127.0.0.1:8000/api. Several URLs are tried in order. */
+  readonly apiUrl: string | readonly string[]
+  /**
+   * Controls the traffic mode at run time, in place of `trafficMode`. Without it, every send counts as user activity.
+   */
+  readonly trafficControl?: TrafficControl
+  /** A factor that stretches all send slots, for measurements in which one machine runs the whole network. */
+  readonly slowMotion?: number
+  /** How long a client that may move waits for an unreachable gateway, in milliseconds. */
+  readonly outageMsMax?: number
+  /** Whether to connect to the gateway over wss only. */
+  readonly forceTls?: boolean
+  readonly connectTimeoutMs?: number
+  /** How long a send waits while the network is unreachable, in milliseconds. */
+  readonly waitMsMax?: number
+  /** The maximum size of a message, in bytes. */
+  readonly messageBytesMax?: number
+  readonly closeGraceMs?: number
+}
+
+/** The parts that differ between Node.js and browsers. */
+export interface TransportPlatform {
+  /** The id from which the name of the SDK's database is derived. */
+  readonly clientId: string
+  readonly wish: Pick<GatewayCriteria, 'preferred' | 'suggested'> & { readonly mayMove: boolean }
+  readonly startThreads: StartThreads
+  /** External storage for the identity. It is needed in Node.js, where the database is lost when the thread ends. */
+  readonly identity?: {
+    readonly stored: Uint8Array | undefined
+    save(identity: Uint8Array): Promise<void>
+  }
+  /** The gateways that failed for earlier transports. This transport updates the set. */
+  readonly failedGateways?: Set<string>
+  readonly onClosed?: () => void
+}
+
+type Ready = Extract<FromWorker, { kind: 'ready' }>
+
+/**
+ * The timeout of the first attempt to start the Nym client, which in some cases would wait for ever. It doubles with
+ * each attempt up to the maximum, since on a busy machine an attempt may have been about to succeed.
+ */
+const startTimeoutMsMin = 15_000
+const startTimeoutMsMax = 60_000
+const retryDelays = { firstMs: 250, longestMs: 15_000 }
+/** The maximum lifetime of a reply block (Nym's `maximum_reply_key_age`). */
+const replyBlockMsMax = 24 * 3_600_000
+/** The maximum number of restarts of a crashed client within `restartWindowMs`. After that, the transport fails. */
+const restartsMax = 5
+const restartWindowMs = 60_000
+/** The minimum interval between reports of user activity to the pacer. */
+const activityIntervalMs = 1_000
+
+const openTransports = new Set<SdkTransport>()
+
+/**
+ * Opens an additional lane of the transport that has this address. Returns undefined if this program has no such
+ * transport.
+ */
+export function openLaneAt(address: string, events: TransportEvents): ServerTransport | undefined {
+  return [...openTransports].find((transport) => transport.address === address)?.openLane(events)
+}
+
+export class SdkTransport implements ServerTransport {
+  readonly #options: SdkTransportOptions
+  readonly #platform: TransportPlatform
+  readonly #events: TransportEvents
+  readonly #control: TrafficControl
+  readonly #unsubscribe: () => void
+  readonly #lanes = new Map<number, TransportLane>()
+  readonly #main: TransportLane
+  readonly #aborted = new AbortController()
+  readonly #failedBefore: readonly string[]
+  #nextLane = mainLane
+  #identity: Uint8Array | undefined
+  /** True if the gateway no longer knows the identity, so that the next client must register again. */
+  #isForgotten = false
+  #address = ''
+  /**
+   * The last reported reason why the starting client cannot connect. It is more informative than the client's own
+   * error.
+   */
+  #startProblem: string | undefined
+  #connectedAtMs = 0
+  #activityAtMs = Number.NEGATIVE_INFINITY
+  #rotations: KeyRotations | undefined
+  #traffic: TransportTraffic = { sentBytes: 0, receivedBytes: 0 }
+  #threads: Threads | undefined
+  /** True while the client in `#threads` is connected and accepts messages. */
+  #isServing = false
+  /** Resolves when all abandoned threads have ended. */
+  #ended: Promise<void> | undefined
+  #onClosed: (() => void) | undefined
+  #restarts: number[] = []
+  /** The gateways that were tried without success since the last connection. */
+  readonly #tried = new Set<string>()
+  /**
+   * The source location of the client's panic, for the error message. The worker reports it just before its thread
+   * ends.
+   */
+  #panic = ''
+  #closing: Promise<void> | undefined
+
+  constructor(options: SdkTransportOptions, platform: TransportPlatform, events: TransportEvents) {
+    this.#options = options
+    this.#platform = platform
+    this.#events = events
+    this.#identity = platform.identity?.stored
+    this.#failedBefore = [...(platform.failedGateways ?? [])]
+    this.#control = options.trafficControl ?? new TrafficControl(trafficModeOf(options, 'balanced'))
+    this.#unsubscribe = this.#control.subscribe((change) => this.#handleTrafficChange(change))
+    this.#main = this.#addLane(events).lane
+  }
+
+  get address(): string {
+    return this.#address
+  }
+
+  get state(): TransportState {
+    return this.#main.state
+  }
+
+  get traffic(): TransportTraffic {
+    return this.#traffic
+  }
+
+  get replyBlocksEndMs(): number | undefined {
+    if (this.#rotations === undefined) return undefined
+    const { startMs, lengthMs } = this.#rotations
+    const nowMs = Date.now()
+    const nextRotationMs = startMs + (Math.floor((nowMs - startMs) / lengthMs) + 1) * lengthMs
+    return Math.min(nextRotationMs, nowMs + replyBlockMsMax)
+  }
+
+  async connect(): Promise<void> {
+    const deadline = performance.now() + (this.#options.connectTimeoutMs ?? connectTimeoutMsDefault)
+    await this.#startUntil(deadline, 0)
+    if (!this.#main.isOver) openTransports.add(this)
+    this.#handleConnected()
+  }
+
+  renew(): void {
+    this.#restartClient('nothing came back through the mixnet')
+  }
+
+  send(
+    address: string,
+    bytes: Uint8Array,
+    replySurbs: number,
+    options?: SendOptions,
+  ): Promise<void> {
+    return this.#main.send(address, bytes, replySurbs, options)
+  }
+
+  reply(senderTag: SenderTag, bytes: Uint8Array): Promise<void> {
+    return this.#main.reply(senderTag, bytes)
+  }
+
+  /**
+   * Returns a transport with the same address and connection, but different sender tags. It receives only the replies
+   * to its own messages.
+   */
+  openLane(events: TransportEvents): ServerTransport {
+    const { id, lane } = this.#addLane(events)
+    const main: ClientTransport = this
+    lane.setState(this.state, this.#main.reason)
+    return {
+      get address() {
+        return main.address
+      },
+      get state() {
+        return lane.state
+      },
+      send: (...message) => lane.send(...message),
+      reply: (...message) => lane.reply(...message),
+      close: async () => {
+        lane.setState('closed', undefined, closedError())
+        if (this.#lanes.delete(id))
+          this.#post({ kind: 'close-lane', lane: id, graceMs: this.#graceMs })
+      },
+    }
+  }
+
+  close(): Promise<void> {
+    this.#closing ??= this.#close()
+    return this.#closing
+  }
+
+  async #close(): Promise<void> {
+    this.#end('closed', undefined, closedError())
+    // A client that is still starting has none of our messages to send, so it needs no grace period.
+    if (this.#isServing && this.#graceMs > 0) {
+      await new Promise<void>((resolve) => {
+        const timer = setTimeout(resolve, this.#graceMs + 1_000)
+        this.#onClosed = () => resolve(clearTimeout(timer))
+        this.#post({ kind: 'close', graceMs: this.#graceMs })
+      })
+    }
+    await this.#terminate()
+    this.#platform.onClosed?.()
+  }
+
+  get #graceMs(): number {
+    return this.#options.closeGraceMs ?? closeGraceMsDefault
+  }
+
+  #addLane(events: TransportEvents): { readonly id: number; readonly lane: TransportLane } {
+    const {
+      waitMsMax = waitMsMaxDefault,
+      messageBytesMax = messageBytesMaxDefault,
+      trafficControl,
+    } = this.#options
+    const id = this.#nextLane++
+    const post = (message: ToWorker): void => {
+      if (message.kind === 'job' && trafficControl === undefined) this.#control.noteActivity()
+      this.#post(message)
+    }
+    const lane = new TransportLane({ id, events, post, waitMsMax, messageBytesMax })
+    this.#lanes.set(id, lane)
+    return { id, lane }
+  }
+
+  #post(message: ToWorker): void {
+    if (this.#isServing) this.#threads?.post(message)
+  }
+
+  #handleTrafficChange(change: TrafficChange): void {
+    if (change === 'pace') this.#post({ kind: 'pace', pace: this.#pace() })
+    if (change !== 'activity' || performance.now() - this.#activityAtMs < activityIntervalMs) return
+    this.#activityAtMs = performance.now()
+    this.#post({ kind: 'activity' })
+  }
+
+  #pace(): Pace | undefined {
+    const { pace } = this.#control
+    return pace && { ...pace, slotMs: pace.slotMs * (this.#options.slowMotion ?? 1) }
+  }
+
+  /** Retries starting the client until the deadline, because the network may come up later than this program. */
+  async #startUntil(deadline: number, firstAttempt: number): Promise<void> {
+    let timeoutMs = startTimeoutMsMin
+    // A gateway accepts only one login per second from a client.
+    const nextLoginMs = (Math.floor(this.#connectedAtMs / 1_000) + 1) * 1_000
+    await this.#pause(Math.min(1_000, nextLoginMs - Date.now()))
+    for (let attempt = firstAttempt; ; ) {
+      const delayMs = retryDelayMs(attempt, retryDelays)
+      try {
+        await this.#adoptIdentity(await this.#start(attempt, deadline, timeoutMs))
+        return
+      } catch (error) {
+        if (!(error instanceof CarrierError) || error.code !== 'disconnected') throw error
+        for (const gateway of this.#tried) this.#platform.failedGateways?.add(gateway)
+        if (deadline - performance.now() < delayMs) throw error
+        this.#reportReason(error.message)
+        attempt = nextAttempt(attempt, error, this.#platform.wish)
+      }
+      await this.#pause(delayMs)
+      timeoutMs = Math.min(startTimeoutMsMax, timeoutMs * 2)
+    }
+  }
+
+  /**
+   * Waits for `ms`.
+   * @throws CarrierError `closed` if the transport is closed meanwhile
+   */
+  async #pause(ms: number): Promise<void> {
+    const { signal } = this.#aborted
+    if (ms > 0 && !signal.aborted) {
+      await new Promise<void>((resolve) => {
+        const end = (): void => {
+          clearTimeout(timer)
+          signal.removeEventListener('abort', end)
+          resolve()
+        }
+        const timer = setTimeout(end, ms)
+        signal.addEventListener('abort', end)
+      })
+    }
+    if (signal.aborted) throw closedError()
+  }
+
+  /**
+   * Adopts the identity of a started client. A new or newly registered identity is saved before its address is exposed.
+   */
+  async #adoptIdentity({ identity, address, isNew }: Ready): Promise<void> {
+    if (isNew) await this.#platform.identity?.save(identity)
+    this.#identity = identity
+    this.#isForgotten = false
+    this.#address = address
+    this.#platform.failedGateways?.delete(gatewayOf(address))
+  }
+
+  /**
+   * Starts the threads and waits until their client is connected. The worker may wait for the network and the gateway
+   * until `deadline`; `timeoutMs` limits only the start of the client itself.
+   */
+  #start(attempt: number, deadline: number, timeoutMs: number): Promise<Ready> {
+    const { signal } = this.#aborted
+    if (signal.aborted) return Promise.reject(closedError())
+    return new Promise<Ready>((resolve, reject) => {
+      let timer: ReturnType<typeof setTimeout> | undefined
+      const limit = (ms: number): void => {
+        clearTimeout(timer)
+        const leftMs = Math.min(ms, deadline - performance.now())
+        if (leftMs < timerMsMax)
+          timer = setTimeout(() => abandon(this.#startTimeoutError()), leftMs)
+      }
+      const settle = (): void => {
+        clearTimeout(timer)
+        signal.removeEventListener('abort', onAbort)
+      }
+      const abandon = (error: CarrierError): void => {
+        settle()
+        void this.#terminate()
+        reject(error)
+      }
+      const onAbort = (): void => abandon(closedError())
+      const onEnd = (problem: string): void => {
+        if (this.#threads !== threads) return
+        if (this.#isServing) this.#handleCrash(problem)
+        else abandon(disconnectedError(`the Nym client crashed: ${problem}${this.#panic}`))
+      }
+      const onMessage = (message: FromWorker): void => {
+        if (this.#threads !== threads) return
+        if (message.kind === 'starting') {
+          this.#startProblem = undefined
+          this.#tried.add(message.gateway)
+          limit(timeoutMs)
+        } else if (message.kind === 'unready') abandon(this.#startError(message))
+        else if (message.kind === 'silence') abandon(new SilentGatewayError())
+        else if (message.kind === 'crashed') onEnd(message.problem)
+        else if (message.kind !== 'ready') this.#receive(message)
+        else {
+          settle()
+          this.#isServing = true
+          // The traffic mode may have changed during the start.
+          if (JSON.stringify(this.#pace()) !== JSON.stringify(start.pace))
+            this.#handleTrafficChange('pace')
+          resolve(message)
+        }
+      }
+      const start = this.#workerStart(attempt)
+      const threads = this.#platform.startThreads(start, { onMessage, onEnd })
+      this.#threads = threads
+      signal.addEventListener('abort', onAbort)
+      limit(Number.POSITIVE_INFINITY)
+    })
+  }
+
+  #workerStart(attempt: number): WorkerStart {
+    const { apiUrl, forceTls = false, trafficControl } = this.#options
+    const { clientId, wish, identity } = this.#platform
+    const hasCover = this.#control.mode !== 'save-data'
+    const isUser = hasCover || wish.mayMove
+    return {
+      clientId,
+      apiUrls: [apiUrl].flat(),
+      wish: { ...wish, tried: [...this.#failedBefore, ...this.#tried], tls: forceTls },
+      failedBefore: this.#connectedAtMs === 0 ? this.#failedBefore : [],
+      clientOverride: clientOverride(this.#options, { isUser }),
+      identity: identity && this.#identity,
+      isForgotten: this.#isForgotten,
+      outageMsMax: this.#options.outageMsMax ?? outageMsMax,
+      attempt,
+      pace: this.#pace(),
+      // A TrafficControl can turn dummy packets on later, so it needs the thread too. The exception is a local network
+      // without hop delays, where no observer watches the timing.
+      hasPacerThread:
+        hasCover || (trafficControl !== undefined && this.#options.averageHopDelayMs !== 0),
+      isUser,
+    }
+  }
+
+  #startTimeoutError(): CarrierError {
+    return disconnectedError(
+      this.#startProblem ?? this.#main.reason ?? 'the gateway does not answer',
+    )
+  }
+
+  #startError({ reason, isFinal }: Extract<FromWorker, { kind: 'unready' }>): CarrierError {
+    if (isFinal) return new CarrierError('configuration', reason)
+    const { isForgotten, reason: explained } = explainStartFailure(reason)
+    this.#isForgotten ||= isForgotten
+    return disconnectedError(this.#startProblem ?? explained)
+  }
+
+  async #terminate(): Promise<void> {
+    const threads = this.#threads
+    this.#threads = undefined
+    this.#isServing = false
+    this.#ended = Promise.all([this.#ended, threads?.terminate()]).then(() => {})
+    await this.#ended
+  }
+
+  #handleCrash(problem: string): void {
+    this.#onClosed?.()
+    const now = performance.now()
+    this.#restarts = [...this.#restarts.filter((at) => now - at < restartWindowMs), now]
+    if (this.#restarts.length <= restartsMax)
+      this.#restartClient(`the Nym client crashed: ${problem}`)
+    else
+      this.#fail(
+        `the Nym client crashed ${restartsMax} times within a minute: ${problem}${this.#panic}`,
+      )
+  }
+
+  /** Terminates a running client that has become unusable, and starts another with the same identity. */
+  #restartClient(reason: string | undefined, firstAttempt = 0): void {
+    if (this.#main.isOver || !this.#isServing) return
+    void this.#terminate()
+    this.#setState('reconnecting', reason)
+    for (const lane of this.#lanes.values()) lane.handleThreadLoss()
+    this.#startUntil(Number.POSITIVE_INFINITY, firstAttempt).then(
+      () => this.#handleConnected(),
+      (error: unknown) => this.#fail(error instanceof Error ? error.message : String(error)),
+    )
+  }
+
+  #handleConnected(): void {
+    if (!this.#isServing) return
+    this.#connectedAtMs = Date.now()
+    this.#tried.clear()
+    this.#setState('connected')
+  }
+
+  #receive(message: FromWorker): void {
+    switch (message.kind) {
+      case 'accepted':
+      case 'refused':
+      case 'frame':
+        this.#lanes.get(message.lane)?.receive(message)
+        break
+      case 'link':
+        if (message.isUp) this.#handleConnected()
+        else this.#setState('reconnecting', message.reason)
+        break
+      case 'waiting':
+      case 'refusal':
+        this.#startProblem = message.reason
+        this.#reportReason(message.reason)
+        break
+      case 'identity':
+        this.#identity = message.identity
+        // If saving fails, the client simply registers again after a restart.
+        this.#platform.identity?.save(message.identity).catch(() => {})
+        break
+      case 'useless':
+        this.#restartClient(message.reason)
+        break
+      case 'gateway-gone':
+        this.#restartClient(undefined, ownGatewayAttempts)
+        break
+      case 'listing':
+        this.#events.onListing?.(message.isListed)
+        break
+      case 'traffic':
+        this.#traffic = {
+          sentBytes: this.#traffic.sentBytes + message.sentBytes,
+          receivedBytes: this.#traffic.receivedBytes + message.receivedBytes,
+        }
+        this.#control.addBytes(message)
+        break
+      case 'rotations':
+        this.#rotations = message.rotations
+        break
+      case 'panicked':
+        this.#panic = ` (panicked at ${message.place})`
+        break
+      case 'closed':
+        this.#onClosed?.()
+        break
+    }
+  }
+
+  /** Reports a new reason why the transport is not connected, without changing its state. */
+  #reportReason(reason: string): void {
+    if (this.state !== 'connected') this.#setState(this.state, reason)
+  }
+
+  #fail(reason: string): void {
+    if (this.#main.isOver) return
+    this.#end(
+      'failed',
+      reason,
+      new CarrierError('failed', `the connection to the mixnet failed permanently: ${reason}`),
+    )
+    void this.#terminate()
+  }
+
+  #end(state: 'closed' | 'failed', reason: string | undefined, error: CarrierError): void {
+    openTransports.delete(this)
+    this.#unsubscribe()
+    for (const lane of this.#lanes.values()) lane.setState(state, reason, error)
+    this.#aborted.abort()
+  }
+
+  #setState(state: TransportState, reason?: string): void {
+    if (this.#main.isOver) return
+    for (const lane of this.#lanes.values()) lane.setState(state, reason)
+  }
+}
+
+function disconnectedError(text: string): CarrierError {
+  return new CarrierError('disconnected', text)
+}

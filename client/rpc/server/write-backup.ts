@@ -1,0 +1,100 @@
+/** Writes a backup of a home to a file atomically. */
+import { closeSync, fsyncSync, openSync, renameSync, rmSync, statSync } from 'node:fs'
+import { open } from 'node:fs/promises'
+import { dirname } from 'node:path'
+import { HomeError } from '../../library/helpers.js'
+import { createBackup, type Home } from '../../library/home.js'
+import { withDiskErrors } from '../../platform/files/disk-errors.js'
+import type { Caller } from './define-method.js'
+
+/** The number of messages between progress updates. Each update may be a notification to another process. */
+const messagesPerProgressUpdate = 100
+
+export interface FileTarget {
+  readonly path: string
+  /** Whether to overwrite an existing file. */
+  readonly replace: boolean
+}
+
+/**
+ * Checks that the target does not exist, or is a regular file that may be overwritten.
+ * @throws HomeError `exists`
+ */
+export function assertWritableTarget({ path, replace }: FileTarget): void {
+  const found = statSync(path, { throwIfNoEntry: false })
+  if (found === undefined) return
+  if (!found.isFile())
+    throw new HomeError('exists', `${path} is not a regular file and cannot be overwritten.`)
+  if (!replace)
+    throw new HomeError('exists', `${path} already exists. To overwrite it, add --force.`)
+}
+
+/**
+ * Writes the backup.
+ * @param passphrase The passphrase that encrypts the backup.
+ * @returns A summary of its content.
+ */
+export async function writeBackup(
+  home: Home,
+  target: FileTarget,
+  passphrase: string,
+  { signal, tell }: Caller,
+) {
+  const { path } = target
+  assertWritableTarget(target)
+  const backup = await createBackup(home, passphrase, {
+    signal,
+    onProgress(messages) {
+      if (messages % messagesPerProgressUpdate === 0)
+        tell({ progress: `${messages} messages so far` })
+    },
+  })
+  const bytes = await withDiskErrors(dirname(path), () => writeDurably(path, backup.content))
+  return { file: path, ...backup.summary(), bytes }
+}
+
+/**
+ * Writes a world-readable text file atomically.
+ * @throws HomeError `exists`
+ */
+export async function writeTextFile(target: FileTarget, text: string): Promise<void> {
+  const { path } = target
+  assertWritableTarget(target)
+  async function* content() {
+    yield new TextEncoder().encode(text)
+  }
+  await withDiskErrors(dirname(path), () => writeDurably(path, content(), 0o666))
+}
+
+/**
+ * Writes a file atomically: the content goes to a temporary file, which is synced and then renamed.
+ * @returns The number of bytes written.
+ */
+async function writeDurably(
+  path: string,
+  content: AsyncIterable<Uint8Array>,
+  mode = 0o600,
+): Promise<number> {
+  const temporaryPath = `${path}.${process.pid}.part`
+  const file = await open(temporaryPath, 'wx', mode)
+  let length = 0
+  try {
+    try {
+      for await (const chunk of content) {
+        await file.writeFile(chunk)
+        length += chunk.length
+      }
+      await file.sync()
+    } finally {
+      await file.close()
+    }
+    renameSync(temporaryPath, path)
+  } catch (error) {
+    rmSync(temporaryPath, { force: true })
+    throw error
+  }
+  const folder = openSync(dirname(path), 'r')
+  fsyncSync(folder)
+  closeSync(folder)
+  return length
+}

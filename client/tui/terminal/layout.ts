@@ -1,0 +1,129 @@
+/** Lays out a conversation as lines of a given width. Each message is laid out when it first becomes visible. */
+
+import type { ChatItem } from './chat-port.js'
+import { toSafeLine, toSafeText, truncateToWidth, widthOf } from './width.js'
+import { type Span, truncateRow, wrap } from './wrap.js'
+
+/** The style of a span of text. `painter.ts` maps the styles to colours. */
+export type TextStyle =
+  | 'plain'
+  | 'quiet'
+  | 'alarm'
+  | 'own'
+  | 'peer-0'
+  | 'peer-1'
+  | 'peer-2'
+  | 'peer-3'
+
+const peerStyles = ['peer-0', 'peer-1', 'peer-2', 'peer-3'] as const
+
+export interface Line {
+  /** A key that is unique among the lines of the conversation. */
+  readonly key: string
+  /** True for a line of an item, and false for the separator at the start of a day. */
+  readonly isSaid: boolean
+  readonly pieces: readonly Span<TextStyle>[]
+}
+
+/** The width of the time column, after which the text begins. */
+const indent = 6
+
+export interface LayoutOptions {
+  readonly columns: number
+  /** An IANA time zone. If undefined, this computer's. */
+  readonly timeZone: string | undefined
+}
+
+export interface ConversationLayout {
+  readonly items: readonly ChatItem[]
+  /**
+   * Returns the lines of the item at this index, of which there is at least one. The first item of a day is preceded by
+   * a date separator.
+   */
+  linesAt(index: number): readonly Line[]
+}
+
+/** Creates the layout function. It caches the lines of each item until the item, the width or the time zone changes. */
+export function createLayoutCache(): (
+  items: readonly ChatItem[],
+  layout: LayoutOptions,
+) => ConversationLayout {
+  let cache = new WeakMap<ChatItem, readonly Line[]>()
+  let cachedFor: LayoutOptions | undefined
+  return (items, layout) => {
+    if (cachedFor?.columns !== layout.columns || cachedFor.timeZone !== layout.timeZone) {
+      cache = new WeakMap()
+      cachedFor = layout
+    }
+    const { dayOf, timeOf } = getDateFormatters(layout.timeZone)
+    return {
+      items,
+      linesAt(index) {
+        const item = items[index]
+        if (item === undefined) return []
+        const lines = cache.get(item) ?? linesOf(item, layout, timeOf(item.atMs))
+        cache.set(item, lines)
+        const before = items[index - 1]
+        const day = dayOf(item.atMs)
+        const isFirst = before === undefined || dayOf(before.atMs) !== day
+        return isFirst ? [dayLine(day, layout), ...lines] : lines
+      },
+    }
+  }
+}
+
+function linesOf(item: ChatItem, { columns }: LayoutOptions, time: string): readonly Line[] {
+  const textColumns = Math.max(1, columns - indent)
+  const rows = wrap(spansOf(item), textColumns)
+  return rows.map((row, i) => {
+    const before = i === 0 ? time.padEnd(indent) : ' '.repeat(indent)
+    return {
+      key: `${item.key}/${i}`,
+      isSaid: true,
+      pieces: truncateRow([{ text: before, look: 'quiet' as const }, ...row], columns),
+    }
+  })
+}
+
+function spansOf({ kind, isOwn, sender, text, state, isAlarming }: ChatItem): Span<TextStyle>[] {
+  if (kind !== 'text') return [{ text: toSafeText(text), look: isAlarming ? 'alarm' : 'quiet' }]
+  const senderStyle = isOwn ? 'own' : peerStyleOf(sender)
+  // If the text has indented lines, start it on a new line, so that its first line aligns with the others.
+  const gap = /\n[ \t]/.test(text) ? '\n' : ' '
+  return [
+    { text: toSafeLine(sender), look: senderStyle },
+    { text: gap + toSafeText(text), look: 'plain' },
+    ...(state === undefined
+      ? []
+      : [{ text: `  ${toSafeLine(state)}`, look: isAlarming ? 'alarm' : 'quiet' } as const]),
+  ]
+}
+
+/** Derives a colour from a name, so that each sender always has the same one. */
+function peerStyleOf(name: string): TextStyle {
+  let sum = 0
+  for (const unit of name) sum = (sum * 31 + (unit.codePointAt(0) ?? 0)) % 65_521
+  return peerStyles[sum % peerStyles.length] ?? 'peer-0'
+}
+
+function dayLine(day: string, { columns }: LayoutOptions): Line {
+  const text = truncateToWidth(`── ${day} `, columns)
+  const filled = text + '─'.repeat(Math.max(0, columns - widthOf(text)))
+  return { key: `day ${day}`, isSaid: false, pieces: [{ text: filled, look: 'quiet' }] }
+}
+
+const formattersByZone = new Map<string | undefined, ReturnType<typeof createDateFormatters>>()
+
+function getDateFormatters(timeZone: string | undefined) {
+  const known = formattersByZone.get(timeZone) ?? createDateFormatters(timeZone)
+  formattersByZone.set(timeZone, known)
+  return known
+}
+
+function createDateFormatters(timeZone: string | undefined) {
+  const day = new Intl.DateTimeFormat('en-GB', { dateStyle: 'full', timeZone })
+  const time = new Intl.DateTimeFormat('en-GB', { timeStyle: 'short', timeZone })
+  const shown = (format: Intl.DateTimeFormat) => (timeMs: number) =>
+    Number.isNaN(new Date(timeMs).getTime()) ? '?' : format.format(timeMs)
+  return { dayOf: shown(day), timeOf: shown(time) }
+}

@@ -1,0 +1,246 @@
+/** Messages and conversations as lines for people. */
+import { type DeliveryProgress, shownAtMs, showTime, titleOf } from '../../library/helpers.js'
+import type {
+  Contact,
+  Conversation,
+  Delivery,
+  GroupEntry,
+  KeyChange,
+  Message,
+  NoteKind,
+  Reaction,
+  RookeryEvent,
+  Upload,
+} from '../../library/index.js'
+import {
+  type DescribedFile,
+  formatMessageBody,
+  formatReactions,
+  formatUploadState,
+} from './format-message-parts.js'
+import { formatLifetime } from './lifetime.js'
+
+/** The fields of a message from which its status remark is made. */
+interface MessageStatusFields extends DeliveryProgress {
+  readonly isDoubtful?: boolean | undefined
+  readonly isAfterRemoval?: boolean | undefined
+  readonly upload?: Upload | undefined
+  readonly edited?: DeliveryProgress | undefined
+}
+
+/** The fields of a message that are needed to print it. */
+interface PrintableMessage extends SystemMessageFields, MessageStatusFields {
+  readonly id: string
+  readonly kind: Message['kind']
+  readonly place: number
+  readonly arrivedAtMs: number
+  readonly file?: DescribedFile | undefined
+  readonly reactions?: readonly Reaction[] | undefined
+}
+
+interface SystemMessageFields extends Pick<Message, 'sender' | 'text'> {
+  readonly direction?: Message['direction']
+  readonly note?: NoteKind | undefined
+  readonly names?: readonly string[] | undefined
+}
+
+/** Formats one message. The further lines of a multi-line text are indented past the timestamp. */
+export function messageLines(message: PrintableMessage): string[] {
+  const [first = '', ...others] = formatContent(message).split('\n')
+  const before = `${formatLocalMinute(shownAtMs(message))}  `
+  const remarks = formatRemarks(message)
+  const lines = [before + first, ...others.map((line) => ' '.repeat(before.length) + line)]
+  const after = [remarks && `(${remarks})`, formatReactions(message.reactions)].filter(Boolean)
+  const last = lines.length - 1
+  return lines.map((line, i) => (i === last ? [line, ...after].join('  ') : line))
+}
+
+/**
+ * Formats the status remarks of a message, such as `edited` and its delivery state. The result is empty if there are
+ * none.
+ */
+export function formatRemarks(message: MessageStatusFields): string {
+  const { edited, upload, isDoubtful } = message
+  // For an edited message, the delivery state of the edit is more relevant than that of the original.
+  const state = formatDeliveryState(
+    edited?.state === undefined ? message : { ...edited, isDoubtful },
+  )
+  const removal = message.isAfterRemoval ? 'from a device that had just been removed' : undefined
+  const remarks = [edited && 'edited', removal, state, formatUploadState(upload)]
+  return remarks.filter((one) => one !== undefined).join(', ')
+}
+
+function formatContent(message: PrintableMessage): string {
+  if (message.kind === 'note') return formatSystemMessage(message)
+  return `${message.sender}: ${formatMessageBody(message)}`
+}
+
+/** Formats a system message, such as a change of the group's members, as a sentence. */
+export function formatSystemMessage({
+  note,
+  sender,
+  direction,
+  names = [],
+  text,
+}: SystemMessageFields): string {
+  const affectedNames = names.join(', ')
+  const because = text === '' ? '' : `: ${text}`
+  const descriptions: Readonly<Record<NoteKind, string>> = {
+    created:
+      text === ''
+        ? `${sender} started this conversation.`
+        : `${sender} created the group '${text}' with ${affectedNames}.`,
+    joined: `${sender} added ${affectedNames}.`,
+    'joined-later':
+      'This device joined here. You can copy earlier messages from your other devices.',
+    added: describeAddition(sender, affectedNames, text),
+    removed: `${sender} removed ${affectedNames}.`,
+    left:
+      text === 'no-device'
+        ? `${sender} no longer has a device in this group.`
+        : `${affectedNames === '' ? sender : affectedNames} left.`,
+    renamed: `${sender} renamed the group to '${text}'.`,
+    recreated: `${sender} restarted this conversation${because}.`,
+    lifetime: describeLifetimeChange(
+      names[0],
+      direction === 'in' ? sender : undefined,
+      Number(text) * 1_000,
+    ),
+    deleted:
+      affectedNames === ''
+        ? `${sender} deleted this message.`
+        : `${affectedNames} deleted this message from ${sender}.`,
+    promoted:
+      affectedNames === sender
+        ? `${sender} became an admin.`
+        : `${sender} gave the admin role to ${affectedNames}.`,
+    demoted: `${sender} took the admin role from ${affectedNames}.`,
+    rights: `${sender} set the rights of members who are not admins: ${text.replaceAll(',', ', ') || 'none'}.`,
+    'unknown-members': 'You have no other chat with anyone in this group.',
+    'messages-lost': `Messages from ${sender} may be missing${because}.`,
+    'key-changed': `The key of ${affectedNames === '' ? sender : affectedNames} has changed${keyChangeSuffixOf(text)}. Compare the safety number, then accept it.`,
+  }
+  return note === undefined ? text : descriptions[note]
+}
+
+/**
+ * Describes how members were added.
+ * @param entry The rule of the join link under which the adding member claims to have admitted them.
+ */
+function describeAddition(member: string, affectedNames: string, entry: string): string {
+  const descriptions: Readonly<Record<string, string>> = {
+    anybody: `${affectedNames} joined with the group link, through ${member}.`,
+    known: `${affectedNames} joined with the group link, as a contact of ${member}.`,
+    'by-hand': `${member} approved the request from ${affectedNames}.`,
+  } satisfies Record<GroupEntry, string>
+  return descriptions[entry] ?? `${member} added ${affectedNames}.`
+}
+
+/**
+ * Describes a change of the timer for disappearing messages.
+ * @param who The member who set the timer, if known.
+ * @param reporter The member who passed the setting on.
+ */
+function describeLifetimeChange(
+  who: string | undefined,
+  reporter: string | undefined,
+  lifetimeMs: number,
+): string {
+  if (who === undefined) {
+    const source = reporter === undefined ? '' : `, according to ${reporter}`
+    return lifetimeMs === 0
+      ? `Disappearing messages are off${source}.`
+      : `Messages disappear after ${formatLifetime(lifetimeMs)}${source}.`
+  }
+  return lifetimeMs === 0
+    ? `${who} turned off disappearing messages.`
+    : `${who} set messages to disappear after ${formatLifetime(lifetimeMs)}.`
+}
+
+/** The explanation for each kind of key change. */
+export const keyChangeTexts: Readonly<Record<KeyChange, string>> = {
+  rotated: 'the new key is signed with the old one',
+  'devices-dropped':
+    'the new key is signed with the old one, and devices were removed, perhaps because one was lost',
+  'claimed-again': 'the name was retired and registered again, perhaps by somebody else',
+}
+
+/** Returns the warning that the user must see at once for this event, if there is one. */
+export function warningOf(event: RookeryEvent): string | undefined {
+  if (event.kind === 'warning') return event.sentence
+  return event.kind === 'contact-changed' ? keyChangeWarningOf(event.contact) : undefined
+}
+
+/** Returns the warning about a contact's changed key, or undefined if the key is still the trusted one. */
+export function keyChangeWarningOf({
+  name,
+  state,
+  keyChange,
+}: Pick<Contact, 'name' | 'state'> & {
+  readonly keyChange?: KeyChange | undefined
+}): string | undefined {
+  if (state !== 'changed') return undefined
+  const reason = keyChange ? keyChangeTexts[keyChange] : 'somebody else may have the name now'
+  return `The key of '${name}' has changed: ${reason}. Compare the safety number (rookery contacts show ${name}), then: rookery contacts accept ${name}`
+}
+
+/** Returns the explanation to append to a `key-changed` system message, or an empty string if the cause is unknown. */
+function keyChangeSuffixOf(text: string): string {
+  return Object.hasOwn(keyChangeTexts, text) ? `: ${keyChangeTexts[text as KeyChange]}` : ''
+}
+
+/**
+ * Describes the delivery state of a sent message. For a received message, it returns a warning if the sender's new key
+ * had not been accepted.
+ */
+export function formatDeliveryState({
+  state,
+  deliveries = {},
+  isDoubtful,
+}: DeliveryProgress & { readonly isDoubtful?: boolean | undefined }): string | undefined {
+  if (isDoubtful) return 'may be from somebody else: the key had changed'
+  if (state === undefined) return undefined
+  const all = Object.entries(deliveries)
+  const arrived = all.filter(([, one]) => one.state === 'delivered').length
+  const reason = all.find(([, one]) => one.state === state && one.reason)?.[1].reason
+  const detail = reason === undefined ? '' : `: ${reason}`
+  if (state === 'delivered') return state
+  if (all.length < 2) return state + detail
+  return `${state}, delivered to ${arrived} of ${all.length}${detail}`
+}
+
+/** Formats the delivery state of a message for each recipient, one per line. */
+export function deliveryLines(deliveries: Readonly<Record<string, Delivery>>): string[] {
+  return Object.entries(deliveries).map(([name, { state, reason }]) => {
+    return `${name}: ${state}${reason === undefined ? '' : ` (${reason})`}`
+  })
+}
+
+export function headingOf(
+  conversation: Pick<Conversation, 'kind' | 'key' | 'title' | 'standing' | 'members'>,
+): string {
+  const { kind, key, standing, members } = conversation
+  const who = kind === 'pair' ? '' : ` [${shortKeyOf(key)}: ${members.join(', ')}]`
+  const request = standing === 'request' ? ' (message request; accept or dismiss it)' : ''
+  return `${titleOf(conversation)}${who}${request}`
+}
+
+/** Formats a time in this computer's time zone, such as `2026-11-29 14:05`. */
+function formatLocalMinute(timeMs: number): string {
+  const date = new Date(timeMs)
+  if (Number.isNaN(date.getTime())) return showTime(timeMs)
+  const two = (value: number) => String(value).padStart(2, '0')
+  const day = `${date.getFullYear()}-${two(date.getMonth() + 1)}-${two(date.getDate())}`
+  return `${day} ${two(date.getHours())}:${two(date.getMinutes())}`
+}
+
+export function shortKeyOf(key: string): string {
+  return key.slice(0, 8)
+}
+
+/** Splits the 60 digits of a safety number into two lines, which are easier to read aloud. */
+export function splitSafetyNumber(number: string): string[] {
+  const words = number.split(' ')
+  const half = Math.ceil(words.length / 2)
+  return [words.slice(0, half).join(' '), words.slice(half).join(' ')]
+}

@@ -1,0 +1,122 @@
+/** Derives the connection status from the state of the browser's network, the transport and the home nodes. */
+import { type Signal, signal } from '@preact/signals'
+import type { HomeState, TransportState } from '../../../library/browser.js'
+
+export interface ConnectionStatus {
+  /** While the state is `offline`, the account retries automatically. */
+  readonly state: 'connecting' | 'online' | 'offline'
+  /** The reason why the nodes are unreachable. */
+  readonly reason?: string | undefined
+  /** True while the account waits before its next attempt. */
+  readonly isPausing?: boolean
+}
+
+export interface ReachDeps {
+  /** Returns whether the browser reports the device as offline. */
+  readonly isDeviceOffline: () => boolean
+  /** Resolves when a node has responded. */
+  readonly ping: () => Promise<unknown>
+}
+
+const pingEveryMs = 5_000
+
+type HomeNodeState = Pick<HomeState, 'state' | 'reason'>
+
+export class ConnectionMonitor {
+  readonly reach: Signal<ConnectionStatus> = signal({ state: 'connecting' })
+  readonly #deps: ReachDeps
+  #isOpen = false
+  /** The status to report while no connection is open. */
+  #statusWhileClosed: ConnectionStatus = { state: 'connecting' }
+  #transport: { readonly state: TransportState; readonly reason: string | undefined } | undefined
+  /** The states of the home nodes. Empty until there is a name. */
+  #homes: readonly HomeNodeState[] = []
+  /** Incremented on each network change, so that only the latest ping loop keeps running. */
+  #networkChanges = 0
+  #isUnconfirmed = false
+
+  constructor(deps: ReachDeps) {
+    this.#deps = deps
+  }
+
+  /** Records that a connection attempt has started. */
+  begin(): void {
+    this.#isOpen = false
+    this.#homes = []
+    this.#statusWhileClosed = { ...this.#statusWhileClosed, state: 'connecting', isPausing: false }
+    this.#publish()
+  }
+
+  failed(reason: string): void {
+    this.#isOpen = false
+    this.#statusWhileClosed = { state: 'offline', reason, isPausing: true }
+    this.#publish()
+  }
+
+  /** Records that the connection is open, because a node has responded. */
+  opened(): void {
+    this.#isOpen = true
+    this.#isUnconfirmed = false
+    this.#statusWhileClosed = { state: 'connecting' }
+    this.#publish()
+  }
+
+  handleTransportState(state: TransportState, reason: string | undefined): void {
+    this.#transport = { state, reason }
+    this.#publish()
+  }
+
+  handleHomeStates(homes: readonly HomeNodeState[]): void {
+    this.#homes = homes
+    this.#publish()
+  }
+
+  /**
+   * Pings until a node responds, after the device has lost or regained its network. Existing connections may be dead
+   * although they look alive.
+   */
+  async handleNetworkChange(): Promise<void> {
+    const change = ++this.#networkChanges
+    this.#isUnconfirmed = true
+    this.#publish()
+    while (change === this.#networkChanges && this.#isUnconfirmed) {
+      const isAnswered = await this.#deps.ping().then(
+        () => true,
+        () => false,
+      )
+      if (change !== this.#networkChanges) return
+      if (isAnswered) this.#isUnconfirmed = false
+      else await new Promise((resolve) => setTimeout(resolve, pingEveryMs))
+    }
+    this.#publish()
+  }
+
+  close(): void {
+    this.#networkChanges += 1
+  }
+
+  #publish(): void {
+    const reach = this.#currentStatus()
+    const { state, reason, isPausing = false } = this.reach.value
+    const isSame = reach.state === state && reach.reason === reason
+    if (!isSame || (reach.isPausing ?? false) !== isPausing) this.reach.value = reach
+  }
+
+  #currentStatus(): ConnectionStatus {
+    const isDeviceOffline = this.#deps.isDeviceOffline()
+    if (!this.#isOpen)
+      return isDeviceOffline
+        ? { ...this.#statusWhileClosed, state: 'offline' }
+        : this.#statusWhileClosed
+    if (this.#transport !== undefined && this.#transport.state !== 'connected') {
+      return { state: 'offline', reason: this.#transport.reason }
+    }
+    // Some browsers wrongly report the device as offline, so their report counts only until a ping succeeds.
+    if (this.#isUnconfirmed) return { state: isDeviceOffline ? 'offline' : 'connecting' }
+    const isAt = (wanted: HomeNodeState['state']) =>
+      this.#homes.some(({ state }) => state === wanted)
+    if (this.#homes.length === 0 || isAt('live')) return { state: 'online' }
+    if (isAt('connecting')) return { state: 'connecting' }
+    return { state: 'offline', reason: this.#homes.find(({ reason }) => reason)?.reason }
+  }
+}

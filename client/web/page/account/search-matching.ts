@@ -1,0 +1,57 @@
+/** The matching rules of message search: the minimum query, text normalisation, and keeping results up to date. */
+import type { Message, RookeryEvent } from '../../../library/browser.js'
+import { messagesRemovedBy } from './removed-messages.js'
+
+/**
+ * Returns whether a query is long enough. A single letter would match nearly every message, but a single CJK character
+ * or emoji can be a word.
+ */
+export function isSearchable(query: string): boolean {
+  const [first, ...more] = query.trim()
+  return first !== undefined && (more.length > 0 || singleCharacterWord.test(first))
+}
+
+const singleCharacterWord =
+  /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Extended_Pictographic}]/u
+
+/**
+ * Matches the combining marks that people often omit: accents, and the vowels of Hebrew and Arabic. Other marks are
+ * kept because they form a different letter, as in ぱ or й and in most Indian scripts.
+ */
+const optionalMarks =
+  /(?<!\p{Script=Cyrillic})[\u0300-\u036f]|(?<=[ЕеҐґ])[\u0300-\u036f]|[\u0591-\u05c7\u064b-\u065f\u0670]/gu
+
+const ascii = /^\p{ASCII}*$/u
+
+/** Normalises text for comparison, so that letter case and accents are ignored. */
+export function foldForSearch(text: string): string {
+  if (ascii.test(text)) return text.toLowerCase()
+  const plain = text.normalize('NFKD').replace(optionalMarks, '')
+  // Converting to upper case first turns ß into ss. The final sigma is then mapped to the ordinary σ.
+  return plain.toUpperCase().toLowerCase().replaceAll('ς', 'σ').normalize('NFC')
+}
+
+/** Returns the words that a message must all contain to be found. */
+export function searchWords(query: string): string[] {
+  return foldForSearch(query)
+    .split(/\s+/)
+    .filter((word) => word !== '')
+}
+
+/** Updates search results: drops messages that are gone or no longer match, and shows edited ones as they are now. */
+export function applyEventToResults(
+  results: readonly Message[],
+  event: RookeryEvent,
+  query: string,
+): readonly Message[] {
+  const removed = messagesRemovedBy(event)
+  if (removed !== undefined) {
+    return results.filter(({ conversation, key }) => {
+      return removed.key === undefined ? conversation !== removed.conversation : key !== removed.key
+    })
+  }
+  if (event.kind !== 'message-changed') return results
+  const { message } = event
+  const isMatch = searchWords(query).every((word) => foldForSearch(message.text).includes(word))
+  return results.flatMap((one) => (one.key !== message.key ? [one] : isMatch ? [message] : []))
+}

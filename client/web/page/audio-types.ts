@@ -1,0 +1,16 @@
+/** Decides by their content which audio files the page plays. */
+import { mediaTypeOf } from '../../library/browser.js'
+
+const playableTypes = ['audio/webm', 'audio/ogg', 'audio/mp4', 'audio/mpeg', 'audio/wav']
+
+/**
+ * Returns the file as an audio blob, or undefined if the page does not play its type.
+ * @param parts The file's chunks. At least the first one must be complete.
+ */
+export function audioBlobOf(parts: readonly Uint8Array<ArrayBuffer>[]): Blob | undefined {
+  const [head] = parts
+  const type = head && mediaTypeOf(head)
+  return type !== undefined && playableTypes.includes(type)
+    ? new Blob([...parts], { type })
+    : undefined
+}

@@ -1,0 +1,76 @@
+/**
+ * Scales pictures down so that they arrive quickly. Redrawing also drops their metadata, such as location and camera.
+ */
+
+import { type PictureLimits, pictureLimits } from '../../library/browser.js'
+import {
+  decodePicture,
+  previewLimits,
+  renderWithinLimits,
+  sizeWithin,
+} from '../../library/browser-pictures.js'
+
+export interface DrawnPicture {
+  readonly content: Blob
+  /** The width in pixels, after the picture's orientation has been applied. */
+  readonly width: number
+  readonly height: number
+}
+
+export interface SmallerPicture extends DrawnPicture {
+  /** A thumbnail that is small enough to be embedded in the message. */
+  readonly preview: Uint8Array
+  /** The dimensions of the original picture. */
+  readonly original: Pick<DrawnPicture, 'width' | 'height'>
+}
+
+/**
+ * Returns a scaled-down copy of a picture, with a preview.
+ * @throws DOMException if the browser cannot decode the file as a picture.
+ */
+export async function shrinkPicture(file: Blob): Promise<SmallerPicture> {
+  const bitmap = await decodePicture(file)
+  try {
+    const drawn = await drawWithinLimits(bitmap, pictureLimits)
+    const { content } = await drawWithinLimits(bitmap, previewLimits)
+    const preview = new Uint8Array(await content.arrayBuffer())
+    return { ...drawn, preview, original: { width: bitmap.width, height: bitmap.height } }
+  } finally {
+    bitmap.close()
+  }
+}
+
+async function drawWithinLimits(bitmap: ImageBitmap, limits: PictureLimits): Promise<DrawnPicture> {
+  const fitting = await renderWithinLimits(limits, async (side, quality) => {
+    const drawn = await draw(bitmap, side, quality)
+    return { drawn, bytes: drawn.content.size }
+  })
+  if (fitting !== undefined) return fitting.drawn
+  throw new DOMException('This picture does not get small enough.', 'EncodingError')
+}
+
+async function draw(bitmap: ImageBitmap, length: number, quality: number): Promise<DrawnPicture> {
+  const canvas = Object.assign(document.createElement('canvas'), sizeWithin(bitmap, length))
+  const { width, height } = canvas
+  const context = canvas.getContext('2d')
+  if (context === null) throw new DOMException('There is no room to draw.', 'EncodingError')
+  context.imageSmoothingQuality = 'high'
+  context.drawImage(bitmap, 0, 0, width, height)
+  const webp = await encodeCanvas(canvas, 'image/webp', quality)
+  if (webp.type === 'image/webp') return { content: webp, width, height }
+  // Safari cannot encode WebP, and JPEG has no transparency, so the picture gets a white background.
+  context.globalCompositeOperation = 'destination-over'
+  context.fillStyle = 'white'
+  context.fillRect(0, 0, width, height)
+  return { content: await encodeCanvas(canvas, 'image/jpeg', quality), width, height }
+}
+
+function encodeCanvas(canvas: HTMLCanvasElement, type: string, quality: number): Promise<Blob> {
+  return new Promise((resolve, reject) => {
+    const handleBlob = (content: Blob | null) => {
+      if (content !== null) resolve(content)
+      else reject(new DOMException('This picture cannot be written.', 'EncodingError'))
+    }
+    canvas.toBlob(handleBlob, type, quality)
+  })
+}

@@ -1,0 +1,169 @@
+/** The controls for a file in a message: viewing, playing and saving it, and stopping its transfer. */
+import { useSignal } from '@preact/signals'
+import type { RefObject } from 'preact'
+import { useMemo } from 'preact/hooks'
+import type { AttachedFile, Message } from '../../../library/browser.js'
+import type { FileDeps, MessageFiles } from '../account/message-files.js'
+import { audioBlobOf } from '../audio-types.js'
+import { translations } from '../i18n/translations.js'
+import { pictureFileName, pictureOf } from '../picture-types.js'
+import { saveBlob } from '../save-blob.js'
+import { AudioPlayer } from './audio-player.js'
+import { percentText, sizeText } from './format-sizes.js'
+import { Icon } from './icon.js'
+import { Problem } from './problem.js'
+import { useContentWhenNear, useFileLoading } from './use-file-content.js'
+import { useObjectUrl } from './use-object-url.js'
+import { viewedPicture } from './viewed-picture.js'
+
+/** Pictures up to this size are downloaded automatically. */
+const autoLoadBytesMax = 300_000
+
+interface FileButtonProps {
+  readonly message: Message
+  readonly file: AttachedFile
+  readonly files: MessageFiles
+}
+
+interface PictureAttachmentProps extends FileButtonProps {
+  /** Whether the user has accepted this conversation, so that small pictures may load automatically. */
+  readonly isAccepted: boolean
+  readonly frame: RefObject<Element | null>
+}
+
+export function PictureAttachment({
+  message,
+  file,
+  isAccepted,
+  files,
+  frame,
+}: PictureAttachmentProps) {
+  const labels = translations.value.files
+  const loading = useFileLoading(message, files)
+  const { isComing, problem, load } = loading
+  const { size, name } = file
+  const loadsAutomatically = isAccepted && !message.isDoubtful && size <= autoLoadBytesMax
+  const deps = useContentWhenNear(message, files, frame, loading, loadsAutomatically)
+  const { value: content } = deps
+  const picture = useMemo(() => content && pictureOf(content), [content])
+  const url = useObjectUrl(picture)
+  const isTransferring = isComing.value || files.progressOf(message.key).value !== undefined
+  const fetch = async () => {
+    deps.value = await load()
+  }
+  const open = () => {
+    if (picture === undefined) return
+    const saved = pictureFileName(name, picture.type, message.sentAtMs)
+    viewedPicture.value = { content: picture, name: saved, key: message.key }
+  }
+  return (
+    <>
+      {url !== undefined && (
+        <button type="button" class="open" aria-label={labels.open} onClick={open}>
+          <img src={url} alt={message.text || labels.picture} />
+        </button>
+      )}
+      {content === undefined && !isTransferring && (
+        <button type="button" class="open" aria-label={labels.load(sizeText(size))} onClick={fetch}>
+          <span class="chip">
+            <Icon name="save" /> {sizeText(size)}
+          </span>
+        </button>
+      )}
+      {/* The file is not a picture, or the page may not decode it. */}
+      {content !== undefined && picture === undefined && (
+        <button type="button" class="open" onClick={() => saveFile(content, name)}>
+          <span class="chip">
+            <Icon name="save" /> {labels.save}
+          </span>
+        </button>
+      )}
+      <TransferProgress message={message} isComing={isComing.value} files={files} />
+      <Problem text={problem.value} />
+    </>
+  )
+}
+
+/** A button that saves the file. During a transfer, it shows the progress instead. */
+export function FileButton({ message, file, files }: FileButtonProps) {
+  const { save } = translations.value.files
+  const { isComing, problem, load } = useFileLoading(message, files)
+  const isTransferring = isComing.value || files.progressOf(message.key).value !== undefined
+  if (isTransferring || message.upload?.state === 'waiting') {
+    return <TransferProgress message={message} isComing={isComing.value} files={files} />
+  }
+  return (
+    <>
+      <button
+        type="button"
+        class="icon"
+        aria-label={save}
+        title={save}
+        onClick={async () => {
+          const parts = await load()
+          if (parts !== undefined) saveFile(parts, file.name)
+        }}
+      >
+        <Icon name="save" />
+      </button>
+      <Problem text={problem.value} />
+    </>
+  )
+}
+
+export function VoiceAttachment({ message, file, files }: FileButtonProps) {
+  const { isComing, problem, load } = useFileLoading(message, files)
+  const deps = useSignal<FileDeps | undefined>(undefined)
+  const { value: content } = deps
+  const sound = useMemo(() => content && audioBlobOf(content), [content])
+  // The sender has labelled the file as audio, but it is not a playable type.
+  if (content !== undefined && sound === undefined) {
+    return <FileButton message={message} file={file} files={files} />
+  }
+  const fetch = async () => {
+    deps.value = await load()
+  }
+  return (
+    <>
+      <AudioPlayer content={sound} durationMs={file.durationMs ?? 0} onLoadRequest={fetch} />
+      <TransferProgress message={message} isComing={isComing.value} files={files} />
+      <Problem text={problem.value} />
+    </>
+  )
+}
+
+/** Saves the file without a media type, so that the browser does not open it automatically. */
+function saveFile(parts: FileDeps, name: string): void {
+  saveBlob(new Blob(parts), name || translations.peek().files.other)
+}
+
+interface ProgressProps {
+  readonly message: Message
+  /** Whether the page is waiting for the file to download. */
+  readonly isComing: boolean
+  readonly files: MessageFiles
+}
+
+/** Shows the progress of a transfer, as a button that stops it. */
+function TransferProgress({ message: { key, upload }, isComing, files }: ProgressProps) {
+  const labels = translations.value.files
+  const progress = files.progressOf(key).value
+  const isUploading = upload?.state === 'waiting'
+  if (progress === undefined && !isComing && !isUploading) return null
+  const share =
+    progress?.state === 'going' ? percentText(progress.doneBytes, progress.bytes) : labels.waiting
+  // The upload has not started yet. It starts as soon as a node is reachable.
+  if (progress === undefined && !isComing) return <span class="chip">{share}</span>
+  const stop = isUploading ? labels.stopSending : labels.stopLoading
+  return (
+    <button
+      type="button"
+      class="chip"
+      title={stop}
+      aria-label={`${share}. ${stop}`}
+      onClick={() => void files.stop(key).catch(() => {})}
+    >
+      {share} <Icon name="close" />
+    </button>
+  )
+}

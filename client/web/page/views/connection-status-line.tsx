@@ -1,0 +1,22 @@
+import type { Account } from '../account/account.js'
+import { reasonText, translations } from '../i18n/translations.js'
+
+/** Shows the connection status. While offline, it offers the reason and a button to retry at once. */
+export function ConnectionStatusLine({ account }: { readonly account: Account }) {
+  const { reach } = translations.value
+  const { state, reason, isPausing } = account.reach.value
+  const isOfflineWithoutName = state === 'offline' && account.name.value === undefined
+  return (
+    <p class={`reach ${state}`} role="status">
+      <span class="dot" aria-hidden="true" />
+      <span title={reason && reasonText(reason)}>
+        {isOfflineWithoutName ? reach.offlineFirst : reach[state]}
+      </span>
+      {state === 'offline' && isPausing && (
+        <button type="button" class="link" onClick={() => account.hurry()}>
+          {reach.retry}
+        </button>
+      )}
+    </p>
+  )
+}

@@ -1,0 +1,80 @@
+/** The details of a contact: the profile, the safety number, the name's certificate, and blocking. */
+import { useCallback, useEffect, useState } from 'preact/hooks'
+import { translations } from '../i18n/translations.js'
+import type { Session } from '../page.js'
+import { BlockControl } from './blocked-people.js'
+import { Certificate } from './certificate.js'
+import { Modal } from './modal.js'
+import { PersonProfile } from './person-profile.js'
+import { QrImage } from './qr-image.js'
+import { QrScanner } from './qr-scanner.js'
+
+interface ContactDetailsProps {
+  readonly session: Session
+  readonly name: string
+  readonly onClose: () => void
+}
+
+export function ContactDetails({ session, name, onClose }: ContactDetailsProps) {
+  const { person } = translations.value
+  return (
+    <Modal title={person.title(name)} onClose={onClose}>
+      <PersonProfile session={session} name={name} />
+      <SafetyNumber session={session} name={name} />
+      <Certificate session={session} name={name} />
+      <BlockControl session={session} name={name} />
+    </Modal>
+  )
+}
+
+type PersonProps = Pick<ContactDetailsProps, 'session' | 'name'>
+
+function SafetyNumber({ session, name }: PersonProps) {
+  const { person } = translations.value
+  const [digits, setDigits] = useState<string | undefined>(undefined)
+  const [shown, setShown] = useState<'digits' | 'code' | 'scanner'>('digits')
+  const [isSame, setSame] = useState<boolean | undefined>(undefined)
+  const { contacts } = session.chats
+  const contact = contacts.value.get(name)
+  useEffect(() => {
+    void session.account
+      .rookery()
+      .then((rookery) => rookery.contacts.safetyNumber(name))
+      .then(setDigits, () => setDigits(undefined))
+  }, [session, name, contact])
+  const onRead = useCallback(
+    (text: string) => {
+      setSame(text === digits)
+      setShown('digits')
+    },
+    [digits],
+  )
+  if (digits === undefined) return null
+  const toggle = (view: 'code' | 'scanner') => setShown(shown === view ? 'digits' : view)
+  return (
+    <section>
+      <h3>{person.safety}</h3>
+      <p>{person.safetyText(name)}</p>
+      <p class="digits">
+        {digits.split(' ').map((group, i) => (
+          <span key={`${i} ${group}`}>{group} </span>
+        ))}
+      </p>
+      {shown === 'code' && <QrImage text={digits} label={person.safety} />}
+      {shown === 'scanner' && <QrScanner onRead={onRead} />}
+      {isSame !== undefined && (
+        <p role="alert" class={isSame ? 'good' : 'bad'}>
+          {isSame ? person.same : person.different}
+        </p>
+      )}
+      <p class="buttons">
+        <button type="button" aria-pressed={shown === 'code'} onClick={() => toggle('code')}>
+          {person.show}
+        </button>
+        <button type="button" aria-pressed={shown === 'scanner'} onClick={() => toggle('scanner')}>
+          {person.scan}
+        </button>
+      </p>
+    </section>
+  )
+}

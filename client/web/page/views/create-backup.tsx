@@ -1,0 +1,50 @@
+import { signal, useSignal } from '@preact/signals'
+import { translations } from '../i18n/translations.js'
+import type { Session } from '../page.js'
+import { saveBlob } from '../save-blob.js'
+import { NewPassphrase } from './new-passphrase.js'
+import { Problem } from './problem.js'
+import { useTask } from './use-task.js'
+
+/** The number of backups made since the page was opened. */
+export const backupsMade = signal(0)
+
+/** The form that saves the whole home as an encrypted backup file. */
+export function CreateBackup({ session }: { readonly session: Session }) {
+  const labels = translations.value.settings
+  const task = useTask()
+  const saved = useSignal<string | undefined>(undefined)
+  const createBackup = async (passphrase: string) => {
+    saved.value = undefined
+    const rookery = await session.account.rookery()
+    // The key is read first, because a key that replaces it during the backup is not in the file.
+    const key = await session.reminders.ownerKeyFingerprint()
+    const parts: BlobPart[] = []
+    for await (const part of rookery.backup(passphrase)) parts.push(part)
+    // The Swedish locale formats the user's local date as YYYY-MM-DD.
+    const day = new Intl.DateTimeFormat('sv').format()
+    const file = `${rookery.name}-${day}.rookery-backup`
+    saveBlob(new Blob(parts), file)
+    saved.value = file
+    await session.reminders.backupMade(key)
+    backupsMade.value += 1
+  }
+  return (
+    <>
+      <p>{labels.backupText}</p>
+      <Problem text={task.problem} />
+      {/* This element is always rendered, so that screen readers announce its changes. */}
+      <p role="status" class={saved.value === undefined ? 'answer' : 'good'}>
+        {task.isRunning && labels.backupRunning}
+        {saved.value !== undefined && labels.backupMade(saved.value)}
+      </p>
+      <NewPassphrase
+        // The changing key clears the form after each backup.
+        key={backupsMade.value}
+        action={labels.makeBackup}
+        isRunning={task.isRunning}
+        onChosen={(passphrase) => void task.run(() => createBackup(passphrase))}
+      />
+    </>
+  )
+}

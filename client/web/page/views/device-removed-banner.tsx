@@ -1,0 +1,56 @@
+import { useEffect, useState } from 'preact/hooks'
+import { ClientError } from '../../../library/browser.js'
+import type { Account } from '../account/account.js'
+import { translations } from '../i18n/translations.js'
+import { CopyButton } from './copy-button.js'
+import { Problem } from './problem.js'
+import { useTask } from './use-task.js'
+
+/** The way to add this browser to the name again: by a device code, or directly if it has the owner key. */
+type RelistMethod = { readonly code: string } | 'owner-key'
+
+/**
+ * The banner shown after this browser was removed from its name. It explains why no messages arrive, and how to add the
+ * browser again.
+ */
+export function DeviceRemovedBanner({ account }: { readonly account: Account }) {
+  const name = account.name.value ?? ''
+  const { dropped } = translations.value
+  const [method, setMethod] = useState<RelistMethod | undefined>(undefined)
+  const task = useTask()
+  useEffect(() => {
+    void account
+      .rookery()
+      .then((rookery) => rookery.devices.request(name))
+      .then(
+        (code) => setMethod({ code }),
+        (error: unknown) => {
+          const isOwner = error instanceof ClientError && error.code === 'invalid-input'
+          setMethod(isOwner ? 'owner-key' : undefined)
+        },
+      )
+  }, [account, name, account.turn.value])
+  if (method === undefined) return null
+  if (method === 'owner-key') {
+    return (
+      <aside class="banner">
+        <p role="status">{dropped.ownerText(name)}</p>
+        <Problem text={task.problem} />
+        <button
+          type="button"
+          disabled={task.isRunning}
+          onClick={() => task.run(() => account.comeBack())}
+        >
+          {dropped.comeBack}
+        </button>
+      </aside>
+    )
+  }
+  return (
+    <aside class="banner">
+      <p role="status">{dropped.text(name)}</p>
+      <p class="code">{method.code}</p>
+      <CopyButton text={method.code} />
+    </aside>
+  )
+}

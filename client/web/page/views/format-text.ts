@@ -1,0 +1,135 @@
+/** Formats times, durations and system messages in the active language. */
+import { computed, type ReadonlySignal } from '@preact/signals'
+import { durationOf, type KeyChange, type Message } from '../../../library/browser.js'
+import { locale, translations } from '../i18n/translations.js'
+import { isSameDay, today } from '../today.js'
+
+/** Returns a cached formatter for the active locale. Creating one takes longer than rendering a message. */
+const cachedFormat = (options: Intl.DateTimeFormatOptions): ReadonlySignal<Intl.DateTimeFormat> =>
+  computed(() => new Intl.DateTimeFormat(locale.value, options))
+const times = cachedFormat({ timeStyle: 'short' })
+const days = cachedFormat({ dateStyle: 'full' })
+const dates = cachedFormat({ dateStyle: 'long' })
+const shortDates = cachedFormat({ day: 'numeric', month: 'short' })
+
+export function timeText(ms: number): string {
+  return times.value.format(ms)
+}
+
+export function dayText(ms: number): string {
+  return days.value.format(ms)
+}
+
+export function dateText(ms: number): string {
+  return dates.value.format(ms)
+}
+
+/** Formats a duration, such as `4 weeks`. */
+export function durationText(ms: number): string {
+  const { count, unit } = durationOf(ms)
+  const options = { style: 'unit', unit, unitDisplay: 'long' } as const
+  return new Intl.NumberFormat(locale.value, options).format(count)
+}
+
+/** Formats a timestamp for a list: the time if it is today, otherwise the date. */
+export function shortTimeText(ms: number): string {
+  return isSameDay(ms, today.value) ? timeText(ms) : shortDates.value.format(ms)
+}
+
+/** Formats a timestamp as a time, preceded by the date unless it is today. */
+export function dateTimeText(ms: number): string {
+  return isSameDay(ms, today.value)
+    ? timeText(ms)
+    : `${shortDates.value.format(ms)}, ${timeText(ms)}`
+}
+
+/** Returns the translated text of a system message (kind `note`). */
+export function systemMessageText(
+  { note, sender, names = [], text }: Message,
+  ownName: string,
+): string {
+  const { notes } = translations.value
+  const actorOf = (name: string) => (name === ownName ? undefined : name)
+  const listed = (you: string) => listText(names.map((name) => actorOf(name) ?? you))
+  const who = actorOf(sender)
+  switch (note) {
+    case 'created':
+      return text === ''
+        ? notes.created(who)
+        : notes.createdGroup(who, text, listed(notes.youAfterWith))
+    case 'joined':
+      return notes.brought(who, listed(notes.you))
+    case 'added': {
+      const arrival = notes.byLink[text as keyof typeof notes.byLink] as
+        | typeof notes.brought
+        | undefined
+      return (arrival ?? notes.brought)(who, listed(notes.you))
+    }
+    case 'joined-later':
+      return notes.joinedLater
+    case 'removed':
+      return notes.removed(who, listed(notes.you))
+    case 'left':
+      return text === 'no-device'
+        ? notes.noDevice(actorOf(sender))
+        : notes.left(actorOf(names[0] ?? sender))
+    case 'renamed':
+      return notes.renamed(who, text)
+    case 'recreated':
+      return notes.recreated(who)
+    case 'deleted':
+      return names[0] === undefined
+        ? notes.deleted(who)
+        : notes.deletedByAdmin(actorOf(names[0]), who)
+    case 'promoted':
+    case 'demoted': {
+      const others = names.filter((name) => name !== sender)
+      const you = note === 'promoted' ? notes.you : notes.youAfterWith
+      const whom = listText(others.map((name) => actorOf(name) ?? you))
+      const ofSender = note === 'promoted' ? notes.becameAdmin(who) : notes.steppedDown(who)
+      return [
+        ...(names.includes(sender) ? [ofSender] : []),
+        ...(others.length > 0 ? [notes[note](who, whom, others.length)] : []),
+      ].join(' ')
+    }
+    case 'rights': {
+      const restricted = restrictedActions(text.split(','))
+      return restricted.length === 0
+        ? notes.allowed(who, listText(Object.values(notes.actions)))
+        : notes.restricted(who, listText(restricted))
+    }
+    case 'lifetime': {
+      const time = text === '0' ? undefined : durationText(Number(text) * 1_000)
+      return names.length === 0 ? notes.lifetimeIs(time, who) : notes.lifetime(who, time)
+    }
+    case 'unknown-members':
+      return notes.unknownMembers
+    case 'messages-lost':
+      return notes.lost(who)
+    case 'key-changed':
+      return keyChangeText(notes.keyChanged(actorOf(names[0] ?? sender)), text)
+    default:
+      return text
+  }
+}
+
+/** Returns the actions that only admins can take, in words, if the other members have these rights. */
+export function restrictedActions(rights: readonly string[]): string[] {
+  return Object.entries(translations.value.notes.actions)
+    .filter(([right]) => !rights.includes(right))
+    .map(([, action]) => action)
+}
+
+/**
+ * Appends the explanation of a key change to `announcement`.
+ * @param reason Undefined or empty if the reason is unknown.
+ */
+export function keyChangeText(announcement: string, reason: string | undefined): string {
+  const { keyChanges } = translations.value
+  const isKnown = reason !== undefined && Object.hasOwn(keyChanges, reason)
+  return isKnown ? `${announcement} ${keyChanges[reason as KeyChange]}` : announcement
+}
+
+export function listText(names: readonly string[]): string {
+  return new Intl.ListFormat(locale.value, { type: 'conjunction' }).format(names)
+}

@@ -1,0 +1,151 @@
+/** The details of a group: its members, and everything that the user's role allows changing. */
+import {
+  ClientError,
+  isAllowedTo,
+  needsSuccessor,
+  type RoleChange,
+  type Rookery,
+  titleOf,
+} from '../../../library/browser.js'
+import { groupAdminTranslations } from '../i18n/group-admin-translations.js'
+import { translations } from '../i18n/translations.js'
+import type { Session } from '../page.js'
+import { parseTypedNames, requirePossibleName } from '../typed-names.js'
+import { ConfirmButton } from './confirm-button.js'
+import { submitHandler } from './form.js'
+import { GroupLink } from './group-link.js'
+import { GroupMembers } from './group-members.js'
+import { GroupPermissions } from './group-permissions.js'
+import { LookAlikeWarning } from './look-alike-warning.js'
+import { Modal } from './modal.js'
+import { NameField } from './name-field.js'
+import { Problem } from './problem.js'
+import { useLookAlikeWarnings } from './use-look-alike-warnings.js'
+import { useTask } from './use-task.js'
+
+interface GroupDetailsProps {
+  readonly session: Session
+  readonly conversation: string
+  readonly onClose: () => void
+  readonly onOpen: (conversation: string) => void
+}
+
+export function GroupDetails({ session, conversation: key, onClose, onOpen }: GroupDetailsProps) {
+  const { group } = translations.value
+  const { account, chats } = session
+  const task = useTask()
+  const lookAlikes = useLookAlikeWarnings(chats)
+  const info = chats.byKey.value.get(key)?.conversation
+  if (info === undefined) return null
+  const change = (work: (groups: Rookery['groups']) => Promise<unknown>) =>
+    task.run(async () => {
+      await work((await account.online()).groups)
+      await chats.refresh(key)
+    })
+  const invite = (typed: readonly string[]) =>
+    change(async (groups) => {
+      const names = typed.map(requirePossibleName)
+      if (lookAlikes.confirmNames(names)) await groups.invite(key, names).catch(ignoreTimeout)
+    })
+  const changeRoles = (wanted: RoleChange) =>
+    change((groups) => groups.changeRoles(key, wanted).catch(ignoreTimeout))
+  const ownName = account.name.value ?? ''
+  const mayInvite = isAllowedTo(info, ownName, 'invite')
+  const succession = needsSuccessor(info, ownName)
+    ? ` ${groupAdminTranslations.value.succession}`
+    : ''
+  const title = titleOf(info)
+  const isMember = info.standing === 'open'
+  return (
+    <Modal title={group.title(title)} onClose={onClose}>
+      {info.creator !== ownName && <p>{group.madeBy(info.creator)}</p>}
+      <h3>{group.members}</h3>
+      <GroupMembers
+        session={session}
+        group={info}
+        isBusy={task.isRunning}
+        onRemove={(name) => change((groups) => groups.remove(key, name).catch(ignoreTimeout))}
+        onChangeRoles={changeRoles}
+      />
+      {(task.isRunning || info.changesWaiting > 0) && <p role="status">{group.waiting}</p>}
+      <Problem text={task.problem} />
+      {isMember && (
+        <>
+          {mayInvite && (
+            <form
+              class="one-line"
+              onSubmit={submitHandler(({ names }) => invite(parseTypedNames(names)))}
+            >
+              <NameField account={account} label={group.invited} name="names" isList />
+              <button type="submit" disabled={task.isRunning}>
+                {group.invite}
+              </button>
+            </form>
+          )}
+          <LookAlikeWarning likenesses={lookAlikes} />
+          <GroupPermissions
+            group={info}
+            ownName={ownName}
+            isBusy={task.isRunning}
+            onChange={changeRoles}
+          />
+          {mayInvite && <GroupLink session={session} facts={info} />}
+          {isAllowedTo(info, ownName, 'rename') && (
+            <form
+              class="one-line"
+              onSubmit={submitHandler(({ name }) =>
+                change((groups) => groups.rename(key, name ?? '')),
+              )}
+            >
+              <label>
+                {group.name}
+                <input name="name" required defaultValue={title} autocomplete="off" />
+              </label>
+              <button type="submit" disabled={task.isRunning}>
+                {group.rename}
+              </button>
+            </form>
+          )}
+          {isAllowedTo(info, ownName, 'manage') && (
+            <details>
+              <summary>{group.stuck}</summary>
+              <p>{group.recreateText}</p>
+              <button
+                type="button"
+                disabled={task.isRunning}
+                onClick={() =>
+                  change(async (groups) => {
+                    const { key: next } = await groups.recreate(key, '')
+                    await chats.refresh(next)
+                    onOpen(next)
+                  })
+                }
+              >
+                {group.recreate}
+              </button>
+            </details>
+          )}
+          <section>
+            <ConfirmButton
+              class="danger"
+              question={group.sure + succession}
+              action={group.leave}
+              isDisabled={task.isRunning}
+              onConfirm={() => change((groups) => groups.leave(key))}
+            >
+              {group.leave}
+            </ConfirmButton>
+          </section>
+        </>
+      )}
+    </Modal>
+  )
+}
+
+/**
+ * Ignores a timeout. Nodes order changes of membership, a slow node is asked again, and the dialog shows that the
+ * change is pending.
+ */
+function ignoreTimeout(error: unknown): void {
+  if (!(error instanceof ClientError && error.code === 'timeout')) throw error
+}

@@ -1,0 +1,72 @@
+/** Shows the join requests of people who have the group's link, with buttons to approve or ignore them. */
+import type { Conversation, Knocking } from '../../../library/browser.js'
+import { groupLinkTranslations } from '../i18n/group-link-translations.js'
+import type { Session } from '../page.js'
+import { LookAlikeWarning } from './look-alike-warning.js'
+import { Problem } from './problem.js'
+import { useLookAlikeWarnings } from './use-look-alike-warnings.js'
+import { useTask } from './use-task.js'
+
+/** The number of requests shown at once, to leave space for messages. Further ones appear as these are answered. */
+const shownMax = 2
+
+interface JoinRequestsProps {
+  readonly session: Session
+  readonly group: Conversation
+}
+
+export function JoinRequests({ session, group }: JoinRequestsProps) {
+  const labels = groupLinkTranslations.value
+  const { knocks = [] } = group
+  const hiddenCount = knocks.length - shownMax
+  return (
+    <section aria-label={labels.knocks}>
+      {knocks.slice(0, shownMax).map((request) => (
+        <JoinRequestRow key={request.name} session={session} group={group.key} knocking={request} />
+      ))}
+      {hiddenCount > 0 && <p class="notice">{labels.more(hiddenCount)}</p>}
+    </section>
+  )
+}
+
+interface JoinRequestRowProps {
+  readonly session: Session
+  readonly group: string
+  readonly knocking: Knocking
+}
+
+function JoinRequestRow({ session, group, knocking: { name, isComing } }: JoinRequestRowProps) {
+  const labels = groupLinkTranslations.value
+  const { account, chats } = session
+  const task = useTask()
+  const lookAlikes = useLookAlikeWarnings(chats)
+  const approve = async () => {
+    if (lookAlikes.confirmNames([name])) await (await account.online()).groups.letIn(group, name)
+  }
+  const ignore = async () => (await account.speaking()).groups.turnAway(group, name)
+  if (isComing) {
+    return (
+      <p class="notice" role="status">
+        {labels.comes(name)}
+      </p>
+    )
+  }
+  return (
+    <div class="notice">
+      <p role="status">{labels.asks(name)}</p>
+      <button
+        type="button"
+        class="primary"
+        disabled={task.isRunning}
+        onClick={() => task.run(approve)}
+      >
+        {labels.letIn}
+      </button>
+      <button type="button" disabled={task.isRunning} onClick={() => task.run(ignore)}>
+        {labels.notNow}
+      </button>
+      <LookAlikeWarning likenesses={lookAlikes} />
+      <Problem text={task.problem} />
+    </div>
+  )
+}

@@ -1,0 +1,21 @@
+/** Summarises a message in one line, for places that do not show its file. */
+import type { AttachedFile, Message } from '../../../library/browser.js'
+import { translations } from '../i18n/translations.js'
+import { findPollLink } from '../links.js'
+
+/**
+ * Returns whether a file is a voice message: audio without a file name. Other audio files, such as songs, have a name.
+ */
+export function isVoice({ type, name }: Pick<AttachedFile, 'type' | 'name'>): boolean {
+  return type.startsWith('audio/') && name === ''
+}
+
+export function messageSummary({ text, file }: Pick<Message, 'text' | 'file'>): string {
+  const vote = findPollLink(text)
+  if (file === undefined)
+    return vote ? text.replace(vote, translations.value.chats.secretVote) : text
+  const { picture, voice, other } = translations.value.files
+  const unnamed = isVoice(file) ? voice : other
+  const fileLabel = file.type.startsWith('image/') ? picture : file.name || unnamed
+  return text === '' ? fileLabel : `${fileLabel}: ${text}`
+}

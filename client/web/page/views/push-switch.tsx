@@ -1,0 +1,71 @@
+import { useEffect, useState } from 'preact/hooks'
+import { type PushNotifications, PushSetupError } from '../account/push-notifications.js'
+import { pushSettingTranslations } from '../i18n/push-translations.js'
+import { language } from '../i18n/translations.js'
+import type { Session } from '../page.js'
+import { Problem } from './problem.js'
+import { useTask } from './use-task.js'
+
+/** The switch for push notifications, which arrive while the page is closed. */
+export function PushSwitch({
+  session,
+  isAllowed,
+  allow,
+}: {
+  readonly session: Session
+  /** Whether notifications are turned on. */
+  readonly isAllowed: boolean
+  /**
+   * Asks the user to permit notifications.
+   * @returns Whether they are on afterwards.
+   */
+  readonly allow: () => Promise<boolean>
+}) {
+  const labels = pushSettingTranslations[language.value] ?? pushSettingTranslations.en
+  const [push, setPush] = useState<PushNotifications | undefined>(undefined)
+  const task = useTask()
+  useEffect(() => {
+    void task.run(async () => setPush(await session.waking.open()))
+  }, [session, task.run])
+  const isOn = push?.isOn.value
+  useEffect(() => {
+    if (push !== undefined && isOn === true && !isAllowed) void task.run(() => push.turnOff())
+  }, [push, isOn, isAllowed, task.run])
+  if (labels === undefined) return null
+  if (!('PushManager' in globalThis)) return isIos ? <p class="hint">{labels.install}</p> : null
+  const change = (isWanted: boolean) =>
+    task.run(async () => {
+      if (!isWanted) return push?.turnOff()
+      if (!(await allow())) return
+      await push?.turnOn().catch((error: unknown) => {
+        throw error instanceof PushSetupError ? new Error(labels.problems[error.problem]) : error
+      })
+    })
+  return (
+    <>
+      <label class="check">
+        <input
+          type="checkbox"
+          checked={isOn === true}
+          disabled={isOn === undefined || task.isRunning}
+          aria-describedby="waking"
+          onChange={({ currentTarget }) => {
+            const isWanted = currentTarget.checked
+            // The checkbox is reset, and changes only once the operation has succeeded.
+            currentTarget.checked = isOn === true
+            void change(isWanted)
+          }}
+        />
+        {labels.label}
+      </label>
+      <p id="waking" class="hint">
+        {labels.text}
+      </p>
+      {push !== undefined && task.isRunning && <p role="status">{labels.running}</p>}
+      <Problem text={task.problem} />
+    </>
+  )
+}
+
+/** Whether this is an iPhone or iPad, where push works only for pages installed on the home screen. */
+const isIos = /iPhone|iPad|Macintosh/.test(navigator.userAgent) && navigator.maxTouchPoints > 1

@@ -1,0 +1,71 @@
+/** The form that recovers a name from its recovery phrase, and makes this browser its only device. */
+import { useSignal } from '@preact/signals'
+import { ClientError } from '../../../library/browser.js'
+import { translations } from '../i18n/translations.js'
+import type { Session } from '../page.js'
+import { parseTypedName, requirePossibleName } from '../typed-names.js'
+import { submitHandler } from './form.js'
+import { NameField } from './name-field.js'
+import { Problem } from './problem.js'
+import { useTask } from './use-task.js'
+
+interface RecoverNameProps {
+  readonly session: Session
+  /** The name to recover, if it is already known. */
+  readonly name: string | undefined
+}
+
+export function RecoverName({
+  session: { account, reminders: keeping },
+  name: known,
+}: RecoverNameProps) {
+  const { recovering } = translations.value
+  const task = useTask()
+  const text = useSignal('')
+  const recover = async (typed: string) => {
+    const name = requirePossibleName(parseTypedName(typed))
+    const { findRecoveryPhraseProblem: findWordsFault } = await import(
+      '../../../library/browser-words.js'
+    )
+    const fault = findWordsFault(text.value)
+    if (fault !== undefined) throw new Error(recovering.fault(fault))
+    const rookery = await account.online()
+    try {
+      await rookery.recover(text.value, { name })
+    } catch (error) {
+      const code = error instanceof ClientError ? error.code : undefined
+      if (code === 'not-owner') throw new Error(recovering.otherName(name))
+      if (code === 'superseded') throw new Error(recovering.replaced(name))
+      throw error
+    }
+    await keeping.recordKeyReplaced()
+    account.spoken(name)
+  }
+  return (
+    <form onSubmit={submitHandler(({ name }) => task.run(() => recover(name ?? '')))}>
+      <h2>{recovering.title}</h2>
+      <p>{recovering.text}</p>
+      <NameField account={account} label={recovering.name} name="name" known={known} />
+      <label>
+        {recovering.words}
+        <textarea
+          rows={5}
+          required
+          autocomplete="off"
+          autocapitalize="none"
+          spellcheck={false}
+          lang="en"
+          value={text.value}
+          onInput={(event) => {
+            text.value = event.currentTarget.value
+          }}
+        />
+      </label>
+      <Problem text={task.problem} />
+      {task.isRunning && <p role="status">{recovering.running}</p>}
+      <button type="submit" disabled={task.isRunning}>
+        {recovering.open}
+      </button>
+    </form>
+  )
+}

@@ -1,0 +1,122 @@
+/** The dialogs that show the recovery phrase for writing down, and that ask for three of its words some days later. */
+import { useEffect, useState } from 'preact/hooks'
+import { recoveryPhraseLength, splitRecoveryPhrase } from '../../../library/browser-words.js'
+import { translations as said } from '../i18n/translations.js'
+import type { Session } from '../page.js'
+import { submitHandler } from './form.js'
+import { listText } from './format-text.js'
+import { Modal } from './modal.js'
+
+interface PhraseDialogProps {
+  readonly session: Session
+  readonly onClose: () => void
+}
+
+/**
+ * Returns the words of the recovery phrase. The result is undefined while they load, and empty if the owner key is on
+ * another device.
+ */
+function useRecoveryPhrase({ reminders: keeping }: Session): readonly string[] | undefined {
+  const [phrase, setPhrase] = useState<readonly string[] | undefined>(undefined)
+  useEffect(() => {
+    void keeping.words().then((text) => setPhrase(text?.split(' ') ?? []))
+  }, [keeping])
+  return phrase
+}
+
+export function RecoveryPhraseDialog({ session, onClose }: PhraseDialogProps) {
+  const { paper, devices } = said.value
+  const phrase = useRecoveryPhrase(session)
+  const name = session.account.name.value ?? ''
+  if (phrase?.length === 0) {
+    return (
+      <Modal title={paper.title} onClose={onClose}>
+        <p>{devices.elsewhere}</p>
+      </Modal>
+    )
+  }
+  return (
+    <Modal title={paper.title} onClose={onClose}>
+      <p>{paper.text}</p>
+      <p class="paper-name">
+        <strong>{name}</strong> {location.host}
+        {location.pathname.replace(/\/$/, '')}
+      </p>
+      <ol class="words" lang="en" translate={false}>
+        {phrase?.map((word, i) => (
+          <li key={i}>{word}</li>
+        ))}
+      </ol>
+      <p class="hint">{paper.secret}</p>
+      <button
+        type="button"
+        class="primary"
+        disabled={phrase === undefined}
+        onClick={() => session.reminders.written().then(onClose)}
+      >
+        {paper.written}
+      </button>
+    </Modal>
+  )
+}
+
+const askedCount = 3
+
+/** Picks the positions of the words to ask for at random. They count from 1, in ascending order. */
+function pickPositions(count: number): readonly number[] {
+  const positions = new Set<number>()
+  while (positions.size < askedCount) positions.add(1 + Math.floor(Math.random() * count))
+  return [...positions].sort((a, b) => a - b)
+}
+
+export function RecoveryPhraseCheck({
+  session,
+  onClose,
+  onWords,
+}: PhraseDialogProps & {
+  /** Shows the recovery phrase again, for a user who has lost the paper. */
+  readonly onWords: () => void
+}) {
+  const { paper } = said.value
+  const phrase = useRecoveryPhrase(session)
+  const [positions] = useState(() => pickPositions(recoveryPhraseLength))
+  const [wrong, setWrong] = useState<readonly number[]>([])
+  const check = async (typed: Readonly<Record<string, string | undefined>>) => {
+    const isWrong = (position: number) =>
+      splitRecoveryPhrase(typed[position] ?? '')[0] !== phrase?.[position - 1]
+    const mismatches = positions.filter(isWrong)
+    setWrong(mismatches)
+    if (mismatches.length > 0) return
+    await session.reminders.checked()
+    onClose()
+  }
+  return (
+    <Modal title={paper.checkTitle} onClose={onClose}>
+      <p>{paper.checkText}</p>
+      <form onSubmit={submitHandler(check)}>
+        {positions.map((position) => (
+          <label key={position}>
+            {paper.word(position)}
+            <input
+              name={`${position}`}
+              required
+              autocomplete="off"
+              autocapitalize="none"
+              spellcheck={false}
+              aria-invalid={wrong.includes(position)}
+            />
+          </label>
+        ))}
+        {wrong.length > 0 && (
+          <p role="alert">{paper.otherWords(listText(wrong.map(String)), wrong.length)}</p>
+        )}
+        <button type="submit" class="primary" disabled={phrase === undefined}>
+          {paper.check}
+        </button>
+      </form>
+      <button type="button" class="link" onClick={onWords}>
+        {paper.lost}
+      </button>
+    </Modal>
+  )
+}

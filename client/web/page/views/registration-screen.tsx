@@ -1,0 +1,197 @@
+/** The screen of the first visit, where the user chooses and registers a name. */
+import { useEffect, useState } from 'preact/hooks'
+import { ClientError, type NameGrammar, type RookeryEvent } from '../../../library/browser.js'
+import { problemText, translations } from '../i18n/translations.js'
+import { invitationCodeOf } from '../invitation-link.js'
+import type { Page, Session } from '../page.js'
+import { route } from '../route.js'
+import { nameErrorText, parseTypedName, partialNameErrorText } from '../typed-names.js'
+import { About } from './about.js'
+import { ConnectionStatusLine } from './connection-status-line.js'
+import { submitHandler } from './form.js'
+import { lazyComponent } from './lazy-component.js'
+import { useNameGrammar } from './use-name-grammar.js'
+
+const ExistingNameOptions = lazyComponent(
+  async () => (await import('./existing-name-options.js')).ExistingNameOptions,
+)
+
+type Availability =
+  | { readonly kind: 'nothing' }
+  | { readonly kind: 'looking' }
+  | { readonly kind: 'free' | 'taken' | 'unknown'; readonly name: string }
+  | { readonly kind: 'fault'; readonly sentence: string }
+
+/**
+ * The debounce delay for the availability check. Each lookup reveals the input to a node, so only a name at which the
+ * user pauses is looked up.
+ */
+const lookupDelayMs = 700
+
+export function RegistrationScreen({
+  page,
+  session,
+}: {
+  readonly page: Page
+  readonly session: Session
+}) {
+  const { begin } = translations.value
+  const { account } = session
+  const grammar = useNameGrammar(account)
+  const [typed, setTyped] = useState('')
+  const [answer, setAnswer] = useState<Availability>({ kind: 'nothing' })
+  const [isRegistering, setRegistering] = useState(false)
+  const [areOthersOpen, setOthersOpen] = useState(page.nameToRecover.value !== undefined)
+  const name = parseTypedName(typed)
+  useEffect(() => {
+    const sentence = partialNameErrorText(name, grammar)
+    if (name === '') return setAnswer({ kind: 'nothing' })
+    if (sentence !== undefined) return setAnswer({ kind: 'fault', sentence })
+    setAnswer({ kind: 'looking' })
+    let isCancelled = false
+    const timer = setTimeout(async () => {
+      const found = await checkAvailability(session, name, grammar)
+      if (!isCancelled) setAnswer(found)
+    }, lookupDelayMs)
+    return () => {
+      isCancelled = true
+      clearTimeout(timer)
+    }
+  }, [session, name, grammar])
+  // Takes the name from the submitted form, because the last render may be out of date.
+  const register = async (current: string) => {
+    const sentence = nameErrorText(current, grammar)
+    if (sentence !== undefined) return setAnswer({ kind: 'fault', sentence })
+    setRegistering(true)
+    // The route is read again, because the invitation link may have been pasted after the page opened.
+    const link = invitationCodeOf(route.peek().invite, session.invite)
+    try {
+      await account.register(current, link.code)
+    } catch (error) {
+      const isUninvited = error instanceof ClientError && error.code === 'not-invited'
+      const fault = isUninvited ? link.fault : undefined
+      setAnswer({ kind: 'fault', sentence: fault ? begin.invitation[fault] : problemText(error) })
+      setRegistering(false)
+    }
+  }
+  if (isRegistering) return <RegistrationProgress session={session} name={name} />
+  return (
+    <main class="card">
+      <About />
+      <h1>{begin.title}</h1>
+      <p>{begin.text}</p>
+      <form onSubmit={submitHandler((typed) => register(parseTypedName(typed.name ?? '')))}>
+        <label>
+          {begin.name}
+          <input
+            name="name"
+            required
+            autocomplete="off"
+            autocapitalize="none"
+            spellcheck={false}
+            value={typed}
+            aria-describedby="name-answer"
+            aria-invalid={answer.kind === 'fault'}
+            onInput={(event) => setTyped(event.currentTarget.value)}
+          />
+        </label>
+        <p id="name-answer" class={`answer ${answer.kind}`} aria-live="polite">
+          {availabilityText(answer)}
+        </p>
+        <button type="submit" class="primary" disabled={answer.kind === 'taken'}>
+          {begin.register}
+        </button>
+      </form>
+      <p class="data-cost">{begin.dataCost[session.traffic.mode.value]}</p>
+      <ConnectionStatusLine account={account} />
+      <details
+        class="others"
+        open={areOthersOpen}
+        onToggle={(event) => setOthersOpen(event.currentTarget.open)}
+      >
+        <summary>{begin.others}</summary>
+        <p class="hint">{begin.gone}</p>
+        {areOthersOpen && <ExistingNameOptions page={page} session={session} />}
+      </details>
+    </main>
+  )
+}
+
+async function checkAvailability(
+  { account }: Session,
+  name: string,
+  grammar: NameGrammar,
+): Promise<Availability> {
+  const sentence = nameErrorText(name, grammar)
+  if (sentence !== undefined) return { kind: 'fault', sentence }
+  try {
+    const { status } = await (await account.online()).lookup(name)
+    if (status === 'absent' || status === 'retired') return { kind: 'free', name }
+    return { kind: 'taken', name }
+  } catch {
+    return { kind: 'unknown', name }
+  }
+}
+
+function availabilityText(answer: Availability): string {
+  const { begin } = translations.value
+  switch (answer.kind) {
+    case 'nothing':
+      return ''
+    case 'looking':
+      return begin.looking
+    case 'free':
+      return begin.free(answer.name)
+    case 'taken':
+      return begin.taken(answer.name)
+    case 'unknown':
+      return begin.unknown
+    case 'fault':
+      return answer.sentence
+  }
+}
+
+type Step = 'connecting' | 'working' | 'sending' | 'deciding' | 'homes'
+const steps: readonly Step[] = ['connecting', 'working', 'sending', 'deciding', 'homes']
+
+/** Shows the steps of a registration, which can take several seconds. */
+function RegistrationProgress({
+  session,
+  name,
+}: {
+  readonly session: Session
+  readonly name: string
+}) {
+  const { registering } = translations.value
+  const [step, setStep] = useState<Step>('connecting')
+  useEffect(
+    () => session.account.onEvent((event) => setStep((current) => stepAfter(current, event))),
+    [session],
+  )
+  return (
+    <main class="card">
+      <h1>{registering.title(name)}</h1>
+      <ol class="steps">
+        {steps.map((one, i) => {
+          const at = steps.indexOf(step)
+          const state = i < at ? 'done' : i === at ? 'now' : 'later'
+          return (
+            <li key={one} class={state} aria-current={state === 'now' ? 'step' : undefined}>
+              {registering[one]}
+            </li>
+          )
+        })}
+      </ol>
+      <ConnectionStatusLine account={session.account} />
+    </main>
+  )
+}
+
+function stepAfter(current: Step, event: RookeryEvent): Step {
+  if (event.kind === 'working') return 'working'
+  if (event.kind === 'home-state') return 'homes'
+  if (event.kind !== 'stage') return current
+  if (event.stage === 'registering') return 'sending'
+  if (event.stage === 'waiting-for-decision') return 'deciding'
+  return event.stage === 'working' ? 'working' : current
+}

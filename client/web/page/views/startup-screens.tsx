@@ -1,0 +1,124 @@
+/**
+ * The screens that can precede the chat: the invite is missing, another tab is open, a passphrase is needed, the home
+ * is being locked, or the browser has deleted the keys.
+ */
+
+import { translations } from '../i18n/translations.js'
+import type { Page } from '../page.js'
+import { About } from './about.js'
+import { ConfirmButton } from './confirm-button.js'
+import { submitHandler } from './form.js'
+import { Problem } from './problem.js'
+import { RestoreBackup } from './restore-backup.js'
+import { useTask } from './use-task.js'
+
+export function InviteScreen({
+  page,
+  problem,
+}: {
+  readonly page: Page
+  readonly problem: string | undefined
+}) {
+  const { uninvited } = translations.value
+  return (
+    <main class="card">
+      <About />
+      <h1>{uninvited.title}</h1>
+      <form onSubmit={submitHandler(({ invite }) => page.join(invite ?? ''))}>
+        <label>
+          {uninvited.text}
+          <textarea
+            name="invite"
+            rows={4}
+            required
+            spellcheck={false}
+            aria-label={uninvited.invite}
+          />
+        </label>
+        <Problem text={problem} />
+        <button type="submit" class="primary">
+          {uninvited.join}
+        </button>
+      </form>
+    </main>
+  )
+}
+
+export function OtherTabScreen({ page }: { readonly page: Page }) {
+  const { elsewhere } = translations.value
+  return (
+    <main class="card">
+      <h1>{elsewhere.title}</h1>
+      <p>{elsewhere.text}</p>
+      <button type="button" class="primary" onClick={() => page.useHere()}>
+        {elsewhere.here}
+      </button>
+    </main>
+  )
+}
+
+export function UnlockScreen({
+  page,
+  isWrong,
+}: {
+  readonly page: Page
+  readonly isWrong: boolean
+}) {
+  const { locked } = translations.value
+  const task = useTask()
+  return (
+    <main class="card">
+      <h1>{locked.title}</h1>
+      <form
+        onSubmit={submitHandler(({ passphrase }) => task.run(() => page.unlock(passphrase ?? '')))}
+      >
+        <label>
+          {locked.passphrase}
+          <input type="password" name="passphrase" required autocomplete="current-password" />
+        </label>
+        {isWrong && !task.isRunning && <p role="alert">{locked.wrong}</p>}
+        {task.isRunning && <p role="status">{translations.value.opening}</p>}
+        <button type="submit" class="primary" disabled={task.isRunning}>
+          {locked.open}
+        </button>
+      </form>
+      <ConfirmButton
+        question={locked.forgotText}
+        action={locked.anew}
+        isDisabled={task.isRunning}
+        onConfirm={() => task.run(() => page.deleteLocked())}
+      >
+        {locked.forgot}
+      </ConfirmButton>
+    </main>
+  )
+}
+
+/** The screen shown while the home is re-encrypted. `share` is the progress, from 0 to 1. */
+export function LockingScreen({ share }: { readonly share: number }) {
+  const { locking } = translations.value
+  return (
+    <main class="card">
+      <h1>{locking.title}</h1>
+      <p>{locking.text}</p>
+      <progress aria-label={locking.title} {...(share > 0 && { value: share })} />
+    </main>
+  )
+}
+
+export function DataLostScreen({ page, name }: { readonly page: Page; readonly name: string }) {
+  const { lost } = translations.value
+  return (
+    <main class="card">
+      <h1>{lost.title(name)}</h1>
+      <p>{lost.text}</p>
+      <RestoreBackup page={page} />
+      <button type="button" onClick={() => page.startOver(name)}>
+        {lost.words}
+      </button>
+      <button type="button" onClick={() => page.startOver()}>
+        {lost.anew}
+      </button>
+    </main>
+  )
+}

@@ -1,0 +1,140 @@
+/** Turns the mixnet options into a transport configuration, and chooses gateways accordingly. */
+
+import { awaitGateway, bestGateway } from '../../client/mixnet/gateway-choice.js'
+import { NetworkDirectory } from '../../client/mixnet/network-directory.js'
+import {
+  type CarrierConfiguration,
+  isGatewayName,
+  nymApiUrls,
+  openCarrier,
+} from '../../client/mixnet/open-carrier.js'
+import { type ListenAddress, localServerUrl } from '../../client/platform/files/listen-address.js'
+import { quoted } from '../../proto/basics/truncate.js'
+import type { NodeOptions } from '../start-node.js'
+import { parseListenAddress } from './http-options.js'
+import { type CliOptions, type OptionName, UsageError } from './options.js'
+
+/** An attempt count high enough that `awaitGateway` gives up the node's current gateway and picks another. */
+const attemptsExhausted = Number.POSITIVE_INFINITY
+/**
+ * The maximum number of tries to pick a new gateway. `best` picks at random, and a small network may have only gateways
+ * that the node already uses.
+ */
+const picksMax = 10
+
+/** Returns the functions with which a node connects to the configured mixnet and chooses its gateways. */
+export function createMixnetAccess(
+  configuration: CarrierConfiguration,
+): Pick<NodeOptions, 'openCarrier' | 'chooseGateway'> {
+  if (configuration.kind === 'nym-client') {
+    return { openCarrier: (events) => openCarrier(configuration, events) }
+  }
+  const { apiUrl = nymApiUrls, forceTls: tls = false } = configuration
+  return {
+    openCarrier(events, identity, { gateway, connectTimeoutMs }) {
+      const chosen = gateway === undefined ? {} : { preferredGateway: gateway }
+      return openCarrier({ ...configuration, connectTimeoutMs, ...chosen }, events, identity)
+    },
+    async chooseGateway(requested, known, signal) {
+      const directory = new NetworkDirectory({ apiUrls: [apiUrl].flat(), fetch })
+      const left = requested === bestGateway ? known.at(-1) : undefined
+      const criteria = { registered: left, mayMove: true, preferred: requested, tls }
+      let waitsFor = 'nym-api does not answer'
+      const onWaiting = (reason: string) => {
+        waitsFor = reason
+      }
+      try {
+        for (let pick = 1; ; pick++) {
+          const chosen = await awaitGateway(
+            directory,
+            criteria,
+            attemptsExhausted,
+            onWaiting,
+            signal,
+          )
+          const isNew = requested !== bestGateway || !known.includes(chosen.identity)
+          if (isNew || pick === picksMax) return chosen.identity
+        }
+      } catch (error) {
+        throw signal.aborted ? new Error(waitsFor, { cause: error }) : error
+      }
+    },
+  }
+}
+
+/**
+ * Returns the transport configuration that the options describe.
+ * @throws UsageError for options that conflict
+ */
+export function parseTransportOptions(chosen: CliOptions): CarrierConfiguration {
+  const kind = chosen.get('mixnet')
+  const apiUrl = chosen.list('mixnet-api') ?? ownNymApiUrls(chosen)
+  const toGateway = {
+    preferredGateway: parseGatewayOption(chosen),
+    forceTls: chosen.flag('tls'),
+    // A node's address is public, so cover traffic would hide nothing, and would leave little capacity for replies.
+    coverTraffic: false,
+  }
+  switch (kind) {
+    case 'nym':
+      rejectOptions(chosen, kind, ['nym-client', 'mixnet-hop-delay-ms'])
+      return { kind, ...toGateway, ...(apiUrl !== undefined && { apiUrl }) }
+    case 'local': {
+      rejectOptions(chosen, kind, ['nym-client'])
+      if (apiUrl === undefined) {
+        throw new UsageError(
+          '--mixnet local needs the nym-api of your network: --mixnet-api http://127.0.0.1:PORT/api',
+        )
+      }
+      const averageHopDelayMs = chosen.get('mixnet-hop-delay-ms')
+      return {
+        kind,
+        ...toGateway,
+        apiUrl,
+        ...(averageHopDelayMs !== undefined && { averageHopDelayMs: Number(averageHopDelayMs) }),
+      }
+    }
+    case 'nym-client': {
+      rejectOptions(chosen, kind, ['mixnet-api', 'gateway', 'tls', 'mixnet-hop-delay-ms'])
+      const url = chosen.text('nym-client')
+      return { kind, ...(url !== undefined && { url }) }
+    }
+  }
+}
+
+/**
+ * Returns the address at which this node serves nym-api, or undefined if it serves none.
+ * @throws UsageError
+ */
+export function parseNymApiAddress(chosen: CliOptions): ListenAddress | undefined {
+  const address = chosen.text('serve-nym-api')
+  return address === undefined ? undefined : parseListenAddress('serve-nym-api', address)
+}
+
+/**
+ * Returns the URL of the nym-api that this node serves itself. It is the default for `--mixnet-api` on a local mixnet.
+ */
+function ownNymApiUrls(chosen: CliOptions): readonly string[] | undefined {
+  const address = parseNymApiAddress(chosen)
+  if (address === undefined || address.port === 0 || chosen.get('mixnet') !== 'local')
+    return undefined
+  return [`${localServerUrl(address)}api`]
+}
+
+/**
+ * Returns the validated value of `--gateway`.
+ * @throws UsageError
+ */
+export function parseGatewayOption(chosen: CliOptions): string {
+  const gateway = chosen.get('gateway')
+  if (isGatewayName(gateway)) return gateway
+  throw new UsageError(
+    `--gateway must be ${bestGateway} or the key of a gateway (the part after @ in an address), not ${quoted(gateway)}.`,
+  )
+}
+
+function rejectOptions(chosen: CliOptions, kind: string, options: readonly OptionName[]): void {
+  const wrong = options.find((name) => chosen.has(name))
+  if (wrong === undefined) return
+  throw new UsageError(`--${wrong} does not work with --mixnet ${kind}.`)
+}

@@ -1,0 +1,75 @@
+/** Handles the operator's `invitations` requests to a running node. */
+import { quoted } from '../../proto/basics/truncate.js'
+import { type InvitationCode, parseInvitationCode } from '../../proto/invites/invitation-code.js'
+import { cleanTypedName } from '../../proto/names/names.js'
+import type { Federation } from '../membership/federation.js'
+import { OperatorError } from '../operator/protocol.js'
+import type { OperatorArguments } from '../operator/server.js'
+import { codesPerRequestMax, type Invitations } from './invitations.js'
+
+export interface InvitationAnswersDeps {
+  readonly invitations: Invitations
+  readonly federation: Federation
+  readonly clock: () => number
+  readonly names: { newest(name: string): object | undefined }
+}
+
+/**
+ * Creates or cancels codes, lets names invite again, or returns the counts.
+ * @throws OperatorError
+ */
+export function handleInvitationsRequest(
+  deps: InvitationAnswersDeps,
+  args: OperatorArguments,
+): object {
+  const { invitations, federation, clock } = deps
+  const { make, stop, allow } = args
+  if (make !== undefined) {
+    if (!Number.isInteger(make) || Number(make) < 1 || Number(make) > codesPerRequestMax) {
+      throw new OperatorError(`Give a number from 1 to ${codesPerRequestMax}.`)
+    }
+    return { codes: invitations.make(Number(make)), areNeeded: isByInvitation(federation) }
+  }
+  if (stop !== undefined) return { stopped: stopInvitations(deps, parseStringList(stop)) }
+  if (allow !== undefined) {
+    const names = parseStringList(allow).map(cleanTypedName)
+    invitations.allow(names.includes('all') ? 'all' : names)
+  }
+  return { areNeeded: isByInvitation(federation), ...invitations.counts(clock()) }
+}
+
+export function isByInvitation({ current }: Pick<Federation, 'current'>): boolean {
+  return current.policy.isByInvitation === true
+}
+
+/**
+ * Cancels codes and stops names from inviting. Returns how many open codes were cancelled.
+ * @param targets Codes, names, or `all`.
+ * @throws OperatorError for anything else, such as a mistyped code. Nothing has changed in that case.
+ */
+function stopInvitations(
+  { invitations, names }: InvitationAnswersDeps,
+  targets: readonly string[],
+): number {
+  if (targets.includes('all')) return invitations.stopAll()
+  const others = targets.filter((one) => parseCodeOrLink(one) === undefined)
+  const unknown = others.find((one) => names.newest(cleanTypedName(one)) === undefined)
+  if (unknown !== undefined) {
+    const message = `${quoted(unknown)} is neither an invitation nor a registered name. Nothing was changed.`
+    throw new OperatorError(message)
+  }
+  invitations.stopNames(others.map(cleanTypedName))
+  return invitations.stopCodes(targets.flatMap((one) => parseCodeOrLink(one)?.secret ?? []))
+}
+
+/** Parses an invitation code that is given alone or at the end of a link. */
+function parseCodeOrLink(text: string): InvitationCode | undefined {
+  return parseInvitationCode(text) ?? parseInvitationCode(text.split('-').at(-1) ?? '')
+}
+
+export function parseStringList(args: unknown): readonly string[] {
+  if (Array.isArray(args) && args.length > 0 && args.every((one) => typeof one === 'string')) {
+    return args
+  }
+  throw new OperatorError('Missing codes or names.')
+}

@@ -1,0 +1,229 @@
+/**
+ * Estimates the backlog of responses that wait for the mixnet, and sheds requests when it is too long. A node can
+ * produce thousands of responses a second, while the public network accepts a few dozen from one client. If the rest
+ * waited, their senders would repeat the requests, and the backlog would keep growing.
+ *
+ * The transport does not report its backlog, because its Nym client accepts packets that it cannot send yet. So this
+ * node sends loop probes among the responses. A returning probe shows that all packets before it have left, and how
+ * long that took.
+ */
+
+/** The longest time that a response should wait in the backlog. */
+const waitMsMax = 2_000
+/**
+ * The backlog, in packets, that is always allowed. The public network accepts it in two seconds. With a lower limit, a
+ * briefly busy machine would be mistaken for a slow mixnet, and sending little would then confirm that estimate.
+ */
+const packetsMin = 128
+/** The backlog, in packets, that is allowed until the mixnet's throughput has been measured. */
+const packetsUnmeasured = 256
+/**
+ * Throughput is measured once a probe has queued for `queueMsMin`. A measurement expires after a minute without such
+ * queueing.
+ */
+const queueMsMin = 1_500
+const measurementLifetimeMs = 60_000
+/** The extra backlog, in packets, allowed for preferred senders, so that a flood from others does not shut them out. */
+const packetsPreferred = 256
+/**
+ * The upper limit of the backlog, in packets. A transport's queue holds 4,096, and pushes and probes need some of that.
+ */
+const packetsMax = 1_500
+/** The number of packets after which another probe is sent. */
+const packetsPerProbe = 32
+/** While no request is admitted, no packets trigger probes, so one is sent after this time instead. */
+const idleProbeMs = 3_000
+/** If a probe has not returned after this time, the packets before it no longer count as waiting. */
+const probeTimeoutMs = 30_000
+/** The longest gap between two dropped requests that still counts as the same overload. */
+const dropGapMsMax = 60_000
+const slotMs = 250
+/** The number of time slots kept. They cover a minute, or more if no packets left in some of them. */
+const slotsMax = 240
+
+export interface ResponseBacklogParts {
+  /** Returns monotonic milliseconds, which do not change when the system clock is set. */
+  readonly elapsedMs: () => number
+  /**
+   * Sends a loop probe, a message from this node to itself.
+   * @param onBack Called when the probe returns, if it does.
+   */
+  readonly probe: (onBack: () => void) => void
+  /** Returns the round-trip time of the last loop probe, including probes that this class did not send. */
+  readonly roundTripMs: () => number | undefined
+}
+
+/** A probe that was sent among the responses. */
+interface BacklogProbe {
+  readonly sentMs: number
+  /** The total number of packets that were handed to the transport before this probe. */
+  readonly before: number
+}
+
+export class ResponseBacklog {
+  readonly #deps: ResponseBacklogParts
+  readonly #throughput: ThroughputCounter
+  /** The total number of packets handed to the transport, and the number known to have left it. */
+  #packetsHandedOver = 0
+  #packetsSent = 0
+  /** The last probe sent, and the probes that have not returned yet, oldest first. */
+  #lastProbe: BacklogProbe = { sentMs: Number.NEGATIVE_INFINITY, before: 0 }
+  #awaited: BacklogProbe[] = []
+  /** The shortest round-trip time seen, which is the time that a probe takes without a backlog. */
+  #minRoundTripMs = Number.POSITIVE_INFINITY
+  /**
+   * The last measurement of throughput: the packets that left within the allowed waiting time, while there was a
+   * backlog.
+   */
+  #measured = { packets: 0, atMs: Number.NEGATIVE_INFINITY }
+  #firstDropMs = Number.NEGATIVE_INFINITY
+  #lastDropMs = Number.NEGATIVE_INFINITY
+
+  constructor(deps: ResponseBacklogParts) {
+    this.#deps = deps
+    this.#throughput = new ThroughputCounter(deps.elapsedMs)
+  }
+
+  /** Records packets that are handed to the transport, and sends a probe if one is due. */
+  add(packets: number): void {
+    this.#packetsHandedOver += packets
+    if (this.#packetsHandedOver - this.#lastProbe.before >= packetsPerProbe) this.#sendProbe()
+  }
+
+  /**
+   * Returns whether the response to a request that just arrived would leave in time. If not, records a dropped request.
+   * @param isPreferred True for a sender whose session must survive a flood from strangers, or that never repeats
+   *   requests.
+   */
+  admits(isPreferred: boolean): boolean {
+    const isAdmitted = this.#isInTime(isPreferred)
+    if (!isAdmitted) this.#recordDrop()
+    return isAdmitted
+  }
+
+  /**
+   * Returns whether a large response may be sent, such as a file chunk of up to 41 packets. These may use half of the
+   * allowed backlog, so that messages still fit behind them. Refusing one does not count as overload.
+   */
+  admitsPiece(): boolean {
+    this.#forgetLost()
+    const isAdmitted =
+      this.#packetsHandedOver - this.#packetsSent < Math.min(packetsMax, this.#backlogLimit()) / 2
+    if (!isAdmitted) this.#sendProbeIfIdle()
+    return isAdmitted
+  }
+
+  /** How long the current overload has lasted, during which requests were dropped off and on. 0 if there is none. */
+  get droppingMs(): number {
+    const nowMs = this.#deps.elapsedMs()
+    return nowMs - this.#lastDropMs > dropGapMsMax ? 0 : nowMs - this.#firstDropMs
+  }
+
+  /** Sends a probe behind the packets that were handed to the transport so far. */
+  #sendProbe(): void {
+    const sent: BacklogProbe = { sentMs: this.#deps.elapsedMs(), before: this.#packetsHandedOver }
+    this.#lastProbe = sent
+    this.#awaited.push(sent)
+    this.#deps.probe(() => this.#handleProbeReturned(sent))
+  }
+
+  #handleProbeReturned(returned: BacklogProbe): void {
+    // Stop waiting for earlier probes: they are lost, or this one has overtaken them.
+    this.#awaited = this.#awaited.filter(({ before }) => before > returned.before)
+    if (returned.before > this.#packetsSent) {
+      this.#throughput.count(returned.before - this.#packetsSent)
+      this.#packetsSent = returned.before
+    }
+    if (!this.#wasQueued(returned)) return
+    this.#measured = { packets: this.#recentPackets(), atMs: this.#deps.elapsedMs() }
+  }
+
+  #baseRoundTripMs(): number {
+    this.#minRoundTripMs = Math.min(
+      this.#minRoundTripMs,
+      this.#deps.roundTripMs() ?? this.#minRoundTripMs,
+    )
+    return this.#minRoundTripMs === Number.POSITIVE_INFINITY ? waitMsMax : this.#minRoundTripMs
+  }
+
+  #forgetLost(): void {
+    const [oldest] = this.#awaited
+    if (oldest === undefined || this.#deps.elapsedMs() - oldest.sentMs < probeTimeoutMs) return
+    this.#awaited = []
+    this.#packetsSent = Math.max(this.#packetsSent, this.#lastProbe.before)
+  }
+
+  #wasQueued({ sentMs }: BacklogProbe): boolean {
+    return this.#deps.elapsedMs() - sentMs - this.#baseRoundTripMs() > queueMsMin
+  }
+
+  /**
+   * Returns the number of packets that left within the allowed waiting time plus one round trip. The round trip is
+   * added because packets in transit are not waiting, although no probe behind them has returned yet.
+   */
+  #recentPackets(): number {
+    return this.#throughput.within(waitMsMax + this.#baseRoundTripMs())
+  }
+
+  #backlogLimit(): number {
+    const [oldest] = this.#awaited
+    const { packets, atMs } = this.#measured
+    const isQueue = oldest !== undefined && this.#wasQueued(oldest)
+    if (isQueue || this.#deps.elapsedMs() - atMs < measurementLifetimeMs) {
+      return Math.max(packetsMin, packets, this.#recentPackets())
+    }
+    // Assume that the mixnet carries at least one packet per round trip.
+    return Math.max(
+      packetsUnmeasured,
+      this.#recentPackets(),
+      waitMsMax / Math.max(1, this.#baseRoundTripMs()),
+    )
+  }
+
+  #isInTime(isPreferred: boolean): boolean {
+    const waiting = this.#packetsHandedOver - this.#packetsSent
+    if (waiting < packetsMin) return true
+    this.#forgetLost()
+    const limit = Math.min(packetsMax, this.#backlogLimit())
+    return waiting < (isPreferred ? Math.max(limit, packetsUnmeasured) + packetsPreferred : limit)
+  }
+
+  #recordDrop(): void {
+    const nowMs = this.#deps.elapsedMs()
+    if (nowMs - this.#lastDropMs > dropGapMsMax) this.#firstDropMs = nowMs
+    this.#lastDropMs = nowMs
+    this.#sendProbeIfIdle()
+  }
+
+  #sendProbeIfIdle(): void {
+    if (this.#deps.elapsedMs() - this.#lastProbe.sentMs >= idleProbeMs) this.#sendProbe()
+  }
+}
+
+/** Counts the packets that left recently, in slots of a quarter of a second. */
+class ThroughputCounter {
+  readonly #elapsedMs: () => number
+  #slots: { readonly number: number; packets: number }[] = []
+
+  constructor(elapsedMs: () => number) {
+    this.#elapsedMs = elapsedMs
+  }
+
+  count(packets: number): void {
+    const number = Math.floor(this.#elapsedMs() / slotMs)
+    const last = this.#slots.at(-1)
+    if (last?.number === number) last.packets += packets
+    else this.#slots.push({ number, packets })
+    if (this.#slots.length > slotsMax) this.#slots.shift()
+  }
+
+  /**
+   * Returns the number of packets that left in the last `ms` milliseconds, and discards older slots.
+   * @param ms Must not be larger than in earlier calls.
+   */
+  within(ms: number): number {
+    const oldest = Math.floor((this.#elapsedMs() - ms) / slotMs)
+    this.#slots = this.#slots.filter(({ number }) => number > oldest)
+    return this.#slots.reduce((all, { packets }) => all + packets, 0)
+  }
+}

@@ -1,0 +1,167 @@
+/**
+ * This member's keys for polls. They are derived from the node key, so they survive a restart, and no secret of them is
+ * stored.
+ */
+import { hkdfSync } from 'node:crypto'
+import { ed25519, x25519 } from '@noble/curves/ed25519.js'
+import { asciiBytes, concatBytes, equalBytes, uint32Bytes } from '../../proto/basics/bytes.js'
+import { blsKeyBytes, keyProofBytes, membersMax, signatureBytes } from '../../proto/limits.js'
+import {
+  type BlindSigner,
+  blindSigner,
+  proveKey,
+  scalarSeedBytes,
+} from '../../proto/polls/blind-signatures.js'
+import {
+  keyContext,
+  type PollHead,
+  type PollKey,
+  pollKeySigningBytes,
+} from '../../proto/polls/poll-file.js'
+import type { AcknowledgingMembers } from '../../proto/polls/ticket-request.js'
+import { sha256OfParts } from '../../proto/signatures/sha256.js'
+import type { Signer } from '../../proto/signatures/signatures.js'
+import { byteKey } from '../limits/byte-key.js'
+import { RecentEntries } from '../limits/recent-entries.js'
+
+/** The number of cached signers. All voters of a poll ask for the same few. */
+const cachedSignersMax = 64
+const keyBytes = blsKeyBytes + keyProofBytes + signatureBytes
+
+export interface PollKeysParts {
+  /** The secret seed of the node key. */
+  readonly nodeSeed: Uint8Array
+  readonly nodeKey: Signer
+  readonly federationId: Uint8Array
+  readonly membersOf: (epoch: number) => AcknowledgingMembers
+}
+
+type PollIdentity = Pick<PollHead, 'id' | 'epoch'>
+
+export class PollKeys {
+  readonly #deps: PollKeysParts
+  readonly #signers = new RecentEntries<string, BlindSigner>(cachedSignersMax)
+  readonly #pairSecrets = new RecentEntries<string, Uint8Array>(2 * membersMax)
+  readonly #nameSecret: Uint8Array
+
+  constructor(deps: PollKeysParts) {
+    this.#deps = deps
+    this.#nameSecret = this.#derive(deps.nodeSeed, 'name', 32)
+  }
+
+  /**
+   * Returns the signer of a key that this member has published.
+   * @param day For a pass, the number of days since its first day. For a vote, 0.
+   */
+  signer(poll: PollIdentity, day: number, { key }: PollKey): BlindSigner {
+    const known = this.#signers.get(byteKey(key))
+    if (known !== undefined) return known
+    const shared = this.#newSigner(poll, day)
+    // Older versions made keys without shares, and their polls may still be open.
+    const signer = equalBytes(shared.publicKey, key) ? shared : this.#unsharedSigner(poll, day)
+    this.#signers.set(byteKey(key), signer)
+    return signer
+  }
+
+  /** Returns the signer of this member's share of another member's key. */
+  share(poll: PollIdentity, day: number, owner: Uint8Array): BlindSigner {
+    return blindSigner(this.#shareSeed(poll, day, { owner, peer: owner }))
+  }
+
+  /** Returns this member's public key for a poll and day, with its proof and signature. The result is deterministic. */
+  publicKey(poll: PollIdentity, day: number): PollKey {
+    const { nodeSeed, nodeKey } = this.#deps
+    const signer = this.#newSigner(poll, day)
+    const key = signer.publicKey
+    const seed = this.#derive(nodeSeed, 'proof', scalarSeedBytes, poll.id, uint32Bytes(day), key)
+    const proof = proveKey(signer, keyContext(poll, day), seed)
+    const signature = nodeKey.sign(pollKeySigningBytes(poll, day, { key, proof }))
+    return { key, proof, signature }
+  }
+
+  /**
+   * Derives a key whose secret is the sum of one share for each other member, so that together they can sign while this
+   * member is offline.
+   */
+  #newSigner(poll: PollIdentity, day: number): BlindSigner {
+    const { members, quorum } = this.#deps.membersOf(poll.epoch)
+    const owner = this.#deps.nodeKey.publicKey
+    const [first, ...further] = members
+      .filter(({ nodeKey }) => !equalBytes(nodeKey, owner))
+      .map(({ nodeKey: peer }) => this.#shareSeed(poll, day, { owner, peer }))
+    // Fewer members than a quorum must never be able to sign for another one.
+    if (first === undefined || members.length - 1 < quorum) return this.#unsharedSigner(poll, day)
+    return blindSigner(first, ...further)
+  }
+
+  #unsharedSigner({ id }: PollIdentity, day: number): BlindSigner {
+    const { nodeSeed } = this.#deps
+    return blindSigner(this.#derive(nodeSeed, 'secret', scalarSeedBytes, id, uint32Bytes(day)))
+  }
+
+  /**
+   * Derives the seed of a share, which only this member and `peer` can compute. `owner` is the one of the two whose key
+   * the share belongs to.
+   */
+  #shareSeed(
+    { id }: PollIdentity,
+    day: number,
+    { owner, peer }: { readonly owner: Uint8Array; readonly peer: Uint8Array },
+  ): Uint8Array {
+    const secret = this.#pairSecrets.get(byteKey(peer)) ?? pairSecret(this.#deps.nodeSeed, peer)
+    this.#pairSecrets.set(byteKey(peer), secret)
+    return this.#derive(secret, 'share', scalarSeedBytes, id, uint32Bytes(day), owner)
+  }
+
+  /**
+   * Returns the 32-byte hash that replaces a name on disk. It includes a secret, because names could otherwise be
+   * guessed.
+   */
+  nameKey({ id }: PollIdentity, name: string): Uint8Array {
+    return sha256OfParts(this.#nameSecret, id, asciiBytes(name))
+  }
+
+  #derive(
+    secret: Uint8Array,
+    use: string,
+    length: number,
+    ...about: readonly Uint8Array[]
+  ): Uint8Array {
+    const { federationId } = this.#deps
+    const parts = [asciiBytes(`rookery poll ${use}`), federationId, ...about]
+    const info = concatBytes(...parts.flatMap((part) => [uint32Bytes(part.length), part]))
+    return new Uint8Array(hkdfSync('sha256', secret, new Uint8Array(), info, length))
+  }
+}
+
+/** Computes X25519 between two Ed25519 node keys. */
+function pairSecret(nodeSeed: Uint8Array, peer: Uint8Array): Uint8Array {
+  const own = ed25519.utils.toMontgomerySecret(nodeSeed)
+  try {
+    return x25519.getSharedSecret(own, ed25519.utils.toMontgomery(peer))
+  } catch {
+    // Only a faulty member has an invalid or low-order key, and it could publish its share anyway.
+    return new Uint8Array(32)
+  }
+}
+
+// ---------------------------------------------------------------- on disk
+
+export function joinKeys(keys: readonly PollKey[]): Uint8Array {
+  return concatBytes(...keys.flatMap(({ key, proof, signature }) => [key, proof, signature]))
+}
+
+export function splitKeys(joined: Uint8Array): readonly PollKey[] {
+  return Array.from({ length: joined.length / keyBytes }, (_, i) => {
+    const one = joined.slice(i * keyBytes, (i + 1) * keyBytes)
+    return {
+      key: one.slice(0, blsKeyBytes),
+      proof: one.slice(blsKeyBytes, blsKeyBytes + keyProofBytes),
+      signature: one.slice(blsKeyBytes + keyProofBytes),
+    }
+  })
+}
+
+export function areSameKeys(one: readonly PollKey[], other: readonly PollKey[]): boolean {
+  return equalBytes(joinKeys(one), joinKeys(other))
+}

@@ -1,0 +1,118 @@
+/** The push relay: sends push notifications on behalf of home nodes, which know only a device's push token. */
+import type { NodeId, Timers } from '../../cluster/ports.js'
+import { bytesToHex } from '../../proto/basics/bytes.js'
+import { RefusedError } from '../../proto/errors.js'
+import { createKeyedTokenBuckets } from '../limits/token-buckets.js'
+import { classifyPushAddress } from './allowed-addresses.js'
+import type { PushAddresses } from './push-addresses.js'
+import type { PushKey } from './push-key.js'
+import { type PushConfig, type PushOutcome, sendPush } from './push-request.js'
+import { pushTokenOf } from './sealed-addresses.js'
+import type { PushSettings } from './settings.js'
+
+export interface PushRelayParts {
+  readonly addresses: PushAddresses
+  readonly key: PushKey
+  readonly choice: PushConfig
+  readonly settings: Pick<PushSettings, 'ofNumber' | 'ofNode'>
+  readonly now: () => number
+  readonly timers: Pick<Timers, 'after'>
+  readonly onFault: (fault: unknown) => void
+}
+
+export interface PushRelay {
+  /** The VAPID key by which push services identify this node. */
+  readonly publicKey: Uint8Array
+  /**
+   * Stores the push address for a secret.
+   * @param address Undefined to remove the stored address.
+   * @returns The time until which it is kept, or undefined if it was removed.
+   * @throws RefusedError `malformed` if the push service is not allowed, `busy`
+   */
+  keep(secret: Uint8Array, address: string | undefined): Promise<number | undefined>
+  /**
+   * Sends a notification for a push token. Does nothing if the token is unknown, or the token or the node is over its
+   * rate limit.
+   */
+  ring(from: NodeId, token: Uint8Array): void
+  /** The number of push requests since the node started, by outcome. */
+  readonly counts: Readonly<Record<PushOutcome, number>>
+  /** Aborts all push requests, and resolves when none is in flight. */
+  close(): Promise<void>
+}
+
+/** The maximum number of tokens and of nodes that the rate limits track. */
+const tokensMax = 100_000
+const nodesMax = 1_000
+/**
+ * The most push requests in flight. Further ones are dropped: the push service is slow, and the next message triggers
+ * another.
+ */
+const inFlightMax = 256
+/** The delays after which a failed push request is retried. */
+const retryDelaysMs: readonly number[] = [30_000, 300_000]
+
+export function createPushRelay(deps: PushRelayParts): PushRelay {
+  const { addresses, key, choice, settings, now, timers, onFault } = deps
+  const tokenRateLimit = createKeyedTokenBuckets<string>(settings.ofNumber, tokensMax)
+  const nodeRateLimit = createKeyedTokenBuckets<NodeId>(settings.ofNode, nodesMax)
+  const counts = { taken: 0, gone: 0, failed: 0 }
+  const inFlight = new Set<Promise<void>>()
+  const retries = new Set<() => void>()
+  const closing = new AbortController()
+
+  async function notify(token: Uint8Array, attempt: number): Promise<void> {
+    const address = addresses.find(token, now())
+    if (address === undefined) return
+    const outcome = await sendPush(address, key, choice, closing.signal)
+    counts[outcome] += 1
+    if (outcome === 'taken') await addresses.prove(token)
+    else if (outcome === 'gone') await addresses.forget(token)
+    else retryLater(token, attempt)
+  }
+
+  function retryLater(token: Uint8Array, attempt: number): void {
+    const delayMs = retryDelaysMs[attempt]
+    if (delayMs === undefined || closing.signal.aborted || retries.size >= inFlightMax) return
+    const cancel = timers.after(delayMs, () => {
+      retries.delete(cancel)
+      startAttempt(token, attempt + 1)
+    })
+    retries.add(cancel)
+  }
+
+  function startAttempt(token: Uint8Array, attempt: number): void {
+    if (closing.signal.aborted || inFlight.size >= inFlightMax) return
+    const request = notify(token, attempt)
+      .catch(onFault)
+      .finally(() => inFlight.delete(request))
+    inFlight.add(request)
+  }
+
+  return {
+    publicKey: key.publicKey,
+    counts,
+    async keep(secret, address) {
+      const token = pushTokenOf(secret)
+      if (address === undefined) {
+        await addresses.forget(token)
+        return undefined
+      }
+      if (classifyPushAddress(address, choice.services) !== undefined) {
+        return addresses.keep(token, address, now())
+      }
+      throw new RefusedError('malformed', 'This push service is not known.')
+    },
+    ring(from, token) {
+      const nowMs = now()
+      if (nodeRateLimit.take(from, nowMs) > 0 || tokenRateLimit.take(bytesToHex(token), nowMs) > 0)
+        return
+      startAttempt(token, 0)
+    },
+    async close() {
+      closing.abort()
+      for (const cancel of retries) cancel()
+      await Promise.all(inFlight)
+    },
+  }
+}

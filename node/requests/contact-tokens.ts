@@ -1,0 +1,16 @@
+/**
+ * Handles ContactWords, with which a device uploads its name's contact tokens, so that contacts' messages get their
+ * reserved space. See docs/protocol/messages.md, "Contact tokens".
+ *
+ * Refusals: `no-session`, `not-ready`, `not-home`, `busy`.
+ */
+import { notHomeError } from '../mailboxes/home-node.js'
+import { type Handler, requireSession } from './context.js'
+
+export const answerContactWords: Handler<'contact-words'> = async (deps, request, { words }) => {
+  const { name, device } = requireSession(deps, request)
+  const { home } = deps.messages
+  if (!home.isHomeOf(home.registration(name)))
+    throw notHomeError('This node is not a home node of this name.')
+  return { kind: 'contact-words', ...(await home.leaveWords(name, device, words)) }
+}

@@ -1,0 +1,388 @@
+/** Starts a node by building its services in order, and stops it by closing them in reverse. */
+
+import type { SenderTag } from '../client/mixnet/transport.js'
+import type { ListenAddress } from '../client/platform/files/listen-address.js'
+import { bytesToHex } from '../proto/basics/bytes.js'
+import { formatInvite } from '../proto/invites/invite.js'
+import type { MixnetAddresses } from './addresses/mixnet-addresses.js'
+import {
+  buildServices,
+  type NodeDeps,
+  runReportingFault,
+  type ServiceOptions,
+} from './build-services.js'
+import { createFaultSignal } from './fault-signal.js'
+import { createSteppedClock, type SteppedClock } from './faults/stepped-clock.js'
+import type { HttpConfig } from './http/config.js'
+import { openHttp } from './http/open-http.js'
+import { type DataPaths, dataPaths, lastMixnetAddress } from './keys/data-directory.js'
+import { isKeyFileUnencrypted } from './keys/key-file.js'
+import { nodeSignatures } from './keys/signatures.js'
+import { votingKeyFault } from './membership/federation.js'
+import { Membership } from './membership/membership.js'
+import { sweepSessions } from './mixnet/session-expiry.js'
+import { writeSnapshot } from './names/snapshot.js'
+import { openNymApi } from './nym-api/open-nym-api.js'
+import { type NodeStores, openStores } from './open-stores.js'
+import { serveOperator } from './operator/server.js'
+import { type Heartbeat, startHeartbeat } from './peers/heartbeat.js'
+import { needsOverlay, type OverlayConfig, openPeering } from './peers/peering.js'
+import { createRateLimitReport } from './requests/rate-limit-report.js'
+import { Shutdown, settlesWithin } from './shutdown.js'
+import { createOperatorHandlers } from './status/operator-handlers.js'
+import {
+  checkNodeHealth,
+  collectNodeStatus,
+  type NodeLifecycle,
+  type NodeStatus,
+  type StatusDeps,
+} from './status/status.js'
+import { startNamesRootUpdates } from './store/names-root-updates.js'
+import { openStore } from './store/store.js'
+
+export interface NodeOptions extends ServiceOptions {
+  readonly passphrase?: Uint8Array | undefined
+  /** The configuration of the libp2p overlay. If undefined, the node connects to no other node. */
+  readonly overlay?: OverlayConfig | undefined
+  /** The configuration of the HTTP server. If undefined, there is no HTTP server. */
+  readonly http?: HttpConfig | undefined
+  /** The address at which the node serves nym-api for the federation's own mixnet, if it does. */
+  readonly nymApi?: ListenAddress | undefined
+}
+
+export interface RunningNode {
+  /** The mixnet address for new clients. Both it and `invite` change when the node moves to another gateway. */
+  readonly address: string
+  readonly invite: string
+  readonly federationId: Uint8Array
+  readonly nodeKey: Uint8Array
+  /** The addresses at which other nodes can dial this one. Empty if the node does not listen. */
+  readonly multiaddrs: readonly string[]
+  /** The URL of the dashboard, or undefined if there is none. */
+  readonly http: string | undefined
+  /** The base URL of the nym-api that this node serves, or undefined if it serves none. */
+  readonly nymApi: string | undefined
+  readonly paths: DataPaths
+  /** Resolves with the error when the node can no longer serve. After that, only `close` should be called. */
+  readonly faulted: Promise<unknown>
+  /** Handles a frame as if it had arrived through the mixnet, and returns the reply. */
+  handle(bytes: Uint8Array, senderTag: SenderTag | undefined): Promise<Uint8Array | undefined>
+  status(): NodeStatus
+  /**
+   * Stops accepting requests, answers the accepted ones within a time limit, and releases all resources. A mixnet
+   * client that is still starting cannot be stopped, and ends by itself later.
+   */
+  close(): Promise<void>
+}
+
+/** How long a stopping node waits for its last replies to reach the transport. */
+const finalRepliesTimeoutMs = 500
+
+/**
+ * Starts a node. If that fails, everything built so far is closed again.
+ * @throws LockedError, StoreFault, KeyFileError, FederationError, RefusedError (a broken manifest chain), CarrierError
+ */
+export async function startNode(options: NodeOptions): Promise<RunningNode> {
+  const shutdown = new Shutdown()
+  try {
+    return await build(options, shutdown)
+  } catch (error) {
+    await shutdown.run().catch(() => undefined)
+    throw error
+  }
+}
+
+async function build(given: NodeOptions, shutdown: Shutdown): Promise<RunningNode> {
+  const steppedClock = allowsFaultInjection(given) ? createSteppedClock(given.clock) : undefined
+  const options = { ...given, clock: steppedClock?.now ?? given.clock }
+  const { settings, loggers, clock } = options
+  const lifecycle: NodeLifecycle = { state: 'starting', mixnetAddress: '', startedAtMs: clock() }
+  const fault = createFaultSignal()
+  const paths = dataPaths(options.dataDirectory)
+  const data = openDataDirectory(options, paths, shutdown)
+  const parts = buildServices(options, data, lifecycle, onFault)
+  registerShutdownSteps(parts, shutdown)
+  shutdown.add(startNamesRootUpdates({ store: data.store, everyMs: settings.namesRootMs, onFault }))
+
+  const looked = {
+    ...data,
+    ...parts,
+    life: lifecycle,
+    clock,
+    faultInjection: steppedClock !== undefined,
+  }
+  const status = () => collectNodeStatus(looked)
+  const answers = buildOperatorHandlers(parts, paths, data, {
+    looked,
+    steppedClock,
+    status: () => orFault(status),
+  })
+  const operator = { path: paths.operatorSocket, answers, log: loggers.operator }
+  // Open the operator socket before the transport, which may take minutes to connect, so that a starting node can be
+  // inspected.
+  shutdown.add(await serveOperator(operator))
+  const http = await openHttp(options, parts, { looked, status: () => orFault(status) })
+  if (http !== undefined) shutdown.add(http.close)
+  const nymApi = await openNymApi(options.nymApi, parts.ownMixnet)
+  if (nymApi !== undefined) shutdown.add(nymApi.close)
+  const keyFault = votingKeyFault(data.federation, data.votingKeys)
+  if (keyFault !== undefined) loggers.node.error({ reason: keyFault }, 'this member does not vote')
+  if (steppedClock) loggers.node.warn('fault injection is on, for tests only')
+  const { presenceToNodes: presence, late: overlay, addresses } = parts
+  const heartbeat = startHeartbeat({ presence, overlay, onFault })
+  shutdown.add(heartbeat.stop)
+  await connectToPeers(options, data, parts, heartbeat)
+
+  shutdown.add(() => addresses.close())
+  shutdown.add(startMaintenance(options, data, parts, onFault))
+  shutdown.add(async () => {
+    lifecycle.state = 'stopping'
+    heartbeat.publish()
+    if (await drainRequests(parts, settings.stopMs)) return
+    loggers.node.warn({ waitedMs: settings.stopMs }, 'stopped with unanswered requests')
+  })
+  await addresses.open()
+  await waitUntilReachable(addresses, settings.loopProbePatienceMs, fault.raised)
+  lifecycle.state = 'serving'
+  loggers.node.info({ federation: bytesToHex(data.federation.id) }, 'serving')
+  const close = () => shutdown.run().then(() => loggers.node.info('stopped'))
+  const faulted = fault.raised
+  const served = { http: http?.url, nymApi: nymApi?.url }
+  return createRunningNode(parts, { life: lifecycle, paths, status, close, faulted, ...served })
+
+  /** Stops the whole node on a fault in any service: no service may rely on data that another could not read. */
+  function onFault(reason: unknown): void {
+    parts.frameHandler.stopTaking()
+    parts.driver.fail(reason)
+    fault.raise(reason)
+  }
+
+  function orFault<Result>(run: () => Result): Result {
+    try {
+      return run()
+    } catch (reason) {
+      onFault(reason)
+      throw reason
+    }
+  }
+}
+
+function openDataDirectory(
+  { passphrase, settings, loggers, push }: NodeOptions,
+  paths: DataPaths,
+  shutdown: Shutdown,
+): NodeStores {
+  const { cachedNamesMax } = settings
+  const onTakeover = (messages: number) =>
+    loggers.node.info(
+      { messages },
+      'converting messages of an older version; this takes about 20 s for a million',
+    )
+  const sendsPush = push !== undefined
+  const data = openStores(paths, { passphrase, cachedNamesMax, onTakeover, sendsPush }, shutdown)
+  if (passphrase !== undefined && isKeyFileUnencrypted(paths.nodeKey, 'node key')) {
+    loggers.node.warn('node.key is not encrypted: the passphrase only protects new keys')
+  }
+  return data
+}
+
+function registerShutdownSteps(deps: NodeDeps, shutdown: Shutdown): void {
+  const { driver, late, verification, nymchat, messages, shelf, rings, epochReport } = deps
+  const { quality, ownMixnet } = deps
+  shutdown.add(() => ownMixnet.stop())
+  shutdown.add(() => quality.stop())
+  shutdown.add(() => epochReport.stop())
+  shutdown.add(() => messages.close())
+  shutdown.add(() => shelf.close())
+  shutdown.add(() => rings.close())
+  shutdown.add(() => deps.invitations.close())
+  shutdown.add(() => deps.polls.close())
+  shutdown.add(() => nymchat.close())
+  // The overlay and the verification close after the driver, which may still send messages or wait for a verification.
+  shutdown.add(() => late.close())
+  shutdown.add(() => verification.close())
+  shutdown.add(() => new Promise((idle) => driver.close(() => idle())))
+}
+
+/** Starts the node's periodic maintenance, and returns a function that stops it. */
+function startMaintenance(
+  { settings, loggers, clock }: NodeOptions,
+  { store }: NodeStores,
+  { frameHandler, routes, push, addresses }: NodeDeps,
+  onFault: (fault: unknown) => void,
+): () => void {
+  const floods = createRateLimitReport(frameHandler.counts, loggers.door)
+  const sweeper = setInterval(() => {
+    sweepSessions(routes, push, clock())
+    floods.tell()
+    for (const { requestLoop } of addresses.all) requestLoop.dayTraffic()
+    runReportingFault(() => {
+      addresses.look()
+      store.shrinkLog()
+    }, onFault)
+  }, settings.sweepMs)
+  sweeper.unref()
+  return () => clearInterval(sweeper)
+}
+
+function createRunningNode(
+  { federation, late, frameHandler }: NodeDeps,
+  node: Pick<RunningNode, 'paths' | 'status' | 'close' | 'faulted' | 'http' | 'nymApi'> & {
+    readonly life: NodeLifecycle
+  },
+): RunningNode {
+  const { life: lifecycle, paths, status, faulted, http, nymApi } = node
+  let closed: Promise<void> | undefined
+  return {
+    paths,
+    status,
+    faulted,
+    http,
+    nymApi,
+    federationId: federation.id,
+    nodeKey: federation.nodeKey.publicKey,
+    multiaddrs: late.opened?.multiaddrs ?? [],
+    get address() {
+      return lifecycle.mixnetAddress
+    },
+    get invite() {
+      return formatInvite({ federationId: federation.id, addresses: [lifecycle.mixnetAddress] })
+    },
+    handle: (bytes, senderTag) => frameHandler.handle(bytes, senderTag),
+    close() {
+      closed ??= node.close()
+      return closed
+    },
+  }
+}
+
+/**
+ * Waits until the node is reachable through the mixnet, for at most `timeoutMs`. After the timeout the node starts
+ * anyway: it may become reachable later, and meanwhile does the work that needs no mixnet.
+ * @throws The first fault raised while waiting
+ */
+async function waitUntilReachable(
+  { current }: MixnetAddresses,
+  timeoutMs: number,
+  raised: Promise<unknown>,
+): Promise<void> {
+  let fault: { readonly reason: unknown } | undefined
+  const faulted = raised.then((reason) => {
+    fault = { reason }
+  })
+  await settlesWithin(timeoutMs, Promise.race([current.requestLoop.reachability.reached, faulted]))
+  if (fault !== undefined) throw fault.reason
+}
+
+/** Whether the operator may inject faults (`--fault-injection`). */
+function allowsFaultInjection({ overlay }: NodeOptions): boolean {
+  return overlay?.faultInjection ?? false
+}
+
+interface InspectionContext {
+  readonly looked: StatusDeps
+  readonly status: () => NodeStatus
+  readonly steppedClock: SteppedClock | undefined
+}
+
+function buildOperatorHandlers(
+  deps: NodeDeps,
+  paths: DataPaths,
+  { nodeSeed, store: names }: NodeStores,
+  { looked, status, steppedClock }: InspectionContext,
+) {
+  const { federation, late } = deps
+  const { life: lifecycle, clock } = looked
+  return createOperatorHandlers({
+    federation,
+    status,
+    health: () => checkNodeHealth(looked),
+    addresses: deps.addresses,
+    ownMixnet: deps.ownMixnet,
+    invitations: { ...deps, nodeSeed, names, clock },
+    invite: () => inviteOf(federation.id, lifecycle.mixnetAddress || lastMixnetAddress(paths)),
+    snapshot: () => streamSnapshot(paths),
+    membership: createMembership(deps),
+    faults: steppedClock && { ...deps, clock, overlay: late, steppedClock },
+  })
+}
+
+function createMembership(deps: NodeDeps): Membership {
+  const { federation, driver, timers, presence, presences, late } = deps
+  return new Membership({
+    federation,
+    driver,
+    timers,
+    presence,
+    signatures: nodeSignatures,
+    presenceOf: (nodeKey) => presences.of(nodeKey)?.presence,
+    nodeKeys: () => federation.current.members.map((member) => member.nodeKey),
+    hasOverlay: () => late.opened !== undefined,
+  })
+}
+
+/** Opens the libp2p overlay to the other nodes, if this node needs one. */
+async function connectToPeers(
+  { overlay: choice, loggers }: NodeOptions,
+  { federation, nodeSeed }: NodeStores,
+  {
+    driver,
+    presences,
+    late,
+    messages,
+    rings,
+    quality,
+    ownMixnet,
+  }: Pick<
+    NodeDeps,
+    'driver' | 'presences' | 'late' | 'messages' | 'rings' | 'quality' | 'ownMixnet'
+  >,
+  heartbeat: Heartbeat,
+): Promise<void> {
+  const { publicKey: nodeKey } = federation.nodeKey
+  if (choice === undefined || !needsOverlay(choice, federation.current, nodeKey)) return
+  await openPeering({
+    choice,
+    late,
+    nodeSeed,
+    nodeKey,
+    driver,
+    presences,
+    heartbeat,
+    relay: messages.relay,
+    rings,
+    quality: quality.table,
+    ownMixnet,
+    federationId: federation.id,
+    log: loggers.peers,
+  })
+}
+
+/** Stops accepting requests, and returns whether all accepted ones were answered in time. */
+async function drainRequests(
+  { frameHandler, undecided, wayBack }: Pick<NodeDeps, 'frameHandler' | 'undecided' | 'wayBack'>,
+  stopMs: number,
+): Promise<boolean> {
+  frameHandler.stopTaking()
+  const answered = frameHandler.settled().then(() => wayBack.settled())
+  if (await settlesWithin(stopMs, answered)) return true
+  // Stop waiting for claims that the other members have yet to decide. Their owners can ask any node for the outcome.
+  undecided.stopWaiting()
+  return settlesWithin(finalRepliesTimeoutMs, answered)
+}
+
+function inviteOf(federationId: Uint8Array, address: string | undefined): string | undefined {
+  return address && formatInvite({ federationId, addresses: [address] })
+}
+
+/**
+ * Yields a snapshot of all names. It uses a separate database connection, so a slow receiver does not block the node.
+ */
+function* streamSnapshot(paths: DataPaths): Generator<Uint8Array> {
+  const store = openStore(paths.store, { readonly: true })
+  try {
+    yield* writeSnapshot(store)
+  } finally {
+    store.close()
+  }
+}

@@ -1,0 +1,43 @@
+/** A passphrase that was read from a pipe is forwarded to each node that a cluster starts, on every start. */
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
+import t from 'tap'
+import { forwardPassphrase } from '../../tools/cluster/forward-passphrase.js'
+
+const reader = new URL('../../client/platform/files/passphrase-file.js', import.meta.url).href
+const script = `
+  const { readPassphraseFile } = await import('${reader}')
+  const path = process.argv.at(-1).split('=').at(-1)
+  console.log(readPassphraseFile(path).text, readPassphraseFile(path).text)
+  process.stdin.resume()`
+
+async function readByChild(words: readonly string[]): Promise<string> {
+  const { args, stdio, give } = forwardPassphrase(words)
+  const node = ['--input-type=module', '-e', script, '--', ...args]
+  const child = spawn(process.execPath, node, { stdio: ['pipe', 'pipe', 'inherit', ...stdio] })
+  give(child)
+  const pipe = child.stdio[3]
+  // The child keeps running, and keeps its end of the pipe open.
+  if (pipe) await once(pipe, 'close')
+  child.stdin?.end()
+  return child.stdout === null ? '' : text(child.stdout)
+}
+
+t.test('forwards a passphrase from a pipe and from a file', async (t) => {
+  const folder = t.testdir()
+  const pipe = join(folder, 'pipe')
+  t.equal(spawnSync('mkfifo', [pipe]).status, 0)
+  const writer = spawn('sh', ['-c', `echo 'correct horse' > '${pipe}'`])
+  for (const words of [['--passphrase-file', pipe], [`--passphrase-file=${pipe}`]]) {
+    t.equal(await readByChild(words), 'correct horse correct horse\n')
+  }
+  if (writer.exitCode === null) await once(writer, 'exit')
+  const file = join(folder, 'file')
+  writeFileSync(file, 'battery')
+  t.strictSame(forwardPassphrase(['--passphrase-file', file]).args, ['--passphrase-file', file])
+  t.equal(await readByChild(['--passphrase-file', file]), 'battery battery\n')
+  t.strictSame(forwardPassphrase(['status', '--json']).args, ['status', '--json'])
+})

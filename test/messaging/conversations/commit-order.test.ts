@@ -1,0 +1,255 @@
+/** Tests commits that never got a slot at the sequencer. A member that applied one must not be left alone on a fork. */
+import t from 'tap'
+import { ClientError } from '../../../client/core/errors.js'
+import type { Mail } from '../../../client/messaging/mail/mail.js'
+import { unprovenCommitsMax } from '../../../client/messaging/runtime/limits.js'
+import { matches } from '../../support/matches.js'
+import { createWorld, type Device, openUser, type World } from './people.js'
+import { noFaults } from './post-office.js'
+import { notesOf } from './three-members.js'
+
+const hourMs = 3_600_000
+
+const seen = (device: Device, key: string) => device.messenger.conversation(key)?.members.join()
+
+/** Waits until each device lists all the others as members. */
+async function untilOfOneMind(place: World, devices: readonly Device[], key: string) {
+  const names = devices.map(({ name }) => name).sort()
+  for (const device of devices) {
+    const others = names.filter((name) => name !== device.name).join()
+    await place.clock.until(() => seen(device, key) === others, `${device.name} sees ${others}`)
+  }
+}
+
+/** Sets up a group of four, created by alice. */
+async function four(place: World) {
+  const devices: Device[] = []
+  for (const name of ['alice', 'bob', 'carol', 'mallory']) devices.push(await openUser(place, name))
+  const [alice, bob, carol, mallory] = devices as [Device, Device, Device, Device]
+  const key = await alice.messenger.createGroup('Walks', ['bob', 'carol', 'mallory'])
+  await untilOfOneMind(place, devices, key)
+  for (const each of [bob, carol, mallory]) await each.messenger.acceptRequest(key)
+  return { alice, bob, carol, mallory, key }
+}
+
+/** Reopens a device with some methods of its `Mail` replaced. */
+async function openedWith(device: Device, change: (mail: Mail) => Partial<Mail>): Promise<void> {
+  await device.messenger.close()
+  const mail = device.world.office.mail(device.address, () => true)
+  device.options = { mail: { ...mail, ...change(mail) } }
+  await device.open()
+}
+
+/** Returns a `Mail` override that bypasses the sequencer and delivers envelopes only to `names`. */
+function lyingTo(names: readonly string[]) {
+  return (mail: Mail): Partial<Mail> => ({
+    postInOrder: async () => ({ outcome: 'stored' }),
+    async post(letter, deadline) {
+      if (names.includes(letter.recipient)) return mail.post(letter, deadline)
+      return { outcome: 'stored', node: new Uint8Array(32), untilMs: 0 }
+    },
+  })
+}
+
+const unreachable = new ClientError('unreachable', 'The sequencer is away.')
+
+t.test(
+  'the only member who received a commit submits it to the sequencer and forwards it',
+  async (t) => {
+    const place = createWorld(61)
+    const { alice, bob, carol, mallory, key } = await four(place)
+    await openedWith(mallory, lyingTo(['bob']))
+    await mallory.messenger.remove(key, 'carol')
+    const isOut = () => carol.messenger.conversation(key)?.standing === 'removed'
+    await place.clock.until(isOut, 'carol was told')
+    await untilOfOneMind(place, [alice, bob, mallory], key)
+    await bob.messenger.sendGroup(key, 'Hello')
+    await place.clock.until(async () => (await alice.texts(key)).length === 1, 'read')
+    t.strictSame(
+      [alice, bob, carol].flatMap((each) => each.warnings()),
+      [],
+    )
+    for (const each of [alice, bob, carol, mallory]) await each.messenger.close()
+  },
+)
+
+t.test(
+  'a member who applied a commit that lost its slot rolls back and loses no message',
+  async (t) => {
+    const place = createWorld(62)
+    const { alice, bob, carol, mallory, key } = await four(place)
+    const dave = await openUser(place, 'dave')
+    const bringBack = await cutFromSequencer(bob)
+    await openedWith(mallory, lyingTo(['bob']))
+    await mallory.messenger.remove(key, 'carol')
+    await place.clock.until(() => seen(bob, key) === 'alice,mallory', 'bob took it')
+    await alice.messenger.invite(key, ['dave'])
+    await place.clock.until(() => seen(carol, key) === 'alice,bob,dave,mallory', 'the others go on')
+    await alice.messenger.sendGroup(key, 'To the lake?')
+    await bob.messenger.sendGroup(key, 'Is anybody there?')
+    await place.clock.pass(60_000)
+    t.strictSame(await bob.texts(key), ['Is anybody there?'], 'bob is alone')
+    t.strictSame(await carol.texts(key), ['To the lake?'])
+    bringBack()
+    const isHealed = () => seen(bob, key) === 'alice,carol,dave,mallory'
+    await place.clock.until(isHealed, 'bob is back')
+    matches(t, bob.warnings(), [/^change-undone/])
+    t.strictSame((await notesOf(bob, key)).slice(-2), ['mallory removed carol', 'alice added dave'])
+    const both = ['Is anybody there?', 'To the lake?']
+    const isBoth = async (each: Device) => (await each.texts(key)).sort().join() === both.join()
+    for (const each of [alice, bob]) await place.clock.until(() => isBoth(each), each.name)
+    const said = async () => (await bob.messenger.history(key)).find(({ text }) => text === both[0])
+    const isKnown = async () => (await said())?.deliveries?.alice?.state === 'delivered'
+    await place.clock.until(isKnown, 'bob knows')
+    t.strictSame(await carol.texts(key), ['To the lake?'], 'it was not for whom bob saw gone')
+    for (const each of [alice, bob, carol, dave, mallory]) await each.messenger.close()
+  },
+)
+
+/** Reopens a device so that it cannot reach the sequencer. Returns a function that restores the connection. */
+async function cutFromSequencer(device: Device): Promise<() => void> {
+  let isAway = true
+  await openedWith(device, (mail) => ({
+    async postInOrder(...parameters) {
+      if (isAway) throw unreachable
+      return mail.postInOrder(...parameters)
+    },
+  }))
+  return () => {
+    isAway = false
+  }
+}
+
+for (const changes of [2, unprovenCommitsMax, unprovenCommitsMax + 1]) {
+  t.test(
+    `a member who missed ${changes} changes keeps reading while the sequencer is down`,
+    async (t) => {
+      const place = createWorld(66)
+      const { alice, bob, carol, mallory, key } = await four(place)
+      const dave = await openUser(place, 'dave')
+      await carol.messenger.close()
+      for (let i = 0; i < changes; i++) {
+        if (i % 2 === 0) await bob.messenger.invite(key, ['dave'])
+        else await bob.messenger.remove(key, 'dave')
+        await place.clock.pass(60_000)
+      }
+      await bob.messenger.sendGroup(key, 'Hello all')
+      await place.clock.pass(60_000)
+      const bringBack = await cutFromSequencer(carol)
+      await place.clock.pass(hourMs)
+      t.strictSame(await carol.texts(key), changes <= unprovenCommitsMax ? ['Hello all'] : [])
+      await carol.messenger.close()
+      await carol.open()
+      bringBack()
+      await place.clock.pass(hourMs)
+      t.strictSame(await carol.texts(key), ['Hello all'])
+      t.strictSame(await carol.memory.all('unproven'), [], 'each of them was asked about')
+      for (const each of [alice, bob, carol, dave, mallory]) await each.messenger.close()
+    },
+  )
+}
+
+t.test(
+  'rolls back a commit without a slot, also when it followed another unconfirmed one',
+  async (t) => {
+    const place = createWorld(67)
+    const { alice, bob, carol, mallory, key } = await four(place)
+    const dave = await openUser(place, 'dave')
+    const erin = await openUser(place, 'erin')
+    const bringBack = await cutFromSequencer(bob)
+    await alice.messenger.invite(key, ['dave'])
+    await untilOfOneMind(place, [alice, bob, carol, dave, mallory], key)
+    await openedWith(mallory, lyingTo(['bob']))
+    await mallory.messenger.remove(key, 'carol')
+    await place.clock.until(() => seen(bob, key) === 'alice,dave,mallory', 'bob took both')
+    await alice.messenger.invite(key, ['erin'])
+    await place.clock.until(() => seen(carol, key) === 'alice,bob,dave,erin,mallory', 'placed')
+    await alice.messenger.sendGroup(key, 'To the lake?')
+    await place.clock.pass(60_000)
+    bringBack()
+    await place.clock.pass(hourMs)
+    t.equal(seen(bob, key), 'alice,carol,dave,erin,mallory')
+    t.strictSame(await bob.texts(key), ['To the lake?'])
+    for (const each of [alice, bob, carol, dave, erin, mallory]) await each.messenger.close()
+  },
+)
+
+t.test('a commit without a slot removes no member', async (t) => {
+  const place = createWorld(63)
+  const { alice, bob, carol, mallory, key } = await four(place)
+  const dave = await openUser(place, 'dave')
+  // Another commit takes the slot before bob and mallory learn of it.
+  for (const name of ['bob', 'mallory']) place.office.swallowed.add(name)
+  await alice.messenger.invite(key, ['dave'])
+  await place.clock.until(() => seen(carol, key) === 'alice,bob,dave,mallory', 'placed')
+  place.office.swallowed.clear()
+  await openedWith(mallory, lyingTo(['bob']))
+  await mallory.messenger.remove(key, 'bob')
+  await place.clock.until(() => seen(bob, key) === 'alice,carol,dave,mallory', 'bob follows')
+  t.equal(bob.messenger.conversation(key)?.standing, 'open')
+  await bob.messenger.sendGroup(key, 'Still here')
+  await place.clock.until(async () => (await alice.texts(key)).length === 1, 'heard')
+  t.strictSame(bob.warnings(), [])
+  for (const each of [alice, bob, carol, dave, mallory]) await each.messenger.close()
+})
+
+t.test('if the sequencer gives one slot to two members, one rolls back and retries', async (t) => {
+  const place = createWorld(64)
+  const { alice, bob, carol, mallory, key } = await four(place)
+  const dave = await openUser(place, 'dave')
+  const erin = await openUser(place, 'erin')
+  let lies = 1
+  await openedWith(carol, (mail) => ({
+    async postInOrder(...parameters) {
+      if (lies === 0) return mail.postInOrder(...parameters)
+      lies -= 1
+      return { outcome: 'stored' }
+    },
+  }))
+  await Promise.all([bob.messenger.invite(key, ['dave']), carol.messenger.invite(key, ['erin'])])
+  const all = [alice, bob, carol, dave, erin, mallory]
+  await untilOfOneMind(place, all, key)
+  for (const each of [dave, erin]) await each.messenger.acceptRequest(key)
+  for (const each of all) await each.messenger.sendGroup(key, `I am ${each.name}.`)
+  for (const each of all) {
+    const isThere = async () => (await each.texts(key)).length === all.length
+    await place.clock.until(isThere, `all texts at ${each.name}`)
+  }
+  // Which members applied the losing commit depends on whose envelopes arrived first.
+  const warnings = all.flatMap((each) => each.warnings())
+  t.ok(warnings.length > 0, 'somebody went back')
+  t.strictSame(
+    warnings.filter((warning) => !warning.startsWith('change-undone')),
+    [],
+  )
+  for (const each of all) await each.messenger.close()
+})
+
+t.test('fetching after an absence applies every missed change in order', async (t) => {
+  const place = createWorld(65)
+  const { alice, bob, carol, mallory, key } = await four(place)
+  const dave = await openUser(place, 'dave')
+  const erin = await openUser(place, 'erin')
+  await carol.messenger.close()
+  await bob.messenger.invite(key, ['dave'])
+  await place.clock.until(() => seen(alice, key) === 'bob,carol,dave,mallory', 'dave in')
+  await bob.messenger.invite(key, ['erin'])
+  await place.clock.until(() => seen(alice, key) === 'bob,carol,dave,erin,mallory', 'erin in')
+  await bob.messenger.sendGroup(key, 'Hello all')
+  await place.clock.until(async () => (await alice.texts(key)).length === 1, 'said')
+  place.office.faults = { ...noFaults, delayMsMax: 2_000 }
+  await carol.open()
+  const hasCome = async () => (await carol.memory.all('waiting')).some(({ epoch }) => epoch === 3)
+  await place.clock.until(hasCome, 'all of it has come')
+  let isOver = false
+  void carol.messenger.fetch().then(() => {
+    isOver = true
+  })
+  await place.clock.until(() => isOver, 'fetched')
+  t.equal(seen(carol, key), 'alice,bob,dave,erin,mallory')
+  t.strictSame(await carol.texts(key), ['Hello all'])
+  // Let envelopes in flight arrive first, because closing waits for them.
+  place.office.faults = noFaults
+  await place.clock.pass(10_000)
+  for (const each of [alice, bob, carol, dave, erin, mallory]) await each.messenger.close()
+})

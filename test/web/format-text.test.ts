@@ -1,0 +1,77 @@
+/** Tests how the page formats times and system messages. */
+import { effect } from '@preact/signals'
+import t from 'tap'
+import type { Message } from '../../client/messaging/events.js'
+import { settings } from '../../client/web/page/account/settings.js'
+import { english } from '../../client/web/page/i18n/english.js'
+import { german } from '../../client/web/page/i18n/german.js'
+import { loadPreferredLanguage } from '../../client/web/page/i18n/translations.js'
+import { updateToday } from '../../client/web/page/today.js'
+import { shortTimeText, systemMessageText } from '../../client/web/page/views/format-text.js'
+
+const dayMs = 86_400_000
+
+t.test('a time of today turns into a date on the next day', async (t) => {
+  const writtenMs = Date.now()
+  updateToday(writtenMs)
+  const shown: string[] = []
+  const stop = effect(() => {
+    shown.push(shortTimeText(writtenMs))
+  })
+  updateToday(writtenMs)
+  updateToday(writtenMs + dayMs)
+  updateToday(writtenMs + dayMs)
+  stop()
+  t.equal(shown.length, 2, 'only a new day changes it')
+  t.match(shown[0], /:/)
+  t.match(shown[1], new RegExp(`${new Date(writtenMs).getDate()}`))
+  t.notMatch(shown[1], /:/)
+})
+
+t.test('system messages are full sentences, also when they are about the reader', async (t) => {
+  const told = (note: Message['note'], sender: string, names: readonly string[] = [], text = '') =>
+    systemMessageText({ kind: 'note', note, sender, names, text } as Message, 'ann')
+  const original = settings.value
+  t.teardown(async () => {
+    settings.value = { ...original, language: 'en' }
+    await loadPreferredLanguage()
+    settings.value = original
+  })
+  settings.value = { ...settings.value, language: 'en' }
+  await loadPreferredLanguage()
+  t.equal(told('joined', 'carla', ['ann']), 'carla added you.')
+  t.equal(told('added', 'ann', ['bob', 'carla']), 'You added bob and carla.')
+  t.equal(told('removed', 'carla', ['ann']), 'carla removed you.')
+  t.equal(
+    told('left', 'carla', ['carla'], 'no-device'),
+    'carla no longer has a device in this group.',
+  )
+  t.equal(
+    told('created', 'bob', ['ann', 'eve'], 'Lake'),
+    'bob created the group “Lake” with you and eve.',
+  )
+  t.equal(told('left', 'ann', ['ann']), 'You left.')
+  t.equal(told('key-changed', 'ann', ['ann']), 'Your key has changed.')
+  t.match(told('messages-lost', 'ann'), /may be missing/)
+  t.equal(told('promoted', 'bob', ['ann', 'eve']), 'bob made you and eve admins.')
+  t.equal(told('promoted', 'ann', ['ann', 'eve']), 'You became an admin. You made eve an admin.')
+  t.equal(told('demoted', 'bob', ['bob']), 'bob stepped down as admin.')
+  t.equal(told('demoted', 'bob', ['ann']), 'bob dismissed you as admin.')
+  t.equal(
+    told('rights', 'bob', [], 'timer'),
+    'bob changed the permissions: only admins can add people and rename the group.',
+  )
+  t.match(told('rights', 'bob', [], 'invite,rename,timer'), /all members can add people, rename/)
+  t.equal(told('deleted', 'bob'), 'bob deleted this message.')
+  t.equal(told('deleted', 'ann', ['bob']), 'bob deleted a message from you.')
+  settings.value = { ...settings.value, language: 'de' }
+  await loadPreferredLanguage()
+  t.equal(told('joined', 'carla', ['ann']), 'carla hat dich hinzugefügt.')
+  t.equal(told('created', 'ann', ['bob'], 'See'), 'Du hast mit bob die Gruppe „See“ erstellt.')
+  t.equal(told('created', 'bob', ['ann'], 'See'), 'bob hat mit dir die Gruppe „See“ erstellt.')
+  t.equal(told('renamed', 'carla', [], 'Berg'), 'carla hat die Gruppe in „Berg“ umbenannt.')
+  t.equal(told('promoted', 'bob', ['ann']), 'bob hat dich zum Admin gemacht.')
+  t.equal(told('demoted', 'bob', ['ann']), 'bob hat dir die Adminrolle entzogen.')
+  t.equal(told('deleted', 'bob', ['ann']), 'Du hast eine Nachricht von bob gelöscht.')
+  for (const { talk } of [english, german]) t.notMatch(talk.replying(undefined), /You|Du/)
+})

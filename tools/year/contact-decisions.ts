@@ -1,0 +1,260 @@
+/**
+ * Simulates users who accept, block or delete contacts. As in real life, a user decides on one device only, and the
+ * simulation checks that their other devices learn of the decision soon.
+ */
+import type { Device } from './device.js'
+import { deliveryDeadlineMs, type Fault, type Ledger, type TrackedMessage } from './ledger.js'
+import type { SeededRandom } from './seeded-random.js'
+import { dayMs } from './simulated-time.js'
+import type { SimulatedUser } from './simulated-user.js'
+import type { SimulatedFederation } from './town.js'
+
+/** The parts of the simulation that its checkers need. */
+export interface SimulationContext {
+  readonly town: SimulatedFederation
+  readonly chance: SeededRandom
+  readonly ledger: Ledger
+  readonly here: readonly SimulatedUser[]
+  readonly people: readonly SimulatedUser[]
+  fault(fault: Fault): void
+  attempt(what: string, work: () => Promise<unknown>): Promise<unknown>
+}
+
+type Answer = 'accept' | 'block' | 'unblock'
+
+interface Decision {
+  readonly answer: Answer
+  readonly atMs: number
+  /** The devices on which the decision was made, or on which it has been checked. */
+  readonly known: Set<Device>
+  /** The devices that have yet to be checked for the decision. */
+  readonly open: Set<Device>
+}
+
+/**
+ * The time within which a device must come online to learn of a decision. A device that was offline for longer may have
+ * missed it for good.
+ */
+const syncWindowMs = 10 * dayMs
+/** A decision waits for ten minutes on average before it leaves for the other devices. */
+const unsentMs = 3_600_000
+const isDirect = (conversation: string) => conversation.startsWith('@')
+const keyOf = (person: string, conversation: string) => `${person} ${conversation}`
+
+async function applyDecision(
+  device: Device,
+  conversation: string,
+  answer: Answer,
+): Promise<unknown> {
+  if (!isDirect(conversation)) return device.do((one) => one.groups.accept(conversation))
+  const name = conversation.slice(1)
+  return device.do(async ({ contacts }) => {
+    if (answer === 'accept') await contacts.accept(name)
+    else if (answer === 'block') await contacts.block(name)
+    else await contacts.unblock(name)
+  })
+}
+
+/**
+ * Returns whether a device has applied a decision.
+ * @returns Undefined if the device does not have the conversation or contact, so that the decision cannot be made
+ *   there.
+ */
+async function hasAppliedDecision(device: Device, conversation: string, answer: Answer) {
+  if (answer === 'accept') {
+    const all = await device.do((one) => one.conversations())
+    const row = all.find(({ key }) => key === conversation)
+    return row && row.standing !== 'request'
+  }
+  const contacts = await device.do((one) => one.contacts.list())
+  const contact = contacts.find(({ name }) => conversation === `@${name}`)
+  return contact && contact.isBlocked === (answer === 'block')
+}
+
+export class ContactDecisions {
+  readonly #simulation: SimulationContext
+  /** The latest decision, by user and conversation. */
+  readonly #latest = new Map<string, Decision>()
+  readonly #acceptedSinceMs = new Map<string, number>()
+
+  constructor(simulation: SimulationContext) {
+    this.#simulation = simulation
+  }
+
+  isBlocked(person: string, name: string): boolean {
+    return this.#latest.get(keyOf(person, `@${name}`))?.answer === 'block'
+  }
+
+  /**
+   * Returns whether a name was unblocked on another device so recently that this device may not know yet. The daily
+   * check verifies that it learns of it.
+   */
+  mayStillBlock(device: Device, name: string): boolean {
+    const decision = this.#latest.get(keyOf(device.name, `@${name}`))
+    return decision?.answer === 'unblock' && decision.open.has(device)
+  }
+
+  /** Forgets all decisions of a user, because a recovered name has no contacts: docs/messages.md, "24 words". */
+  forget(person: string): void {
+    for (const map of [this.#latest, this.#acceptedSinceMs]) {
+      for (const key of map.keys()) if (key.startsWith(`${person} `)) map.delete(key)
+    }
+  }
+
+  /**
+   * A person repeats on the remaining devices what she has just decided on a lost one. docs/messages.md, "A lost or stolen
+   * device": "What you did on it in the last hour, such as blocking somebody, may not have reached your other devices."
+   */
+  async repeatAfterLoss(person: SimulatedUser, lost: Device): Promise<void> {
+    for (const [key, { answer, atMs, known, open }] of this.#latest) {
+      const [first] = known
+      if (first !== lost || this.#simulation.town.time.elapsedMs - atMs > unsentMs) continue
+      const conversation = key.slice(person.name.length + 1)
+      for (const device of person.open.filter((one) => open.has(one))) {
+        if ((await hasAppliedDecision(device, conversation, answer)) === false)
+          await this.answer(person, conversation, answer, device)
+      }
+    }
+  }
+
+  /**
+   * Returns whether a device must hide the messages of `name`, because it knows that its user has blocked that name.
+   */
+  isHidden(person: string, device: string, name: string): boolean {
+    const decision = this.#latest.get(keyOf(person, `@${name}`))
+    return decision?.answer === 'block' && [...decision.known].some(({ id }) => id === device)
+  }
+
+  /**
+   * Returns for how long the recipient `name` has had the message's conversation accepted and unblocked, or 0 if it is
+   * not.
+   */
+  wantedMs({ from, conversation }: TrackedMessage, name: string): number {
+    const key = keyOf(name, isDirect(conversation) ? `@${from}` : conversation)
+    const sinceMs = this.#acceptedSinceMs.get(key)
+    return sinceMs === undefined ? 0 : this.#simulation.town.time.elapsedMs - sinceMs
+  }
+
+  async answer(
+    person: SimulatedUser,
+    conversation: string,
+    answer: Answer,
+    device = this.#simulation.chance.pick(person.open),
+  ): Promise<void> {
+    if (device === undefined) return
+    if (answer === 'block') await this.#forgetRequest(person, device, conversation)
+    try {
+      await applyDecision(device, conversation, answer)
+    } finally {
+      this.#record(person, conversation, answer, device)
+    }
+  }
+
+  async delete(person: SimulatedUser, name: string): Promise<void> {
+    const device = this.#simulation.chance.pick(person.open)
+    if (device === undefined) return
+    await this.#forgetRequest(person, device, `@${name}`)
+    await device.do((one) => one.contacts.dismiss(name))
+  }
+
+  /**
+   * Records that a user has sent a message in a conversation. That accepts the conversation, unless there is an earlier
+   * decision.
+   */
+  recordSend(person: SimulatedUser, conversation: string, device: Device): void {
+    if (this.#latest.has(keyOf(person.name, conversation))) return
+    this.#record(person, conversation, 'accept', device)
+  }
+
+  #record(
+    { name, owned }: SimulatedUser,
+    conversation: string,
+    answer: Answer,
+    device: Device,
+  ): void {
+    const atMs = this.#simulation.town.time.elapsedMs
+    const others = owned.filter((one) => one.device !== device && one.joinedAtMs < atMs)
+    const open = new Set(others.map((one) => one.device))
+    // Record the block at once: the user may go offline before the next daily check would notice it.
+    if (answer === 'block') this.#acceptedSinceMs.delete(keyOf(name, conversation))
+    this.#latest.set(keyOf(name, conversation), { answer, atMs, known: new Set([device]), open })
+  }
+
+  async #forgetRequest(person: SimulatedUser, device: Device, conversation: string): Promise<void> {
+    const all = await device.do((one) => one.conversations())
+    const row = all.find(({ key }) => key === conversation)
+    if (row?.standing === 'request')
+      this.#simulation.ledger.forget(conversation.slice(1), person.name)
+  }
+
+  /**
+   * Runs once a day: checks that decisions have reached all devices, and lets online users accept some of their pending
+   * requests. Requests from strangers are left to the `stranger` event.
+   */
+  async look(): Promise<void> {
+    const { here, people, chance } = this.#simulation
+    for (const person of here) {
+      await this.#checkOtherDevices(person)
+      const accepted = new Set<string>()
+      for (const device of person.open) {
+        for (const row of await device.do((one) => one.conversations())) {
+          const { key, standing, creator } = row
+          if (standing === 'open') accepted.add(key)
+          if (standing !== 'request') continue
+          const decision = this.#latest.get(keyOf(person.name, key))
+          const initiator = people.find(({ name }) => name === creator)
+          if (decision?.open.has(device) || decision?.answer === 'block') continue
+          // The blocked strangers of `hostile-outsiders.ts` are not in `people`, so they are recognised by their names.
+          if (initiator?.isStranger || creator.startsWith('pest-') || chance.oneIn(3)) continue
+          await this.#simulation.attempt(`${person.name} accepts`, () =>
+            this.answer(person, key, 'accept', device),
+          )
+        }
+      }
+      this.#recordAccepted(person.name, accepted)
+    }
+  }
+
+  #recordAccepted(person: string, accepted: ReadonlySet<string>): void {
+    const now = new Set<string>()
+    for (const conversation of accepted) {
+      const isHidden = isDirect(conversation) && this.isBlocked(person, conversation.slice(1))
+      if (!isHidden) now.add(keyOf(person, conversation))
+    }
+    for (const key of this.#acceptedSinceMs.keys()) {
+      if (key.startsWith(`${person} `) && !now.has(key)) this.#acceptedSinceMs.delete(key)
+    }
+    const nowMs = this.#simulation.town.time.elapsedMs
+    for (const key of now)
+      if (!this.#acceptedSinceMs.has(key)) this.#acceptedSinceMs.set(key, nowMs)
+  }
+
+  /** Reports decisions that a user made on one device and that have not reached their other devices in time. */
+  async #checkOtherDevices(person: SimulatedUser): Promise<void> {
+    const { time } = this.#simulation.town
+    for (const [key, { answer, atMs, known, open }] of this.#latest) {
+      if (!key.startsWith(`${person.name} `)) continue
+      for (const device of open) {
+        if (!person.owned.some((one) => one.device === device)) open.delete(device)
+        if (device.openedAtMs === undefined) continue
+        if (device.openedAtMs - atMs > syncWindowMs) open.delete(device)
+        if (time.elapsedMs - Math.max(atMs, device.openedAtMs) <= deliveryDeadlineMs) continue
+        open.delete(device)
+        known.add(device)
+        const conversation = key.slice(person.name.length + 1)
+        if ((await hasAppliedDecision(device, conversation, answer)) !== false) continue
+        const [first] = known
+        const sentence = `${first?.id} was told to ${answer} ${conversation.slice(0, 12)}, and ${device.id} does not know it`
+        this.#simulation.fault({
+          kind: 'on one device',
+          sentence,
+          about: `${answer} on one device`,
+        })
+        // A real user would repeat the decision on this device.
+        await this.#simulation.attempt(`${person.name} says it again`, () =>
+          applyDecision(device, conversation, answer),
+        )
+      }
+    }
+  }
+}

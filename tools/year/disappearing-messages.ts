@@ -1,0 +1,246 @@
+/** Checks that disappearing messages are removed from every device on time, and not earlier. */
+
+import { unreadMsMax } from '../../client/messaging/conversations/message-expiry.js'
+import type { Message, MessengerEvent } from '../../client/messaging/events.js'
+import { bytesToHex } from '../../proto/basics/bytes.js'
+import type { SimulationContext } from './contact-decisions.js'
+import type { Device } from './device.js'
+import { deliveryDeadlineMs } from './ledger.js'
+import { deviceSubject } from './rights.js'
+import { hourMs } from './simulated-time.js'
+import { firstLineOf, forgedPrefix } from './traces.js'
+
+type MessageRemovedEvent = Extract<MessengerEvent, { kind: 'message-removed' }>
+
+interface Lifetime {
+  readonly ms: number
+  readonly writtenAtMs: number
+  readonly device: Device
+  /** Whether the lifetime is uncertain, because a user has set another one that the sender's client did not know of. */
+  isUncertain: boolean
+  /** The time at which a node accepted the message. */
+  leftAtMs?: number
+}
+
+interface ShownMessage {
+  readonly head: string
+  readonly device: Device
+  readonly key: string
+  /** Whether the message was sent by the device's own name, rather than by another name. */
+  readonly isOwn: boolean
+  /** The time at which the message arrived on the device. `readAtMs` is the time at which the user read it. */
+  readonly atMs: number
+  readAtMs: number | undefined
+  /**
+   * The time of the user's reply, if they replied on another device before the message arrived on this one. This device
+   * may know of that, or show the message as unread.
+   */
+  readonly repliedAtMs: number | undefined
+}
+
+/**
+ * The tolerance for a message that disappears early. Clients randomise some of their timings, and nodes differ by as
+ * much.
+ */
+const slackMs = hourMs
+
+export class LifetimeChecker {
+  readonly #simulation: SimulationContext
+  /** The lifetime of each message as the sender's client knew it, by the message's first line. */
+  readonly #lifetimes = new Map<string, Lifetime>()
+  /**
+   * The lifetime that was last set in each conversation, by a key that is the same for all participants (`sharedKey`).
+   */
+  readonly #currentLifetimes = new Map<string, number>()
+  readonly #shown = new Map<string, ShownMessage>()
+  /** The device and time of each message that a user has sent, by name and conversation. */
+  readonly #replies = new Map<string, { readonly device: Device; readonly atMs: number }[]>()
+  /** The time at which each user first read a message on any device, by name and message key. */
+  readonly #firstReadAtMs = new Map<string, number>()
+  /** The number of messages that have disappeared, counted once for each device. */
+  gone = 0
+
+  constructor(simulation: SimulationContext) {
+    this.#simulation = simulation
+  }
+
+  set(device: Device, conversation: string, lifetimeMs: number): void {
+    this.#currentLifetimes.set(sharedKey(device, conversation), lifetimeMs)
+  }
+
+  /**
+   * Records a timer with a forged time, which may or may not replace the current timer. Earlier messages must keep
+   * their lifetimes.
+   */
+  markUncertain(name: string, conversation: string): void {
+    this.#currentLifetimes.set(sharedKey({ name }, conversation), Number.NaN)
+  }
+
+  /**
+   * Records a sent message.
+   * @param lifetimeMs The lifetime that the conversation had on the sending device.
+   */
+  recordSend(device: Device, message: Message, lifetimeMs: number): void {
+    const writtenAtMs = this.#nowMs
+    const { conversation } = message
+    const isUncertain =
+      (this.#currentLifetimes.get(sharedKey(device, conversation)) ?? 0) !== lifetimeMs
+    this.#lifetimes.set(firstLineOf(message.text), {
+      ms: lifetimeMs,
+      writtenAtMs,
+      device,
+      isUncertain,
+    })
+    const replies = this.#repliesOf(device, conversation)
+    replies.push({ device, atMs: writtenAtMs })
+    this.#replies.set(`${device.name} ${conversation}`, replies)
+    for (const one of this.#shown.values()) {
+      if (one.device.name !== device.name || !one.key.startsWith(`${conversation}/`)) continue
+      if (!one.isOwn && one.device !== device) one.readAtMs ??= writtenAtMs
+    }
+    this.show(device, message)
+  }
+
+  /** Handles a new delivery state on the sending device, to record when the message first reached a node. */
+  told(device: Device, message: Message): void {
+    const one = this.#lifetimes.get(firstLineOf(message.text))
+    const states = Object.values(message.deliveries ?? {}).map(({ state }) => state)
+    const hasReachedNode = states.some((state) =>
+      ['queued', 'stored', 'delivered', 'held'].includes(state),
+    )
+    if (one?.device !== device || !hasReachedNode || one.leftAtMs !== undefined) return
+    one.leftAtMs = this.#nowMs
+    // A message with a file is sent later than it was written, and gets any lifetime that was set in the meantime.
+    one.isUncertain ||=
+      (this.#currentLifetimes.get(sharedKey(device, message.conversation)) ?? 0) !== one.ms
+  }
+
+  #repliesOf({ name }: Device, conversation: string) {
+    return this.#replies.get(`${name} ${conversation}`) ?? []
+  }
+
+  /**
+   * Returns the time at which the user first replied to a message on another device, if they did. A reply marks earlier
+   * messages as read, and the user's other devices learn that. Reads on this device are tracked separately.
+   */
+  #repliedAtMs(
+    { device, head, isOwn }: Pick<ShownMessage, 'device' | 'head' | 'isOwn'>,
+    conversation: string,
+  ): number | undefined {
+    const { writtenAtMs = 0 } = this.#lifetimes.get(head) ?? {}
+    const replies = isOwn ? [] : this.#repliesOf(device, conversation)
+    return replies.find((one) => one.device !== device && one.atMs > writtenAtMs)?.atMs
+  }
+
+  show(device: Device, message: Message): void {
+    const { key, kind } = message
+    // Skip forged messages: an attacker can choose any lifetime for them.
+    if (firstLineOf(message.text).includes(forgedPrefix)) return
+    if (kind !== 'text' || this.#shown.has(`${device.id} ${key}`)) return
+    const isOwn = message.sender === device.name
+    const facts = { head: firstLineOf(message.text), device, key, isOwn, atMs: this.#nowMs }
+    const answeredAtMs = this.#repliedAtMs(facts, message.conversation)
+    this.#shown.set(`${device.id} ${key}`, {
+      ...facts,
+      readAtMs: undefined,
+      repliedAtMs: answeredAtMs,
+    })
+  }
+
+  remove(device: Device, { key }: MessageRemovedEvent): void {
+    const one = this.#shown.get(`${device.id} ${key}`)
+    if (one === undefined) return
+    this.#shown.delete(`${device.id} ${key}`)
+    this.gone += 1
+    // The sender's client reports no further delivery states for a message that has disappeared.
+    if (one.isOwn) this.#simulation.ledger.delete(one.head)
+    const endMs = this.#earliestEndMs(one)
+    if (this.#nowMs + slackMs >= endMs) return
+    const early = Number.isFinite(endMs)
+      ? `${formatHours(endMs - this.#nowMs)} hours early`
+      : 'for no reason'
+    const sentence = `'${one.head}' has disappeared on ${device.id} ${early}`
+    this.#simulation.fault({ kind: 'vanished', sentence, about: `vanished ${device.id}` })
+  }
+
+  /** Lets users read their unread disappearing messages, on a random half of the open devices. */
+  async read(): Promise<void> {
+    const { here, chance } = this.#simulation
+    for (const device of here.flatMap(({ open }) => open)) {
+      if (device.disk !== 'works' || !chance.oneIn(2)) continue
+      const all = await device.do((one) => one.conversations())
+      for (const { key, lifetimeMs, standing } of all) {
+        if (lifetimeMs === 0 || standing !== 'open') continue
+        const unread = await device.do((one) => one.newMessages(key, { limit: 200 }))
+        await device.do((one) => one.markRead(unread))
+        for (const message of unread) {
+          const shown = this.#shown.get(`${device.id} ${message.key}`)
+          if (shown !== undefined) shown.readAtMs ??= this.#nowMs
+          const read = `${device.name} ${message.key}`
+          if (!this.#firstReadAtMs.has(read)) this.#firstReadAtMs.set(read, this.#nowMs)
+        }
+      }
+    }
+  }
+
+  /** Reports messages that a device still stores although they should have disappeared. */
+  async check(): Promise<void> {
+    for (const [id, one] of this.#shown) {
+      const { device, head, key } = one
+      const lateMs = this.#nowMs - this.#latestEndMs(one)
+      const hasBeenOnline = this.#nowMs - (device.openedAtMs ?? this.#nowMs) > deliveryDeadlineMs
+      if (!hasBeenOnline || lateMs <= deliveryDeadlineMs) continue
+      this.#shown.delete(id)
+      // docs/messages.md: "Old messages stay on the lost device, even disappearing ones."
+      const subject = deviceSubject(bytesToHex(device.signer?.publicKey ?? new Uint8Array()))
+      if (this.#simulation.ledger.rights.isRevoked(subject)) continue
+      if ((await device.memory?.get('history', key)) === undefined) continue
+      const sentence = `'${head}' is still on ${device.id}, ${formatHours(lateMs)} hours after its time`
+      this.#simulation.fault({ kind: 'outlives', sentence, about: `outlives ${device.id}` })
+    }
+  }
+
+  /** Returns the earliest time at which a message may disappear, or Infinity if it must stay. */
+  #earliestEndMs(one: ShownMessage): number {
+    const { ms = 0, writtenAtMs = 0, isUncertain = false } = this.#lifetimes.get(one.head) ?? {}
+    if (isUncertain) return 0
+    if (ms === 0) return Number.POSITIVE_INFINITY
+    if (one.isOwn) return writtenAtMs + ms
+    const readAtMs = this.#firstReadAtMs.get(`${one.device.name} ${one.key}`)
+    const hereAtMs = one.repliedAtMs ?? countsAsReadAtMs(one)
+    return Math.min(hereAtMs, readAtMs ?? hereAtMs) + ms
+  }
+
+  /**
+   * Returns the time by which a message must have disappeared. Infinity if it has no certain lifetime, or that has not
+   * started yet.
+   */
+  #latestEndMs(one: ShownMessage): number {
+    const { ms, device, isUncertain, leftAtMs } = this.#lifetimes.get(one.head) ?? {}
+    if (!ms || isUncertain) return Number.POSITIVE_INFINITY
+    if (!one.isOwn) return countsAsReadAtMs(one) + ms
+    // On the sending device, the lifetime starts when the message reaches a node. On the sender's other devices it
+    // starts when their copy arrives, which may be later.
+    return (device === one.device ? (leftAtMs ?? Number.POSITIVE_INFINITY) : one.atMs) + ms
+  }
+
+  get #nowMs(): number {
+    return this.#simulation.town.time.elapsedMs
+  }
+}
+
+/**
+ * Returns the time at which a message counts as read: when it was read, but at most `unreadMsMax` after its arrival,
+ * even if the user reads it later.
+ */
+const countsAsReadAtMs = ({ atMs, readAtMs = Number.POSITIVE_INFINITY }: ShownMessage) =>
+  Math.min(readAtMs, atMs + unreadMsMax)
+
+/**
+ * Returns a key for a conversation that is the same for all participants. The usual key of a direct conversation is
+ * not, because each side uses the other's name.
+ */
+const sharedKey = ({ name }: Pick<Device, 'name'>, conversation: string) =>
+  conversation.startsWith('@') ? [name, conversation.slice(1)].sort().join() : conversation
+
+const formatHours = (ms: number) => (ms / hourMs).toFixed(0)

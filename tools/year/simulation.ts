@@ -1,0 +1,584 @@
+/**
+ * The main loop of the simulation. Day by day, users send each other messages while random events happen. At the end of
+ * each day, the ledger checks every message.
+ */
+
+import type { ClientError } from '../../client/core/errors.js'
+import { bytesToHex } from '../../proto/basics/bytes.js'
+import { ContactDecisions } from './contact-decisions.js'
+import { type Device, type StoreKind, storeKinds } from './device.js'
+import { LifetimeChecker } from './disappearing-messages.js'
+import { followMessages } from './follow-messages.js'
+import type { ChangeProgress, RequestedChange } from './group-changes.js'
+import {
+  countDeviceRows,
+  countNodeRows,
+  type DailyWork,
+  describeExcessRows,
+  findWorkGrowth,
+  formatRowCounts,
+  maxRowCounts,
+} from './growth.js'
+import type { Journal } from './journal.js'
+import {
+  deliveryDeadlineMs,
+  type Fault,
+  giveUpMsMin,
+  type LateDevices,
+  Ledger,
+  type TrackedMessage,
+} from './ledger.js'
+import { MessageUpdates } from './message-updates.js'
+import { type DeviceMoment, deviceSubject } from './rights.js'
+import { createSeededRandom, type SeededRandom } from './seeded-random.js'
+import { SentFiles, sendToNameOrGroup } from './sent-files.js'
+import { dayMs, hourMs, minuteMs } from './simulated-time.js'
+import {
+  hasRight,
+  listenToDevice,
+  listOpenGroups,
+  type OwnedDevice,
+  SimulatedUser,
+} from './simulated-user.js'
+import type { SimulatedFederation } from './town.js'
+import { firstLineOf, forgedPrefix, observeChanges } from './traces.js'
+
+/** A random event that happens besides ordinary messaging, such as a holiday or a node outage. */
+export interface SimulationEvent {
+  readonly name: string
+  readonly describe: string
+  /** The average number of days between two occurrences. */
+  readonly everyDays: number
+  /**
+   * Performs the event.
+   * @returns A description for the log, or undefined if nothing happened because no suitable user or node was
+   *   available.
+   */
+  perform(life: Simulation): Promise<string | undefined>
+}
+
+export interface SimulationOptions {
+  readonly days: number
+  readonly seed: number
+  readonly store: StoreKind | 'mixed'
+  readonly people: number
+  readonly messagesPerDay: number
+  /** The factor by which events are more frequent than usual. */
+  readonly often: number
+  /** The events that can happen in this run. */
+  readonly events: readonly SimulationEvent[]
+  /** The first lines of the messages whose every event is logged. */
+  readonly follow?: readonly string[]
+  readonly journal?: Journal | undefined
+  readonly tell: (line: string) => void
+}
+
+/** A fault, with the day on which it first occurred and its number of occurrences. */
+export interface CountedFault extends Fault {
+  readonly day: number
+  times: number
+}
+
+const firstNames = 'alice bob carol dave erin frank grace heidi ivan judy mallory niaj olivia'
+const peopleMax = 12
+/**
+ * The time that all members may need to follow a group again, after its creator has moved away from a node that is gone
+ * for good.
+ */
+const groupRecoveryMs = 3 * dayMs
+
+export class Simulation {
+  readonly town: SimulatedFederation
+  readonly options: SimulationOptions
+  readonly chance: SeededRandom
+  readonly people: SimulatedUser[] = []
+  readonly faults = new Map<string, CountedFault>()
+  readonly happened = new Map<string, number>()
+  readonly warnings = new Map<string, number>()
+  readonly ledger = new Ledger((fault) => this.fault(fault))
+  readonly decisions = new ContactDecisions(this)
+  readonly updates = new MessageUpdates(this)
+  readonly lifetimes = new LifetimeChecker(this)
+  readonly files = new SentFiles(this)
+  readonly retired = new Set<string>()
+  today = 0
+  texts = 0
+  /** The time at which the last disruption that affected all users ended, such as an outage or a wrong clock. */
+  stableSinceMs = 0
+  /** The time at which a node last disappeared for good, with all messages that were stored there. */
+  nodeLostAtMs = 0
+  readonly #startMs: number
+  readonly #scheduled: { readonly day: number; readonly work: () => Promise<unknown> }[] = []
+  /** The name of each group's creator, by group key. */
+  readonly #creators = new Map<string, string>()
+  /** By the keys of groups, as the last writer saw them. */
+  readonly #admins = new Map<string, readonly string[] | undefined>()
+  /** Each entry is a device and the key of a group that it has ever joined. */
+  readonly #joined = new Set<string>()
+  #markers = 0
+  #unusedNames = firstNames.split(' ')
+
+  constructor(town: SimulatedFederation, options: SimulationOptions) {
+    this.town = town
+    this.options = options
+    this.chance = createSeededRandom(options.seed)
+    this.#startMs = town.time.elapsedMs
+  }
+
+  get here(): readonly SimulatedUser[] {
+    return this.people.filter(({ isHere }) => isHere)
+  }
+
+  fault(fault: Fault): void {
+    const known = this.faults.get(fault.about)
+    if (known !== undefined) {
+      known.times += 1
+      return
+    }
+    this.faults.set(fault.about, { ...fault, day: this.today, times: 1 })
+    this.options.tell(`day ${this.today}  FAULT  ${fault.sentence}`)
+  }
+
+  /** Returns a unique text for an attacker to use as a message or title. */
+  marker(): string {
+    return `${forgedPrefix}${++this.#markers}`
+  }
+
+  /** Schedules `work` for the morning of the day that is `days` days from today. */
+  later(days: number, work: () => Promise<unknown>): void {
+    this.#scheduled.push({ day: this.today + days, work })
+  }
+
+  /**
+   * Adds a user with one device, registered and online. Returns undefined if the maximum number of users is reached.
+   */
+  async settle(name = this.#unusedNames.shift()): Promise<SimulatedUser | undefined> {
+    if (name === undefined || this.people.length >= peopleMax) return undefined
+    const person = new SimulatedUser(name)
+    const device = this.newDevice(name)
+    await device.open()
+    await device.do((rookery) => rookery.register(name))
+    person.add(device, this.town.time.elapsedMs)
+    this.people.push(person)
+    return person
+  }
+
+  newDevice(name: string): Device {
+    const { store } = this.options
+    const device = this.town.device(name, store === 'mixed' ? this.#nextStore() : store)
+    const { id } = device
+    listenToDevice(device, {
+      removed: (event) => this.lifetimes.remove(device, event),
+      shown: (message) => {
+        const { kind, text, conversation, sender, direction } = message
+        this.lifetimes.show(device, message)
+        if (kind !== 'text') return
+        const listing = device.signer && deviceSubject(bytesToHex(device.signer.publicKey))
+        this.ledger.show(firstLineOf(text), name, id, listing)
+        if (direction === 'out') return
+        if (conversation !== `@${sender}` || !this.decisions.isHidden(name, id, sender)) return
+        const sentence = `${id} shows '${firstLineOf(text)}', whose writer is blocked there`
+        this.fault({ kind: 'blocked', sentence, about: `blocked ${id} ${sender}` })
+      },
+      told: (message) => {
+        const { text, deliveries = {} } = message
+        this.lifetimes.told(device, message)
+        for (const [to, { state, reason }] of Object.entries(deliveries)) {
+          this.ledger.tell(firstLineOf(text), to, id, {
+            state,
+            reason,
+            atMs: this.town.time.elapsedMs,
+          })
+        }
+      },
+      warned: (code, sentence, group = '') => {
+        if (code === 'not-changed')
+          this.ledger.changes.refused(id, this.ledger.rights.originOf(group))
+        this.#handleWarning(id, code, sentence)
+      },
+    })
+    const { follow: followed = [], journal, tell } = this.options
+    const elapsedMs = () => this.town.time.elapsedMs - this.#startMs
+    if (followed.length > 0) followMessages(device, followed, { elapsedMs, tell })
+    device.onSaved = (changes) => {
+      journal?.(elapsedMs(), id, changes)
+      for (const change of changes)
+        if (change.table === 'groups' && 'put' in change)
+          this.#joined.add(`${id} ${change.put.key}`)
+      observeChanges(this.ledger.rights, changes, name, this.#witness(device))
+    }
+    return device
+  }
+
+  #witness({ id, openedAtMs }: Device): DeviceMoment {
+    const nowMs = Date.now()
+    return { device: id, nowMs, onlineSinceMs: nowMs - this.#onlineMs(openedAtMs) }
+  }
+
+  #onlineMs(sinceMs: number | undefined): number {
+    const { elapsedMs } = this.town.time
+    return elapsedMs - Math.max(sinceMs ?? elapsedMs, this.stableSinceMs)
+  }
+
+  async #progressOf({
+    device: id,
+    group: origin,
+    atMs,
+  }: RequestedChange): Promise<ChangeProgress | undefined> {
+    const device = this.here.flatMap(({ open }) => open).find((one) => one.id === id)
+    if (device === undefined) return undefined
+    const groups = await device.do((rookery) => rookery.groups.list())
+    const group = groups.find(({ key, standing, successor }) => {
+      return standing === 'open' && !successor && this.ledger.rights.originOf(key) === origin
+    })
+    const isNodeOff = this.town.nodes.some(({ isOn }) => !isOn)
+    const needsAdmin = isNodeOff && group !== undefined && !hasRight(group, device.name, 'manage')
+    return { group, needsAdmin, onlineMs: this.#onlineMs(Math.max(atMs, device.openedAtMs ?? 0)) }
+  }
+
+  /**
+   * Sends a message from one of the user's open devices, and records it in the ledger.
+   * @param to The recipient's name, or the key of a group.
+   * @param length The minimum length in characters. By default the message is short.
+   * @param file The content of a file to attach.
+   * @returns The message's first line, which is unique, or undefined if it was not sent.
+   */
+  async write(
+    from: SimulatedUser,
+    to: string,
+    length = 0,
+    file?: Uint8Array,
+  ): Promise<string | undefined> {
+    const device = this.chance.pick(from.open)
+    if (this.retired.has(to)) return undefined
+    if (device === undefined || this.decisions.isBlocked(from.name, to)) return undefined
+    if (this.decisions.mayStillBlock(device, to)) return undefined
+    this.texts += 1
+    const head = `${from.name} ${this.texts}`
+    const text = length > head.length ? `${head}\n`.padEnd(length, '.') : head
+    const isGroup = /^[0-9a-f]{32,}$/.test(to)
+    const group = isGroup ? (await listOpenGroups(device)).find(({ key }) => key === to) : undefined
+    if (isGroup && group === undefined) return undefined
+    if (group !== undefined) {
+      this.#creators.set(to, group.creator)
+      this.#admins.set(to, group.roles?.admins)
+    }
+    const atMs = this.town.time.elapsedMs
+    const conversation = isGroup ? to : `@${to}`
+    const facts = { text: head, from: from.name, device: device.id, conversation, atMs }
+    const revoked = new Set(this.ledger.rights.knownTo(this.#witness(device)))
+    if (group !== undefined && this.#isUnanswered(from, device, group.members))
+      revoked.delete(this.ledger.rights.memberSubject(to, from.name))
+    const recipients = (group?.members ?? [to]).filter((name) => !this.retired.has(name))
+    this.ledger.write({ ...facts, revoked }, recipients)
+    try {
+      await device.doAcceptingKeys(async (rookery) => {
+        const message = await sendToNameOrGroup(rookery, to, text, file)
+        // docs/messages.md, "Groups": "Members stop sending to a removed person as soon as they hear of the removal."
+        for (const name of isGroup ? recipients : []) {
+          const hasRecipientLeft = revoked.has(this.ledger.rights.memberSubject(to, name))
+          if (hasRecipientLeft && message.deliveries?.[name] === undefined)
+            this.ledger.skip(head, name)
+        }
+        const all = await rookery.conversations()
+        const lifetimeMs = all.find(({ key }) => key === conversation)?.lifetimeMs ?? 0
+        this.lifetimes.recordSend(device, message, lifetimeMs)
+      })
+      if (!isGroup) this.decisions.recordSend(from, conversation, device)
+      return head
+    } catch (error) {
+      this.ledger.withdraw(head)
+      if (device.disk !== 'works') return undefined
+      const { code = '', message } = error as ClientError
+      const sentence = `${device.id} could not write to ${to.slice(0, 8)}: ${code} ${message}`
+      this.fault({ kind: 'not written', sentence, about: `${device.id} ${code} ${to}` })
+      return undefined
+    }
+  }
+
+  /**
+   * Whether a device is back from a long absence, and no other member of a group has had time to answer it. docs/messages.md,
+   * "New keys": "If you have left the group or were removed meanwhile, the device may show the group until another member is online."
+   */
+  #isUnanswered({ owned }: SimulatedUser, device: Device, members: readonly string[]): boolean {
+    const sinceMs = this.town.time.elapsedMs - deliveryDeadlineMs
+    const isAnswering = ({
+      name,
+      onlineSinceMs: hereSinceMs = Number.POSITIVE_INFINITY,
+    }: SimulatedUser) => members.includes(name) && hereSinceMs < sinceMs
+    const isBack = owned.some((one) => one.device === device && Boolean(one.returnedAtMs))
+    return isBack && !this.here.some(isAnswering)
+  }
+
+  /** Runs an action of a user, and reports a fault if it throws. */
+  async attempt(what: string, work: () => Promise<unknown>): Promise<void> {
+    try {
+      await work()
+    } catch (error) {
+      const { code = '', message } = error as ClientError
+      this.fault({
+        kind: 'failed',
+        sentence: `${what}: ${code} ${message}`,
+        about: `${what} ${code}`,
+      })
+    }
+  }
+
+  async live(): Promise<void> {
+    const { days, people, events: occasions, tell } = this.options
+    const { time } = this.town
+    for (let i = 0; i < people; i++) await this.settle()
+    const startedMs = time.wallMs()
+    const work: DailyWork[] = []
+    for (this.today = 1; this.today <= days; this.today++) {
+      const stepsBefore = time.steps
+      await this.#runDay(occasions)
+      work.push(this.#workOfDay(time.steps - stepsBefore))
+      if (this.today % 30 === 0) await this.#logRowCounts()
+      if (this.today % 10 === 0 || this.today === days) {
+        await this.#checkRowCounts()
+        const seconds = ((time.wallMs() - startedMs) / 1_000).toFixed(0)
+        const facts = [
+          `${seconds} s`,
+          `${this.texts} texts`,
+          `${time.steps - stepsBefore} steps today`,
+          `${(process.memoryUsage().heapUsed / 2 ** 20).toFixed(0)} MiB`,
+        ]
+        tell(`day ${this.today}  ${facts.join(', ')}`)
+      }
+    }
+    await this.#finish()
+    for (const [what, growth] of findWorkGrowth(work)) {
+      const sentence = `There are ${growth.toFixed(1)} times as many ${what} as in the beginning.`
+      this.fault({ kind: 'more work', sentence, about: what })
+    }
+  }
+
+  #workOfDay(timers: number): DailyWork {
+    const devices = this.people.flatMap(({ owned }) => owned.map(({ device }) => device))
+    const day = { timers: timers / Math.max(1, devices.filter(({ isOpen }) => isOpen).length) }
+    const done = { steps: 0, rows: 0 }
+    for (const { work } of devices) {
+      done.steps += work.steps
+      done.rows += work.rows
+      Object.assign(work, { steps: 0, rows: 0 })
+    }
+    return { ...day, ...done }
+  }
+
+  /**
+   * Reports devices that store more rows than they need.
+   * @param isQuiet Whether to assume that no messages are in flight.
+   */
+  async #checkRowCounts(isQuiet = false): Promise<void> {
+    for (const device of this.here.flatMap(({ open }) => open)) {
+      const { id } = device
+      const inFlight = isQuiet ? 0 : this.ledger.countInFlight(id) + this.updates.countInFlight(id)
+      const excess = describeExcessRows(await countDeviceRows(device), inFlight)
+      if (excess === undefined) continue
+      const sentence = `${device.id} keeps ${excess}, when ${inFlight} texts of it are on their way`
+      this.fault({ kind: 'rows left', sentence, about: `rows ${device.id}` })
+    }
+  }
+
+  async #logRowCounts(): Promise<void> {
+    const rows = await Promise.all(this.here.flatMap(({ open }) => open).map(countDeviceRows))
+    this.options.tell(
+      `day ${this.today}  most rows of a device: ${formatRowCounts(maxRowCounts(rows))}`,
+    )
+    const nodes = this.town.nodes.filter(({ isOn }) => isOn).map(countNodeRows)
+    this.options.tell(
+      `day ${this.today}  most rows of a node: ${formatRowCounts(maxRowCounts(nodes))}`,
+    )
+  }
+
+  async #runDay(events: readonly SimulationEvent[]): Promise<void> {
+    const { time } = this.town
+    const due = this.#scheduled.filter(({ day }) => day <= this.today)
+    for (const one of due) {
+      this.#scheduled.splice(this.#scheduled.indexOf(one), 1)
+      await one.work()
+    }
+    for (const { name, everyDays, perform: happen } of events) {
+      if (!this.chance.oneIn(everyDays / this.options.often)) continue
+      await this.attempt(name, async () => {
+        const description = await happen(this)
+        if (description === undefined) return
+        this.happened.set(name, (this.happened.get(name) ?? 0) + 1)
+        this.options.tell(`day ${this.today}  ${name}: ${description}`)
+      })
+    }
+    for (const person of this.people) {
+      const what = `${person.name} opens`
+      await this.attempt(what, () => person.begin(this.today, time.elapsedMs))
+    }
+    await this.decisions.look()
+    await this.lifetimes.read()
+    await this.#exchangeMessages()
+    await time.leap(Math.max(0, this.#startMs + this.today * dayMs - time.elapsedMs))
+    await time.pass(10_000)
+    this.#check()
+    await this.lifetimes.check()
+    await this.ledger.changes.check((change) => this.#progressOf(change))
+  }
+
+  async #exchangeMessages(): Promise<void> {
+    const { time } = this.town
+    for (let i = 1; i <= this.options.messagesPerDay; i++) {
+      const from = this.chance.pick(this.here)
+      if (from === undefined) break
+      const device = this.chance.pick(from.open)
+      const groups =
+        device !== undefined && this.chance.oneIn(3) ? await listOpenGroups(device) : []
+      const to = this.chance.pick(this.people.filter((one) => one !== from && !one.isStranger))
+      const group = this.chance.pick(groups)
+      if (group !== undefined) await this.write(from, group.key)
+      else if (to !== undefined) await this.write(from, to.name)
+      if (this.chance.oneIn(2)) await this.updates.updateRandomMessage()
+      await time.pass(this.chance.below(minuteMs))
+      if (i % 4 === 0) await time.leap(this.chance.below(4) * hourMs)
+    }
+    await time.leap(4 * hourMs)
+    await time.pass(minuteMs)
+  }
+
+  #check(): void {
+    const nowMs = this.town.time.elapsedMs
+    this.ledger.check((one, name) => this.circumstancesOf(one, name, nowMs))
+    this.ledger.checkLate((one, name) => this.#lateDevicesOf(one, name, nowMs))
+  }
+
+  #lateDevicesOf(tracked: TrackedMessage, name: string, nowMs: number): LateDevices {
+    const recipient = this.people.find((one) => one.name === name)
+    const { atMs } = tracked
+    const isKept = nowMs - atMs < giveUpMsMin && atMs > this.nodeLostAtMs
+    const hasRecipientLeft = this.ledger.isGone(tracked.conversation, name)
+    if (recipient === undefined || !isKept || hasRecipientLeft) return { expected: [], back: [] }
+    const stableMs = Math.min(nowMs - this.stableSinceMs, this.decisions.wantedMs(tracked, name))
+    const isStable =
+      stableMs > deliveryDeadlineMs && this.town.nodes.every((one) => one.isOn || one.isGone)
+    const back = isStable ? recipient.devicesFor(atMs, nowMs) : []
+    return { expected: recipient.expectedFor(atMs), back }
+  }
+
+  circumstancesOf(tracked: TrackedMessage, name: string, nowMs: number) {
+    const { from, device, atMs } = tracked
+    const sender = this.people.find((one) => one.name === from)
+    const sendingDevice = sender?.owned.find((one) => one.device.id === device)
+    const recipient = this.people.find((one) => one.name === name)
+    const hasRecipientLeft = this.ledger.isGone(tracked.conversation, name)
+    const hasSenderLeft = this.ledger.isGone(tracked.conversation, from)
+    const { rights } = this.ledger
+    const sinceMs = Math.max(
+      atMs,
+      this.stableSinceMs,
+      sendingDevice?.device.openedAtMs ?? Number.POSITIVE_INFINITY,
+      recipient?.onlineSinceMs ?? Number.POSITIVE_INFINITY,
+    )
+    return {
+      nowMs,
+      togetherMs: Math.max(0, nowMs - sinceMs),
+      wantedMs: this.decisions.wantedMs(tracked, name),
+      devices: hasRecipientLeft ? [] : (recipient?.devicesFor(atMs, nowMs) ?? []),
+      writerBackAtMs: hasSenderLeft ? Number.POSITIVE_INFINITY : sendingDevice?.returnedAtMs,
+      isReaderOut:
+        hasRecipientLeft && rights.isRevoked(rights.memberSubject(tracked.conversation, name)),
+      cutOff: [
+        ...this.#cutOffDevices(tracked, sendingDevice, recipient, nowMs),
+        ...this.#awaitingAdmin(tracked, recipient),
+      ],
+    }
+  }
+
+  /**
+   * Returns the devices of a reader who has never joined a group whose admins are all away. docs/messages.md, "Admins": "Only an
+   * admin's client repeats an invitation that has expired after 14 days."
+   */
+  #awaitingAdmin({ conversation }: TrackedMessage, recipient: SimulatedUser | undefined): string[] {
+    const admins = this.#admins.get(conversation)
+    if (admins === undefined || this.here.some(({ name }) => admins.includes(name))) return []
+    const devices = recipient?.owned.map(({ device }) => device.id) ?? []
+    return devices.some((id) => this.#joined.has(`${id} ${conversation}`)) ? [] : devices
+  }
+
+  /**
+   * Returns the recipient's devices that a node outage may keep from receiving a message. A device that joins a group
+   * or comes back online while the group's sequencer is down may have to wait for that node.
+   */
+  #cutOffDevices(
+    { conversation, atMs }: TrackedMessage,
+    sendingDevice: OwnedDevice | undefined,
+    recipient: SimulatedUser | undefined,
+    nowMs: number,
+  ): string[] {
+    const stoppedNode = this.town.nodes.find(({ isOn }) => !isOn)
+    if (stoppedNode === undefined) return []
+    const cameDuringOutage = (one: OwnedDevice | undefined) =>
+      (one?.cameAtMs ?? 0) >= stoppedNode.stoppedAtMs
+    if (conversation.startsWith('@')) {
+      // docs/messages.md, "Home nodes": the message may be stored at the node that is down.
+      const mayWait = !stoppedNode.isGone && atMs < stoppedNode.stoppedAtMs
+      return (mayWait ? (recipient?.owned ?? []) : [])
+        .filter(cameDuringOutage)
+        .map(({ device }) => device.id)
+    }
+    const creator = this.people.find(({ name }) => name === this.#creators.get(conversation))
+    if (stoppedNode.isGone && nowMs - (creator?.movedAtMs ?? 0) > groupRecoveryMs) return []
+    // A user who has left the group remains a member until its sequencer is back.
+    const affectsAllDevices =
+      cameDuringOutage(sendingDevice) || this.ledger.isGone(conversation, recipient?.name ?? '')
+    const cut = recipient?.owned.filter((one) => affectsAllDevices || cameDuringOutage(one)) ?? []
+    return cut.map(({ device }) => device.id)
+  }
+
+  #handleWarning(device: string, code: string, sentence: string): void {
+    const about = `${code}: ${sentence.replaceAll(/[0-9a-f]{8,}/g, '…')}`
+    const times = this.warnings.get(about) ?? 0
+    this.warnings.set(about, times + 1)
+    if (code === 'memory') {
+      const owner = this.people
+        .flatMap(({ owned }) => owned)
+        .find((one) => one.device.id === device)
+      if (owner !== undefined && owner.device.disk !== 'works') return
+      this.fault({
+        kind: 'inbox stopped',
+        sentence: `${device}: ${sentence}`,
+        about: `${device} memory`,
+      })
+    } else if (times === 0) this.options.tell(`day ${this.today}  ${device} warns: ${about}`)
+  }
+
+  #storeCount = 0
+  #nextStore(): StoreKind {
+    return storeKinds[this.#storeCount++ % storeKinds.length] ?? 'sqlite'
+  }
+
+  /**
+   * Ends the run with four quiet days, in which all users are online, the network works and no new messages are sent.
+   * Then runs the final checks.
+   */
+  async #finish(): Promise<void> {
+    const { time, nodes, network } = this.town
+    network.restore()
+    for (const node of nodes) if (!node.isOn && !node.isGone) await node.start()
+    for (const person of this.people) {
+      person.awayUntilDay = 0
+      for (const one of person.owned) one.unusedUntilDay = 0
+      await this.attempt(`${person.name} opens`, () => person.begin(this.today, time.elapsedMs))
+    }
+    for (let i = 0; i < 8; i++) {
+      for (const device of this.here.flatMap(({ open }) => open)) await device.acceptKeys()
+      await time.leap(12 * hourMs)
+      // Hundreds of messages may still have to be sent, and none are sent during a leap, which is like a sleeping
+      // machine.
+      await time.pass(15 * minuteMs)
+    }
+    this.#check()
+    await this.lifetimes.check()
+    await this.ledger.changes.check((change) => this.#progressOf(change))
+    await this.#logRowCounts()
+    await this.#checkRowCounts(true)
+    await this.updates.compare()
+    await this.files.checkUploads()
+  }
+}
