@@ -66,14 +66,14 @@ export type { HomeState } from '../messaging/mail/mail.js'
 export type { HistoryOptions, Messenger, WriteOptions } from '../messaging/messenger.js'
 export type { MemberRight } from '../messaging/mls/roles.js'
 export type { BareText, TextPage, TextsOptions } from '../messaging/store/bare-texts.js'
+export type { Standing } from '../messaging/store/rows/conversation-rows.js'
 export type {
   Delivery,
   DeliveryState,
   KeyChange,
   NoteKind,
-  Standing,
   Upload,
-} from '../messaging/store/message-store.js'
+} from '../messaging/store/rows/history-rows.js'
 export type { TrafficMode } from '../mixnet/traffic-modes.js'
 export type { ScryptCost } from '../store/cipher.js'
 export { HomeError, type HomeErrorCode } from '../store/errors.js'
@@ -81,6 +81,11 @@ export type { NewDevice } from '../store/restore.js'
 export { newMessageId } from './chats/message-id.js'
 export type { Answer } from './home-nodes/node-info.js'
 export type { BackupFile, RestoredHome } from './homes/read-backup.js'
+export type * from './interface/contacts.js'
+export type * from './interface/devices.js'
+export type * from './interface/groups.js'
+export type * from './interface/home-nodes.js'
+export type * from './interface/messages.js'
 export type { CountOptions } from './polls/count-poll-file.js'
 export type * from './polls/passes.js'
 export type * from './polls/polls.js'

@@ -15,19 +15,16 @@ import {
   text,
 } from '../../proto/basics/input-validators.js'
 import { ClientError } from '../core/errors.js'
+import type { Contacts, Profiles } from './interface/contacts.js'
+import type { Devices } from './interface/devices.js'
+import type { Groups } from './interface/groups.js'
+import type { HomeNodes } from './interface/home-nodes.js'
+import type { IncomingMessage } from './interface/messages.js'
 import { optionsSchemaOf } from './option-schemas.js'
 import type { Passes } from './polls/passes.js'
 import type { Polls } from './polls/polls.js'
 import { recordProblem } from './report/problems.js'
-import type {
-  Contacts,
-  Devices,
-  Groups,
-  HomeNodes,
-  IncomingMessage,
-  Profiles,
-  Rookery,
-} from './rookery.js'
+import type { Rookery } from './rookery.js'
 
 type MethodSchemas<Part> = {
   readonly [Name in keyof Part as Part[Name] extends (...given: never[]) => unknown

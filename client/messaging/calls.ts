@@ -69,7 +69,7 @@ import {
   sendGroupMessage,
 } from './send/send-message.js'
 import type { TextsOptions } from './store/bare-texts.js'
-import type { HistoryRow, Upload } from './store/message-store.js'
+import type { HistoryRow, Upload } from './store/rows/history-rows.js'
 import { expectEmoji, expectMessageInput, expectName, expectReason } from './user-input.js'
 
 /** Options for sending a message. */

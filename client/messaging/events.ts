@@ -3,14 +3,14 @@ import type { AttachedFile } from './content/attached-file.js'
 import type { GroupEntry } from './content/group-link-content.js'
 import type { HomeState } from './mail/mail.js'
 import type { MemberRight } from './mls/roles.js'
+import type { Standing } from './store/rows/conversation-rows.js'
 import type {
   Delivery,
   DeliveryState,
   KeyChange,
   NoteKind,
-  Standing,
   Upload,
-} from './store/message-store.js'
+} from './store/rows/history-rows.js'
 
 /** One user's emoji reaction to a message. */
 export interface Reaction {

@@ -11,7 +11,7 @@ import { sanitiseFileName } from './content/safe-file-name.js'
 import { expectSendable } from './content/sendable-text.js'
 import { expectShowable } from './content/showable.js'
 import type { MessageInput } from './send/send-message.js'
-import type { Upload } from './store/message-store.js'
+import type { Upload } from './store/rows/history-rows.js'
 
 /**
  * Returns the normal form of a name that the user has typed.

@@ -8,16 +8,15 @@
 import type { AttachedFile } from '../messaging/content/attached-file.js'
 import type { MessageLifetime } from '../messaging/content/message-lifetime.js'
 import { deliveryStates } from '../messaging/conversations/delivery-states.js'
+import type { ContactRow, StoredProfile } from '../messaging/store/rows/contact-rows.js'
+import type { ConversationRow } from '../messaging/store/rows/conversation-rows.js'
 import type {
-  ContactRow,
-  ConversationRow,
   Delivery,
   HistoryRow,
   MessageVersion,
   NoteKind,
   Reactions,
-  StoredProfile,
-} from '../messaging/store/message-store.js'
+} from '../messaging/store/rows/history-rows.js'
 import type { SealedBackup } from './backup-format.js'
 import { joinBytes } from './byte-source.js'
 import { decodeBytesJson, encodeBytesJson } from './bytes-json.js'

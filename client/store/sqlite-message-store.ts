@@ -5,7 +5,6 @@
 import { deserialize, serialize } from 'node:v8'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import {
-  type Row as MemoryRow,
   type MessageStore,
   NothingSavedError,
   type RowChange,
@@ -13,6 +12,7 @@ import {
   type Tables,
 } from '../messaging/store/message-store.js'
 import { normaliseLimit, positionInPartition } from '../messaging/store/positions.js'
+import type { Row as MemoryRow } from '../messaging/store/rows/row.js'
 import type { HomeDatabase } from './database.js'
 import { HomeError } from './errors.js'
 import type { Vault } from './vault.js'

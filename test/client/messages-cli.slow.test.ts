@@ -5,11 +5,9 @@ import t from 'tap'
 import { resolveGroup } from '../../client/cli/messaging/resolve-group.js'
 import { formatDeviceCode, parseDeviceCode } from '../../client/library/devices/device-code.js'
 import type { Conversation } from '../../client/messaging/events.js'
-import type {
-  ContactRow,
-  ConversationRow,
-  HistoryRow,
-} from '../../client/messaging/store/message-store.js'
+import type { ContactRow } from '../../client/messaging/store/rows/contact-rows.js'
+import type { ConversationRow } from '../../client/messaging/store/rows/conversation-rows.js'
+import type { HistoryRow } from '../../client/messaging/store/rows/history-rows.js'
 import { CarrierError } from '../../client/mixnet/transport.js'
 import { resolveDevice } from '../../client/rpc/server/resolve-device.js'
 import { openHome } from '../../client/store/home.js'

@@ -1,6 +1,6 @@
 /** Fills a data directory with sample data: a name, a contact, a group and some messages. */
 import { unreadRowOf } from '../../client/messaging/conversations/unread-messages.js'
-import type { HistoryRow } from '../../client/messaging/store/message-store.js'
+import type { HistoryRow } from '../../client/messaging/store/rows/history-rows.js'
 import type { PortableHome } from '../../client/store/portable-home.js'
 import { claim } from './rig.js'
 import { filled, smallFederation } from './small-federation.js'

@@ -9,11 +9,9 @@ import { offlineMail, offlineMailbox } from '../../client/library/messenger/offl
 import { createReadMarks } from '../../client/library/messenger/read-marks.js'
 import { unreadRowOf } from '../../client/messaging/conversations/unread-messages.js'
 import { openMessenger } from '../../client/messaging/messenger.js'
-import type {
-  ConversationRow,
-  HistoryRow,
-  MessageStore,
-} from '../../client/messaging/store/message-store.js'
+import type { MessageStore } from '../../client/messaging/store/message-store.js'
+import type { ConversationRow } from '../../client/messaging/store/rows/conversation-rows.js'
+import type { HistoryRow } from '../../client/messaging/store/rows/history-rows.js'
 import { createInMemoryMessageStore } from '../../client/messaging/store/store-in-memory.js'
 import {
   p256PrivateKey,

@@ -6,7 +6,7 @@ import {
   type PollState,
   postponeOverdueVote,
 } from '../../client/library/polls/own-ballot.js'
-import type { PollRow, VoteRow } from '../../client/messaging/store/message-store.js'
+import type { PollRow, VoteRow } from '../../client/messaging/store/rows/poll-rows.js'
 import { pollEndMs } from '../../proto/polls/poll-file.js'
 import { testFederation } from '../support/federation.js'
 import { matches } from '../support/matches.js'

@@ -2,7 +2,7 @@
 import t from 'tap'
 import { keyChangeOf } from '../../client/messaging/contacts/key-changes.js'
 import type { RecipientInfo } from '../../client/messaging/mail/mail.js'
-import type { ContactRow } from '../../client/messaging/store/message-store.js'
+import type { ContactRow } from '../../client/messaging/store/rows/contact-rows.js'
 import { type Action, loginKeys, signRegistration } from '../../proto/names/registration.js'
 import { p256Signer } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'

@@ -2,7 +2,8 @@
 
 import t from 'tap'
 import type { Conversation } from '../../client/messaging/events.js'
-import type { HistoryRow, RowChange } from '../../client/messaging/store/message-store.js'
+import type { RowChange } from '../../client/messaging/store/message-store.js'
+import type { HistoryRow } from '../../client/messaging/store/rows/history-rows.js'
 import { describeReason } from '../../proto/reasons.js'
 import { type ChangeProgress, changeMsMax, GroupChanges } from '../../tools/year/group-changes.js'
 import { describeExcessRows, findWorkGrowth } from '../../tools/year/growth.js'

@@ -1,7 +1,7 @@
 /** Tests that the year simulation detects messages that disappear too early, or never. */
 import t from 'tap'
 import { messageOf } from '../../client/messaging/conversations/history.js'
-import type { HistoryRow } from '../../client/messaging/store/message-store.js'
+import type { HistoryRow } from '../../client/messaging/store/rows/history-rows.js'
 import { createInMemoryMessageStore } from '../../client/messaging/store/store-in-memory.js'
 import type { SimulationContext } from '../../tools/year/contact-decisions.js'
 import type { Device } from '../../tools/year/device.js'

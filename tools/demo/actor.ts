@@ -3,7 +3,7 @@
 import type { Conversation, Message, MessengerEvent } from '../../client/messaging/events.js'
 import type { Messenger } from '../../client/messaging/messenger.js'
 import type { Timings } from '../../client/messaging/runtime/timings.js'
-import type { DeliveryState } from '../../client/messaging/store/message-store.js'
+import type { DeliveryState } from '../../client/messaging/store/rows/history-rows.js'
 import {
   openPerson,
   openPersonMessenger,

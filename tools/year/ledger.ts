@@ -4,7 +4,7 @@
  */
 import { resendsMax } from '../../client/messaging/runtime/limits.js'
 import { defaultTimings } from '../../client/messaging/runtime/timings.js'
-import type { DeliveryState } from '../../client/messaging/store/message-store.js'
+import type { DeliveryState } from '../../client/messaging/store/rows/history-rows.js'
 import { GroupChanges } from './group-changes.js'
 import { type Fault, type RevocableRight, Rights } from './rights.js'
 import { dayMs } from './simulated-time.js'

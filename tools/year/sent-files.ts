@@ -7,7 +7,8 @@ import { ClientError } from '../../client/core/errors.js'
 // The library imports this module lazily when the first file is sent. That takes real time, which the seed does not
 // determine, so load it in advance.
 import '../../client/messaging/files/picture-details/strip-metadata.js'
-import type { Rookery, SentMessage } from '../../client/library/rookery.js'
+import type { SentMessage } from '../../client/library/interface/messages.js'
+import type { Rookery } from '../../client/library/rookery.js'
 import type { Message } from '../../client/messaging/events.js'
 import type { Device } from './device.js'
 import { deliveryDeadlineMs, type Fault } from './ledger.js'

@@ -2,11 +2,10 @@
  * Converts the rows that devices save into short strings, called traces. The ledger uses them to recognise forged
  * content that has taken effect. This module does no I/O.
  */
-import type {
-  ConversationRow,
-  HistoryRow,
-  RowChange,
-} from '../../client/messaging/store/message-store.js'
+
+import type { RowChange } from '../../client/messaging/store/message-store.js'
+import type { ConversationRow } from '../../client/messaging/store/rows/conversation-rows.js'
+import type { HistoryRow } from '../../client/messaging/store/rows/history-rows.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import {
   contactSubject,

@@ -4,7 +4,7 @@ import { normaliseName } from '../../core/names/lookup.js'
 import { lookAlikesOf } from '../../messaging/contacts/look-alikes.js'
 import type { Contact } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
-import type { Contacts } from '../rookery.js'
+import type { Contacts } from '../interface/contacts.js'
 
 /**
  * @param readOnlyMessenger Returns a messenger for read-only calls, which works even if the name does not list this

@@ -1,7 +1,7 @@
 /** Implements the methods of `rookery.groups` for join links and join requests. */
 import { normaliseName } from '../../core/names/lookup.js'
 import type { Messenger } from '../../messaging/messenger.js'
-import type { Groups } from '../rookery.js'
+import type { Groups } from '../interface/groups.js'
 
 type GroupLinks = Pick<
   Groups,

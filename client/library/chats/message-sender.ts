@@ -12,8 +12,8 @@ import { isUnreachableError } from '../../core/requests/failures.js'
 import { expectSendable } from '../../messaging/content/sendable-text.js'
 import type { Message } from '../../messaging/events.js'
 import type { Messenger, WriteOptions } from '../../messaging/messenger.js'
+import type { SendOptions, SentMessage, WaitFor } from '../interface/messages.js'
 import type { ActiveName } from '../messenger/active-name.js'
-import type { SendOptions, SentMessage, WaitFor } from '../rookery.js'
 import { deliveryReasonOf, sendAndWait } from './wait-for-delivery.js'
 
 /** The longest time that the first outgoing message waits for the mailbox to be fetched. */

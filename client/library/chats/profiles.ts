@@ -1,7 +1,7 @@
 /** Implements `rookery.profiles`: display names and profile pictures. */
 import { normaliseName } from '../../core/names/lookup.js'
 import type { Messenger } from '../../messaging/messenger.js'
-import type { Profiles } from '../rookery.js'
+import type { Profiles } from '../interface/contacts.js'
 
 /**
  * @param readOnlyMessenger Returns a messenger for read-only calls, which works even if the name does not list this

@@ -2,7 +2,7 @@
 import { concatBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import { expectFileSize } from '../../messaging/files/file-size.js'
-import type { FileContent } from '../rookery.js'
+import type { FileContent } from '../interface/messages.js'
 
 export interface LoadedFile {
   readonly content: Uint8Array

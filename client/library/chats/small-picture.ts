@@ -1,5 +1,5 @@
 /** Implements `smallPicture` and `pictureToSend` for Node.js. */
-import type { FileContent } from '../rookery.js'
+import type { FileContent } from '../interface/messages.js'
 import { fitProfilePicture, unreadablePictureError } from './fit-profile-picture.js'
 import {
   type PictureLimits,

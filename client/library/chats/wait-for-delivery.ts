@@ -2,7 +2,7 @@
 
 import type { Message } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
-import type { Delivery, DeliveryState } from '../../messaging/store/message-store.js'
+import type { Delivery, DeliveryState } from '../../messaging/store/rows/history-rows.js'
 import { type WaitLimits, waitForCondition } from '../messenger/wait-for-condition.js'
 
 /** The delivery state of a message, overall and for each recipient. */

@@ -5,7 +5,7 @@
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import type { Keys, Memory } from '../../core/ports.js'
-import type { DeviceRequest } from '../rookery.js'
+import type { DeviceRequest } from '../interface/devices.js'
 import { formatDeviceCode } from './device-code.js'
 import { listedDevices } from './listed-devices.js'
 

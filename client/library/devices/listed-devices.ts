@@ -6,7 +6,7 @@ import { ClientError } from '../../core/errors.js'
 import { fingerprintOf } from '../../core/fingerprint.js'
 import { deviceKeysOf } from '../../core/names/own-keys.js'
 import type { KeyEntry } from '../../core/ports.js'
-import type { Device } from '../rookery.js'
+import type { Device } from '../interface/devices.js'
 
 type Listing = Pick<Registration, 'name' | 'ownerKey' | 'devices'>
 

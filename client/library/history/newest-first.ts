@@ -2,8 +2,10 @@
  * Merges the messages of all conversations, newest first. A new device that receives them in this order becomes usable
  * early.
  */
-import type { HistoryRow, MessageStore } from '../../messaging/store/message-store.js'
+
+import type { MessageStore } from '../../messaging/store/message-store.js'
 import { readPartition } from '../../messaging/store/row-pages.js'
+import type { HistoryRow } from '../../messaging/store/rows/history-rows.js'
 
 /** The most rows to hold in memory at a time, except that one row of each conversation is always needed. */
 const rowsInMemoryMax = 10_000

@@ -5,12 +5,12 @@ import type {
   TransferredConversation,
 } from '../../messaging/conversations/import-history.js'
 import { userMembershipOf } from '../../messaging/groups/awaited-groups.js'
+import type { MessageStore } from '../../messaging/store/message-store.js'
 import type {
   Delivery,
   HistoryRow,
-  MessageStore,
   TransferRounds,
-} from '../../messaging/store/message-store.js'
+} from '../../messaging/store/rows/history-rows.js'
 import { newestFirst } from './newest-first.js'
 import { encodeMessageLine, encodePart } from './part-format.js'
 

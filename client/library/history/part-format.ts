@@ -11,8 +11,8 @@ import type {
   TransferredHistory,
 } from '../../messaging/conversations/import-history.js'
 import { messageKeyOf } from '../../messaging/runtime/messenger-deps.js'
-import type { HistoryRow } from '../../messaging/store/message-store.js'
 import { positionInPartition } from '../../messaging/store/positions.js'
+import type { HistoryRow } from '../../messaging/store/rows/history-rows.js'
 import { readConversation, readHistory } from '../../store/backup-content.js'
 import { decodeBytesJson, encodeBytesJson } from '../../store/bytes-json.js'
 import { JsonReader } from '../../store/json-reader.js'

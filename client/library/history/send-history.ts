@@ -14,7 +14,7 @@ import {
   fileSizeMax,
 } from '../../messaging/files/encrypted-chunks.js'
 import { uploadChunks } from '../../messaging/files/upload-chunks.js'
-import type { TransferRounds, TransferRow } from '../../messaging/store/message-store.js'
+import type { TransferRounds, TransferRow } from '../../messaging/store/rows/history-rows.js'
 import { type PackedPart, packPart } from './pack-part.js'
 import { transferReasons } from './transfer-reasons.js'
 import { openAnonymousClient, type TransferTask, waitBeforeRetry } from './transfer-task.js'

@@ -7,7 +7,8 @@ import { type Cancellation, isTransientError } from '../../messaging/files/remot
 import type { Messenger } from '../../messaging/messenger.js'
 import { errorMessageOf } from '../../messaging/runtime/messenger-deps.js'
 import { backoffMs } from '../../messaging/runtime/timings.js'
-import type { MessageStore, TransferRow } from '../../messaging/store/message-store.js'
+import type { MessageStore } from '../../messaging/store/message-store.js'
+import type { TransferRow } from '../../messaging/store/rows/history-rows.js'
 import { transferReasons } from './transfer-reasons.js'
 
 export interface HistoryDeps {

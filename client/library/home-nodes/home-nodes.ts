@@ -7,9 +7,9 @@ import { ClientError } from '../../core/errors.js'
 import type { Keys } from '../../core/ports.js'
 import type { HomeState } from '../../messaging/mail/mail.js'
 import { lookUpOwnedRegistration, lookUpRegistration } from '../devices/registrations.js'
+import type { HomeNodeChoice, HomeNodes, LeavingOptions } from '../interface/home-nodes.js'
 import type { ActiveName } from '../messenger/active-name.js'
 import { fetchAllWaiting } from '../messenger/fetch-all.js'
-import type { HomeNodeChoice, HomeNodes, LeavingOptions } from '../rookery.js'
 import {
   assertCanAddHomeNodes,
   changeHomeNodes,

@@ -6,7 +6,7 @@ import { fingerprintOf } from '../../core/fingerprint.js'
 import type { LookupResult } from '../../core/names/lookup.js'
 import type { KeyEntry } from '../../core/ports.js'
 import type { Home } from '../../store/home.js'
-import type { Device } from '../rookery.js'
+import type { Device } from '../interface/devices.js'
 import { federationOf } from './choose-invite.js'
 
 /** Returns the sorted names for which the home has a key. */

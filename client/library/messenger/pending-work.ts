@@ -2,7 +2,8 @@
  * Tracks what a messenger still has to send. Before a command exits, it waits until each item has been tried once, so
  * that its receipts are sent, along with anything that an earlier command could not send.
  */
-import type { MessageStore, Row, RowChange, Table } from '../../messaging/store/message-store.js'
+import type { MessageStore, RowChange, Table } from '../../messaging/store/message-store.js'
+import type { Row } from '../../messaging/store/rows/row.js'
 
 /**
  * The tables whose rows have to be sent: messages and commits in flight, messages that are not encrypted yet

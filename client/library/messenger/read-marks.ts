@@ -3,8 +3,9 @@
 import { messageOf } from '../../messaging/conversations/history.js'
 import { unreadPositionAfter } from '../../messaging/conversations/unread-messages.js'
 import type { Message } from '../../messaging/events.js'
-import type { MessageStore, UnreadRow } from '../../messaging/store/message-store.js'
+import type { MessageStore } from '../../messaging/store/message-store.js'
 import { readPartition } from '../../messaging/store/row-pages.js'
+import type { UnreadRow } from '../../messaging/store/rows/history-rows.js'
 
 const pageRowsMax = 200
 

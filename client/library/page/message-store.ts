@@ -6,12 +6,12 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import {
   type MessageStore,
   NothingSavedError,
-  type Row,
   type RowChange,
   type Table,
   type Tables,
 } from '../../messaging/store/message-store.js'
 import { normaliseLimit, positionInPartition } from '../../messaging/store/positions.js'
+import type { Row } from '../../messaging/store/rows/row.js'
 import { decodeBytesJson, encodeBytesJson } from '../../store/bytes-json.js'
 import { HomeError } from '../../store/errors.js'
 import type { Vault } from '../../store/vault.js'

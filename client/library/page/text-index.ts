@@ -5,7 +5,7 @@
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { BareText, TextPage } from '../../messaging/store/bare-texts.js'
-import type { HistoryRow } from '../../messaging/store/message-store.js'
+import type { HistoryRow } from '../../messaging/store/rows/history-rows.js'
 import { toBareTexts } from '../../messaging/store/text-pages.js'
 import { nonceBytes } from '../../store/cipher.js'
 import { type MessageRow, type PageDatabase, read, transactionDone } from './database.js'

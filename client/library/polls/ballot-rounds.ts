@@ -11,7 +11,7 @@ import {
   beginTicketRequest,
   isTicketSigned,
 } from '../../core/polls/obtain-ticket.js'
-import type { PollRow } from '../../messaging/store/message-store.js'
+import type { PollRow } from '../../messaging/store/rows/poll-rows.js'
 import type { OpenedPolls } from './opened-polls.js'
 import { pickSendTimeMs } from './own-ballot.js'
 import { firstDeviceSigner, type PollIdentity } from './poll-setup.js'

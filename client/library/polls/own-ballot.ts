@@ -12,7 +12,7 @@ import {
   ticketRefusedError,
 } from '../../core/polls/obtain-ticket.js'
 import type { RandomBytes } from '../../core/ports.js'
-import type { PollRow, VoteRow } from '../../messaging/store/message-store.js'
+import type { PollRow, VoteRow } from '../../messaging/store/rows/poll-rows.js'
 import type { NoBallotCode, OwnBallot, OwnBallotState } from './polls.js'
 
 const hourMs = 3_600_000

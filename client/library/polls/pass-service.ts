@@ -20,7 +20,7 @@ import {
 } from '../../core/polls/obtain-ticket.js'
 import { requireValidPoll } from '../../core/polls/read-poll.js'
 import { expectShowable } from '../../messaging/content/showable.js'
-import type { PassRow } from '../../messaging/store/message-store.js'
+import type { PassRow } from '../../messaging/store/rows/poll-rows.js'
 import type { DrawOptions, PassServiceWishes } from './passes.js'
 import {
   asInvalidInput,

@@ -6,12 +6,10 @@ import { ClientError } from '../../core/errors.js'
 import {
   type MessageStore,
   NothingSavedError,
-  type PassRow,
-  type PollDraftRow,
-  type PollRow,
   type RowChange,
   type Tables,
 } from '../../messaging/store/message-store.js'
+import type { PassRow, PollDraftRow, PollRow } from '../../messaging/store/rows/poll-rows.js'
 import { createInMemoryMessageStore } from '../../messaging/store/store-in-memory.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 

@@ -19,7 +19,7 @@ import { ClientError } from '../../core/errors.js'
 import { lookup } from '../../core/names/lookup.js'
 import { beginPoll, type PendingPoll, type PollHeadOptions } from '../../core/polls/create-poll.js'
 import type { Keys } from '../../core/ports.js'
-import type { PollDraftRow } from '../../messaging/store/message-store.js'
+import type { PollDraftRow } from '../../messaging/store/rows/poll-rows.js'
 import type { PollRows } from './poll-rows.js'
 
 export interface PollIdentity {

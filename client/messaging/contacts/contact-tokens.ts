@@ -17,7 +17,7 @@ import {
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { OwnContactTokens } from '../mail/mail.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import type { ContactTokensRow } from '../store/message-store.js'
+import type { ContactTokensRow } from '../store/rows/contact-rows.js'
 import type { Transaction } from '../store/transactions.js'
 
 /** The minimum time between two new tokens. Only the last two are valid, so contacts need time to learn each one. */

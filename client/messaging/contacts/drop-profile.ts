@@ -1,5 +1,5 @@
 /** Deletes stored profiles of contacts. */
-import type { ProfileRow } from '../store/message-store.js'
+import type { ProfileRow } from '../store/rows/contact-rows.js'
 import type { Transaction } from '../store/transactions.js'
 
 /**

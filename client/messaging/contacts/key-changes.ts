@@ -3,7 +3,8 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { isRotationBy } from '../../../proto/names/registration.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import type { RecipientInfo } from '../mail/mail.js'
-import type { ContactRow, KeyChange } from '../store/message-store.js'
+import type { ContactRow } from '../store/rows/contact-rows.js'
+import type { KeyChange } from '../store/rows/history-rows.js'
 
 /** The kinds of key change, from the least to the most severe. Two changes in a row count as the more severe one. */
 const bySeverity: readonly KeyChange[] = ['rotated', 'devices-dropped', 'claimed-again']

@@ -12,7 +12,8 @@ import {
   messageKeyOf,
 } from '../runtime/messenger-deps.js'
 import { queueContent } from '../send/outgoing-messages.js'
-import type { GroupRow, LeafRow, SentProfile, StoredProfile } from '../store/message-store.js'
+import type { SentProfile, StoredProfile } from '../store/rows/contact-rows.js'
+import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hasKeyChanged } from './contacts.js'
 

@@ -11,7 +11,8 @@ import { hasKey, loadGroup } from '../groups/group-states.js'
 import type { Group, Member } from '../mls/group.js'
 import { announcesMessageUpdates } from '../mls/leaf-capabilities.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import type { ContactRow, GroupRow } from '../store/message-store.js'
+import type { ContactRow } from '../store/rows/contact-rows.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
 /** Records that a device has shown support for message updates. */

@@ -2,7 +2,7 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { Profile } from '../events.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
-import type { ProfileRow, StoredProfile } from '../store/message-store.js'
+import type { ProfileRow, StoredProfile } from '../store/rows/contact-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hasKeyChanged } from './contacts.js'
 import { displayNameFault, lookAlikeKeysOf } from './display-names.js'

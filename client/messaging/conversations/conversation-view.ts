@@ -7,7 +7,7 @@ import {
   memberNamesOf,
   namesWithOlderClients,
 } from '../groups/group-states.js'
-import type { ConversationRow } from '../store/message-store.js'
+import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { RowReader } from '../store/transactions.js'
 
 export function conversationOf(

@@ -1,5 +1,5 @@
 /** Merges reports about the delivery of a message to one recipient, and decides which report takes precedence. */
-import type { Delivery, DeliveryState } from '../store/message-store.js'
+import type { Delivery, DeliveryState } from '../store/rows/history-rows.js'
 
 /**
  * The source of a delivery report.

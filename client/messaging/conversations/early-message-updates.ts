@@ -3,7 +3,7 @@
  * ids of handled envelopes.
  */
 import { deletedMessageIdsMax } from '../runtime/limits.js'
-import type { HistoryRow, SeenRow } from '../store/message-store.js'
+import type { HistoryRow, SeenRow } from '../store/rows/history-rows.js'
 import { seenPartition, type Transaction } from '../store/transactions.js'
 
 export type EarlyUpdates = Pick<SeenRow, 'reactions' | 'isDeleted'>

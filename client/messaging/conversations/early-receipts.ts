@@ -5,7 +5,7 @@
  */
 
 import { describeReason } from '../../../proto/reasons.js'
-import type { Delivery } from '../store/message-store.js'
+import type { Delivery } from '../store/rows/history-rows.js'
 import { seenPartition, type Transaction } from '../store/transactions.js'
 
 const receiptKinds = ['delivered', 'held', 'refused'] as const

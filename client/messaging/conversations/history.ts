@@ -15,7 +15,7 @@ import type {
   MessageVersion,
   NoteKind,
   Upload,
-} from '../store/message-store.js'
+} from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { nextDelivery, overallDeliveryState, type Reporter } from './delivery-states.js'
 import { consumeEarlyUpdates } from './early-message-updates.js'

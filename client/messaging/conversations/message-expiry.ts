@@ -12,12 +12,8 @@ import type { MessageLifetime } from '../content/message-lifetime.js'
 import { historyPageMax } from '../runtime/limits.js'
 import { isOnline, type MessengerDeps } from '../runtime/messenger-deps.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
-import type {
-  ConversationRow,
-  DeliveryState,
-  ExpiryRow,
-  HistoryRow,
-} from '../store/message-store.js'
+import type { ConversationRow } from '../store/rows/conversation-rows.js'
+import type { DeliveryState, ExpiryRow, HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { storeEarlyUpdates } from './early-message-updates.js'
 import { emitRemoved, removeDependents, removeRows } from './message-removal.js'

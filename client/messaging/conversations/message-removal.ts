@@ -2,7 +2,7 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { historyPageMax, messageVersionsMax } from '../runtime/limits.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
-import type { HistoryRow } from '../store/message-store.js'
+import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { targetKeyOf, updatesPartitionOf } from '../store/update-rows.js'
 

@@ -1,6 +1,6 @@
 /** Pure functions that merge and list the reactions to a message. */
 import type { Reaction } from '../events.js'
-import type { Reactions, StoredReaction } from '../store/message-store.js'
+import type { Reactions, StoredReaction } from '../store/rows/history-rows.js'
 
 /**
  * Merges in a reaction. The latest reaction of each name wins, regardless of the order of arrival.

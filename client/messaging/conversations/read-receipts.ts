@@ -7,7 +7,7 @@ import { messageIdBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { randomDelayMs } from '../runtime/timings.js'
-import type { HistoryRow } from '../store/message-store.js'
+import type { HistoryRow } from '../store/rows/history-rows.js'
 import { seenPartition, type Transaction } from '../store/transactions.js'
 
 /**

@@ -1,7 +1,7 @@
 /** Stores the state of history transfers to and from our other devices, in one row per device and direction. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { HistoryProgress } from '../events.js'
-import type { TransferRow } from '../store/message-store.js'
+import type { TransferRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 
 export function transferKey(direction: TransferRow['direction'], device: Uint8Array): string {

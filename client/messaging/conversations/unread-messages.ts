@@ -2,7 +2,9 @@
  * Tracks the received messages that have not been shown yet. Each has a row in the table `news`, stored in the same
  * transaction as the message, so unread messages are found without scanning the history.
  */
-import type { HistoryRow, MessageStore, RowChange, UnreadRow } from '../store/message-store.js'
+
+import type { MessageStore, RowChange } from '../store/message-store.js'
+import type { HistoryRow, UnreadRow } from '../store/rows/history-rows.js'
 
 /**
  * History positions are subtracted from this one. Partitions are read from the highest position, so the oldest message

@@ -3,12 +3,8 @@
  * recently sent or downloaded files so that they can be shown again.
  */
 import { ClientError } from '../../core/errors.js'
-import {
-  type FileRow,
-  type MessageStore,
-  NothingSavedError,
-  type RowChange,
-} from '../store/message-store.js'
+import { type MessageStore, NothingSavedError, type RowChange } from '../store/message-store.js'
+import type { FileRow } from '../store/rows/history-rows.js'
 import { encryptedChunkBytes } from './encrypted-chunks.js'
 
 /**

@@ -1,5 +1,5 @@
 /** The state of a group that a new device knows from a history transfer or a backup, until a member adds the device. */
-import type { ConversationRow, Standing } from '../store/message-store.js'
+import type { ConversationRow, Standing } from '../store/rows/conversation-rows.js'
 
 export const awaitedGroup = { standing: 'removed', isAwaited: true } as const
 

@@ -7,7 +7,8 @@ import { ClientError } from '../../core/errors.js'
 import type { Engine } from '../mls/engine.js'
 import { decodeGroup, describeGroup, encodeGroup, type Group, moveGroup } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import type { ConversationRow, GroupRow } from '../store/message-store.js'
+import type { ConversationRow } from '../store/rows/conversation-rows.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
 /**

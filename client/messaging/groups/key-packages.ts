@@ -9,7 +9,7 @@ import {
 } from '../mls/key-packages.js'
 import { keyPackageSecretsMax, lastResortsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import type { KeyPackageRow } from '../store/message-store.js'
+import type { KeyPackageRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
 const dayMs = 86_400_000

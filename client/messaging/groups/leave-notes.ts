@@ -7,7 +7,7 @@ import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { isOutdated } from '../send/outdated-messages.js'
 import { queueContent } from '../send/outgoing-messages.js'
-import type { GroupRow } from '../store/message-store.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
 const keyOf = (group: string) => `${group}/left`

@@ -2,7 +2,8 @@
  * Answers questions about a group's membership where it differs from the MLS tree. See docs/protocol/messages.md,
  * "Removals".
  */
-import type { ContactRow, GroupRow } from '../store/message-store.js'
+import type { ContactRow } from '../store/rows/contact-rows.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
 
 /** Whether a member has announced the removal of `name`, and no commit has made it yet. */

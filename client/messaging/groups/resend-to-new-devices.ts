@@ -8,7 +8,7 @@
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { queueHistoryRow } from '../send/outgoing-messages.js'
-import type { GroupRow } from '../store/message-store.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { updatesPartitionOf } from '../store/update-rows.js'
 import { hasKey, memberDevicesOf, memberNamesOf } from './group-states.js'

@@ -1,7 +1,7 @@
 /** Keeps the last title and link that this device has sent, for `../send/outdated-messages.ts`. */
 import { type Content, encodeContent } from '../content/content.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import type { GroupRow, RejoinRow } from '../store/message-store.js'
+import type { GroupRow, RejoinRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
 /**

@@ -5,7 +5,7 @@
 import type { GroupDescription } from '../mls/group.js'
 import { areSameSettings } from '../mls/roles.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import type { GroupRow } from '../store/message-store.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
 import { hasKey, memberDevicesOf } from './group-states.js'
 import { removedAtMs } from './removed-senders.js'

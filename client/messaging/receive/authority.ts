@@ -11,7 +11,7 @@ import { removalGraceMs, removedAtMs, unlistedAtMs } from '../groups/removed-sen
 import { type Action, hasPermission, isAdmin, mayRecreate } from '../groups/roles/permissions.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import type { GroupRow } from '../store/message-store.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
 
 /**

@@ -52,7 +52,8 @@ import {
   resendOutdatedMessages,
   resendOutdatedSettings,
 } from '../send/outdated-messages.js'
-import type { GroupRow, WaitingRow } from '../store/message-store.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
+import type { WaitingRow } from '../store/rows/queue-rows.js'
 import { seenPartition, type Transaction } from '../store/transactions.js'
 import { handleApplicationMessage } from './incoming-messages.js'
 

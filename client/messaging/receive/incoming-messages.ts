@@ -66,7 +66,8 @@ import {
   resendRequested,
   resendWithheldBefore,
 } from '../send/withheld-messages.js'
-import type { ConversationRow, GroupRow } from '../store/message-store.js'
+import type { ConversationRow } from '../store/rows/conversation-rows.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { checkAuthority, checkUnreadable } from './authority.js'
 import { handleDeletion, handleReaction } from './incoming-message-updates.js'

@@ -1,7 +1,8 @@
 /** Defines the context of an incoming message, and decides whether the message is stored or withheld. */
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import type { ConversationRow, GroupRow } from '../store/message-store.js'
+import type { ConversationRow } from '../store/rows/conversation-rows.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { type ReceiptTarget, scheduleReceipt, withholdMessage } from './receipts.js'
 import { countAgainstQuota } from './requests-and-blocking.js'

@@ -18,7 +18,8 @@ import { backoffMs, longestDelayMs, randomDelayMs } from '../runtime/timings.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
 import { queueReactions } from '../send/outgoing-message-updates.js'
 import { queueContent } from '../send/outgoing-messages.js'
-import type { GroupRow, PendingReceiptRow } from '../store/message-store.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
+import type { PendingReceiptRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
 /** A received message that needs a receipt. */

@@ -23,7 +23,8 @@ import {
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
 import { sendDecisionToOwnDevices } from '../send/own-devices.js'
-import type { ConversationRow, HistoryRow } from '../store/message-store.js'
+import type { ConversationRow } from '../store/rows/conversation-rows.js'
+import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import {
   isWithholding,

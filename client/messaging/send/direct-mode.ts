@@ -12,7 +12,8 @@ import {
   type MessengerDeps,
 } from '../runtime/messenger-deps.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
-import type { ConversationRow, OutboxRow } from '../store/message-store.js'
+import type { ConversationRow } from '../store/rows/conversation-rows.js'
+import type { OutboxRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { queueContent } from './outgoing-messages.js'
 

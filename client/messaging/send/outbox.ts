@@ -24,7 +24,8 @@ import {
 import { lookUpIfRegistered } from '../runtime/step-with-lookups.js'
 import { backoffMs } from '../runtime/timings.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
-import type { Delivery, HistoryRow, OutboxRow } from '../store/message-store.js'
+import type { Delivery, HistoryRow } from '../store/rows/history-rows.js'
+import type { OutboxRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { directAddressOf } from './direct-mode.js'
 import {

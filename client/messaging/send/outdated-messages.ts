@@ -8,7 +8,7 @@ import { memberNamesOf } from '../groups/group-states.js'
 import { sentSettings } from '../groups/sent-settings.js'
 import { pastEpochsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import type { GroupRow } from '../store/message-store.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { queueContent, queueHistoryRow } from './outgoing-messages.js'
 

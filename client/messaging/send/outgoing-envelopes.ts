@@ -13,7 +13,7 @@ import { hasKey } from '../groups/group-states.js'
 import type { OutgoingEnvelope } from '../mail/mail.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { randomBelow } from '../runtime/timings.js'
-import type { OutboxRow, StoredEnvelope } from '../store/message-store.js'
+import type { OutboxRow, StoredEnvelope } from '../store/rows/queue-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { copyQueueOf, nextCopyDueAtMs } from './own-copies.js'
 

@@ -6,7 +6,7 @@
 import { flushReadReceipts } from '../conversations/read-receipts.js'
 import { clampDueTime, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { longestDelayMs, randomBelow, randomDelayMs } from '../runtime/timings.js'
-import type { OutboxRow } from '../store/message-store.js'
+import type { OutboxRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
 /** The suffix of the queues for copies. They are separate so that commits do not wait behind copies. */

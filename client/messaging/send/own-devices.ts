@@ -9,7 +9,7 @@ import { hasKey, loadGroup, receiptGroupOf } from '../groups/group-states.js'
 import type { Member } from '../mls/group.js'
 import { announcesMessageUpdates, supportsMessageStates } from '../mls/leaf-capabilities.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import type { GroupRow } from '../store/message-store.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { queueContent } from './outgoing-messages.js'
 

@@ -6,7 +6,7 @@
 import { activeGroupOf, hasKey, loadGroup } from '../groups/group-states.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import type { GroupRow } from '../store/message-store.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { queueContent } from './outgoing-messages.js'
 

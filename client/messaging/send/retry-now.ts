@@ -5,7 +5,7 @@
 
 import { isOnlyLeafUpdatePending } from '../groups/pending-changes.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import type { AwaitsRecipient } from '../store/message-store.js'
+import type { AwaitsRecipient } from '../store/rows/queue-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { retryNowAtMs } from './unreachable-names.js'
 

@@ -17,7 +17,7 @@ import {
   type MessengerDeps,
   messageKeyOf,
 } from '../runtime/messenger-deps.js'
-import type { Delivery, HistoryRow, Upload } from '../store/message-store.js'
+import type { Delivery, HistoryRow, Upload } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { countUnsent, mustQueueAsDraft, putDraft } from './drafts.js'
 import { queueMessage, requireWritableGroup } from './outgoing-messages.js'

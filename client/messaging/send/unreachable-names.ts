@@ -6,7 +6,8 @@ import { ClientError } from '../../core/errors.js'
 import type { RecipientInfo } from '../mail/mail.js'
 import { clampDueTime, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { backoffMs } from '../runtime/timings.js'
-import type { AwaitsRecipient, HistoryRow } from '../store/message-store.js'
+import type { HistoryRow } from '../store/rows/history-rows.js'
+import type { AwaitsRecipient } from '../store/rows/queue-rows.js'
 
 interface RetryState extends AwaitsRecipient {
   readonly attempts: number

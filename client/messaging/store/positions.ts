@@ -1,7 +1,7 @@
 /**
  * Normalises row positions and page sizes for all store implementations, because databases differ in the edge cases.
  */
-import type { Row } from './message-store.js'
+import type { Row } from './rows/row.js'
 
 /**
  * The highest valid position. Partitions are read from below `Number.MAX_SAFE_INTEGER`, above which numbers are not

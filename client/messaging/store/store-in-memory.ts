@@ -1,6 +1,7 @@
 /** Creates a message store that lasts only as long as the process, for tests and temporary conversations. */
-import type { MessageStore, Row, RowChange, Table, Tables } from './message-store.js'
+import type { MessageStore, RowChange, Table, Tables } from './message-store.js'
 import { normaliseLimit, positionInPartition } from './positions.js'
+import type { Row } from './rows/row.js'
 
 export function createInMemoryMessageStore(): MessageStore {
   const tables = new Map<Table, Map<string, Row>>()

@@ -1,7 +1,8 @@
 /** Reads the texts of a conversation's messages page by page, for a search. */
 import type { BareText, TextPage } from './bare-texts.js'
-import type { HistoryRow, MessageStore } from './message-store.js'
+import type { MessageStore } from './message-store.js'
 import { readPartition } from './row-pages.js'
+import type { HistoryRow } from './rows/history-rows.js'
 
 const pageRows = 200
 

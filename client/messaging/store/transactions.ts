@@ -7,16 +7,14 @@ import { ClientError } from '../../core/errors.js'
 import type { MessengerEvent } from '../events.js'
 import type { TextPage } from './bare-texts.js'
 import {
-  type ExpiryRow,
-  type FileRow,
-  type HistoryRow,
   type MessageStore,
   NothingSavedError,
-  type Row,
   type RowChange,
   type Table,
   type Tables,
 } from './message-store.js'
+import type { ExpiryRow, FileRow, HistoryRow } from './rows/history-rows.js'
+import type { Row } from './rows/row.js'
 import { readTextPage } from './text-pages.js'
 
 /** The tables that are mirrored in memory. The others are large, and are read one row at a time. */

@@ -1,6 +1,6 @@
 /** Locates the history rows that hold our own message updates: edits, reactions and deletions. */
 import { messageKeyOf } from '../runtime/messenger-deps.js'
-import type { HistoryRow } from './message-store.js'
+import type { HistoryRow } from './rows/history-rows.js'
 
 export function updatesPartitionOf(conversation: string): string {
   return `${conversation}/amendments`

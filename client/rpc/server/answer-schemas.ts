@@ -1,4 +1,4 @@
-/** Made from answer-types.ts by dist/test/support/make-answer-schemas.js: change that one, and run this. */
+/** Generated from answer-types.ts. After changing that file, build and run dist/test/support/make-answer-schemas.js. */
 import type { JsonSchema } from './parameters.js'
 
 type Schemas = Readonly<Record<string, JsonSchema>>

@@ -14,14 +14,13 @@ import { createPageVault } from '../../../client/library/page/vault.js'
 import { openEnvelope, sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
 import type { BareText } from '../../../client/messaging/store/bare-texts.js'
 import {
-  type GroupStateRow,
-  type HistoryRow,
   type MessageStore,
   NothingSavedError,
   type RowChange,
-  type SeenRow,
 } from '../../../client/messaging/store/message-store.js'
 import { readPartition } from '../../../client/messaging/store/row-pages.js'
+import type { GroupStateRow } from '../../../client/messaging/store/rows/group-rows.js'
+import type { HistoryRow, SeenRow } from '../../../client/messaging/store/rows/history-rows.js'
 import { createInMemoryMessageStore } from '../../../client/messaging/store/store-in-memory.js'
 import { readTextPage } from '../../../client/messaging/store/text-pages.js'
 import { openDatabase } from '../../../client/store/database.js'

@@ -4,7 +4,7 @@
  */
 import t from 'tap'
 import { randomDelayMs } from '../../../client/messaging/runtime/timings.js'
-import type { Delivery } from '../../../client/messaging/store/message-store.js'
+import type { Delivery } from '../../../client/messaging/store/rows/history-rows.js'
 import { seededRandom } from '../../../client/mixnet/seeded-random.js'
 import { matches } from '../../support/matches.js'
 import { createWorld, type Device, openUser } from './people.js'

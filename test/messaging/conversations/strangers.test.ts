@@ -5,7 +5,7 @@ import {
   requestMessagesMax,
   requestsPerInviterMax,
 } from '../../../client/messaging/runtime/limits.js'
-import type { Delivery } from '../../../client/messaging/store/message-store.js'
+import type { Delivery } from '../../../client/messaging/store/rows/history-rows.js'
 import { matches } from '../../support/matches.js'
 import { createWorld, type Device, openUser, type World } from './people.js'
 

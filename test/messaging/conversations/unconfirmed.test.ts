@@ -11,7 +11,7 @@ import { decodeGroup, encodeGroup } from '../../../client/messaging/mls/group.js
 import { encrypt } from '../../../client/messaging/mls/messages.js'
 import { envelopesPerGroupMax } from '../../../client/messaging/runtime/limits.js'
 import { messageKeyOf } from '../../../client/messaging/runtime/messenger-deps.js'
-import type { Delivery } from '../../../client/messaging/store/message-store.js'
+import type { Delivery } from '../../../client/messaging/store/rows/history-rows.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import * as wire from '../../../proto/wire.js'
 import { matches } from '../../support/matches.js'

@@ -4,7 +4,8 @@ import t from 'tap'
 import type { Context } from '../../../client/core/context.js'
 import type { Message, MessengerEvent } from '../../../client/messaging/events.js'
 import { FileTransfers } from '../../../client/messaging/files/file-transfers.js'
-import type { HistoryRow, Standing } from '../../../client/messaging/store/message-store.js'
+import type { Standing } from '../../../client/messaging/store/rows/conversation-rows.js'
+import type { HistoryRow } from '../../../client/messaging/store/rows/history-rows.js'
 import { createInMemoryMessageStore } from '../../../client/messaging/store/store-in-memory.js'
 import {
   clientOf,

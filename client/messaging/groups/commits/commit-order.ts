@@ -20,7 +20,7 @@ import type {
   PendingCommitRow,
   StoredCommitEnvelope,
   UnprovenCommitRow,
-} from '../../store/message-store.js'
+} from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { dropCommits } from '../group-states.js'
 

@@ -32,7 +32,7 @@ import type {
   GroupRow,
   LeafRow,
   PendingCommitRow,
-} from '../../store/message-store.js'
+} from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { repeatAnnouncements } from '../announced-removals.js'
 import { handleDepartures, isOnlyUnlisted } from '../departures.js'

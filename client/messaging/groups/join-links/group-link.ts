@@ -20,10 +20,10 @@ import { isFromFuture, type MessengerDeps } from '../../runtime/messenger-deps.j
 import { queueContent, requireWritableGroup } from '../../send/outgoing-messages.js'
 import type {
   ConversationRow,
-  GroupRow,
   JoinLinkState,
   StoredJoinLink,
-} from '../../store/message-store.js'
+} from '../../store/rows/conversation-rows.js'
+import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { hasKey, memberNamesOf, requireGroupConversation } from '../group-states.js'
 import { assertPermission, hasPermission } from '../roles/permissions.js'

@@ -36,10 +36,10 @@ import { queueEnvelopes } from '../../send/outgoing-envelopes.js'
 import { queueContent, requireWritableGroup } from '../../send/outgoing-messages.js'
 import type {
   ConversationRow,
-  GroupRow,
   JoinLinkState,
   StoredJoinRequest,
-} from '../../store/message-store.js'
+} from '../../store/rows/conversation-rows.js'
+import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import {
   activeGroupOf,

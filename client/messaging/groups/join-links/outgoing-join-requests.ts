@@ -22,7 +22,7 @@ import { callDeadline, type MessengerDeps } from '../../runtime/messenger-deps.j
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { queueEnvelopes } from '../../send/outgoing-envelopes.js'
 import { sendDecisionToOwnDevices } from '../../send/own-devices.js'
-import type { ConversationRow, JoiningRow } from '../../store/message-store.js'
+import type { ConversationRow, JoiningRow } from '../../store/rows/conversation-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 
 /** The delay between the requests to the members that the link names. */

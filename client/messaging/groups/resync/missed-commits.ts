@@ -4,7 +4,7 @@
  * later.
  */
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
-import type { WaitingRow } from '../../store/message-store.js'
+import type { WaitingRow } from '../../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 
 const falseAlarmPauseMs = 86_400_000

@@ -29,7 +29,7 @@ import { behindSinceMs, resendOutdatedSettings } from '../../send/outdated-messa
 import { queueEnvelopes } from '../../send/outgoing-envelopes.js'
 import { queueHistoryRow, queueMessage } from '../../send/outgoing-messages.js'
 import { restartDirectConversation } from '../../send/resend.js'
-import type { GroupRow, LeafRow, ResyncRow } from '../../store/message-store.js'
+import type { GroupRow, LeafRow, ResyncRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { updatesPartitionOf } from '../../store/update-rows.js'
 import { recreateConversation } from '../change-group.js'

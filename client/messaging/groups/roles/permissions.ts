@@ -15,7 +15,7 @@ import {
   type Roles,
 } from '../../mls/roles.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
-import type { GroupRow } from '../../store/message-store.js'
+import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { hasKey } from '../group-states.js'
 import { removedAtMs } from '../removed-senders.js'

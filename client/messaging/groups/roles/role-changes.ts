@@ -17,7 +17,7 @@ import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { requireWritableGroup } from '../../send/outgoing-messages.js'
-import type { GroupChangeRow, GroupRow } from '../../store/message-store.js'
+import type { GroupChangeRow, GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { hasKey, memberNamesOf, requireGroupConversation } from '../group-states.js'
 import {

@@ -1,0 +1,101 @@
+/** The stored rows of contacts, their profiles and their contact tokens. Property names are part of the stored format. */
+import type { ContactToken } from '../../../../proto/requests/contact-tokens.js'
+import type { KeyChange } from './history-rows.js'
+import type { Row } from './row.js'
+
+/** A contact. The key is its name. Our own name has a row too. */
+export interface ContactRow extends Row {
+  /** The owner key that the user trusts: that of the first registration seen, or the one accepted last. */
+  readonly pinnedKey: Uint8Array
+  readonly ownerKey: Uint8Array
+  /**
+   * The sequence number of the contact's registration, or -1 if this device has not seen one
+   * (`../groups/pending-changes.ts`).
+   */
+  readonly sequence: number
+  readonly devices: readonly Uint8Array[]
+  /** When this device last saw the list of devices change. */
+  readonly devicesSinceMs?: number
+  /**
+   * When devices were recently removed from the registration, by device key in hex (`../groups/removed-senders.ts`).
+   */
+  readonly unlistedAtMs?: Readonly<Record<string, number>>
+  /** The devices in `unlistedAtMs` that may have been lost at any earlier time. */
+  readonly lostEarlier?: readonly Uint8Array[]
+  readonly firstSeenMs: number
+  /** The contact's mixnet addresses for direct mode, by device key (hex). */
+  readonly addresses: Readonly<Record<string, { address: string; untilMs: number }>>
+  /** Until when the mixnet address that we gave the contact is valid. */
+  readonly toldUntilMs: number
+  /** True if the user has blocked the contact. */
+  readonly isBlocked?: boolean
+  /** When the user last blocked or unblocked the contact, on any device, by the nodes' clocks. */
+  readonly blockedAtMs?: number
+  /** Why the owner key has changed, if it is not the pinned one. */
+  readonly keyChange?: KeyChange | undefined
+  /**
+   * The devices whose client supports reactions, edits, deletions, lifetimes and attachments
+   * (`../contacts/update-support.ts`).
+   */
+  readonly reactingDevices?: readonly Uint8Array[]
+  /**
+   * True if a history transfer has reported which key the user trusts on another of our devices. Only the first such
+   * report counts.
+   */
+  readonly isPinBrought?: boolean
+  /**
+   * In our own row: when each of our other devices (hex) was last told that this one supports message updates, by the
+   * nodes' clocks.
+   */
+  readonly toldDevices?: Readonly<Record<string, number>>
+}
+
+/** The latest profile that a name has sent, without its picture. */
+export interface StoredProfile {
+  /** The id of this version of the profile: 16 bytes. */
+  readonly id: Uint8Array
+  /** The display name, or empty for none. */
+  readonly displayName: string
+  readonly hasPicture: boolean
+  /** When the profile was set, by its owner's clock. */
+  readonly setAtMs: number
+  /** Since when this device has had this display name, by the nodes' clocks. */
+  readonly sinceMs: number
+}
+
+/** The profile of a name, and which of its devices have ours. The key is the name. Our own name has a row too. */
+export interface ProfileRow extends Row {
+  /** The name's profile. Absent if it has sent none, or the profile was removed on this device. */
+  readonly said?: StoredProfile
+  /** The id of a profile that was removed on this device, so that it can be requested again. */
+  readonly removedId?: Uint8Array
+  /** For each of the name's devices (hex): the id of our profile that it was sent, and when, by the nodes' clocks. */
+  readonly told?: Readonly<Record<string, SentProfile>>
+}
+
+export interface SentProfile {
+  readonly id: Uint8Array
+  readonly atMs: number
+  /** Whether the device has confirmed that it has the profile. */
+  readonly isConfirmed: boolean
+}
+
+/**
+ * The contact tokens by which a name's home nodes recognise envelopes from its contacts (`words` is their stored name).
+ * The key is the name. Our own name has a row too.
+ */
+export interface ContactTokensRow extends Row {
+  /** The tokens, newest first. For other names only the newest is kept. */
+  readonly words: readonly ContactToken[]
+  /** When the newest token arrived or was created, by the nodes' clocks. */
+  readonly sinceMs: number
+  /** For another name, its owner key at that time. */
+  readonly ownerKey?: Uint8Array
+  /** For our own name: the number of the newest token that each home node (hex) has, and since when. */
+  readonly leftAt?: Readonly<Record<string, { readonly number: number; readonly atMs: number }>>
+}
+
+/** The picture of a profile, a small JPEG. The key is the name. */
+export interface PictureRow extends Row {
+  readonly picture: Uint8Array
+}

@@ -1,0 +1,190 @@
+import type { CommitOrder } from '../../../../proto/requests/messages.js'
+import type { Roles } from '../../mls/roles.js'
+import type { StoredEnvelope } from './queue-rows.js'
+import type { Row } from './row.js'
+
+export interface LeafRow {
+  readonly leafIndex: number
+  readonly name: string
+  readonly deviceKey: Uint8Array
+}
+
+/** A removal that was announced and is not committed yet. */
+export interface AnnouncedRemoval {
+  /** When the announcement arrived, by the nodes' clocks. */
+  readonly atMs: number
+  readonly name: string
+  /** The member who announced the removal. */
+  readonly by: string
+  /** When this device commits the removal, if no other device has. */
+  readonly dueAtMs: number
+}
+
+/** The state of an MLS group, without its secrets. */
+export interface GroupRow extends Row {
+  readonly conversation: string
+  readonly epoch: number
+  readonly creator: string
+  /** The key of the sequencer: the creator's home node that orders the commits. */
+  readonly sequencer: Uint8Array
+  readonly members: readonly LeafRow[]
+  readonly ownLeaf: number
+  /** The admins and rights. Absent if the group has no admins. */
+  readonly roles?: Roles
+  /** In a group with admins, the keys of devices whose clients may not enforce roles. */
+  readonly olderDevices?: readonly Uint8Array[]
+  /**
+   * The keys of member devices that only our inviter vouches for, and that were not looked up yet
+   * (`../groups/unchecked-members.ts`).
+   */
+  readonly unchecked?: readonly Uint8Array[]
+  readonly removals?: readonly AnnouncedRemoval[]
+  /** The members that temporarily have no device in the group (`../groups/departures.ts`). */
+  readonly awaited?: readonly string[]
+  /** Whether another member has sent a message in the group. */
+  readonly isConfirmed: boolean
+  /**
+   * Until `isConfirmed`, the member whose Welcome told us the roles. That member may replace it with another Welcome.
+   */
+  readonly inviter?: string
+  /** Whether a newer group has replaced this one. It is still read, but no longer written to. */
+  readonly isSuperseded: boolean
+  /** The number of messages that this device has encrypted since it last renewed its keys. */
+  readonly encrypted: number
+  /**
+   * When this device next replaces its leaf key (`../groups/commits/leaf-updates.ts`). Until `isReady`, it waits for a
+   * message from another name.
+   */
+  readonly leafUpdate?: { readonly dueAtMs: number; readonly isReady: boolean }
+}
+
+/** The secret state of an MLS group, as `encodeGroup` serialises it. */
+export interface GroupStateRow extends Row {
+  readonly state: Uint8Array
+}
+
+/** The envelope that submits a commit to the sequencer. */
+export interface StoredCommitEnvelope extends StoredEnvelope {
+  /** The slot that the commit claims. Absent in rows of earlier versions, where it is the group's id and `epoch`. */
+  readonly order?: CommitOrder
+}
+
+/** A commit of ours that the sequencer has not confirmed yet. The key is the group. */
+export interface PendingCommitRow extends Row, StoredCommitEnvelope {
+  readonly epoch: number
+  readonly commit: Uint8Array
+  readonly welcome?: Uint8Array
+  /** The secret state of the group after the commit, which is used if the commit wins. */
+  readonly next: Uint8Array
+  readonly added: readonly { readonly name: string; readonly deviceKey: Uint8Array }[]
+  /** The indices of the leaves that the commit removes only because their names no longer list them. */
+  readonly unlisted?: readonly number[]
+  /** Since when the sequencer has not answered while other nodes did, by the nodes' clocks. */
+  readonly silentSinceMs?: number | undefined
+  readonly attempts: number
+  readonly dueAtMs: number
+}
+
+/** The last commit of a group, until the sequencer has confirmed that it holds its slot. The key is the group. */
+export interface UnprovenCommitRow extends Row, StoredCommitEnvelope {
+  /** The epoch whose slot the commit claims. */
+  readonly epoch: number
+  readonly commit: Uint8Array
+  /** The secret state of the group before the commit, for rolling back if another commit holds the slot. */
+  readonly before: Uint8Array
+  /** Whether the commit is not applied yet, because it removes this device. */
+  readonly isHeld: boolean
+  readonly isOwn: boolean
+  readonly takenAtMs: number
+  readonly attempts: number
+  readonly dueAtMs: number
+  /** Since when the sequencer has not answered, as in `PendingCommitRow`. */
+  readonly silentSinceMs?: number | undefined
+  /** The commits that followed while the sequencer did not answer. They are checked next, in this order. */
+  readonly later?: readonly UnprovenCommitRow[]
+}
+
+/**
+ * A pending change of a group, stored until a commit has made it. The partition is the group, and `wishes` is the
+ * table's stored name.
+ */
+export interface GroupChangeRow extends Row {
+  readonly group: string
+  /**
+   * The kind of change. `refresh` renews our keys. `renew` removes a device that has fallen behind and adds it again,
+   * in one commit. The last five change roles (`../groups/roles/role-changes.ts`); with `allow` and `restrict`, `name`
+   * is a right.
+   */
+  readonly want:
+    | 'add'
+    | 'remove'
+    | 'refresh'
+    | 'renew'
+    | 'promote'
+    | 'demote'
+    | 'allow'
+    | 'restrict'
+    | 'succeed'
+  readonly name: string
+  /** For `renew`, the device's signed `RejoinRequest`, if it has sent one. */
+  readonly request?: Uint8Array
+  /** The device that the change applies to. Absent if it applies to every device of the name. */
+  readonly deviceKey?: Uint8Array
+  readonly attempts: number
+  readonly dueAtMs: number
+}
+
+/** One of our key packages, with its secrets. The key is the package's reference. */
+export interface KeyPackageRow extends Row {
+  readonly package: Uint8Array
+  readonly secrets: Uint8Array
+  readonly isLastResort: boolean
+  /** True if a Welcome has used this last-resort package. */
+  readonly isUsed?: boolean
+  /** Since when every home node has had a newer last-resort package, by the nodes' clocks. */
+  readonly replacedAtMs?: number
+  readonly untilMs: number
+}
+
+/**
+ * A resync of a group that may have advanced while we were offline. No commit builds on our state until a member has
+ * confirmed that it is current. The key is the group, and `doubts` is the table's stored name.
+ */
+export interface ResyncRow extends Row {
+  /** When the resync began, by the nodes' clocks. */
+  readonly sinceMs: number
+  /** The ids of our rejoin requests. A receipt for one of them confirms that our state is current. */
+  readonly asked: readonly Uint8Array[]
+  /** Whether we have missed commits that the sequencer no longer has. */
+  readonly isForgotten: boolean
+  /** True if the cause is our own long absence. Other members can bring about every other cause. */
+  readonly isAfterAbsence?: true
+  /** The member whose commit has removed this device and added it again. */
+  readonly renewedBy?: string
+  /** Our epoch when `isForgotten` was set. A member may still repeat the missing commits. */
+  readonly forgottenEpoch?: number | undefined
+  readonly attempts: number
+  readonly dueAtMs: number
+}
+
+/**
+ * Records that a member's device has asked to rejoin, or was added again. The key is the group and the device (hex).
+ * Other modules use this table (`returns`) for the records that the optional fields describe.
+ */
+export interface RejoinRow extends Row {
+  /** Rejoin requests that are not later than this time count as handled. */
+  readonly atMs: number
+  /** Only in rows of `../groups/resync/missed-leaf-updates.ts`: a leaf update that is kept for absent members. */
+  readonly commit?: Uint8Array
+  /** The key of the device that made that update. */
+  readonly committer?: Uint8Array
+  /**
+   * When that update was last repeated, by this device's clock. Absent unless our own name made it, and it is
+   * unconfirmed.
+   */
+  readonly repeatedAtMs?: number
+  /** Only in rows of `../groups/sent-settings.ts`: an encoded content that we have sent, and its recipients. */
+  readonly setting?: { readonly content: Uint8Array; readonly names: readonly string[] }
+  /** The epoch of that content or of our leave note, or the epoch that the leaf updates sent to a device lead to. */
+  readonly epoch?: number
+}

@@ -1,0 +1,123 @@
+import type { Row } from './row.js'
+
+export interface StoredEnvelope {
+  readonly messageId: Uint8Array
+  readonly envelope: Uint8Array
+  readonly receiptKey: Uint8Array
+}
+
+/** The field of rows that may wait for a registered name that cannot receive messages yet. */
+export interface AwaitsRecipient {
+  /** When the name was last found unable to receive. Absent if the row does not wait for that. */
+  readonly unreadyAtMs?: number | undefined
+}
+
+/** An outgoing message that is not encrypted yet. The key is that of its history row. */
+export interface DraftRow extends Row, AwaitsRecipient {
+  readonly conversation: string
+  /** How often the message was resent, as in `OutboxRow`. */
+  readonly timesAgain?: number
+  readonly madeAtMs: number
+  readonly attempts: number
+  readonly dueAtMs: number
+}
+
+export interface OutboxRow extends Row, StoredEnvelope, AwaitsRecipient {
+  /** The epoch for which the envelope's message was encrypted. */
+  readonly epoch?: number | undefined
+  /** When a node accepted the envelope, by the nodes' clocks. */
+  readonly postedAtMs?: number
+  /** The envelope's queue (`lane` is the stored name). The envelopes of one queue are sent one after another. */
+  readonly lane: string
+  readonly recipient: string
+  /** The key of the history row whose message the envelope carries. */
+  readonly text?: string
+  /** If the envelope carries a Welcome, the keys of the devices that it adds. */
+  readonly invited?: readonly Uint8Array[]
+  /** If this invitation repeats an expired one, when the first was made, by the nodes' clocks. */
+  readonly invitedAtMs?: number
+  /** Whether the envelope may be lost, because nothing waits for it. */
+  readonly isExpendable: boolean
+  readonly group: string
+  /**
+   * How far the envelope has come.
+   * - `waiting`: it has yet to be sent.
+   * - `direct`: it was sent to the recipient's own address, and goes to a node if no receipt comes.
+   * - `taken`: a node has it, and will be asked for its delivery state.
+   * - `fetched`: the home node reports that a device has it. The message is resent if no receipt comes.
+   * - `unfetched`: it is an expired invitation, kept until another one replaces it.
+   */
+  readonly stage: 'waiting' | 'direct' | 'taken' | 'fetched' | 'unfetched'
+  /** How often the message was resent because it was not confirmed. */
+  readonly timesAgain?: number
+  readonly attempts: number
+  readonly dueAtMs: number
+  readonly madeAtMs: number
+  readonly takenBy?: Uint8Array
+  /** When the envelope expires at the node that has it. */
+  readonly untilMs?: number
+  /** True if a redundant copy goes to a second home node once the first has the envelope. */
+  readonly needsSpare?: boolean
+  /** Set if this row is such a redundant copy: the key of the home node that already has the envelope. */
+  readonly alreadyAt?: Uint8Array
+}
+
+/** A received message that cannot be processed yet. The key identifies its envelope, and the partition is its group. */
+export interface WaitingRow extends Row {
+  readonly group: string
+  /**
+   * Why the message waits. The less obvious values are:
+   * - `unproven`: the group's last commit may not hold its slot.
+   * - `in-order`: earlier messages have just become readable, and go first.
+   * - `no-room`: there are too many conversations.
+   */
+  readonly why:
+    | 'unknown-group'
+    | 'future-epoch'
+    | 'uncertified'
+    | 'unproven'
+    | 'in-order'
+    | 'no-room'
+  readonly epoch: number
+  readonly message: Uint8Array
+  readonly arrivedAtMs: number
+  readonly untilMs: number
+  /** When to try again. It is 0 once the thing that the message waited for has arrived. */
+  readonly dueAtMs: number
+  readonly attempts: number
+}
+
+/**
+ * Pending receipts, or other answers that the sender of received messages has yet to get. `owed` is the table's stored
+ * name.
+ */
+export interface PendingReceiptRow extends Row {
+  readonly conversation: string
+  readonly name: string
+  readonly ids: readonly Uint8Array[]
+  readonly dueAtMs: number
+  /**
+   * The kind of answer. Absent for an ordinary receipt.
+   * - `held`: the messages are not shown.
+   * - `refused`: the messages cannot be shown.
+   * - `wanted`: the user has accepted the sender, who is asked to resend the messages until they arrive.
+   * - `wanted-later`: as `wanted`, but the user has not accepted the sender yet.
+   * - `deleted`: as `wanted-later`, but the user has deleted the conversation, so later messages are a new request.
+   * - `reactions`: `ids` are our own delayed reactions, for all members of the conversation.
+   * - `read`: a read receipt for our other devices (`../conversations/read-receipts.ts`).
+   */
+  readonly about?: 'held' | 'refused' | 'wanted' | 'wanted-later' | 'deleted' | 'reactions' | 'read'
+  /** How often the sender was asked to resend the messages. */
+  readonly attempts?: number
+}
+
+/**
+ * When our mailbox at a home node was last read. The key is the node (hex). An empty key stands for any node, from
+ * before these rows were stored.
+ */
+export interface HomeNodeRow extends Row {
+  /** When everything that the node held had last been fetched, by the node's clock. */
+  readonly readAtMs: number
+  /** The same time by our own clock. Absent if it was not recorded. */
+  readonly readAtOwnMs?: number
+}
