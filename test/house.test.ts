@@ -280,7 +280,7 @@ t.test('the chat page uses only the public interface of the library', async (t) 
     export { dayMs } from '../../../proto/basics/days.js'
     export { textLengthMax } from '../../../proto/limits.js'
     await import('../../library/browser-words.js')
-    await import('../../library/devices/owner-words.js')
+    await import('../../library/devices/recovery-phrase.js')
     await rookery.messenger()`
   t.strictSame(privateUsesByPage('client/web/page/sample.ts', sample), [
     'client/messaging/events.js',

@@ -155,7 +155,8 @@ export const forgeries = {
   },
   rename({ marker }) {
     const text = marker()
-    return withLabelTrace('rename', text, { kind: 'group-note', note: 'renamed', text })
+    const forged = withLabelTrace('rename', text, { kind: 'group-note', note: 'renamed', text })
+    return { ...forged, isRelayed: true }
   },
   'overlong title'({ marker }) {
     const text = marker().padEnd(65, '!')

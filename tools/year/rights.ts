@@ -42,7 +42,10 @@ export interface Forgery {
   readonly device?: string
   /** The right that the sender has lost. Absent if the sender never had the right to send this content. */
   readonly subject?: RevocableRight | undefined
-  /** Whether members forward this content in good faith, as they do with the timer and the join link. */
+  /**
+   * Whether members forward this content in good faith. docs/messages.md, "A lost or stolen device": "A title, timer or join link that
+   * a member accepted from the device before learning of the loss stays, and that member's client passes it on."
+   */
   readonly isRelayed?: boolean
   /** Called when a device accepts the forgery without being at fault, because it could not know of the revocation. */
   readonly onExcused?: () => void

@@ -100,6 +100,9 @@ export const strangerEvents: readonly SimulationEvent[] = [
       if (!person || !to || !volume || !answer) return undefined
       await sendMany(simulation, person, to.name, volume)
       await simulation.town.time.pass(minuteMs)
+      // The user cannot answer a request before it has arrived, which takes longer while a node is down.
+      for (let minutes = 0; minutes < 15 && !(await knows(to, person.name)); minutes++)
+        await simulation.town.time.pass(minuteMs)
       const days = await answer(simulation, to, person.name)
       simulation.later(3, () => simulation.write(person, to.name))
       // Take the stranger offline for good: an idle client would keep running and slow the simulation down.
@@ -145,3 +148,10 @@ export const strangerEvents: readonly SimulationEvent[] = [
     },
   },
 ]
+
+async function knows(user: SimulatedUser, name: string): Promise<boolean> {
+  const lists = await Promise.all(
+    user.open.map((device) => device.do(({ contacts }) => contacts.list())),
+  )
+  return lists.every((contacts) => contacts.some((contact) => contact.name === name))
+}
