@@ -1,4 +1,4 @@
-/** The house rules that a program can check: import arrows, tidy tree. */
+/** Checks the repository's conventions: the allowed imports between folders, and a tidy file tree. */
 import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
@@ -11,17 +11,17 @@ import { repositoryFile } from './support/vectors.js'
 const root = fileURLToPath(repositoryFile('.'))
 
 interface Room {
-  /** Folder, longest first: a file belongs to the first that it lies in. */
+  /** The folder. Longer paths are listed first, because a file belongs to the first folder that contains it. */
   readonly folder: string
-  /** Rooms that it may import, itself apart. */
+  /** The other folders that this folder may import. */
   readonly rooms: readonly string[]
-  /** Packages and node builtins, as prefixes; undefined: any. */
+  /** The prefixes of the packages and Node.js modules that it may import. Undefined if all are allowed. */
   readonly packages?: readonly string[]
 }
 
 const portable = ['@noble/', '@scure/base', 'protobufjs/minimal.js']
 
-/** The rooms that cli, tui and rpc all import. A test below narrows them down to the library's entry points. */
+/** The folders that cli, tui and rpc all import. A test below narrows them down to the library's entry points. */
 const belowCommands = ['proto/', 'client/library/', 'client/platform/files/']
 
 const house: readonly Room[] = [
@@ -135,7 +135,7 @@ function roomOf(file: string): Room | undefined {
   return house.find((room) => file.startsWith(room.folder))
 }
 
-/** What a source file imports: relative paths resolved to the repository, packages as they are. */
+/** Returns the imports of a source file. Relative paths become repository paths, and package names are unchanged. */
 function importsOf(file: string): string[] {
   const { importedFiles } = ts.preProcessFile(readFileSync(join(root, file), 'utf8'), true, true)
   return importedFiles.map(({ fileName }) =>
@@ -143,7 +143,7 @@ function importsOf(file: string): string[] {
   )
 }
 
-/** Why an arrow from a room is forbidden, or undefined. */
+/** Returns why a folder must not import `target`, or undefined if it may. */
 function arrowFault(room: Room, target: string, isFile: boolean): string | undefined {
   if (!isFile) {
     const allowed = room.packages?.some((prefix) => target.startsWith(prefix)) ?? true
@@ -185,7 +185,7 @@ t.test('a forbidden arrow is found', async (t) => {
   t.equal(arrowFault(rules, 'proto/decisions/quorum.ts', true), undefined)
 })
 
-/** The source files that a file imports, including those of `import()` and those that provide only types. */
+/** Returns the source files that a file imports, including those of `import()` and those that provide only types. */
 function needsOf(file: string): string[] {
   return importsOf(file).map((target) => {
     const view = target.replace(/\.js$/, '.tsx')
@@ -193,7 +193,7 @@ function needsOf(file: string): string[] {
   })
 }
 
-/** A way from a file back to itself, through whatever it imports. */
+/** Returns an import cycle that leads from a file back to itself, or undefined if there is none. */
 function circleOf(
   file: string,
   arrows: ReadonlyMap<string, readonly string[]>,
@@ -231,7 +231,7 @@ t.test('no file imports itself through others', async (t) => {
   t.equal(circleOf('d', circle), undefined)
 })
 
-/** Lines with `...{ a, b }` inside an object, where the compiler does not look for misspelt properties. */
+/** Returns the lines with `...{ a, b }` inside an object, where the compiler does not look for misspelt properties. */
 function spreadLiterals(source: string, fileName = 'a.ts'): number[] {
   const file = ts.createSourceFile(fileName, source, ts.ScriptTarget.Latest)
   const lines: number[] = []
@@ -295,7 +295,7 @@ t.test('the chat page uses only the public interface of the library', async (t) 
   }
 })
 
-/** What opens a store, a connection or a messenger. */
+/** Matches the calls that open a store, a connection or a messenger. */
 const openers =
   /\b(openHome|openSqlite|createTransportFactories|openCarrier|openMessenger|openMailbox|createNymchatClient|openNym\w+Carrier)\(|\bconnect\(\{/
 

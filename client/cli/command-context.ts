@@ -1,4 +1,4 @@
-/** What every command has at hand. */
+/** The context that every command receives: its options, its terminal and the passphrase of the home. */
 
 import { HomeError } from '../library/helpers.js'
 import type { TransportFactories } from '../library/home.js'

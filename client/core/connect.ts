@@ -1,6 +1,6 @@
 /**
  * Implements `connect`, which turns an invite into a client that looks up and registers names. See docs/library.md,
- * "Names only".
+ * "Names only: connect".
  */
 import { RefusedError } from '../../proto/errors.js'
 import { type Invite, parseInvite } from '../../proto/invites/invite.js'

@@ -1,6 +1,7 @@
 /**
  * Handles the epoch closes (CLOSE) of the other members of the previous epoch: records them, requests their content,
- * verifies it, and searches it for hidden locks. See docs/protocol/deciding.md, "Evidence", and epochs.md, "CLOSE".
+ * verifies it, and searches it for hidden locks. See docs/protocol/deciding.md, "Evidence", and
+ * docs/protocol/epochs.md, "Epoch close".
  */
 import { assert } from '../../proto/basics/assert.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'

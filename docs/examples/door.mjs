@@ -10,16 +10,16 @@ const service = readFileSync(file, 'utf8')
 const spentFile = `${file}.spent`
 const spent = new Set(existsSync(spentFile) ? readFileSync(spentFile, 'utf8').split('\n') : [])
 
-/** @throws PassError */
+/** Admits the holder of a pass, unless the pass has been used before. @throws PassError */
 async function letIn(pass) {
   const id = await verifyPass(service, pass)
   if (spent.has(id)) return 'Somebody came in with this pass already.'
-  // On the disk first, so that a restart forgets nobody.
+  // Save the id first, so that the pass cannot be used again after a restart.
   appendFileSync(spentFile, `\n${id}`, { flush: true })
   spent.add(id)
 }
 
-/** The pass comes in a form, or from a program in the header `x-pass`. */
+/** Reads the pass from a submitted form, or from the `x-pass` header that a program sends. */
 async function passOf(request) {
   let form = ''
   for await (const part of request.setEncoding('utf8')) if (form.length < 10_000) form += part
@@ -35,7 +35,7 @@ const server = createServer(async (request, response) => {
   try {
     if (request.method !== 'POST') return answer(200, 'Show your pass of today.')
     const fault = await letIn(await passOf(request))
-    // Here a service opens: it shows the password of the wifi, or gives a cookie.
+    // A real service grants access here, for example by showing the Wi-Fi password or setting a cookie.
     answer(fault ? 403 : 200, fault ?? 'Welcome!')
   } catch (error) {
     if (error instanceof PassError) return answer(403, error.message)

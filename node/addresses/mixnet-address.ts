@@ -96,12 +96,12 @@ export class MixnetAddress {
     return this.leaving?.servedUntilMs ?? Number.POSITIVE_INFINITY
   }
 
-  /** The time since this address was last seen to be reachable, as sampled by `sampleReachability`. */
+  /** The time since this address was last seen to be reachable, as sampled by `note`. */
   get awayMs(): number {
     return this.#deps.elapsedMs() - this.#lastReachableMs
   }
 
-  /** The time since `suspend` was last called. */
+  /** The time since `rest` was last called. */
   get suspendedMs(): number {
     return this.#deps.elapsedMs() - this.#suspendedAtMs
   }

@@ -246,7 +246,7 @@ export function verifyEpochClose(
 /**
  * Verifies the fetched content of an epoch close: it hashes to the signed roots, it is sorted by slot, no certified
  * slot is also locked, and every lock is proved. An epoch close counts only after this check (docs/protocol/epochs.md,
- * "Content of a CLOSE").
+ * "Content of an epoch close").
  *
  * It does not check the certificates that `certified` refers to, nor the predecessors of the registrations.
  * @throws RefusedError `malformed`, `wrong-federation`, `unknown-epoch`, `bad-signature`

@@ -5,7 +5,7 @@
  * tickets get three signatures each.
  *
  * On the wire, obtaining a ticket is called drawing, and an acknowledgement is a note. See docs/protocol/polls.md,
- * "Drawing".
+ * "Obtaining a ticket".
  */
 import { asciiBytes, concatBytes, uint32Bytes } from '../basics/bytes.js'
 import type { Member } from '../members/manifest.js'

@@ -1,7 +1,7 @@
 /**
  * The interface for verifying signatures. All implementations must accept exactly the same signatures. Otherwise a
- * dishonest member could make certificates that nodes accept and clients refuse (docs/protocol/README.md, "Which
- * signatures hold").
+ * dishonest member could make certificates that nodes accept and clients refuse (docs/protocol/README.md,
+ * "Signature validity").
  * - Ed25519 follows RFC 8032, section 5.1.7, without the cofactor, as OpenSSL does. It requires that s < L, that the
  *   key and R are canonically encoded and not of small order, and that the encoding of [s]B - [h]A equals R. Here h is
  *   first reduced modulo L, which matters for keys of mixed order. Node.js accepts an R of small order before version

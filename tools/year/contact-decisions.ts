@@ -102,8 +102,8 @@ export class ContactDecisions {
   }
 
   /**
-   * A person repeats on the remaining devices what she has just decided on a lost one. docs/messages.md, "A lost or stolen
-   * device": "What you did on it in the last hour, such as blocking somebody, may not have reached your other devices."
+   * Repeats a user's recent decisions on their remaining devices after a device is lost. A decision of the last hour,
+   * such as blocking a name, may not have reached those devices: docs/messages.md, "A lost or stolen device".
    */
   async repeatAfterLoss(person: SimulatedUser, lost: Device): Promise<void> {
     for (const [key, { answer, atMs, known, open }] of this.#latest) {

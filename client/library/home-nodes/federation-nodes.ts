@@ -7,7 +7,7 @@ import type { CallOptions, Client } from '../../core/connect.js'
 import { nodeShareMsDefault, timeoutMsDefault } from '../../core/default-timeouts.js'
 import { type Answer, memberIndex, toPingAnswer } from './node-info.js'
 
-/** What a client knows about a node without asking. */
+/** The details of a node that the client knows without sending a request. */
 export interface KnownNode {
   readonly nodeKey: Uint8Array
   readonly mixnetAddress?: string | undefined

@@ -8,7 +8,7 @@ import { type Passphrase, tryPassphrases } from '../../store/passphrase.js'
 import type { PassphraseSource } from '../../store/sealed-keys.js'
 import type { RestoredHome } from './read-backup.js'
 
-/** What a backup contains. */
+/** A summary of the contents of a backup. */
 export interface BackupSummary {
   readonly names: string[]
   readonly nymchatNames: string[]
@@ -84,7 +84,7 @@ function counting(all: AsyncIterable<BackupPart>, onMessage: (messages: number) 
 
 /** A file that has been recognized as a backup. */
 export interface LockedBackup {
-  /** @throws HomeError `passphrase` if the backup has another one */
+  /** @throws HomeError `passphrase` if the passphrase is wrong */
   unlock(passphrase: string | Passphrase): Promise<UnlockedBackup>
 }
 
@@ -99,7 +99,7 @@ export interface UnlockedBackup {
 
 /**
  * Reads the beginning of a backup, so that a wrong file is refused before the user is asked for a passphrase.
- * @param description is what error messages call the file
+ * @param description The name by which error messages refer to the file.
  * @throws HomeError `backup`, ClientError `aborted`
  */
 export async function openBackup(

@@ -19,7 +19,8 @@ import { queueContent } from './outgoing-messages.js'
 
 /**
  * Returns the recipient's mixnet address, or undefined if the envelope must go to a home node. Direct mode needs a
- * direct conversation with a recipient that has one device, because only a mailbox delivers to several.
+ * direct conversation with a recipient that has one device, because only a mailbox delivers to several. Only the
+ * recipient must have a single device: the sender may have any number.
  */
 export function directAddressOf(deps: MessengerDeps, row: OutboxRow): string | undefined {
   const { transactions, clock, isDirect } = deps

@@ -76,9 +76,10 @@ export async function withdrawInvitation(
 }
 
 /**
- * A member has fetched a text long ago and confirms nothing. If we have never heard of her in this group, she has probably never
- * been in it: her invitation expired, and whoever made it is no longer there to repeat it. The same holds if we have not heard
- * of her since she got a new device: a lost device may have added that one, which then refused the Welcome or never got it.
+ * Re-invites a member who fetched a message long ago and has not confirmed it. A member who has never sent or confirmed
+ * a message in this group has probably never joined it: the Welcome expired, and the inviter is no longer there to
+ * repeat it. The same applies to a member who has been silent since adding a device: a lost device may have invited the
+ * new one, which then refused the Welcome or never received it.
  */
 export async function reinviteSilentMember(
   deps: MessengerDeps,

@@ -1,3 +1,10 @@
+/**
+ * The interface of a messenger's store, and the list of its tables. The types of the rows are in `rows/`.
+ *
+ * Each step of the messenger is one transaction, and its safety rests on that: the next state of a group is saved
+ * together with the envelopes that it encrypted and the messages that it decrypted, before any byte is sent or any
+ * envelope is acknowledged.
+ */
 import type { TextPage } from './bare-texts.js'
 import type { ContactRow, ContactTokensRow, PictureRow, ProfileRow } from './rows/contact-rows.js'
 import type { ConversationRow, JoiningRow } from './rows/conversation-rows.js'
@@ -29,6 +36,7 @@ import type {
   WaitingRow,
 } from './rows/queue-rows.js'
 
+/** The row type of each table. The names of tables and of row properties are stored as they are, and must not change. */
 export interface Tables {
   readonly conversations: ConversationRow
   readonly groups: GroupRow
