@@ -8,6 +8,7 @@ import { catchRefusal, RefusedError } from '../proto/errors.js'
 import type { ManifestChain } from '../proto/members/manifest.js'
 import type { Voucher } from '../proto/members/voucher.js'
 import { type DriverInput, InputQueue, type SingletonInput } from './input-queue.js'
+import { syncRetryMsMax } from './limits.js'
 import { Member } from './member.js'
 import type { PeerMessage } from './messages.js'
 import type {
@@ -26,11 +27,6 @@ import type { Hex, RoundTimer, ValidClaim } from './rules/slot.js'
 import { type CachedSignatures, withSignatureCache } from './signature-cache.js'
 import { Turn } from './state/turn.js'
 
-/**
- * The longest wait before an unanswered sync request is repeated. If the reconciliation interval is short, a fraction
- * of that interval is used instead.
- */
-const syncRetryMsMax = 2_000
 const syncRetriesPerInterval = 4
 
 /** Creates a driver and starts it immediately. The store must contain at least the genesis manifest. */

@@ -4,6 +4,7 @@
  */
 import { wantedSlotsMax } from '../proto/limits.js'
 import type { Voucher } from '../proto/members/voucher.js'
+import { turnInputsMax } from './limits.js'
 import type { PeerMessage } from './messages.js'
 import type { ClaimOutcome, NodeId } from './ports.js'
 import type { Hex, RoundTimer, ValidClaim } from './rules/slot.js'
@@ -42,9 +43,6 @@ export type DriverInput =
  */
 const nonMembersKey = 'others'
 export type QuotaKey = NodeId | typeof nonMembersKey
-
-/** The maximum number of inputs in one turn. They share one transaction and the signatures over their votes. */
-const turnInputsMax = 256
 
 /** One member, or all non-members together, may queue `queueMax` divided by this number of messages. */
 const senderQuotaDivisor = 4

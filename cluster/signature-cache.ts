@@ -5,19 +5,13 @@
  */
 import { equalBytes } from '../proto/basics/bytes.js'
 import type { Signatures, Signer } from '../proto/signatures/signatures.js'
+import { cachedMessageBytesMax, signatureCacheEntriesMax } from './limits.js'
 
 interface CacheEntry {
   readonly publicKey: Uint8Array
   readonly message: Uint8Array
   readonly signature: Uint8Array
 }
-
-const cacheEntriesMax = 16_384
-/**
- * The largest signed message that is cached. Votes, proposals and epoch closes fit, and larger messages are rare. This
- * limits the cache to about 15 MB.
- */
-const messageBytesMax = 512
 
 export interface CachedSignatures extends Signatures {
   /** Wraps an Ed25519 signer so that its signatures are cached as valid. */
@@ -51,7 +45,7 @@ export function withSignatureCache(signatures: Signatures): CachedSignatures {
   }
 
   function remember(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): void {
-    if (message.length > messageBytesMax) return
+    if (message.length > cachedMessageBytesMax) return
     const key = cacheKeyOf(signature)
     cache.delete(key)
     // Store copies, because received bytes are views that would keep a whole frame in memory.
@@ -60,7 +54,7 @@ export function withSignatureCache(signatures: Signatures): CachedSignatures {
       message: message.slice(),
       signature: signature.slice(),
     })
-    if (cache.size > cacheEntriesMax) {
+    if (cache.size > signatureCacheEntriesMax) {
       const [oldest] = cache.keys()
       if (oldest !== undefined) cache.delete(oldest)
     }

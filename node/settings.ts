@@ -115,3 +115,107 @@ export const defaultSettings: NodeSettings = {
   rotationEpochs: 24,
   stopMs: 5_000,
 }
+
+// Fixed limits of addresses and shutdown
+
+/**
+ * The maximum number of gateways to try. Even a reliable gateway may refuse this client, or accept only paid
+ * credentials.
+ */
+export const triedGatewaysMax = 5
+
+/** The maximum number of days for which a former address can be kept. */
+export const addressKeepDaysMax = 365
+
+/** The maximum number of addresses. Each needs its own mixnet client, which costs memory. */
+export const mixnetAddressesMax = 4
+
+/**
+ * How long the node waits for its old gateway once a new one works. After an outage of this machine's network, the old
+ * gateway comes back about as soon as any other.
+ */
+export const addressGraceMs = 120_000
+
+/** How long a stopping node waits for its last replies to reach the transport. */
+export const finalRepliesTimeoutMs = 500
+
+// Fixed limits of peers and membership
+
+/** The size limit for a genesis file. It allows many epochs with the largest number of members. */
+export const chainFileBytesMax = 67_108_864
+
+/** The size limit for a member's card file. */
+export const cardFileBytesMax = 65_536
+
+/** How long the operator's command waits for the members to decide. */
+export const membershipDecisionTimeoutMs = 15_000
+
+/** The interval at which a new presence is signed, as a heartbeat. In between, the same one is reused. */
+export const presenceIntervalMs = 5_000
+
+/** How long a node counts as present after its last presence arrived: twelve heartbeats. */
+export const presenceTimeoutMs = 60_000
+
+/**
+ * How far a presence may be ahead of this node's clock. One from a broken clock would block all later presences of that
+ * node.
+ */
+export const presenceAheadMsMax = 10 * 60_000
+
+/** The maximum age of a presence. An older one is from before a restart, or is a replay. */
+export const presenceAgeMsMax = 10 * 60_000
+
+/** The maximum number of non-members tracked. They are mirrors, and nodes that want to become members. */
+export const nonMemberPresencesMax = 256
+
+// Fixed limits of invitations and verification
+
+/** The maximum number of registrations that one code can be tried with in turn, as when others get a name first. */
+export const registrationsPerCodeMax = 8
+
+/** The maximum number of codes that the operator can create in one request. */
+export const codesPerRequestMax = 1_000
+
+/**
+ * The maximum number of new names per day that users can invite, so that an owner of many names cannot flood the
+ * federation with more.
+ */
+export const userInviteesPerDayMax = 20
+
+/** The most pending jobs of one worker. Beyond that, the main thread verifies too. */
+export const verificationJobsMax = 16
+
+/** The number of unexpected worker exits after which no more workers are started. */
+export const verificationFailuresMax = 3
+
+// Fixed limits of monitoring and the operator's socket
+
+/** The interval between two probes to the same member. */
+export const qualityProbeIntervalMs = 60_000
+
+/** The time after which a probe counts as lost. */
+export const qualityProbeTimeoutMs = 30_000
+
+/** The interval between this node's quality reports. */
+export const qualityReportIntervalMs = 60_000
+
+/**
+ * The longest mixnet outage that still counts as healthy. A transport reconnects within seconds, so a longer outage
+ * means that clients cannot reach the node.
+ */
+export const mixnetOutageGraceMs = 30_000
+
+/** The longest silence of all other members that still counts as healthy: four heartbeats. */
+export const memberSilenceGraceMs = 20_000
+
+/** How long a command waits by default while the node is silent on the operator's socket. */
+export const operatorSilenceMsMax = 30_000
+
+/** The size limit for a request. It fits a proposal with the approvals of 64 members, as base64 in JSON. */
+export const operatorRequestLineBytesMax = 262_144
+
+/** The maximum number of connections to the operator's socket. */
+export const operatorConnectionsMax = 16
+
+/** The time after which the node closes an idle connection to the operator's socket. */
+export const operatorIdleTimeoutMs = 30_000

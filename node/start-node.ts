@@ -28,6 +28,7 @@ import { serveOperator } from './operator/server.js'
 import { type Heartbeat, startHeartbeat } from './peers/heartbeat.js'
 import { needsOverlay, type OverlayConfig, openPeering } from './peers/peering.js'
 import { createRateLimitReport } from './requests/rate-limit-report.js'
+import { finalRepliesTimeoutMs } from './settings.js'
 import { Shutdown, settlesWithin } from './shutdown.js'
 import { createOperatorHandlers } from './status/operator-handlers.js'
 import {
@@ -74,9 +75,6 @@ export interface RunningNode {
    */
   close(): Promise<void>
 }
-
-/** How long a stopping node waits for its last replies to reach the transport. */
-const finalRepliesTimeoutMs = 500
 
 /**
  * Starts a node. If that fails, everything built so far is closed again.

@@ -5,6 +5,7 @@
 import type { RookeryEvent } from '../library/index.js'
 import { progressUpdateOf, type Told } from '../rpc/progress.js'
 import { sanitiseLine } from '../tui/text/plain-text.js'
+import { firstReminderMs, reminderIntervalMs } from './limits.js'
 
 export interface Feedback {
   /** Prints a permanent line. */
@@ -27,8 +28,6 @@ export interface FeedbackOptions {
 }
 
 const spinnerMs = 120
-const firstReminderMs = 2_000
-const reminderIntervalMs = 10_000
 const frames = ['⠋', '⠙', '⠹', '⠸', '⠼', '⠴', '⠦', '⠧', '⠇', '⠏']
 
 export function createFeedback({ stream, verbose }: FeedbackOptions): Feedback {

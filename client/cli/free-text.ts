@@ -7,6 +7,7 @@
  * the end of the line is text.
  */
 import { optionName } from '../platform/command-line/option-name.js'
+import { freeTextArgumentsMax } from './limits.js'
 
 /** The known options by name. One of type `boolean` needs no value; all others take one. */
 export type KnownOptions = Readonly<Record<string, { readonly type?: string }>>
@@ -114,16 +115,13 @@ function isOption(word: string, name: string | undefined): boolean {
   return word.startsWith('--') && optionName(word) === name
 }
 
-/**
- * The maximum number of arguments for a command without free text. A longer line has a mistyped command, which yargs
- * can report without the rest.
- */
-const argumentsMax = 500
-
 function truncateArguments(words: readonly string[], options: KnownOptions): readonly string[] {
-  if (words.length <= argumentsMax) return words
-  const others = words.slice(argumentsMax)
-  return [...words.slice(0, argumentsMax), ...others.slice(findTrailingOptions(others, options))]
+  if (words.length <= freeTextArgumentsMax) return words
+  const others = words.slice(freeTextArgumentsMax)
+  return [
+    ...words.slice(0, freeTextArgumentsMax),
+    ...others.slice(findTrailingOptions(others, options)),
+  ]
 }
 
 /**

@@ -6,16 +6,15 @@ import type { TrafficMode } from '../library/index.js'
 import { lastOptionValue } from '../platform/command-line/repeated-option.js'
 import { expandTilde } from '../platform/files/folders.js'
 import { UsageError } from '../rpc/failures.js'
+import { receiptMinutesMax, timeoutSecondsMax } from './limits.js'
 import { type MixnetKind, mixnetKinds } from './mixnet-options.js'
 
 const timeoutSecondsDefault = 60
-const timeoutSecondsMax = 86_400
 /**
  * The same default as in `client/messaging/runtime/timings.ts`, repeated here so that the messaging code need not be
  * loaded.
  */
 const receiptMinutesDefault = 10
-const receiptMinutesMax = 1_440
 
 /**
  * Returns the yargs `coerce` function for an option that is a file or folder. It refuses an empty path, which would

@@ -16,9 +16,7 @@ import { FileError } from '../platform/files/errors.js'
 import { readStream } from '../platform/files/read-bytes.js'
 import { decodeText } from '../platform/files/text-encoding.js'
 import { UsageError } from '../rpc/failures.js'
-
-const pageBytesMax = 262_144
-const redirectsMax = 5
+import { sitePageBytesMax, siteRedirectsMax } from './limits.js'
 
 /**
  * Returns the URL to fetch the invite from, if the input is the address of a web site.
@@ -62,7 +60,7 @@ export interface FetchOptions {
  */
 export async function fetchInvite(address: URL, options: FetchOptions): Promise<Invite> {
   let url = address
-  for (let redirects = 0; redirects <= redirectsMax; redirects++) {
+  for (let redirects = 0; redirects <= siteRedirectsMax; redirects++) {
     try {
       const answer = await fetchOnce(url, options)
       if ('invite' in answer) return answer.invite
@@ -110,7 +108,7 @@ async function readInviteFromBody(
   { href }: URL,
 ): Promise<Invite> {
   const what = `The content of ${href}`
-  const page = await readStream(chunksOf(body), { what, bytesMax: pageBytesMax })
+  const page = await readStream(chunksOf(body), { what, bytesMax: sitePageBytesMax })
   try {
     return parseEnteredInvite(decodeText(page, what))
   } catch (error) {

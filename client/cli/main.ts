@@ -3,18 +3,10 @@
 import { readFileSync } from 'node:fs'
 import { isDerivingKey } from '../library/helpers.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
+import { duplicateSignalMsMax, shutdownMsMax } from './limits.js'
 import { openOutput } from './output.js'
 import { runToExitCode } from './run-to-exit-code.js'
 import { createProcessTerminal } from './terminal.js'
-
-/** The maximum time for a graceful shutdown after Ctrl-C. */
-const shutdownMsMax = 3_000
-
-/**
- * A second signal within this time is ignored. One Ctrl-C can arrive twice: from the terminal, and forwarded by a
- * parent process.
- */
-const duplicateSignalMsMax = 300
 
 const stop = new AbortController()
 let stoppedAtMs: number | undefined

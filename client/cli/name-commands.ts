@@ -21,6 +21,7 @@ import { certificateLines } from './format-results.js'
 import { withHomeCalls } from './home-calls.js'
 import { fetchInvite, parseInviteUrl } from './invite-site.js'
 import { consumeInviter, parseInviter, saveInviter } from './inviter.js'
+import { siteTimeoutMsMax } from './limits.js'
 import { withClient } from './open-home.js'
 import { addHomeOption } from './suggested-commands.js'
 
@@ -68,8 +69,6 @@ function joinFederation(context: CommandContext, newInvite: string): Promise<Exi
     return exitCodes.ok
   })
 }
-
-const siteTimeoutMsMax = 20_000
 
 /**
  * Downloads the invite if the input is the address of a web site. Returns undefined for any other input, which should

@@ -5,6 +5,7 @@ import { readTextStream } from '../platform/files/text-file.js'
 import type { RpcStreams } from '../rpc/connection/rpc-connection.js'
 import type { Screen } from '../tui/terminal/tty.js'
 import { createFeedback } from './feedback.js'
+import { terminalInputBytesMax } from './limits.js'
 import type { Output } from './output.js'
 import { createPassphraseSource } from './passphrase.js'
 
@@ -50,9 +51,6 @@ export interface Terminal {
   readonly screen: Screen | undefined
 }
 
-/** The size limit of stdin. It exceeds that of any message that can be sent. */
-const inputBytesMax = 1_048_576
-
 /**
  * Returns the terminal of this process.
  * @param output The wrapper of this process's stdout.
@@ -68,7 +66,7 @@ export function createProcessTerminal(output: Output): Terminal {
     written: output.written,
     feedback: { write: (text) => stderr.write(text), isTTY: stderr.isTTY === true },
     readAll() {
-      all ??= readTextStream(stdin, { what: 'The input on stdin', bytesMax: inputBytesMax })
+      all ??= readTextStream(stdin, { what: 'The input on stdin', bytesMax: terminalInputBytesMax })
       return all
     },
     passphrase({ isNew, file, question, newQuestion }) {

@@ -1,6 +1,7 @@
 /** Provides deadlines, sleeps and retries, all of which an abort signal can end. */
 import { type RetryDelays, retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import { ClientError, type ClientErrorCode } from './errors.js'
+import { requestQueuedMsMax } from './limits.js'
 import type { Clock } from './ports.js'
 import { Stopwatch } from './stopwatch.js'
 
@@ -22,8 +23,6 @@ interface Allowance {
   readonly endMs: number
 }
 
-/** The longest delay in our own send queue that background work tolerates, so that a stuck stream causes a timeout. */
-const queuedMsMax = 5 * 60_000
 /** The minimum interval between checks of a deadline that has almost passed while its requests are queued. */
 const recheckMs = 100
 
@@ -37,7 +36,7 @@ export function backgroundDeadline(
   timeoutMs: number,
   signal?: AbortSignal,
 ): Deadline {
-  return narrowDeadline(deadlineIn(clock, timeoutMs + queuedMsMax, signal), timeoutMs)
+  return narrowDeadline(deadlineIn(clock, timeoutMs + requestQueuedMsMax, signal), timeoutMs)
 }
 
 /** Returns the remaining time, assuming that no further request has to wait in our own send queue. */

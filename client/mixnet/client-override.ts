@@ -1,5 +1,5 @@
 import type { KeyRotations } from './network-directory.js'
-import { blocksPerRequestMax, replySurbsKeptMinDefault } from './settings.js'
+import { blocksPerRequestMax, replySurbsKeptMinDefault, retransmissionsMax } from './settings.js'
 
 /** The settings of a Nym client that a caller can change. */
 export interface NymClientTuning {
@@ -45,12 +45,6 @@ export function withTopology(
     },
   }
 }
-
-/**
- * The maximum number of retransmissions of a packet by a user's client, so that packets for a dead node do not occupy
- * the stream.
- */
-const retransmissionsMax = 4
 
 /**
  * Returns our overrides of the Nym client's configuration. The SDK sends no dummy packets and writes its packets at

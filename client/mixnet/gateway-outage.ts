@@ -3,12 +3,7 @@
  * gateway for ever, but a client that may move need not.
  */
 import type { NetworkDirectory } from './network-directory.js'
-
-/**
- * The time after which a gateway counts as gone. A gateway that merely restarts is back sooner, and its client then
- * loses nothing.
- */
-export const outageMsMax = 30_000
+import { gatewayOutageMsMax } from './settings.js'
 
 export interface OutageDeps {
   readonly directory: Pick<NetworkDirectory, 'refresh'>
@@ -20,7 +15,7 @@ export interface OutageDeps {
 /** Returns a function to call whenever the link to the gateway goes up or down. */
 export function watchOutage({
   directory,
-  msMax = outageMsMax,
+  msMax = gatewayOutageMsMax,
   onOver,
 }: OutageDeps): (isUp: boolean) => void {
   let timer: ReturnType<typeof setTimeout> | undefined

@@ -8,6 +8,7 @@ import {
   parseGatewayText,
   unlimitedBandwidth,
 } from './gateway-text-frames.js'
+import { gatewayBandwidthMin, gatewayResponseTimeoutMs, gatewaySilenceMsMax } from './settings.js'
 
 /**
  * The part of the standard WebSocket interface that we use. Both `ws` in Node.js and the browser's WebSocket fit it.
@@ -62,15 +63,6 @@ type Listener = (event: unknown) => void
 
 /** The delay before the first reconnection, and the limit up to which it doubles. */
 const retryDelays = { firstMs: 100, longestMs: 15_000 }
-/** The time that a gateway has to accept our connection or to answer our login, before the attempt is abandoned. */
-const responseTimeoutMs = 10_000
-/**
- * The time without any frame after a sent packet after which the gateway counts as gone. A gateway answers every
- * packet.
- */
-const silenceMsMax = 30_000
-/** The remaining bandwidth, in bytes, below which we claim more. */
-const bandwidthMin = 1_000_000
 const claimBandwidthFrame = JSON.stringify({ type: 'claimFreeTestnetBandwidth' })
 
 /**
@@ -187,7 +179,7 @@ export class GatewayWebSocket {
   }
 
   #claimIfLow(bytesLeft: number): void {
-    if (bytesLeft < bandwidthMin && this.#pendingRequest === undefined)
+    if (bytesLeft < gatewayBandwidthMin && this.#pendingRequest === undefined)
       this.#sendRequest(claimBandwidthFrame, false)
   }
 
@@ -246,7 +238,7 @@ export class GatewayWebSocket {
     this.#isLoggedIn = true
     this.#isUp = true
     this.#socket.watch?.()
-    this.#silenceTimer = setInterval(() => this.#checkSilence(), silenceMsMax / 2)
+    this.#silenceTimer = setInterval(() => this.#checkSilence(), gatewaySilenceMsMax / 2)
     try {
       this.#gatewayKey = (await this.#hooks.loadKeys()).gatewayKey
     } catch {
@@ -311,7 +303,7 @@ export class GatewayWebSocket {
     this.#timer = setTimeout(() => {
       if (this.#isLoggedIn) this.#abandon(socket)
       else this.#hooks.onSilence()
-    }, responseTimeoutMs)
+    }, gatewayResponseTimeoutMs)
   }
 
   /**
@@ -381,7 +373,7 @@ export class GatewayWebSocket {
    */
   #checkSilence(): void {
     const since = this.#unansweredSinceMs
-    if (this.#isUp && since !== undefined && performance.now() - since > silenceMsMax) {
+    if (this.#isUp && since !== undefined && performance.now() - since > gatewaySilenceMsMax) {
       this.#abandon(this.#socket)
     }
   }

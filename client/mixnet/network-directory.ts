@@ -3,6 +3,11 @@
  * clients of a stream: a download for each new client would reveal to nym-api when we send to a contact.
  */
 import { describeFetchError } from './fetch-errors.js'
+import {
+  directoryCheckMsMax,
+  directoryDownloadMsMin,
+  directoryRefreshSoonAgeMs,
+} from './settings.js'
 
 export interface NetworkDirectoryDeps {
   /** The base URLs of nym-api, tried in this order. */
@@ -79,14 +84,6 @@ const answerMsMaxDefault = 15_000
  * accept their previous key for one more epoch.
  */
 const downloadsPerEpoch = { node: 12, user: 4 }
-/**
- * The longest interval between checks of the documents' age, so that a download follows soon after the machine wakes
- * up.
- */
-const checkMsMax = 30_000
-const downloadMsMin = 500
-/** The age above which `refreshSoon` downloads the documents again. */
-const refreshSoonAgeMs = 1_000
 
 /** No nym-api URL returned usable documents. The message lists the failure of each URL. */
 export class DirectoryError extends Error {
@@ -123,9 +120,12 @@ export class NetworkDirectory {
   /** Downloads the documents regularly, for as long as this thread lives. */
   keepFresh({ isUser }: { readonly isUser: boolean }): void {
     const epochMs = this.rotations?.epochMs ?? 3_600_000
-    const periodMs = Math.max(downloadMsMin, epochMs / downloadsPerEpoch[isUser ? 'user' : 'node'])
+    const periodMs = Math.max(
+      directoryDownloadMsMin,
+      epochMs / downloadsPerEpoch[isUser ? 'user' : 'node'],
+    )
     this.#periodMs = periodMs
-    const checkMs = Math.min(checkMsMax, periodMs)
+    const checkMs = Math.min(directoryCheckMsMax, periodMs)
     setInterval(() => {
       // A failure is ignored. Mixes keep their keys for a day, and gateways keep their addresses, so the old documents
       // still work.
@@ -135,7 +135,7 @@ export class NetworkDirectory {
 
   /** Starts a download in the background, unless one has just finished. */
   refreshSoon(): void {
-    if (this.#ageMs > refreshSoonAgeMs) this.#load().catch(() => {})
+    if (this.#ageMs > directoryRefreshSoonAgeMs) this.#load().catch(() => {})
   }
 
   /** Returns a gateway as it was last listed. Undefined if it is unknown, or before the first download. */

@@ -15,6 +15,11 @@ import {
   closeGraceMsDefault,
   connectTimeoutMsDefault,
   messageBytesMaxDefault,
+  nymClientAttemptsMax,
+  nymClientHandshakeTimeoutMs,
+  nymClientHeartbeatMs,
+  nymClientIncomingBytesMax,
+  nymClientWindowMax,
   waitMsMaxDefault,
 } from './settings.js'
 import {
@@ -45,24 +50,12 @@ interface Job {
   readonly bytes: Uint8Array
 }
 
-/** The maximum number of messages that are written but not yet confirmed. */
-const windowMax = 32
-/** The maximum number of times that a message is written, if the connection is lost before its confirmation. */
-const attemptsMax = 3
 const retryDelays = { firstMs: 100, longestMs: 5_000 }
-const handshakeTimeoutMs = 10_000
 /**
  * The default is long, because a nym-client that paces its packets for cover traffic takes a while for the largest
  * messages.
  */
 const answerMsMaxDefault = 60_000
-/**
- * The heartbeat interval. It is longer than for a gateway, because a nym-client reads no pings while it processes a
- * message.
- */
-const heartbeatMs = 30_000
-/** The maximum size of an incoming frame. A larger one cannot be a Rookery message. */
-const incomingBytesMax = 64 * 1024 * 1024
 
 /**
  * Opens a transport through a native nym-client (or `rookery-cluster nym-client`). It uses binary frames, so any bytes
@@ -98,8 +91,9 @@ class NymClientTransport implements ServerTransport {
     this.#options = options
     this.#events = events
     const waitMsMax = options.waitMsMax ?? waitMsMaxDefault
-    this.#outbox = new Outbox({ windowMax, waitMsMax, attemptsMax }, (id, { request }) =>
-      this.#write(id, request),
+    this.#outbox = new Outbox(
+      { windowMax: nymClientWindowMax, waitMsMax, attemptsMax: nymClientAttemptsMax },
+      (id, { request }) => this.#write(id, request),
     )
   }
 
@@ -175,8 +169,8 @@ class NymClientTransport implements ServerTransport {
 
   #open(): void {
     const socket = new WebSocket(this.#options.url, {
-      handshakeTimeout: handshakeTimeoutMs,
-      maxPayload: incomingBytesMax,
+      handshakeTimeout: nymClientHandshakeTimeoutMs,
+      maxPayload: nymClientIncomingBytesMax,
       perMessageDeflate: false,
     })
     socket.binaryType = 'nodebuffer'
@@ -184,7 +178,7 @@ class NymClientTransport implements ServerTransport {
     socket.on('error', (error) => {
       this.#lastProblem = error.message
     })
-    watchHeartbeat(socket, heartbeatMs)
+    watchHeartbeat(socket, nymClientHeartbeatMs)
     socket.on('open', () => {
       socket.send(encodeRequest({ kind: 'selfAddress' }))
       this.#startResponseTimeout(socket)

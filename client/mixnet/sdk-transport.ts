@@ -9,13 +9,18 @@ import {
   ownGatewayAttempts,
   SilentGatewayError,
 } from './gateway-choice.js'
-import { outageMsMax } from './gateway-outage.js'
 import { explainStartFailure } from './gateway-refusal.js'
 import type { KeyRotations } from './network-directory.js'
 import {
   closeGraceMsDefault,
   connectTimeoutMsDefault,
+  gatewayOutageMsMax,
   messageBytesMaxDefault,
+  replyBlockMsMax,
+  sdkRestartsMax,
+  sdkRestartWindowMs,
+  sdkStartTimeoutMsMax,
+  sdkStartTimeoutMsMin,
   timerMsMax,
   waitMsMaxDefault,
 } from './settings.js'
@@ -85,18 +90,7 @@ export interface TransportPlatform {
 
 type Ready = Extract<FromWorker, { kind: 'ready' }>
 
-/**
- * The timeout of the first attempt to start the Nym client, which in some cases would wait for ever. It doubles with
- * each attempt up to the maximum, since on a busy machine an attempt may have been about to succeed.
- */
-const startTimeoutMsMin = 15_000
-const startTimeoutMsMax = 60_000
 const retryDelays = { firstMs: 250, longestMs: 15_000 }
-/** The maximum lifetime of a reply block (Nym's `maximum_reply_key_age`). */
-const replyBlockMsMax = 24 * 3_600_000
-/** The maximum number of restarts of a crashed client within `restartWindowMs`. After that, the transport fails. */
-const restartsMax = 5
-const restartWindowMs = 60_000
 /** The minimum interval between reports of user activity to the pacer. */
 const activityIntervalMs = 1_000
 
@@ -287,7 +281,7 @@ export class SdkTransport implements ServerTransport {
 
   /** Retries starting the client until the deadline, because the network may come up later than this program. */
   async #startUntil(deadline: number, firstAttempt: number): Promise<void> {
-    let timeoutMs = startTimeoutMsMin
+    let timeoutMs = sdkStartTimeoutMsMin
     // A gateway accepts only one login per second from a client.
     const nextLoginMs = (Math.floor(this.#connectedAtMs / 1_000) + 1) * 1_000
     await this.#pause(Math.min(1_000, nextLoginMs - Date.now()))
@@ -304,7 +298,7 @@ export class SdkTransport implements ServerTransport {
         attempt = nextAttempt(attempt, error, this.#platform.wish)
       }
       await this.#pause(delayMs)
-      timeoutMs = Math.min(startTimeoutMsMax, timeoutMs * 2)
+      timeoutMs = Math.min(sdkStartTimeoutMsMax, timeoutMs * 2)
     }
   }
 
@@ -409,7 +403,7 @@ export class SdkTransport implements ServerTransport {
       clientOverride: clientOverride(this.#options, { isUser }),
       identity: identity && this.#identity,
       isForgotten: this.#isForgotten,
-      outageMsMax: this.#options.outageMsMax ?? outageMsMax,
+      outageMsMax: this.#options.outageMsMax ?? gatewayOutageMsMax,
       attempt,
       pace: this.#pace(),
       // A TrafficControl can turn dummy packets on later, so it needs the thread too. The exception is a local network
@@ -444,12 +438,12 @@ export class SdkTransport implements ServerTransport {
   #handleCrash(problem: string): void {
     this.#onClosed?.()
     const now = performance.now()
-    this.#restarts = [...this.#restarts.filter((at) => now - at < restartWindowMs), now]
-    if (this.#restarts.length <= restartsMax)
+    this.#restarts = [...this.#restarts.filter((at) => now - at < sdkRestartWindowMs), now]
+    if (this.#restarts.length <= sdkRestartsMax)
       this.#restartClient(`the Nym client crashed: ${problem}`)
     else
       this.#fail(
-        `the Nym client crashed ${restartsMax} times within a minute: ${problem}${this.#panic}`,
+        `the Nym client crashed ${sdkRestartsMax} times within a minute: ${problem}${this.#panic}`,
       )
   }
 

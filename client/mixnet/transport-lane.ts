@@ -6,6 +6,7 @@
 import { checkSend, checkSize, unknownTagError } from './checks.js'
 import { KnownTags } from './known-tags.js'
 import { Outbox } from './outbox.js'
+import { laneWindowMax } from './settings.js'
 import type { LaneJob } from './stream/lane.js'
 import {
   CarrierError,
@@ -25,12 +26,6 @@ export interface TransportLaneParts {
   readonly messageBytesMax: number
 }
 
-/**
- * The maximum number of messages that the worker has received but not yet accepted. It is enough to hide the latency
- * between the threads.
- */
-const windowMax = 32
-
 export class TransportLane implements Pick<ServerTransport, 'state' | 'send' | 'reply'> {
   readonly #deps: TransportLaneParts
   readonly #tags = new KnownTags()
@@ -43,7 +38,7 @@ export class TransportLane implements Pick<ServerTransport, 'state' | 'send' | '
     this.#deps = deps
     this.#outbox = new Outbox(
       {
-        windowMax,
+        windowMax: laneWindowMax,
         waitMsMax,
         attemptsMax: 2,
         onWithdrawn: (id) => post({ kind: 'withdraw', lane, id }),

@@ -14,6 +14,7 @@ import {
 
 import { type CertifiedManifest, type Manifest, manifestOf } from '../../proto/members/manifest.js'
 import { verified } from '../../proto/signatures/signatures.js'
+import { servedToNonMembersMax } from '../limits.js'
 import type { CloseWithContent, DriverDeps, EpochWork, NodeId } from '../ports.js'
 import { closeContentOf, highestLocks, settleSlots } from '../rules/close-and-settle.js'
 import type { Slot } from '../rules/slot.js'
@@ -44,12 +45,6 @@ export interface EpochChangeDeps {
   /** Called for each slot that is dropped at the start of an epoch because none of its claims can still be decided. */
   readonly onDropped: (slot: Slot, turn: Turn) => void
 }
-
-/**
- * The maximum number of epoch close contents sent per tick to all non-members together. They share one limit because
- * identities cost nothing.
- */
-const servedToNonMembersMax = 32
 
 export class EpochChange {
   readonly #deps: EpochChangeDeps

@@ -15,6 +15,7 @@ import {
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
 import { manifestOf } from '../../proto/members/manifest.js'
 import { type Verified, verified } from '../../proto/signatures/signatures.js'
+import { searchedCertificatesMax } from '../limits.js'
 import type { CloseWithContent, DriverDeps, NodeId } from '../ports.js'
 import type { OpenSlots } from '../slots/open-slots.js'
 import type { CertifiedNames } from '../state/certified-names.js'
@@ -44,9 +45,6 @@ export interface ClosingsOfOthersDeps {
     turn: Turn,
   ) => IncrementalTask
 }
-
-/** The maximum number of certificates missing from an epoch close that are searched for a precommit of its signer. */
-const searchedCertificatesMax = 1_024
 
 /**
  * The time allowed for the content of an epoch close to arrive grows by one tick for every this many names. After that

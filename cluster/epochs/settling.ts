@@ -4,6 +4,7 @@
  */
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
+import { settlingMissingMax } from '../limits.js'
 import type { CloseWithContent } from '../ports.js'
 import type { Hex } from '../rules/slot.js'
 
@@ -13,18 +14,12 @@ interface CollectedClose {
    * The number of listed names that have been looked up. Each of them is either certified on this node or in `missing`.
    */
   compared: number
-  /** The looked-up names that are not yet certified on this node, by slot. There are at most `missingMax`. */
+  /** The looked-up names that are not yet certified on this node, by slot. There are at most `settlingMissingMax`. */
   readonly missing: Map<Hex, CertifiedSlot>
 }
 
 /** Returns the id that is certified for a slot on this node, or undefined if there is none. */
 export type CertifiedIdLookup = (slot: Uint8Array) => Uint8Array | undefined
-
-/**
- * The maximum number of missing names awaited per epoch close; the search continues when some have arrived. The limit
- * is needed because a faulty member's close may list certificates that do not exist.
- */
-const missingMax = 1_024
 
 export class Settling {
   readonly #closes = new Map<number, CollectedClose>()
@@ -51,7 +46,7 @@ export class Settling {
 
   get #nextToCompare(): CollectedClose | undefined {
     return [...this.#closes.values()].find(({ covered, compared, missing }) => {
-      return compared < covered.cover.certified.length && missing.size < missingMax
+      return compared < covered.cover.certified.length && missing.size < settlingMissingMax
     })
   }
 
@@ -77,7 +72,7 @@ export class Settling {
     // An epoch close whose names cannot be read never becomes complete.
     if (names.length === 0) collected.compared = Number.POSITIVE_INFINITY
     for (const { slot, id } of names) {
-      if (collected.missing.size >= missingMax) return
+      if (collected.missing.size >= settlingMissingMax) return
       collected.compared += 1
       const ours = idOf(slot)
       // If we have certified a different id, the listed one can never arrive, so this epoch close never becomes

@@ -3,18 +3,8 @@ import type { Connection, ConnectionGater, PeerId } from '@libp2p/interface'
 import { membersMax } from '../../proto/limits.js'
 import type { NodeId } from '../ports.js'
 import { nodeIdOf } from './identity.js'
+import { connectionsPerNodeMax, pendingHandshakesMax, strangerConnectionsMax } from './limits.js'
 
-/**
- * The maximum number of connections with strangers: nodes that are neither members nor dialled by this node, such as
- * mirrors that dial in.
- */
-export const strangerConnectionsMax = 32
-/**
- * The maximum number of connections per node. Two nodes may dial each other at once, and a lost connection may linger.
- */
-const connectionsPerNodeMax = 4
-/** The maximum number of inbound handshakes in progress, in which the peer's identity is not known yet. */
-export const pendingHandshakesMax = 64
 export const connectionsMax =
   strangerConnectionsMax + connectionsPerNodeMax * membersMax + pendingHandshakesMax
 

@@ -9,11 +9,10 @@
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import type { NodeId } from '../ports.js'
+import { higherKeyDelayMs } from './limits.js'
 import type { KnownNode, OverlayLog } from './options.js'
 
 const retryDelays = { firstMs: 200, longestMs: 30_000 }
-/** How long the node with the higher key waits to be dialled. */
-const higherKeyDelayMs = 1_000
 
 export interface DialerDeps {
   readonly self: NodeId

@@ -17,16 +17,11 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { frameBytesTarget, frameMessagesMax, gossipFrameBytesMax } from '../../proto/limits.js'
 import { encodePeerFrame } from '../wire/peer-frame.js'
 import { type Topic, topics } from '../wire/topics.js'
+import { gossipHeartbeatMs, gossipRpcBytesMax, gossipWaitingBytesMax } from './limits.js'
 
-/** The heartbeat interval. It determines how soon a peer learns of a frame that it was not sent directly. */
-const heartbeatMs = 250
 /** The number of heartbeats during which a frame is advertised, and the number after which it is forgotten. */
 const heartbeatsListed = 3
 const heartbeatsKept = 12
-/** The maximum size of one gossipsub RPC. All frames that answer an IWANT arrive in a single RPC. */
-const rpcBytesMax = 8_388_608
-/** The maximum number of bytes queued for one peer before its stream is given up. */
-const waitingBytesMax = 8_388_608
 
 export function topicName(federationId: Uint8Array, topic: Topic): string {
   return `/rookery/${bytesToHex(federationId)}/${topic}/1`
@@ -61,11 +56,11 @@ export function gossipService(federationId: Uint8Array, appScore: (peer: string)
     tagMeshPeers: false,
     Dlazy: 16,
     gossipFactor: 1,
-    heartbeatInterval: heartbeatMs,
+    heartbeatInterval: gossipHeartbeatMs,
     mcacheGossip: heartbeatsListed,
     mcacheLength: heartbeatsKept,
-    maxInboundDataLength: rpcBytesMax,
-    maxOutboundBufferSize: waitingBytesMax,
+    maxInboundDataLength: gossipRpcBytesMax,
+    maxOutboundBufferSize: gossipWaitingBytesMax,
     maxInboundStreams: 2,
     maxOutboundStreams: 2,
     decodeRpcLimits: {

@@ -19,6 +19,14 @@ import {
 } from './gossip.js'
 import { peerIdOf } from './identity.js'
 import { createInboundFrames, type InboundFrames } from './inbound-frames.js'
+import {
+  connectionStableAfterMs,
+  connectionStaleAfterMs,
+  connectionUnusableTimeoutMs,
+  dialTimeoutMs,
+  foreignBanMs,
+  strangerWaitingBytesMax,
+} from './limits.js'
 import type { OpenOverlay, OverlayOptions, OverlayStats, PeerStats } from './options.js'
 import { type OutboundMessage, outboundMessagesOf } from './outbound-messages.js'
 import type { PeerScores } from './peer-scores.js'
@@ -29,21 +37,10 @@ import { SyncStreams, syncProtocol } from './sync-streams.js'
 
 export type LibP2P = Libp2p<{ gossip: GossipSub }>
 
-/** How long a node of another federation is banned. It is unlikely to change its federation. */
-const foreignBanMs = 60_000
 const housekeepingMs = 1_000
-const dialTimeoutMs = 10_000
-/** The time after which a connection that has not become usable is closed. */
-const unusableTimeoutMs = 20_000
 /** The interval for polling whether gossipsub has opened its outbound stream, for which it emits no event. */
 const readyPollMs = 5
 const readyPollsMax = 200
-/** A connection is stale if a second one opens this much later: the peer evidently no longer knows of the first. */
-const staleAfterMs = 2_000
-/** A connection that was usable for this long counts as stable, and its loss resets the dial backoff. */
-const stableAfterMs = 5_000
-/** The maximum number of gossip bytes queued for a non-member before it is disconnected. */
-const strangerWaitingBytesMax = 4_194_304
 /** The application score that members get in gossipsub, so that they are kept even if their gossip score is poor. */
 const memberScore = 50
 export class Libp2pOverlay implements OpenOverlay {
@@ -323,7 +320,7 @@ export class Libp2pOverlay implements OpenOverlay {
       return
     }
     const stale = peer.connections.filter(
-      ({ timeline }) => timeline.open + staleAfterMs < connection.timeline.open,
+      ({ timeline }) => timeline.open + connectionStaleAfterMs < connection.timeline.open,
     )
     if (stale.length === 0) return
     // The peer has restarted or lost its connection to us, so messages sent to it may not have arrived.
@@ -337,7 +334,8 @@ export class Libp2pOverlay implements OpenOverlay {
     const { usableSinceMs } = peer
     this.#resetPeer(peer)
     if (this.#isClosed) return
-    const wasOfUse = usableSinceMs !== undefined && Date.now() - usableSinceMs >= stableAfterMs
+    const wasOfUse =
+      usableSinceMs !== undefined && Date.now() - usableSinceMs >= connectionStableAfterMs
     this.#dialer.lost(peer.node, { wasOfUse })
   }
 
@@ -398,7 +396,7 @@ export class Libp2pOverlay implements OpenOverlay {
       const waiting = connections.map((one) => gossipStreamOf(one)?.writeBufferLength ?? 0)
       const age = Date.now() - Math.max(0, ...connections.map(({ timeline }) => timeline.open))
       if (peer.usableSinceMs === undefined) {
-        if (age > unusableTimeoutMs) this.#disconnect(peer, 'Of no use')
+        if (age > connectionUnusableTimeoutMs) this.#disconnect(peer, 'Of no use')
         else if (!peer.isAwaited) this.#awaitUsable(peer, readyPollsMax)
       } else if (!this.#isUsable(peer)) {
         this.#disconnect(peer, 'Its gossip has ended')

@@ -10,15 +10,18 @@ import { tcp } from '@libp2p/tcp'
 import { yamux } from '@libp2p/yamux'
 import { createLibp2p } from 'libp2p'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import {
-  connectionsMax,
-  createConnectionLimits,
-  pendingHandshakesMax,
-} from './connection-limits.js'
+import { connectionsMax, createConnectionLimits } from './connection-limits.js'
 import { gossipService } from './gossip.js'
 import { privateKeyOf } from './identity.js'
 import { type LibP2P, Libp2pOverlay } from './libp2p-overlay.js'
 import { patchYamuxWindowUpdates, withNoisePatches } from './libp2p-patches.js'
+import {
+  memberBanMs,
+  pendingHandshakesMax,
+  readBufferBytesMax,
+  strangerBanMs,
+  streamWindowBytesMax,
+} from './limits.js'
 import type { OpenOverlay, OverlayOptions } from './options.js'
 import { createPeerScores } from './peer-scores.js'
 
@@ -30,13 +33,6 @@ export type {
   OverlayStats,
   PeerStats,
 } from './options.js'
-
-/** How long a misbehaving peer is banned. The ban is shorter for members, because the federation needs them. */
-const memberBanMs = 10_000
-const strangerBanMs = 600_000
-/** The maximum receive window of one stream. A stream that is not being read buffers this much. */
-const windowBytesMax = 4_194_304
-const readBufferBytesMax = 8_388_608
 
 patchYamuxWindowUpdates()
 
@@ -63,7 +59,7 @@ export async function openOverlay(options: OverlayOptions): Promise<OpenOverlay>
         maxInboundStreams: 64,
         maxOutboundStreams: 64,
         streamOptions: {
-          maxStreamWindowSize: windowBytesMax,
+          maxStreamWindowSize: streamWindowBytesMax,
           maxReadBufferLength: readBufferBytesMax,
         },
       }),

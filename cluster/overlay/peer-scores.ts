@@ -3,19 +3,13 @@
  * would send. Heavy traffic alone is not a fault.
  */
 import type { NodeId } from '../ports.js'
+import { toleratedFaultsMax, trackedPeersMax } from './limits.js'
 
-/** The number of faults that are tolerated when no good frames make up for them. */
-const toleratedFaultsMax = 16
 /**
  * The number of good frames that cancel one fault. Honest peers cause occasional faults too, through version
  * differences or bad memory.
  */
 const goodFramesPerFault = 256
-/**
- * The maximum number of peers tracked, since identities cost nothing. The peer that was silent longest is forgotten
- * first.
- */
-const trackedPeersMax = 4_096
 
 interface PeerRecord {
   good: number

@@ -4,9 +4,8 @@
  */
 import type { Connection, Libp2p, Stream } from '@libp2p/interface'
 import { createFrameReader } from './framing.js'
+import { streamOpenTimeoutMs } from './limits.js'
 import type { Peer } from './peer-table.js'
-
-const openTimeoutMs = 10_000
 
 /** Accepts the streams that other nodes open for a protocol. Streams from unknown peers are aborted. */
 export async function acceptStreams(
@@ -32,7 +31,7 @@ export async function acceptStreams(
  * @throws Any error of libp2p, such as `UnsupportedProtocolError` if the peer does not support the protocol.
  */
 export function openStream(connection: Connection, protocol: string): Promise<Stream> {
-  return connection.newStream(protocol, { signal: AbortSignal.timeout(openTimeoutMs) })
+  return connection.newStream(protocol, { signal: AbortSignal.timeout(streamOpenTimeoutMs) })
 }
 
 /**

@@ -7,13 +7,9 @@ import { concatBytes } from '../../proto/basics/bytes.js'
 import { relayFrameBytesMax } from '../../proto/limits.js'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
 import { createFrameReader, withLengthPrefix } from './framing.js'
+import { relayConcurrentMessagesMax } from './limits.js'
 import { abortStream } from './protocol-streams.js'
 
-/**
- * The maximum number of messages from one stream that are handled at once. This is about one transaction's worth for a
- * node that receives from several peers.
- */
-export const concurrentMessagesMax = 64
 /**
  * The maximum number of bytes that are split into frames at once. The limit is needed because a frame may be one byte
  * long.
@@ -110,7 +106,7 @@ class RelayReceiver {
   #isReady(): boolean {
     if (
       this.#timer !== undefined ||
-      this.#inProgress >= concurrentMessagesMax ||
+      this.#inProgress >= relayConcurrentMessagesMax ||
       this.#stream.writableNeedsDrain
     ) {
       return false

@@ -12,20 +12,10 @@ import {
 } from '../../proto/requests/relay.js'
 import type { NodeId } from '../ports.js'
 import { withLengthPrefix } from './framing.js'
+import { relayInFlightBytesMax, relayInFlightMax, relayResponseTimeoutDefaultMs } from './limits.js'
 import type { Peer } from './peer-table.js'
 import { acceptStreams, openStream, readFrames } from './protocol-streams.js'
 import { receiveRelayStream } from './relay-receiver.js'
-
-/**
- * The maximum number of messages, and of bytes, in flight to one peer: about a second's worth at a stranger's share of
- * the bandwidth.
- */
-export const inFlightMax = 64
-export const inFlightBytesMax = 1_048_576
-/**
- * The default time after which pending messages fail if the peer has answered none, although it may have accepted them.
- */
-const responseTimeoutDefaultMs = 60_000
 
 export function relayProtocol(federationId: Uint8Array): string {
   return `/rookery/${bytesToHex(federationId)}/relay/1`
@@ -137,7 +127,7 @@ export class RelayStreams {
   #enqueue(out: Outgoing, key: string, message: RelayedMessage): InFlightMessage {
     const { federationId } = this.#deps
     const frame = withLengthPrefix(encodeRelayFrame(federationId, { kind: 'message', message }))
-    if (out.onTheWay.size >= inFlightMax || out.bytes + frame.length > inFlightBytesMax) {
+    if (out.onTheWay.size >= relayInFlightMax || out.bytes + frame.length > relayInFlightBytesMax) {
       throw new RelayError('busy', 'Too much is on its way to this node.')
     }
     const pending: InFlightMessage = { frame, waiting: [] }
@@ -221,7 +211,7 @@ export class RelayStreams {
     clearTimeout(out.silence)
     out.silence = setTimeout(() => {
       this.#failAll(out, new RelayError('silent', 'This node does not answer.'))
-    }, this.#deps.silenceMs ?? responseTimeoutDefaultMs)
+    }, this.#deps.silenceMs ?? relayResponseTimeoutDefaultMs)
     out.silence.unref()
   }
 

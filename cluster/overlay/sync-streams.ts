@@ -9,6 +9,7 @@ import { frameBytesTarget, frameMessagesMax, streamFrameBytesMax } from '../../p
 import type { NodeId } from '../ports.js'
 import { encodePeerFrame } from '../wire/peer-frame.js'
 import { withLengthPrefix } from './framing.js'
+import { syncWaitingBytesMax, syncWaitingMessagesMax } from './limits.js'
 import type { OutboundMessage } from './outbound-messages.js'
 import type { Peer } from './peer-table.js'
 import {
@@ -18,10 +19,6 @@ import {
   pauseStream,
   readFrames,
 } from './protocol-streams.js'
-
-/** The maximum number of bytes, and of messages, queued for one peer. */
-const waitingBytesMax = 16_777_216
-const waitingMessagesMax = 65_536
 
 export function syncProtocol(federationId: Uint8Array): string {
   return `/rookery/${bytesToHex(federationId)}/sync/1`
@@ -82,7 +79,8 @@ export class SyncStreams {
     const out = this.#outgoing.get(to) ?? newOutgoing()
     this.#outgoing.set(to, out)
     const isFull =
-      out.bytes + outbound.bytes > waitingBytesMax || out.waiting.length >= waitingMessagesMax
+      out.bytes + outbound.bytes > syncWaitingBytesMax ||
+      out.waiting.length >= syncWaitingMessagesMax
     if (isFull || this.#deps.connectionTo(to) === undefined) {
       out.dropped += 1
       return

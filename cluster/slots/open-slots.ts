@@ -12,6 +12,7 @@ import { batchVotesMax } from '../../proto/limits.js'
 import { manifestOf } from '../../proto/members/manifest.js'
 import { type Claim, claimSlot } from '../../proto/names/claim.js'
 import { verified } from '../../proto/signatures/signatures.js'
+import { reclaimsMax } from '../limits.js'
 import type { DriverDeps, NameContest, NodeId } from '../ports.js'
 import type { SlotInput } from '../rules/inputs.js'
 import { messagesToResend, missingClaimRequests } from '../rules/retransmission.js'
@@ -37,12 +38,6 @@ import type { Turn } from '../state/turn.js'
 import type { ClaimTiming } from './claim-timing.js'
 import { OrphanVotes } from './orphan-votes.js'
 import { toKnownVote } from './signature-checks.js'
-
-/**
- * The maximum number of open slots in which a former owner reclaims a quarantined name by a claim that has no votes
- * yet. If a quorum needs members of older versions, such slots stay open for long, and they must not fill the table.
- */
-const reclaimsMax = 64
 
 /** The maximum number of slots that are resent in one tick. */
 const slotsPerTick = 128

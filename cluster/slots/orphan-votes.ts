@@ -3,14 +3,8 @@
  * bounded table per voter while the claim is requested. See docs/protocol/deciding.md, "Bounds".
  */
 import { compareRounds } from '../../proto/decisions/rounds.js'
+import { orphanPolkasMax, orphanSlotsPerVoterMax, orphanVotesPerSlotMax } from '../limits.js'
 import type { Hex, KnownVote, Polka } from '../rules/slot.js'
-
-/** The maximum number of slots buffered per voter. The oldest is evicted first. */
-const slotsPerVoterMax = 256
-/** The maximum number of one voter's votes per slot: enough for both phases of a few rounds, and for equivocations. */
-const votesPerSlotMax = 16
-/** The maximum number of slots with a buffered polka. The oldest is evicted first. */
-const polkasMax = 1_024
 
 export class OrphanVotes {
   /** The epoch of all buffered votes, which do not record one themselves. */
@@ -26,8 +20,10 @@ export class OrphanVotes {
       const known = slots.get(key) ?? []
       if (known.some((one) => isSame(one, vote))) continue
       // Keep the newest rounds, so that resent votes of old rounds cannot evict them.
-      const kept = [...known, vote].sort((a, b) => b.round - a.round).slice(0, votesPerSlotMax)
-      putBounded(slots, key, kept, slotsPerVoterMax)
+      const kept = [...known, vote]
+        .sort((a, b) => b.round - a.round)
+        .slice(0, orphanVotesPerSlotMax)
+      putBounded(slots, key, kept, orphanSlotsPerVoterMax)
     }
   }
 
@@ -35,7 +31,7 @@ export class OrphanVotes {
   addPolka(key: Hex, polka: Polka): void {
     const known = this.#polkas.get(key)
     if (known !== undefined && compareRounds(known, polka) >= 0) return
-    putBounded(this.#polkas, key, polka, polkasMax)
+    putBounded(this.#polkas, key, polka, orphanPolkasMax)
   }
 
   #switchEpoch(epoch: number): void {

@@ -4,16 +4,9 @@
  */
 import { equalBytes } from '../../proto/basics/bytes.js'
 import type { Registration } from '../../proto/names/registration.js'
+import { waitingClaimSendersMax, waitingClaimsPerSenderMax } from '../limits.js'
 import type { NodeId } from '../ports.js'
 import type { Hex } from '../rules/slot.js'
-
-/**
- * The maximum number of buffered claims per sender. The oldest is evicted first; a member that references it will
- * resend it.
- */
-const claimsPerSenderMax = 128
-/** The maximum number of senders. The one that was added first is evicted first. */
-const sendersMax = 256
 
 interface WaitingClaim {
   /** The slot of the missing predecessor, or the id of the registration whose voucher is missing. */
@@ -27,8 +20,8 @@ export class WaitingClaims {
   add(from: NodeId, missing: Hex, claim: Registration): void {
     const waiting = this.#bySender.get(from) ?? []
     if (waiting.some((one) => equalBytes(one.claim.id, claim.id))) return
-    this.#bySender.set(from, [...waiting, { missing, claim }].slice(-claimsPerSenderMax))
-    if (this.#bySender.size <= sendersMax) return
+    this.#bySender.set(from, [...waiting, { missing, claim }].slice(-waitingClaimsPerSenderMax))
+    if (this.#bySender.size <= waitingClaimSendersMax) return
     const [oldest] = this.#bySender.keys()
     if (oldest !== undefined) this.#bySender.delete(oldest)
   }

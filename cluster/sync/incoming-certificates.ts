@@ -14,6 +14,7 @@ import {
   openCertificate,
 } from '../../proto/names/certificate.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
+import { lateRetireMs } from '../limits.js'
 import type { MessageOf } from '../messages.js'
 import type { NodeId, StoredCertificate, WrittenCertificate } from '../ports.js'
 import type { Hex } from '../rules/slot.js'
@@ -24,12 +25,6 @@ import type { OwnMembership } from '../state/own-membership.js'
 import { StoredTimes } from '../state/stored-times.js'
 import type { Turn } from '../state/turn.js'
 import type { Reconciler } from './reconciler.js'
-
-/**
- * If a peer stored a RETIRE more than this long before this node, this node missed it, and asks the members for their
- * times.
- */
-const lateRetireMs = 10_000
 
 export interface IncomingCertificatesDeps {
   readonly membership: OwnMembership

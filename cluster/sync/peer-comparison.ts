@@ -7,6 +7,11 @@
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { catchRefusal } from '../../proto/errors.js'
 import { askedRangesMax, wantedSlotsMax } from '../../proto/limits.js'
+import {
+  comparisonAttemptsMax,
+  comparisonBackoffFactorMax,
+  comparisonFruitlessMax,
+} from '../limits.js'
 import type { NodeId } from '../ports.js'
 import type { RangePrefix, RangeSet } from '../rules/range-set.js'
 import {
@@ -21,15 +26,6 @@ import type { Turn } from '../state/turn.js'
 
 /** No further ranges are requested while this many slots are known to be missing and not yet requested. */
 const wantedMax = 4 * wantedSlotsMax
-/**
- * The comparison is abandoned after more than this many consecutive range requests yield no certificate. The next one
- * starts elsewhere.
- */
-const fruitlessMax = 64
-/** The maximum number of consecutive retries of an unanswered request. Each waits twice as long as the one before. */
-const attemptsMax = 3
-/** The maximum factor by which the timeout grows for a slow peer, so that retries do not add to its load. */
-const backoffFactorMax = 8
 /**
  * How far the starting point moves with each comparison, in 256ths of the slot space. It is odd, so that every part
  * comes first at some time.
@@ -166,7 +162,7 @@ export class PeerComparison {
     }
     this.#rangeRequest = undefined
     this.#fruitless += 1
-    if (this.#fruitless > fruitlessMax) this.state = 'given-up'
+    if (this.#fruitless > comparisonFruitlessMax) this.state = 'given-up'
     this.#ranges.push(...this.#inStackOrder(found.differing))
     // Also fetch the certificates that contradict ours, since they may turn out to be invalid.
     for (const { slot } of [...found.missingHere, ...found.contradictions]) {
@@ -219,8 +215,8 @@ export class PeerComparison {
     if (turn.nowMs - this.#progressAtMs < retryMs * this.#backoffFactor) return
     this.#progressAtMs = turn.nowMs
     this.#attempts += 1
-    this.#backoffFactor = Math.min(backoffFactorMax, 2 * this.#backoffFactor)
-    if (this.#attempts > attemptsMax) {
+    this.#backoffFactor = Math.min(comparisonBackoffFactorMax, 2 * this.#backoffFactor)
+    if (this.#attempts > comparisonAttemptsMax) {
       this.state = 'given-up'
       return
     }

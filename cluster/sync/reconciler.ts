@@ -7,6 +7,7 @@
  * fetches what it lacks itself.
  */
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
+import { ageLookupsMax, syncPostponementsMax, trackedNonMembersMax } from '../limits.js'
 import type { EpochStatusMessage } from '../messages.js'
 import type { DriverStatus, MemberStore, NodeId, PeerStatus } from '../ports.js'
 import type { RangePrefix, RangeSet } from '../rules/range-set.js'
@@ -20,16 +21,7 @@ import type { OwnMembership } from '../state/own-membership.js'
 import type { Turn } from '../state/turn.js'
 import { PeerComparison } from './peer-comparison.js'
 
-/** The maximum number of non-members whose sync state is tracked. */
-const trackedNonMembersMax = 64
-/**
- * How often the comparison with a peer is postponed if it has many names but fewer than this node, so that it can catch
- * up first. It also limits the retries of the initial request.
- */
-const postponementsMax = 2
 const manyNames = 4_096
-/** The maximum number of names that the peer lacks whose age is looked up in one comparison. */
-const ageLookupsMax = 1_024
 /**
  * A comparison that fetched this many certificates has taken so long that the summaries from its start are out of date.
  */
@@ -180,7 +172,7 @@ export class Reconciler {
     const names = peer.names ?? 0
     if (names >= this.#set.count || names <= manyNames) return false
     peer.postponed += 1
-    return peer.postponed <= postponementsMax
+    return peer.postponed <= syncPostponementsMax
   }
 
   // ---------------------------------------------------------------- the running comparison
@@ -301,7 +293,7 @@ export class Reconciler {
       const waitedMs = turn.nowMs - request.askedAtMs
       if (waitedMs >= 0 && waitedMs < retryMs * (1 + request.attempts)) continue
       request.attempts += 1
-      if (request.attempts > postponementsMax) peer.question = undefined
+      if (request.attempts > syncPostponementsMax) peer.question = undefined
       else turn.send({ kind: 'want-ranges', ranges: request.ranges }, id)
     }
     this.#comparison?.recheck(turn, retryMs)

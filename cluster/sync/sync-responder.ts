@@ -9,6 +9,7 @@ import {
   messageCertificatesMax,
   wantedSlotsMax,
 } from '../../proto/limits.js'
+import { syncResponseBurstMin } from '../limits.js'
 import type { EncodedCertificate } from '../messages.js'
 import type { MemberStore, NodeId } from '../ports.js'
 import type { RangeSet } from '../rules/range-set.js'
@@ -20,7 +21,6 @@ import type { Turn } from '../state/turn.js'
 const rangeCost = 1 / 4
 /** The burst allowance as a multiple of the set's size. An empty node needs every certificate and every range. */
 const burstPerName = 4
-const burstMin = 65_536
 /** The refill per second for each member, and for all non-members together. */
 const memberPerSecond = 1_024
 const nonMembersPerSecond = 4_096
@@ -87,7 +87,7 @@ export class SyncResponder {
   #allowanceOf(from: NodeId, nowMs: number): Allowance {
     const isMember = this.#isMember(from)
     const key = isMember ? from : 'others'
-    const capacity = burstMin + burstPerName * this.#set.count
+    const capacity = syncResponseBurstMin + burstPerName * this.#set.count
     const before = this.#allowances.get(key)
     const perSecond = isMember ? memberPerSecond : nonMembersPerSecond
     const refilled = before && before.left + (perSecond * Math.max(0, nowMs - before.atMs)) / 1_000

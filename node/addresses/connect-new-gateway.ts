@@ -4,6 +4,7 @@
  */
 import { setTimeout as pause } from 'node:timers/promises'
 import { bestGateway } from '../../client/mixnet/gateway-choice.js'
+import { triedGatewaysMax } from '../settings.js'
 import type { MixnetAddress } from './mixnet-address.js'
 
 /**
@@ -43,11 +44,6 @@ export interface GatewayAttemptOptions {
   readonly onStep: (progress: () => MoveProgress) => void
 }
 
-/**
- * The maximum number of gateways to try. Even a reliable gateway may refuse this client, or accept only paid
- * credentials.
- */
-const gatewaysMax = 5
 const pollIntervalMs = 100
 
 /**
@@ -59,7 +55,7 @@ export async function connectToNewGateway(
   deps: AnotherGatewayDeps,
   request: GatewayAttemptOptions,
 ): Promise<MixnetAddress> {
-  const attemptsMax = request.gateway === bestGateway ? gatewaysMax : 1
+  const attemptsMax = request.gateway === bestGateway ? triedGatewaysMax : 1
   for (let attempt = 1; ; attempt++) {
     try {
       return await tryGateway(deps, request)

@@ -11,13 +11,14 @@ import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import type { Loggers } from '../loggers.js'
 import { OperatorError } from '../operator/protocol.js'
 import type { AddressSettings } from '../settings.js'
+import { addressGraceMs, addressKeepDaysMax, mixnetAddressesMax } from '../settings.js'
 import {
   type ChooseGateway,
   connectToNewGateway,
   type GatewayAttemptOptions,
   pollUntil,
 } from './connect-new-gateway.js'
-import { dayMs, keepDaysDefault, keepDaysMax } from './keep-days.js'
+import { dayMs, keepDaysDefault } from './keep-days.js'
 import { MixnetAddress, type MixnetAddressDeps } from './mixnet-address.js'
 import {
   type Departure,
@@ -50,18 +51,11 @@ export interface MoveOptions {
   readonly keepMs: number
 }
 
-/** The maximum number of addresses. Each needs its own mixnet client, which costs memory. */
-const addressesMax = 4
 /**
  * The backoff between automatic moves while no other gateway works either, which means that the mixnet or this
  * machine's network is down.
  */
 const moveDelays = { firstMs: 600_000, longestMs: 12 * 3_600_000 }
-/**
- * How long the node waits for its old gateway once a new one works. After an outage of this machine's network, the old
- * gateway comes back about as soon as any other.
- */
-const graceMs = 120_000
 
 export class MixnetAddresses {
   readonly #deps: MixnetAddressesDeps
@@ -298,7 +292,7 @@ export class MixnetAddresses {
     this.#former = [...others, left]
     this.#moveAttempts = 0
     this.#serve()
-    this.#discardAddresses(this.#former.slice(0, Math.max(0, this.all.length - addressesMax)))
+    this.#discardAddresses(this.#former.slice(0, Math.max(0, this.all.length - mixnetAddressesMax)))
   }
 
   #save({ identity, address }: MixnetAddress, former: readonly FormerAddress[]): void {
@@ -341,7 +335,7 @@ export class MixnetAddresses {
     if (next === undefined) return
     // The old gateway may work again. One that has only dropped out of nym-api's list still works, so its address is
     // kept as long as possible for old invites.
-    const keepDays = left.requestLoop.reachability.isListed ? keepDaysDefault : keepDaysMax
+    const keepDays = left.requestLoop.reachability.isListed ? keepDaysDefault : addressKeepDaysMax
     this.#switchTo(next, keepDays * dayMs, reason)
     const logContext = { left: gateway, gateway: next.gateway, reason }
     log.warn(
@@ -364,7 +358,7 @@ export class MixnetAddresses {
         signal,
       })
       const isBack = () => left.requestLoop.reachability.isReachable
-      if (!(await pollUntil(isBack, graceMs, { elapsedMs, signal }))) return next
+      if (!(await pollUntil(isBack, addressGraceMs, { elapsedMs, signal }))) return next
       log.info({ gateway: left.gateway }, 'the gateway works again: the node stays there')
     } catch (error) {
       if (!signal.aborted) log.warn({ reason: (error as Error).message }, 'no other gateway works')

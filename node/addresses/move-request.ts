@@ -2,10 +2,11 @@
 import { isGatewayName } from '../../client/mixnet/open-carrier.js'
 import { OperatorError } from '../operator/protocol.js'
 import type { OperatorArguments } from '../operator/server.js'
+import { addressKeepDaysMax } from '../settings.js'
 import { settlesWithin } from '../shutdown.js'
 import type { MoveProgress } from './connect-new-gateway.js'
 import { formerAddressStatuses } from './former-address-status.js'
-import { dayMs, keepDaysMax } from './keep-days.js'
+import { dayMs } from './keep-days.js'
 import type { MixnetAddresses, MoveOptions } from './mixnet-addresses.js'
 
 /**
@@ -57,7 +58,8 @@ function parseMoveOptions({ gateway, keepDays }: OperatorArguments): MoveOptions
   if (typeof gateway !== 'string' || !isGatewayName(gateway)) {
     throw new OperatorError('Missing gateway. Give its key, or best.')
   }
-  const isDays = typeof keepDays === 'number' && keepDays >= 1 && keepDays <= keepDaysMax
-  if (!isDays) throw new OperatorError(`The old address can be kept for 1 to ${keepDaysMax} days.`)
+  const isDays = typeof keepDays === 'number' && keepDays >= 1 && keepDays <= addressKeepDaysMax
+  if (!isDays)
+    throw new OperatorError(`The old address can be kept for 1 to ${addressKeepDaysMax} days.`)
   return { gateway, keepMs: keepDays * dayMs }
 }

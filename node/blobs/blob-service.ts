@@ -9,6 +9,7 @@ import { startSweeping } from '../sweeping.js'
 import { createOwnerKeyDeriver } from './blob-keys.js'
 import { type BlobCounts, type NewChunk, openBlobStore } from './blob-store.js'
 import type { BlobStoreSettings } from './settings.js'
+import { blobServiceNamesMax } from './settings.js'
 
 export interface BlobServiceParts {
   readonly database: MailboxDatabase
@@ -41,9 +42,6 @@ export interface BlobService {
   close(): Promise<void>
 }
 
-/** The maximum number of names whose upload rates are tracked at once. */
-const namesMax = 100_000
-
 export function createBlobService(deps: BlobServiceParts): BlobService {
   const { database, settings, clock, retentionMs, timers, onFault } = deps
   const blobStore = openBlobStore({
@@ -54,7 +52,7 @@ export function createBlobService(deps: BlobServiceParts): BlobService {
   const createRateLimiter = (part: number) =>
     createKeyedTokenBuckets<string>(
       { perSecond: settings.nameBytesPerSecond * part, burst: settings.nameBytesBurst * part },
-      namesMax,
+      blobServiceNamesMax,
     )
   const [nameLimiter, strangersLimiter] = [
     createRateLimiter(1),

@@ -13,6 +13,7 @@ import { roundUpToHour } from '../mailboxes/message-traces.js'
 import { withStoreFault } from '../store/fault.js'
 import { fileKey } from './blob-keys.js'
 import type { BlobStoreSettings } from './settings.js'
+import { blobStoreExpiredRetryMs, blobStoreFullRetryMs } from './settings.js'
 
 export interface NewChunk extends Omit<UploadChunkBody, 'kind'> {
   /**
@@ -39,10 +40,6 @@ export interface BlobStoreParts {
 
 /** The disk overhead of a chunk in addition to its content. For short chunks, this is most of their size. */
 export const chunkOverheadBytes = 512
-/** The retry delay suggested when the store is full. Files expire on the hour, which frees space. */
-const fullRetryMs = 3_600_000
-/** The retry delay suggested for the id of an expired file, which is removed within seconds. */
-const expiredRetryMs = 10_000
 /** The maximum number of chunks removed in one transaction. Each may have 65 KB that must be overwritten. */
 const removalBatchSize = 32
 
@@ -158,7 +155,7 @@ export class BlobStore {
     const file = this.#find(fileId)
     if (file === undefined) return undefined
     if (file.untilMs <= nowMs) {
-      throw new RefusedError('busy', 'This file has expired.', expiredRetryMs)
+      throw new RefusedError('busy', 'This file has expired.', blobStoreExpiredRetryMs)
     }
     const isOfName = Object.values(this.#owners(name)).some((key) =>
       equalBytes(plainBytes(file.ownerKey), key),
@@ -218,7 +215,11 @@ export class BlobStore {
     const taken = diskBytesOf(this.#totals)
     const isShareFull = isByStranger && strangerBytes + more > bytesPerName * strangersPart
     if (isShareFull || own + more > bytesPerName) {
-      throw new RefusedError('mailbox-full', 'The file storage of this name is full.', fullRetryMs)
+      throw new RefusedError(
+        'mailbox-full',
+        'The file storage of this name is full.',
+        blobStoreFullRetryMs,
+      )
     }
     // A nearly full node keeps a small share for each name, and strangers must not use up that share either.
     const room = { max: bytesMax, taken, own, more }
@@ -227,7 +228,11 @@ export class BlobStore {
       : isWithinFairShare(room) ||
         isWithinFairShare({ ...room, own: contactBytes, part: 1 - strangersPart })
     if (taken + more > bytesMax || !hasRoom) {
-      throw new RefusedError('mailbox-full', 'This node has no space for more files.', fullRetryMs)
+      throw new RefusedError(
+        'mailbox-full',
+        'This node has no space for more files.',
+        blobStoreFullRetryMs,
+      )
     }
   }
 

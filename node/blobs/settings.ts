@@ -29,3 +29,14 @@ export const defaultBlobStoreSettings: BlobStoreSettings = {
   nameBytesBurst: 24 * 2 ** 20,
   sweepMs: 10_000,
 }
+
+// Fixed limits
+
+/** The maximum number of names whose upload rates are tracked at once. */
+export const blobServiceNamesMax = 100_000
+
+/** The retry delay suggested when the store is full. Files expire on the hour, which frees space. */
+export const blobStoreFullRetryMs = 3_600_000
+
+/** The retry delay suggested for the id of an expired file, which is removed within seconds. */
+export const blobStoreExpiredRetryMs = 10_000

@@ -7,12 +7,10 @@ import { readText } from '../../client/platform/files/text-file.js'
 import { isLoopback } from '../../proto/basics/loopback.js'
 import { quoted } from '../../proto/basics/truncate.js'
 import type { HttpConfig, TlsConfig } from '../http/config.js'
+import { httpTokenLengthMin, pemBytesMax } from './limits.js'
 import { type CliOptions, type OptionName, UsageError, withFileUsageErrors } from './options.js'
 
 const loopbackHost = '127.0.0.1'
-/** The minimum length of the access token. Shorter tokens can be guessed. */
-const tokenLengthMin = 16
-const pemBytesMax = 1_048_576
 const tokenHint = 'To create a token, run: openssl rand -hex 24'
 
 /**
@@ -72,9 +70,9 @@ function readToken(cliOptions: CliOptions): string | undefined {
   const { text, fault } = withFileUsageErrors(() => readPassphraseFile(path))
   const token = text?.trim()
   if (token === undefined) throw new UsageError(fault)
-  if (/^[\x21-\x7e]+$/.test(token) && token.length >= tokenLengthMin) return token
+  if (/^[\x21-\x7e]+$/.test(token) && token.length >= httpTokenLengthMin) return token
   throw new UsageError(
-    `${path}: the first line must be a token of at least ${tokenLengthMin} characters without spaces. ${tokenHint}`,
+    `${path}: the first line must be a token of at least ${httpTokenLengthMin} characters without spaces. ${tokenHint}`,
   )
 }
 

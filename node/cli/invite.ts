@@ -15,6 +15,7 @@ import { nodeSignatures } from '../keys/signatures.js'
 import { verifyStoredChain } from '../membership/federation.js'
 import { askOperatorJson } from '../operator/client.js'
 import { OperatorError } from '../operator/protocol.js'
+import { invitationFileBytesMax } from './limits.js'
 import { initialisedPaths, withStore } from './node-directory.js'
 import { type CliOptions, UsageError } from './options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
@@ -52,8 +53,6 @@ async function showShortInvite(short: string, { width, notice }: Terminal): Prom
   if (qrCodeWidth(short) <= width) for (const line of qrCodeLines(short)) notice(line)
 }
 
-const existingFileBytesMax = 65_536
-
 /**
  * Writes the invite to a file, and returns the file's path.
  * @param out A file, or the root folder of a website.
@@ -73,7 +72,7 @@ function publish(out: string, text: string): string {
 
 function holdsInvite(file: string): boolean {
   try {
-    const text = readText(file, { what: file, bytesMax: existingFileBytesMax })
+    const text = readText(file, { what: file, bytesMax: invitationFileBytesMax })
     return text.trim() === '' || parseInvite(text) !== undefined
   } catch (error) {
     if (error instanceof RefusedError || error instanceof FileError) return false

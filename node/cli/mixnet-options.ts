@@ -12,15 +12,11 @@ import { type ListenAddress, localServerUrl } from '../../client/platform/files/
 import { quoted } from '../../proto/basics/truncate.js'
 import type { NodeOptions } from '../start-node.js'
 import { parseListenAddress } from './http-options.js'
+import { gatewayPicksMax } from './limits.js'
 import { type CliOptions, type OptionName, UsageError } from './options.js'
 
 /** An attempt count high enough that `awaitGateway` gives up the node's current gateway and picks another. */
 const attemptsExhausted = Number.POSITIVE_INFINITY
-/**
- * The maximum number of tries to pick a new gateway. `best` picks at random, and a small network may have only gateways
- * that the node already uses.
- */
-const picksMax = 10
 
 /** Returns the functions with which a node connects to the configured mixnet and chooses its gateways. */
 export function createMixnetAccess(
@@ -53,7 +49,7 @@ export function createMixnetAccess(
             signal,
           )
           const isNew = requested !== bestGateway || !known.includes(chosen.identity)
-          if (isNew || pick === picksMax) return chosen.identity
+          if (isNew || pick === gatewayPicksMax) return chosen.identity
         }
       } catch (error) {
         throw signal.aborted ? new Error(waitsFor, { cause: error }) : error

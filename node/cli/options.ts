@@ -16,12 +16,13 @@ import { readPassphraseFile } from '../../client/platform/files/passphrase-file.
 import { readJson } from '../../client/platform/files/text-file.js'
 import { quoted, truncateErrorMessage } from '../../proto/basics/truncate.js'
 import { admissionBitsMax, durationMsMax } from '../../proto/limits.js'
-import { keepDaysDefault, keepDaysMax } from '../addresses/keep-days.js'
+import { keepDaysDefault } from '../addresses/keep-days.js'
 import { dataPaths } from '../keys/data-directory.js'
 import { isKeyFileUnencrypted, KeyFileError, openKeyFile } from '../keys/key-file.js'
 import { logLevels } from '../log-levels.js'
 import { defaultPolicy } from '../membership/default-policy.js'
-import { defaultListen, defaultSettings } from '../settings.js'
+import { addressKeepDaysMax, defaultListen, defaultSettings } from '../settings.js'
+import { configurationBytesMax } from './limits.js'
 
 /** The command or its options are invalid, and nothing was done. The program exits with code 2. */
 export class UsageError extends Error {
@@ -147,7 +148,7 @@ export const optionSpecs = {
   },
   'keep-days': {
     describe: 'How long the old mixnet address keeps working',
-    value: integer(1, keepDaysMax),
+    value: integer(1, addressKeepDaysMax),
     otherwise: keepDaysDefault,
   },
   tls: {
@@ -355,11 +356,6 @@ export function parseCliOptions(
     has: (name) => values.has(name),
   }
 }
-
-/**
- * The size limit for the configuration file. All settings take only a few kilobytes, so a larger file is the wrong one.
- */
-const configurationBytesMax = 1_048_576
 
 function readConfiguration(path: string): Record<string, unknown> {
   const what = `The configuration file ${path}`

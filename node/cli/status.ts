@@ -10,6 +10,7 @@ import type { PeerStatus } from '../status/peer-status.js'
 import type { NodeStatus } from '../status/status.js'
 import { isLockHeld } from '../store/lock.js'
 import type { Store } from '../store/store.js'
+import { healthTimeoutMs } from './limits.js'
 import { initialisedPaths, withStore } from './node-directory.js'
 import type { CliOptions } from './options.js'
 import { formatTable } from './table.js'
@@ -106,9 +107,6 @@ const peerColumns: readonly (readonly [string, (peer: PeerStatus) => string | nu
   ['root', ({ namesRoot }) => namesRoot?.slice(0, 8) ?? null],
   ['last heard', ({ lagMs }) => (lagMs === null ? null : `${Math.round(lagMs / 1_000)} s ago`)],
 ]
-
-/** The timeout for the node's answer. It is shorter than the timeout of a container's health check. */
-const healthTimeoutMs = 10_000
 
 export async function health(
   cliOptions: CliOptions,

@@ -4,10 +4,8 @@
  * rounded, delayed, and spread evenly over ten minutes.
  */
 import type { NodeStatus } from '../status/status.js'
+import { coarseStatsSampleIntervalMs, exactStatsDevicesMin } from './limits.js'
 import type { HttpDataSource } from './responses.js'
-
-export const exactStatsDevicesMin = 100
-const sampleIntervalMs = 600_000
 
 type Read = (status: NodeStatus) => number
 
@@ -53,12 +51,12 @@ export function withCoarseStats(
   function status(): NodeStatus {
     const now = source.status()
     const atMs = elapsedMs()
-    if (latestSample === undefined || atMs - latestSample.atMs >= sampleIntervalMs) {
+    if (latestSample === undefined || atMs - latestSample.atMs >= coarseStatsSampleIntervalMs) {
       before = latestSample?.status ?? now
       latestSample = { status: now, atMs }
     }
     isFew = now.sessions < exactStatsDevicesMin
-    const fraction = (atMs - latestSample.atMs) / sampleIntervalMs
+    const fraction = (atMs - latestSample.atMs) / coarseStatsSampleIntervalMs
     const [earlier, later] = [before ?? now, latestSample.status]
     const counterValue = (of: Counter): number => {
       const [read, step] = counters[of]
@@ -80,7 +78,7 @@ export function withCoarseStats(
     packets() {
       const now = source.packets()
       const atMs = elapsedMs()
-      const weight = Math.min(1, (atMs - packetsAtMs) / sampleIntervalMs)
+      const weight = Math.min(1, (atMs - packetsAtMs) / coarseStatsSampleIntervalMs)
       const mean = (old: number, next: number) => old + (next - old) * weight
       packets = {
         sent: mean(packets.sent, now.sent),
@@ -141,7 +139,8 @@ function coarsenStatus(
         ...outbox,
         queued: gaugeValue(({ messages }) => messages.outbox.queued, 10),
         bytes: gaugeValue(({ messages }) => messages.outbox.bytes, 100_000),
-        oldestMs: oldestMs && (sample === now ? oldestMs : roundTo(oldestMs, sampleIntervalMs)),
+        oldestMs:
+          oldestMs && (sample === now ? oldestMs : roundTo(oldestMs, coarseStatsSampleIntervalMs)),
         delivered: counterValue('delivered'),
         expired: counterValue('expired'),
       },

@@ -2,7 +2,7 @@
  * The Prometheus metrics. No label contains a user name, a sender or a key, except for the keys of federation members.
  */
 import { Counter, collectDefaultMetrics, Gauge, Registry } from 'prom-client'
-import { exactStatsDevicesMin } from './coarse-stats.js'
+import { exactStatsDevicesMin } from './limits.js'
 import type { HttpDataSource } from './responses.js'
 
 /** A metric's value: a single number, or one number per label value. */

@@ -4,12 +4,9 @@
  */
 import type { NymNodeLine } from '../nym-api/mixnet-command.js'
 import { cachedFor } from './cached-for.js'
+import { mixNodesCacheMs, mixNodesFetchTimeoutMs } from './limits.js'
 import type { HttpDataSource } from './responses.js'
 import type { MixNodes, ResponseOf } from './schemas.js'
-
-/** How long the counters are cached, so that concurrent viewers cause only one request. */
-const cacheMs = 2_000
-const fetchTimeoutMs = 3_000
 
 /** The counters of one node, as `GET /counters` returns them. See docs/protocol/nym.md, "Counters". */
 interface Counters {
@@ -30,7 +27,7 @@ export function createMixNodesHandler(
   const counted =
     countersUrl === undefined
       ? async () => ({ nodes: [] })
-      : cachedFor(cacheMs, () => fetchCounters(countersUrl))
+      : cachedFor(mixNodesCacheMs, () => fetchCounters(countersUrl))
   return async () => {
     const own = ownMixnet()
     return own === undefined ? counted() : { nodes: own.nodes.flatMap(fromOwnMixnetNode) }
@@ -52,7 +49,7 @@ function fromOwnMixnetNode(node: NymNodeLine): MixNodesAnswer['nodes'] {
 
 async function fetchCounters(url: string): Promise<MixNodesAnswer> {
   try {
-    const response = await fetch(url, { signal: AbortSignal.timeout(fetchTimeoutMs) })
+    const response = await fetch(url, { signal: AbortSignal.timeout(mixNodesFetchTimeoutMs) })
     const { nodes } = (await response.json()) as { readonly nodes: readonly Counters[] }
     return { nodes: nodes.map(fromCounters) }
   } catch {

@@ -5,6 +5,7 @@ import { parseTypedName } from '../../proto/names/names.js'
 import { cachedFor } from './cached-for.js'
 import type { HttpConfig } from './config.js'
 import type { FiguresRecorder } from './figures.js'
+import { listedContestsMax, routeCacheMs, watcherBufferedBytesMax, watchersMax } from './limits.js'
 import { createMetrics } from './metrics.js'
 import { createMixNodesHandler } from './mix-nodes.js'
 import * as answers from './responses.js'
@@ -17,15 +18,8 @@ export interface RoutesDeps {
   readonly choice: Pick<HttpConfig, 'lookups' | 'countersUrl'>
 }
 
-/** How long the node's status is cached, so that many viewers cause no more work than one. */
-const cacheMs = 1_000
-/** The send buffer limit of a live websocket. A viewer that reads too slowly misses samples. */
-const bufferedBytesMax = 65_536
-const watchersMax = 64
-const contestsMax = 50
-
 export function addRoutes(app: FastifyInstance, { facts, figures, choice }: RoutesDeps): void {
-  const cachedSnapshot = cachedFor(cacheMs, () => {
+  const cachedSnapshot = cachedFor(routeCacheMs, () => {
     return { status: facts.status(), health: facts.health(), manifest: facts.manifest() }
   })
 
@@ -84,7 +78,7 @@ export function addRoutes(app: FastifyInstance, { facts, figures, choice }: Rout
     schemas.MixNodes,
     createMixNodesHandler(facts.ownMixnet, choice.countersUrl),
   )
-  get('/api/contests', schemas.Contests, () => ({ contests: facts.contests(contestsMax) }))
+  get('/api/contests', schemas.Contests, () => ({ contests: facts.contests(listedContestsMax) }))
   get('/api/history', schemas.History, figures.history)
   addMetrics(app, facts)
   addLiveFigures(app, figures)
@@ -135,7 +129,7 @@ function addLiveFigures(app: FastifyInstance, figures: FiguresRecorder): void {
     }
     watchers += 1
     const unsubscribe = figures.watch((now) => {
-      if (socket.bufferedAmount < bufferedBytesMax) socket.send(JSON.stringify(now))
+      if (socket.bufferedAmount < watcherBufferedBytesMax) socket.send(JSON.stringify(now))
     })
     socket.once('close', () => {
       watchers -= 1

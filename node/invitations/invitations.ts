@@ -16,14 +16,11 @@ import type { Registration } from '../../proto/names/registration.js'
 import { describeReason, type Reason } from '../../proto/reasons.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { monthOf } from '../limits/months.js'
+import { registrationsPerCodeMax } from '../settings.js'
 import { LazyDatabase } from '../store/lazy-database.js'
 import { invitationSchema } from './database.js'
 import { VoucherNumbers } from './voucher-numbers.js'
 
-/** The maximum number of registrations that one code can be tried with in turn, as when others get a name first. */
-const registrationsPerCodeMax = 8
-/** The maximum number of codes that the operator can create in one request. */
-export const codesPerRequestMax = 1_000
 const hourMs = 3_600_000
 
 export interface InvitationsDeps {

@@ -5,7 +5,8 @@ import { cleanTypedName } from '../../proto/names/names.js'
 import type { Federation } from '../membership/federation.js'
 import { OperatorError } from '../operator/protocol.js'
 import type { OperatorArguments } from '../operator/server.js'
-import { codesPerRequestMax, type Invitations } from './invitations.js'
+import { codesPerRequestMax } from '../settings.js'
+import type { Invitations } from './invitations.js'
 
 export interface InvitationAnswersDeps {
   readonly invitations: Invitations

@@ -7,13 +7,9 @@ import { RefusedError } from '../../proto/errors.js'
 import { vouchersPerDayMax } from '../../proto/limits.js'
 import { signVoucher, type Voucher } from '../../proto/members/voucher.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
+import { userInviteesPerDayMax } from '../settings.js'
 import type { LazyDatabase } from '../store/lazy-database.js'
 
-/**
- * The maximum number of new names per day that users can invite, so that an owner of many names cannot flood the
- * federation with more.
- */
-const userInviteesPerDayMax = 20
 /**
  * The age in days after which a voucher is replaced by a new one. Members accept a voucher for a week, and a node
  * accepts it from its owner for a day less.

@@ -17,12 +17,11 @@ import {
 } from './message-traces.js'
 import { UsageByOwner } from './owner-usage.js'
 import type { MailboxSettings } from './settings.js'
+import { commitSlotEvictionsMax } from './settings.js'
 import { messageOverheadBytes } from './totals.js'
 
 /** The fraction of the node's quota that kept commits may use. Waiting messages have priority, and may use it too. */
 const quotaFraction = 1 / 4
-/** The most commits that one call of `evictToFit` deletes, because deleting overwrites each of them on disk. */
-const evictionsMax = 64
 
 export interface CommitSlotsParts {
   readonly database: Pick<MailboxDatabase, 'sql' | 'countWrittenOver'>
@@ -107,7 +106,7 @@ export class CommitSlots {
   evictToFit(): void {
     const { limits, bytesTaken } = this.#deps
     const availableBytes = Math.min(limits.bytesMax * quotaFraction, limits.bytesMax - bytesTaken())
-    for (let i = 0; i < evictionsMax && this.bytes > availableBytes; i++) {
+    for (let i = 0; i < commitSlotEvictionsMax && this.bytes > availableBytes; i++) {
       this.#evictCommit(this.#statements.oldest.get())
     }
   }

@@ -11,18 +11,14 @@ import { RefusedError } from '../../proto/errors.js'
 import { StoreFault, withStoreFault } from '../store/fault.js'
 import { WriteAheadLog } from '../store/write-ahead-log.js'
 import { migrateMailboxes } from './migrations.js'
+import {
+  queuedWriteBytesMax,
+  queuedWritesMax,
+  writeBatchBytesMax,
+  writeBatchMax,
+  writeBatchRowsMax,
+} from './settings.js'
 
-/**
- * Limits of one transaction, so that requests are answered between transactions: the number of writes, the rows that
- * they change (five or six per message), and the bytes that they write or overwrite. A transaction ends with the write
- * that reaches one of these limits.
- */
-const batchMax = 512
-const batchRowsMax = 1_024
-const batchBytesMax = 2 * 2 ** 20
-/** Limits of the write queue. While it is this full, new work is refused where possible. */
-const queuedWritesMax = 8_192
-const queuedBytesMax = 32 * 2 ** 20
 /** The number of free pages kept for future writes, and the number of pages returned to the file system in one step. */
 const sparePages = 64
 const vacuumedPages = 128
@@ -99,7 +95,7 @@ export class MailboxDatabase {
    * @throws RefusedError `busy` if the queue is full
    */
   assertQueueHasSpace(): void {
-    if (this.#queued.length < queuedWritesMax && this.#queuedBytes < queuedBytesMax) return
+    if (this.#queued.length < queuedWritesMax && this.#queuedBytes < queuedWriteBytesMax) return
     throw new RefusedError(
       'busy',
       'This node cannot store messages fast enough. Try again in a moment.',
@@ -203,12 +199,12 @@ export class MailboxDatabase {
     this.#bytesOfBatch = 0
     for (const { work, bytes } of waiting) {
       this.#bytesOfBatch += bytes
-      if (outcomes.length > 0 && this.#bytesOfBatch > batchBytesMax) break
+      if (outcomes.length > 0 && this.#bytesOfBatch > writeBatchBytesMax) break
       outcomes.push(runWrite(work))
       const isFull =
-        outcomes.length === batchMax ||
-        this.#bytesOfBatch >= batchBytesMax ||
-        (this.#changes.get() ?? 0) - rowsBefore >= batchRowsMax
+        outcomes.length === writeBatchMax ||
+        this.#bytesOfBatch >= writeBatchBytesMax ||
+        (this.#changes.get() ?? 0) - rowsBefore >= writeBatchRowsMax
       if (isFull) break
     }
     return outcomes

@@ -4,6 +4,7 @@ import { plainBytes } from '../../proto/basics/bytes.js'
 import type { WaitingMessage } from '../../proto/requests/messages.js'
 import { type FinishedMessages, type MessageRow, messageColumns } from './finished-messages.js'
 import { roundUpToDay } from './message-traces.js'
+import { fetchedBytesMax, fetchedMessagesMax } from './settings.js'
 
 export interface FetchResult {
   readonly messages: readonly WaitingMessage[]
@@ -11,10 +12,6 @@ export interface FetchResult {
   readonly waiting: number
   readonly more: boolean
 }
-
-/** Limits on the envelopes of one Fetch, chosen so that they fit into one response with their surrounding fields. */
-export const fetchedBytesMax = 196_608
-export const fetchedMax = 128
 
 interface QueueRow {
   readonly queue: number
@@ -35,7 +32,7 @@ interface WaitingRow {
  */
 export const fetchStatement = `SELECT place, message_id AS messageId, stored_at_ms AS storedAtMs, lead_ms AS leadMs, envelope
   FROM waiting CROSS JOIN messages USING (message) CROSS JOIN envelopes USING (message)
-  WHERE queue = ? AND place > ? ORDER BY place LIMIT ${fetchedMax + 1}`
+  WHERE queue = ? AND place > ? ORDER BY place LIMIT ${fetchedMessagesMax + 1}`
 
 /** The queues of all devices. Methods that write must run inside a transaction. */
 export class DeviceQueues {
@@ -70,7 +67,7 @@ export class DeviceQueues {
     let more = false
     for (const row of this.#statements.fetch.iterate(found.queue, after)) {
       bytes += row.envelope.length
-      more = messages.length === fetchedMax || (messages.length > 0 && bytes > bytesLimit)
+      more = messages.length === fetchedMessagesMax || (messages.length > 0 && bytes > bytesLimit)
       if (more) break
       const { place } = row
       // Downtime only ever increases the lead. If the lead was larger when the message was stored, the clock was wrong

@@ -14,13 +14,9 @@ import type { ArrivalHints } from '../messages/arrival-hints.js'
 import { countedEnvelopeBytes } from '../messages/envelope-size.js'
 import { enforceRateLimit, type MessageRates } from '../messages/message-rates.js'
 import type { Mailboxes } from './mailboxes.js'
+import { floodedNamesMax, undecidedRetryMs } from './settings.js'
 import type { SteadyClock } from './steady-clock.js'
 import type { Arrival } from './store-message.js'
-
-/** The retry delay given with `not-ready`. An epoch change or the decision on a name takes a few seconds. */
-const undecidedRetryMs = 2_000
-/** The maximum number of names that are marked as flooded at the same time. */
-const floodedNamesMax = 10_000
 
 export interface HomeNodeDeps {
   readonly federation: Federation

@@ -19,12 +19,10 @@ import { FinishedMessages } from './finished-messages.js'
 import { includesDevice, KeyPackages, type PublishedPackages } from './key-packages.js'
 import { type ForwardProgress, MovedMailboxes, type OfferToRelay } from './moved-mailboxes.js'
 import type { MailboxSettings } from './settings.js'
+import { acknowledgeBatchMax } from './settings.js'
 import { MessageStorage, type StoreOptions, type StoreResult } from './store-message.js'
 import { createSweeper, type Sweeper } from './sweeper.js'
 import { openTotals, type Totals } from './totals.js'
-
-/** The most messages acknowledged in one queued write. Each may have an envelope of 64 KiB, which is overwritten. */
-const acknowledgeBatchMax = 16
 
 export interface MailboxCounts {
   /** The number of names that have messages waiting. */

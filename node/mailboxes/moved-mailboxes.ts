@@ -6,9 +6,7 @@ import type Database from 'better-sqlite3'
 import { plainBytes } from '../../proto/basics/bytes.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
 import { type FinishedMessages, type MessageRow, messageColumns } from './finished-messages.js'
-
-/** The most messages forwarded in one transaction. Each may have an envelope of 64 KiB, which is written twice. */
-const forwardBatchMax = 16
+import { forwardBatchMax } from './settings.js'
 
 export interface MessageToForward {
   readonly message: Omit<RelayedMessage, 'sentAtMs'>

@@ -89,3 +89,71 @@ export const defaultMailboxSettings: MailboxSettings = {
   statesPerMinute: 600,
   stateBurst: 300,
 }
+
+// Fixed limits of writes
+
+/**
+ * Limits of one transaction, so that requests are answered between transactions: the number of writes, the rows that
+ * they change (five or six per message), and the bytes that they write or overwrite. A transaction ends with the write
+ * that reaches one of these limits.
+ */
+export const writeBatchMax = 512
+export const writeBatchRowsMax = 1_024
+export const writeBatchBytesMax = 2 * 2 ** 20
+
+/** Limits of the write queue. While it is this full, new work is refused where possible. */
+export const queuedWritesMax = 8_192
+export const queuedWriteBytesMax = 32 * 2 ** 20
+
+/** The retry delay given with `mailbox-full`. Space is freed only when a device fetches or the operator acts. */
+export const mailboxFullRetryMs = 60_000
+
+/** The number of messages per queue that are considered for eviction each time space is needed. */
+export const evictionCandidatesMax = 64
+
+/** The most commits that one call of `evictToFit` deletes, because deleting overwrites each of them on disk. */
+export const commitSlotEvictionsMax = 64
+
+// Fixed limits of delivery
+
+/** Limits on the envelopes of one Fetch, chosen so that they fit into one response with their surrounding fields. */
+export const fetchedBytesMax = 196_608
+export const fetchedMessagesMax = 128
+
+/** The retry delay given with `not-ready`. An epoch change or the decision on a name takes a few seconds. */
+export const undecidedRetryMs = 2_000
+
+/** The maximum number of names that are marked as flooded at the same time. */
+export const floodedNamesMax = 10_000
+
+/** The most messages acknowledged in one queued write. Each may have an envelope of 64 KiB, which is overwritten. */
+export const acknowledgeBatchMax = 16
+
+/** The most messages forwarded in one transaction. Each may have an envelope of 64 KiB, which is written twice. */
+export const forwardBatchMax = 16
+
+// Fixed limits of sweeping and the clock
+
+/** Limits of one step. Each expired message may have an envelope of 64 KiB, which is overwritten. */
+export const sweepExpiredMax = 32
+export const sweepDroppedMax = 64
+export const sweepPackagesMax = 128
+export const sweepNamesMax = 16
+
+/**
+ * The system clock is distrusted if it differs from the counted time by more than this. So a message can lose at most
+ * one day of its two weeks.
+ */
+export const clockToleranceMs = 86_400_000
+
+/** How long a clock must stay ahead before it is trusted. This gives the operator a weekend to correct it. */
+export const trustAheadAfterMs = 3 * 86_400_000
+
+/**
+ * How long a clock must stay behind before it is trusted. This is short, because others eventually refuse times that
+ * lie in their future.
+ */
+export const trustBehindAfterMs = 3_600_000
+
+/** The interval at which the current time is saved to the database. */
+export const clockSaveIntervalMs = 3_600_000

@@ -7,21 +7,12 @@
  */
 import { withStoreFault } from '../store/fault.js'
 import type { MailboxDatabase } from './database.js'
-
-/**
- * The system clock is distrusted if it differs from the counted time by more than this. So a message can lose at most
- * one day of its two weeks.
- */
-export const clockToleranceMs = 86_400_000
-/** How long a clock must stay ahead before it is trusted. This gives the operator a weekend to correct it. */
-export const trustAheadAfterMs = 3 * 86_400_000
-/**
- * How long a clock must stay behind before it is trusted. This is short, because others eventually refuse times that
- * lie in their future.
- */
-export const trustBehindAfterMs = 3_600_000
-/** The interval at which the current time is saved to the database. */
-const saveIntervalMs = 3_600_000
+import {
+  clockSaveIntervalMs,
+  clockToleranceMs,
+  trustAheadAfterMs,
+  trustBehindAfterMs,
+} from './settings.js'
 
 export interface ClockDoubt {
   /** How far the system clock is ahead of the counted time. Negative if it is behind. */
@@ -156,7 +147,7 @@ export function openSteadyClock({ database, wallMs, elapsedMs }: SteadyClockDeps
     },
     async saveIfDue() {
       const atElapsedMs = elapsedMs()
-      if (savedAtMs !== undefined && atElapsedMs - savedAtMs < saveIntervalMs) return
+      if (savedAtMs !== undefined && atElapsedMs - savedAtMs < clockSaveIntervalMs) return
       savedAtMs = atElapsedMs
       const { date } = readClock()
       // Count on from here, as after a restart. Otherwise the small hourly drift of the clock would add up to a

@@ -14,6 +14,7 @@ import {
   roundUpToDay,
 } from './message-traces.js'
 import type { MailboxSettings } from './settings.js'
+import { evictionCandidatesMax, mailboxFullRetryMs } from './settings.js'
 import {
   type MailboxTotals,
   messageOverheadBytes,
@@ -50,11 +51,6 @@ export interface StoreResult {
   /** One entry for each device. Empty if nothing new was stored, as for a repeat. */
   readonly arrivals: readonly Arrival[]
 }
-
-/** The retry delay given with `mailbox-full`. Space is freed only when a device fetches or the operator acts. */
-const fullRetryMs = 60_000
-/** The number of messages per queue that are considered for eviction each time space is needed. */
-const evictionCandidatesMax = 64
 
 interface EarlierRow {
   readonly receiptHash: Uint8Array
@@ -163,7 +159,11 @@ export class MessageStorage {
   #assertNodeHasSpace(more: number): void {
     const { bytesTaken, settings } = this.#deps
     if (bytesTaken() + more + messageOverheadBytes <= settings.bytesMax) return
-    throw new RefusedError('mailbox-full', 'This node has no space for more messages.', fullRetryMs)
+    throw new RefusedError(
+      'mailbox-full',
+      'This node has no space for more messages.',
+      mailboxFullRetryMs,
+    )
   }
 
   /** Returns whether a mailbox with the totals `current` has no space for the message `added`. */
@@ -213,7 +213,7 @@ export class MessageStorage {
     }
     const reason =
       'The mailbox of this name is full. It gets space when its owner receives the messages.'
-    throw new RefusedError('mailbox-full', reason, fullRetryMs)
+    throw new RefusedError('mailbox-full', reason, mailboxFullRetryMs)
   }
 
   /** Yields the fetched messages that only devices inactive since `sinceMs` still wait for. */

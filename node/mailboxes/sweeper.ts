@@ -6,12 +6,7 @@ import type { DeviceQueues } from './device-queues.js'
 import { type FinishedMessages, type MessageRow, messageColumns } from './finished-messages.js'
 import type { KeyPackages } from './key-packages.js'
 import { monthMs } from './message-traces.js'
-
-/** Limits of one step. Each expired message may have an envelope of 64 KiB, which is overwritten. */
-const expiredMax = 32
-const droppedMax = 64
-const packagesMax = 128
-const namesMax = 16
+import { sweepDroppedMax, sweepExpiredMax, sweepNamesMax, sweepPackagesMax } from './settings.js'
 
 export interface SweeperDeps {
   readonly database: MailboxDatabase
@@ -53,16 +48,16 @@ export function createSweeper(deps: SweeperDeps): Sweeper {
   let reconciledUpTo: string | undefined = ''
 
   function sweep(nowMs: number, dateMs: number): boolean {
-    const expired = due.all(nowMs, expiredMax)
+    const expired = due.all(nowMs, sweepExpiredMax)
     for (const row of expired) finished.expire(row)
     const forgotten = Math.max(
-      finished.forgetDue(nowMs, expiredMax),
-      places.forgetDue(nowMs, expiredMax),
+      finished.forgetDue(nowMs, sweepExpiredMax),
+      places.forgetDue(nowMs, sweepExpiredMax),
     )
-    const emptied = queues.empty(droppedMax)
-    const old = packages.removeExpired(dateMs, packagesMax)
-    const isMore = expired.length === expiredMax || forgotten === expiredMax
-    return isMore || emptied >= droppedMax || old === packagesMax
+    const emptied = queues.empty(sweepDroppedMax)
+    const old = packages.removeExpired(dateMs, sweepPackagesMax)
+    const isMore = expired.length === sweepExpiredMax || forgotten === sweepExpiredMax
+    return isMore || emptied >= sweepDroppedMax || old === sweepPackagesMax
   }
 
   /**
@@ -70,12 +65,12 @@ export function createSweeper(deps: SweeperDeps): Sweeper {
    * node was down, or just before a crash. Returns the last name of the batch, or undefined at the end.
    */
   function reconcileDevices(after: string): string | undefined {
-    const names = namesAfter.all(after, after, after, namesMax).map(({ name }) => name)
+    const names = namesAfter.all(after, after, after, sweepNamesMax).map(({ name }) => name)
     for (const name of names) {
       const devices = devicesOf(name)
       if (devices !== undefined) dropUnlistedDevices(name, devices)
     }
-    return names.length < namesMax ? undefined : names.at(-1)
+    return names.length < sweepNamesMax ? undefined : names.at(-1)
   }
 
   return {

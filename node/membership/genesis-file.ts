@@ -16,6 +16,7 @@ import {
 } from '../../proto/members/manifest.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
 import { writeDurably } from '../keys/durable-file.js'
+import { cardFileBytesMax, chainFileBytesMax } from '../settings.js'
 import { FederationError, verifyStoredChain } from './federation.js'
 
 /** A genesis, proposal or card file cannot be used. The message is meant for the operator. */
@@ -83,10 +84,6 @@ export function readGenesisFile(path: string, signatures: Signatures): ManifestC
     throw new GenesisFileError(`${path} is not valid: ${cause.message}`, { cause })
   }
 }
-
-/** The size limit for a genesis file. It allows many epochs with the largest number of members. */
-const chainFileBytesMax = 67_108_864
-const cardFileBytesMax = 65_536
 
 /**
  * Reads a genesis or proposal file as a JSON object.

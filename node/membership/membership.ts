@@ -7,6 +7,7 @@ import { equalBytes } from '../../proto/basics/bytes.js'
 import { approve, decodeManifest } from '../../proto/members/manifest.js'
 import { verifyClaim } from '../../proto/names/claim.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
+import { membershipDecisionTimeoutMs } from '../settings.js'
 import { formatCard } from './card.js'
 import { MembershipError } from './members-count.js'
 import { buildNextManifest } from './next-manifest.js'
@@ -26,9 +27,6 @@ import {
   withApproval,
 } from './proposal-file.js'
 import { parseMembershipChange } from './requested-change.js'
-
-/** How long the operator's command waits for the members to decide. */
-const decisionTimeoutMs = 15_000
 
 export interface MembershipDeps extends CheckDeps {
   readonly driver: Pick<Driver, 'submit' | 'chain'>
@@ -162,7 +160,7 @@ export class Membership {
     const { driver, signatures, timers } = this.#deps
     const claim = verifyClaim({ kind: 'manifest', ...proposal }, driver.chain, signatures)
     return new Promise((resolve) => {
-      const cancel = timers.after(decisionTimeoutMs, () => resolve(undefined))
+      const cancel = timers.after(membershipDecisionTimeoutMs, () => resolve(undefined))
       driver.submit(claim, (answer) => {
         cancel()
         resolve(answer)

@@ -5,11 +5,10 @@
 import type { ClientTransport, Frame } from '../../client/mixnet/transport.js'
 import type { Timers } from '../../cluster/ports.js'
 import { byteKey } from '../limits/byte-key.js'
+import { rememberedProbesMax } from './limits.js'
 
 /** The length of a probe. Its bytes are random, so that others cannot forge one. */
 const probeBytes = 32
-/** The number of probes remembered, so that a late or duplicated one is not mistaken for a request. */
-const rememberedMax = 4_096
 
 export interface LoopProbeCounts {
   readonly sent: number
@@ -60,7 +59,7 @@ export function createLoopProbes(deps: LoopProbesDeps): LoopProbes {
   function remember(key: string, probe: Probe): void {
     probes.set(key, probe)
     const [oldest] = probes.keys()
-    if (oldest !== undefined && probes.size > rememberedMax) probes.delete(oldest)
+    if (oldest !== undefined && probes.size > rememberedProbesMax) probes.delete(oldest)
   }
 
   function markLost(key: string): void {

@@ -9,21 +9,12 @@ import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import { gatewayOf } from '../../proto/invites/mixnet-address.js'
 import type { Loggers } from '../loggers.js'
 import type { ReachabilitySettings } from '../settings.js'
+import { lostProbesMax, mixnetSilentMsMax, outageGraceMs, probeFirstRepeatMs } from './limits.js'
 import { createLoopProbes, type LoopProbeCounts, type LoopProbes } from './loop-probes.js'
 import { sanitizeReason } from './transport-reason.js'
 
-/** The delay before the next probe while none comes back. It doubles with each further probe. */
-const firstRepeatMs = 2_000
-/**
- * The number of consecutive lost probes after which the node counts as unreachable. Any network may lose one message.
- */
-const lostMax = 2
-/** The mixnet client is restarted when no probe has come back for this long, not even late. */
-const silentMsMax = 120_000
 /** The minimum delay between restarts, doubled each time, because a restart loses the reply blocks of all clients. */
 const restartDelays = { firstMs: 120_000, longestMs: 3_600_000 }
-/** The grace period for outages. A transport reconnects within seconds, so clients need not learn of shorter ones. */
-const outageGraceMs = 30_000
 
 const checkingReason = 'checking whether clients can reach this node through the mixnet'
 const probesLostReason = 'the gateway is connected, but messages do not arrive through the mixnet'
@@ -205,7 +196,7 @@ export class Reachability {
     this.#unanswered += 1
     const isHealthy = this.#isReachable && this.#lost === 0
     const { loopProbeMs } = this.#deps.settings
-    const repeatDelays = { firstMs: firstRepeatMs, longestMs: loopProbeMs }
+    const repeatDelays = { firstMs: probeFirstRepeatMs, longestMs: loopProbeMs }
     this.#scheduleProbe(isHealthy ? loopProbeMs : retryDelayMs(this.#unanswered - 1, repeatDelays))
     this.#logChange()
   }
@@ -243,8 +234,8 @@ export class Reachability {
     this.#lost += 1
     this.#silentSinceMs ??= sentAtMs
     if (this.#lost === 1) this.#firstLostMs = sentAtMs
-    if (this.#isReachable && this.#lost === 1) this.#scheduleProbe(firstRepeatMs)
-    if (this.#lost >= lostMax) {
+    if (this.#isReachable && this.#lost === 1) this.#scheduleProbe(probeFirstRepeatMs)
+    if (this.#lost >= lostProbesMax) {
       const { timers, elapsedMs } = this.#deps
       this.#markUnreachable(timers.now() - (elapsedMs() - this.#firstLostMs))
     }
@@ -266,7 +257,7 @@ export class Reachability {
     const transport = this.#transport
     const nowMs = elapsedMs()
     const silentMs = nowMs - (this.#silentSinceMs ?? nowMs)
-    const isDue = silentMs >= silentMsMax && nowMs >= this.#nextRestartAllowedMs
+    const isDue = silentMs >= mixnetSilentMsMax && nowMs >= this.#nextRestartAllowedMs
     if (!isDue || transport?.renew === undefined) return
     this.#nextRestartAllowedMs = nowMs + retryDelayMs(this.#restarts, restartDelays)
     this.#restarts += 1

@@ -8,10 +8,9 @@
  */
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import { byteKey } from '../limits/byte-key.js'
+import { replyBudgetMax } from './limits.js'
 import { type ReplyBlockExpiry, replyBlockExpiry } from './reply-block-expiry.js'
 
-/** The most reply blocks that a transport keeps for one sender (docs/protocol/nym.md, "Reply blocks"). */
-const budgetMax = 200
 /** A hint to fetch may get lost. After this time, it is worth spending a reply block on another one. */
 const hintSecondsMax = 60
 
@@ -105,7 +104,7 @@ export class ReplyRoutes {
       loginSecond: second,
       reachableUntilSecond: this.#replyBlocksEndSecond(nowMs),
       repliesSpent: 0,
-      budget: Math.min(budgetMax, replyBlocks),
+      budget: Math.min(replyBudgetMax, replyBlocks),
       isExpiryNotified: false,
       hintedSecond: -1,
     }
@@ -125,7 +124,7 @@ export class ReplyRoutes {
     const left = this.#hasValidReplyBlocks(route, nowMs)
       ? Math.max(replyBlocksKept, route.budget)
       : 0
-    route.budget = Math.min(budgetMax, left + 1)
+    route.budget = Math.min(replyBudgetMax, left + 1)
     route.reachableUntilSecond = this.#replyBlocksEndSecond(nowMs)
   }
 

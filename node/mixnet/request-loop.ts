@@ -17,14 +17,12 @@ import type { FrameHandler } from '../requests/handle-frame.js'
 import type { ReachabilitySettings } from '../settings.js'
 import { createDayTraffic } from '../status/day-traffic.js'
 import { createPerSecondCounter } from '../status/per-second-counter.js'
+import { earlyBytesMax, earlyFramesMax } from './limits.js'
 import { Reachability } from './reachability.js'
 import { replyBlockExpiry } from './reply-block-expiry.js'
 import type { ReplyRoutes } from './reply-routes.js'
 import { ResponseBacklog } from './response-backlog.js'
 
-/** Limits on the frames that are buffered until the node is ready to answer. */
-const earlyFramesMax = 1_024
-const earlyBytesMax = 16 * 2 ** 20
 /** The number of buffered frames handled in one turn of the event loop. */
 const earlyFramesPerTurn = 32
 

@@ -7,34 +7,23 @@
  * node sends loop probes among the responses. A returning probe shows that all packets before it have left, and how
  * long that took.
  */
+import {
+  backlogPacketsMax,
+  backlogPacketsMin,
+  backlogProbeTimeoutMs,
+  backlogQueueMsMin,
+  backlogWaitMsMax,
+} from './limits.js'
 
-/** The longest time that a response should wait in the backlog. */
-const waitMsMax = 2_000
-/**
- * The backlog, in packets, that is always allowed. The public network accepts it in two seconds. With a lower limit, a
- * briefly busy machine would be mistaken for a slow mixnet, and sending little would then confirm that estimate.
- */
-const packetsMin = 128
 /** The backlog, in packets, that is allowed until the mixnet's throughput has been measured. */
 const packetsUnmeasured = 256
-/**
- * Throughput is measured once a probe has queued for `queueMsMin`. A measurement expires after a minute without such
- * queueing.
- */
-const queueMsMin = 1_500
 const measurementLifetimeMs = 60_000
 /** The extra backlog, in packets, allowed for preferred senders, so that a flood from others does not shut them out. */
 const packetsPreferred = 256
-/**
- * The upper limit of the backlog, in packets. A transport's queue holds 4,096, and pushes and probes need some of that.
- */
-const packetsMax = 1_500
 /** The number of packets after which another probe is sent. */
 const packetsPerProbe = 32
 /** While no request is admitted, no packets trigger probes, so one is sent after this time instead. */
 const idleProbeMs = 3_000
-/** If a probe has not returned after this time, the packets before it no longer count as waiting. */
-const probeTimeoutMs = 30_000
 /** The longest gap between two dropped requests that still counts as the same overload. */
 const dropGapMsMax = 60_000
 const slotMs = 250
@@ -108,7 +97,8 @@ export class ResponseBacklog {
   admitsPiece(): boolean {
     this.#forgetLost()
     const isAdmitted =
-      this.#packetsHandedOver - this.#packetsSent < Math.min(packetsMax, this.#backlogLimit()) / 2
+      this.#packetsHandedOver - this.#packetsSent <
+      Math.min(backlogPacketsMax, this.#backlogLimit()) / 2
     if (!isAdmitted) this.#sendProbeIfIdle()
     return isAdmitted
   }
@@ -143,18 +133,21 @@ export class ResponseBacklog {
       this.#minRoundTripMs,
       this.#deps.roundTripMs() ?? this.#minRoundTripMs,
     )
-    return this.#minRoundTripMs === Number.POSITIVE_INFINITY ? waitMsMax : this.#minRoundTripMs
+    return this.#minRoundTripMs === Number.POSITIVE_INFINITY
+      ? backlogWaitMsMax
+      : this.#minRoundTripMs
   }
 
   #forgetLost(): void {
     const [oldest] = this.#awaited
-    if (oldest === undefined || this.#deps.elapsedMs() - oldest.sentMs < probeTimeoutMs) return
+    if (oldest === undefined || this.#deps.elapsedMs() - oldest.sentMs < backlogProbeTimeoutMs)
+      return
     this.#awaited = []
     this.#packetsSent = Math.max(this.#packetsSent, this.#lastProbe.before)
   }
 
   #wasQueued({ sentMs }: BacklogProbe): boolean {
-    return this.#deps.elapsedMs() - sentMs - this.#baseRoundTripMs() > queueMsMin
+    return this.#deps.elapsedMs() - sentMs - this.#baseRoundTripMs() > backlogQueueMsMin
   }
 
   /**
@@ -162,7 +155,7 @@ export class ResponseBacklog {
    * added because packets in transit are not waiting, although no probe behind them has returned yet.
    */
   #recentPackets(): number {
-    return this.#throughput.within(waitMsMax + this.#baseRoundTripMs())
+    return this.#throughput.within(backlogWaitMsMax + this.#baseRoundTripMs())
   }
 
   #backlogLimit(): number {
@@ -170,21 +163,21 @@ export class ResponseBacklog {
     const { packets, atMs } = this.#measured
     const isQueue = oldest !== undefined && this.#wasQueued(oldest)
     if (isQueue || this.#deps.elapsedMs() - atMs < measurementLifetimeMs) {
-      return Math.max(packetsMin, packets, this.#recentPackets())
+      return Math.max(backlogPacketsMin, packets, this.#recentPackets())
     }
     // Assume that the mixnet carries at least one packet per round trip.
     return Math.max(
       packetsUnmeasured,
       this.#recentPackets(),
-      waitMsMax / Math.max(1, this.#baseRoundTripMs()),
+      backlogWaitMsMax / Math.max(1, this.#baseRoundTripMs()),
     )
   }
 
   #isInTime(isPreferred: boolean): boolean {
     const waiting = this.#packetsHandedOver - this.#packetsSent
-    if (waiting < packetsMin) return true
+    if (waiting < backlogPacketsMin) return true
     this.#forgetLost()
-    const limit = Math.min(packetsMax, this.#backlogLimit())
+    const limit = Math.min(backlogPacketsMax, this.#backlogLimit())
     return waiting < (isPreferred ? Math.max(limit, packetsUnmeasured) + packetsPreferred : limit)
   }
 

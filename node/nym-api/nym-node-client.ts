@@ -8,6 +8,7 @@ import { isLoopback } from '../../proto/basics/loopback.js'
 import { isHost } from '../../proto/members/nym-node-list.js'
 import type { GatewayEndpoint } from '../../proto/nym-api/documents.js'
 import { nodeSignatures } from '../keys/signatures.js'
+import { nymNodeAddressesMax, nymNodeAnswerBytesMax, nymNodeAnswerMsMax } from './limits.js'
 import type { NymNodeEndpoint } from './nym-node-lists.js'
 
 /** The information that a nym-node signs with its identity key. */
@@ -51,9 +52,6 @@ export class NymNodeError extends Error {
   override readonly name = 'NymNodeError'
 }
 
-const answerMsMax = 5_000
-const answerBytesMax = 65_536
-const addressesMax = 8
 const defaultMixPort = 1_789
 const defaultEntryPort = 9_000
 
@@ -87,7 +85,7 @@ export async function readHostInformation(endpoint: NymNodeEndpoint): Promise<Ho
   const announced = more.pre_announced_x25519_sphinx_key ?? []
   return {
     identity,
-    ipAddresses: ipAddresses.slice(0, addressesMax),
+    ipAddresses: ipAddresses.slice(0, nymNodeAddressesMax),
     hostname: typeof hostname === 'string' && isHost(hostname) ? hostname : null,
     sphinxKeys: [primary_x25519_sphinx_key, announced].flat().map((one) => {
       const { rotation_id, public_key } = fieldsOf(one)
@@ -154,7 +152,7 @@ export async function readPacketCounts(endpoint: NymNodeEndpoint): Promise<Packe
 /** Returns whether a TCP port accepts connections, so that other nodes can deliver packets to it. */
 export function isPortOpen(host: string, port: number): Promise<boolean> {
   return new Promise((resolve) => {
-    const socket = connect({ host, port, timeout: answerMsMax })
+    const socket = connect({ host, port, timeout: nymNodeAnswerMsMax })
     const end = (isOpen: boolean) => {
       socket.destroy()
       resolve(isOpen)
@@ -173,7 +171,7 @@ async function fetchDocument(endpoint: NymNodeEndpoint, path: string): Promise<u
   const url = `http://${formatEndpoint(endpoint)}/api/v1/${path}?output=json`
   let text: string
   try {
-    const signal = AbortSignal.timeout(answerMsMax)
+    const signal = AbortSignal.timeout(nymNodeAnswerMsMax)
     const response = await fetch(url, { signal, redirect: 'error' })
     if (!response.ok) throw new Error(`it answers ${response.status}`)
     text = await readLimitedText(response)
@@ -194,7 +192,7 @@ async function readLimitedText(response: Response): Promise<string> {
   if (response.body === null) return ''
   for await (const chunk of response.body as unknown as AsyncIterable<Uint8Array>) {
     bytes += chunk.length
-    if (bytes > answerBytesMax) throw new Error('its answer is too long')
+    if (bytes > nymNodeAnswerBytesMax) throw new Error('its answer is too long')
     chunks.push(chunk)
   }
   return Buffer.concat(chunks).toString()

@@ -5,6 +5,12 @@ import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import { isLoopback } from '../../proto/basics/loopback.js'
 import type { MeasuredNode } from '../../proto/members/quality-report.js'
 import {
+  nymNodeCheckIntervalMs,
+  nymNodeDetailsIntervalMs,
+  portCheckIntervalMs,
+  portClosedMsMax,
+} from './limits.js'
+import {
   assertIdentity,
   assertPublicAddress,
   type HostInformation,
@@ -19,24 +25,12 @@ import {
 } from './nym-node-client.js'
 import type { KnownNymNode, NymNodeEndpoint } from './nym-node-lists.js'
 
-const checkIntervalMs = 10_000
 /**
  * The retry delays for a node that has never answered. It may just be starting, so it is checked more often, and not
  * yet rated.
  */
-const startupRetryDelays = { firstMs: 500, longestMs: checkIntervalMs }
+const startupRetryDelays = { firstMs: 500, longestMs: nymNodeCheckIntervalMs }
 const tickMs = 500
-/** The interval at which a node's details are read again. They rarely change. */
-const detailsIntervalMs = 60_000
-/**
- * The interval between checks of an open mix port. It is long, because nym-nodes log every connection without packets.
- */
-const portCheckIntervalMs = 600_000
-/**
- * How long a mix port may stay closed after the mixnet became complete. A nym-node opens the port only once nym-api
- * reports a complete mixnet, which may need this very node, so an earlier closed port does not count against it.
- */
-const closedMsMax = 180_000
 /** The number of recent checks by which a node is rated. They cover one minute. */
 const checksCounted = 6
 
@@ -180,7 +174,7 @@ export class NymNodeMonitor {
       const now = await this.#fetchState(node, watched)
       const roundTripMs = Math.max(1, Math.round(elapsedMs() - startedMs))
       watched.seen = { ...before, ...now, ...recordCheck(watched, roundTripMs) }
-      watched.dueMs = startedMs + checkIntervalMs
+      watched.dueMs = startedMs + nymNodeCheckIntervalMs
     } catch (error) {
       // Catch every error, so that a nym-node with a bad answer harms only its own rating.
       const fault = (error as Error).message
@@ -188,7 +182,8 @@ export class NymNodeMonitor {
       const rating = isNew ? {} : recordCheck(watched, undefined)
       watched.seen = { ...before, packets: undefined, fault, ...rating }
       watched.dueMs =
-        startedMs + (isNew ? retryDelayMs(watched.misses++, startupRetryDelays) : checkIntervalMs)
+        startedMs +
+        (isNew ? retryDelayMs(watched.misses++, startupRetryDelays) : nymNodeCheckIntervalMs)
     }
     if (!this.#isStopped && isHealthy(watched.seen) !== isHealthy(before)) onChanged()
   }
@@ -208,7 +203,7 @@ export class NymNodeMonitor {
     const host = await fetchHostInformation(asked, identity)
     if (!isLocal()) assertPublicAddress(host)
     let { details } = watched.seen
-    if (details === undefined || elapsedMs() - watched.detailsMs > detailsIntervalMs) {
+    if (details === undefined || elapsedMs() - watched.detailsMs > nymNodeDetailsIntervalMs) {
       details = await tryEndpoints(signedEndpointsOf(host, asked), readDetails)
       watched.detailsMs = elapsedMs()
     }
@@ -220,7 +215,7 @@ export class NymNodeMonitor {
   /**
    * Checks the mix port.
    * @returns A warning for the operator if the port is closed.
-   * @throws NymNodeError if it has been closed for longer than `closedMsMax`
+   * @throws NymNodeError if it has been closed for longer than `portClosedMsMax`
    */
   async #checkMixPort(
     { ipAddresses }: HostInformation,
@@ -239,7 +234,7 @@ export class NymNodeMonitor {
     if (!isComplete()) watched.closedSinceMs = nowMs
     const where = hostAndPort(host, mixPort)
     const fault = `Packets cannot reach it, because its port ${where} is closed. If it did not just start, check its firewall.`
-    if (nowMs - watched.closedSinceMs > closedMsMax) throw new NymNodeError(fault)
+    if (nowMs - watched.closedSinceMs > portClosedMsMax) throw new NymNodeError(fault)
     return fault
   }
 

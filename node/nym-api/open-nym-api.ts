@@ -2,10 +2,9 @@
 import type { ListenAddress } from '../../client/platform/files/listen-address.js'
 import { isLoopback } from '../../proto/basics/loopback.js'
 import { settlesWithin } from '../shutdown.js'
+import { firstCheckTimeoutMs } from './limits.js'
 import type { MixnetService } from './mixnet-service.js'
 import type { NymApiServer } from './server.js'
-
-const firstCheckTimeoutMs = 3_000
 
 /**
  * Starts monitoring the mixnet and serving nym-api.

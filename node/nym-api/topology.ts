@@ -8,6 +8,7 @@ import { compareBytes, uint32Bytes } from '../../proto/basics/bytes.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import type { ListedNode, NetworkView, NodeRole } from '../../proto/nym-api/documents.js'
 import { type EpochOrigin, epochAt } from '../../proto/nym-api/epochs.js'
+import { nymNodePerformanceMin } from './limits.js'
 import type { HostInformation, NymNodeDetails } from './nym-node-client.js'
 import type { KnownNymNode } from './nym-node-lists.js'
 
@@ -22,8 +23,6 @@ export interface MixnetNode extends Pick<KnownNymNode, 'key' | 'identity' | 'isM
   readonly performance: number
 }
 
-/** The minimum performance of a usable node. Clients on the public network apply the same threshold. */
-export const performanceMin = 0.5
 const layers = [1, 2, 3] as const
 
 /** Returns the origin of the mixnet's epochs. Every member counts them from 1970, so they need no coordination. */
@@ -97,7 +96,7 @@ function assignLayers(
     .map(({ key, performance, details }, i) => ({
       key,
       layer: layers[i % 3] ?? 1,
-      isUsed: performance >= performanceMin && details?.isGateway === false,
+      isUsed: performance >= nymNodePerformanceMin && details?.isGateway === false,
     }))
     .filter(({ isUsed }) => isUsed)
   const mixesIn = (layer: number) => assigned.filter((one) => one.layer === layer)

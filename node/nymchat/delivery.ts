@@ -18,11 +18,9 @@ import {
 } from '../../proto/nymchat/message.js'
 import { isSignedText } from '../../proto/nymchat/signature.js'
 import { RecentEntries } from '../limits/recent-entries.js'
+import { directPushesMax } from './limits.js'
 import type { NymchatDeps, WaitingMessage } from './ports.js'
 import { type NymchatRoute, NymchatRoutes } from './routes.js'
-
-/** The number of directly pushed messages that are remembered to recognise repeats. They are in no mailbox here. */
-const directPushesMax = 8_192
 
 type Parts = Pick<
   NymchatDeps,

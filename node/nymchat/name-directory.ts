@@ -8,9 +8,8 @@ import type { JsonValue } from '../../proto/nymchat/json.js'
 import { pemOfPoint } from '../../proto/nymchat/public-key.js'
 import { byteKey } from '../limits/byte-key.js'
 import { RecentEntries } from '../limits/recent-entries.js'
+import { cachedPemsMax } from './limits.js'
 import type { NymchatDeps } from './ports.js'
-
-const pemsMax = 16_384
 
 export interface NameDirectory {
   /**
@@ -25,7 +24,7 @@ export interface NameDirectory {
 }
 
 export function createNameDirectory(names: NymchatDeps['names']): NameDirectory {
-  const pems = new RecentEntries<string, string>(pemsMax)
+  const pems = new RecentEntries<string, string>(cachedPemsMax)
   return {
     of(name) {
       if (typeof name !== 'string' || catchRefusal(() => expectNormalName(name))) return undefined

@@ -7,6 +7,7 @@ import { Worker } from 'node:worker_threads'
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import { RefusedError } from '../../proto/errors.js'
 import { type ProofOfWorkInput, workBits } from '../../proto/names/proof-of-work.js'
+import { nodeWorkBitsMax, proofOfWorkJobsMax } from './limits.js'
 import type { ProofOfWorkSolver } from './ports.js'
 import type { ProofOfWorkRequest, ProofOfWorkResult } from './proof-of-work-messages.js'
 
@@ -20,14 +21,6 @@ export interface ClosableProofOfWorkSolver extends ProofOfWorkSolver {
   /** Stops the thread. Unfinished jobs are refused with `busy`. */
   close(): Promise<void>
 }
-
-/** The maximum number of queued jobs. They take a minute at 18 bits, and registrations time out after that. */
-const jobsMax = 64
-/**
- * The most bits of work that this node computes: about 16 million hashes, or half a minute. If the policy demands more,
- * nymCHAT's clients cannot register here.
- */
-export const nodeWorkBitsMax = 24
 
 interface Job {
   readonly senderTag: SenderTag
@@ -77,7 +70,7 @@ export function createProofOfWorkSolver(
     find(worked: ProofOfWorkInput, bits: number, senderTag: SenderTag) {
       if (workBits(worked, 0) >= bits) return Promise.resolve(0)
       if (sendersWithJob.has(senderTag)) return Promise.reject(busyError())
-      if (closed || bits > nodeWorkBitsMax || jobs.size >= jobsMax)
+      if (closed || bits > nodeWorkBitsMax || jobs.size >= proofOfWorkJobsMax)
         return Promise.reject(busyError())
       return new Promise((resolve, reject) => {
         const job = count++

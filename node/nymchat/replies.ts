@@ -6,10 +6,8 @@ import type { SenderTag } from '../../client/mixnet/transport.js'
 import { type Reply, replyText } from '../../proto/nymchat/frames.js'
 import { signText } from '../../proto/nymchat/signature.js'
 import { RecentEntries } from '../limits/recent-entries.js'
+import { cachedReplySignaturesMax } from './limits.js'
 import type { NymchatDeps } from './ports.js'
-
-/** The number of cached signatures. They are those of fixed texts, and of the keys that are queried most. */
-const cachedSignaturesMax = 4_096
 
 /** Signs and sends a reply. Returns whether the transport accepted it. */
 export type SendReply = (senderTag: SenderTag, reply: Reply) => Promise<boolean>
@@ -18,7 +16,7 @@ export function createReplySender({
   replyKey,
   reply,
 }: Pick<NymchatDeps, 'replyKey' | 'reply'>): SendReply {
-  const cache = new RecentEntries<string, string>(cachedSignaturesMax)
+  const cache = new RecentEntries<string, string>(cachedReplySignaturesMax)
 
   function signatureOf({ action, content }: Reply): string {
     if (action === 'challenge' || action === 'incomingMessage') return signText(replyKey, content)

@@ -7,9 +7,7 @@ import type { SenderTag } from '../../client/mixnet/transport.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 import { type ReplyBlockExpiry, replyBlockExpiry } from '../mixnet/reply-block-expiry.js'
-
-/** The maximum number of names for one sender tag. A user may switch between a few accounts, but not more. */
-const namesPerTagMax = 8
+import { namesPerTagMax } from './limits.js'
 
 export interface PushedMessage {
   readonly messageId: Uint8Array

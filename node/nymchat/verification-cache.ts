@@ -7,12 +7,10 @@ import { createHash } from 'node:crypto'
 import { ownerKeyBytes, signatureBytes } from '../../proto/limits.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
 import { RecentEntries } from '../limits/recent-entries.js'
-
-/** The number of cached signatures. Each takes about 150 bytes. */
-const cachedSignaturesMax = 8_192
+import { cachedVerificationsMax } from './limits.js'
 
 export function withVerificationCache(signatures: Signatures): Signatures {
-  const verified = new RecentEntries<string, true>(cachedSignaturesMax)
+  const verified = new RecentEntries<string, true>(cachedVerificationsMax)
   return {
     verifyEd25519: (...checked) => signatures.verifyEd25519(...checked),
     verifyP256(publicKey, message, signature) {

@@ -1,8 +1,8 @@
 /** The client side of the operator socket, through which commands send requests to a running node. */
+
+import { operatorSilenceMsMax } from '../settings.js'
 import { connectPrivately } from './private-socket.js'
 import { OperatorError } from './protocol.js'
-
-const silenceMsMax = 30_000
 
 /** The node runs, but is too busy to answer. */
 export class BusyNodeError extends OperatorError {
@@ -18,7 +18,7 @@ export async function askOperator(
   path: string,
   ask: string,
   args: object = {},
-  silenceMs = silenceMsMax,
+  silenceMs = operatorSilenceMsMax,
 ): Promise<AsyncIterable<Uint8Array> | undefined> {
   const socket = await connectPrivately(path)
   if (socket === undefined) return undefined
@@ -41,7 +41,7 @@ export async function askOperatorJson(
   ask: string,
   args: object = {},
   onProgress: (progress: unknown) => void = () => undefined,
-  silenceMs = silenceMsMax,
+  silenceMs = operatorSilenceMsMax,
 ): Promise<Record<string, unknown> | undefined> {
   const answer = await askOperator(path, ask, args, silenceMs)
   if (answer === undefined) return undefined

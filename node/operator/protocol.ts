@@ -6,9 +6,6 @@
  */
 import { relative } from 'node:path'
 
-/** The size limit for a request. It fits a proposal with the approvals of 64 members, as base64 in JSON. */
-export const requestLineBytesMax = 262_144
-
 /** The maximum length of a socket's path, without the terminating zero: 107 bytes on Linux, and 103 elsewhere. */
 const socketPathBytesMax = process.platform === 'linux' ? 107 : 103
 

@@ -5,8 +5,13 @@ import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { RefusedError } from '../../proto/errors.js'
 import type { Logger } from '../loggers.js'
+import {
+  operatorConnectionsMax,
+  operatorIdleTimeoutMs,
+  operatorRequestLineBytesMax,
+} from '../settings.js'
 import { listenPrivately } from './private-socket.js'
-import { OperatorError, requestLineBytesMax, usableSocketPath } from './protocol.js'
+import { OperatorError, usableSocketPath } from './protocol.js'
 
 /** The arguments of an operator's request, parsed from JSON but not validated. */
 export type OperatorArguments = Readonly<Record<string, unknown>>
@@ -35,9 +40,6 @@ export interface OperatorServerDeps {
   readonly log: Logger
 }
 
-const connectionsMax = 16
-const idleTimeoutMs = 30_000
-
 /**
  * Listens on the operator socket, and returns a function that closes it.
  * @throws SocketPathError, or a system error
@@ -50,7 +52,7 @@ export async function serveOperator(deps: OperatorServerDeps): Promise<() => Pro
     sockets.add(socket)
     socket.on('close', () => sockets.delete(socket))
     socket.on('error', (error) => deps.log.debug({ reason: error.message }, 'operator left'))
-    socket.setTimeout(idleTimeoutMs, () => socket.destroy())
+    socket.setTimeout(operatorIdleTimeoutMs, () => socket.destroy())
     readLine(socket, (line) => {
       handleRequest(deps, socket, line).catch((error: Error) => {
         deps.log.warn({ reason: error.message }, 'the operator could not be answered')
@@ -58,7 +60,7 @@ export async function serveOperator(deps: OperatorServerDeps): Promise<() => Pro
       })
     })
   })
-  server.maxConnections = connectionsMax
+  server.maxConnections = operatorConnectionsMax
   await listenPrivately(server, path)
   return async () => {
     const closed = new Promise<void>((resolve) => server.close(() => resolve()))
@@ -72,7 +74,7 @@ function readLine(socket: Socket, onLine: (line: string) => void): void {
   const onData = (chunk: Buffer) => {
     text += chunk.toString('utf8')
     const end = text.indexOf('\n')
-    if (end === -1 && text.length <= requestLineBytesMax) return
+    if (end === -1 && text.length <= operatorRequestLineBytesMax) return
     socket.off('data', onData)
     socket.resume()
     onLine(text.slice(0, end === -1 ? 0 : end))

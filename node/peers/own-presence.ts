@@ -8,10 +8,8 @@ import {
 } from '../../proto/members/presence.js'
 import type { Federation } from '../membership/federation.js'
 import type { LoopProbeCounts } from '../mixnet/loop-probes.js'
+import { presenceIntervalMs } from '../settings.js'
 import { programVersion } from '../version.js'
-
-/** The interval at which a new presence is signed, as a heartbeat. In between, the same one is reused. */
-export const presenceIntervalMs = 5_000
 
 export interface OwnPresenceDeps {
   readonly federation: Federation

@@ -10,23 +10,18 @@ import type { ManifestChain } from '../../proto/members/manifest.js'
 import { type Presence, verifyPresence } from '../../proto/members/presence.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
 import { createTokenBucket, type TokenBucket } from '../limits/token-buckets.js'
+import {
+  nonMemberPresencesMax,
+  presenceAgeMsMax,
+  presenceAheadMsMax,
+  presenceTimeoutMs,
+} from '../settings.js'
 
-/** How long a node counts as present after its last presence arrived: twelve heartbeats. */
-export const presenceTimeoutMs = 60_000
-/**
- * How far a presence may be ahead of this node's clock. One from a broken clock would block all later presences of that
- * node.
- */
-const aheadMsMax = 10 * 60_000
-/** The maximum age of a presence. An older one is from before a restart, or is a replay. */
-const ageMsMax = 10 * 60_000
 /**
  * The rate at which one node's presences are verified. It allows heartbeats, and a burst of changes while the node
  * starts.
  */
 const presenceRateLimit = { perSecond: 1, burst: 8 }
-/** The maximum number of non-members tracked. They are mirrors, and nodes that want to become members. */
-const nonMembersMax = 256
 
 export interface PresencesDeps {
   readonly federationId: Uint8Array
@@ -64,7 +59,10 @@ export class Presences {
     if (!equalBytes(presence.federationId, federationId)) return 'reject'
     if (equalBytes(presence.nodeKey, nodeKey)) return 'ignore'
     const nowMs = clock()
-    if (presence.issuedAtMs > nowMs + aheadMsMax || presence.issuedAtMs < nowMs - ageMsMax) {
+    if (
+      presence.issuedAtMs > nowMs + presenceAheadMsMax ||
+      presence.issuedAtMs < nowMs - presenceAgeMsMax
+    ) {
       return 'ignore'
     }
     const key = bytesToHex(presence.nodeKey)
@@ -126,14 +124,14 @@ export class Presences {
     for (const { presence } of this.#received.values()) {
       if (!this.#isMember(presence.nodeKey)) nonMembers += 1
     }
-    return nonMembers < nonMembersMax
+    return nonMembers < nonMemberPresencesMax
   }
 
   /** Removes nodes that are no longer present. A member's last presence is kept for as long as it could be replayed. */
   #pruneAbsent(nowMs: number): void {
     for (const [key, received] of this.#received) {
       const { nodeKey, issuedAtMs } = received.presence
-      const isReplayable = this.#isMember(nodeKey) && issuedAtMs >= nowMs - ageMsMax
+      const isReplayable = this.#isMember(nodeKey) && issuedAtMs >= nowMs - presenceAgeMsMax
       if (!isPresent(received, nowMs) && !isReplayable) this.#received.delete(key)
     }
   }

@@ -20,12 +20,7 @@ import type { BallotPage, CastBallotBody, ReadBallotsBody } from '../../proto/re
 import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
 import type { LazyDatabase } from '../store/lazy-database.js'
 import { type KnownPolls, noBallotError, pollOverError } from './known-polls.js'
-
-/**
- * The most ballots kept for one ticket key. Two are enough to prove a vote for several choices, in which case none
- * counts.
- */
-const ballotsPerKeyMax = 2
+import { ballotsPerKeyMax } from './limits.js'
 
 export interface BallotsDeps {
   readonly tables: LazyDatabase

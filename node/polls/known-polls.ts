@@ -14,10 +14,8 @@ import {
 import { byteKey } from '../limits/byte-key.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 import type { LazyDatabase } from '../store/lazy-database.js'
+import { cachedPollFilesMax } from './limits.js'
 import { splitKeys } from './poll-keys.js'
-
-/** The number of decoded poll files that are cached. The file of a pass has up to 64 KB. */
-const cachedFilesMax = 16
 
 export interface KnownPoll {
   readonly head: PollHead
@@ -44,7 +42,7 @@ interface PollRow {
 
 export class KnownPolls {
   readonly #tables: LazyDatabase
-  readonly #files = new RecentEntries<string, PollFile>(cachedFilesMax)
+  readonly #files = new RecentEntries<string, PollFile>(cachedPollFilesMax)
 
   constructor(tables: LazyDatabase) {
     this.#tables = tables

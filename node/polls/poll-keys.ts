@@ -23,9 +23,8 @@ import { sha256OfParts } from '../../proto/signatures/sha256.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { byteKey } from '../limits/byte-key.js'
 import { RecentEntries } from '../limits/recent-entries.js'
+import { cachedSignersMax } from './limits.js'
 
-/** The number of cached signers. All voters of a poll ask for the same few. */
-const cachedSignersMax = 64
 const keyBytes = blsKeyBytes + keyProofBytes + signatureBytes
 
 export interface PollKeysParts {

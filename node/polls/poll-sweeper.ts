@@ -6,9 +6,8 @@ import { dayOf } from '../../proto/basics/days.js'
 import { decodePollHead } from '../../proto/polls/poll-file.js'
 import type { LazyDatabase } from '../store/lazy-database.js'
 import { daysOver } from './known-polls.js'
+import { pollRetentionDays } from './limits.js'
 
-/** The number of days after its end during which a poll can still be counted. */
-export const pollRetentionDays = 60
 /** The most rows deleted in one step. */
 const rowsPerStep = 1_000
 /**

@@ -37,17 +37,10 @@ import { startSweeping } from '../sweeping.js'
 import { Ballots } from './ballots.js'
 import { pollAheadDaysMax, pollSchema } from './database.js'
 import { KnownPolls, noBallotError, pollOverError } from './known-polls.js'
+import { pollRetentionDays, pollsMax, pollsPerMonthMax } from './limits.js'
 import { areSameKeys, joinKeys, PollKeys } from './poll-keys.js'
-import { PollSweeper, pollRetentionDays } from './poll-sweeper.js'
+import { PollSweeper } from './poll-sweeper.js'
 import { firstAllowedPollDay, Tickets } from './tickets.js'
-
-/**
- * The most polls that a name may create in a month. Each poll costs every member keys, plus a signature and a row per
- * voter.
- */
-const pollsPerMonthMax = 2
-/** The most polls stored for all names, including finished ones. Each poll file takes up to 64 KB. */
-const pollsMax = 2_000
 
 export interface PollsDeps {
   /** The path of the database, which is created with the first poll. */

@@ -9,9 +9,7 @@ import { roundUpToDay } from '../mailboxes/message-traces.js'
 import { withStoreFault } from '../store/fault.js'
 import { openAddress, sealAddress, tokenKey } from './sealed-addresses.js'
 import type { PushSettings } from './settings.js'
-
-/** The retry delay when the store is full. Space is freed only when addresses expire or turn out to be invalid. */
-const fullRetryMs = 3_600_000
+import { pushAddressFullRetryMs } from './settings.js'
 
 /** The stored push addresses. Every method may throw or reject with a StoreFault. */
 export class PushAddresses {
@@ -99,7 +97,11 @@ export class PushAddresses {
     const { changes } = this.#statements.removeUnproven.run()
     this.#count -= changes
     if (changes > 0) return
-    throw new RefusedError('busy', 'This node has reached its limit of notifications.', fullRetryMs)
+    throw new RefusedError(
+      'busy',
+      'This node has reached its limit of notifications.',
+      pushAddressFullRetryMs,
+    )
   }
 }
 

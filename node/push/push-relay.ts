@@ -9,6 +9,7 @@ import type { PushKey } from './push-key.js'
 import { type PushConfig, type PushOutcome, sendPush } from './push-request.js'
 import { pushTokenOf } from './sealed-addresses.js'
 import type { PushSettings } from './settings.js'
+import { pushInFlightMax, pushRelayNodesMax, pushRelayTokensMax } from './settings.js'
 
 export interface PushRelayParts {
   readonly addresses: PushAddresses
@@ -41,21 +42,13 @@ export interface PushRelay {
   close(): Promise<void>
 }
 
-/** The maximum number of tokens and of nodes that the rate limits track. */
-const tokensMax = 100_000
-const nodesMax = 1_000
-/**
- * The most push requests in flight. Further ones are dropped: the push service is slow, and the next message triggers
- * another.
- */
-const inFlightMax = 256
 /** The delays after which a failed push request is retried. */
 const retryDelaysMs: readonly number[] = [30_000, 300_000]
 
 export function createPushRelay(deps: PushRelayParts): PushRelay {
   const { addresses, key, choice, settings, now, timers, onFault } = deps
-  const tokenRateLimit = createKeyedTokenBuckets<string>(settings.ofNumber, tokensMax)
-  const nodeRateLimit = createKeyedTokenBuckets<NodeId>(settings.ofNode, nodesMax)
+  const tokenRateLimit = createKeyedTokenBuckets<string>(settings.ofNumber, pushRelayTokensMax)
+  const nodeRateLimit = createKeyedTokenBuckets<NodeId>(settings.ofNode, pushRelayNodesMax)
   const counts = { taken: 0, gone: 0, failed: 0 }
   const inFlight = new Set<Promise<void>>()
   const retries = new Set<() => void>()
@@ -73,7 +66,7 @@ export function createPushRelay(deps: PushRelayParts): PushRelay {
 
   function retryLater(token: Uint8Array, attempt: number): void {
     const delayMs = retryDelaysMs[attempt]
-    if (delayMs === undefined || closing.signal.aborted || retries.size >= inFlightMax) return
+    if (delayMs === undefined || closing.signal.aborted || retries.size >= pushInFlightMax) return
     const cancel = timers.after(delayMs, () => {
       retries.delete(cancel)
       startAttempt(token, attempt + 1)
@@ -82,7 +75,7 @@ export function createPushRelay(deps: PushRelayParts): PushRelay {
   }
 
   function startAttempt(token: Uint8Array, attempt: number): void {
-    if (closing.signal.aborted || inFlight.size >= inFlightMax) return
+    if (closing.signal.aborted || inFlight.size >= pushInFlightMax) return
     const request = notify(token, attempt)
       .catch(onFault)
       .finally(() => inFlight.delete(request))

@@ -6,6 +6,7 @@ import { request as requestByHttp } from 'node:http'
 import { request as requestByHttps } from 'node:https'
 import { classifyPushAddress, createPublicLookup } from './allowed-addresses.js'
 import type { PushKey } from './push-key.js'
+import { pushRequestTimeoutMs, pushTtlSeconds } from './settings.js'
 
 /** The operator's configuration for sending push notifications. */
 export interface PushConfig {
@@ -23,10 +24,6 @@ export interface PushConfig {
  */
 export type PushOutcome = 'taken' | 'gone' | 'failed'
 
-/** The timeout of a whole push request, from the DNS lookup to the response. */
-const requestTimeoutMs = 15_000
-/** How long the push service keeps a notification. A phone that is off for longer is opened before it would matter. */
-const ttlSeconds = 24 * 3_600
 /** All notifications share one topic, so that a new one replaces an undelivered one. */
 const topic = 'news'
 
@@ -51,7 +48,7 @@ export async function sendPush(
       publicKey: Buffer.from(key.publicKey).toString('base64url'),
       privateKey: Buffer.from(key.privateKey).toString('base64url'),
     },
-    TTL: ttlSeconds,
+    TTL: pushTtlSeconds,
     urgency: 'high',
     topic,
   })
@@ -72,7 +69,7 @@ export async function sendPush(
     })
     request.on('error', () => resolve('failed'))
     const abort = () => request.destroy()
-    const timeout = setTimeout(abort, requestTimeoutMs)
+    const timeout = setTimeout(abort, pushRequestTimeoutMs)
     // Not `AbortSignal.any`: a signal that lives as long as the node would retain memory for every request.
     closing.addEventListener('abort', abort)
     // If a service switches protocols, neither `response` nor `error` is emitted.

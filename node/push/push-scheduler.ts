@@ -9,6 +9,7 @@ import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import type { Arrival } from '../mailboxes/store-message.js'
 import type { PushDevice, PushTokens } from './push-tokens.js'
 import type { PushSettings } from './settings.js'
+import { scheduledDevicesMax } from './settings.js'
 
 export interface PushSchedulerParts {
   readonly numbers: PushTokens
@@ -41,8 +42,6 @@ interface DevicePushState {
 }
 
 const retryDelays = { firstMs: 30_000, longestMs: 3_600_000 }
-/** The maximum number of devices whose last notification is remembered. */
-const devicesMax = 100_000
 
 export function createPushScheduler(deps: PushSchedulerParts): PushScheduler {
   const { numbers, settings, waiting, ring, timers, now, random, onFault } = deps
@@ -57,7 +56,7 @@ export function createPushScheduler(deps: PushSchedulerParts): PushScheduler {
     // Reinsert the entry, so that the device that has gone longest without a message is evicted first.
     known.delete(key)
     known.set(key, state)
-    if (known.size > devicesMax) {
+    if (known.size > scheduledDevicesMax) {
       const [oldest] = known
       if (oldest !== undefined) {
         oldest[1].cancel?.()

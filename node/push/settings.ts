@@ -38,3 +38,27 @@ export const defaultPushSettings: PushSettings = {
   ofNode: { perSecond: 10, burst: 600 },
   sweepMs: 10 * minuteMs,
 }
+
+// Fixed limits
+
+/** The retry delay when the store is full. Space is freed only when addresses expire or turn out to be invalid. */
+export const pushAddressFullRetryMs = 3_600_000
+
+/** The maximum number of tokens and of nodes that the rate limits track. */
+export const pushRelayTokensMax = 100_000
+export const pushRelayNodesMax = 1_000
+
+/**
+ * The most push requests in flight. Further ones are dropped: the push service is slow, and the next message triggers
+ * another.
+ */
+export const pushInFlightMax = 256
+
+/** The timeout of a whole push request, from the DNS lookup to the response. */
+export const pushRequestTimeoutMs = 15_000
+
+/** How long the push service keeps a notification. A phone that is off for longer is opened before it would matter. */
+export const pushTtlSeconds = 24 * 3_600
+
+/** The maximum number of devices whose last notification is remembered. */
+export const scheduledDevicesMax = 100_000

@@ -9,17 +9,14 @@ import { requestIdBytes } from '../../proto/limits.js'
 import type { MeasuredNode } from '../../proto/members/quality-report.js'
 import { encodeRequest, requestIdOfResponse } from '../../proto/requests/requests.js'
 import { byteKey } from '../limits/byte-key.js'
+import { qualityProbeIntervalMs, qualityProbeTimeoutMs } from '../settings.js'
 
-/** The interval between two probes to the same member. */
-const probeIntervalMs = 60_000
 /** At most one probe is sent per tick, so that many members are not probed at once. */
 const tickMs = 1_000
 /**
  * The delay before the first probe. A node that has just started has other work, and its mixnet client is still busy.
  */
 const startDelayMs = 20_000
-/** The time after which a probe counts as lost. */
-const timeoutMs = 30_000
 const hourMs = 3_600_000
 
 export interface ProbedMember {
@@ -67,13 +64,15 @@ export function createMixnetProbes(deps: MixnetProbesDeps): MixnetProbes {
     cancelTick = timers.after(tickMs, tick)
     const transport = deps.carrier()
     if (transport === undefined) return
-    const dueMs = elapsedMs() - probeIntervalMs
+    const dueMs = elapsedMs() - qualityProbeIntervalMs
     const due = deps.members().find(({ nodeKey }) => lastProbeMs(nodeKey) <= dueMs)
     if (due !== undefined) sendProbe(transport, due)
   }
 
   function lastProbeMs(nodeKey: Uint8Array): number {
-    return members.get(byteKey(nodeKey))?.questions.at(-1)?.askedMs ?? startedMs - probeIntervalMs
+    return (
+      members.get(byteKey(nodeKey))?.questions.at(-1)?.askedMs ?? startedMs - qualityProbeIntervalMs
+    )
   }
 
   function sendProbe(
@@ -87,7 +86,7 @@ export function createMixnetProbes(deps: MixnetProbesDeps): MixnetProbes {
     members.set(key, member)
     member.questions.push(probe)
     inFlight.set(byteKey(id), probe)
-    timers.after(timeoutMs, () => {
+    timers.after(qualityProbeTimeoutMs, () => {
       inFlight.delete(byteKey(id))
       probe.roundTripMs ??= 'lost'
     })

@@ -7,10 +7,10 @@ import { compareBytes } from '../../proto/basics/bytes.js'
 import { type MeasuredNode, signQualityReport } from '../../proto/members/quality-report.js'
 import type { Federation } from '../membership/federation.js'
 import { ownMemberEntry } from '../membership/federation.js'
+import { qualityReportIntervalMs } from '../settings.js'
 import { createMixnetProbes, type MixnetProbesDeps } from './mixnet-probes.js'
 import { QualityTable, type QualityTableDeps } from './quality-table.js'
 
-const reportIntervalMs = 60_000
 /** The minimum interval between reports. Other nodes ignore a second report within ten seconds. */
 const reportMsMin = 11_000
 /** The delay before the first report. It is short, so that a new node shows up soon. */
@@ -50,7 +50,7 @@ export function createQualityService(deps: QualityServiceDeps): QualityService {
 
   function report(): void {
     cancelReport()
-    cancelReport = timers.after(reportIntervalMs, report)
+    cancelReport = timers.after(qualityReportIntervalMs, report)
     const nodes = [...probes.measured()].sort((a, b) => compareBytes(a.nodeKey, b.nodeKey))
     const nymNodes = deps.nymNodes()
     const isEmpty = nodes.length + nymNodes.length === 0

@@ -1,8 +1,8 @@
 /** Exponential backoff after consecutive failures, with jitter, so that retries do not all happen at once. */
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
+import { outboxBackoffMsMax } from './limits.js'
 
-export const backoffMsMax = 300_000
-const retryDelays = { firstMs: 1_000, longestMs: backoffMsMax }
+const retryDelays = { firstMs: 1_000, longestMs: outboxBackoffMsMax }
 
 /**
  * Returns the delay before the next attempt, in milliseconds: 1 s, doubling up to 5 min, minus a random part of up to a

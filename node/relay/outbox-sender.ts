@@ -7,7 +7,8 @@ import type { NodeId, Timers } from '../../cluster/ports.js'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
 import type { Refusal } from '../../proto/requests/responses.js'
 import { StoreFault } from '../store/fault.js'
-import { backoffMs, backoffMsMax } from './backoff.js'
+import { backoffMs } from './backoff.js'
+import { outboxBackoffMsMax, outboxInFlightMax, outboxScheduleBatchMax } from './limits.js'
 import {
   homeNodesOf,
   hopKey,
@@ -27,11 +28,6 @@ import {
   type SendWindow,
 } from './send-window.js'
 import type { SentTimes } from './sent-times.js'
-
-/** The maximum number of one recipient's messages in flight. */
-const inFlightMax = 8
-/** The most queues that are scheduled in one turn of the event loop. */
-const scheduleBatchMax = 128
 
 export interface OutboxSenderParts extends NextHopDeps {
   readonly outbox: Outbox
@@ -171,7 +167,7 @@ export class OutboxSender {
         this.#due.delete(queue)
         this.#schedule(queue)
         scheduled += 1
-        if (scheduled >= scheduleBatchMax) break
+        if (scheduled >= outboxScheduleBatchMax) break
       }
     })
     if (this.#due.size > 0 && !this.#isClosed) this.#deps.timers.defer(() => this.#scheduleDue())
@@ -188,7 +184,7 @@ export class OutboxSender {
       return
     }
     // `#send` schedules the queue again after each answer.
-    if (queue.underWay.size >= Math.min(waiting, inFlightMax)) return
+    if (queue.underWay.size >= Math.min(waiting, outboxInFlightMax)) return
     if (isRetired(this.#deps, queue.recipient)) {
       this.#giveUp(queue)
       return
@@ -388,7 +384,7 @@ export class OutboxSender {
     if (isSkipped(queue, hop, nowMs)) return
     const count = (queue.refusals.get(hopKey(hop))?.count ?? 0) + 1
     const ms = backoffMs(count, this.#deps.random())
-    const untilMs = nowMs + Math.max(ms, Math.min(retryAfterMs, backoffMsMax))
+    const untilMs = nowMs + Math.max(ms, Math.min(retryAfterMs, outboxBackoffMsMax))
     queue.refusals.set(hopKey(hop), { count, untilMs })
   }
 
@@ -414,5 +410,5 @@ export class OutboxSender {
  */
 function isSkipped(queue: RecipientQueue, hop: NextHop, nowMs: number): boolean {
   const leftMs = (queue.refusals.get(hopKey(hop))?.untilMs ?? 0) - nowMs
-  return leftMs > 0 && leftMs <= backoffMsMax
+  return leftMs > 0 && leftMs <= outboxBackoffMsMax
 }

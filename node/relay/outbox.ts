@@ -11,6 +11,7 @@ import type { MailboxDatabase } from '../mailboxes/database.js'
 import { isWithinFairShare } from '../mailboxes/fair-share.js'
 import { messageKey, roundUpToHour } from '../mailboxes/message-traces.js'
 import { withStoreFault } from '../store/fault.js'
+import { outboxFullRetryMs, outboxSweptMax } from './limits.js'
 import type { RelayCounts } from './relay-port.js'
 
 export interface OutboxLimits {
@@ -36,12 +37,6 @@ export const defaultOutboxLimits: OutboxLimits = {
 
 /** The overhead of a row and its index entries. */
 const rowBytes = 256
-/**
- * The most rows swept in one step, so that other writes get their turn. Each may have an envelope of 64 KiB to
- * overwrite.
- */
-const sweptMax = 64
-const fullRetryMs = 60_000
 
 export interface QueuedMessage {
   /** The message's position in the outbox. Positions rise in the order in which messages were accepted. */
@@ -167,7 +162,7 @@ export class Outbox {
   /** Gives up on all messages for a recipient, and marks them as expired. */
   giveUp(recipient: string, nowMs: number): Promise<void> {
     return this.#writeInBatches(() => {
-      const rows = this.#statements.ofRecipient.all(recipient, sweptMax)
+      const rows = this.#statements.ofRecipient.all(recipient, outboxSweptMax)
       for (const row of rows) this.#expire(row, nowMs)
       return rows.length
     })
@@ -177,14 +172,14 @@ export class Outbox {
   async sweep(nowMs: number): Promise<void> {
     const { due, forget, forgetFirst } = this.#statements
     await this.#writeInBatches(() => {
-      const rows = due.all(nowMs, sweptMax)
+      const rows = due.all(nowMs, outboxSweptMax)
       for (const row of rows) this.#expire(row, nowMs)
       return rows.length
     })
     await this.#writeInBatches(() => {
       const excess = this.#total.records - this.#limits.recordsMax
-      const tooMany = Math.min(sweptMax, Math.max(0, excess))
-      const forgotten = forget.run(nowMs, sweptMax).changes
+      const tooMany = Math.min(outboxSweptMax, Math.max(0, excess))
+      const forgotten = forget.run(nowMs, outboxSweptMax).changes
       const more = forgetFirst.run(Math.max(0, tooMany - forgotten)).changes
       this.#total.records -= forgotten + more
       return forgotten + more
@@ -256,7 +251,7 @@ export class Outbox {
       throw new RefusedError(
         'busy',
         'This node has no space for more messages to other nodes.',
-        fullRetryMs,
+        outboxFullRetryMs,
       )
     }
     const isWithin =
@@ -271,7 +266,7 @@ export class Outbox {
       isWithinFairShare({ max: bytesMax, taken: total.bytes, own: usage.bytes, more: bytes })
     if (isWithin) return
     const reason = `Too many messages are waiting for ${recipient}, whose home nodes cannot be reached.`
-    throw new RefusedError('mailbox-full', reason, fullRetryMs)
+    throw new RefusedError('mailbox-full', reason, outboxFullRetryMs)
   }
 
   #countQueued(recipient: string, bytes: number): void {
@@ -312,9 +307,9 @@ export class Outbox {
     this.#total.expired += 1
   }
 
-  /** Runs `batch` as a write again and again, until it handles fewer than `sweptMax` rows. */
+  /** Runs `batch` as a write again and again, until it handles fewer than `outboxSweptMax` rows. */
   async #writeInBatches(batch: () => number): Promise<void> {
-    while ((await this.#database.write(batch)) >= sweptMax);
+    while ((await this.#database.write(batch)) >= outboxSweptMax);
   }
 }
 

@@ -5,13 +5,8 @@
 import type { NodeId, Timers } from '../../cluster/ports.js'
 import type { RefusalCode } from '../../proto/errors.js'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
+import { proxyTimeoutMs } from './limits.js'
 import { filterConnected, homeNodesOf, type NextHopDeps } from './next-hops.js'
-
-/**
- * The timeout for proxying a message. It is shorter than the time after which the relaying node gives up on a silent
- * peer.
- */
-const proxyTimeoutMs = 20_000
 
 export interface ProxyParts extends Pick<NextHopDeps, 'names' | 'peers'> {
   readonly timers: Timers

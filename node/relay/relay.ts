@@ -5,15 +5,13 @@ import type { NodeId, Timers } from '../../cluster/ports.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
 import type { MailboxDatabase } from '../mailboxes/database.js'
+import { outboxSweepMs } from './limits.js'
 import { homeNodesOf, type NextHopDeps } from './next-hops.js'
 import { defaultOutboxLimits, type OutboxLimits, openOutbox } from './outbox.js'
 import { OutboxSender } from './outbox-sender.js'
 import { proxyToHomeNode } from './proxy.js'
 import type { RelayPort } from './relay-port.js'
 import type { SentTimes } from './sent-times.js'
-
-/** The interval between sweeps of the outbox. An expired message is never sent, however late it is swept. */
-export const outboxSweepMs = 600_000
 
 export interface RelayDeps extends NextHopDeps {
   readonly database: MailboxDatabase

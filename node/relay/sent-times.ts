@@ -2,7 +2,9 @@
  * Converts the send times of relayed messages. Nodes exchange calendar time, from clocks that may be wrong. Each node
  * stores its own steady time, which never jumps (mailboxes/steady-clock.ts).
  */
-import { clockToleranceMs, type SteadyClock } from '../mailboxes/steady-clock.js'
+
+import { clockToleranceMs } from '../mailboxes/settings.js'
+import type { SteadyClock } from '../mailboxes/steady-clock.js'
 
 export interface SentTimes {
   /** Converts a stored steady time to the calendar time that is sent to another node. */

@@ -15,12 +15,7 @@ import { describeReason } from '../../proto/reasons.js'
 import { assertIsCountingNode } from '../invitations/counting-node.js'
 import type { Handler, HandlerDeps } from './context.js'
 import { requireSession } from './context.js'
-
-/**
- * The minimum age of a name that invites others. It makes a name that was registered only to invite useless for a
- * month.
- */
-const inviterAgeMs = 30 * 86_400_000
+import { inviterAgeMs } from './limits.js'
 
 export const answerVouch: Handler<'vouch'> = (deps, { nowMs }, body) => {
   assertCanVouch(deps)

@@ -17,9 +17,7 @@ import {
 } from '../../proto/requests/requests.js'
 import { ownMemberEntry } from '../membership/federation.js'
 import type { Handler, HandlerDeps } from './context.js'
-
-/** The retry delay given with `not-ready`. Settling in a new epoch takes a few seconds. */
-const unsettledRetryMs = 2_000
+import { unsettledRetryMs } from './limits.js'
 
 /**
  * Answers the first name, and as many of the further ones, in order, as fit into the same reply packet. The request's

@@ -2,7 +2,7 @@
  * Handles Fetch and Acknowledge, which work on the queue of the logged-in device. See docs/protocol/messages.md,
  * "Mailboxes".
  *
- * Limits: one Fetch returns at most `fetchedMax` messages and `fetchedBytesMax` bytes (mailboxes/device-queues.ts).
+ * Limits: one Fetch returns at most `fetchedMessagesMax` messages and `fetchedBytesMax` bytes (mailboxes/settings.ts).
  *
  * Refusals: `no-session` for both, and `busy` for Acknowledge.
  */

@@ -12,9 +12,7 @@ import type { RegisterOutcome, ResponseBody } from '../../proto/requests/request
 import { type Verified, verified } from '../../proto/signatures/signatures.js'
 import { byteKey } from '../limits/byte-key.js'
 import type { ReplyBlockExpiry } from '../mixnet/reply-block-expiry.js'
-
-/** The most sender tags to which one registration's certificate is pushed later. Its owner uses only a few. */
-const notifiedLaterMax = 8
+import { notifiedLaterMax } from './limits.js'
 
 export interface PendingRegistrationsDeps {
   readonly driver: Pick<Driver, 'submit'>

@@ -4,9 +4,8 @@
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import { createKeyedTokenBuckets, createTokenBucket } from '../limits/token-buckets.js'
 import type { NodeSettings } from '../settings.js'
+import { rateLimitedSendersMax } from './limits.js'
 
-/** The maximum number of senders that the rate limits track. */
-const sendersMax = 200_000
 /** The number of bytes of a frame that cost one token. Larger frames cost more to decode and store. */
 const bytesPerToken = 8_192
 /** A sender over its limit gets one refusal a second. Its other requests are dropped without a response. */
@@ -44,13 +43,16 @@ export function createRateLimits(
 ): RateLimits {
   const ofSender = createKeyedTokenBuckets<SenderTag>(
     { perSecond: settings.requestsPerMinute / 60, burst: settings.requestBurst },
-    sendersMax,
+    rateLimitedSendersMax,
   )
   const ofNode = createTokenBucket({
     perSecond: settings.nodeRequestsPerSecond,
     burst: settings.nodeRequestBurst,
   })
-  const refusalsToSender = createKeyedTokenBuckets<SenderTag>(refusalsOfSender, sendersMax)
+  const refusalsToSender = createKeyedTokenBuckets<SenderTag>(
+    refusalsOfSender,
+    rateLimitedSendersMax,
+  )
   const refusalsByNode = createTokenBucket(refusalsOfNode)
   const take = (senderTag: SenderTag, nowMs: number, tokens = 1) =>
     ofSender.take(senderTag, nowMs, tokens) || ofNode.take(nowMs, tokens)

@@ -4,9 +4,7 @@
  */
 import { RefusedError } from '../../proto/errors.js'
 import { byteKey } from '../limits/byte-key.js'
-
-/** The maximum number of entries in each of the two generations. Every entry has cost its sender a valid signature. */
-const generationMax = 100_000
+import { usedChallengeGenerationMax } from './limits.js'
 
 export interface UsedChallenges {
   readonly size: number
@@ -33,7 +31,7 @@ export function createUsedChallenges(validMs: number): UsedChallenges {
 
   function rotateIfNeeded(nowMs: number): void {
     const aged = nowMs - youngSinceMs >= validMs
-    if (!aged && young.size < generationMax) return
+    if (!aged && young.size < usedChallengeGenerationMax) return
     if (!aged) for (const stamp of old.values()) forgottenUpTo = Math.max(forgottenUpTo, stamp)
     old = young
     young = new Map()

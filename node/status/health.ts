@@ -3,14 +3,7 @@
  */
 import type { TransportState } from '../../client/mixnet/transport.js'
 import type { NodeState } from '../../proto/members/presence.js'
-
-/**
- * The longest mixnet outage that still counts as healthy. A transport reconnects within seconds, so a longer outage
- * means that clients cannot reach the node.
- */
-export const mixnetOutageGraceMs = 30_000
-/** The longest silence of all other members that still counts as healthy: four heartbeats. */
-const memberSilenceGraceMs = 20_000
+import { memberSilenceGraceMs, mixnetOutageGraceMs } from '../settings.js'
 
 export interface HealthInput {
   readonly nowMs: number

@@ -1,6 +1,7 @@
 /** Locks a data directory against a second process. */
 import { existsSync } from 'node:fs'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
+import { lockBusyTimeoutMs } from './limits.js'
 
 export class LockedError extends Error {
   override readonly name = 'LockedError'
@@ -10,16 +11,13 @@ export interface Lock {
   release(): void
 }
 
-/** How long to wait for the lock. A process that only checks whether it is held blocks it for a moment. */
-const busyTimeoutMs = 250
-
 /**
  * Takes SQLite's exclusive lock on a dedicated file. The kernel releases it however the process ends, so even a
  * `kill -9` leaves no stale lock.
  * @throws LockedError if another process, or this one, holds the lock
  */
 export function takeLock(path: string): Lock {
-  const database = openSqlite(path, { timeout: busyTimeoutMs })
+  const database = openSqlite(path, { timeout: lockBusyTimeoutMs })
   try {
     // Nothing is ever written, so no journal file is needed.
     database.pragma('journal_mode = MEMORY')

@@ -5,10 +5,8 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { workerData } from 'node:worker_threads'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
+import { logMoverLeftPagesMax, logMoverRetryMs } from './limits.js'
 
-const retryMs = 500
-/** The most pages left for the final checkpoint, which blocks writers. Moving them takes a few milliseconds. */
-const leftPagesMax = 1_000
 /**
  * The number of passive checkpoints per attempt. One syncs the database only if nothing was written meanwhile. The
  * first takes long, and one of the short ones after it should succeed. Otherwise the final checkpoint would have to
@@ -27,12 +25,12 @@ const database = openSqlite(String(workerData), { fileMustExist: true, timeout: 
 const checkpoint = (mode: 'PASSIVE' | 'TRUNCATE'): CheckpointResult | undefined =>
   (database.pragma(`wal_checkpoint(${mode})`) as CheckpointResult[])[0]
 
-while (!tryToEmptyLog()) await pause(retryMs)
+while (!tryToEmptyLog()) await pause(logMoverRetryMs)
 database.close()
 
 function tryToEmptyLog(): boolean {
   let moved: CheckpointResult | undefined
   for (let pass = 0; pass < passes; pass++) moved = checkpoint('PASSIVE')
-  const isNearlyDone = moved !== undefined && moved.log - moved.checkpointed <= leftPagesMax
+  const isNearlyDone = moved !== undefined && moved.log - moved.checkpointed <= logMoverLeftPagesMax
   return isNearlyDone && checkpoint('TRUNCATE')?.busy === 0
 }

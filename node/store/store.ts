@@ -25,6 +25,7 @@ import type { Voucher } from '../../proto/members/voucher.js'
 import { decodeCertificate, encodeCertificate } from '../../proto/names/certificate.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 import { StoreFault, withStoreFault } from './fault.js'
+import { cachedAbsentNamesMax } from './limits.js'
 import { createMemberState, type MemberState } from './member-state.js'
 import { checkSchemaVersion, migrate } from './migrations.js'
 import { openRangeDigests, type RangeDigests } from './range-digests.js'
@@ -75,9 +76,6 @@ interface CertificateRow {
   readonly stored_at_ms: number
 }
 
-/** The number of names cached as absent. The claims of one flush of the driver look up their names several times. */
-const absentNamesMax = 4_096
-
 /** The default size of the cache: about 30 MiB. It covers most lookups at a node with a few thousand active names. */
 const cachedNamesDefault = 10_000
 
@@ -113,7 +111,7 @@ class SqliteStore implements Store {
   readonly #statements: ReturnType<typeof prepare>
   readonly #newest: RecentEntries<string, StoredCertificate>
   /** The names known to be absent. This is a separate cache, so that lookups of unknown names evict no certificates. */
-  readonly #absent = new RecentEntries<string, true>(absentNamesMax)
+  readonly #absent = new RecentEntries<string, true>(cachedAbsentNamesMax)
   readonly #options: StoreOptions
   #digests: RangeDigests | undefined
   readonly #commit: (writes: Writes) => readonly WrittenCertificate[]

@@ -12,14 +12,8 @@
 import { closeSync, fdatasyncSync, openSync, statSync } from 'node:fs'
 import { Worker } from 'node:worker_threads'
 import type Database from 'better-sqlite3'
+import { inlineCheckpointBytesMax, logSpareBytes } from './limits.js'
 
-/** The size that a log may keep on disk. It can grow that large in a busy moment even without a reader. */
-const spareBytes = 16 * 2 ** 20
-/**
- * The largest log that this thread checkpoints itself, which takes a third of a second. A worker thread handles larger
- * ones.
- */
-const inlineCheckpointBytesMax = 32 * 2 ** 20
 /** SQLite's default for the number of pages after which a commit runs a checkpoint. */
 const autocheckpointPages = 1_000
 
@@ -83,9 +77,9 @@ export class WriteAheadLog {
     })
   }
 
-  /** Empties the log if it has grown beyond `spareBytes`. */
+  /** Empties the log if it has grown beyond `logSpareBytes`. */
   shrink(): void {
-    if (this.#bytes > spareBytes) this.empty()
+    if (this.#bytes > logSpareBytes) this.empty()
   }
 
   /**

@@ -7,6 +7,7 @@ import type { EncodedCertificate } from '../../cluster/messages.js'
 import type { CertificateVerifier } from '../../cluster/ports.js'
 import { concatBytes } from '../../proto/basics/bytes.js'
 import { encodeCertifiedManifest, type ManifestChain } from '../../proto/members/manifest.js'
+import { verificationFailuresMax, verificationJobsMax } from '../settings.js'
 import type { VerificationRequest, VerificationResult } from './messages.js'
 
 export interface VerificationOptions {
@@ -31,11 +32,6 @@ export interface ClosableVerification extends CertificateVerifier {
   /** Stops all workers. Pending jobs complete with undefined, which means that nothing was verified. */
   close(): Promise<void>
 }
-
-/** The most pending jobs of one worker. Beyond that, the main thread verifies too. */
-const jobsMax = 16
-/** The number of unexpected worker exits after which no more workers are started. */
-const failuresMax = 3
 
 type OnVerified = (holds: readonly boolean[] | undefined) => void
 
@@ -96,14 +92,14 @@ class WorkerVerification implements ClosableVerification {
    * take a job.
    */
   #pickWorker(): PoolWorker | undefined {
-    if (this.#isClosed || this.#failures >= failuresMax) return undefined
+    if (this.#isClosed || this.#failures >= verificationFailuresMax) return undefined
     let best: PoolWorker | undefined
     for (const one of this.#workers) {
       if (best === undefined || one.jobs.size < best.jobs.size) best = one
     }
     const isBusy = best === undefined || best.jobs.size > 0
     if (isBusy && this.#workers.size < this.#threads) return this.#start()
-    return best !== undefined && best.jobs.size < jobsMax ? best : undefined
+    return best !== undefined && best.jobs.size < verificationJobsMax ? best : undefined
   }
 
   #submitJob(

@@ -4,8 +4,9 @@
 import t from 'tap'
 import { type Deadline, deadlineIn } from '../../client/core/deadlines.js'
 import { ClientError } from '../../client/core/errors.js'
+import { openLanesMax } from '../../client/core/limits.js'
 import type { Clock } from '../../client/core/ports.js'
-import { LanePool, openLanesMax } from '../../client/core/requests/lane-pool.js'
+import { LanePool } from '../../client/core/requests/lane-pool.js'
 import { CarrierError } from '../../client/mixnet/transport.js'
 
 /** Creates a clock that advances only when the test advances it. */

@@ -4,9 +4,9 @@
  */
 import t, { type Test } from 'tap'
 import { createFrameReader, withLengthPrefix } from '../../cluster/overlay/framing.js'
+import { relayConcurrentMessagesMax, relayInFlightMax } from '../../cluster/overlay/limits.js'
 import type { KnownNode, OverlayOptions } from '../../cluster/overlay/open-overlay.js'
-import { concurrentMessagesMax } from '../../cluster/overlay/relay-receiver.js'
-import { inFlightMax, relayProtocol } from '../../cluster/overlay/relay-streams.js'
+import { relayProtocol } from '../../cluster/overlay/relay-streams.js'
 import { strangerRate } from '../../cluster/overlay/stranger-rate-limits.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { envelopeBytesMax, relayFrameBytesMax } from '../../proto/limits.js'
@@ -194,12 +194,14 @@ t.test('a slow mailbox applies backpressure and loses no message', async (t) => 
   await stranger.meet(victim)
   const stream = await stranger.stream(protocol)
   const outcomes = outcomesOf(stream)
-  const many = Array.from({ length: 3 * concurrentMessagesMax }, (_, i) => messageOf(`hasty ${i}`))
+  const many = Array.from({ length: 3 * relayConcurrentMessagesMax }, (_, i) =>
+    messageOf(`hasty ${i}`),
+  )
   for (const one of many) stream.send(frameOf(one))
-  await until(() => box.taken.length >= concurrentMessagesMax)
+  await until(() => box.taken.length >= relayConcurrentMessagesMax)
   // If the node kept reading, more messages would have arrived by the end of this wait.
   await new Promise((resolve) => setTimeout(resolve, 100))
-  t.equal(box.taken.length, concurrentMessagesMax)
+  t.equal(box.taken.length, relayConcurrentMessagesMax)
   t.equal(outcomes.length, 0)
   while (outcomes.length < many.length) {
     box.open()
@@ -213,7 +215,7 @@ t.test('refuses locally as busy when too much is in flight to one peer', async (
   const box = mailbox()
   box.isShut = true
   const { a, b } = await openPair(t, ['eager', 'takes its time'], { relay: box })
-  const small = Array.from({ length: inFlightMax }, (_, i) => messageOf(`small ${i}`))
+  const small = Array.from({ length: relayInFlightMax }, (_, i) => messageOf(`small ${i}`))
   const waiting = small.map((one) => a.overlay.relay(b.id, one))
   await t.rejects(a.overlay.relay(b.id, messageOf('one more')), {
     name: 'RelayError',

@@ -5,8 +5,9 @@
 import { copyFileSync, readFileSync, statSync } from 'node:fs'
 import t from 'tap'
 import { openMailboxDatabase } from '../../node/mailboxes/database.js'
-import { fetchedMax, fetchStatement } from '../../node/mailboxes/device-queues.js'
+import { fetchStatement } from '../../node/mailboxes/device-queues.js'
 import { roundUpToHour } from '../../node/mailboxes/message-traces.js'
+import { fetchedMessagesMax } from '../../node/mailboxes/settings.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { matches } from '../support/matches.js'
@@ -309,7 +310,7 @@ t.test('a fetch reads only the rows that it returns, however many are queued', a
   ])
   t.equal(plan.length, 3, 'nothing is sorted')
   const { messages, more } = await filled()
-  t.equal(messages.length, fetchedMax)
+  t.equal(messages.length, fetchedMessagesMax)
   t.ok(more)
 
   async function filled() {

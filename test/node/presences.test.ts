@@ -1,7 +1,8 @@
 /** Tests which presences of other nodes a node accepts and keeps. */
 import t from 'tap'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { Presences, presenceTimeoutMs } from '../../node/peers/presences.js'
+import { Presences } from '../../node/peers/presences.js'
+import { presenceTimeoutMs } from '../../node/settings.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { type PresenceContent, signPresence } from '../../proto/members/presence.js'
 import { extendFederation, testFederation, testSigner } from '../support/federation.js'

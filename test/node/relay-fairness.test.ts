@@ -2,7 +2,7 @@
  * Tests the relay with simulated time and nodes: an unresponsive node must not delay other traffic, under any schedule.
  */
 import t, { type Test } from 'tap'
-import { backoffMsMax } from '../../node/relay/backoff.js'
+import { outboxBackoffMsMax } from '../../node/relay/limits.js'
 import { StoreFault } from '../../node/store/fault.js'
 import {
   dayMs,
@@ -174,10 +174,10 @@ t.test('reaches an unreachable home node through another member as proxy', async
   t.equal(member.brought.length, 0, 'nobody has heard of the home')
   world.node('mirror').isHeard = true
   member.refusal = refusalOf('not-home')
-  await world.advanceUntil(() => member.brought.length > 0, backoffMsMax + 1_000)
+  await world.advanceUntil(() => member.brought.length > 0, outboxBackoffMsMax + 1_000)
   t.equal(stateOf(world, 'alice', 'by way of'), 'queued')
   member.refusal = undefined
-  await world.advanceUntil(isEmpty(world), backoffMsMax + 1_000)
+  await world.advanceUntil(isEmpty(world), outboxBackoffMsMax + 1_000)
   t.equal(stateOf(world, 'alice', 'by way of'), 'stored')
   t.notOk(member.brought[0]?.message.carried)
 })

@@ -3,9 +3,9 @@
  */
 import t from 'tap'
 import { roundUpToHour } from '../../node/mailboxes/message-traces.js'
-import { backoffMs, backoffMsMax } from '../../node/relay/backoff.js'
+import { backoffMs } from '../../node/relay/backoff.js'
+import { outboxBackoffMsMax, outboxSweepMs } from '../../node/relay/limits.js'
 import { defaultOutboxLimits } from '../../node/relay/outbox.js'
-import { outboxSweepMs } from '../../node/relay/relay.js'
 import { envelopeBytesMax } from '../../proto/limits.js'
 import { labelBytes, testTimeMs } from '../support/federation.js'
 import { matches } from '../support/matches.js'
@@ -29,8 +29,8 @@ t.test('backs off exponentially, with jitter and an upper limit', async (t) => {
     [1, 0.5, 750],
     [2, 0, 2_000],
     [9, 0, 256_000],
-    [10, 0, backoffMsMax],
-    [1_000_000, 0, backoffMsMax],
+    [10, 0, outboxBackoffMsMax],
+    [1_000_000, 0, outboxBackoffMsMax],
   ] as const
   for (const [failures, random, ms] of table) t.equal(backoffMs(failures, random), ms)
 })
@@ -159,7 +159,7 @@ t.test(
     t.ok((two?.atMs ?? 0) - (one?.atMs ?? 0) >= 30_000, 'as late as it asked for')
     home.refusal = undefined
     const tookMs = await world.advanceUntil(isEmpty(world), hourMs)
-    t.ok(tookMs <= backoffMsMax + 1_000, `${tookMs} ms`)
+    t.ok(tookMs <= outboxBackoffMsMax + 1_000, `${tookMs} ms`)
   },
 )
 
@@ -176,7 +176,7 @@ t.test('setting the clock back does not prolong a retry delay', async (t) => {
   home.refusal = undefined
   await world.take(relayed('alice', 'two'))
   const tookMs = await world.advanceUntil(isEmpty(world), dayMs)
-  t.ok(tookMs <= backoffMsMax, `${tookMs} ms`)
+  t.ok(tookMs <= outboxBackoffMsMax, `${tookMs} ms`)
 })
 
 t.test('a refused message does not block those behind it', async (t) => {

@@ -7,11 +7,8 @@ import t, { type Test } from 'tap'
 import type { NameLookupResult } from '../../cluster/ports.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { openMailboxDatabase } from '../../node/mailboxes/database.js'
-import {
-  openSteadyClock,
-  trustAheadAfterMs,
-  trustBehindAfterMs,
-} from '../../node/mailboxes/steady-clock.js'
+import { trustAheadAfterMs, trustBehindAfterMs } from '../../node/mailboxes/settings.js'
+import { openSteadyClock } from '../../node/mailboxes/steady-clock.js'
 import { openFederation } from '../../node/membership/federation.js'
 import { createMessageService } from '../../node/messages/message-service.js'
 import { ReplyRoutes } from '../../node/mixnet/reply-routes.js'

@@ -15,7 +15,8 @@ import {
   readPublicKey,
 } from '../../node/keys/key-file.js'
 import { cacheP256Point, nodeSignatures } from '../../node/keys/signatures.js'
-import { createProofOfWorkSolver, nodeWorkBitsMax } from '../../node/nymchat/proof-of-work.js'
+import { nodeWorkBitsMax } from '../../node/nymchat/limits.js'
+import { createProofOfWorkSolver } from '../../node/nymchat/proof-of-work.js'
 import { openReplyKey } from '../../node/nymchat/reply-key.js'
 import { NymchatRoutes } from '../../node/nymchat/routes.js'
 import { createSenderQueues } from '../../node/nymchat/sender-queues.js'

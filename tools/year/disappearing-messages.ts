@@ -1,7 +1,7 @@
 /** Checks that disappearing messages are removed from every device on time, and not earlier. */
 
-import { unreadMsMax } from '../../client/messaging/conversations/message-expiry.js'
 import type { Message, MessengerEvent } from '../../client/messaging/events.js'
+import { expiryUnreadMsMax } from '../../client/messaging/runtime/timings.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { SimulationContext } from './contact-decisions.js'
 import type { Device } from './device.js'
@@ -230,11 +230,11 @@ export class LifetimeChecker {
 }
 
 /**
- * Returns the time at which a message counts as read: when it was read, but at most `unreadMsMax` after its arrival,
+ * Returns the time at which a message counts as read: when it was read, but at most `expiryUnreadMsMax` after its arrival,
  * even if the user reads it later.
  */
 const countsAsReadAtMs = ({ atMs, readAtMs = Number.POSITIVE_INFINITY }: ShownMessage) =>
-  Math.min(readAtMs, atMs + unreadMsMax)
+  Math.min(readAtMs, atMs + expiryUnreadMsMax)
 
 /**
  * Returns a key for a conversation that is the same for all participants. The usual key of a direct conversation is

@@ -8,6 +8,7 @@ import { headingOf, messageLines, shortKeyOf } from '../../tui/text/format-messa
 import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
+import { deliveryCheckMsMax, markReadBatchMax } from '../limits.js'
 import { addHomeOption } from '../suggested-commands.js'
 import { waitAtMost } from '../waiting.js'
 import { fetchAll } from './fetch-all.js'
@@ -29,9 +30,6 @@ type Conversation = ResultOf<'conversations'>['conversations'][number]
 type Message = ResultOf<'history'>['messages'][number]
 
 const allLimitDefault = 50
-const deliveryCheckMsMax = 10_000
-/** The maximum number of messages in one `markRead` request. */
-const markReadBatchMax = 1_000
 
 export function inbox(context: CommandContext, options: InboxOptions): Promise<ExitCode> {
   if (options.name !== undefined && options.group !== undefined) {

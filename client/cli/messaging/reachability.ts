@@ -7,11 +7,7 @@ import type { HomeState } from '../../library/index.js'
 import { RemoteError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { CommandContext } from '../command-context.js'
-
-/**
- * The longest wait for the home nodes. Nodes that are up answer much sooner, and the name stays registered either way.
- */
-const loginTimeoutMsMax = 30_000
+import { loginTimeoutMsMax } from '../limits.js'
 
 /** The fields of a home node's state that show whether it has key packages of this device, and if not, why. */
 type KeyPackageState = Partial<Pick<HomeState, 'isSupplied' | 'reason'>>

@@ -6,11 +6,9 @@ import type { HomeEvent } from '../../rpc/server/home-events.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
 import { messageLines } from '../../tui/text/format-messages.js'
 import { assertStoppedByUser, type CommandContext } from '../command-context.js'
+import { watchPageMax } from '../limits.js'
 import type { Terminal } from '../terminal.js'
 import { untilAborted } from '../waiting.js'
-
-/** The number of earlier unread messages that are fetched and printed at a time. */
-const pageMax = 200
 
 /** The part of a command's context that printing needs. */
 export interface PrintContext extends Pick<CommandContext, 'feedback' | 'print'> {
@@ -44,7 +42,7 @@ export async function watchMessages(
   }
   const showUnread = async (conversation: string) => {
     for (;;) {
-      const { messages } = await ask('newMessages', { conversation, limit: pageMax })
+      const { messages } = await ask('newMessages', { conversation, limit: watchPageMax })
       if (messages.length === 0 || signal.aborted) return
       for (const { key } of messages) printedKeys.add(key)
       await show(messages)

@@ -15,9 +15,7 @@ import { table } from '../../tui/text/table.js'
 import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
-
-/** The size limit of a result file. One with 100,000 ballots has about 50 MB. */
-const fileBytesMax = 268_435_456
+import { countFileBytesMax } from '../limits.js'
 
 export interface CountOptions {
   readonly as: string | undefined
@@ -54,7 +52,7 @@ async function countFiles(
   target: FileTarget | undefined,
 ): Promise<ExitCode> {
   const texts = paths.map((path) =>
-    readText(path, { what: `The result file ${path}`, bytesMax: fileBytesMax }),
+    readText(path, { what: `The result file ${path}`, bytesMax: countFileBytesMax }),
   )
   context.feedback.doing('Verifying the ballots')
   const merged = await withUsageErrors(() => mergePollFiles(texts)).finally(context.feedback.done)

@@ -8,10 +8,8 @@ import { parseDayMs } from '../../rpc/server/typed-days.js'
 import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
+import { serviceFileBytesMax } from '../limits.js'
 import { parseDayCount } from './parse-days.js'
-
-/** The size limit of a service file. It exceeds that of any poll file in base64. */
-const serviceBytesMax = 131_072
 
 export interface CreateServiceOptions {
   readonly as: string | undefined
@@ -87,5 +85,5 @@ export async function checkPass(
 
 function readServiceFile({ terminal }: CommandContext, typed: string): string {
   const path = resolve(terminal.folder, expandTilde(typed))
-  return readText(path, { what: `The service file ${path}`, bytesMax: serviceBytesMax })
+  return readText(path, { what: `The service file ${path}`, bytesMax: serviceFileBytesMax })
 }

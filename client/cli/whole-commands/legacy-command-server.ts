@@ -10,10 +10,8 @@ import { processEndedError } from '../../rpc/connection/rpc-errors.js'
 import { UsageError } from '../../rpc/failures.js'
 import type { ExtraService } from '../../rpc/server/home-server.js'
 import type { CommandEnvironment, CommandRunner } from '../command-context.js'
+import { legacyServerShutdownMsMax } from '../limits.js'
 import { createRemoteTerminal } from './remote-terminal.js'
-
-/** The time that running commands get to stop on shutdown. After that, the home is closed under them. */
-const shutdownMsMax = 1_000
 
 /** @param environment The environment for the commands, including the folder of the home. */
 export function createLegacyCommandServer(
@@ -55,7 +53,7 @@ export function createLegacyCommandServer(
     async close() {
       shutdown.abort(processEndedError())
       const ended = Promise.allSettled(commands)
-      await Promise.race([ended, pause(shutdownMsMax, undefined, { ref: false })])
+      await Promise.race([ended, pause(legacyServerShutdownMsMax, undefined, { ref: false })])
     },
   }
 }

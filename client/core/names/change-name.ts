@@ -12,7 +12,8 @@ import type { Signer, Verified } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
 import { type Deadline, extendByOwnTime, withRetries } from '../deadlines.js'
 import { ClientError } from '../errors.js'
-import { clockSkewMs, timeAtNodeMs } from '../nodes/clock-skew.js'
+import { clockSkewMs, issuedAheadMsMax, signingAttemptsMax } from '../limits.js'
+import { timeAtNodeMs } from '../nodes/clock-skew.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import { isRefusedFor } from '../requests/failures.js'
 import { showDuration, showTime } from '../show-time.js'
@@ -61,13 +62,10 @@ export interface ClaimWishes extends ServiceWishes {
   readonly invitation?: string
 }
 
-const signingAttemptsMax = 3
 const retryWhileUndecided = {
   codes: ['pending', 'unsettled'],
   delays: { firstMs: 500, longestMs: 5_000 },
 } as const
-/** How far a registration's time may be ahead of a node's clock (ten minutes), plus a margin. */
-const issuedAheadMsMax = 15 * 60_000
 
 /**
  * Claims a name with an owner key that is generated for it. Also succeeds if one of our keys already owns the name. A

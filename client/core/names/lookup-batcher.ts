@@ -6,15 +6,9 @@ import { lookupNamesMax } from '../../../proto/limits.js'
 import type { LookupOutcome, ResponseBody } from '../../../proto/requests/requests.js'
 import { type Deadline, pauseWith, raceDeadline, remainingMs, timedBy } from '../deadlines.js'
 import { misbehaviour } from '../errors.js'
+import { lookupBatchDelayMs } from '../limits.js'
 import { type Exchange, type NodeResponse, timeoutError } from '../requests/exchange.js'
 import { Stopwatch } from '../stopwatch.js'
-
-/**
- * How long a lookup waits to be batched with others while a request to its node is in flight. This is small compared
- * with a round trip on the public network (about a second), but long enough to collect other lookups on an overloaded
- * machine.
- */
-const batchDelayMs = 25
 
 /** A call that is waiting for the response about one name. */
 interface WaitingLookup {
@@ -107,7 +101,9 @@ export class LookupBatcher {
     // The microtask lets the other calls of this turn join the batch.
     if (queue.requestsInFlight === 0) queueMicrotask(() => this.#send(queue))
     else
-      queue.cancelTimer ??= first.deadline.clock.startTimer(batchDelayMs, () => this.#send(queue))
+      queue.cancelTimer ??= first.deadline.clock.startTimer(lookupBatchDelayMs, () =>
+        this.#send(queue),
+      )
   }
 
   #send(queue: NodeQueue): void {

@@ -21,6 +21,7 @@ import { CarrierError } from '../../mixnet/transport.js'
 import type { Context } from '../context.js'
 import { type Deadline, pause, remainingMs } from '../deadlines.js'
 import { ClientError } from '../errors.js'
+import { quorumSilentRoundsMax } from '../limits.js'
 import { discoverMembers, discoverThrough } from '../nodes/discover-members.js'
 import { askUntilEnough } from './ask-until-enough.js'
 import {
@@ -43,8 +44,6 @@ import { assertNotOlder } from './verify-responses.js'
 
 /** The pauses between rounds of requests. They give members time to finish a decision or to catch up. */
 const retryPausesMs = [500, 1_500, 3_000]
-/** The number of rounds if the only obstacle is unresponsive members, which are therefore retried once. */
-const silentRoundsMax = 2
 /** The fraction of a node's timeout after which a further member is asked as well. */
 const hedgeFraction = 1 / 5
 
@@ -287,7 +286,7 @@ function highestCertificate({ opinions }: QuorumLookup): ReturnedCertificate | u
 function isRetryUseful({ opinions }: QuorumLookup, round: number): boolean {
   const said = new Set([...opinions.values()].map((one) => one.said))
   if (said.has('pending') || said.has('lagging')) return true
-  return (said.has('silent') || said.has('unknown')) && round < silentRoundsMax
+  return (said.has('silent') || said.has('unknown')) && round < quorumSilentRoundsMax
 }
 
 /** Refreshes the members' addresses from a member that responded, since an unresponsive member may have moved. */

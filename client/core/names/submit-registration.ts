@@ -13,6 +13,7 @@ import type { Verified } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
 import { type Deadline, raceTimeout, remainingMs } from '../deadlines.js'
 import { ClientError, misbehaviour } from '../errors.js'
+import { registrationChallengeAttemptsMax } from '../limits.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import { isRefusedFor } from '../requests/failures.js'
 import { showTime } from '../show-time.js'
@@ -21,7 +22,6 @@ import { hasPrivateKey } from './own-keys.js'
 import { requireSigner } from './sign-registration.js'
 
 const pollDelays = { firstMs: 500, longestMs: 5_000 }
-const challengeAttemptsMax = 3
 
 /**
  * Sends a draft to one node and waits until it is decided.
@@ -92,7 +92,8 @@ async function sendRegister(
       const request = { kind: 'register', ...signed, ...(voucher && { voucher }) } as const
       return (await federation.ask(address, request, deadline)).body
     } catch (error) {
-      if (!isRefusedFor(error, 'bad-challenge') || attempt === challengeAttemptsMax) throw error
+      if (!isRefusedFor(error, 'bad-challenge') || attempt === registrationChallengeAttemptsMax)
+        throw error
     }
   }
 }

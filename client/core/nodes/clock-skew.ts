@@ -3,18 +3,9 @@
  * clock is wrong.
  */
 import { ClientError, shortAddress } from '../errors.js'
+import { clockSkewMaxMs } from '../limits.js'
 import type { Clock } from '../ports.js'
 import { showTime } from '../show-time.js'
-
-/**
- * The clock difference above which the client uses a node's time instead of its own. A registration's time must be
- * close to the nodes' clocks, and users' clocks are commonly off by up to a minute.
- */
-export const clockSkewMs = 60_000
-/**
- * The clock difference above which the client signs nothing, because a wrong time would stay in a certificate for good.
- */
-export const clockSkewMaxMs = 86_400_000
 
 /** A node's address, and the offset that converts the local time to that node's time. */
 interface NodeClock {

@@ -2,15 +2,10 @@
 
 import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
+import { discoverySourceNodesMax } from '../limits.js'
 import type { Federation } from './federation.js'
 import { fetchPresences } from './fetch-presences.js'
 import type { IntroducedNode } from './verified-answers.js'
-
-/**
- * The maximum number of nodes that are asked for addresses. A single node could withhold some, and asking all nodes
- * would cost more than it helps.
- */
-const sourceNodesMax = 3
 
 /** Discovers members in the background, so that calls need not wait for it. */
 export interface MemberDiscovery {
@@ -47,7 +42,7 @@ function ignoreClientError(error: unknown): void {
  * @throws ClientError `aborted`, `closed`
  */
 export async function discoverMembers(federation: Federation, deadline: Deadline): Promise<void> {
-  for (const address of federation.addresses.slice(0, sourceNodesMax)) {
+  for (const address of federation.addresses.slice(0, discoverySourceNodesMax)) {
     if (!federation.needsDiscovery) return
     await discoverThrough(federation, address, deadline)
   }
@@ -66,7 +61,7 @@ export async function findNewAddress(
   const known = federation.addressOf(nodeKey)
   const isFound = () => federation.addressOf(nodeKey) !== known
   const sources = federation.addresses.filter((address) => address !== known)
-  for (const address of sources.slice(0, sourceNodesMax)) {
+  for (const address of sources.slice(0, discoverySourceNodesMax)) {
     await discoverThrough(federation, address, deadline, isFound)
     if (isFound()) return true
   }

@@ -10,6 +10,13 @@ import type { Signatures } from '../../../proto/signatures/signatures.js'
 import { type Deadline, narrowDeadline, pause, remainingMs, timedBy } from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import type { Tell } from '../events.js'
+import {
+  addressAgeMsMax,
+  deadlineSplitMax,
+  refusalAttemptsMax,
+  refusedPauseMinMs,
+  slowHelloTimeoutMs,
+} from '../limits.js'
 import { LookupBatcher } from '../names/lookup-batcher.js'
 import type { Clock, Memory, RandomBytes } from '../ports.js'
 import { askInTurn } from '../requests/ask-in-turn.js'
@@ -51,16 +58,6 @@ export interface FederationOptions {
    */
   readonly onLeft: (node: IntroducedNode, deadline: Deadline) => Promise<void>
 }
-
-/** The maximum number of attempts, including the first, for a request that is refused with `retry`. */
-const refusalAttemptsMax = 3
-const refusedPauseMinMs = 100
-/** The longest time that a slow but working node is expected to take for a Hello. */
-const slowHelloTimeoutMs = 12_000
-/** The maximum number of nodes among which a deadline is divided. */
-const deadlineSplitMax = 4
-/** The age after which known addresses are refreshed, since all other nodes may have moved by then. */
-const addressAgeMsMax = 24 * 3_600_000
 
 export class Federation {
   /** Verifies the responses of nodes. */

@@ -6,13 +6,8 @@ import { compareBytes } from '../../../proto/basics/bytes.js'
 import type { Presence } from '../../../proto/members/presence.js'
 import type { Deadline } from '../deadlines.js'
 import { misbehaviour } from '../errors.js'
+import { presencePagesMax } from '../limits.js'
 import type { Federation } from './federation.js'
-
-/**
- * The maximum number of pages. Each page has at least one node, so this covers the members of an epoch and many
- * mirrors.
- */
-const pagesMax = 256
 
 /**
  * Yields a node's list of presences page by page. Anyone can add many mirrors to that list, so a caller that runs out
@@ -25,7 +20,7 @@ export async function* fetchPresences(
   deadline: Deadline,
 ): AsyncGenerator<readonly Presence[]> {
   let after: Uint8Array | undefined
-  for (let page = 0; page < pagesMax; page++) {
+  for (let page = 0; page < presencePagesMax; page++) {
     const { body } = await federation.ask(address, { kind: 'presence', after }, deadline)
     yield body.nodes
     if (!body.more) return

@@ -6,19 +6,10 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { Manifest } from '../../../proto/members/manifest.js'
 import type { Presence, Role } from '../../../proto/members/presence.js'
 import type { ClientError } from '../errors.js'
+import { demoteAfterSilenceMs, knownNodesResaveIntervalMs, skipAfterSilenceMs } from '../limits.js'
 import type { Clock, Memory, RandomBytes } from '../ports.js'
 import { shuffled } from '../shuffled.js'
 import { mergePresences } from './merge-presences.js'
-
-/** A node's presence is saved again at most this often, unless its address changes. */
-const resaveIntervalMs = 12 * 3_600_000
-/** For this long after a timeout, a node is skipped if another node can do the same job. */
-const skipAfterSilenceMs = 60_000
-/**
- * For this long after a timeout, a node is tried last and with a shorter timeout, unless it responds meanwhile. This
- * also applies to later runs.
- */
-const demoteAfterSilenceMs = 3_600_000
 
 export interface KnownNodesPorts {
   readonly clock: Clock
@@ -176,7 +167,7 @@ export class KnownNodes {
     const isNew = (node: Presence) => {
       const known = this.#presences.find((one) => equalBytes(one.nodeKey, node.nodeKey))
       const isMoved = known?.mixnetAddress !== node.mixnetAddress
-      return isMoved || node.issuedAtMs - known.issuedAtMs > resaveIntervalMs
+      return isMoved || node.issuedAtMs - known.issuedAtMs > knownNodesResaveIntervalMs
     }
     // A node that is still connecting to the mixnet has no address yet.
     const changed = presences.filter(

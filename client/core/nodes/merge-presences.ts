@@ -2,9 +2,7 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { Manifest } from '../../../proto/members/manifest.js'
 import type { Presence } from '../../../proto/members/presence.js'
-
-/** The maximum number of stored nodes, which is enough for all members that a manifest can list. */
-const storedNodesMax = 64
+import { storedNodesMax } from '../limits.js'
 
 /**
  * Merges presences, keeping the newest one of each node. Members come first, since anyone can run any number of

@@ -1,6 +1,7 @@
 /** Estimates the current time from the clocks of nodes, in case this computer's clock is wrong. */
+
+import { clockSkewMaxMs, clockSkewMs, nodeClocksMax, nodeClockToleranceMs } from '../limits.js'
 import type { Clock } from '../ports.js'
-import { clockSkewMaxMs, clockSkewMs } from './clock-skew.js'
 
 /** One observation of a node's clock. */
 export interface ClockSample {
@@ -14,11 +15,6 @@ export interface ClockSample {
 }
 
 type LocalClock = Pick<Clock, 'nowMs' | 'elapsedMs'>
-
-/** Clocks that differ by at most this much count as equal. */
-const toleranceMs = 2_000
-/** The maximum number of nodes whose samples are kept. The oldest sample is dropped first. */
-const nodesMax = 32
 
 /** Keeps the latest clock sample of each node. A sample is still valid when its node has stopped responding. */
 export class NodeClocks {
@@ -34,7 +30,7 @@ export class NodeClocks {
     this.#samples.delete(address)
     this.#samples.set(address, { aheadMs, atMs: clock.elapsedMs(), wallAtMs: clock.nowMs() })
     const [oldest = ''] = this.#samples.keys()
-    if (this.#samples.size > nodesMax) this.#samples.delete(oldest)
+    if (this.#samples.size > nodeClocksMax) this.#samples.delete(oldest)
   }
 
   /** Whether a node's clock must be sampled again, because the local wall clock has jumped since the last sample. */
@@ -66,13 +62,15 @@ export class NodeClocks {
  */
 export function timeByNodesMs(clock: LocalClock, samples: readonly ClockSample[]): number {
   // A jump of the wall clock means that it was set or that the computer slept. Samples taken after the jump show which.
-  const since = samples.filter((sample) => Math.abs(wallClockJumpMs(clock, sample)) <= toleranceMs)
+  const since = samples.filter(
+    (sample) => Math.abs(wallClockJumpMs(clock, sample)) <= nodeClockToleranceMs,
+  )
   const expectedMs = median(since.map(({ aheadMs }) => aheadMs))
   const likelyAheadMs = (sample: ClockSample) => {
     const byMs = wallClockJumpMs(clock, sample)
     const ifSetMs = sample.aheadMs + byMs
     // A backward jump means that the clock was set, since sleep only moves it forward.
-    const isPutBack = byMs < -toleranceMs
+    const isPutBack = byMs < -nodeClockToleranceMs
     const isSet = Math.abs(ifSetMs - expectedMs) < Math.abs(sample.aheadMs - expectedMs)
     return isPutBack || isSet ? ifSetMs : sample.aheadMs
   }
@@ -95,7 +93,7 @@ export function earliestTimeMs(clock: LocalClock, samples: readonly ClockSample[
 
 function timeMs(clock: LocalClock, aheadMs: readonly number[]): number {
   const medianMs = median(aheadMs)
-  return Math.round(clock.nowMs() - (Math.abs(medianMs) <= toleranceMs ? 0 : medianMs))
+  return Math.round(clock.nowMs() - (Math.abs(medianMs) <= nodeClockToleranceMs ? 0 : medianMs))
 }
 
 /** Returns the median. Of two middle values it takes the one closer to zero, that is, closer to the local clock. */

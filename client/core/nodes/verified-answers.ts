@@ -27,6 +27,13 @@ import type { Deadline } from '../deadlines.js'
 import { ClientError, misbehaviour } from '../errors.js'
 import type { Tell } from '../events.js'
 import {
+  clockSkewMaxMs,
+  clockSkewMs,
+  introductionMsMax,
+  manifestPagesMax,
+  presenceAgeMsMax,
+} from '../limits.js'
+import {
   type AbsenceRequest,
   verifyAbsenceFor,
   verifyCertificateFor,
@@ -36,7 +43,6 @@ import {
 } from '../names/verify-responses.js'
 import type { Clock, Memory } from '../ports.js'
 import type { SharedWork } from '../requests/shared-work.js'
-import { clockSkewMaxMs, clockSkewMs } from './clock-skew.js'
 import type { KnownNodes } from './known-nodes.js'
 import type { NodeClocks } from './node-clocks.js'
 
@@ -102,19 +108,6 @@ export interface VerifiedAnswersDeps {
    */
   readonly onLeft: (node: IntroducedNode, deadline: Deadline) => Promise<void>
 }
-
-/** The maximum number of pages of manifests. More pages would mean a chain of thousands of epochs. */
-const manifestPagesMax = 256
-/**
- * The age above which a presence shows that its node has moved. A node signs a new presence every few seconds, but not
- * for an address that it has left.
- */
-const presenceAgeMsMax = 30_000
-/**
- * The age after which a node's introduction is repeated. A node that has moved may give up its old address after a day,
- * so the client must notice the move sooner.
- */
-const introductionMsMax = 12 * 3_600_000
 
 /**
  * Loads and verifies the stored chain of manifests. Returns undefined if none is stored.

@@ -19,6 +19,7 @@ import { portableSignatures } from '../../../proto/signatures/portable-signature
 import type { Context } from '../context.js'
 import { type Deadline, narrowDeadline, pause, remainingMs } from '../deadlines.js'
 import { ClientError, misbehaviour } from '../errors.js'
+import { ballotPageMsMax } from '../limits.js'
 import type { Federation } from '../nodes/federation.js'
 import type { Answer, IntroducedNode } from '../nodes/verified-answers.js'
 import { shuffled } from '../shuffled.js'
@@ -28,8 +29,6 @@ import { createYielder } from './yielder.js'
 
 type Parts = Pick<Context, 'federation' | 'random'>
 
-/** The timeout for one page, which is about 200 KB through the mixnet. */
-const pageMsMax = 60_000
 /**
  * Gives a member half of the remaining time, so that a slow or endless response leaves as much time for the members
  * after it.
@@ -172,7 +171,7 @@ async function askWhileBusy(
 ): Promise<Answer<ReadBallots>> {
   for (;;) {
     try {
-      return await federation.ask(address, request, narrowDeadline(deadline, pageMsMax))
+      return await federation.ask(address, request, narrowDeadline(deadline, ballotPageMsMax))
     } catch (error) {
       const { refusal } = error instanceof ClientError ? error.details : {}
       if (refusal?.code !== 'busy' || refusal.retryAfterMs >= remainingMs(deadline)) throw error

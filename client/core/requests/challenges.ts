@@ -1,6 +1,7 @@
 /** Asks nodes for challenges. A challenge can be requested early, while another request is under way, which saves a round trip. */
 import type { RequestBody } from '../../../proto/requests/requests.js'
 import { type Deadline, raceDeadline } from '../deadlines.js'
+import { challengeUsableMs } from '../limits.js'
 import type { Clock } from '../ports.js'
 
 export type ChallengePurpose = Extract<RequestBody, { kind: 'challenge' }>['purpose']
@@ -15,9 +16,6 @@ interface Prefetched {
   readonly askedAtMs: number
   readonly challenge: Promise<Uint8Array>
 }
-
-/** How long a prefetched challenge is used: half of the time for which nodes accept it. */
-const usableMs = 60_000
 
 /** The prefetched challenges of one lane. A challenge is bound to a sender tag, so each lane has its own instance. */
 export class Challenges {
@@ -42,7 +40,8 @@ export class Challenges {
     const key = `${purpose} ${address}`
     const early = this.#prefetched.get(key)
     this.#prefetched.delete(key)
-    const isUsable = early !== undefined && this.#clock.elapsedMs() - early.askedAtMs < usableMs
+    const isUsable =
+      early !== undefined && this.#clock.elapsedMs() - early.askedAtMs < challengeUsableMs
     const challenge = isUsable
       ? await raceDeadline(early.challenge, deadline).catch(() => undefined)
       : undefined

@@ -29,6 +29,7 @@ import {
   throwIfAborted,
 } from '../deadlines.js'
 import { ClientError, misbehaviour, shortAddress } from '../errors.js'
+import { lateRequestsMax } from '../limits.js'
 import type { Clock, OpenCarrier, RandomBytes } from '../ports.js'
 import { Stopwatch } from '../stopwatch.js'
 import { classifyFrame } from './classify-frame.js'
@@ -59,9 +60,6 @@ interface LateRequest {
   readonly address: string
   readonly stopwatch: Stopwatch
 }
-
-/** The maximum number of timed-out requests that are remembered in case their responses still arrive. */
-const lateRequestsMax = 64
 
 /**
  * Whether a request may start a burst of fast send slots: file chunks, and the first key packages of a new device, for

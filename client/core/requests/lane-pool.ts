@@ -12,19 +12,9 @@ import {
   throwIfAborted,
 } from '../deadlines.js'
 import { ClientError } from '../errors.js'
+import { laneAgeMsMax, laneIdleMs, openLanesMax } from '../limits.js'
 import type { Clock } from '../ports.js'
 import { Stopwatch } from '../stopwatch.js'
-
-/**
- * The maximum number of open lanes in the pool. A lane takes 2 to 3 MB and a WASM instance. Chromium allows 124
- * instances, which must also cover lanes that are closing, file transfers and ballots. A message to a larger group
- * replaces lanes as soon as they are idle.
- */
-export const openLanesMax = 24
-/** How long an idle lane stays open. Follow-up requests about a name usually come soon. */
-const idleMs = 30_000
-/** The age after which an idle lane is not reused, so that the next request about its name has new sender tags. */
-const ageMsMax = 10 * 60_000
 
 export interface LanePoolParts<NymClient> {
   readonly clock: Clock
@@ -110,7 +100,7 @@ export class LanePool<NymClient extends { close(): Promise<void> }> {
   }
 
   #isYoung({ openedAtMs }: PooledLane<NymClient>): boolean {
-    return this.#deps.clock.elapsedMs() - openedAtMs < ageMsMax
+    return this.#deps.clock.elapsedMs() - openedAtMs < laneAgeMsMax
   }
 
   #open(name: string): PooledLane<NymClient> {
@@ -135,7 +125,7 @@ export class LanePool<NymClient extends { close(): Promise<void> }> {
     if (lane.users === 0) {
       lane.idleSinceMs = clock.elapsedMs()
       if (this.#byName.get(name) !== lane) this.#close(name, lane)
-      else lane.cancelClosing = clock.startTimer(idleMs, () => this.#close(name, lane))
+      else lane.cancelClosing = clock.startTimer(laneIdleMs, () => this.#close(name, lane))
     }
     for (const wake of this.#waiting.splice(0)) wake()
   }

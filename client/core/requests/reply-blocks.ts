@@ -5,12 +5,7 @@
 import { replyBlocksKept } from '../../../proto/limits.js'
 import { countReplyPackets } from '../../../proto/requests/reply-packets.js'
 import type { RequestBody } from '../../../proto/requests/requests.js'
-
-/**
- * The maximum number of reply blocks per request. A packet holds about three, so this limits a request to about
- * thirteen packets.
- */
-const blocksMax = 44
+import { replyBlocksMax } from '../limits.js'
 
 /**
  * The extra blocks for short and long responses. A node uses a further block to retransmit each lost packet, and may
@@ -63,7 +58,7 @@ export class ReplyBlockBudget {
       hasLongResponse(body) ? answer + extraBlocks.long : 0,
     )
     const reserved = this.#reserved.get(address) ?? 0
-    const blocks = Math.min(blocksMax, Math.max(1, Math.round(needed + reserved - remaining)))
+    const blocks = Math.min(replyBlocksMax, Math.max(1, Math.round(needed + reserved - remaining)))
     this.#remaining.set(address, remaining + blocks)
     if (body.kind === 'take-piece') this.#reserved.set(address, reserved + answer)
     return blocks

@@ -12,6 +12,7 @@ import type { Signer } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
 import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
+import { loginChallengeAttemptsMax } from '../limits.js'
 import { lookupAt } from '../names/lookup.js'
 import type { AnswerTo, IntroducedNode } from '../nodes/verified-answers.js'
 import { isRefusedFor } from './failures.js'
@@ -36,8 +37,6 @@ export interface Pong {
 
 type LoginBody = Extract<RequestBody, { kind: 'login' }>
 type LogoutBody = Extract<RequestBody, { kind: 'logout' }>
-
-const challengeAttemptsMax = 3
 
 /**
  * Logs in as a device of a name, at the first node that responds. The session ends after `sessionSeconds`, or when the
@@ -171,7 +170,8 @@ async function sendWithDeviceProof<Body extends LoginBody | LogoutBody>(
       const request = withProof({ ...proof, signature: signer.sign(message) })
       return (await federation.ask(address, request, deadline)).body
     } catch (error) {
-      if (!isRefusedFor(error, 'bad-challenge') || attempt === challengeAttemptsMax) throw error
+      if (!isRefusedFor(error, 'bad-challenge') || attempt === loginChallengeAttemptsMax)
+        throw error
     }
   }
 }

@@ -13,16 +13,9 @@ import { expectSendable } from '../../messaging/content/sendable-text.js'
 import type { Message } from '../../messaging/events.js'
 import type { Messenger, WriteOptions } from '../../messaging/messenger.js'
 import type { SendOptions, SentMessage, WaitFor } from '../interface/messages.js'
+import { catchUpMsMax, fetchIntervalMsMax } from '../limits.js'
 import type { ActiveName } from '../messenger/active-name.js'
 import { deliveryReasonOf, sendAndWait } from './wait-for-delivery.js'
-
-/** The longest time that the first outgoing message waits for the mailbox to be fetched. */
-const catchUpMsMax = 10_000
-/**
- * The longest time for which a send-only command skips fetching, so that receipts and group changes are fetched at
- * least once a day.
- */
-const fetchIntervalMsMax = 86_400_000
 
 export class MessageSender {
   readonly #activeName: ActiveName

@@ -3,6 +3,7 @@ import { ClientError } from '../../core/errors.js'
 import { mediaTypeOf } from '../../messaging/files/media-type.js'
 import { readOrientation } from '../../messaging/files/picture-details/orientation.js'
 import { pictureSizeOf } from '../../messaging/files/picture-size.js'
+import { decodedMegapixelsMax } from '../limits.js'
 import { unreadablePictureError } from './fit-profile-picture.js'
 
 export interface Pixels {
@@ -13,12 +14,6 @@ export interface Pixels {
   /** The EXIF orientation, 1 to 8, which says how the camera was held. */
   readonly turn: number
 }
-
-/**
- * The largest picture to decode, which is enough for large cameras. Each pixel takes four bytes, and more during
- * decoding.
- */
-const megapixelsMax = 60
 
 /**
  * Decodes a picture.
@@ -34,7 +29,7 @@ export async function decodePixels(content: Uint8Array): Promise<Pixels> {
   try {
     assertWithinPixelLimit(content)
     if (type === 'image/png') return { ...png.PNG.sync.read(Buffer.from(content)), turn: 1 }
-    const limits = { maxResolutionInMP: megapixelsMax, maxMemoryUsageInMB: 1_024 }
+    const limits = { maxResolutionInMP: decodedMegapixelsMax, maxMemoryUsageInMB: 1_024 }
     const decoded = jpeg.decode(content, { useTArray: true, ...limits })
     // The buffer begins with the last zero byte of the EXIF identifier, which is skipped.
     const exif = 'exifBuffer' in decoded ? decoded.exifBuffer : undefined
@@ -48,10 +43,10 @@ export async function decodePixels(content: Uint8Array): Promise<Pixels> {
 function assertWithinPixelLimit(content: Uint8Array): void {
   const size = pictureSizeOf(content)
   if (size === undefined) throw unreadablePictureError(undefined)
-  if (size.pixels <= megapixelsMax * 1_000_000) return
+  if (size.pixels <= decodedMegapixelsMax * 1_000_000) return
   throw new ClientError(
     'invalid-input',
-    `This picture is too large: the limit is ${megapixelsMax} megapixels.`,
+    `This picture is too large: the limit is ${decodedMegapixelsMax} megapixels.`,
   )
 }
 

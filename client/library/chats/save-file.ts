@@ -8,6 +8,7 @@ import type { CallOptions } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import { sanitiseFileName } from '../../messaging/content/safe-file-name.js'
 import type { Message } from '../../messaging/events.js'
+import { duplicateFileNumberMax } from '../limits.js'
 import type { Rookery } from '../rookery.js'
 
 /**
@@ -27,8 +28,6 @@ const extensionByMediaType: Readonly<Record<string, string>> = {
   'application/pdf': '.pdf',
   'text/plain': '.txt',
 }
-/** The highest number that is appended to a file name that already exists in the folder. */
-const duplicateNumberMax = 1_000
 
 /**
  * Downloads the file of a message and saves it. The file is written completely or not at all, and never overwrites
@@ -92,7 +91,7 @@ async function linkToFreeName(
   mayNumber: boolean,
 ): Promise<string> {
   const { dir, name, ext } = parse(targetPath)
-  for (let number = 1; number <= (mayNumber ? duplicateNumberMax : 1); number++) {
+  for (let number = 1; number <= (mayNumber ? duplicateFileNumberMax : 1); number++) {
     const path = number === 1 ? targetPath : join(dir, `${name} (${number})${ext}`)
     try {
       await link(temporaryPath, path).catch((error: unknown) => {

@@ -3,6 +3,7 @@
 import type { Message } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
 import type { Delivery, DeliveryState } from '../../messaging/store/rows/history-rows.js'
+import { firstDeliveryCheckMs } from '../limits.js'
 import { type WaitLimits, waitForCondition } from '../messenger/wait-for-condition.js'
 
 /** The delivery state of a message, overall and for each recipient. */
@@ -33,9 +34,6 @@ export function hasReachedState(
       (delivery.state === 'waiting' && delivery.reason !== undefined),
   )
 }
-
-/** The delay before the first delivery check while a caller waits for `delivered`. It doubles after each check. */
-const firstDeliveryCheckMs = 1_000
 
 /**
  * Sends a message with `write`, and waits until it reaches the state `wait`.

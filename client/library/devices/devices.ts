@@ -10,6 +10,7 @@ import { systemClock } from '../../core/ports.js'
 import { isRetryable } from '../../messaging/runtime/messenger-deps.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 import type { ChangeOptions, Device, Devices } from '../interface/devices.js'
+import { deviceCheckDelayMsMax, deviceCheckDelayMsMin } from '../limits.js'
 import type { Listeners } from '../listeners.js'
 import type { ActiveName } from '../messenger/active-name.js'
 import { parseDeviceCode } from './device-code.js'
@@ -195,13 +196,10 @@ export function createDevicesApi({
   }
 }
 
-const checkDelayMsMin = 3_000
-const checkDelayMsMax = 300_000
-
 /**
  * Returns the delay before the next check: a quarter of the time waited so far, within limits. It grows because each
  * check costs a lookup.
  */
 function nextCheckDelayMs(waitedMs: number): number {
-  return Math.min(Math.max(checkDelayMsMin, waitedMs / 4), checkDelayMsMax)
+  return Math.min(Math.max(deviceCheckDelayMsMin, waitedMs / 4), deviceCheckDelayMsMax)
 }

@@ -11,6 +11,7 @@ import { hasPrivateKey } from '../../core/names/own-keys.js'
 import { showTime } from '../../core/show-time.js'
 import { saveFormerDevices } from '../../store/former-devices.js'
 import type { HomeStorage } from '../homes/storage-location.js'
+import { lostDeviceAttemptsMax } from '../limits.js'
 import { listedDevices } from './listed-devices.js'
 import { lookUpRegistration } from './registrations.js'
 
@@ -46,12 +47,6 @@ export async function saveKeyToReplace(
 }
 
 /**
- * The maximum number of attempts to replace the key. A thief with the lost device can change the registration at the
- * same time, and win the race several times.
- */
-const attemptsMax = 10
-
-/**
  * Replaces the owner key and removes every device except this one, including devices that this home does not know of.
  * @param name The name, in normal form.
  * @param current The registration, if the caller has just looked it up. Otherwise it is looked up here.
@@ -81,7 +76,7 @@ export async function dropOtherDevices(
       return certificate.registration
     } catch (error) {
       const isOvertaken = error instanceof ClientError && error.code === 'superseded'
-      if (!isOvertaken || attempt === attemptsMax) throw error
+      if (!isOvertaken || attempt === lostDeviceAttemptsMax) throw error
     }
   }
 }

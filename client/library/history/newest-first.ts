@@ -6,9 +6,8 @@
 import type { MessageStore } from '../../messaging/store/message-store.js'
 import { readPartition } from '../../messaging/store/row-pages.js'
 import type { HistoryRow } from '../../messaging/store/rows/history-rows.js'
+import { historyRowsInMemoryMax } from '../limits.js'
 
-/** The most rows to hold in memory at a time, except that one row of each conversation is always needed. */
-const rowsInMemoryMax = 10_000
 const pageRowsMax = 200
 
 interface ConversationCursor {
@@ -27,7 +26,10 @@ export async function* newestFirst(
   conversations: readonly string[],
   before: number,
 ): AsyncGenerator<HistoryRow, void, undefined> {
-  const pageRows = Math.min(pageRowsMax, Math.ceil(rowsInMemoryMax / (conversations.length + 1)))
+  const pageRows = Math.min(
+    pageRowsMax,
+    Math.ceil(historyRowsInMemoryMax / (conversations.length + 1)),
+  )
   /** The next message of each conversation, sorted so that the newest is last. */
   const heads: ConversationCursor[] = []
   const add = async (rest: ConversationCursor['rest']) => {

@@ -11,6 +11,7 @@ import type {
   HistoryRow,
   TransferRounds,
 } from '../../messaging/store/rows/history-rows.js'
+import { historyFirstPartBytes, historyPartBytesMax } from '../limits.js'
 import { newestFirst } from './newest-first.js'
 import { encodeMessageLine, encodePart } from './part-format.js'
 
@@ -25,12 +26,6 @@ export interface PackedPart {
   readonly next: Pick<TransferRounds, 'before' | 'until'>
 }
 
-/**
- * The target size of the first part. It is small, so that the first messages arrive soon. Later parts double in size up
- * to `bytesMax`, which keeps their number low.
- */
-const firstPartBytes = 128 * 1_024
-const bytesMax = 4 * 1_024 * 1_024
 /**
  * How far the second round reaches back, in history positions (microseconds). A late message is inserted at the time
  * when it was written, and nodes keep messages for two weeks. The other device ignores the duplicates.
@@ -48,7 +43,7 @@ export async function packPart(
   { before, until, begunAt }: Pick<TransferRounds, 'before' | 'until' | 'begunAt'>,
 ): Promise<PackedPart> {
   const conversations = await conversationsToTransfer(memory)
-  const targetBytes = Math.min(bytesMax, firstPartBytes * 2 ** (number - 1))
+  const targetBytes = Math.min(historyPartBytesMax, historyFirstPartBytes * 2 ** (number - 1))
   const lines: Uint8Array[] = []
   const includedConversations = new Set<string>()
   const senders = new Set<string>()

@@ -9,13 +9,11 @@ import { ChunkFetcher } from '../../messaging/files/chunk-fetcher.js'
 import { countChunks, fileSizeMax } from '../../messaging/files/encrypted-chunks.js'
 import { downloadWindow } from '../../messaging/files/limits.js'
 import { runInOrder } from '../../messaging/files/run-in-order.js'
+import { historyDownloadTimeoutMs, historyNextPartTimeoutMs } from '../limits.js'
 import { decodePart } from './part-format.js'
 import { transferReasons } from './transfer-reasons.js'
 import { openAnonymousClient, type TransferTask, waitBeforeRetry } from './transfer-task.js'
 
-const downloadTimeoutMs = 120_000
-/** How long an online sender may take to announce the next part before the transfer is shown as waiting. */
-const nextPartTimeoutMs = 90_000
 const hourMs = 3_600_000
 
 export async function receiveHistory(work: TransferTask): Promise<void> {
@@ -27,8 +25,10 @@ export async function receiveHistory(work: TransferTask): Promise<void> {
     const { part, transfer } = row
     if (part === undefined) {
       const waitedMs = work.parts.clock.elapsedMs() - sinceMs
-      if (waitedMs >= nextPartTimeoutMs) work.waitFor(transferReasons['nothing-sent'])
-      await work.changed(waitedMs < nextPartTimeoutMs ? nextPartTimeoutMs - waitedMs : hourMs)
+      if (waitedMs >= historyNextPartTimeoutMs) work.waitFor(transferReasons['nothing-sent'])
+      await work.changed(
+        waitedMs < historyNextPartTimeoutMs ? historyNextPartTimeoutMs - waitedMs : hourMs,
+      )
       continue
     }
     const { number, messages, isLast } = part
@@ -65,7 +65,7 @@ async function downloadPart(work: TransferTask, file: AttachedFile): Promise<Uin
     clock,
     signal,
     file,
-    patienceMs: downloadTimeoutMs,
+    patienceMs: historyDownloadTimeoutMs,
     open: () => openAnonymousClient(work),
     others: () => homesOf(name, { clock, signal }),
     onWaiting() {},

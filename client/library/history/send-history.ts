@@ -15,22 +15,18 @@ import {
 } from '../../messaging/files/encrypted-chunks.js'
 import { uploadChunks } from '../../messaging/files/upload-chunks.js'
 import type { TransferRounds, TransferRow } from '../../messaging/store/rows/history-rows.js'
+import {
+  historyConfirmTimeoutMs,
+  historyReachRetryMs,
+  historyRetentionMs,
+  historyStoredBytesMax,
+} from '../limits.js'
 import { type PackedPart, packPart } from './pack-part.js'
 import { transferReasons } from './transfer-reasons.js'
 import { openAnonymousClient, type TransferTask, waitBeforeRetry } from './transfer-task.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
-/** How long nodes keep files. */
-const retentionMs = 14 * dayMs
-/**
- * The most bytes to upload per retention period. It is half of a name's quota at a home node, which leaves space for
- * pictures from contacts.
- */
-const storedBytesMax = 64 * 2 ** 20
-/** How long an online device may take to confirm a part before the transfer is shown as waiting. */
-const confirmTimeoutMs = 90_000
-const reachRetryMs = 30_000
 
 interface ReadyPart extends PackedPart {
   readonly transfer: Uint8Array
@@ -52,7 +48,7 @@ export async function sendHistory(work: TransferTask): Promise<void> {
         const reached = await work.parts.messenger.transfers.reach(row.device)
         if (reached !== 'told') {
           work.waitFor(transferReasons[reached === 'absent' ? 'not-in-chats' : 'earlier-program'])
-          await work.changed(reachRetryMs)
+          await work.changed(historyReachRetryMs)
           continue
         }
         ready ??= await prepareNextPart(work, row, row.rounds)
@@ -114,8 +110,8 @@ async function uploadPart(
   const { clock, name } = deps
   const { file, content } = ready
   const retentionPeriods =
-    1 + Math.max(0, Math.floor((clock.nowMs() - begunAt / 1_000) / retentionMs))
-  if (bytes + uploadedBytesOf(file) > retentionPeriods * storedBytesMax) {
+    1 + Math.max(0, Math.floor((clock.nowMs() - begunAt / 1_000) / historyRetentionMs))
+  if (bytes + uploadedBytesOf(file) > retentionPeriods * historyStoredBytesMax) {
     work.waitFor(transferReasons['half-sent'])
     await work.changed(hourMs)
     return false
@@ -175,15 +171,17 @@ async function waitForConfirmation(
 ): Promise<void> {
   const { clock, messenger } = work.parts
   const nowMs = clock.nowMs()
-  if (nowMs - partAtMs > retentionMs - dayMs) {
+  if (nowMs - partAtMs > historyRetentionMs - dayMs) {
     const errorMessage =
       'The other device did not receive the messages within two weeks. Start again when Rookery is open there.'
     throw new ClientError('refused', errorMessage)
   }
   const sinceMs = Math.abs(nowMs - toldAtMs)
   if (sinceMs < dayMs) {
-    if (sinceMs >= confirmTimeoutMs) work.waitFor(transferReasons['not-taken'])
-    return work.changed(sinceMs < confirmTimeoutMs ? confirmTimeoutMs - sinceMs : hourMs)
+    if (sinceMs >= historyConfirmTimeoutMs) work.waitFor(transferReasons['not-taken'])
+    return work.changed(
+      sinceMs < historyConfirmTimeoutMs ? historyConfirmTimeoutMs - sinceMs : hourMs,
+    )
   }
   await messenger.transfers.change(work.key, (current) => {
     if (current?.rounds === undefined || current.part?.number !== part?.number) return undefined

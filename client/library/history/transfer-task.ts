@@ -9,6 +9,12 @@ import { errorMessageOf } from '../../messaging/runtime/messenger-deps.js'
 import { backoffMs } from '../../messaging/runtime/timings.js'
 import type { MessageStore } from '../../messaging/store/message-store.js'
 import type { TransferRow } from '../../messaging/store/rows/history-rows.js'
+import {
+  historyConnectTimeoutMs,
+  historyNodesFullRetryMs,
+  historyRetryFromMs,
+  historyRetryMaxMs,
+} from '../limits.js'
 import { transferReasons } from './transfer-reasons.js'
 
 export interface HistoryDeps {
@@ -40,18 +46,14 @@ export interface TransferTask {
   changed(withinMs: number): Promise<void>
 }
 
-const connectTimeoutMs = 60_000
-const retryFromMs = 2_000
-const retryMaxMs = 600_000
-const nodesFullRetryMs = 1_800_000
-
 /**
  * Opens an anonymous connection, which does not identify this user to nodes.
  * @throws ClientError
  */
 export function openAnonymousClient({ parts: deps, signal }: TransferTask): Promise<DedicatedLane> {
   const { context, clock } = deps
-  if (context !== undefined) return context.openFresh(deadlineIn(clock, connectTimeoutMs, signal))
+  if (context !== undefined)
+    return context.openFresh(deadlineIn(clock, historyConnectTimeoutMs, signal))
   throw new ClientError('unreachable', 'No node can be reached right now.')
 }
 
@@ -66,10 +68,10 @@ export async function waitBeforeRetry(work: TransferTask, error: unknown, attemp
   const isFull = error.code === 'refused' && error.details.refusal?.code === 'mailbox-full'
   if (isFull) {
     work.waitFor(transferReasons['nodes-full'])
-    return work.changed(nodesFullRetryMs)
+    return work.changed(historyNodesFullRetryMs)
   }
   const isRetryable = ['memory', 'timeout'].includes(error.code) || isTransientError(error)
   if (!isRetryable) throw error
   work.waitFor(error.code === 'memory' ? transferReasons['disk-full'] : errorMessageOf(error))
-  await work.changed(backoffMs(attempt, retryFromMs, retryMaxMs, deps.random))
+  await work.changed(backoffMs(attempt, historyRetryFromMs, historyRetryMaxMs, deps.random))
 }

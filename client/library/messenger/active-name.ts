@@ -13,6 +13,7 @@ import type { Messenger } from '../../messaging/messenger.js'
 import { timingsForReceiptDelay } from '../../messaging/runtime/timings.js'
 import type { TrafficControl } from '../../mixnet/traffic-modes.js'
 import type { HomeStorage } from '../homes/storage-location.js'
+import { flushMsMax } from '../limits.js'
 import type { Listeners } from '../listeners.js'
 import type { CommonOptions } from '../rookery.js'
 import { IncomingQueue } from './incoming-queue.js'
@@ -76,9 +77,6 @@ export interface ActiveNameDeps {
   /** Set for a command of `rookery`. Undefined for a program that uses the library. */
   readonly command?: CommandOptions | undefined
 }
-
-/** The longest time that `close` waits for unsent messages, and likewise for ballots. */
-const flushMsMax = 20_000
 
 export interface OpenMessaging extends Messaging {
   readonly incoming: IncomingQueue

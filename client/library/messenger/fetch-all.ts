@@ -3,12 +3,7 @@
 import { throwIfAborted } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import type { Messenger } from '../../messaging/messenger.js'
-
-/**
- * The upper limit on the number of envelopes that home nodes claim to have. A dishonest node could otherwise keep the
- * fetch going for ever.
- */
-const envelopesMax = 100_000
+import { fetchedEnvelopesMax } from '../limits.js'
 
 export interface FetchAllOptions {
   readonly signal: AbortSignal
@@ -42,7 +37,7 @@ export async function fetchAllWaiting(
       if (fetched === undefined) continue
       const stillWaiting = messenger.homes.reduce((sum, { waiting = 0 }) => sum + waiting, 0)
       remaining =
-        remaining === undefined ? Math.min(stillWaiting, envelopesMax) : remaining - fetched
+        remaining === undefined ? Math.min(stillWaiting, fetchedEnvelopesMax) : remaining - fetched
       const isIdle = fetched === 0 && messages === before
       if (stillWaiting === 0 || remaining <= 0 || isIdle) return stillWaiting
     }

@@ -5,10 +5,8 @@
 import { ClientError } from '../../core/errors.js'
 import type { Message } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
+import { incomingQueueMax } from '../limits.js'
 import type { ReadMarks } from './read-marks.js'
-
-/** The most messages that wait in memory. Further ones are read from the history when it is their turn. */
-const queueMax = 1_000
 
 /** A message that a loop is currently handling. */
 export interface YieldedMessage {
@@ -141,7 +139,7 @@ export class IncomingQueue {
       if (event.kind !== 'message' || event.message.direction !== 'in') return
       // While older messages are still to be read from the history, the new one is not queued. It is read from there in
       // its turn.
-      this.#hasBacklog ||= this.#queue.length >= queueMax
+      this.#hasBacklog ||= this.#queue.length >= incomingQueueMax
       if (!this.#hasBacklog) this.#queue.push(event.message)
       this.#wake()
     })
@@ -169,7 +167,7 @@ export class IncomingQueue {
     this.#yieldedDuringRead = new Set(this.#beingHandled)
     const found: Message[] = []
     // Messages that are queued or being handled are not marked yet and are found again, so the limit allows for them.
-    const limit = queueMax + this.#queue.length + this.#yieldedDuringRead.size + 1
+    const limit = incomingQueueMax + this.#queue.length + this.#yieldedDuringRead.size + 1
     for (const { key } of this.#messenger.conversations()) {
       const unread = await this.#marks.listUnread(key, limit)
       this.#hasBacklog ||= unread.length === limit
@@ -179,7 +177,7 @@ export class IncomingQueue {
     const all = [...this.#queue, ...found.filter(({ key }) => !known.has(key))].sort(
       (a, b) => a.arrivedAtMs - b.arrivedAtMs || a.place - b.place,
     )
-    this.#hasBacklog ||= all.length > queueMax
-    this.#queue.splice(0, this.#queue.length, ...all.slice(0, queueMax))
+    this.#hasBacklog ||= all.length > incomingQueueMax
+    this.#queue.splice(0, this.#queue.length, ...all.slice(0, incomingQueueMax))
   }
 }

@@ -4,6 +4,7 @@
  */
 import type { MessageStore, RowChange, Table } from '../../messaging/store/message-store.js'
 import type { Row } from '../../messaging/store/rows/row.js'
+import { pendingWorkDueMsMax, pendingWorkSpreadMsMax } from '../limits.js'
 
 /**
  * The tables whose rows have to be sent: messages and commits in flight, messages that are not encrypted yet
@@ -97,14 +98,6 @@ function attemptsOf(row: Row): number {
 }
 
 /**
- * Only rows that are due within this time are waited for. A row that failed recently is retried later than a user would
- * want to wait.
- */
-const dueMsMax = 5_000
-/** The corresponding limit for untried envelopes that are deliberately sent one by one, spread over some seconds. */
-const spreadMsMax = 11_000
-
-/**
  * Whether a row is about to be sent, and so is worth waiting for. An envelope that a node has stored is not, because
  * only status checks remain.
  */
@@ -114,5 +107,7 @@ function isDueSoon(row: Row, extraDelayMs: number): boolean {
   if ('about' in row && (row.about === 'wanted-later' || row.about === 'deleted')) return false
   const dueAtMs = 'dueAtMs' in row && typeof row.dueAtMs === 'number' ? row.dueAtMs : 0
   const isSpread = 'lane' in row && attemptsOf(row) === 0
-  return dueAtMs + extraDelayMs <= Date.now() + (isSpread ? spreadMsMax : dueMsMax)
+  return (
+    dueAtMs + extraDelayMs <= Date.now() + (isSpread ? pendingWorkSpreadMsMax : pendingWorkDueMsMax)
+  )
 }

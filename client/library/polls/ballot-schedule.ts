@@ -7,6 +7,7 @@ import { type Deadline, deadlineIn, raceTimeout } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import type { createKeyedMutex } from '../../core/keyed-mutex.js'
 import { backoffMs } from '../../messaging/runtime/timings.js'
+import { ballotRoundTimeoutMs, ballotSleepThresholdMs } from '../limits.js'
 import { runCastRound, runTicketRound } from './ballot-rounds.js'
 import type { OpenedPolls } from './opened-polls.js'
 import {
@@ -30,8 +31,6 @@ export interface BallotScheduleDeps {
   readonly signal: AbortSignal
 }
 
-/** The timeout of one round of requests in the background. */
-const roundTimeoutMs = 60_000
 /**
  * The backoff after an unsuccessful round that is needed for a quorum. The next two apply to rounds beyond the quorum.
  */
@@ -40,11 +39,6 @@ const extraSignatureBackoff = { fromMs: 10 * 60_000, maxMs: 3 * 3_600_000 }
 const extraReceiptBackoff = { fromMs: 3_600_000, maxMs: 12 * 3_600_000 }
 /** The longest delay of a single timer. Timers stand still while a computer sleeps, so long waits are split. */
 const timerMsMax = 10 * 60_000
-/**
- * If a timer fires later than this, the computer is assumed to have slept. Browsers delay the timers of hidden pages by
- * up to a minute.
- */
-const sleepThresholdMs = 120_000
 
 export class BallotSchedule {
   readonly #deps: BallotScheduleDeps
@@ -103,7 +97,7 @@ export class BallotSchedule {
     const dueMs = this.#timeMs + waitMs
     const wake = async () => {
       this.#timers.delete(key)
-      if (this.#timeMs > dueMs + sleepThresholdMs) await this.#postponeIfOverdue(key)
+      if (this.#timeMs > dueMs + ballotSleepThresholdMs) await this.#postponeIfOverdue(key)
       if (waitMs === delayMs) await work()
       this.plan(key)
     }
@@ -139,7 +133,9 @@ export class BallotSchedule {
   /** Runs the next step of a poll, and ignores a failure, because the step is retried later. */
   async #runInBackground(key: string): Promise<void> {
     const { context, signal } = this.#deps
-    await ignoreClientErrors(() => this.run(key, deadlineIn(context.clock, roundTimeoutMs, signal)))
+    await ignoreClientErrors(() =>
+      this.run(key, deadlineIn(context.clock, ballotRoundTimeoutMs, signal)),
+    )
   }
 
   /**

@@ -6,6 +6,7 @@ import { decodePollFile, type PollFile, pollEndMs } from '../../../proto/polls/p
 import { ClientError } from '../../core/errors.js'
 import type { RowChange } from '../../messaging/store/message-store.js'
 import type { PollRow } from '../../messaging/store/rows/poll-rows.js'
+import { pollsKeptMax } from '../limits.js'
 import { ownBallotOf, type PollState } from './own-ballot.js'
 import type { PollRows } from './poll-rows.js'
 import type { Poll, PollEvent } from './polls.js'
@@ -19,11 +20,6 @@ export interface OpenedPollsDeps {
   readonly timeMs: () => number
   readonly tell: (event: PollEvent) => void
 }
-
-/**
- * The most polls that a home keeps. Each one causes requests to members, and strangers can send any number of links.
- */
-const pollsKeptMax = 500
 
 interface OpenedPoll {
   readonly row: PollRow

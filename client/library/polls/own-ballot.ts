@@ -13,15 +13,14 @@ import {
 } from '../../core/polls/obtain-ticket.js'
 import type { RandomBytes } from '../../core/ports.js'
 import type { PollRow, VoteRow } from '../../messaging/store/rows/poll-rows.js'
+import {
+  ballotExtraRoundDelayMsMax,
+  ballotExtraRoundsMax,
+  ballotOverdueDelayMsMax,
+  ballotSpreadMsMax,
+  ticketToVoteMsMin,
+} from '../limits.js'
 import type { NoBallotCode, OwnBallot, OwnBallotState } from './polls.js'
-
-const hourMs = 3_600_000
-/**
- * The minimum delay between obtaining a ticket and sending the vote. Members see who obtains a ticket, and could
- * attribute a vote that follows at once.
- */
-const ticketToVoteMsMin = 5 * 60_000
-const spreadMsMax = 12 * hourMs
 
 /**
  * Picks the time at which a ballot is sent: at random, and well before the poll ends.
@@ -34,7 +33,7 @@ export function pickSendTimeMs(
 ): number {
   const leftMs = Math.max(0, endsAtMs - nowMs)
   const fromMs = Math.max(nowMs, Math.min(drawnAtMs + ticketToVoteMsMin, nowMs + leftMs / 3))
-  return randomTimeMs(fromMs, Math.min(spreadMsMax, (endsAtMs - fromMs) / 3), random)
+  return randomTimeMs(fromMs, Math.min(ballotSpreadMsMax, (endsAtMs - fromMs) / 3), random)
 }
 
 function randomTimeMs(fromMs: number, spreadMs: number, random: RandomBytes): number {
@@ -42,8 +41,6 @@ function randomTimeMs(fromMs: number, spreadMs: number, random: RandomBytes): nu
   return Math.round(fromMs + (Math.max(0, spreadMs) * randomValue) / 2 ** 32)
 }
 
-/** The longest new delay for a ballot whose send time passed while no program was running. */
-const overdueDelayMsMax = 30 * 60_000
 /** The new delay of an overdue ballot is at most the poll's remaining time divided by this. */
 const remainingTimeDivisor = 100
 /**
@@ -51,10 +48,6 @@ const remainingTimeDivisor = 100
  * gets to vote.
  */
 const missedDelayDivisor = 4
-/**
- * The longest new delay for an overdue ballot that already has a quorum of receipts. The remaining members can wait.
- */
-const extraRoundDelayMsMax = 3 * hourMs
 
 /**
  * Picks a new send time for a ballot whose time passed while no program was running.
@@ -71,12 +64,12 @@ export function postponeOverdueVote(
   // later one would reveal more.
   if (vote.isNow && vote.ballot === undefined) return undefined
   if (vote.receipts.length >= manifest.quorum) {
-    const spreadMs = Math.min(extraRoundDelayMsMax, leftMs / 3)
+    const spreadMs = Math.min(ballotExtraRoundDelayMsMax, leftMs / 3)
     return { ...vote, leavesAtMs: randomTimeMs(nowMs, spreadMs, random) }
   }
   const { missed = 0 } = vote
   const spreadMs =
-    Math.min(overdueDelayMsMax, leftMs / remainingTimeDivisor) / missedDelayDivisor ** missed
+    Math.min(ballotOverdueDelayMsMax, leftMs / remainingTimeDivisor) / missedDelayDivisor ** missed
   return { ...vote, leavesAtMs: randomTimeMs(nowMs, spreadMs, random), missed: missed + 1 }
 }
 
@@ -157,17 +150,11 @@ export function nextBallotStep(facts: PollState, nowMs: number): BallotStep | un
   return { kind: 'draw', isNeeded: false, atMs: nowMs }
 }
 
-/**
- * The most rounds after a quorum has signed receipts. Without a limit, a member that never signs could keep seeing when
- * this voter is online.
- */
-const extraRoundsMax = 3
-
 function castStep(
   { manifest }: PollState,
   { leavesAtMs: atMs, receipts: { length }, further = 0 }: VoteRow,
 ): BallotStep | undefined {
   const isNeeded = length < manifest.quorum
-  const isDone = length >= manifest.members.length || (!isNeeded && further >= extraRoundsMax)
+  const isDone = length >= manifest.members.length || (!isNeeded && further >= ballotExtraRoundsMax)
   return isDone ? undefined : { kind: 'cast', isNeeded, atMs }
 }

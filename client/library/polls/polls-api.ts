@@ -9,6 +9,7 @@ import { type Deadline, deadlineIn } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import { systemClock } from '../../core/ports.js'
 import type { HomeStorage } from '../homes/storage-location.js'
+import { countTimeoutMsMin } from '../limits.js'
 import type { ActiveName, ActiveNameDeps, BackgroundTask } from '../messenger/active-name.js'
 import { openPollRows } from './poll-rows.js'
 import type { PollService } from './poll-service.js'
@@ -28,9 +29,6 @@ interface OpenService {
   readonly name: string | undefined
   readonly desk: Promise<PollService>
 }
-
-/** The lowest default timeout of `count`. Fetching the ballots of a large poll through a mixnet takes some minutes. */
-const countTimeoutMsMin = 15 * 60_000
 
 export interface PollsApi extends Polls {
   readonly backgroundTask: BackgroundTask

@@ -5,6 +5,7 @@ import { dayOf, formatDay } from '../../../proto/basics/days.js'
 import { number, options, text } from '../../../proto/basics/input-validators.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { type Pass, parsePass, serviceMark } from '../../../proto/polls/pass.js'
+import { passEarlyMsMax, passLateMsMax } from '../limits.js'
 import { validateInput, validateOptions } from '../validate-calls.js'
 import { readServiceFile } from './service-file.js'
 
@@ -38,13 +39,6 @@ export interface PassOptions {
   readonly nowMs?: number
 }
 
-/**
- * How long after midnight the previous day's passes are accepted. A visitor who arrives around midnight still has one
- * of those.
- */
-const lateMsMax = 600_000
-/** How long before midnight the next day's passes are accepted, because the service's clock may be behind. */
-const earlyMsMax = 120_000
 const optionKinds = options({ nowMs: number })
 
 /**
@@ -68,7 +62,7 @@ export async function verifyPass(
     throw new PassError('other-service', 'This pass is for another service.')
   }
   const day = passes.head.firstDay + ticket.day
-  const acceptedDays = new Set([nowMs, nowMs - lateMsMax, nowMs + earlyMsMax].map(dayOf))
+  const acceptedDays = new Set([nowMs, nowMs - passLateMsMax, nowMs + passEarlyMsMax].map(dayOf))
   if (!acceptedDays.has(day)) {
     const sentence = `This pass is for ${formatDay(day)}. Today is ${formatDay(dayOf(nowMs))} (UTC).`
     throw new PassError('other-day', sentence)

@@ -6,6 +6,7 @@ import { deadlineIn } from '../../core/deadlines.js'
 import { pingNode } from '../home-nodes/change-home-nodes.js'
 import { memberIndex } from '../home-nodes/node-info.js'
 import type { HomeStorage } from '../homes/storage-location.js'
+import { reportPingMsMax } from '../limits.js'
 import type { ActiveName } from '../messenger/active-name.js'
 import { ownNames } from '../messenger/own-names.js'
 import { platformOf } from './platform.js'
@@ -20,9 +21,6 @@ interface ReportDeps {
   /** Undefined when offline. */
   readonly client: Client | undefined
 }
-
-/** The longest time that a report waits for a home node to answer a ping. */
-const pingMsMax = 15_000
 
 /**
  * Builds the report, and pings the home nodes for it.
@@ -84,7 +82,7 @@ async function reportHomeNodes(
   for (const node of known.flatMap((one) => one?.registration.homeNodes ?? [])) {
     if (!nodes.some((one) => equalBytes(one, node))) nodes.push(node)
   }
-  const withinMs = Math.min(timeoutMs, pingMsMax)
+  const withinMs = Math.min(timeoutMs, reportPingMsMax)
   const reported = await Promise.all(
     nodes.map(async (node) => {
       const deadline = () => deadlineIn(contextOf(client as Client).clock, withinMs, signal)

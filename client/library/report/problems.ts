@@ -2,6 +2,7 @@
  * Records the recent errors of this process for problem reports. It keeps only error codes and source locations. Error
  * messages are never kept, because they may quote names, addresses or texts.
  */
+import { problemCausesMax, problemLocationsMax, reportProblemsMax } from '../limits.js'
 
 /** A recorded problem. */
 export interface Problem {
@@ -18,10 +19,6 @@ export interface Problem {
   readonly times: number
 }
 
-/** The most problems to keep: enough for a bad day, and few enough for a person to read. */
-const problemsMax = 20
-const locationsMax = 4
-const causesMax = 4
 export const hourMs = 3_600_000
 
 let problems: readonly Problem[] = []
@@ -42,7 +39,7 @@ export function recordProblem(during: string, error: unknown, nowMs = Date.now()
   const problem = { during, codes: chain.flatMap(codesOf), places, hour, times: 1 }
   const same = findSameProblem(problem)
   const others = problems.filter((other) => other !== same)
-  problems = [...others, { ...problem, times: 1 + (same?.times ?? 0) }].slice(-problemsMax)
+  problems = [...others, { ...problem, times: 1 + (same?.times ?? 0) }].slice(-reportProblemsMax)
 }
 
 /** Returns the recorded problems, oldest first. */
@@ -53,7 +50,7 @@ export function recentProblems(): readonly Problem[] {
 /** Adds the problems that an earlier process has saved. Problems that are already known are skipped. */
 export function addEarlierProblems(earlier: readonly Problem[]): void {
   const unknown = earlier.filter((one) => findSameProblem(one) === undefined)
-  problems = [...unknown, ...problems].slice(-problemsMax)
+  problems = [...unknown, ...problems].slice(-reportProblemsMax)
 }
 
 /** Returns the recorded problem that differs from this one only in its time and count, if any. */
@@ -67,7 +64,7 @@ type ErrorFields = Readonly<Record<string, unknown>>
 /** Returns an error or event, followed by its causes. */
 function causeChainOf(error: unknown): readonly ErrorFields[] {
   const chain: ErrorFields[] = []
-  for (let one = error; chain.length < causesMax; ) {
+  for (let one = error; chain.length < problemCausesMax; ) {
     if (typeof one !== 'object' || one === null) break
     const fields = one as ErrorFields
     chain.push(fields)
@@ -114,5 +111,5 @@ function ownLocationsIn(stack: string): string[] {
     const location = file.slice(ownFolder.length)
     return isOwn && !location.includes('node_modules') ? [`${location}:${row}:${column}`] : []
   })
-  return places.slice(0, locationsMax)
+  return places.slice(0, problemLocationsMax)
 }

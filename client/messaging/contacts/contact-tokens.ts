@@ -17,13 +17,10 @@ import {
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { OwnContactTokens } from '../mail/mail.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { contactTokenRenewalIntervalMs, contactTokenReregisterAfterMs } from '../runtime/timings.js'
 import type { ContactTokensRow } from '../store/rows/contact-rows.js'
 import type { Transaction } from '../store/transactions.js'
 
-/** The minimum time between two new tokens. Only the last two are valid, so contacts need time to learn each one. */
-const renewalIntervalMs = 7 * 86_400_000
-/** The time after which the tokens are registered at a home node again, in case the node has lost them. */
-const reregisterAfterMs = 7 * 86_400_000
 const numberMax = 2 ** 32 - 1
 
 /**
@@ -77,7 +74,8 @@ export function createOwnTokenStore(deps: MessengerDeps): OwnContactTokens {
       const row = find()
       const left = row?.leftAt?.[bytesToHex(node)]
       return (
-        left?.number === row?.words[0]?.number && isWithin(timeMs(), left?.atMs, reregisterAfterMs)
+        left?.number === row?.words[0]?.number &&
+        isWithin(timeMs(), left?.atMs, contactTokenReregisterAfterMs)
       )
     },
     take: (node, known, { isFlooded }) =>
@@ -87,7 +85,7 @@ export function createOwnTokenStore(deps: MessengerDeps): OwnContactTokens {
         const isOld = !isWithin(
           timeMs(),
           transaction.find('words', name)?.sinceMs,
-          renewalIntervalMs,
+          contactTokenRenewalIntervalMs,
         )
         const isCompromised =
           isFlooded && isOld && newest !== undefined && newest.number < numberMax
@@ -129,7 +127,10 @@ function recordTokensRegistered(
   const key = bytesToHex(node)
   const number = known[0]?.number ?? 0
   const before = row.leftAt?.[key]
-  if (before?.number === number && isWithin(timeMs(), before.atMs, reregisterAfterMs / 2))
+  if (
+    before?.number === number &&
+    isWithin(timeMs(), before.atMs, contactTokenReregisterAfterMs / 2)
+  )
     return row.words
   // Entries of former home nodes are dropped.
   const present = new Set(homes().map((home) => bytesToHex(home.node)))

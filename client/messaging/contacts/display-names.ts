@@ -4,6 +4,7 @@
  */
 import { displayNameLengthMax } from '../../../proto/limits.js'
 import { findNameFault, widestNameGrammar } from '../../../proto/names/names.js'
+import { displayNameKeyCacheMax } from '../runtime/limits.js'
 import { skeletonsOf } from './look-alikes.js'
 
 /**
@@ -98,7 +99,6 @@ export function findLookAlike(names: readonly string[], displayName: string): st
 
 /** Caches the results of `lookAlikeKeysOf`, because all contacts are compared with each other repeatedly. */
 const keyCache = new Map<string, readonly string[]>()
-const keyCacheMax = 20_000
 
 /** Returns the comparison keys of a registered name or a display name. Two names look alike if they share a key. */
 export function lookAlikeKeysOf(name: string): readonly string[] {
@@ -106,7 +106,7 @@ export function lookAlikeKeysOf(name: string): readonly string[] {
   if (before !== undefined) return before
   const letters = foldToLatin(name).replace(/[^\p{L}\p{N}]/gu, '')
   const keys = skeletonsOf(letters).map((shape, i) => `${i} ${shape}`)
-  if (keyCache.size >= keyCacheMax) keyCache.clear()
+  if (keyCache.size >= displayNameKeyCacheMax) keyCache.clear()
   keyCache.set(name, keys)
   return keys
 }

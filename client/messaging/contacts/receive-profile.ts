@@ -3,6 +3,7 @@ import type { ProfileContent } from '../content/content.js'
 import { isLaterProfile } from '../content/profile.js'
 import type { Member } from '../mls/group.js'
 import { rememberForRequest, scheduleReceipt, stopRequesting } from '../receive/receipts.js'
+import { strangerProfilesMax } from '../runtime/limits.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { queueContent } from '../send/outgoing-messages.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
@@ -10,12 +11,6 @@ import type { Transaction } from '../store/transactions.js'
 import { hasKeyChanged } from './contacts.js'
 import { dropProfile } from './drop-profile.js'
 import { recordProfileConfirmed } from './send-profile.js'
-
-/**
- * The maximum number of stored profiles of strangers. They are stored so that a profile shows as soon as the user
- * accepts its sender.
- */
-const strangerProfilesMax = 200
 
 /** Stores a profile, unless a newer one is stored already. */
 export function storeProfile(

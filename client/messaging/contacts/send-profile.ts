@@ -6,6 +6,7 @@
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { activeGroupOf, hasKey, loadGroup } from '../groups/group-states.js'
 import { announcesMessageUpdates } from '../mls/leaf-capabilities.js'
+import { profileGroupsSearchedMax } from '../runtime/limits.js'
 import {
   directConversationKey,
   type MessengerDeps,
@@ -44,11 +45,6 @@ function isBlockedOrUntrusted(reading: RowReader, name: string): boolean {
   return contact !== undefined && (contact.isBlocked || hasKeyChanged(contact))
 }
 
-/**
- * The number of groups that are searched for our other devices. A few suffice, because each device is in most groups.
- */
-const groupsSearchedMax = 5
-
 /** Queues our profile for our other devices. It is sent with the message copies that wait for them. */
 export async function sendProfileToOwnDevices(
   deps: MessengerDeps,
@@ -56,7 +52,10 @@ export async function sendProfileToOwnDevices(
 ): Promise<void> {
   const isShared = ({ isSuperseded, members, ownLeaf }: GroupRow) =>
     !isSuperseded && members.some((one) => one.name === deps.name && one.leafIndex !== ownLeaf)
-  for (const group of transaction.list('groups').filter(isShared).slice(-groupsSearchedMax)) {
+  for (const group of transaction
+    .list('groups')
+    .filter(isShared)
+    .slice(-profileGroupsSearchedMax)) {
     await sendProfileToName(deps, transaction, group, deps.name)
   }
 }

@@ -14,6 +14,11 @@ import {
 } from '../receive/requests-and-blocking.js'
 import { deletedMessageIdsMax, historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import {
+  deletionClockToleranceMs,
+  deletionFetchDelayMs,
+  deletionLateMsMax,
+} from '../runtime/timings.js'
 import { sendDecisionToOwnDevices } from '../send/own-devices.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
@@ -22,12 +27,6 @@ import { conversationOf } from './conversation-view.js'
 import { rememberDeleted } from './early-message-updates.js'
 import { clearHistory } from './message-removal.js'
 
-/** The longest time by which a message's position in the history can precede its arrival. */
-const lateMsMax = 30 * 86_400_000
-/** The allowed difference between the times at which two of our devices date the same message. */
-const clockToleranceMs = 2_000
-/** The time within which a message reaches this device after it arrived in a mailbox that we are reading. */
-const fetchDelayMs = 60_000
 const positionsPerMs = 1_000
 
 /**
@@ -159,11 +158,15 @@ async function deletionCutoffMs(
   if (!isRead || isWaiting) return lastMs
   // The cutoff extends towards the present, because messages that have expired here may still exist on another device.
   const nowMs = deps.timeMs()
-  return Math.max(lastMs, Math.min(lastMs + clockToleranceMs, nowMs), nowMs - fetchDelayMs)
+  return Math.max(
+    lastMs,
+    Math.min(lastMs + deletionClockToleranceMs, nowMs),
+    nowMs - deletionFetchDelayMs,
+  )
 }
 
 /**
- * Returns the rows from `lateMsMax` before `untilMs` onwards, newest first. No older row can have arrived after
+ * Returns the rows from `deletionLateMsMax` before `untilMs` onwards, newest first. No older row can have arrived after
  * `untilMs`.
  */
 async function recentRows(
@@ -204,7 +207,7 @@ async function rowsBefore(
 
 /** Returns the history position at which the range of `recentRows` begins. */
 function recentStartPosition({ timeMs }: MessengerDeps, untilMs: number): number {
-  return Math.max(0, Math.floor(Math.min(timeMs(), untilMs) - lateMsMax)) * positionsPerMs
+  return Math.max(0, Math.floor(Math.min(timeMs(), untilMs) - deletionLateMsMax)) * positionsPerMs
 }
 
 /**

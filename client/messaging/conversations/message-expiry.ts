@@ -11,6 +11,11 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { MessageLifetime } from '../content/message-lifetime.js'
 import { historyPageMax } from '../runtime/limits.js'
 import { isOnline, type MessengerDeps } from '../runtime/messenger-deps.js'
+import {
+  expiryClockJumpMsMax,
+  expiryRecheckDelayMs,
+  expiryUnreadMsMax,
+} from '../runtime/timings.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { DeliveryState, ExpiryRow, HistoryRow } from '../store/rows/history-rows.js'
@@ -19,12 +24,6 @@ import { storeEarlyUpdates } from './early-message-updates.js'
 import { emitRemoved, removeDependents, removeRows } from './message-removal.js'
 import { earlyReadAtMs, readIdOf, scheduleReadReceipt, storeEarlyRead } from './read-receipts.js'
 
-/**
- * The time after its arrival at which an unread message counts as read. Mailboxes keep unfetched messages just as long.
- */
-export const unreadMsMax = 14 * 86_400_000
-/** The delay before the next check, if a message seems expired but no node has reported the time. */
-const recheckDelayMs = 3_600_000
 /** The number of history rows that are read at once. */
 const pageRows = 50
 /**
@@ -49,7 +48,7 @@ export function unreadExpiryMs(
   { timeMs }: MessengerDeps,
   { lifetime }: ExpiryInput,
 ): number | undefined {
-  return lifetime?.seconds ? timeMs() + unreadMsMax + lifetimeMsOf(lifetime) : undefined
+  return lifetime?.seconds ? timeMs() + expiryUnreadMsMax + lifetimeMsOf(lifetime) : undefined
 }
 
 /**
@@ -224,7 +223,7 @@ export async function handleReadReceipt(
     }
     before = page.at(-1)?.place ?? 0
     // Paging stops at messages so old that they already count as read.
-    isMore = page.some(({ arrivedAtMs }) => arrivedAtMs > readAtMs - unreadMsMax)
+    isMore = page.some(({ arrivedAtMs }) => arrivedAtMs > readAtMs - expiryUnreadMsMax)
   }
   for (const id of missing) storeEarlyRead(transaction, id, readAtMs)
 }
@@ -263,19 +262,13 @@ export async function startExpiryOnReply(
 }
 
 /**
- * The largest clock jump that is trusted, such as a night of sleep. After a longer one, the next node that answers is
- * asked for the time.
- */
-const clockJumpMsMax = 86_400_000
-
-/**
  * Returns the current time for expiring messages. If `isSure` is false, messages that have expired by that time may be
  * hidden but not deleted.
  */
 export function expiryClock(deps: MessengerDeps): { nowMs: number; isSure: boolean } {
   const [nowMs, earliestMs] = [deps.timeMs(), deps.earliestTimeMs()]
   const isSure = deps.isTimeKnown()
-  if (nowMs - earliestMs <= clockJumpMsMax) return { nowMs, isSure }
+  if (nowMs - earliestMs <= expiryClockJumpMsMax) return { nowMs, isSure }
   return isOnline(deps) ? { nowMs: earliestMs, isSure } : { nowMs, isSure: false }
 }
 
@@ -318,7 +311,7 @@ export async function runExpiries(deps: MessengerDeps, key: string): Promise<voi
     } else if (nextEndMs !== undefined) {
       transaction.put('conversations', { ...others, nextEndMs })
     } else if (!isSure && over.length > 0) {
-      transaction.put('conversations', { ...others, nextEndMs: nowMs + recheckDelayMs })
+      transaction.put('conversations', { ...others, nextEndMs: nowMs + expiryRecheckDelayMs })
     } else {
       transaction.put('conversations', others)
     }

@@ -32,3 +32,28 @@ export const uploadTimeoutMs = 7 * 86_400_000
 export const prefetchBytesMax = 300_000
 /** The range of the random delay before such a download. It keeps our home node from linking the download to the message. */
 export const prefetchDelayMs = { min: 3_000, max: 60_000 }
+
+// Requests to a blob store
+
+/** The timeout for a node to introduce itself. */
+export const introductionTimeoutMs = 30_000
+
+/** The timeout for transferring one chunk. The request is repeated during this time. */
+export const chunkTimeoutMs = 60_000
+
+/** The maximum time for which a request is retried while the node answers that it is busy. */
+export const blobStoreBusyMsMax = 180_000
+
+/** The shortest pause before a refused request is repeated. */
+export const blobStorePauseMsMin = 1_000
+
+// Local files and pictures
+
+/**
+ * The maximum size of the cache. Nodes keep files for two weeks, and afterwards only the cache has them. Pending
+ * uploads are stored in addition.
+ */
+export const fileCacheBytesMax = 256 * 1_024 * 1_024
+
+/** Encoders write about ten scans. Each one makes a decoder visit every pixel again. */
+export const jpegScansMax = 64

@@ -6,12 +6,8 @@ import { ClientError } from '../../core/errors.js'
 import { type MessageStore, NothingSavedError, type RowChange } from '../store/message-store.js'
 import type { FileRow } from '../store/rows/history-rows.js'
 import { encryptedChunkBytes } from './encrypted-chunks.js'
+import { fileCacheBytesMax } from './limits.js'
 
-/**
- * The maximum size of the cache. Nodes keep files for two weeks, and afterwards only the cache has them. Pending
- * uploads are stored in addition.
- */
-export const cacheBytesMax = 256 * 1_024 * 1_024
 /** The number of chunks that are written in one transaction. */
 const chunksPerCommit = 16
 
@@ -149,7 +145,7 @@ export class LocalFiles {
     }
   }
 
-  /** Evicts cached files, oldest first, until the added file fits within `cacheBytesMax`. */
+  /** Evicts cached files, oldest first, until the added file fits within `fileCacheBytesMax`. */
   async #evictFor(added: FileRow): Promise<void> {
     const others = this.list().filter(({ key, isLeaving }) => key !== added.key && !isLeaving)
     others.sort((a, b) => a.keptAtMs - b.keptAtMs)
@@ -158,7 +154,7 @@ export class LocalFiles {
       0,
     )
     for (const { key, pieces } of others) {
-      if (usedBytes <= cacheBytesMax) return
+      if (usedBytes <= fileCacheBytesMax) return
       await this.remove(key)
       usedBytes -= pieces * encryptedChunkBytes
     }

@@ -6,6 +6,7 @@
  * It does not measure AVIF and HEIC, whose containers need not state the size of the video frames inside.
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { jpegScansMax } from './limits.js'
 import { asciiAt } from './picture-details/stripped-picture.js'
 
 /** The format and dimensions that a picture's header states. */
@@ -33,9 +34,6 @@ const formats: readonly (readonly [type: string, signature: RegExp, measure: Mea
   ['image/gif', /^474946383[79]61/, measureGif],
   ['image/webp', /^52494646.{8}57454250565038/, measureWebp],
 ]
-
-/** Encoders write about ten scans. Each one makes a decoder visit every pixel again. */
-const jpegScansMax = 64
 
 /** Returns the size of a JPEG, PNG, GIF or WebP, or undefined for other formats and for a file that states no size. */
 export function pictureSizeOf(content: Uint8Array): PictureSize | undefined {

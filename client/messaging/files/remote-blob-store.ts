@@ -15,6 +15,12 @@ import { ClientError } from '../../core/errors.js'
 import type { AnswerTo } from '../../core/nodes/verified-answers.js'
 import { isUnreachableError } from '../../core/requests/failures.js'
 import { withNodeByKey } from '../mail/home-nodes.js'
+import {
+  blobStoreBusyMsMax,
+  blobStorePauseMsMin,
+  chunkTimeoutMs,
+  introductionTimeoutMs,
+} from './limits.js'
 
 export interface RemoteBlobStore {
   readonly client: DedicatedLane
@@ -24,14 +30,6 @@ export interface RemoteBlobStore {
 }
 
 export type Cancellation = Pick<Deadline, 'clock' | 'signal'>
-
-/** The timeout for a node to introduce itself. */
-const introductionTimeoutMs = 30_000
-/** The timeout for transferring one chunk. The request is repeated during this time. */
-const chunkTimeoutMs = 60_000
-/** The maximum time for which a request is retried while the node answers that it is busy. */
-const busyMsMax = 180_000
-const pauseMsMin = 1_000
 
 /**
  * Contacts a node and returns its blob store, or undefined if the node does not store files.
@@ -56,7 +54,7 @@ export async function askBlobStore<Body extends FileRequestBody>(
   body: Body,
   { clock, signal }: Cancellation,
 ): Promise<AnswerTo<Body>> {
-  const busyDeadline = backgroundDeadline(clock, busyMsMax, signal)
+  const busyDeadline = backgroundDeadline(clock, blobStoreBusyMsMax, signal)
   for (;;) {
     try {
       const answer = await client.federation.ask(
@@ -67,7 +65,7 @@ export async function askBlobStore<Body extends FileRequestBody>(
       return answer.body
     } catch (error) {
       if (!isBusyRefusal(error)) throw error
-      const pauseMs = Math.max(pauseMsMin, error.details.refusal?.retryAfterMs ?? 0)
+      const pauseMs = Math.max(blobStorePauseMsMin, error.details.refusal?.retryAfterMs ?? 0)
       if (pauseMs >= remainingMs(busyDeadline)) throw error
       await pause(pauseMs, busyDeadline)
     }

@@ -9,15 +9,11 @@ import {
 } from '../mls/key-packages.js'
 import { keyPackageSecretsMax, lastResortsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { keyPackageGraceMs } from '../runtime/timings.js'
 import type { KeyPackageRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
 const dayMs = 86_400_000
-/**
- * The time for which secrets outlive their key package. A Welcome made at the last moment may wait in its sender's
- * outbox and then in a mailbox, for 14 days each.
- */
-const graceMs = 28 * dayMs
 
 /**
  * Deletes the secrets of a key package that a Welcome has used. A last-resort package is only marked as used, because
@@ -121,7 +117,9 @@ function newlyReplaced(
 
 /** Returns the time until which a Welcome for this key package may still arrive. */
 function usableUntilMs(keyPackage: Uint8Array, isLastResort: boolean): number {
-  return keyPackageExpiryMs(keyPackage) + graceMs + (isLastResort ? lastResortToleranceMs : 0)
+  return (
+    keyPackageExpiryMs(keyPackage) + keyPackageGraceMs + (isLastResort ? lastResortToleranceMs : 0)
+  )
 }
 
 function putKeyPackage(
@@ -136,7 +134,7 @@ function putKeyPackage(
 }
 
 /**
- * Deletes the secrets of expired and surplus key packages. A last-resort package is deleted `graceMs` after all home
+ * Deletes the secrets of expired and surplus key packages. A last-resort package is deleted `keyPackageGraceMs` after all home
  * nodes have a newer one, once all mailboxes have been read up to that time. Until all have a newer one, a home node
  * that was down may still give it out. A single wrong clock, on this device or at a home node, never deletes a secret
  * that a Welcome still needs.
@@ -154,7 +152,8 @@ function pruneKeyPackages({ clock, homes }: MessengerDeps, transaction: Transact
     for (const [i, row] of alike.entries()) {
       // The time is recomputed for last-resort packages, because older clients stored it without the extra tolerance.
       const untilMs = isLastResort ? usableUntilMs(row.package, isLastResort) : row.untilMs
-      const isObsolete = row.replacedAtMs !== undefined && row.replacedAtMs + graceMs < allReadMs
+      const isObsolete =
+        row.replacedAtMs !== undefined && row.replacedAtMs + keyPackageGraceMs < allReadMs
       if (untilMs < nowMs || isObsolete || i >= most) transaction.remove('packages', row.key)
     }
   }

@@ -16,6 +16,7 @@ import { createGroup, wipeGroup } from '../mls/group.js'
 import { type OpenedKeyPackage, openKeyPackage } from '../mls/key-packages.js'
 import { packagesAcceptFullText } from '../mls/leaf-capabilities.js'
 import type { RoleClaim } from '../mls/roles.js'
+import { staleKeyPackagesMax } from '../runtime/limits.js'
 import { errorMessageOf, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { queueEnvelopes } from '../send/outgoing-envelopes.js'
 import { assertHasMailbox } from '../send/unreachable-names.js'
@@ -23,9 +24,6 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { hasKey, memberDevicesOf, saveGroup } from './group-states.js'
 import { queueGroupChange } from './pending-changes.js'
-
-/** The maximum number of stale key packages that are skipped per device. It is more than a device publishes at once. */
-const stalePackagesMax = 32
 
 /** A device that can be added to a group, with its key package. */
 export interface AddableDevice {
@@ -126,7 +124,7 @@ async function openFreshPackage(
   deadline: Deadline,
 ): Promise<OpenedKeyPackage> {
   let one = given
-  for (let left = stalePackagesMax; ; left--) {
+  for (let left = staleKeyPackagesMax; ; left--) {
     try {
       return await openKeyPackage(engine, one.package, timeMs())
     } catch (error) {

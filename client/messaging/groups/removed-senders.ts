@@ -6,6 +6,7 @@
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { removalRecordLifetimeMs } from '../runtime/timings.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
@@ -14,16 +15,6 @@ import { unseenSequence } from './pending-changes.js'
 
 type Device = Pick<Member, 'deviceKey'>
 
-/**
- * The grace period after a removal. A message that arrives within it may have been sent before its sender was removed.
- */
-export const removalGraceMs = 15 * 60_000
-
-/**
- * The time for which a removal is recorded. No mailbox keeps a message this long, so a removed sender without a record
- * counts as removed long ago.
- */
-const recordLifetimeMs = 30 * 86_400_000
 const longAgo = Number.NEGATIVE_INFINITY
 
 // The records are rows of the table `returns`, which are deleted with their group.
@@ -61,7 +52,7 @@ export function recordCommit(
   }
   const current = new Set(after.members.map((member) => keyOf(after.key, member)))
   for (const { key, atMs } of transaction.list('returns')) {
-    const isExpired = nowMs - atMs > recordLifetimeMs && !current.has(key)
+    const isExpired = nowMs - atMs > removalRecordLifetimeMs && !current.has(key)
     if (isExpired && key.startsWith(prefixOf(after.key))) transaction.remove('returns', key)
   }
   for (const removed of before.members.filter(missingFrom(after))) {
@@ -92,7 +83,7 @@ export function withUnlisted(
 ): Pick<ContactRow, 'unlistedAtMs'> {
   const listed = devices.map(bytesToHex)
   const earlier = Object.entries(before.unlistedAtMs ?? {}).filter(
-    ([, ms]) => atMs - ms <= recordLifetimeMs,
+    ([, ms]) => atMs - ms <= removalRecordLifetimeMs,
   )
   const all = [...earlier, ...before.devices.map((key) => [bytesToHex(key), atMs] as const)]
   const unlisted = all.filter(([device]) => !listed.includes(device))

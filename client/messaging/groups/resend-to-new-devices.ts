@@ -6,15 +6,13 @@
  * conversation is recreated, which may have happened for such a device.
  */
 import type { Member } from '../mls/group.js'
+import { resentMessagesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { queueHistoryRow } from '../send/outgoing-messages.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { updatesPartitionOf } from '../store/update-rows.js'
 import { hasKey, memberDevicesOf, memberNamesOf } from './group-states.js'
-
-/** The maximum number of recent messages, and of recent message updates, that are resent. */
-const resentMessagesMax = 20
 
 /**
  * Resends our recent messages to each member that a commit has given a further device.

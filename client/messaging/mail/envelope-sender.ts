@@ -13,9 +13,8 @@ import {
 import { withNodeByKey } from './home-nodes.js'
 import type { OrderedPostResult, OutgoingEnvelope, PostResult, RecipientInfo } from './mail.js'
 import { expectHomeNodes, type RecipientDirectory } from './recipient-directory.js'
+import { skipSilentNodeMs } from './timings.js'
 
-/** How long a home node that did not answer is skipped, so that not every envelope waits for its timeout. */
-const skipSilentNodeMs = 60_000
 const noNode = new Uint8Array()
 
 /** The state of one attempt to send an envelope. */

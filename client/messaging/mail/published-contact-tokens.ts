@@ -6,12 +6,7 @@ import {
 } from '../../../proto/requests/contact-tokens.js'
 import { ClientError } from '../../core/errors.js'
 import type { OwnContactTokens } from './mail.js'
-
-/**
- * The maximum number of exchanges: one query, one for our new token, and one for another device's. A node that answers
- * differently each time is not asked further.
- */
-const roundsMax = 3
+import { contactTokenRoundsMax } from './timings.js'
 
 /**
  * Sends our tokens to the node and returns its answer. Returns undefined if the node is too old to support contact
@@ -70,7 +65,7 @@ export class PublishedContactTokens {
       if (isOnlyDevice && tokens.present().length === 0) {
         await tokens.take(this.#node, [], { isFlooded: false })
       }
-      for (let round = 0; round < roundsMax; round++) {
+      for (let round = 0; round < contactTokenRoundsMax; round++) {
         const answer = await ask(tokens.present())
         if (answer === undefined) break
         const own = await tokens.take(this.#node, answer.words, answer)

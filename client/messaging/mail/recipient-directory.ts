@@ -7,14 +7,7 @@ import { lookup } from '../../core/names/lookup.js'
 import type { Clock } from '../../core/ports.js'
 import { SharedWork } from '../../core/requests/shared-work.js'
 import type { CachedLookup, Mail, RecipientInfo } from './mail.js'
-
-/**
- * How long a lookup result is reused. This saves a lookup for each message, and is the longest that a recipient's new
- * device goes unnoticed.
- */
-const cacheMaxAgeMs = 5 * 60_000
-/** The maximum number of cached names. The least recently looked up are evicted. */
-const cachedNamesMax = 1_024
+import { cachedRecipientsMax, recipientCacheMaxAgeMs } from './timings.js'
 
 /**
  * Caches the results of the name lookups in this run. It is the only such cache, so that no name is looked up twice.
@@ -58,7 +51,8 @@ export class LookupCache {
     this.#answers.delete(name)
     this.#answers.set(name, answer)
     const [oldest] = this.#answers.keys()
-    if (this.#answers.size > cachedNamesMax && oldest !== undefined) this.#answers.delete(oldest)
+    if (this.#answers.size > cachedRecipientsMax && oldest !== undefined)
+      this.#answers.delete(oldest)
   }
 }
 
@@ -99,7 +93,8 @@ export function createRecipientDirectory(context: Context): RecipientDirectory {
     async find(name, deadline) {
       const known = names.get(name)
       // A cached "not registered" is not reused, because the name may have been registered since.
-      if (known?.addressee !== undefined && known.ageMs < cacheMaxAgeMs) return known.addressee
+      if (known?.addressee !== undefined && known.ageMs < recipientCacheMaxAgeMs)
+        return known.addressee
       return lookups.run(name, deadline, (own) => findNewest(name, own))
     },
     findNewest,

@@ -109,3 +109,23 @@ export const pushedMax = 256
 export const pushedBytesMax = 4 * 1_024 * 1_024
 /** The number of processed envelopes that are remembered to detect duplicates. Each takes 64 characters. */
 export const knownEnvelopesMax = 4_096
+
+// Recipients and their nodes
+
+/** How long a home node that did not answer is skipped, so that not every envelope waits for its timeout. */
+export const skipSilentNodeMs = 60_000
+
+/**
+ * The maximum number of exchanges: one query, one for our new token, and one for another device's. A node that answers
+ * differently each time is not asked further.
+ */
+export const contactTokenRoundsMax = 3
+
+/**
+ * How long a lookup result is reused. This saves a lookup for each message, and is the longest that a recipient's new
+ * device goes unnoticed.
+ */
+export const recipientCacheMaxAgeMs = 5 * 60_000
+
+/** The maximum number of cached names. The least recently looked up are evicted. */
+export const cachedRecipientsMax = 1_024

@@ -8,14 +8,9 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
 import { exactBuffer } from '../../core/hpke.js'
+import { cachedDeviceKeysMax } from '../runtime/limits.js'
 
 const uncompressedBytes = 65
-
-/**
- * The maximum number of cached key conversions. Each takes up to 0.1 ms, and a message in a large group needs a
- * hundred.
- */
-const cachedKeysMax = 4_096
 
 /**
  * Converts a SEC1 compressed key (33 bytes) to the uncompressed form (65 bytes).
@@ -52,7 +47,7 @@ function memoiseByKey<Result>(work: (key: Uint8Array) => Result): (key: Uint8Arr
     if (before !== undefined) return before
     const result = work(key)
     const [oldest] = cache.keys()
-    if (cache.size >= cachedKeysMax && oldest !== undefined) cache.delete(oldest)
+    if (cache.size >= cachedDeviceKeysMax && oldest !== undefined) cache.delete(oldest)
     cache.set(name, result)
     return result
   }

@@ -10,6 +10,7 @@ import { nameLengthLimit } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
 import type { Signatures, Signer } from '../../../proto/signatures/signatures.js'
 import type { RandomBytes } from '../../core/ports.js'
+import { keptMessageKeysMax, keptMessageKeysMin } from '../runtime/limits.js'
 import { compressedKey, mlsSignature, uncompressedKey } from './device-signatures.js'
 import { groupSuite } from './suite.js'
 
@@ -51,14 +52,6 @@ export class CertificationUnknown extends Error {
 }
 
 /**
- * The budget of skipped message keys for all members of a group together. Each kept key adds 40 bytes to every saved
- * state.
- */
-const keptKeysMax = 2_048
-/** The minimum number of skipped message keys that are kept per member, however large the group is. */
-const keptKeysMin = 64
-
-/**
  * Returns how many old keys ts-mls keeps in a group with this number of devices.
  * - Five epochs: a message may be overtaken by that many commits, each of which takes seconds to pass the sequencer.
  *   Each epoch adds a copy of the tree to every saved state (2 KB with ten members).
@@ -72,7 +65,10 @@ const keptKeysMin = 64
 export function keyRetention(members: number) {
   return {
     retainKeysForEpochs: 5,
-    retainKeysForGenerations: Math.max(keptKeysMin, Math.floor(keptKeysMax / members)),
+    retainKeysForGenerations: Math.max(
+      keptMessageKeysMin,
+      Math.floor(keptMessageKeysMax / members),
+    ),
     maximumForwardRatchetSteps: 1_000,
   }
 }

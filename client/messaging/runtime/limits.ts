@@ -96,3 +96,71 @@ export const joinRequestsPerDayMax = 50
 export const formerLinksMax = 8
 /** The maximum number of our own join requests that are stored. The oldest are dropped. */
 export const ownJoinRequestsMax = 50
+
+// Contacts
+
+/** The number of cached comparison keys of display names at which the cache is cleared. */
+export const displayNameKeyCacheMax = 20_000
+
+/**
+ * The maximum number of stored profiles of strangers. They are stored so that a profile shows as soon as the user
+ * accepts its sender.
+ */
+export const strangerProfilesMax = 200
+
+/**
+ * The number of groups that are searched for our other devices. A few suffice, because each device is in most groups.
+ */
+export const profileGroupsSearchedMax = 5
+
+// Groups and their keys
+
+/**
+ * The maximum number of slots that are tried per epoch, at one request each. A member who fills them all blocks every
+ * change, until an admin recreates the group.
+ */
+export const commitSlotsMax = 16
+
+/** The maximum number of stale key packages that are skipped per device. It is more than a device publishes at once. */
+export const staleKeyPackagesMax = 32
+
+/** The number of shared groups that are checked for the capabilities of another device. */
+export const resyncGroupsSearchedMax = 3
+
+/**
+ * The maximum number of cached key conversions. Each takes up to 0.1 ms, and a message in a large group needs a
+ * hundred.
+ */
+export const cachedDeviceKeysMax = 4_096
+
+/**
+ * The budget of skipped message keys for all members of a group together. Each kept key adds 40 bytes to every saved
+ * state.
+ */
+export const keptMessageKeysMax = 2_048
+
+/** The minimum number of skipped message keys that are kept per member, however large the group is. */
+export const keptMessageKeysMin = 64
+
+// Sending and lookups
+
+/** The maximum number of recent messages, and of recent message updates, that are resent. */
+export const resentMessagesMax = 20
+
+/** The number of status checks after which an envelope that is still queued at a relay is sent again. */
+export const outboxQueuedChecksMax = 2
+
+/** The number of other groups that are searched for devices which are not in the conversation itself. */
+export const ownDeviceGroupsSearchedMax = 3
+
+/** The number of shared groups that are checked for the capabilities of our other devices. */
+export const requestCopyGroupsSearchedMax = 3
+
+/**
+ * The maximum number of recent messages that are taken over per conversation. A member who was away for weeks finds
+ * most of the messages in the mailbox anyway.
+ */
+export const takenOverMessagesMax = 200
+
+/** The maximum number of lookups for one transaction: about twice the members of a large group. */
+export const stepLookupsMax = 250

@@ -8,6 +8,7 @@ import type { Deadline } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import type { Clock } from '../../core/ports.js'
 import type { Mail, RecipientInfo, RecipientLookupOptions } from '../mail/mail.js'
+import { lookupJustAskedMs, lookupResultMaxAgeMs, unlistedTrustMs } from './timings.js'
 
 /** Thrown when a transaction needs a name that was not looked up recently. */
 export class LookupNeeded extends Error {
@@ -24,26 +25,12 @@ export class LookupNeeded extends Error {
   }
 }
 
-/**
- * The maximum age of a lookup result that a transaction may use. Sending refreshes a name after five minutes, but
- * merely checking a sender is no reason to show nodes again whom we know.
- */
-const resultMaxAgeMs = 15 * 60_000
-/**
- * How long the result that a device is not listed is trusted. The device may have been added just now, so nodes are
- * asked again, but not for every message.
- */
-const unlistedTrustMs = 60_000
-
 export interface NameCacheDeps {
   readonly mail: Pick<Mail, 'addressee' | 'remembered'>
   readonly clock: Clock
   /** Called with each lookup result, before any other code acts on it. */
   readonly onAnswer: (addressee: RecipientInfo) => Promise<void>
 }
-
-/** The time for which a lookup counts as just made: about one round trip on the public network. */
-const justAskedMs = 1_000
 
 export class NameCache {
   readonly #deps: NameCacheDeps
@@ -69,7 +56,7 @@ export class NameCache {
    */
   known(name: string): RecipientInfo | undefined {
     const answer = this.#deps.mail.remembered(name)
-    if (answer === undefined || answer.ageMs > resultMaxAgeMs) throw new LookupNeeded(name)
+    if (answer === undefined || answer.ageMs > lookupResultMaxAgeMs) throw new LookupNeeded(name)
     const { addressee } = answer
     if (addressee && !this.#handledResults.has(addressee)) throw new LookupNeeded(name)
     return addressee
@@ -103,7 +90,7 @@ export class NameCache {
   /** Whether the name was looked up a moment ago, so that another lookup would bring nothing newer. */
   wasJustAsked(name: string): boolean {
     const askedMs = this.#freshLookupAtMs.get(name) ?? Number.NEGATIVE_INFINITY
-    return this.#deps.clock.elapsedMs() - askedMs < justAskedMs
+    return this.#deps.clock.elapsedMs() - askedMs < lookupJustAskedMs
   }
 
   /**

@@ -4,11 +4,9 @@ import type { Deadline } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import type { RecipientLookupOptions } from '../mail/mail.js'
 import type { Transaction } from '../store/transactions.js'
+import { stepLookupsMax } from './limits.js'
 import { callDeadline, type MessengerDeps } from './messenger-deps.js'
 import { LookupNeeded } from './name-cache.js'
-
-/** The maximum number of lookups for one transaction: about twice the members of a large group. */
-const lookupsMax = 250
 
 /**
  * Runs a transaction that may need registrations. When it needs an unknown one, the name is looked up and the
@@ -24,7 +22,7 @@ export async function stepWithLookups<Result>(
     try {
       return await deps.transactions.step(work)
     } catch (error) {
-      if (!(error instanceof LookupNeeded) || lookups >= lookupsMax) throw error
+      if (!(error instanceof LookupNeeded) || lookups >= stepLookupsMax) throw error
       await lookUpIfRegistered(deps, error.asked, deadline, { isFresh: error.isFresh })
     }
   }

@@ -209,3 +209,157 @@ export function backoffMs(
   const wholeMs = retryDelayMs(attempts, { firstMs: fromMs, longestMs: maxMs })
   return Math.round(wholeMs / 2 + randomBelow(wholeMs / 2, random))
 }
+
+// Contacts and lookups
+
+/** The minimum time between two new tokens. Only the last two are valid, so contacts need time to learn each one. */
+export const contactTokenRenewalIntervalMs = 7 * 86_400_000
+
+/** The time after which the tokens are registered at a home node again, in case the node has lost them. */
+export const contactTokenReregisterAfterMs = 7 * 86_400_000
+
+/**
+ * The maximum age of a lookup result that a transaction may use. Sending refreshes a name after five minutes, but
+ * merely checking a sender is no reason to show nodes again whom we know.
+ */
+export const lookupResultMaxAgeMs = 15 * 60_000
+
+/**
+ * How long the result that a device is not listed is trusted. The device may have been added just now, so nodes are
+ * asked again, but not for every message.
+ */
+export const unlistedTrustMs = 60_000
+
+/** The time for which a lookup counts as just made: about one round trip on the public network. */
+export const lookupJustAskedMs = 1_000
+
+// Deletion and expiry
+
+/** The longest time by which a message's position in the history can precede its arrival. */
+export const deletionLateMsMax = 30 * 86_400_000
+
+/** The allowed difference between the times at which two of our devices date the same message. */
+export const deletionClockToleranceMs = 2_000
+
+/** The time within which a message reaches this device after it arrived in a mailbox that we are reading. */
+export const deletionFetchDelayMs = 60_000
+
+/**
+ * The time after its arrival at which an unread message counts as read. Mailboxes keep unfetched messages just as long.
+ */
+export const expiryUnreadMsMax = 14 * 86_400_000
+
+/** The delay before the next check, if a message seems expired but no node has reported the time. */
+export const expiryRecheckDelayMs = 3_600_000
+
+/**
+ * The largest clock jump that is trusted, such as a night of sleep. After a longer one, the next node that answers is
+ * asked for the time.
+ */
+export const expiryClockJumpMsMax = 86_400_000
+
+// Groups and their keys
+
+/**
+ * The minimum delay of the first update. It lets the first messages of a conversation arrive without crossing a commit.
+ */
+export const leafUpdateFirstDelayMs = 5 * 60_000
+
+/**
+ * The time per device over which the members of a new group spread their first updates, because every member fetches
+ * and confirms each commit.
+ */
+export const leafUpdateSpreadPerDeviceMs = 10 * 60_000
+
+/**
+ * The range of the time between two updates. Even with the extra day that a short-lived client may wait, it stays below
+ * a month.
+ */
+export const leafUpdateIntervalMsMin = 21 * 86_400_000
+export const leafUpdateIntervalMsMax = 28 * 86_400_000
+
+/**
+ * The delay between the turns of the devices in a direct conversation, so that only one recreates it and the others
+ * learn of that in time.
+ */
+export const recreateTurnMs = 1_800_000
+
+/**
+ * The time for which secrets outlive their key package. A Welcome made at the last moment may wait in its sender's
+ * outbox and then in a mailbox, for 14 days each.
+ */
+export const keyPackageGraceMs = 28 * 86_400_000
+
+/**
+ * The grace period after a removal. A message that arrives within it may have been sent before its sender was removed.
+ */
+export const removalGraceMs = 15 * 60_000
+
+/**
+ * The time for which a removal is recorded. No mailbox keeps a message this long, so a removed sender without a record
+ * counts as removed long ago.
+ */
+export const removalRecordLifetimeMs = 30 * 86_400_000
+
+/**
+ * The time that the successor of the admins waits before taking over. By then the last admin's leave note has reached
+ * all mailboxes, and no member relies on a cached registration that still lists that admin's devices.
+ */
+export const successionDelayMs = 20 * 60_000
+
+// Join requests
+
+/**
+ * The maximum age of a request, which is the longest time that an envelope can be in transit. After that, the requester
+ * has to ask again.
+ */
+export const joinRequestAgeMsMax = 28 * 86_400_000
+
+/** The delay between the requests to the members that the link names. */
+export const joinRequestSpacingMs = 3 * 60_000
+
+/** The time after which our own join request counts as unanswered. */
+export const joinRequestUnansweredAfterMs = 7 * 86_400_000
+
+// Resync and resending
+
+/**
+ * The minimum time between two recorded reads of a mailbox, so that a client that polls every two minutes does not
+ * write each time.
+ */
+export const absenceRecordIntervalMs = 3_600_000
+
+/** The largest difference between the clocks of nodes that is tolerated. */
+export const absenceClockSkewMsMax = 86_400_000
+
+/** How long messages from a future epoch do not count as a sign of missed commits after a false alarm. */
+export const falseAlarmPauseMs = 86_400_000
+
+/**
+ * The minimum time between two repeats of a commit. A message can outlive the last repeat of its commit by this time.
+ */
+export const missedLeafUpdateRepeatIntervalMs = 3_600_000
+
+/**
+ * The maximum age of a request. It is the longest time that an envelope can wait in its sender's outbox and then in a
+ * mailbox.
+ */
+export const rejoinRequestAgeMsMax = 28 * 86_400_000
+
+/**
+ * The margin before the start of a resync. A device notices its absence only when it has read its mailbox, and the user
+ * may have written before that.
+ */
+export const outdatedBeforeResyncMs = 86_400_000
+
+/**
+ * The age beyond which a message is not resent. It is the longest time that an envelope can wait in its sender's outbox
+ * and then in a mailbox.
+ */
+export const resendAgeMsMax = 28 * 86_400_000
+
+/**
+ * The margin within which an envelope counts as expiring. Clocks differ, and a message that expires this soon need not
+ * be resent.
+ */
+export const resendExpiryMarginMs = 3_600_000

@@ -10,7 +10,7 @@ import { assertKeysTrusted } from '../contacts/contacts.js'
 import { putDelivery } from '../conversations/history.js'
 import { startOwnExpiry } from '../conversations/message-expiry.js'
 import type { PostResult } from '../mail/mail.js'
-import { resendsMax } from '../runtime/limits.js'
+import { outboxQueuedChecksMax, resendsMax } from '../runtime/limits.js'
 import {
   callDeadline,
   clampDueTime,
@@ -61,9 +61,6 @@ import {
  * conversation.
  */
 const rowQueuePrefix = 'row '
-
-/** The number of status checks after which an envelope that is still queued at a relay is sent again. */
-const queuedChecksMax = 2
 
 export function dueOutbox(deps: MessengerDeps): WorkQueue[] {
   const { timings } = deps
@@ -440,7 +437,7 @@ async function checkLater(
   const isKept = state === 'stored'
   if (isKept && !isTracked(deps, row)) return transaction.remove('outbox', row.key)
   if (!isKept && isPastRetention(deps, row)) return handleExpired(deps, transaction, row)
-  if (!isKept && row.attempts >= queuedChecksMax && row.envelope.length > 0) {
+  if (!isKept && row.attempts >= outboxQueuedChecksMax && row.envelope.length > 0) {
     // The relay is not forwarding the envelope.
     return postAgain(deps, transaction, row)
   }

@@ -8,15 +8,10 @@ import { memberNamesOf } from '../groups/group-states.js'
 import { sentSettings } from '../groups/sent-settings.js'
 import { pastEpochsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { outdatedBeforeResyncMs } from '../runtime/timings.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { queueContent, queueHistoryRow } from './outgoing-messages.js'
-
-/**
- * The margin before the start of a resync. A device notices its absence only when it has read its mailbox, and the user
- * may have written before that.
- */
-const beforeResyncMs = 86_400_000
 
 /**
  * Returns the time from which our messages may have been posted after a commit. After a long absence that is earlier
@@ -25,7 +20,7 @@ const beforeResyncMs = 86_400_000
  */
 export function behindSinceMs(reading: RowReader, group: string, arrivedAtMs: number): number {
   const resync = reading.find('doubts', group)
-  return resync ? Math.min(arrivedAtMs, resync.sinceMs - beforeResyncMs) : arrivedAtMs
+  return resync ? Math.min(arrivedAtMs, resync.sinceMs - outdatedBeforeResyncMs) : arrivedAtMs
 }
 
 export async function resendOutdatedSettings(

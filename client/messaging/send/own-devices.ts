@@ -8,6 +8,7 @@ import type { DecisionContent, HistoryContent } from '../content/content.js'
 import { hasKey, loadGroup, receiptGroupOf } from '../groups/group-states.js'
 import type { Member } from '../mls/group.js'
 import { announcesMessageUpdates, supportsMessageStates } from '../mls/leaf-capabilities.js'
+import { ownDeviceGroupsSearchedMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -50,9 +51,6 @@ export async function syncNewOwnDevices(
   }
 }
 
-/** The number of other groups that are searched for devices which are not in the conversation itself. */
-const groupsSearchedMax = 3
-
 /**
  * Sends a decision of the user to each of our other devices that supports decisions. It uses the conversation's own
  * group if the device is in it, and otherwise another shared group.
@@ -79,7 +77,7 @@ export async function sendDecisionToOwnDevices(
   const elsewhere = content.name === '' ? [] : transaction.list('groups').filter(isShared)
   for (const group of [
     ...(conversationGroup ? [conversationGroup] : []),
-    ...elsewhere.slice(-groupsSearchedMax),
+    ...elsewhere.slice(-ownDeviceGroupsSearchedMax),
   ]) {
     const devices = await devicesSupportingDecisions(deps, transaction, group, others)
     if (devices.length === 0) continue
@@ -168,7 +166,7 @@ async function groupsReaching(
   if (shared.length === 0) return 'absent'
   const knownSupporters = transaction.find('contacts', deps.name)?.reactingDevices ?? []
   const supporting: GroupRow[] = []
-  for (const group of shared.slice(-groupsSearchedMax)) {
+  for (const group of shared.slice(-ownDeviceGroupsSearchedMax)) {
     const leafIndex = leafIn(group)?.leafIndex ?? 0
     const isSupported =
       hasKey(knownSupporters, device) ||

@@ -5,6 +5,7 @@
 
 import { activeGroupOf, hasKey, loadGroup } from '../groups/group-states.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
+import { requestCopyGroupsSearchedMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -21,9 +22,6 @@ export async function requestCopies(deps: MessengerDeps, transaction: Transactio
   })
 }
 
-/** The number of shared groups that are checked for the capabilities of our other devices. */
-const groupsSearchedMax = 3
-
 /** Returns a group that contains other devices of ours, all of which support the request, if there is one. */
 async function findSharedGroup(
   deps: MessengerDeps,
@@ -38,7 +36,7 @@ async function findSharedGroup(
     )
     return group && others.length > 0 ? [{ group, others }] : []
   })
-  for (const { group, others } of shared.slice(-groupsSearchedMax)) {
+  for (const { group, others } of shared.slice(-requestCopyGroupsSearchedMax)) {
     const opened = await loadGroup(deps, transaction, group.key)
     if (others.every(({ leafIndex }) => supportsMessageStates(opened, leafIndex))) return group
   }

@@ -13,6 +13,7 @@ import type { Member } from '../mls/group.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { resendsMax } from '../runtime/limits.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
+import { resendAgeMsMax, resendExpiryMarginMs } from '../runtime/timings.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Delivery } from '../store/rows/history-rows.js'
 import type { OutboxRow } from '../store/rows/queue-rows.js'
@@ -170,12 +171,6 @@ export async function failAsUnreadable(transaction: Transaction, row: OutboxRow)
 }
 
 /**
- * The age beyond which a message is not resent. It is the longest time that an envelope can wait in its sender's outbox
- * and then in a mailbox.
- */
-export const resendAgeMsMax = 28 * 86_400_000
-
-/**
  * Resends messages to devices or names that a commit has re-added, because they cannot decrypt what was sent before.
  * Only unconfirmed, recent messages are resent, so that a message for a member who stays away is not repeated for ever.
  * @param before The group before the commit.
@@ -218,15 +213,9 @@ export async function resendToRejoined(
   }
 }
 
-/**
- * The margin within which an envelope counts as expiring. Clocks differ, and a message that expires this soon need not
- * be resent.
- */
-const expiryMarginMs = 3_600_000
-
 /** Whether an envelope's retention has ended or is about to, so that its message is left to expire. */
 export function isExpiring({ earliestTimeMs }: MessengerDeps, { untilMs }: OutboxRow): boolean {
-  return untilMs !== undefined && untilMs <= earliestTimeMs() + expiryMarginMs
+  return untilMs !== undefined && untilMs <= earliestTimeMs() + resendExpiryMarginMs
 }
 
 /**

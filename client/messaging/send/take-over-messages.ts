@@ -6,8 +6,9 @@
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { activeGroupOf, hasKey } from '../groups/group-states.js'
 import type { RecipientInfo } from '../mail/mail.js'
-import { historyPageMax } from '../runtime/limits.js'
+import { historyPageMax, takenOverMessagesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { resendAgeMsMax } from '../runtime/timings.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Delivery, HistoryRow } from '../store/rows/history-rows.js'
@@ -15,13 +16,7 @@ import type { RowReader, Transaction } from '../store/transactions.js'
 import { putDraft } from './drafts.js'
 import { outboxKeyOf } from './outgoing-envelopes.js'
 import { queueMessage } from './outgoing-messages.js'
-import { resendAgeMsMax, restartDirectConversation } from './resend.js'
-
-/**
- * The maximum number of recent messages that are taken over per conversation. A member who was away for weeks finds
- * most of the messages in the mailbox anyway.
- */
-const messagesMax = 200
+import { restartDirectConversation } from './resend.js'
 
 /**
  * Returns our devices that a newer registration no longer lists. Returns none if this device is unlisted too, or if the
@@ -97,9 +92,9 @@ async function unconfirmedCopies(
     const last = page.at(-1)
     before = last?.place ?? 0
     isMore = page.length === historyPageMax && (last?.arrivedAtMs ?? 0) >= sinceMs
-    isMore &&= found.length < messagesMax
+    isMore &&= found.length < takenOverMessagesMax
   }
-  return found.slice(0, messagesMax).reverse()
+  return found.slice(0, takenOverMessagesMax).reverse()
 }
 
 /**

@@ -9,6 +9,7 @@ import { ctr } from '@noble/ciphers/aes.js'
 import { x25519 } from '@noble/curves/ed25519.js'
 import { blake3 } from '@noble/hashes/blake3.js'
 import { hkdf } from '@noble/hashes/hkdf.js'
+import { dummyUnusedBlocksMax, dummyWriteMsMax } from '../settings.js'
 import { replyDummies, supplyDummies } from './pacer.js'
 import type { NymClient } from './sdk-bindings.js'
 
@@ -22,13 +23,6 @@ const stockMax = new Map([
 ])
 /** The number of reply blocks in a supply dummy: as many as fit into one packet. */
 const blocksPerSupply = 3
-/** The number of unused reply blocks above which supply dummies carry none. They look the same either way. */
-const unusedBlocksMax = 100
-/**
- * The time after which the client counts as stuck if it has not written a dummy's packet. The SDK writes none for a
- * reply whose block has expired.
- */
-const writeMsMax = 5_000
 const keyBytes = 32
 
 /**
@@ -127,7 +121,7 @@ export class DummyGenerator {
     const isReply = this.#blocks > 0 && fullness(replyDummies) <= fullness(supplyDummies)
     const queue = isReply ? replyDummies : supplyDummies
     if (fullness(queue) >= 1) return
-    this.#making = { queue, timer: setTimeout(this.#deps.onStuck, writeMsMax) }
+    this.#making = { queue, timer: setTimeout(this.#deps.onStuck, dummyWriteMsMax) }
     // If the client refuses the dummy, the timeout above reports it as stuck.
     this.#make(client, isReply).catch(() => {})
   }
@@ -137,7 +131,7 @@ export class DummyGenerator {
       this.#blocks -= 1
       return client.send_reply(this.#mark, this.#ownTag)
     }
-    return this.#blocks > unusedBlocksMax
+    return this.#blocks > dummyUnusedBlocksMax
       ? client.send_regular_message(this.#mark, client.selfAddress())
       : client.send_anonymous_message(this.#mark, client.selfAddress(), blocksPerSupply)
   }

@@ -6,15 +6,11 @@
  * IV or with the hash of that key. So the client that generated those bytes is the receiver.
  */
 import { blake3 } from '@noble/hashes/blake3.js'
+import { routerEntriesMax } from '../settings.js'
 
 const randomValueBytes = 16
 /** The length of an ack's plaintext, which is its IV and the encrypted id of a fragment. */
 export const ackBytes = 21
-/**
- * The maximum number of entries per client, beyond which the oldest are evicted. A client has at most a few hundred
- * packets and reply blocks outstanding.
- */
-const entriesMax = 8_192
 
 export interface FrameRoute {
   readonly client: number
@@ -34,7 +30,7 @@ export class FrameRouter {
       values.set(lookupKeyOf(drawn), drawn).set(lookupKeyOf(blake3(drawn)), drawn),
     )
     for (const oldest of values.keys()) {
-      if (values.size <= entriesMax) break
+      if (values.size <= routerEntriesMax) break
       values.delete(oldest)
     }
   }

@@ -3,6 +3,7 @@
  * with its own sender tags.
  */
 import { PacketTraffic } from '../packet-traffic.js'
+import { streamLaneDropMs, streamLaneWaitingMax } from '../settings.js'
 import type { PacketKind } from './pacer.js'
 import type { PausableClock } from './pausable-clock.js'
 import { ReplyBlockLimiter } from './reply-block-limiter.js'
@@ -33,16 +34,6 @@ export interface LaneDeps {
 /** The payload of one packet, and the size of a reply block. See docs/protocol/nym.md, "What a data packet carries". */
 const fragmentBytes = 1_604
 const replyBlockBytes = 460
-/**
- * The number of waiting packets above which the next message is not given to the SDK, so that it can still be
- * withdrawn.
- */
-const waitingMax = 32
-/**
- * The time without a packet after which a message counts as dropped. The SDK silently drops a message to a gateway that
- * it does not know.
- */
-const dropMs = 1_000
 
 export class Lane {
   readonly traffic = new PacketTraffic()
@@ -105,7 +96,7 @@ export class Lane {
     this.#accept(this.#deps.isPaced() ? this.#left : Number.POSITIVE_INFINITY)
     clearTimeout(this.#dropTimer)
     const isExpecting = this.#leaving.length > 0 || this.#expected > this.#written
-    if (isExpecting) this.#dropTimer = setTimeout(() => this.#acceptDropped(), dropMs)
+    if (isExpecting) this.#dropTimer = setTimeout(() => this.#acceptDropped(), streamLaneDropMs)
     if (!this.#isFeeding && this.#client !== undefined) void this.#feed(this.#client)
   }
 
@@ -128,7 +119,10 @@ export class Lane {
    */
   async #feed(client: NymClient): Promise<void> {
     for (const [id, job] of this.#jobs) {
-      if (this.#deps.isPaced() && Math.max(this.#written, this.#expected) - this.#left > waitingMax)
+      if (
+        this.#deps.isPaced() &&
+        Math.max(this.#written, this.#expected) - this.#left > streamLaneWaitingMax
+      )
         return
       this.#jobs.delete(id)
       this.#isFeeding = true

@@ -1,4 +1,6 @@
 /** Sends one packet in each slot of a Poisson process: a real one if any waits, and otherwise a dummy. */
+
+import { pacerBacklogMax, pacerBulkBacklogMax, pacerCatchUpMsMax } from '../settings.js'
 import type { Pace } from '../traffic-modes.js'
 
 /** The id of the queue of reply dummies. When they come back to us, they look like the responses of nodes. */
@@ -14,15 +16,6 @@ export const supplyDummies = -2
  * makes up for loss.
  */
 const supplyShare = 0.3
-/** The number of waiting packets above which a burst begins. A message to a few people stays below it. */
-const backlogMax = 24
-/** The lower threshold for a burst that applies while a bulk packet, such as part of a file, is waiting. */
-const bulkBacklogMax = 4
-/**
- * The longest delay that the pacer catches up on. After a longer one, as when the machine has slept, the missed slots
- * are skipped.
- */
-const catchUpMsMax = 100
 
 export interface PacerDeps {
   readonly send: (packet: Uint8Array) => void
@@ -136,7 +129,7 @@ export class Pacer {
       this.#burstSlots = Math.max(0, this.#burstSlots - 1)
       this.#startBurst()
       this.#cancelTimer?.()
-      this.#schedule(Math.max(dueMs, nowMs() - catchUpMsMax))
+      this.#schedule(Math.max(dueMs, nowMs() - pacerCatchUpMsMax))
     })
   }
 
@@ -151,7 +144,9 @@ export class Pacer {
     const burst = this.#pace?.burst
     if (burst === undefined || this.#burstSlots > 0) return false
     const waiting = [...this.#lanes.values()].flat().filter(({ kind }) => kind !== 'unasked')
-    const limit = waiting.some(({ kind }) => kind === 'bulk') ? bulkBacklogMax : backlogMax
+    const limit = waiting.some(({ kind }) => kind === 'bulk')
+      ? pacerBulkBacklogMax
+      : pacerBacklogMax
     if (waiting.length <= limit) return false
     this.#burstSlots = burst.slots
     return true
@@ -163,7 +158,7 @@ export class Pacer {
    */
   #fillSlot(): void {
     if (this.#deps.random() < supplyShare)
-      this.#suppliesDue = Math.min(this.#suppliesDue + 1, backlogMax)
+      this.#suppliesDue = Math.min(this.#suppliesDue + 1, pacerBacklogMax)
     if (this.#sendReal()) return
     const order =
       this.#suppliesDue > 0 ? [supplyDummies, replyDummies] : [replyDummies, supplyDummies]

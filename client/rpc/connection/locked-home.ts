@@ -8,6 +8,7 @@ import { ClientError, HomeError } from '../../library/helpers.js'
 import { defaultHome } from '../../library/home.js'
 import { withDiskErrors } from '../../platform/files/disk-errors.js'
 import { HomeElsewhere } from '../failures.js'
+import { lockedHomeRetryIntervalMs } from '../limits.js'
 import type { ProgressOutput } from '../progress.js'
 import { connectSocket, homeSocketPath } from './home-socket.js'
 import type { RemoteCalls, RemoteHomeInfo } from './remote-calls.js'
@@ -18,8 +19,6 @@ interface WaitContext {
   readonly feedback: ProgressOutput
   readonly signal: AbortSignal
 }
-
-const retryIntervalMs = 100
 
 /**
  * Opens the home, and retries until the timeout while a short-lived command has it locked.
@@ -41,7 +40,7 @@ export async function openWhenUnlocked<Opened>(
       if (performance.now() > untilMs) throw error
     }
     if (!hasNotified) feedback.show('Another command uses this home. Waiting for it to finish.')
-    await pause(retryIntervalMs)
+    await pause(lockedHomeRetryIntervalMs)
     if (signal.aborted) throw new ClientError('aborted', 'Stopped.')
   }
 }

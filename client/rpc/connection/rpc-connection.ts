@@ -17,6 +17,7 @@ import {
   type JSONRPCResponse,
   JSONRPCServer,
 } from 'json-rpc-2.0'
+import { connectionBufferedBytesMax } from '../limits.js'
 import { type ParsedLine, parseLine } from './exact-ids.js'
 import { readLines } from './lines.js'
 import { toTerminalSafeJson } from './plain-json.js'
@@ -65,12 +66,6 @@ export interface RpcConnection {
   /** Flushes the output and closes the connection. It is safe to call twice. */
   close(): void
 }
-
-/**
- * The maximum amount of buffered output. A peer that stops reading is disconnected, so that it cannot exhaust this
- * process's memory.
- */
-const bufferedBytesMax = 64 * 1024 * 1024
 
 export function openRpc(streams: RpcStreams, options: RpcOptions): RpcConnection {
   return new StreamConnection(streams, options)
@@ -153,7 +148,7 @@ class StreamConnection implements RpcConnection {
     if (this.signal.aborted) throw new Error('The connection is closed.')
     const { output } = this.#streams
     output.write(`${toTerminalSafeJson(message)}\n`, onWritten)
-    if (output.writableLength > bufferedBytesMax) this.close()
+    if (output.writableLength > connectionBufferedBytesMax) this.close()
   }
 
   #respond(message: object | undefined): void {

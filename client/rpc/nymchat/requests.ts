@@ -9,6 +9,7 @@ import type {
   NymchatText,
   OnlineAccount,
 } from '../../library/home.js'
+import { nymchatSilenceMs } from '../limits.js'
 import { createMethodDefiner } from '../server/define-method.js'
 import {
   listOf,
@@ -30,9 +31,6 @@ export interface NymchatRequestContext {
    */
   online(): OnlineAccount
 }
-
-/** A server does not report how many messages are waiting, so a fetch ends after this long without one. */
-const silenceMs = 4_000
 
 const defineNymchatMethod = createMethodDefiner<NymchatRequestContext>()
 const nameParameter = { name: text }
@@ -265,12 +263,12 @@ export async function resolveRecipient(
   return (await client.keyAtServer(typed)) === undefined ? known : typed
 }
 
-/** Resolves when no message has arrived for `silenceMs`, or when the signal aborts. */
+/** Resolves when no message has arrived for `nymchatSilenceMs`, or when the signal aborts. */
 async function waitForSilence(online: OnlineAccount, signal: AbortSignal): Promise<void> {
   let lastMs = performance.now()
   const stop = online.onText(() => {
     lastMs = performance.now()
   })
-  while (!signal.aborted && performance.now() - lastMs < silenceMs) await pause(100)
+  while (!signal.aborted && performance.now() - lastMs < nymchatSilenceMs) await pause(100)
   stop()
 }

@@ -9,11 +9,9 @@ import {
   socketStreams,
 } from '../connection/rpc-connection.js'
 import { rpcErrorOf } from '../connection/rpc-errors.js'
+import { requestLineBytesMax } from '../limits.js'
 import type { ProgressOutput } from '../progress.js'
 import { createRpcService, type SharedHome } from './rpc-service.js'
-
-/** The maximum length of a request. It is large enough for a message that a command has read from stdin. */
-export const lineBytesMax = 8 * 1024 * 1024
 
 export interface HomeServer {
   /** The path of the home's socket, or undefined if it could not be created. */
@@ -41,7 +39,7 @@ export async function startHomeServer(
   const { folder } = shared.opened.home
   const connections = new Set<RpcConnection>()
   const answer = (streams: RpcStreams) => {
-    const connection = openRpc(streams, { lineBytesMax, errorOf: rpcErrorOf })
+    const connection = openRpc(streams, { lineBytesMax: requestLineBytesMax, errorOf: rpcErrorOf })
     connections.add(connection)
     connection.signal.addEventListener('abort', () => connections.delete(connection))
     programs.serve(connection)

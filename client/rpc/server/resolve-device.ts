@@ -5,8 +5,7 @@
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { fingerprintOf } from '../../library/helpers.js'
 import { UsageError } from '../failures.js'
-
-const keyDigitsMin = 8
+import { deviceKeyDigitsMin } from '../limits.js'
 
 /**
  * Returns the key of the one device that matches the input.
@@ -18,11 +17,11 @@ export function resolveDevice(
   name: string,
 ): Uint8Array {
   const digits = typeof input === 'string' ? input.toLowerCase().replaceAll(' ', '') : ''
-  if (typeof input === 'string' && digits.length < keyDigitsMin) {
+  if (typeof input === 'string' && digits.length < deviceKeyDigitsMin) {
     const numbered = /^\d+$/.test(digits) ? devices[Number(digits) - 1] : undefined
     if (numbered !== undefined) return numbered
     throw new UsageError(
-      `Give the device's number in rookery devices list ${name}, or at least ${keyDigitsMin} digits of its key or fingerprint.`,
+      `Give the device's number in rookery devices list ${name}, or at least ${deviceKeyDigitsMin} digits of its key or fingerprint.`,
     )
   }
   const matches = devices.filter((key) => {

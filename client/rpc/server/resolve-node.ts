@@ -5,8 +5,7 @@ import { truncateMiddle } from '../../../proto/basics/truncate.js'
 import { type KnownNode, knownNodes, newestManifestOf } from '../../library/helpers.js'
 import type { CallOptions, Client } from '../../library/index.js'
 import { UsageError } from '../failures.js'
-
-const keyDigitsMin = 4
+import { nodeKeyDigitsMin } from '../limits.js'
 
 /**
  * Returns the key of the member that matches the input. Mirrors are refused, because they store no messages. The node
@@ -63,7 +62,8 @@ function findMatchingNodes(known: readonly KnownNode[], input: string): readonly
   const number = /^(?:member ?)?(\d{1,2})$/i.exec(text)?.[1]
   return known.filter(({ nodeKey, mixnetAddress, member }) => {
     if (number !== undefined) return member === Number(number)
-    const isKey = text.length >= keyDigitsMin && bytesToHex(nodeKey).startsWith(text.toLowerCase())
+    const isKey =
+      text.length >= nodeKeyDigitsMin && bytesToHex(nodeKey).startsWith(text.toLowerCase())
     return isKey || mixnetAddress === text
   })
 }

@@ -2,6 +2,7 @@
 import type { PageMixnet } from '../../library/browser.js'
 import { fetchWithTimeout } from './fetch-with-timeout.js'
 import { translations } from './i18n/translations.js'
+import { configurationResponseTimeoutMs } from './limits.js'
 
 export interface Configuration {
   /** The invite of the federation that this page serves. If it is absent, the user has to provide one. */
@@ -9,18 +10,17 @@ export interface Configuration {
   readonly mixnet: Pick<PageMixnet, 'kind' | 'apiUrl'>
 }
 
-const responseTimeoutMs = 20_000
-
 /**
  * Fetches the configuration.
  * @throws Error with a translated message if the server does not deliver it.
  */
 export async function loadConfiguration(): Promise<Configuration> {
-  const response = await fetchWithTimeout('configuration.json', responseTimeoutMs).catch(
-    (cause: unknown) => {
-      throw new Error(translations.value.broken.server, { cause })
-    },
-  )
+  const response = await fetchWithTimeout(
+    'configuration.json',
+    configurationResponseTimeoutMs,
+  ).catch((cause: unknown) => {
+    throw new Error(translations.value.broken.server, { cause })
+  })
   if (!response.ok) throw new Error(translations.value.broken.status(response.status))
   return (await response.json()) as Configuration
 }

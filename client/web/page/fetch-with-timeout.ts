@@ -2,6 +2,7 @@
  * Fetches with timeouts. `fetch` alone waits for ever on a network that accepts requests but delivers no responses, as
  * on a train.
  */
+import { freshResponseWaitMs } from './limits.js'
 
 /**
  * Fetches a resource.
@@ -24,9 +25,6 @@ export async function fetchWithTimeout(
 
 /** The part of `Cache` that `fetchOrCached` uses. */
 export type ResponseCache = Pick<Cache, 'match' | 'put'>
-
-/** The time to wait for a fresh response before the page opens with the cached one. */
-const freshResponseWaitMs = 1_500
 
 /**
  * Returns the server's response, or the cached one if the server fails or does not respond soon.

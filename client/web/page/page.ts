@@ -51,6 +51,7 @@ import { syncOnVisibilityChange } from './account/visibility-sync.js'
 import { type Configuration, loadConfiguration } from './configuration.js'
 import { problemText, translations } from './i18n/translations.js'
 import { withInvitationCode } from './invitation-link.js'
+import { tabResponseTimeoutMs } from './limits.js'
 import { route } from './route.js'
 
 /** An open account, with the state and services that the views use. */
@@ -100,8 +101,6 @@ export type Screen =
  * storage.
  */
 const lastNameKey = 'rookery last name'
-/** Time for the tab that has the home to answer a request to leave. A frozen tab never does. */
-const tabResponseTimeoutMs = 20_000
 
 /** The result of an action that affected the passphrase lock. */
 export type LockOutcome =

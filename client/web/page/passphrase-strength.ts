@@ -4,12 +4,7 @@
  */
 import { type Match, ZxcvbnFactory } from '@zxcvbn-ts/core'
 import { adjacencyGraphs, dictionary } from '@zxcvbn-ts/language-common'
-
-/**
- * The minimum number of guesses that a passphrase must withstand. Each guess briefly needs 128 MiB of memory
- * (`scryptCostDefault`), so a good graphics card makes a few thousand per second, and needs a month for this many.
- */
-const guessesMin = 1e10
+import { passphraseGuessesMin } from './limits.js'
 
 /** The assumed size of the vocabulary from which a person picks a word. */
 const vocabularySize = 5_000
@@ -46,5 +41,5 @@ const estimator = new ZxcvbnFactory(
 )
 
 export function isGuessable(passphrase: string): boolean {
-  return estimator.check(passphrase).guesses < guessesMin
+  return estimator.check(passphrase).guesses < passphraseGuessesMin
 }

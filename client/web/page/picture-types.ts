@@ -9,19 +9,7 @@ import {
   pictureLimits,
   pictureSizeOf,
 } from '../../library/browser.js'
-
-/**
- * The pixel limit for previews, which are shown automatically, even from strangers. Rookery creates them with at most
- * 48 pixels a side.
- */
-const previewPixelsMax = 256 * 256
-/** The pixel limit for small files, which load without a tap in accepted chats. A screenshot of a 5K display fits. */
-const smallFilePixelsMax = 4_096 * 4_096
-/**
- * The pixel limit for larger files, which the user has asked for. A photo of 64 megapixels fits, and takes 256 MB when
- * it is decoded.
- */
-const largeFilePixelsMax = 8_192 * 8_192
+import { largeFilePixelsMax, previewPixelsMax, smallFilePixelsMax } from './limits.js'
 
 const extensions: Readonly<Record<string, string>> = {
   'image/jpeg': 'jpg',

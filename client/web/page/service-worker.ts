@@ -12,6 +12,7 @@ import {
 import type { Settings } from './account/settings.js'
 import { fetchOrCached, fetchWithTimeout } from './fetch-with-timeout.js'
 import { type PushNotificationTexts, pushNotificationTexts } from './i18n/push-translations.js'
+import { serviceWorkerInstallTimeoutMs, serviceWorkerResponseTimeoutMs } from './limits.js'
 
 declare const SITE_FILES: readonly string[]
 declare const SITE_VERSION: string
@@ -67,11 +68,6 @@ const headers = ` ${scope.siteHeaders ?? ''}`
 const cacheName = prefix + SITE_VERSION + headers
 /** The only file that the server may change at any time, so a fresh copy is preferred to the cached one. */
 const configurationFile = 'configuration.json'
-const responseTimeoutMs = 20_000
-/**
- * The time limit for downloading all files, on a slow network. An installation that never ended would block later ones.
- */
-const installTimeoutMs = 15 * 60_000
 
 scope.addEventListener('install', (event) => event.waitUntil(install()))
 scope.addEventListener('activate', (event) => event.waitUntil(activate()))
@@ -140,7 +136,7 @@ async function focusOrOpenPage(href: string | undefined): Promise<void> {
 async function install(): Promise<void> {
   const files = ['./', configurationFile, ...SITE_FILES.filter((file) => file !== 'index.html')]
   const cache = await caches.open(cacheName)
-  const signal = AbortSignal.timeout(installTimeoutMs)
+  const signal = AbortSignal.timeout(serviceWorkerInstallTimeoutMs)
   await cache.addAll(files.map((file) => new Request(file, { cache: 'no-cache', signal })))
   if (await hasOtherHeaders()) await scope.skipWaiting()
 }
@@ -174,10 +170,10 @@ async function respondFromCache(request: Request): Promise<Response> {
   const cached = await cache.match(request, { ignoreSearch: true })
   // A new Response takes the URL of the request, including the query from which a worker reads its startup options.
   return cached === undefined
-    ? fetchWithTimeout(request, responseTimeoutMs)
+    ? fetchWithTimeout(request, serviceWorkerResponseTimeoutMs)
     : new Response(cached.body, cached)
 }
 
 async function respondFresh(request: Request): Promise<Response> {
-  return fetchOrCached(request, await caches.open(cacheName), responseTimeoutMs)
+  return fetchOrCached(request, await caches.open(cacheName), serviceWorkerResponseTimeoutMs)
 }

@@ -1,8 +1,6 @@
 /** Handles new versions of the page. They download in the background, and become active when the user chooses. */
 import { signal } from '@preact/signals'
-
-/** The interval for checking for updates, because some users never close the page. */
-const updateIntervalMs = 3_600_000
+import { updateIntervalMs } from './limits.js'
 
 /** A function that activates the new version and reloads the page. Undefined if there is no new version. */
 export const newVersion = signal<(() => void) | undefined>(undefined)

@@ -2,6 +2,7 @@
  * Records audio from the microphone. The whole recording is saved every few seconds, so closing the page loses at most
  * that much.
  */
+import { recordingSaveIntervalMs } from './limits.js'
 
 export interface VoiceRecording {
   lengthMs(): number
@@ -14,7 +15,6 @@ export interface VoiceRecording {
 
 /** A bit rate that is enough for speech. Ten minutes take about two megabytes. */
 const bitsPerSecond = 24_000
-const saveIntervalMs = 3_000
 /** The formats that browsers can record, in order of preference. */
 const types = ['audio/webm;codecs=opus', 'audio/ogg;codecs=opus', 'audio/mp4;codecs=opus']
 
@@ -50,7 +50,7 @@ export async function recordVoice(
     // A failed intermediate save is ignored. The final save in `stop` reports whether storage is full.
     if (recorder.state === 'recording') saveAll().catch(() => {})
   })
-  recorder.start(saveIntervalMs)
+  recorder.start(recordingSaveIntervalMs)
   return {
     lengthMs,
     async stop() {

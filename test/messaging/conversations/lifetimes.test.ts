@@ -2,7 +2,7 @@
  * Tests that disappearing messages expire on all devices, neither early nor much too late, and leave nothing behind.
  */
 import t from 'tap'
-import { unreadMsMax } from '../../../client/messaging/conversations/message-expiry.js'
+import { expiryUnreadMsMax } from '../../../client/messaging/runtime/timings.js'
 import { createWorld, type Device, openDevices, openUser, type World } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 
@@ -117,7 +117,7 @@ t.test(
     t.strictSame(await bob.texts('@alice'), ['one', 'two'])
     await clock.pass(8 * dayMs)
     t.strictSame(await bob.texts('@alice'), ['one', 'two'], 'bob has not looked yet')
-    await clock.pass(unreadMsMax)
+    await clock.pass(expiryUnreadMsMax)
     t.strictSame(await bob.texts('@alice'), ['one'])
     await closeAll(place, bob, laptop, phone)
   },

@@ -9,6 +9,7 @@ import { ClientError } from '../../../core/errors.js'
 import type { OrderedPostResult } from '../../mail/mail.js'
 import { decodeGroup, describeGroup } from '../../mls/group.js'
 import { receive } from '../../mls/messages.js'
+import { commitSlotsMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import type { GroupRow, PendingCommitRow, UnprovenCommitRow } from '../../store/rows/group-rows.js'
@@ -17,11 +18,6 @@ import { isCommitAllowed, isTakeover } from '../roles/permissions.js'
 import { commitSlotOf, openWinningCommit } from './commit-order.js'
 import { postToSequencer } from './sequencer-failover.js'
 
-/**
- * The maximum number of slots that are tried per epoch, at one request each. A member who fills them all blocks every
- * change, until an admin recreates the group.
- */
-const slotsMax = 16
 const slotDomain = new TextEncoder().encode('rookery next slot\n')
 
 export type Slot = OrderedPostResult & {
@@ -48,7 +44,7 @@ export async function claimSlot(
   commit: PendingCommitRow | UnprovenCommitRow,
 ): Promise<Slot> {
   let order = commitSlotOf(commit)
-  for (let slot = 0; slot < slotsMax; slot++) {
+  for (let slot = 0; slot < commitSlotsMax; slot++) {
     const ordered = await postToSequencer(deps, group, { ...commit, order })
     const isOther =
       ordered.outcome === 'conflict' && !equalBytes(ordered.messageId, commit.messageId)

@@ -7,7 +7,14 @@
  */
 import { announcesRemovals } from '../../mls/leaf-capabilities.js'
 import { clampDueTime, type MessengerDeps } from '../../runtime/messenger-deps.js'
-import { randomBelow, randomDelayMs } from '../../runtime/timings.js'
+import {
+  leafUpdateFirstDelayMs,
+  leafUpdateIntervalMsMax,
+  leafUpdateIntervalMsMin,
+  leafUpdateSpreadPerDeviceMs,
+  randomBelow,
+  randomDelayMs,
+} from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
@@ -17,36 +24,22 @@ import { isUpToDate } from '../resync/absence.js'
 
 type Schedule = NonNullable<GroupRow['leafUpdate']>
 
-const minuteMs = 60_000
 const dayMs = 86_400_000
-/**
- * The minimum delay of the first update. It lets the first messages of a conversation arrive without crossing a commit.
- */
-const firstDelayMs = 5 * minuteMs
-/**
- * The time per device over which the members of a new group spread their first updates, because every member fetches
- * and confirms each commit.
- */
-const spreadPerDeviceMs = 10 * minuteMs
-/**
- * The range of the time between two updates. Even with the extra day that a short-lived client may wait, it stays below
- * a month.
- */
-const intervalMsMin = 21 * dayMs
-const intervalMsMax = 28 * dayMs
 
 /**
  * Returns the schedule of the first update in a group that this device has just joined. `devices` is the size of the
  * group.
  */
 export function firstLeafUpdate({ clock, random }: MessengerDeps, devices: number): Schedule {
-  const delayMs = firstDelayMs + randomBelow(devices * spreadPerDeviceMs, random)
+  const delayMs =
+    leafUpdateFirstDelayMs + randomBelow(devices * leafUpdateSpreadPerDeviceMs, random)
   return { dueAtMs: clock.nowMs() + delayMs, isReady: true }
 }
 
 /** Returns the schedule of the next update, for a leaf that has just been replaced. */
 export function nextLeafUpdate({ clock, random }: MessengerDeps): Schedule {
-  const delayMs = intervalMsMin + randomBelow(intervalMsMax - intervalMsMin, random)
+  const delayMs =
+    leafUpdateIntervalMsMin + randomBelow(leafUpdateIntervalMsMax - leafUpdateIntervalMsMin, random)
   return { dueAtMs: clock.nowMs() + delayMs, isReady: false }
 }
 
@@ -91,7 +84,7 @@ export function dueLeafUpdates(deps: MessengerDeps): WorkQueue[] {
   const readAtMs = isUpToDate(deps) ? 0 : clock.nowMs() + timings.repeatFromMs
   return transactions.list('groups').flatMap((group) => {
     if (!group.leafUpdate?.isReady || !mayUpdate(transactions, group)) return []
-    const dueAtMs = clampDueTime(deps, group.leafUpdate.dueAtMs, intervalMsMax)
+    const dueAtMs = clampDueTime(deps, group.leafUpdate.dueAtMs, leafUpdateIntervalMsMax)
     return [{ queue: group.key, dueAtMs: Math.max(readAtMs, dueAtMs + timings.loginPatienceMs) }]
   })
 }

@@ -12,6 +12,7 @@ import { isNodeUnresponsive } from '../../../core/requests/failures.js'
 import type { OrderedPostResult } from '../../mail/mail.js'
 import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
 import { callDeadline, isOnline, type MessengerDeps } from '../../runtime/messenger-deps.js'
+import { recreateTurnMs } from '../../runtime/timings.js'
 import { outgoingEnvelopeOf } from '../../send/outgoing-envelopes.js'
 import type { GroupRow, PendingCommitRow, UnprovenCommitRow } from '../../store/rows/group-rows.js'
 import { recreateConversation } from '../change-group.js'
@@ -20,12 +21,6 @@ import { ownTurnIndex } from '../pending-changes.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
 import { commitSlotOf, dropChanges } from './commit-order.js'
 import { sequencerGoneReason } from './successors.js'
-
-/**
- * The delay between the turns of the devices in a direct conversation, so that only one recreates it and the others
- * learn of that in time.
- */
-const recreateTurnMs = 1_800_000
 
 /**
  * Returns since when the sequencer has not answered, by the nodes' clocks. Silence counts only while one of our own

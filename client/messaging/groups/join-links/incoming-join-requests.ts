@@ -30,7 +30,7 @@ import {
   retryAtMs,
 } from '../../runtime/messenger-deps.js'
 import { lookUpIfRegistered, stepWithLookups } from '../../runtime/step-with-lookups.js'
-import { randomBelow } from '../../runtime/timings.js'
+import { joinRequestAgeMsMax, randomBelow } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { queueEnvelopes } from '../../send/outgoing-envelopes.js'
 import { queueContent, requireWritableGroup } from '../../send/outgoing-messages.js'
@@ -52,11 +52,6 @@ import { queueGroupChange } from '../pending-changes.js'
 import { assertPermission, hasPermission } from '../roles/permissions.js'
 
 const dayMs = 86_400_000
-/**
- * The maximum age of a request, which is the longest time that an envelope can be in transit. After that, the requester
- * has to ask again.
- */
-const ageMsMax = 28 * dayMs
 
 type Requester = Pick<JoinRequest, 'id' | 'name' | 'deviceKey'>
 type ConversationWithLink = ConversationRow & { readonly door: JoinLinkState }
@@ -88,7 +83,7 @@ export async function handleJoinRequest(deps: MessengerDeps, message: Uint8Array
 function verifyJoinRequest(deps: MessengerDeps, message: Uint8Array): JoinRequest | undefined {
   try {
     const knock = decodeJoinRequest(deps.federationId, deps.engine.signatures, message)
-    const isRecent = Math.abs(deps.timeMs() - knock.sentAtMs) <= ageMsMax
+    const isRecent = Math.abs(deps.timeMs() - knock.sentAtMs) <= joinRequestAgeMsMax
     return isRecent && knock.name !== deps.name ? knock : undefined
   } catch (error) {
     // Strangers can send anything, so a warning would be of no use.
@@ -147,7 +142,7 @@ function storeJoinRequest(
   if (transaction.find('contacts', name)?.isBlocked) return undefined
   const nowMs = deps.timeMs()
   const { door } = row
-  const knocks = door.knocks.filter(({ atMs }) => Math.abs(nowMs - atMs) <= ageMsMax)
+  const knocks = door.knocks.filter(({ atMs }) => Math.abs(nowMs - atMs) <= joinRequestAgeMsMax)
   const known = knocks.find((one) => one.name === name)
   if (known !== undefined && known.state !== 'unchecked') return undefined
   const others = knocks.filter((one) => one !== known)

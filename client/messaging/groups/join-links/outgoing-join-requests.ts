@@ -19,15 +19,12 @@ import type { Joining } from '../../events.js'
 import type { RecipientInfo } from '../../mail/mail.js'
 import { ownJoinRequestsMax } from '../../runtime/limits.js'
 import { callDeadline, type MessengerDeps } from '../../runtime/messenger-deps.js'
+import { joinRequestSpacingMs, joinRequestUnansweredAfterMs } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { queueEnvelopes } from '../../send/outgoing-envelopes.js'
 import { sendDecisionToOwnDevices } from '../../send/own-devices.js'
 import type { ConversationRow, JoiningRow } from '../../store/rows/conversation-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
-
-/** The delay between the requests to the members that the link names. */
-const requestSpacingMs = 3 * 60_000
-const unansweredAfterMs = 7 * 86_400_000
 
 /**
  * Parses a join link.
@@ -91,7 +88,7 @@ export async function sendJoinRequest(deps: MessengerDeps, link: GroupLink): Pro
         messageKind: 'knock',
         recipients: new Map([[member.name, member.devices]]),
         isExpendable: true,
-        delayMs: i * requestSpacingMs,
+        delayMs: i * joinRequestSpacingMs,
       })
     }
     return joiningOf(row)
@@ -151,7 +148,7 @@ export function dueJoinTimeouts({
   const waiting = transactions.list('joining').filter((row) => joiningOf(row).state === 'asked')
   return waiting.map(({ key, askedAtMs }) => ({
     queue: key,
-    dueAtMs: askedAtMs + unansweredAfterMs + clock.nowMs() - earliestTimeMs(),
+    dueAtMs: askedAtMs + joinRequestUnansweredAfterMs + clock.nowMs() - earliestTimeMs(),
   }))
 }
 
@@ -159,7 +156,8 @@ export function dueJoinTimeouts({
 export async function runJoinTimeout(deps: MessengerDeps, key: string): Promise<void> {
   await deps.transactions.step(async (transaction) => {
     const row = transaction.find('joining', key)
-    if (row === undefined || deps.earliestTimeMs() < row.askedAtMs + unansweredAfterMs) return
+    if (row === undefined || deps.earliestTimeMs() < row.askedAtMs + joinRequestUnansweredAfterMs)
+      return
     const after = { ...row, isUnanswered: true }
     transaction.put('joining', after)
     transaction.tell({ kind: 'joining-changed', joining: joiningOf(after) })

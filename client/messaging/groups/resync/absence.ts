@@ -6,19 +6,13 @@
  */
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import { absenceClockSkewMsMax, absenceRecordIntervalMs } from '../../runtime/timings.js'
 import { groupsLeftSince } from '../leave-notes.js'
 import { activeGroups } from '../pending-changes.js'
 import { startResync } from './stale-groups.js'
 
 /** The key of the row that stands for all home nodes, for the time before reads were recorded per node. */
 export const anyHomeNodeKey = ''
-/**
- * The minimum time between two recorded reads of a mailbox, so that a client that polls every two minutes does not
- * write each time.
- */
-const recordIntervalMs = 3_600_000
-/** The largest difference between the clocks of nodes that is tolerated. */
-const clockSkewMsMax = 86_400_000
 
 /**
  * Initializes the time of the last mailbox read. Older clients did not record it, so the arrival of the newest message
@@ -44,7 +38,7 @@ export async function initializeLastRead(deps: MessengerDeps): Promise<void> {
  * recorded while the clock was wrong.
  */
 function sinceLast(atMs: number, timesMs: readonly number[]): number {
-  return atMs - Math.max(0, ...timesMs.filter((timeMs) => timeMs <= atMs + clockSkewMsMax))
+  return atMs - Math.max(0, ...timesMs.filter((timeMs) => timeMs <= atMs + absenceClockSkewMsMax))
 }
 
 /**
@@ -58,7 +52,7 @@ export async function recordMailboxRead(
   atMs: number,
 ): Promise<void> {
   const recordedAgoMs = atMs - (deps.transactions.find('homes', bytesToHex(node))?.readAtMs ?? 0)
-  if (recordedAgoMs >= 0 && recordedAgoMs < recordIntervalMs) return
+  if (recordedAgoMs >= 0 && recordedAgoMs < absenceRecordIntervalMs) return
   await deps.transactions.step(async (transaction) => {
     // The last read at any home node counts, because a device that was away has read none of them.
     const reads = transaction.list('homes')

@@ -4,10 +4,9 @@
  * later.
  */
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import { falseAlarmPauseMs } from '../../runtime/timings.js'
 import type { WaitingRow } from '../../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
-
-const falseAlarmPauseMs = 86_400_000
 
 const falseAlarmKey = (group: string): string => `${group}/false-alarm`
 

@@ -15,6 +15,7 @@ import type { RejoinClaim } from '../../content/rejoin-request.js'
 import type { Member } from '../../mls/group.js'
 import { keptUpdatesMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import { missedLeafUpdateRepeatIntervalMs } from '../../runtime/timings.js'
 import { queueEnvelopes } from '../../send/outgoing-envelopes.js'
 import type { GroupRow, RejoinRow, UnprovenCommitRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
@@ -22,11 +23,6 @@ import { memberDevicesOf } from '../group-states.js'
 import { activeNames, isRemoved } from '../membership.js'
 
 type KeptUpdate = RejoinRow & Required<Pick<RejoinRow, 'commit' | 'committer'>>
-
-/**
- * The minimum time between two repeats of a commit. A message can outlive the last repeat of its commit by this time.
- */
-const repeatIntervalMs = 3_600_000
 
 // The commits are rows of the table `returns`, which are deleted with their group.
 const prefixOf = (group: string): string => `${group}/update/`
@@ -86,7 +82,7 @@ export async function repeatOwnLeafUpdates(
 ): Promise<void> {
   const nowMs = deps.clock.nowMs()
   for (const update of unconfirmedUpdates(transaction, group.key, group.epoch)) {
-    if (Math.abs(nowMs - (update.repeatedAtMs ?? 0)) < repeatIntervalMs) continue
+    if (Math.abs(nowMs - (update.repeatedAtMs ?? 0)) < missedLeafUpdateRepeatIntervalMs) continue
     transaction.put('returns', { ...update, repeatedAtMs: nowMs })
     const names = activeNames(group).filter((name) => name !== deps.name)
     const recipients = new Map(names.map((name) => [name, memberDevicesOf(group, name)]))

@@ -12,6 +12,7 @@ import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
 import { scheduleReceipt } from '../../receive/receipts.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import { rejoinRequestAgeMsMax } from '../../runtime/timings.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { hasKey, loadGroup, memberDevicesOf } from '../group-states.js'
@@ -22,12 +23,6 @@ import { activeGroups, queueGroupChange } from '../pending-changes.js'
 import { sendMissedLeafUpdates } from './missed-leaf-updates.js'
 import { answerInSuccessor } from './missed-successors.js'
 import { rejoinRecordKey } from './stale-groups.js'
-
-/**
- * The maximum age of a request. It is the longest time that an envelope can wait in its sender's outbox and then in a
- * mailbox.
- */
-const ageMsMax = 28 * 86_400_000
 
 export async function handleRejoinRequest(deps: MessengerDeps, message: Uint8Array): Promise<void> {
   const { transactions, federationId, engine } = deps
@@ -61,7 +56,7 @@ async function answerRejoinRequest(
   if (!isOut && !hasKey(memberDevicesOf(row, name), deviceKey)) return
   const known = transaction.find('returns', rejoinRecordKey(key, deviceKey))
   const isHandled = known !== undefined && sentAtMs <= known.atMs
-  if (isHandled || Math.abs(deps.timeMs() - sentAtMs) > ageMsMax) return
+  if (isHandled || Math.abs(deps.timeMs() - sentAtMs) > rejoinRequestAgeMsMax) return
   if (isReplaced) {
     if (isOut) return
     transaction.put('returns', { key: rejoinRecordKey(key, deviceKey), shelf: key, atMs: sentAtMs })

@@ -7,6 +7,7 @@ import { equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { epochAuthenticatorBytes, messageIdBytes } from '../../../../proto/limits.js'
 import { encodeRejoinRequest } from '../../content/rejoin-request.js'
 import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
+import { resyncGroupsSearchedMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { queueEnvelopes } from '../../send/outgoing-envelopes.js'
 import type { Transaction } from '../../store/transactions.js'
@@ -18,9 +19,6 @@ import { loadGroup } from '../group-states.js'
  * after its own resync.
  */
 const askedAfterAttempts: readonly number[] = [1, 2, 4, 8, 16, 32]
-
-/** The number of shared groups that are checked for the capabilities of another device. */
-const groupsSearchedMax = 3
 
 export async function requestRejoinFromOwnDevices(
   deps: MessengerDeps,
@@ -70,7 +68,7 @@ async function supportsRejoinRequests(
     const leaf = members.find((one) => equalBytes(one.deviceKey, deviceKey))
     return leaf ? [{ key, leafIndex: leaf.leafIndex }] : []
   })
-  for (const { key, leafIndex } of shared.slice(-groupsSearchedMax)) {
+  for (const { key, leafIndex } of shared.slice(-resyncGroupsSearchedMax)) {
     if (supportsMessageStates(await loadGroup(deps, transaction, key), leafIndex)) return true
   }
   return false

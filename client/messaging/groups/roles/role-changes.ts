@@ -15,6 +15,7 @@ import {
 } from '../../mls/roles.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
+import { successionDelayMs } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { requireWritableGroup } from '../../send/outgoing-messages.js'
 import type { GroupChangeRow, GroupRow } from '../../store/rows/group-rows.js'
@@ -51,12 +52,6 @@ export interface RoleChange {
   /** The rights to reserve for admins. */
   readonly restrict?: readonly MemberRight[] | undefined
 }
-
-/**
- * The time that the successor of the admins waits before taking over. By then the last admin's leave note has reached
- * all mailboxes, and no member relies on a cached registration that still lists that admin's devices.
- */
-const successionDelayMs = 20 * 60_000
 
 const opposites = {
   promote: 'demote',

@@ -16,6 +16,7 @@ import {
   type TransportState,
   type Vault,
 } from '../../../library/browser.js'
+import { connectTimeoutMs } from '../limits.js'
 import { ConnectionMonitor, type ConnectionStatus } from './connection-status.js'
 import { secretScryptCost } from './home-secret.js'
 import type { PageTraffic } from './traffic.js'
@@ -30,7 +31,6 @@ export interface AccountOptions {
 }
 
 const reconnectDelays = { firstMs: 1_000, longestMs: 60_000 }
-const connectTimeoutMs = 60_000
 
 /** A promise of a Rookery instance that is not available yet, together with the function that resolves it. */
 interface DeferredRookery {

@@ -4,6 +4,7 @@
  */
 import { type Signal, signal } from '@preact/signals'
 import { ClientError, fingerprintOf } from '../../../library/browser.js'
+import { backupCheckAfterMs, backupPostponeMs } from '../limits.js'
 import { today } from '../today.js'
 import type { Account } from './account.js'
 import { deletePageValue, loadPageValue, savePageValue } from './page-store.js'
@@ -40,11 +41,6 @@ interface Postponement {
 
 /** The format in which older versions stored a backup or a postponement: only a time, which applies to any key. */
 type LegacyTimestamp = number
-
-const dayMs = 86_400_000
-const postponeMs = 7 * dayMs
-/** The delay before checking the recovery phrase: long enough to lose the paper, but not to forget that it existed. */
-const checkAfterMs = 3 * dayMs
 
 const backupRecordKey = (home: string) => `backup ${home}`
 const postponementKey = (home: string) => `backup later ${home}`
@@ -126,7 +122,7 @@ export class BackupReminders {
   async later(): Promise<void> {
     if (this.reminder.value === 'check') return this.written()
     const later: Postponement = {
-      untilMs: Date.now() + postponeMs,
+      untilMs: Date.now() + backupPostponeMs,
       ...keyField(await this.ownerKeyFingerprint()),
     }
     await this.#saveAndUpdate(savePageValue(postponementKey(this.#home), later))
@@ -152,7 +148,7 @@ export class BackupReminders {
   }
 
   async written(): Promise<void> {
-    await this.#savePhraseRecord({ askAtMs: Date.now() + checkAfterMs })
+    await this.#savePhraseRecord({ askAtMs: Date.now() + backupCheckAfterMs })
   }
 
   /** Records that the user has entered three words of the recovery phrase correctly. */

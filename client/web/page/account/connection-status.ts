@@ -1,6 +1,7 @@
 /** Derives the connection status from the state of the browser's network, the transport and the home nodes. */
 import { type Signal, signal } from '@preact/signals'
 import type { HomeState, TransportState } from '../../../library/browser.js'
+import { pingEveryMs } from '../limits.js'
 
 export interface ConnectionStatus {
   /** While the state is `offline`, the account retries automatically. */
@@ -17,8 +18,6 @@ export interface ReachDeps {
   /** Resolves when a node has responded. */
   readonly ping: () => Promise<unknown>
 }
-
-const pingEveryMs = 5_000
 
 type HomeNodeState = Pick<HomeState, 'state' | 'reason'>
 

@@ -13,6 +13,12 @@ import {
   setPushRegistration,
   unregisterPush,
 } from '../../../library/browser-push.js'
+import {
+  pushHomeNodeTimeoutMs,
+  pushRenewDelayMsMax,
+  pushRenewMs,
+  pushRequestTimeoutMs,
+} from '../limits.js'
 import type { Account } from './account.js'
 import { deletePageValue, loadPageValue, savePageValue } from './page-store.js'
 import { type PushMessageToPage, pushRegistrationKey } from './push-to-pages.js'
@@ -37,16 +43,6 @@ export class PushSetupError extends Error {
 
 /** The part of `Account` that `PushNotifications` uses. */
 export type PushAccount = Pick<Account, 'turn' | 'rookery' | 'hurry'>
-
-/**
- * The interval for renewing the registration. Nodes forget it only after 90 days, but daily renewal soon detects a node
- * that has lost the registration or its key.
- */
-const renewMs = 86_400_000
-const renewDelayMsMax = 180_000
-const requestTimeoutMs = 90_000
-/** The time to wait for a home node to accept the push token. */
-const homeNodeTimeoutMs = 60_000
 
 export class PushNotifications {
   /** Whether push notifications are on. Undefined until the stored registration has been loaded. */
@@ -128,7 +124,7 @@ export class PushNotifications {
     if (endpoint !== registration.address || isRelayHomeNode)
       return this.#reregister(registration, rookery)
     await setPushRegistration(rookery, registration)
-    if (Date.now() - registration.leftAtMs > renewMs) this.#scheduleRenewal()
+    if (Date.now() - registration.leftAtMs > pushRenewMs) this.#scheduleRenewal()
   }
 
   async #revoke(registration: Rung, rookery: Rookery): Promise<void> {
@@ -165,7 +161,7 @@ export class PushNotifications {
   #scheduleRenewal(): void {
     clearTimeout(this.#renewTimer)
     const renew = () => void this.#enqueue(() => this.#renew()).catch(() => {})
-    this.#renewTimer = setTimeout(renew, Math.random() * renewDelayMsMax)
+    this.#renewTimer = setTimeout(renew, Math.random() * pushRenewDelayMsMax)
   }
 
   async #renew(): Promise<void> {
@@ -189,7 +185,7 @@ export class PushNotifications {
         stop()
         resolve(isAccepted())
       }
-      const timer = setTimeout(end, homeNodeTimeoutMs)
+      const timer = setTimeout(end, pushHomeNodeTimeoutMs)
       const stop = rookery.onEvent(({ kind }) => {
         if (kind === 'home-state' && isAccepted()) end()
       })
@@ -208,7 +204,7 @@ export class PushNotifications {
   }
 
   #callOptions(): CallOptions {
-    return { timeoutMs: requestTimeoutMs, signal: this.#closing.signal }
+    return { timeoutMs: pushRequestTimeoutMs, signal: this.#closing.signal }
   }
 
   /**

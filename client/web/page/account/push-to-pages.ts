@@ -2,6 +2,7 @@
  * Forwards a push from the service worker to open pages, which then fetch their messages. If no page does, the service
  * worker shows a generic notification.
  */
+import { pushFetchTimeoutMs } from '../limits.js'
 
 /**
  * The message that the service worker posts to pages on a push (`ring`). A page replies on the transferred port once it
@@ -22,16 +23,13 @@ export const pushRegistrationKey = (home: string) => `rung ${home}`
 /** The tag of notifications that do not name a chat. */
 export const genericNotificationTag = 'news'
 
-/** The time to wait for a page to fetch. Pages that the browser has frozen never reply. */
-const fetchTimeoutMs = 10_000
-
 /**
  * Asks all open pages to fetch their messages.
  * @returns Whether a page is visible or has fetched. That page then notifies the user itself.
  */
 export async function askPagesToFetch(
   pages: readonly PushTargetPage[],
-  timeoutMs = fetchTimeoutMs,
+  timeoutMs = pushFetchTimeoutMs,
 ): Promise<boolean> {
   const isVisible = pages.some(({ visibilityState }) => visibilityState === 'visible')
   return new Promise((resolve) => {

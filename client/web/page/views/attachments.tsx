@@ -6,6 +6,7 @@ import type { AttachedFile, Message } from '../../../library/browser.js'
 import type { FileDeps, MessageFiles } from '../account/message-files.js'
 import { audioBlobOf } from '../audio-types.js'
 import { translations } from '../i18n/translations.js'
+import { autoLoadBytesMax } from '../limits.js'
 import { pictureFileName, pictureOf } from '../picture-types.js'
 import { saveBlob } from '../save-blob.js'
 import { AudioPlayer } from './audio-player.js'
@@ -15,9 +16,6 @@ import { Problem } from './problem.js'
 import { useContentWhenNear, useFileLoading } from './use-file-content.js'
 import { useObjectUrl } from './use-object-url.js'
 import { viewedPicture } from './viewed-picture.js'
-
-/** Pictures up to this size are downloaded automatically. */
-const autoLoadBytesMax = 300_000
 
 interface FileButtonProps {
   readonly message: Message

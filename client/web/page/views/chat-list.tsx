@@ -12,6 +12,7 @@ import type { Chat } from '../account/chats.js'
 import { isTransferActive } from '../account/history-transfers.js'
 import { applyEventToResults, foldForSearch, isSearchable } from '../account/search-matching.js'
 import { translations } from '../i18n/translations.js'
+import { searchDelayMs, searchResultsMax } from '../limits.js'
 import { hrefOf } from '../links.js'
 import type { Session } from '../page.js'
 import { newVersion } from '../updates.js'
@@ -255,9 +256,6 @@ function previewTextOf(
   return conversation.kind === 'group' ? `${message.sender}: ${text}` : text
 }
 
-const resultsMax = 100
-const searchDelayMs = 250
-
 interface SearchResultsProps extends Omit<ChatListProps, 'onDialog'> {
   readonly typed: string
 }
@@ -284,7 +282,7 @@ function SearchResults({ session, typed: query, opened, onFound }: SearchResults
           texts,
         )
       }
-      show(await session.search.find(query, { countMax: resultsMax, signal, onFound: show }))
+      show(await session.search.find(query, { countMax: searchResultsMax, signal, onFound: show }))
       if (!signal.aborted) isRunning.value = false
     }, searchDelayMs)
     return () => {
@@ -308,7 +306,7 @@ function SearchResults({ session, typed: query, opened, onFound }: SearchResults
       <Rows session={session} rows={named} opened={opened} />
       <p class="hint" role="status">
         {isRunning.value ? text.running : summary}
-        {!isRunning.value && count === resultsMax && ` ${text.more}`}
+        {!isRunning.value && count === searchResultsMax && ` ${text.more}`}
       </p>
       <ul>
         {results.map((message) => (

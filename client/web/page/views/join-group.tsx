@@ -4,16 +4,12 @@
 import { useEffect, useState } from 'preact/hooks'
 import { ClientError, type Joining, previewGroupLink } from '../../../library/browser.js'
 import { groupLinkTranslations } from '../i18n/group-link-translations.js'
+import { joinAskAgainMs } from '../limits.js'
 import type { Session } from '../page.js'
 import { Icon } from './icon.js'
 import { Modal } from './modal.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
-
-/**
- * The time after which the user may repeat a join request. Before that, the members may simply not have seen it yet.
- */
-const askAgainMs = 86_400_000
 
 interface JoinGroupProps {
   readonly session: Session
@@ -63,7 +59,7 @@ export function JoinGroup({ session, link, onClose, onOpen }: JoinGroupProps) {
     )
   }
   const own = account.name.value
-  const isOld = joining?.state === 'asked' && joining.askedAtMs < Date.now() - askAgainMs
+  const isOld = joining?.state === 'asked' && joining.askedAtMs < Date.now() - joinAskAgainMs
   const canAsk = joining === undefined || joining.state === 'unanswered' || isOld
   const names = parsedLink.names.filter((name) => name !== own).join(', ')
   return (

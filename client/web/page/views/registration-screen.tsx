@@ -3,6 +3,7 @@ import { useEffect, useState } from 'preact/hooks'
 import { ClientError, type NameGrammar, type RookeryEvent } from '../../../library/browser.js'
 import { problemText, translations } from '../i18n/translations.js'
 import { invitationCodeOf } from '../invitation-link.js'
+import { nameLookupDelayMs } from '../limits.js'
 import type { Page, Session } from '../page.js'
 import { route } from '../route.js'
 import { nameErrorText, parseTypedName, partialNameErrorText } from '../typed-names.js'
@@ -21,12 +22,6 @@ type Availability =
   | { readonly kind: 'looking' }
   | { readonly kind: 'free' | 'taken' | 'unknown'; readonly name: string }
   | { readonly kind: 'fault'; readonly sentence: string }
-
-/**
- * The debounce delay for the availability check. Each lookup reveals the input to a node, so only a name at which the
- * user pauses is looked up.
- */
-const lookupDelayMs = 700
 
 export function RegistrationScreen({
   page,
@@ -52,7 +47,7 @@ export function RegistrationScreen({
     const timer = setTimeout(async () => {
       const found = await checkAvailability(session, name, grammar)
       if (!isCancelled) setAnswer(found)
-    }, lookupDelayMs)
+    }, nameLookupDelayMs)
     return () => {
       isCancelled = true
       clearTimeout(timer)

@@ -5,12 +5,8 @@ import { useEffect } from 'preact/hooks'
 import type { Message } from '../../../library/browser.js'
 import type { FileDeps, MessageFiles } from '../account/message-files.js'
 import { problemText } from '../i18n/translations.js'
+import { autoDownloadDelayMs } from '../limits.js'
 
-/**
- * The time after a message's arrival before the page fetches its file automatically. By then the library has fetched it
- * after its own delay. A node must not see a user fetch a file just after receiving an envelope.
- */
-const autoDownloadDelayMs = 65_000
 /** Files within this distance of the viewport are loaded in advance. */
 const preloadMargin = '600px'
 

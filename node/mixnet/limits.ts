@@ -1,0 +1,55 @@
+/** The limits and timeouts of the node's mixnet connection. */
+
+// Reachability
+
+/** The number of probes remembered, so that a late or duplicated one is not mistaken for a request. */
+export const rememberedProbesMax = 4_096
+
+/** The delay before the next probe while none comes back. It doubles with each further probe. */
+export const probeFirstRepeatMs = 2_000
+
+/**
+ * The number of consecutive lost probes after which the node counts as unreachable. Any network may lose one message.
+ */
+export const lostProbesMax = 2
+
+/** The mixnet client is restarted when no probe has come back for this long, not even late. */
+export const mixnetSilentMsMax = 120_000
+
+/** The grace period for outages. A transport reconnects within seconds, so clients need not learn of shorter ones. */
+export const outageGraceMs = 30_000
+
+// Requests and responses
+
+/** Limits on the frames that are buffered until the node is ready to answer. */
+export const earlyFramesMax = 1_024
+export const earlyBytesMax = 16 * 2 ** 20
+
+/** The longest lifetime of a reply block. The mix nodes rotate their keys at least this often. */
+export const replyBlockLifetimeMsMax = 24 * 3_600_000
+
+/** The most reply blocks that a transport keeps for one sender (docs/protocol/nym.md, "Reply blocks"). */
+export const replyBudgetMax = 200
+
+/** The longest time that a response should wait in the backlog. */
+export const backlogWaitMsMax = 2_000
+
+/**
+ * The backlog, in packets, that is always allowed. The public network accepts it in two seconds. With a lower limit, a
+ * briefly busy machine would be mistaken for a slow mixnet, and sending little would then confirm that estimate.
+ */
+export const backlogPacketsMin = 128
+
+/**
+ * Throughput is measured once a probe has queued for `backlogQueueMsMin`. A measurement expires after a minute without such
+ * queueing.
+ */
+export const backlogQueueMsMin = 1_500
+
+/**
+ * The upper limit of the backlog, in packets. A transport's queue holds 4,096, and pushes and probes need some of that.
+ */
+export const backlogPacketsMax = 1_500
+
+/** If a probe has not returned after this time, the packets before it no longer count as waiting. */
+export const backlogProbeTimeoutMs = 30_000
