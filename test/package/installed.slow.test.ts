@@ -197,7 +197,8 @@ t.test('every import path that a released manual names still works', async (t) =
   for (const path of ['core/events', 'core/ports', 'mixnet/browser-worker']) {
     lines.push(`statSync(new URL(import.meta.resolve('rookery/dist/client/${path}.js')))`)
   }
-  const internal = "import('rookery/dist/node/start-node.js').catch(({ code }) => console.log(code))"
+  const internal =
+    "import('rookery/dist/node/start-node.js').catch(({ code }) => console.log(code))"
   writeFileSync(
     join(app, 'paths.js'),
     ["import { statSync } from 'node:fs'", ...lines, internal].join('\n'),
