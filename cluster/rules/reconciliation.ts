@@ -6,9 +6,10 @@
  * For each, the responder echoes the summary if its own is equal, lists its pairs if they are few, and otherwise sends
  * the summaries of the sixteen subranges. The requester then asks about the subranges that differ.
  *
- * So only the requester keeps state, and it learns what it lacks one digit at a time; the responder runs its own
- * comparison. The cost grows with the difference, and equal sets cost one request. All work is bounded by the size of a
- * request, even if the peer lies.
+ * Each round trip narrows a differing range by one more hex digit, until the requester sees the pairs that it lacks.
+ * The responder keeps no state and learns nothing here: to find what it lacks itself, it starts its own comparison.
+ * The cost grows with the difference, and equal sets cost one request. All work is bounded by the size of a request,
+ * even if the peer lies.
  */
 import { assert } from '../../proto/basics/assert.js'
 import { bytesToHex, compareBytes, equalBytes } from '../../proto/basics/bytes.js'

@@ -85,7 +85,7 @@ for (const name of ['alice', 'bob'] as const) {
     t.test(`a conversation survives when ${name} crashes ${when} a store commit`, async (t) => {
       let cuts = 0
       // A crash just before a commit equals one just after the previous commit, except for envelopes sent in between.
-      // So each commit is tested in only one of the two ways.
+      // To halve the run time, the device crashes only before odd-numbered commits and after even-numbered ones.
       const first = isDurable ? 2 : 1
       for (let at = first; ; at += 2) {
         const { wasCut, fault } = await cutAt(name, at, isDurable, talk)
