@@ -4,11 +4,11 @@
  * docs/protocol/deciding.md, "4. Decide".
  */
 import { bytesToHex } from '../proto/basics/bytes.js'
-import { manifestOf } from '../proto/members/manifest.js'
+import { manifestAtEpoch } from '../proto/members/manifest.js'
 import type { Certificate } from '../proto/names/certificate.js'
 import type { EpochChange } from './epochs/epoch-change.js'
 import type { DriverDeps, WrittenCertificate } from './ports.js'
-import { proposerOf } from './rules/proposer.js'
+import { proposerIndexOf } from './rules/proposer.js'
 import type { Slot, SlotDecision } from './rules/slot.js'
 import type { OpenSlots } from './slots/open-slots.js'
 import type { SlotMessages } from './slots/slot-messages.js'
@@ -49,7 +49,7 @@ export class DecisionEffects {
     const stored = { certificate, storedAtMs: turn.nowMs }
     const isUnannounced = this.#deps.voteRecipients.decided(slot.key)
     this.certify(stored, turn)
-    this.#announce(slot, stored, isUnannounced, turn)
+    this.#publishToNonVotersIfProposer(slot, stored, isUnannounced, turn)
   }
 
   /**
@@ -58,11 +58,11 @@ export class DecisionEffects {
    *
    * If the slot was never broadcast, its coordinator publishes the certificate and also sends it to each member.
    */
-  #announce(slot: Slot, stored: WrittenCertificate, isUnannounced: boolean, turn: Turn): void {
+  #publishToNonVotersIfProposer(slot: Slot, stored: WrittenCertificate, isUnannounced: boolean, turn: Turn): void {
     const { membership, driver } = this.#deps
-    const { members } = manifestOf(membership.chain, slot.epoch)
-    const announcer = proposerOf(slot.slot, stored.certificate.round, members.length)
-    if (isUnannounced || membership.nodeOf(announcer, slot.epoch) === membership.nodeId) {
+    const { members } = manifestAtEpoch(membership.chain, slot.epoch)
+    const announcer = proposerIndexOf(slot.slot, stored.certificate.round, members.length)
+    if (isUnannounced || membership.nodeIdOfMember(announcer, slot.epoch) === membership.nodeId) {
       turn.send(certificateMessage(stored))
     }
     if (!isUnannounced) return

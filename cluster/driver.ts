@@ -21,7 +21,7 @@ import type {
   NameLookupResult,
   NodeId,
   VotingKeys,
-  Writes,
+  TurnWrites,
 } from './ports.js'
 import type { Hex, RoundTimer, ValidClaim } from './rules/slot.js'
 import { type CachedSignatures, withSignatureCache } from './signature-cache.js'
@@ -55,15 +55,15 @@ class DriverLoop implements Driver {
   constructor(deps: DriverDeps) {
     const signatures = withSignatureCache(deps.signatures)
     this.#deps = { ...deps, signatures, keys: withCachedSignatures(deps.keys, signatures) }
-    this.#member = new Member(this.#deps, loadChain(deps))
+    this.#member = new Member(this.#deps, loadStoredManifestChain(deps))
     const { membership } = this.#member
     this.#queue = new InputQueue({
       queueMax: deps.settings.queueMax,
       wasMemberLately: (node) => membership.wasMemberLately(node),
     })
     this.#enqueue({ kind: 'start' })
-    this.#every(deps.settings.resendMs, () => this.#enqueue({ kind: 'tick' }))
-    this.#every(deps.settings.reconcileMs, () => this.#enqueue({ kind: 'reconcile' }))
+    this.#runEvery(deps.settings.resendMs, () => this.#enqueue({ kind: 'tick' }))
+    this.#runEvery(deps.settings.reconcileMs, () => this.#enqueue({ kind: 'reconcile' }))
   }
 
   get chain(): ManifestChain {
@@ -116,7 +116,7 @@ class DriverLoop implements Driver {
     if (this.#stopped !== undefined) {
       answer({ outcome: 'faulted', fault: this.#stopped.fault })
     } else if (this.#closing !== undefined) {
-      answer({ outcome: 'refused', refusal: stoppingError() })
+      answer({ outcome: 'refused', refusal: nodeStoppingError() })
     } else if (!this.#queue.hasSpaceForClaim) {
       const refusal = new RefusedError(
         'busy',
@@ -140,7 +140,7 @@ class DriverLoop implements Driver {
   receive(from: NodeId, message: PeerMessage): 'ignore' | undefined {
     if (this.#closing !== undefined || this.#stopped !== undefined) return 'ignore'
     const isCertificateList = message.kind === 'certificates'
-    if (isCertificateList && !this.#member.expectsCertificates(from)) return 'ignore'
+    if (isCertificateList && !this.#member.awaitsCertificatesFrom(from)) return 'ignore'
     const quotaKeys = this.#queue.reserve(from, message)
     if (quotaKeys === undefined) return 'ignore'
     const { verification } = this.#deps
@@ -180,7 +180,7 @@ class DriverLoop implements Driver {
       this.#closing = () => undefined
       this.#cancelTimers()
       // The refused claims stay on disk. Other members decide them, or this one does after its next start.
-      const refusal = stoppingError()
+      const refusal = nodeStoppingError()
       for (const answer of [...this.#unanswered]) answer({ outcome: 'refused', refusal })
       idle()
     }
@@ -194,58 +194,58 @@ class DriverLoop implements Driver {
   #enqueue(input: DriverInput): void {
     if (this.#stopped !== undefined) return
     this.#queue.add(input)
-    this.#schedule()
+    this.#scheduleTurn()
   }
 
-  #schedule(): void {
+  #scheduleTurn(): void {
     if (this.#scheduled || this.#committing) return
     this.#scheduled = true
-    this.#deps.timers.defer(() => this.#run())
+    this.#deps.timers.defer(() => this.#runScheduledTurn())
   }
 
-  #run(): void {
+  #runScheduledTurn(): void {
     this.#scheduled = false
-    if (!this.#committing) this.#runGuarded(() => this.#runTurn())
+    if (!this.#committing) this.#runReportingFaults(() => this.#runTurn())
   }
 
-  #runGuarded(act: () => void): void {
+  #runReportingFaults(act: () => void): void {
     if (this.#stopped !== undefined) return
     try {
       act()
     } catch (fault) {
-      this.#reportFault(fault)
+      this.#stopAndReportFault(fault)
     }
   }
 
   #runTurn(): void {
     const turn = new Turn(this.#deps.timers.now())
-    this.#queue.takeTurn((input) => {
+    this.#queue.dequeueInputsOfOneTurn((input) => {
       // A refusal means that the input was invalid. It has changed no state, so the turn continues.
-      catchRefusal(() => this.#dispatch(input, turn))
+      catchRefusal(() => this.#dispatchInput(input, turn))
       // A new manifest ends the turn, so that the remaining inputs are handled in the new epoch.
       return turn.manifest !== undefined
     })
     this.#member.finish(turn)
     const early = this.#deps.planted === 'vote-before-durable'
-    if (early) this.#send(turn.sends.splice(0))
+    if (early) this.#sendAllWithVouchers(turn.sends.splice(0))
     const writes = turn.writes(() => this.#member.numbers.takeUnsaved())
     if (writes === undefined) {
-      this.#afterDurable(turn)
+      this.#runEffectsOfDurableTurn(turn)
       return
     }
     this.#committing = true
     for (const { certificate } of writes.certificates) {
       this.#slotsBeingWritten.add(bytesToHex(certificate.registration.slot))
     }
-    if (!this.#sendClaims(turn)) this.#commit(turn, writes)
-    else this.#deps.timers.defer(() => this.#runGuarded(() => this.#commit(turn, writes)))
+    if (!this.#sendClaimsBeforeDurable(turn)) this.#commitTurnToStore(turn, writes)
+    else this.#deps.timers.defer(() => this.#runReportingFaults(() => this.#commitTurnToStore(turn, writes)))
   }
 
-  #commit(turn: Turn, writes: Writes): void {
+  #commitTurnToStore(turn: Turn, writes: TurnWrites): void {
     this.#deps.store.commit(writes, () => {
       this.#committing = false
       this.#slotsBeingWritten.clear()
-      if (this.#stopped === undefined) this.#afterDurable(turn)
+      if (this.#stopped === undefined) this.#runEffectsOfDurableTurn(turn)
     })
   }
 
@@ -253,21 +253,21 @@ class DriverLoop implements Driver {
    * Sends the turn's claims before the turn is on disk. That is safe because their owners signed them, not this member.
    * @returns Whether any claim was sent.
    */
-  #sendClaims(turn: Turn): boolean {
+  #sendClaimsBeforeDurable(turn: Turn): boolean {
     const claims = turn.sends.filter(({ message }) => message.kind === 'claim')
     if (claims.length === 0 || this.#deps.overlay.peers().length === 0) return false
     turn.sends = turn.sends.filter(({ message }) => message.kind !== 'claim')
-    this.#send(claims)
+    this.#sendAllWithVouchers(claims)
     return true
   }
 
-  #dispatch(input: DriverInput, turn: Turn): void {
+  #dispatchInput(input: DriverInput, turn: Turn): void {
     switch (input.kind) {
       case 'start':
         this.#member.start(turn)
         return
       case 'tick':
-        this.#member.resend(turn)
+        this.#member.resendPossiblyLost(turn)
         return
       case 'submit':
         this.#member.submit(input.claim, input.answer, input.voucher, turn)
@@ -276,7 +276,7 @@ class DriverLoop implements Driver {
         this.#member.onMessage(input.from, input.message, turn, input.holds)
         return
       case 'timer':
-        this.#member.onTimer(input.key, input.timer, turn)
+        this.#member.onRoundTimeout(input.key, input.timer, turn)
         return
       case 'connected':
         this.#member.welcome(turn, input.peer)
@@ -285,15 +285,15 @@ class DriverLoop implements Driver {
         this.#member.askStoredTimes(input.slot, turn)
         return
       case 'reconcile':
-        this.#member.reconcileAll(turn, this.#deps.overlay.peers())
+        this.#member.reconcileNamesWithPeers(turn, this.#deps.overlay.peers())
         return
       case 'interval':
         this.#pendingSingletons.delete('interval')
-        this.#member.onInterval(turn)
+        this.#member.escalateOverdueSlots(turn)
         return
       case 'work':
         this.#pendingSingletons.delete('work')
-        this.#member.resumeWork(turn)
+        this.#member.runNextTaskSlice(turn)
         return
       case 'recheck':
         this.#pendingSingletons.delete('recheck')
@@ -302,25 +302,25 @@ class DriverLoop implements Driver {
     }
   }
 
-  #afterDurable(turn: Turn): void {
+  #runEffectsOfDurableTurn(turn: Turn): void {
     try {
       // Send in order of urgency: peers wait for our votes, then owners for their answers. Nothing waits for
       // certificates.
       const isUrgent = ({ message }: Turn['sends'][number]) => message.kind !== 'certificate'
-      this.#send(turn.sends.filter(isUrgent))
-      for (const { key, statement } of turn.timers) this.#startTimer(key, statement)
-      if (turn.needsRecheck) this.#scheduleOnce('recheck', this.#syncRetryMs)
+      this.#sendAllWithVouchers(turn.sends.filter(isUrgent))
+      for (const { key, statement } of turn.timers) this.#startRoundTimer(key, statement)
+      if (turn.needsRecheck) this.#scheduleInputUnlessPending('recheck', this.#syncRetryMs)
       for (const run of turn.afterDurable) run()
-      this.#send(turn.sends.filter((one) => !isUrgent(one)))
+      this.#sendAllWithVouchers(turn.sends.filter((one) => !isUrgent(one)))
       if (this.#member.needsIntervalTimer) {
-        this.#scheduleOnce('interval', this.#deps.settings.firstQuorumMs / 2)
+        this.#scheduleInputUnlessPending('interval', this.#deps.settings.firstQuorumMs / 2)
       }
     } catch (fault) {
-      this.#reportFault(fault)
+      this.#stopAndReportFault(fault)
       return
     }
     this.#queuePendingWork()
-    if (this.#queue.size > 0) this.#schedule()
+    if (this.#queue.size > 0) this.#scheduleTurn()
     else this.#closing?.()
   }
 
@@ -335,17 +335,17 @@ class DriverLoop implements Driver {
     this.#queue.add({ kind: 'work' })
   }
 
-  #send(sends: Turn['sends']): void {
+  #sendAllWithVouchers(sends: Turn['sends']): void {
     for (const { to, message } of sends) {
       // Vouchers go first: a peer that gets a claim without its voucher has to wait, and cannot request it.
-      for (const voucher of this.#member.vouchersFor(message)) {
-        this.#sendOne(to, { kind: 'voucher', voucher })
+      for (const voucher of this.#member.vouchersToSendBefore(message)) {
+        this.#sendOrBroadcast(to, { kind: 'voucher', voucher })
       }
-      this.#sendOne(to, message)
+      this.#sendOrBroadcast(to, message)
     }
   }
 
-  #sendOne(to: NodeId | undefined, message: PeerMessage): void {
+  #sendOrBroadcast(to: NodeId | undefined, message: PeerMessage): void {
     const { overlay } = this.#deps
     if (to === undefined) overlay.broadcast(message)
     else overlay.send(to, message)
@@ -353,12 +353,12 @@ class DriverLoop implements Driver {
 
   // ---------------------------------------------------------------- timers
 
-  #startTimer(key: Hex, timer: RoundTimer): void {
+  #startRoundTimer(key: Hex, timer: RoundTimer): void {
     if (this.#closing !== undefined || !this.#member.openSlots.isTimerCurrent(key, timer)) return
-    this.#after(timer.afterMs, () => this.#enqueue({ kind: 'timer', key, timer }))
+    this.#runAfter(timer.afterMs, () => this.#enqueue({ kind: 'timer', key, timer }))
   }
 
-  #after(ms: number, run: () => void): void {
+  #runAfter(ms: number, run: () => void): void {
     const cancel = this.#deps.timers.after(ms, () => {
       this.#timers.delete(cancel)
       run()
@@ -366,9 +366,9 @@ class DriverLoop implements Driver {
     this.#timers.add(cancel)
   }
 
-  #every(ms: number, run: () => void): void {
-    this.#after(ms, () => {
-      this.#every(ms, run)
+  #runEvery(ms: number, run: () => void): void {
+    this.#runAfter(ms, () => {
+      this.#runEvery(ms, run)
       run()
     })
   }
@@ -378,23 +378,23 @@ class DriverLoop implements Driver {
     this.#timers.clear()
   }
 
-  #scheduleOnce(kind: SingletonInput, ms: number): void {
+  #scheduleInputUnlessPending(kind: SingletonInput, ms: number): void {
     if (this.#pendingSingletons.has(kind) || this.#closing !== undefined) return
     this.#pendingSingletons.add(kind)
-    this.#after(ms, () => this.#enqueue({ kind }))
+    this.#runAfter(ms, () => this.#enqueue({ kind }))
   }
 
   get #syncRetryMs(): number {
     return Math.min(syncRetryMsMax, this.#deps.settings.reconcileMs / syncRetriesPerInterval)
   }
 
-  #reportFault(fault: unknown): void {
+  #stopAndReportFault(fault: unknown): void {
     this.fail(fault)
     this.#deps.onFault(fault)
   }
 }
 
-function stoppingError(): RefusedError {
+function nodeStoppingError(): RefusedError {
   return new RefusedError('stopping-down', 'The node is stopping.', 5_000)
 }
 
@@ -410,7 +410,7 @@ function withCachedSignatures(keys: VotingKeys, signatures: CachedSignatures): V
 }
 
 /** Loads the manifest chain without verifying it, since it was verified before it was stored. */
-function loadChain({ store }: DriverDeps): ManifestChain {
+function loadStoredManifestChain({ store }: DriverDeps): ManifestChain {
   const [genesis, ...later] = store.manifests()
   if (genesis === undefined) throw new RangeError('A driver starts from a store with a genesis')
   return [genesis, ...later]

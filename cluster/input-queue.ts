@@ -106,7 +106,7 @@ export class InputQueue {
       if (count > certificatesWaitingMax) return undefined
       this.#certificates = count
     }
-    this.#adjustUsage(quotaKeys, 1)
+    this.#adjustQuotaUsage(quotaKeys, 1)
     return quotaKeys
   }
 
@@ -119,7 +119,7 @@ export class InputQueue {
       : undefined
   }
 
-  #adjustUsage(quotaKeys: readonly QuotaKey[], change: number): void {
+  #adjustQuotaUsage(quotaKeys: readonly QuotaKey[], change: number): void {
     for (const quotaKey of quotaKeys) {
       const count = (this.#messages.get(quotaKey) ?? 0) + change
       if (count <= 0) this.#messages.delete(quotaKey)
@@ -131,13 +131,13 @@ export class InputQueue {
    * Dequeues the inputs of one turn and passes them to `handle` in order.
    * @param handle Returns true to end the turn after this input.
    */
-  takeTurn(handle: (input: DriverInput) => boolean): void {
+  dequeueInputsOfOneTurn(handle: (input: DriverInput) => boolean): void {
     const inputs = this.#inputs.splice(0, turnInputsMax)
     let taken = 0
     let weight = 0
     for (const input of inputs) {
       taken += 1
-      weight += weightOf(input)
+      weight += turnBudgetCostOf(input)
       this.#releaseQuota(input)
       if (handle(input) || weight >= turnInputsMax) break
     }
@@ -147,7 +147,7 @@ export class InputQueue {
   #releaseQuota(input: DriverInput): void {
     if (input.kind === 'submit') this.#claims -= 1
     if (input.kind !== 'message') return
-    this.#adjustUsage(input.sharers, -1)
+    this.#adjustQuotaUsage(input.sharers, -1)
     if (input.message.kind === 'certificates') {
       this.#certificates -= input.message.certificates.length
     }
@@ -159,7 +159,7 @@ export class InputQueue {
 }
 
 /** Returns how much of a turn an input uses up. A `certificates` message counts once per certificate. */
-function weightOf(input: DriverInput): number {
+function turnBudgetCostOf(input: DriverInput): number {
   const isCertificateList = input.kind === 'message' && input.message.kind === 'certificates'
   return isCertificateList ? Math.max(1, input.message.certificates.length) : 1
 }

@@ -7,11 +7,11 @@ import { RefusedError } from '../proto/errors.js'
 import {
   type CertifiedManifest,
   type ManifestChain,
-  manifestSlot,
+  manifestSlotId,
 } from '../proto/members/manifest.js'
 import type { Voucher } from '../proto/members/voucher.js'
 import type { Certificate } from '../proto/names/certificate.js'
-import { nameSlot } from '../proto/names/registration.js'
+import { nameSlotId } from '../proto/names/registration.js'
 import { DecisionEffects } from './decision-effects.js'
 import { EpochChange } from './epochs/epoch-change.js'
 import { EpochMessages } from './epochs/epoch-messages.js'
@@ -81,8 +81,8 @@ export class Member {
     const openSlots = new OpenSlots({
       ...known,
       driver,
-      recipientsOf: (votes) => this.#voteRecipients.recipientsOf(votes),
-      gathererOf: (key, vote) => this.#voteRecipients.gathererOf(key, vote),
+      recipientsOf: (votes) => this.#voteRecipients.initialRecipientsOfVotes(votes),
+      gathererOf: (key, vote) => this.#voteRecipients.gatheringCoordinatorOf(key, vote),
       polkaRecipientsOf: (vote) => this.#voteRecipients.polkaRecipientsOf(vote),
       onDecided: (slot, decided, turn) => this.#decisionEffects.onDecided(slot, decided, turn),
     })
@@ -123,7 +123,7 @@ export class Member {
       signatures,
       onSure: ({ epoch }, turn) => {
         if (epoch === membership.current.epoch) openSlots.wake(turn)
-        else epochChange.trySettle(turn)
+        else epochChange.settleIfQuorumOfCloses(turn)
       },
     })
     this.#decisionEffects = decisionEffects
@@ -158,7 +158,7 @@ export class Member {
     const { knows, current } = this.membership
     const { epoch } = current
     const newest = this.#certified.newest(name)?.certificate
-    const locked = this.#lockAfter(name, newest)
+    const locked = this.#lockInNextSlotOfName(name, newest)
     if (locked !== undefined) return { kind: 'pending', value: hexToBytes(locked.value), epoch }
     if (newest !== undefined)
       return { kind: 'certificate', certificate: newest, settled: knows, epoch }
@@ -169,10 +169,10 @@ export class Member {
   /**
    * Returns this member's lock in the slot after the name's newest certificate, if any. Usually no slot is open at all.
    */
-  #lockAfter(name: string, newest: Certificate | undefined): Polka | undefined {
+  #lockInNextSlotOfName(name: string, newest: Certificate | undefined): Polka | undefined {
     if (this.openSlots.size === 0) return undefined
     const sequence = (newest?.registration.sequence ?? -1) + 1
-    const slot = nameSlot(this.membership.federationId, name, sequence)
+    const slot = nameSlotId(this.membership.federationId, name, sequence)
     return this.openSlots.get(bytesToHex(slot))?.locked
   }
 
@@ -197,25 +197,25 @@ export class Member {
   }
 
   /** Runs the next slice of the task that spans several turns. */
-  resumeWork(turn: Turn): void {
-    this.#epochChange.resumeWork(turn)
+  runNextTaskSlice(turn: Turn): void {
+    this.#epochChange.runNextTaskSlice(turn)
   }
 
   /** Ends a turn: signs the votes that it cast, and enters the next epoch if the turn has a new manifest. */
   finish(turn: Turn): void {
-    for (const key of this.#voteRecipients.takeContested()) this.openSlots.broadcastSlot(key, turn)
-    this.openSlots.signAll(turn)
+    for (const key of this.#voteRecipients.takeContestedSlots()) this.openSlots.rebroadcastSlotNow(key, turn)
+    this.openSlots.signPendingVotesAndProposals(turn)
     while (turn.manifest !== undefined) {
       const next = turn.manifest
       turn.manifest = undefined
-      this.#enter(next, turn)
-      this.openSlots.signAll(turn)
+      this.#enterNextEpoch(next, turn)
+      this.openSlots.signPendingVotesAndProposals(turn)
     }
   }
 
-  #enter(next: CertifiedManifest, turn: Turn): void {
+  #enterNextEpoch(next: CertifiedManifest, turn: Turn): void {
     const { federationId } = this.membership
-    const key = bytesToHex(manifestSlot(federationId, next.manifest.epoch))
+    const key = bytesToHex(manifestSlotId(federationId, next.manifest.epoch))
     this.openSlots.drop(key, turn)
     this.#voteRecipients.clear()
     this.#epochChange.enter(next, turn)
@@ -227,16 +227,16 @@ export class Member {
     this.#restartCheck.ask(turn)
   }
 
-  onTimer(key: Hex, timer: RoundTimer, turn: Turn): void {
-    this.openSlots.feed(key, { kind: 'timeout', timer }, turn)
+  onRoundTimeout(key: Hex, timer: RoundTimer, turn: Turn): void {
+    this.openSlots.applyInputToSlot(key, { kind: 'timeout', timer }, turn)
   }
 
   /** Resends messages that may have been lost: to all peers at the resend tick, or to one that has just connected. */
-  resend(turn: Turn, to?: NodeId): void {
-    this.#epochMessages.forgetAnswered(to)
+  resendPossiblyLost(turn: Turn, to?: NodeId): void {
+    this.#epochMessages.allowAnsweringAgain(to)
     if (to === undefined) this.openSlots.resendOnTick(turn)
     else this.openSlots.resendAllTo(turn, to)
-    this.#epochChange.resend(turn, to)
+    this.#epochChange.resendUntilSettled(turn, to)
     this.#restartCheck.ask(turn, to)
   }
 
@@ -250,7 +250,7 @@ export class Member {
   /** Sends a newly connected peer everything that it may have missed. */
   welcome(turn: Turn, peer: NodeId): void {
     this.reconcile(turn, peer)
-    this.resend(turn, peer)
+    this.resendPossiblyLost(turn, peer)
     this.#evidencePool.sendAll(turn, peer)
   }
 
@@ -260,8 +260,8 @@ export class Member {
   }
 
   /** Runs at each reconciliation interval, and compares the certified names with those of reachable peers. */
-  reconcileAll(turn: Turn, reachable: readonly NodeId[]): void {
-    for (const peer of this.#reconciler.compareAll(reachable, turn)) this.greet(turn, peer)
+  reconcileNamesWithPeers(turn: Turn, reachable: readonly NodeId[]): void {
+    for (const peer of this.#reconciler.compareWithReachablePeers(reachable, turn)) this.greet(turn, peer)
   }
 
   /** Repeats sync requests that are still unanswered, since they may have been lost. */
@@ -275,7 +275,7 @@ export class Member {
   }
 
   /** Whether this node has requested certificates from the peer that have not arrived yet. */
-  expectsCertificates(from: NodeId): boolean {
+  awaitsCertificatesFrom(from: NodeId): boolean {
     return this.#reconciler.awaitsCertificatesFrom(from)
   }
 
@@ -284,8 +284,8 @@ export class Member {
   }
 
   /** Handles slots that their first quorum has not decided in time: broadcasts them, or asks more members for votes. */
-  onInterval(turn: Turn): void {
-    for (const key of this.#voteRecipients.takeLate()) this.openSlots.broadcastSlot(key, turn)
+  escalateOverdueSlots(turn: Turn): void {
+    for (const key of this.#voteRecipients.tickAndTakeTimedOutSlots()) this.openSlots.rebroadcastSlotNow(key, turn)
     for (const { key, members } of this.#voteRecipients.takeExtraVoters()) {
       this.openSlots.requestMoreVotes(key, members, turn)
     }
@@ -309,7 +309,7 @@ export class Member {
   }
 
   /** Returns the vouchers that must be sent ahead of a message with a first claim, if names are by invitation. */
-  vouchersFor(message: PeerMessage): readonly Voucher[] {
+  vouchersToSendBefore(message: PeerMessage): readonly Voucher[] {
     const claim =
       message.kind === 'claim'
         ? message.claim
@@ -337,18 +337,18 @@ export class Member {
   ): void {
     switch (message.kind) {
       case 'claim':
-        this.#incomingClaims.onClaim(message, from, turn)
+        this.#incomingClaims.onPeerClaim(message, from, turn)
         return
       case 'voucher':
         this.#slotMessages.onVoucher(message, turn)
         return
       case 'batch':
-        this.#slotMessages.onBatch(message, from, turn)
+        this.#slotMessages.onVoteBatch(message, from, turn)
         return
       case 'votes':
         this.#slotMessages.onResentVotes(message.votes, from, turn)
-        for (const key of this.#voteRecipients.takeAnnounced(message.votes)) {
-          this.openSlots.broadcastSlot(key, turn)
+        for (const key of this.#voteRecipients.takeSlotsResentByPeer(message.votes)) {
+          this.openSlots.rebroadcastSlotNow(key, turn)
         }
         return
       case 'polka':
@@ -379,7 +379,7 @@ export class Member {
         this.#slotMessages.onWantClaim(message.slot, bytesToHex(message.value), from, turn)
         return
       case 'want-certificate':
-        this.#slotMessages.sendDecision(message.slot, from, turn)
+        this.#slotMessages.sendDecisionIfDecided(message.slot, from, turn)
         return
       case 'want-cover':
         this.#epochChange.onContentRequest(message.epoch, message.member, from, turn)
@@ -388,13 +388,13 @@ export class Member {
         this.#restartCheck.onRequest(message, from, turn)
         return
       case 'batch-number':
-        this.#restartCheck.onAnswer(message, from, turn)
+        this.#restartCheck.compareAnswerWithDisk(message, from, turn)
         return
       case 'want-ranges':
         this.#syncResponder.onWantRanges(message.ranges, from, turn)
         return
       case 'ranges':
-        this.#reconciler.onRanges(message.ranges, from, turn)
+        this.#reconciler.onRangesAnswer(message.ranges, from, turn)
         return
       case 'want-certificates':
         this.#syncResponder.onWantCertificates(message.slots, from, turn)

@@ -15,7 +15,7 @@ import type { RefusedError } from '../proto/errors.js'
 import type { CertifiedManifest, ManifestChain } from '../proto/members/manifest.js'
 import type { Voucher } from '../proto/members/voucher.js'
 import type { Certificate } from '../proto/names/certificate.js'
-import type { Signatures, Signer, Verified } from '../proto/signatures/signatures.js'
+import type { SignatureVerifier, Signer, Verified } from '../proto/signatures/signatures.js'
 import type { EncodedCertificate, PeerMessage } from './messages.js'
 import type { PlantedFault } from './rules/planted-faults.js'
 import type { RangeSet } from './rules/range-set.js'
@@ -61,7 +61,7 @@ export interface BatchNumber {
 }
 
 /** All changes of one turn of the driver. They become durable atomically. */
-export interface Writes {
+export interface TurnWrites {
   readonly batchNumbers: readonly BatchNumber[]
   /** The undecided slots to store. Each replaces its stored version. */
   readonly slots: readonly Slot[]
@@ -130,7 +130,7 @@ export interface MemberStore {
    * Writes all changes in one transaction. `onDurable` is called once they are on disk or, with `mayBeLost`, once they
    * are written. It may be called synchronously or later, but never after a fault.
    */
-  commit(writes: Writes, onDurable: () => void): void
+  commit(writes: TurnWrites, onDurable: () => void): void
 }
 
 /** A node key in hex, by which nodes identify each other. */
@@ -211,7 +211,7 @@ export interface DriverDeps {
   readonly overlay: Overlay
   readonly timers: Timers
   readonly keys: VotingKeys
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
   /** This node's 32-byte public key, which identifies it among the members of a manifest. */
   readonly nodeKey: Uint8Array
   readonly settings: DriverSettings

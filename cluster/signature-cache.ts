@@ -4,7 +4,7 @@
  * batches".
  */
 import { equalBytes } from '../proto/basics/bytes.js'
-import type { Signatures, Signer } from '../proto/signatures/signatures.js'
+import type { SignatureVerifier, Signer } from '../proto/signatures/signatures.js'
 import { cachedMessageBytesMax, signatureCacheEntriesMax } from './limits.js'
 
 interface CacheEntry {
@@ -13,7 +13,7 @@ interface CacheEntry {
   readonly signature: Uint8Array
 }
 
-export interface CachedSignatures extends Signatures {
+export interface CachedSignatures extends SignatureVerifier {
   /** Wraps an Ed25519 signer so that its signatures are cached as valid. */
   wrapSigner(signer: Signer): Signer
 }
@@ -22,7 +22,7 @@ export interface CachedSignatures extends Signatures {
  * Adds a cache to Ed25519 verification. P-256 needs none: an owner's signature is verified once, before its claim is
  * stored.
  */
-export function withSignatureCache(signatures: Signatures): CachedSignatures {
+export function withSignatureCache(signatures: SignatureVerifier): CachedSignatures {
   const cache = new Map<number, CacheEntry>()
 
   function verifyEd25519(
@@ -40,11 +40,11 @@ export function withSignatureCache(signatures: Signatures): CachedSignatures {
       return true
     }
     if (!signatures.verifyEd25519(publicKey, message, signature)) return false
-    remember(publicKey, message, signature)
+    cacheValidSignature(publicKey, message, signature)
     return true
   }
 
-  function remember(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): void {
+  function cacheValidSignature(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): void {
     if (message.length > cachedMessageBytesMax) return
     const key = cacheKeyOf(signature)
     cache.delete(key)
@@ -67,7 +67,7 @@ export function withSignatureCache(signatures: Signatures): CachedSignatures {
       publicKey: signer.publicKey,
       sign(message) {
         const signature = signer.sign(message)
-        remember(signer.publicKey, message, signature)
+        cacheValidSignature(signer.publicKey, message, signature)
         return signature
       },
     }),

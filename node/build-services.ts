@@ -12,7 +12,7 @@ import type { Certificate } from '../proto/names/certificate.js'
 import { encodeResponse, type ResponseBody } from '../proto/requests/requests.js'
 import type { ChooseGateway } from './addresses/connect-new-gateway.js'
 import {
-  createAddresses,
+  createMixnetAddresses,
   createPeerPresence,
   type PresenceContent,
 } from './addresses/create-addresses.js'
@@ -20,7 +20,7 @@ import type { OpenCarrier } from './addresses/mixnet-address.js'
 import type { MixnetAddresses } from './addresses/mixnet-addresses.js'
 import { createReplySender, type ReplySender } from './addresses/reply-sender.js'
 import { createBlobService } from './blobs/blob-service.js'
-import { Invitations } from './invitations/invitations.js'
+import { InvitationCodeStore } from './invitations/invitations.js'
 import { dataPaths } from './keys/data-directory.js'
 import { createNextVotingKey } from './keys/next-voting-key.js'
 import { nodeSignatures } from './keys/signatures.js'
@@ -35,13 +35,13 @@ import { writeNymNodeLists } from './nym-api/nym-node-lists-file.js'
 import { createNymchatService } from './nymchat/nymchat-service.js'
 import type { NodeStores } from './open-stores.js'
 import { DeferredOverlay } from './peers/peering.js'
-import { Presences } from './peers/presences.js'
-import { Polls } from './polls/polls.js'
+import { PresenceTable } from './peers/presences.js'
+import { PollService } from './polls/polls.js'
 import { createPushNotificationService } from './push/push-notification-service.js'
 import type { PushConfig } from './push/push-request.js'
 import type { ProbedMember } from './quality/mixnet-probes.js'
 import { createQualityService } from './quality/quality-service.js'
-import { createChallenges } from './requests/challenge.js'
+import { createChallengeIssuer } from './requests/challenge.js'
 import type { HandlerDeps, MixnetEndpoint } from './requests/context.js'
 import { FrameHandler } from './requests/handle-frame.js'
 import { createPendingRegistrations } from './requests/pending-registrations.js'
@@ -50,7 +50,7 @@ import type { NodeSettings } from './settings.js'
 import { createEpochReport } from './status/epoch-report.js'
 import { type NodeLifecycle, reportedNodeState } from './status/status.js'
 import { realTimers } from './timers.js'
-import { createVerification } from './verification/verification.js'
+import { createVerificationWorkerPool } from './verification/verification.js'
 
 /** How long before a session expires its client is notified. */
 const noticeSeconds = 600
@@ -112,9 +112,9 @@ export function buildServices(
     messaging.rings.onCertified(certificate)
     runReportingFault(() => invitations.onCertified(certificate), onFault)
   })
-  const invitations = buildInvitations(shared, names)
+  const invitations = buildInvitationCodeStore(shared, names)
   const messaging = buildMessaging(shared, names)
-  const polls = buildPolls(shared, names, messaging)
+  const polls = buildPollService(shared, names, messaging)
   const requests = buildRequestHandling(
     shared,
     { ...names, invitations, polls },
@@ -136,7 +136,7 @@ function buildConsensus(
   const late = new DeferredOverlay()
   const nextVotingKey = createNextVotingKey({ keys: votingKeys, nodeKey, isMirror })
   nextVotingKey.enter(opened.chain)
-  const verification = createVerification({ log: loggers.peers })
+  const verification = createVerificationWorkerPool({ log: loggers.peers })
   const driver: Driver = createDriver({
     store,
     timers,
@@ -151,13 +151,13 @@ function buildConsensus(
     onManifest(chain) {
       epochReport.begin()
       runReportingFault(() => nextVotingKey.enter(chain), onFault)
-      late.opened?.knownChanged()
+      late.opened?.onKnownNodesChanged()
     },
   })
   const epochReport = createEpochReport(() => driver, loggers.node)
   if (!driver.status.settled) epochReport.begin()
   const federation = createLiveFederation(opened, driver)
-  const presences = new Presences({
+  const presences = new PresenceTable({
     federationId: federation.id,
     nodeKey,
     clock,
@@ -177,11 +177,11 @@ type ConsensusServices = ReturnType<typeof buildConsensus>
 /**
  * Builds the store of invitation codes that are valid at this member, for federations whose names are by invitation.
  */
-function buildInvitations(
+function buildInvitationCodeStore(
   { options, data }: SharedContext,
   { federation, driver }: ConsensusServices,
-): Invitations {
-  return new Invitations({
+): InvitationCodeStore {
+  return new InvitationCodeStore({
     path: dataPaths(options.dataDirectory).invitations,
     federationId: federation.id,
     nodeKey: federation.nodeKey,
@@ -258,13 +258,13 @@ function buildMessaging(
 type MessagingServices = ReturnType<typeof buildMessaging>
 
 /** Builds the service for polls, whose ballots cannot be linked to names. */
-function buildPolls(
+function buildPollService(
   { options, data, timers, onFault }: SharedContext,
   { federation, ages }: ConsensusServices,
   { messages }: MessagingServices,
-): Polls {
+): PollService {
   const { settings, loggers, dataDirectory } = options
-  return new Polls({
+  return new PollService({
     path: dataPaths(dataDirectory).polls,
     federation,
     timers,
@@ -327,8 +327,8 @@ function buildRequestHandling(
     undecided,
     entrance: () => addresses.announced.requestLoop.entrance,
   })
-  const presenceContent = presenceContentOf(shared, names)
-  const addresses: MixnetAddresses = createAddresses({
+  const presenceContent = ownPresenceSources(shared, names)
+  const addresses: MixnetAddresses = createMixnetAddresses({
     frameHandler,
     routes,
     presenceContent,
@@ -354,7 +354,7 @@ function buildRequestHandling(
     federation: names.federation,
     overlay: names.late,
     nymNodes,
-    members: () => probedMembers(names, lifecycle),
+    members: () => membersToProbe(names, lifecycle),
     carrier: () => addresses.current.requestLoop.asker,
   })
   return {
@@ -371,7 +371,7 @@ function buildRequestHandling(
  * Returns the members to probe through the mixnet. There are none for a sole member, which has its loop probes, or for
  * a mirror, which does not take part.
  */
-function probedMembers(
+function membersToProbe(
   { federation, presences }: ConsensusServices,
   lifecycle: NodeLifecycle,
 ): readonly ProbedMember[] {
@@ -421,7 +421,7 @@ function createFrameHandler(
         .all()
         .map(({ presence }) => presence)
         .filter((presence) => isUsefulToClients(presence, driver.chain)),
-    challenges: createChallenges(settings.challengeMs),
+    challenges: createChallengeIssuer(settings.challengeMs),
     takenChallenges: createUsedChallenges(settings.challengeMs),
     foreign: (frame, senderTag) => nymchat.handle(frame, senderTag),
   }
@@ -429,7 +429,7 @@ function createFrameHandler(
 }
 
 /** Returns the sources of the content of this node's presence. */
-function presenceContentOf(
+function ownPresenceSources(
   { options, data, life: lifecycle, wayBack }: SharedContext,
   names: ConsensusServices,
 ): PresenceContent {

@@ -11,11 +11,11 @@ import { openOverlay } from '../cluster/overlay/open-overlay.js'
 import {
   callback,
   count,
-  listOf,
+  listValidator,
   number,
   object,
-  oneOf,
-  options as optionsOf,
+  oneOfValidator,
+  optionsObjectValidator as optionsOf,
   text,
 } from '../proto/basics/input-validators.js'
 import { createMixnetAccess } from './cli/mixnet-options.js'
@@ -23,7 +23,7 @@ import { dataPaths } from './keys/data-directory.js'
 import { type LogLevel, logLevels } from './log-levels.js'
 import { createLoggers } from './loggers.js'
 import { defaultPolicy } from './membership/default-policy.js'
-import { initialise } from './membership/new-data-directory.js'
+import { foundSingleMemberFederation } from './membership/new-data-directory.js'
 import { usableSocketPath } from './operator/protocol.js'
 import { expectTcpMultiaddr } from './peers/multiaddrs.js'
 import { nodeOfMultiaddr } from './peers/peer-address.js'
@@ -89,12 +89,12 @@ const optionKinds = optionsOf({
   mixnet: object,
   passphrase: text,
   founding: optionsOf({ admissionBits: count, quarantineMs: count }),
-  listen: listOf(text),
-  announce: listOf(text),
-  peers: listOf(text),
+  listen: listValidator(text),
+  announce: listValidator(text),
+  peers: listValidator(text),
   settings: optionsOf(Object.fromEntries(settingKinds)),
   onLog: callback,
-  logLevel: oneOf(logLevels),
+  logLevel: oneOfValidator(logLevels),
 })
 
 /**
@@ -121,7 +121,7 @@ export async function openNode(given: DiscoveryNodeOptions): Promise<DiscoveryNo
   const { store, operatorSocket } = dataPaths(dataDirectory)
   usableSocketPath(operatorSocket)
   if (!existsSync(store)) {
-    initialise({
+    foundSingleMemberFederation({
       dataDirectory,
       ...defaultPolicy,
       ...founding,

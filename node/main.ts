@@ -2,7 +2,7 @@
 import { exitOnOutputError } from './cli/output-errors.js'
 /** The executable rookery-node, which runs cli/program.ts. */
 import { processTerminal } from './cli/process-terminal.js'
-import { run } from './cli/program.js'
+import { runCommandLine } from './cli/program.js'
 
 exitOnOutputError('rookery-node')
-process.exitCode = await run(process.argv.slice(2), processTerminal)
+process.exitCode = await runCommandLine(process.argv.slice(2), processTerminal)

@@ -14,19 +14,19 @@ import {
   assertKeysMatchChain,
   type Federation,
   FederationError,
-  openFederation,
+  federationFromVerifiedManifests,
 } from './membership/federation.js'
 import { missingNodeMessage } from './membership/new-data-directory.js'
 import { readNymNodeLists } from './nym-api/nym-node-lists-file.js'
 import { openReplyKey } from './nymchat/reply-key.js'
 import { openPushDatabase } from './push/database.js'
 import { openPushKey, type PushKey } from './push/push-key.js'
-import type { Shutdown } from './shutdown.js'
-import { takeLock } from './store/lock.js'
-import { openStore, type Store } from './store/store.js'
+import type { ShutdownSequence } from './shutdown.js'
+import { acquireExclusiveFileLock } from './store/lock.js'
+import { openNameStore, type NameStore } from './store/store.js'
 
 export interface NodeStores {
-  readonly store: Store
+  readonly store: NameStore
   /** The database of messages. It is created if missing, as in the directory of an earlier version. */
   readonly mailboxDatabase: MailboxDatabase
   /** The database of the blob store. It is created if missing. */
@@ -64,23 +64,23 @@ export interface OpenStoresOptions {
  * @throws LockedError, StoreFault, KeyFileError, FederationError, RefusedError (a broken manifest chain), CarrierError
  *   (a damaged list of mixnet addresses)
  */
-export function openStores(
+export function lockDirectoryAndOpenStores(
   paths: DataPaths,
   options: OpenStoresOptions,
-  shutdown: Shutdown,
+  shutdown: ShutdownSequence,
 ): NodeStores {
   if (!pathExists(paths.store, '--data')) {
     throw new FederationError(missingNodeMessage(paths))
   }
-  const lock = takeLock(paths.lock)
+  const lock = acquireExclusiveFileLock(paths.lock)
   shutdown.add(() => lock.release())
   const addresses = readAddresses(paths)
   const nymNodeLists = readNymNodeLists(paths.nymNodes)
   const { passphrase, cachedNamesMax, onTakeover, sendsPush = false } = options
   const { signer: nodeKey, seed } = openKeyFileWithSeed(paths.nodeKey, 'node key', passphrase)
-  const store = openStore(paths.store, { nodeKey: nodeKey.publicKey, cachedNamesMax })
+  const store = openNameStore(paths.store, { nodeKey: nodeKey.publicKey, cachedNamesMax })
   shutdown.add(() => store.close())
-  const federation = openFederation(store.manifests(), nodeKey, nodeSignatures)
+  const federation = federationFromVerifiedManifests(store.manifests(), nodeKey, nodeSignatures)
   const votingKeys = openVotingKeyFiles(paths, passphrase)
   assertKeysMatchChain(federation, votingKeys)
   const mailboxDatabase = openMailboxDatabase(paths.mailboxes, onTakeover)

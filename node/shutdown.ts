@@ -1,5 +1,5 @@
 /** Closes a node's services in the reverse of the order in which they were built. */
-export class Shutdown {
+export class ShutdownSequence {
   readonly #steps: (() => Promise<void> | void)[] = []
 
   /** Registers the step that closes the service that was just built. */

@@ -14,22 +14,22 @@ import {
 import { createFaultSignal } from './fault-signal.js'
 import { createSteppedClock, type SteppedClock } from './faults/stepped-clock.js'
 import type { HttpConfig } from './http/config.js'
-import { openHttp } from './http/open-http.js'
+import { startHttpServerIfConfigured } from './http/open-http.js'
 import { type DataPaths, dataPaths, lastMixnetAddress } from './keys/data-directory.js'
 import { isKeyFileUnencrypted } from './keys/key-file.js'
 import { nodeSignatures } from './keys/signatures.js'
 import { votingKeyFault } from './membership/federation.js'
-import { Membership } from './membership/membership.js'
-import { sweepSessions } from './mixnet/session-expiry.js'
-import { writeSnapshot } from './names/snapshot.js'
+import { MembershipChangeService } from './membership/membership.js'
+import { pruneSessionsAndWarnExpiring } from './mixnet/session-expiry.js'
+import { encodeSnapshotWithHash } from './names/snapshot.js'
 import { openNymApi } from './nym-api/open-nym-api.js'
-import { type NodeStores, openStores } from './open-stores.js'
-import { serveOperator } from './operator/server.js'
-import { type Heartbeat, startHeartbeat } from './peers/heartbeat.js'
-import { needsOverlay, type OverlayConfig, openPeering } from './peers/peering.js'
+import { type NodeStores, lockDirectoryAndOpenStores } from './open-stores.js'
+import { listenOnOperatorSocket } from './operator/server.js'
+import { type PresenceHeartbeat, startHeartbeat } from './peers/heartbeat.js'
+import { needsOverlay, type OverlayConfig, openOverlayWithHandlers } from './peers/peering.js'
 import { createRateLimitReport } from './requests/rate-limit-report.js'
 import { finalRepliesTimeoutMs } from './settings.js'
-import { Shutdown, settlesWithin } from './shutdown.js'
+import { ShutdownSequence, settlesWithin } from './shutdown.js'
 import { createOperatorHandlers } from './status/operator-handlers.js'
 import {
   checkNodeHealth,
@@ -39,7 +39,7 @@ import {
   type StatusDeps,
 } from './status/status.js'
 import { startNamesRootUpdates } from './store/names-root-updates.js'
-import { openStore } from './store/store.js'
+import { openNameStore } from './store/store.js'
 
 export interface NodeOptions extends ServiceOptions {
   readonly passphrase?: Uint8Array | undefined
@@ -81,16 +81,16 @@ export interface RunningNode {
  * @throws LockedError, StoreFault, KeyFileError, FederationError, RefusedError (a broken manifest chain), CarrierError
  */
 export async function startNode(options: NodeOptions): Promise<RunningNode> {
-  const shutdown = new Shutdown()
+  const shutdown = new ShutdownSequence()
   try {
-    return await build(options, shutdown)
+    return await buildAndStartServices(options, shutdown)
   } catch (error) {
     await shutdown.run().catch(() => undefined)
     throw error
   }
 }
 
-async function build(given: NodeOptions, shutdown: Shutdown): Promise<RunningNode> {
+async function buildAndStartServices(given: NodeOptions, shutdown: ShutdownSequence): Promise<RunningNode> {
   const steppedClock = allowsFaultInjection(given) ? createSteppedClock(given.clock) : undefined
   const options = { ...given, clock: steppedClock?.now ?? given.clock }
   const { settings, loggers, clock } = options
@@ -98,9 +98,9 @@ async function build(given: NodeOptions, shutdown: Shutdown): Promise<RunningNod
   const fault = createFaultSignal()
   const paths = dataPaths(options.dataDirectory)
   const data = openDataDirectory(options, paths, shutdown)
-  const parts = buildServices(options, data, lifecycle, onFault)
+  const parts = buildServices(options, data, lifecycle, stopNodeOnFault)
   registerShutdownSteps(parts, shutdown)
-  shutdown.add(startNamesRootUpdates({ store: data.store, everyMs: settings.namesRootMs, onFault }))
+  shutdown.add(startNamesRootUpdates({ store: data.store, everyMs: settings.namesRootMs, onFault: stopNodeOnFault }))
 
   const looked = {
     ...data,
@@ -113,13 +113,13 @@ async function build(given: NodeOptions, shutdown: Shutdown): Promise<RunningNod
   const answers = buildOperatorHandlers(parts, paths, data, {
     looked,
     steppedClock,
-    status: () => orFault(status),
+    status: () => runOrStopNodeOnFault(status),
   })
   const operator = { path: paths.operatorSocket, answers, log: loggers.operator }
   // Open the operator socket before the transport, which may take minutes to connect, so that a starting node can be
   // inspected.
-  shutdown.add(await serveOperator(operator))
-  const http = await openHttp(options, parts, { looked, status: () => orFault(status) })
+  shutdown.add(await listenOnOperatorSocket(operator))
+  const http = await startHttpServerIfConfigured(options, parts, { looked, status: () => runOrStopNodeOnFault(status) })
   if (http !== undefined) shutdown.add(http.close)
   const nymApi = await openNymApi(options.nymApi, parts.ownMixnet)
   if (nymApi !== undefined) shutdown.add(nymApi.close)
@@ -127,12 +127,12 @@ async function build(given: NodeOptions, shutdown: Shutdown): Promise<RunningNod
   if (keyFault !== undefined) loggers.node.error({ reason: keyFault }, 'this member does not vote')
   if (steppedClock) loggers.node.warn('fault injection is on, for tests only')
   const { presenceToNodes: presence, late: overlay, addresses } = parts
-  const heartbeat = startHeartbeat({ presence, overlay, onFault })
+  const heartbeat = startHeartbeat({ presence, overlay, onFault: stopNodeOnFault })
   shutdown.add(heartbeat.stop)
   await connectToPeers(options, data, parts, heartbeat)
 
   shutdown.add(() => addresses.close())
-  shutdown.add(startMaintenance(options, data, parts, onFault))
+  shutdown.add(startMaintenance(options, data, parts, stopNodeOnFault))
   shutdown.add(async () => {
     lifecycle.state = 'stopping'
     heartbeat.publish()
@@ -149,17 +149,17 @@ async function build(given: NodeOptions, shutdown: Shutdown): Promise<RunningNod
   return createRunningNode(parts, { life: lifecycle, paths, status, close, faulted, ...served })
 
   /** Stops the whole node on a fault in any service: no service may rely on data that another could not read. */
-  function onFault(reason: unknown): void {
-    parts.frameHandler.stopTaking()
+  function stopNodeOnFault(reason: unknown): void {
+    parts.frameHandler.refuseFurtherRequests()
     parts.driver.fail(reason)
     fault.raise(reason)
   }
 
-  function orFault<Result>(run: () => Result): Result {
+  function runOrStopNodeOnFault<Result>(run: () => Result): Result {
     try {
       return run()
     } catch (reason) {
-      onFault(reason)
+      stopNodeOnFault(reason)
       throw reason
     }
   }
@@ -168,7 +168,7 @@ async function build(given: NodeOptions, shutdown: Shutdown): Promise<RunningNod
 function openDataDirectory(
   { passphrase, settings, loggers, push }: NodeOptions,
   paths: DataPaths,
-  shutdown: Shutdown,
+  shutdown: ShutdownSequence,
 ): NodeStores {
   const { cachedNamesMax } = settings
   const onTakeover = (messages: number) =>
@@ -177,14 +177,14 @@ function openDataDirectory(
       'converting messages of an older version; this takes about 20 s for a million',
     )
   const sendsPush = push !== undefined
-  const data = openStores(paths, { passphrase, cachedNamesMax, onTakeover, sendsPush }, shutdown)
+  const data = lockDirectoryAndOpenStores(paths, { passphrase, cachedNamesMax, onTakeover, sendsPush }, shutdown)
   if (passphrase !== undefined && isKeyFileUnencrypted(paths.nodeKey, 'node key')) {
     loggers.node.warn('node.key is not encrypted: the passphrase only protects new keys')
   }
   return data
 }
 
-function registerShutdownSteps(deps: NodeDeps, shutdown: Shutdown): void {
+function registerShutdownSteps(deps: NodeDeps, shutdown: ShutdownSequence): void {
   const { driver, late, verification, nymchat, messages, shelf, rings, epochReport } = deps
   const { quality, ownMixnet } = deps
   shutdown.add(() => ownMixnet.stop())
@@ -207,17 +207,17 @@ function startMaintenance(
   { settings, loggers, clock }: NodeOptions,
   { store }: NodeStores,
   { frameHandler, routes, push, addresses }: NodeDeps,
-  onFault: (fault: unknown) => void,
+  stopNodeOnFault: (fault: unknown) => void,
 ): () => void {
   const floods = createRateLimitReport(frameHandler.counts, loggers.door)
   const sweeper = setInterval(() => {
-    sweepSessions(routes, push, clock())
+    pruneSessionsAndWarnExpiring(routes, push, clock())
     floods.tell()
     for (const { requestLoop } of addresses.all) requestLoop.dayTraffic()
     runReportingFault(() => {
       addresses.look()
-      store.shrinkLog()
-    }, onFault)
+      store.shrinkWriteAheadLog()
+    }, stopNodeOnFault)
   }, settings.sweepMs)
   sweeper.unref()
   return () => clearInterval(sweeper)
@@ -298,16 +298,16 @@ function buildOperatorHandlers(
     addresses: deps.addresses,
     ownMixnet: deps.ownMixnet,
     invitations: { ...deps, nodeSeed, names, clock },
-    invite: () => inviteOf(federation.id, lifecycle.mixnetAddress || lastMixnetAddress(paths)),
+    invite: () => formatInviteIfAddressKnown(federation.id, lifecycle.mixnetAddress || lastMixnetAddress(paths)),
     snapshot: () => streamSnapshot(paths),
     membership: createMembership(deps),
     faults: steppedClock && { ...deps, clock, overlay: late, steppedClock },
   })
 }
 
-function createMembership(deps: NodeDeps): Membership {
+function createMembership(deps: NodeDeps): MembershipChangeService {
   const { federation, driver, timers, presence, presences, late } = deps
-  return new Membership({
+  return new MembershipChangeService({
     federation,
     driver,
     timers,
@@ -335,11 +335,11 @@ async function connectToPeers(
     NodeDeps,
     'driver' | 'presences' | 'late' | 'messages' | 'rings' | 'quality' | 'ownMixnet'
   >,
-  heartbeat: Heartbeat,
+  heartbeat: PresenceHeartbeat,
 ): Promise<void> {
   const { publicKey: nodeKey } = federation.nodeKey
   if (choice === undefined || !needsOverlay(choice, federation.current, nodeKey)) return
-  await openPeering({
+  await openOverlayWithHandlers({
     choice,
     late,
     nodeSeed,
@@ -361,7 +361,7 @@ async function drainRequests(
   { frameHandler, undecided, wayBack }: Pick<NodeDeps, 'frameHandler' | 'undecided' | 'wayBack'>,
   stopMs: number,
 ): Promise<boolean> {
-  frameHandler.stopTaking()
+  frameHandler.refuseFurtherRequests()
   const answered = frameHandler.settled().then(() => wayBack.settled())
   if (await settlesWithin(stopMs, answered)) return true
   // Stop waiting for claims that the other members have yet to decide. Their owners can ask any node for the outcome.
@@ -369,7 +369,7 @@ async function drainRequests(
   return settlesWithin(finalRepliesTimeoutMs, answered)
 }
 
-function inviteOf(federationId: Uint8Array, address: string | undefined): string | undefined {
+function formatInviteIfAddressKnown(federationId: Uint8Array, address: string | undefined): string | undefined {
   return address && formatInvite({ federationId, addresses: [address] })
 }
 
@@ -377,9 +377,9 @@ function inviteOf(federationId: Uint8Array, address: string | undefined): string
  * Yields a snapshot of all names. It uses a separate database connection, so a slow receiver does not block the node.
  */
 function* streamSnapshot(paths: DataPaths): Generator<Uint8Array> {
-  const store = openStore(paths.store, { readonly: true })
+  const store = openNameStore(paths.store, { readonly: true })
   try {
-    yield* writeSnapshot(store)
+    yield* encodeSnapshotWithHash(store)
   } finally {
     store.close()
   }

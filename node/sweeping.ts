@@ -22,15 +22,15 @@ export function startSweeping({
 }: SweepOptions): () => Promise<void> {
   let isStopped = false
   let step = Promise.resolve()
-  let cancel = timers.after(sweepMs, run)
+  let cancel = timers.after(sweepMs, startSweepStep)
 
-  async function sweepOnce(): Promise<void> {
+  async function sweepOnceAndScheduleNext(): Promise<void> {
     const more = await sweep()
-    if (!isStopped) cancel = timers.after(more ? betweenStepsMs : sweepMs, run)
+    if (!isStopped) cancel = timers.after(more ? betweenStepsMs : sweepMs, startSweepStep)
   }
 
-  function run(): void {
-    step = sweepOnce().catch(onFault)
+  function startSweepStep(): void {
+    step = sweepOnceAndScheduleNext().catch(onFault)
   }
 
   return async () => {

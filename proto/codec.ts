@@ -4,12 +4,12 @@
  * explicit defaults, invalid UTF-8 and trailing bytes, so a statement can never have two hashes.
  */
 import type protobuf from 'protobufjs/minimal.js'
-import { compareBytes, equalBytes, plainBytes } from './basics/bytes.js'
+import { compareBytes, equalBytes, asPlainUint8Array } from './basics/bytes.js'
 import { RefusedError } from './errors.js'
 import { hashBytes, multiaddrLengthMax, multiaddrsMax, timeMsMax } from './limits.js'
 
 /** The part of a generated message class that encoding needs. */
-interface Encodable<Properties> {
+interface EncodableMessageType<Properties> {
   encode(message: Properties, writer?: protobuf.Writer): protobuf.Writer
 }
 
@@ -25,9 +25,9 @@ let idleWriter: protobuf.Writer | undefined
 /** A writer that has grown beyond this size is not reused. */
 const reusedWriterBytesMax = 65_536
 
-/** Encodes a message into a writer. The caller returns the writer with `releaseWriter` once it has used the bytes. */
-function write<Properties>(
-  type: Encodable<Properties>,
+/** Encodes a message into a writer. The caller returns the writer with `releaseWriterForReuse` once it has used the bytes. */
+function encodeIntoPooledWriter<Properties>(
+  type: EncodableMessageType<Properties>,
   message: NoInfer<Properties>,
 ): protobuf.Writer {
   const writer = idleWriter
@@ -36,7 +36,7 @@ function write<Properties>(
   return type.encode(message, writer)
 }
 
-function releaseWriter(writer: protobuf.Writer, written: Uint8Array): void {
+function releaseWriterForReuse(writer: protobuf.Writer, written: Uint8Array): void {
   if (written.length <= reusedWriterBytesMax) idleWriter = writer.reset()
 }
 
@@ -45,7 +45,7 @@ function releaseWriter(writer: protobuf.Writer, written: Uint8Array): void {
  * @param what Names the message in error messages.
  * @throws RefusedError `oversized` or `malformed`
  */
-export function decodeExact<Message>(
+export function decodeCanonical<Message>(
   type: MessageType<Message>,
   bytes: Uint8Array,
   bytesMax: number,
@@ -54,15 +54,15 @@ export function decodeExact<Message>(
   if (bytes.length > bytesMax) {
     throw new RefusedError('oversized', `${what}: ${bytes.length} bytes, at most ${bytesMax}.`)
   }
-  const read = plainBytes(bytes)
+  const read = asPlainUint8Array(bytes)
   let message: Message
   let isExact: boolean
   try {
     message = type.decode(read)
-    const writer = write(type, message)
+    const writer = encodeIntoPooledWriter(type, message)
     const reencoded = writer.finish(true)
     isExact = equalBytes(reencoded, read)
-    releaseWriter(writer, reencoded)
+    releaseWriterForReuse(writer, reencoded)
   } catch {
     throw new RefusedError('malformed', `${what}: not a protobuf message of its kind.`)
   }
@@ -71,12 +71,12 @@ export function decodeExact<Message>(
 }
 
 export function encode<Properties>(
-  type: Encodable<Properties>,
+  type: EncodableMessageType<Properties>,
   message: NoInfer<Properties>,
 ): Uint8Array {
-  const writer = write(type, message)
+  const writer = encodeIntoPooledWriter(type, message)
   const bytes = writer.finish()
-  releaseWriter(writer, bytes)
+  releaseWriterForReuse(writer, bytes)
   return bytes
 }
 
@@ -105,7 +105,7 @@ export function expectPresent<Message>(
  * Returns the value of a 64-bit field.
  * @throws RefusedError `malformed` from 2^53 on, where numbers lose precision.
  */
-export function expectInteger(value: number | null | undefined, what: string): number {
+export function expectSafeInteger(value: number | null | undefined, what: string): number {
   const number = value ?? 0
   if (Number.isSafeInteger(number)) return number
   throw new RefusedError('malformed', `${what}: more than 2^53.`)
@@ -115,8 +115,8 @@ export function expectInteger(value: number | null | undefined, what: string): n
  * Returns a time in milliseconds since 1970.
  * @throws RefusedError `malformed` if a Date cannot represent it.
  */
-export function expectTime(value: number | null | undefined, what: string): number {
-  const timeMs = expectInteger(value, what)
+export function expectTimestampMs(value: number | null | undefined, what: string): number {
+  const timeMs = expectSafeInteger(value, what)
   if (timeMs <= timeMsMax) return timeMs
   throw new RefusedError('malformed', `${what}: later than any date.`)
 }
@@ -125,7 +125,7 @@ export function expectTime(value: number | null | undefined, what: string): numb
  * Validates an address or version string, which may be shown in a terminal.
  * @throws RefusedError `malformed` if it is too long, or is not printable ASCII.
  */
-export function expectLine(text: string, lengthMax: number, what: string): string {
+export function expectPrintableLine(text: string, lengthMax: number, what: string): string {
   if (text.length > lengthMax) {
     throw new RefusedError('malformed', `${what}: ${text.length} characters, at most ${lengthMax}.`)
   }
@@ -137,20 +137,20 @@ export function expectLine(text: string, lengthMax: number, what: string): strin
 
 /**
  * Validates a list of multiaddrs.
- * @throws RefusedError `malformed` if there are too many, or one fails `expectLine`.
+ * @throws RefusedError `malformed` if there are too many, or one fails `expectPrintableLine`.
  */
 export function expectMultiaddrs(texts: readonly string[]): readonly string[] {
   if (texts.length > multiaddrsMax) {
     throw new RefusedError('malformed', `${texts.length} multiaddrs, at most ${multiaddrsMax}.`)
   }
-  return texts.map((text) => expectLine(text, multiaddrLengthMax, 'Multiaddr'))
+  return texts.map((text) => expectPrintableLine(text, multiaddrLengthMax, 'Multiaddr'))
 }
 
 /**
  * Validates a Merkle path.
  * @throws RefusedError `malformed` unless it has at most `lengthMax` hashes of 32 bytes each.
  */
-export function expectPath(
+export function expectMerklePath(
   path: readonly Uint8Array[] | null | undefined,
   lengthMax: number,
   what: string,
@@ -167,7 +167,7 @@ export function expectPath(
  * Checks that the keys of a list are strictly ascending, which also rules out duplicates.
  * @throws RefusedError `malformed` if they are not, or if there are more than `countMax` items.
  */
-export function expectAscending<Item>(
+export function expectStrictlyAscending<Item>(
   items: readonly Item[],
   keyOf: (item: Item) => Uint8Array,
   countMax: number,

@@ -92,7 +92,7 @@ export function catchRefusal(run: () => void): RefusedError | undefined {
 }
 
 /** Returns the refusal code for a wire number, or undefined if this version does not know the number. */
-export function refusalCode(wire: number): RefusalCode | undefined {
+export function refusalCodeFromWire(wire: number): RefusalCode | undefined {
   return codesByNumber.get(wire)
 }
 

@@ -1,7 +1,7 @@
 /**
  * The catalog of reasons that clients can translate. Each has a stable code, named parameters and one English text.
  *
- * Nodes' refusals and stored rows hold only the English text, and `parseReason` recovers the code from it. A released text must
+ * Nodes' refusals and stored rows hold only the English text, and `reasonFromEnglishText` recovers the code from it. A released text must
  * therefore stay as it is here. To say something in other words, add a reason with a new code.
  */
 
@@ -148,8 +148,8 @@ export function describeReason<Code extends ReasonCode>(
 let patterns: readonly (readonly [code: string, pattern: RegExp])[] | undefined
 
 /** Recovers a reason from its English text. Returns undefined for a text that is not in the catalog. */
-export function parseReason(text: string): Reason | undefined {
-  patterns ??= Object.entries(reasonTemplates).map(([code, one]) => [code, patternOf(one)])
+export function reasonFromEnglishText(text: string): Reason | undefined {
+  patterns ??= Object.entries(reasonTemplates).map(([code, one]) => [code, templateToRegExp(one)])
   for (const [code, pattern] of patterns) {
     const match = pattern.exec(text)
     if (match !== null) return { code, ...match.groups } as Reason
@@ -157,7 +157,7 @@ export function parseReason(text: string): Reason | undefined {
   return undefined
 }
 
-function patternOf(template: string): RegExp {
+function templateToRegExp(template: string): RegExp {
   const literal = template.replace(/[^\w\s{}]/g, '\\$&')
   // A parameter that occurs twice has the same value in both places.
   const source = literal.replace(placeholder, (whole, name, offset) =>

@@ -6,11 +6,11 @@ import { decodeText, encodeText } from './basics/utf8.js'
 
 /**
  * A field's type: a scalar, or the codec of a nested message. `uint64` loses precision beyond 2^53, which
- * `expectInteger` refuses.
+ * `expectSafeInteger` refuses.
  */
 type Type = 'bytes' | 'string' | 'bool' | 'uint32' | 'uint64' | ShortMessage
 
-interface Field {
+interface ProtobufFieldSpec {
   readonly number: number
   readonly name: string
   readonly type: Type
@@ -29,16 +29,16 @@ interface ShortMessage {
 
 type Content = Record<string, unknown>
 
-export const field = (number: number, name: string, type: Type): Field => ({ number, name, type })
+export const field = (number: number, name: string, type: Type): ProtobufFieldSpec => ({ number, name, type })
 
-export const repeated = (number: number, name: string, type: Type): Field => ({
+export const repeated = (number: number, name: string, type: Type): ProtobufFieldSpec => ({
   number,
   name,
   type,
   isRepeated: true,
 })
 
-export const oneOf = (choice: string, number: number, name: string, type: Type): Field => ({
+export const oneOf = (choice: string, number: number, name: string, type: Type): ProtobufFieldSpec => ({
   number,
   name,
   type,
@@ -50,8 +50,8 @@ export const oneOf = (choice: string, number: number, name: string, type: Type):
  * @param list Returns the fields, sorted by number. It is called on first use, because message types refer to each
  *   other.
  */
-export function message(list: () => readonly Field[]): ShortMessage {
-  let known: readonly Field[] | undefined
+export function message(list: () => readonly ProtobufFieldSpec[]): ShortMessage {
+  let known: readonly ProtobufFieldSpec[] | undefined
   const fields = () => {
     known ??= list()
     return known
@@ -67,7 +67,7 @@ const [varint, eightBytes, delimited, fourBytes] = [0, 1, 2, 5]
 const isNumber = (type: Type) => type === 'uint32' || type === 'uint64' || type === 'bool'
 
 /** Returns the default value of a field that is not set. */
-function defaultValueOf({ type, isRepeated, choice }: Field): unknown {
+function defaultValueOf({ type, isRepeated, choice }: ProtobufFieldSpec): unknown {
   if (isRepeated) return []
   if (choice !== undefined || typeof type === 'object') return null
   if (type === 'bytes') return new Uint8Array()
@@ -92,47 +92,47 @@ class ShortWriter {
     return this
   }
 
-  message(fields: readonly Field[], content: Content): this {
+  message(fields: readonly ProtobufFieldSpec[], content: Content): this {
     for (const field of fields) {
       const value = content[field.name]
-      if (value !== undefined && value !== null) this.#field(field, value)
+      if (value !== undefined && value !== null) this.#writeField(field, value)
     }
     return this
   }
 
-  #field({ number, type, isRepeated, choice }: Field, value: unknown): void {
+  #writeField({ number, type, isRepeated, choice }: ProtobufFieldSpec, value: unknown): void {
     const tag = number * 8 + (isNumber(type) && !isRepeated ? varint : delimited)
     if (!isRepeated) {
       const isEmpty = !value || (value as Uint8Array).length === 0
       if (isEmpty && choice === undefined && typeof type !== 'object') return
-      this.#number(tag)
-      this.#value(type, value)
+      this.#writeVarint(tag)
+      this.#writeValue(type, value)
       return
     }
     const values = value as readonly unknown[]
     if (isNumber(type) && values.length > 0) {
-      this.#number(tag)
+      this.#writeVarint(tag)
       this.#withLengthPrefix(() => {
-        for (const one of values) this.#value(type, one)
+        for (const one of values) this.#writeValue(type, one)
       })
     } else {
       for (const one of values) {
-        this.#number(tag)
-        this.#value(type, one)
+        this.#writeVarint(tag)
+        this.#writeValue(type, one)
       }
     }
   }
 
-  #value(type: Type, value: unknown): void {
+  #writeValue(type: Type, value: unknown): void {
     if (typeof type === 'object') this.#withLengthPrefix(() => type.encode(value as Content, this))
-    else if (type === 'bytes') this.#prefixed(value as Uint8Array)
-    else if (type === 'string') this.#prefixed(encodeText(value as string))
-    else this.#number(Number(value))
+    else if (type === 'bytes') this.#writeLengthPrefixed(value as Uint8Array)
+    else if (type === 'string') this.#writeLengthPrefixed(encodeText(value as string))
+    else this.#writeVarint(Number(value))
   }
 
-  #prefixed(bytes: Uint8Array): void {
-    this.#number(bytes.length)
-    this.#reserve(bytes.length)
+  #writeLengthPrefixed(bytes: Uint8Array): void {
+    this.#writeVarint(bytes.length)
+    this.#ensureCapacity(bytes.length)
     this.#bytes.set(bytes, this.#length)
     this.#length += bytes.length
   }
@@ -142,14 +142,14 @@ class ShortWriter {
     const start = this.#length
     write()
     const end = this.#length
-    this.#number(end - start)
+    this.#writeVarint(end - start)
     const prefix = this.#bytes.slice(end, this.#length)
     this.#bytes.copyWithin(start + prefix.length, start, end)
     this.#bytes.set(prefix, start)
   }
 
-  #number(value: number): void {
-    this.#reserve(10)
+  #writeVarint(value: number): void {
+    this.#ensureCapacity(10)
     let rest = value
     for (; rest >= 128; rest = Math.floor(rest / 128)) {
       this.#bytes[this.#length++] = (rest % 128) + 128
@@ -157,7 +157,7 @@ class ShortWriter {
     this.#bytes[this.#length++] = rest
   }
 
-  #reserve(count: number): void {
+  #ensureCapacity(count: number): void {
     const needed = this.#length + count
     if (needed <= this.#bytes.length) return
     const larger = new Uint8Array(Math.max(needed, 2 * this.#bytes.length))
@@ -180,50 +180,50 @@ class ShortReader {
    * Decodes a message, skipping unknown fields.
    * @throws Error if the bytes are not a valid message.
    */
-  message(fields: readonly Field[]): Content {
+  message(fields: readonly ProtobufFieldSpec[]): Content {
     const content: Content = {}
     for (const field of fields) content[field.name] = defaultValueOf(field)
     while (this.#at < this.#bytes.length) {
-      const tag = this.#number()
+      const tag = this.#readVarint()
       const field = fields.find((one) => one.number === Math.floor(tag / 8))
       const kind = tag % 8
       if (field === undefined || kind !== (this.#isVarint(field) ? varint : delimited)) {
-        this.#skip(kind)
+        this.#skipFieldOfWireType(kind)
       } else {
-        this.#field(field, fields, content)
+        this.#readFieldInto(field, fields, content)
       }
     }
     return content
   }
 
-  #isVarint({ type, isRepeated }: Field): boolean {
+  #isVarint({ type, isRepeated }: ProtobufFieldSpec): boolean {
     return isNumber(type) && !isRepeated
   }
 
-  #field(field: Field, fields: readonly Field[], content: Content): void {
+  #readFieldInto(field: ProtobufFieldSpec, fields: readonly ProtobufFieldSpec[], content: Content): void {
     const { name, type, isRepeated, choice } = field
     if (isRepeated) {
       const values = content[name] as unknown[]
-      if (!isNumber(type)) return void values.push(this.#value(type))
-      const packed = new ShortReader(this.#readBytes(this.#number()))
-      while (packed.#at < packed.#bytes.length) values.push(packed.#value(type))
+      if (!isNumber(type)) return void values.push(this.#readValue(type))
+      const packed = new ShortReader(this.#readBytes(this.#readVarint()))
+      while (packed.#at < packed.#bytes.length) values.push(packed.#readValue(type))
       return
     }
     const others = choice === undefined ? [] : fields.filter((one) => one.choice === choice)
     for (const other of others) content[other.name] = null
-    content[name] = this.#value(type)
+    content[name] = this.#readValue(type)
   }
 
-  #value(type: Type): unknown {
-    if (type === 'uint64') return this.#number()
-    if (type === 'uint32') return this.#number() >>> 0
-    if (type === 'bool') return this.#number() !== 0
-    const bytes = this.#readBytes(this.#number())
+  #readValue(type: Type): unknown {
+    if (type === 'uint64') return this.#readVarint()
+    if (type === 'uint32') return this.#readVarint() >>> 0
+    if (type === 'bool') return this.#readVarint() !== 0
+    const bytes = this.#readBytes(this.#readVarint())
     if (type === 'bytes') return bytes
     return type === 'string' ? decodeText(bytes) : type.decode(bytes)
   }
 
-  #number(): number {
+  #readVarint(): number {
     let value = 0
     for (let scale = 1; scale < 2 ** 70; scale *= 128) {
       const byte = this.#bytes[this.#at++]
@@ -242,10 +242,10 @@ class ShortReader {
     return taken
   }
 
-  #skip(kind: number): void {
-    if (kind === varint) this.#number()
+  #skipFieldOfWireType(kind: number): void {
+    if (kind === varint) this.#readVarint()
     else if (kind === eightBytes) this.#readBytes(8)
-    else if (kind === delimited) this.#readBytes(this.#number())
+    else if (kind === delimited) this.#readBytes(this.#readVarint())
     else if (kind === fourBytes) this.#readBytes(4)
     else throw new RangeError('A group, or no kind of field')
   }

@@ -1,5 +1,5 @@
 /** Defines `--backup-passphrase-file`, for every command that reads or writes a backup. */
-import { coercePath, type Environment } from './global-options.js'
+import { createNonEmptyPathCoercer, type Environment } from './global-options.js'
 
 export function backupPassphraseOption(env: Environment) {
   return {
@@ -8,7 +8,7 @@ export function backupPassphraseOption(env: Environment) {
     ...(env.ROOKERY_BACKUP_PASSPHRASE_FILE !== undefined && {
       default: env.ROOKERY_BACKUP_PASSPHRASE_FILE,
     }),
-    coerce: coercePath('--backup-passphrase-file'),
+    coerce: createNonEmptyPathCoercer('--backup-passphrase-file'),
     describe: 'file with the passphrase of the backup (default: that of your keys)',
   } as const
 }

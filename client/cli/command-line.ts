@@ -49,7 +49,7 @@ export async function runCommandLine<Options>(
     .alias('version', 'v')
     .group(['help', 'version'], globalOptionsHeading)
     .usageConfiguration({ 'hide-types': true })
-    .wrap(helpColumns())
+    .wrap(helpWidthInColumns())
     .exitProcess(false)
     .fail((message, error, parser) => {
       // A YError is a usage error from yargs. Any other error comes from a command and is passed on.
@@ -69,7 +69,7 @@ export async function runCommandLine<Options>(
  * Returns the width of the help text, from 60 to 100 columns. Longer lines are hard to read, and shorter ones wrap
  * badly.
  */
-function helpColumns(): number {
+function helpWidthInColumns(): number {
   return Math.max(60, Math.min(100, process.stdout.columns || 80))
 }
 

@@ -2,7 +2,7 @@
 import { normaliseName } from '../library/helpers.js'
 import { UsageError } from '../rpc/failures.js'
 import type { CommandContext } from './command-context.js'
-import { promptLine } from './confirm.js'
+import { promptForLine } from './confirm.js'
 
 /**
  * Prompts for the name, if there is a terminal.
@@ -17,7 +17,7 @@ export async function confirmRetirement(context: CommandContext, name: string): 
   feedback.show(
     `This gives up '${name}'. You will no longer receive messages for it. You can register it again; others can after a waiting period, usually 30 days.`,
   )
-  const typed = await promptLine(context, 'To confirm, type the name: ')
+  const typed = await promptForLine(context, 'To confirm, type the name: ')
   if (typed !== '' && normaliseName(typed) === name) return
   throw new UsageError('The name does not match. Nothing was changed.')
 }

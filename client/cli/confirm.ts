@@ -17,19 +17,19 @@ export function canPrompt({ terminal }: Pick<CommandContext, 'terminal'>): boole
  * Asks a yes-or-no question. Returns false if there is no terminal to ask at.
  * @param question The question, without its question mark.
  */
-export async function confirm(
+export async function askYesOrNo(
   asking: PromptContext & Pick<CommandContext, 'terminal'>,
   question: string,
 ): Promise<boolean> {
   if (!canPrompt(asking)) return false
-  return /^y(es)?$/i.test(await promptLine(asking, `${sanitiseLine(question)}? [y/N] `))
+  return /^y(es)?$/i.test(await promptForLine(asking, `${sanitiseLine(question)}? [y/N] `))
 }
 
 /**
  * Prompts for one line of input.
  * @throws ClientError `aborted` on Ctrl-C, or if stdin ends without an answer
  */
-export async function promptLine(
+export async function promptForLine(
   { feedback, signal }: PromptContext,
   question: string,
 ): Promise<string> {

@@ -13,7 +13,7 @@ import {
 } from '../library/helpers.js'
 import type { ClientErrorCode } from '../library/index.js'
 import { FileError } from '../platform/files/errors.js'
-import { failureOf, RemoteError, UsageError } from '../rpc/failures.js'
+import { toReportableFailure, RemoteError, UsageError } from '../rpc/failures.js'
 
 export const exitCodes = {
   ok: 0,
@@ -80,7 +80,7 @@ const codedErrors = [RemoteError, UsageError, FileError, HomeError, ClientError,
 
 /** The exit code of a command that ends with this error. */
 export function exitCodeOf(error: unknown): ExitCode {
-  const code = failureOf(error)?.code
+  const code = toReportableFailure(error)?.code
   if (code === undefined) return exitCodes.failed
   if (error instanceof RefusedError) return exitCodes.usage
   if (error instanceof NymchatError) {

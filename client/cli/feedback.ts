@@ -3,7 +3,7 @@
  */
 
 import type { RookeryEvent } from '../library/index.js'
-import { progressUpdateOf, type Told } from '../rpc/progress.js'
+import { progressUpdateOf, type ProgressUpdate } from '../rpc/progress.js'
 import { sanitiseLine } from '../tui/text/plain-text.js'
 import { firstReminderMs, reminderIntervalMs } from './limits.js'
 
@@ -14,7 +14,7 @@ export interface Feedback {
   doing(text: string): void
   /** Sets the progress text of the current step. */
   progress(text: string): void
-  tell(update: Told): void
+  tell(update: ProgressUpdate): void
   onEvent(event: RookeryEvent): void
   /** Ends the current step and removes the spinner. */
   done(): void
@@ -38,63 +38,63 @@ export function createFeedback({ stream, verbose }: FeedbackOptions): Feedback {
   let frame = 0
   let diverted: ((line: string) => void) | undefined
 
-  function clear(): void {
+  function clearSpinnerLine(): void {
     if (isTerminal && current !== undefined) stream.write('\r\u001b[2K')
   }
 
-  function show(line: string): void {
+  function printLine(line: string): void {
     if (diverted !== undefined) {
       diverted(line)
       return
     }
-    clear()
+    clearSpinnerLine()
     stream.write(`${sanitiseLine(line)}\n`)
   }
 
-  function currentText(): string {
+  function currentActivityText(): string {
     return current === undefined ? '' : `${current.text}${detail === '' ? '' : ` (${detail})`}`
   }
 
-  function draw(): void {
+  function drawSpinnerFrame(): void {
     frame = (frame + 1) % frames.length
-    stream.write(`\r\u001b[2K${frames[frame]} ${currentText()}`)
+    stream.write(`\r\u001b[2K${frames[frame]} ${currentActivityText()}`)
   }
 
-  function remind(): void {
+  function printStillWorkingReminder(): void {
     if (current === undefined) return
     const seconds = Math.round((performance.now() - current.sinceMs) / 1_000)
-    stream.write(`${currentText()} … ${seconds} s\n`)
-    timer = setTimeout(remind, reminderIntervalMs)
+    stream.write(`${currentActivityText()} … ${seconds} s\n`)
+    timer = setTimeout(printStillWorkingReminder, reminderIntervalMs)
   }
 
-  function done(): void {
-    clear()
+  function endActivity(): void {
+    clearSpinnerLine()
     clearInterval(timer)
     timer = undefined
     current = undefined
   }
 
-  function doing(text: string): void {
-    done()
+  function startActivity(text: string): void {
+    endActivity()
     detail = ''
     if (diverted !== undefined) return
     current = { text, sinceMs: performance.now() }
-    if (verbose) show(text)
-    timer = isTerminal ? setInterval(draw, spinnerMs) : setTimeout(remind, firstReminderMs)
+    if (verbose) printLine(text)
+    timer = isTerminal ? setInterval(drawSpinnerFrame, spinnerMs) : setTimeout(printStillWorkingReminder, firstReminderMs)
   }
 
-  function progress(text: string): void {
+  function setProgressDetail(text: string): void {
     detail = text
   }
 
-  function tell(update: Told): void {
-    if (update.doing !== undefined) doing(update.doing)
-    if (update.progress !== undefined) progress(update.progress)
-    if (update.line !== undefined && (verbose || !update.isMinor)) show(update.line)
+  function showProgressUpdate(update: ProgressUpdate): void {
+    if (update.doing !== undefined) startActivity(update.doing)
+    if (update.progress !== undefined) setProgressDetail(update.progress)
+    if (update.line !== undefined && (verbose || !update.isMinor)) printLine(update.line)
   }
 
-  function divert(onLine: (line: string) => void): () => void {
-    done()
+  function redirectLines(onLine: (line: string) => void): () => void {
+    endActivity()
     diverted = onLine
     return () => {
       diverted = undefined
@@ -102,12 +102,12 @@ export function createFeedback({ stream, verbose }: FeedbackOptions): Feedback {
   }
 
   return {
-    show,
-    doing,
-    progress,
-    tell,
-    onEvent: (event) => tell(progressUpdateOf(event)),
-    done,
-    redirect: divert,
+    show: printLine,
+    doing: startActivity,
+    progress: setProgressDetail,
+    tell: showProgressUpdate,
+    onEvent: (event) => showProgressUpdate(progressUpdateOf(event)),
+    done: endActivity,
+    redirect: redirectLines,
   }
 }

@@ -6,7 +6,7 @@
  * at the very end of the line. If `--` precedes the text, or a word in it that looks like an option, everything up to
  * the end of the line is text.
  */
-import { optionName } from '../platform/command-line/option-name.js'
+import { toKebabCaseOptionName } from '../platform/command-line/option-name.js'
 import { freeTextArgumentsMax } from './limits.js'
 
 /** The known options by name. One of type `boolean` needs no value; all others take one. */
@@ -33,12 +33,12 @@ const textCommands: readonly TextCommand[] = [
 
 export function splitFreeText(words: readonly string[], options: KnownOptions): SplitCommandLine {
   const found = findTextCommand(words, options)
-  if (found === undefined) return { words: truncateArguments(words, options), text: [] }
+  if (found === undefined) return { words: capArgumentsKeepingOptions(words, options), text: [] }
   const { command, at } = found
   const [begin, rest] = [words.slice(0, at), words.slice(at)]
   const read = (typed: readonly string[], last: readonly string[]) => {
-    const hasOther = [...begin, ...last].some((word) => isOption(word, command.insteadOf))
-    const { named, given, ...others } = splitOperands(typed, {
+    const hasOther = [...begin, ...last].some((word) => isLongOptionNamed(word, command.insteadOf))
+    const { named, given, ...others } = splitNameOptionsAndText(typed, {
       command,
       hasNameOption: hasOther,
       options,
@@ -70,7 +70,7 @@ interface SplitContext {
  * Splits the arguments after a command into the name, the options and the text. The options at the end of the line are
  * handled by the caller.
  */
-function splitOperands(
+function splitNameOptionsAndText(
   words: readonly string[],
   { command, hasNameOption: hasOther, options }: SplitContext,
 ) {
@@ -80,12 +80,12 @@ function splitOperands(
   let i = 0
   while (i < words.length) {
     const word = words[i] ?? ''
-    const length = optionLength(words, i, options)
+    const length = argumentCountOfOptionAt(words, i, options)
     // An unknown option before the text is a typo. Pass it to yargs, which reports it.
     if (length > 0 || looksLikeOption(word)) {
       const end = i + Math.max(length, 1)
       given.push(...words.slice(i, end))
-      isNamed ||= isOption(word, command.insteadOf)
+      isNamed ||= isLongOptionNamed(word, command.insteadOf)
       i = end
     } else if (isNamed || word === '--') {
       break
@@ -111,11 +111,11 @@ function looksLikeOption(word: string): boolean {
   return /^--?[a-z]/i.test(word)
 }
 
-function isOption(word: string, name: string | undefined): boolean {
-  return word.startsWith('--') && optionName(word) === name
+function isLongOptionNamed(word: string, name: string | undefined): boolean {
+  return word.startsWith('--') && toKebabCaseOptionName(word) === name
 }
 
-function truncateArguments(words: readonly string[], options: KnownOptions): readonly string[] {
+function capArgumentsKeepingOptions(words: readonly string[], options: KnownOptions): readonly string[] {
   if (words.length <= freeTextArgumentsMax) return words
   const others = words.slice(freeTextArgumentsMax)
   return [
@@ -140,7 +140,7 @@ function findTextCommand(words: readonly string[], options: KnownOptions) {
   const path: string[] = []
   for (let i = 0; i < words.length; ) {
     const word = words[i] ?? ''
-    const length = optionLength(words, i, options)
+    const length = argumentCountOfOptionAt(words, i, options)
     if (length === 0 && word.startsWith('-')) return undefined
     i += Math.max(length, 1)
     if (length > 0) continue
@@ -157,7 +157,7 @@ function findTrailingOptions(words: readonly string[], options: KnownOptions): n
   let begin = words.length
   for (;;) {
     const length = [1, 2].find((one) => {
-      return begin >= one && optionLength(words, begin - one, options) === one
+      return begin >= one && argumentCountOfOptionAt(words, begin - one, options) === one
     })
     if (length === undefined) return begin
     begin -= length
@@ -168,10 +168,10 @@ function findTrailingOptions(words: readonly string[], options: KnownOptions): n
  * Returns the number of arguments that a known option occupies at this index, as yargs would parse it, or 0 if there is
  * none.
  */
-function optionLength(words: readonly string[], at: number, options: KnownOptions): 0 | 1 | 2 {
+function argumentCountOfOptionAt(words: readonly string[], at: number, options: KnownOptions): 0 | 1 | 2 {
   const word = words[at] ?? ''
   if (!/^--[a-z]/i.test(word)) return 0
-  const name = optionName(word)
+  const name = toKebabCaseOptionName(word)
   const isNegated = name.startsWith('no-') && options[name.slice(3)]?.type === 'boolean'
   if (isNegated) return 1
   const known = Object.hasOwn(options, name) ? options[name] : undefined

@@ -20,7 +20,7 @@ const receiptMinutesDefault = 10
  * Returns the yargs `coerce` function for an option that is a file or folder. It refuses an empty path, which would
  * mean the current folder.
  */
-export function coercePath(option: string) {
+export function createNonEmptyPathCoercer(option: string) {
   return (value: string | readonly string[] | undefined): string | undefined => {
     const path = lastOptionValue(value)
     if (path === '')
@@ -29,7 +29,7 @@ export function coercePath(option: string) {
   }
 }
 
-export function flag(describe: string) {
+export function booleanFlagOption(describe: string) {
   return { type: 'boolean', default: false, describe, coerce: lastOptionValue<boolean> } as const
 }
 
@@ -50,12 +50,12 @@ export interface GlobalArguments {
   readonly verbose: boolean
 }
 
-export type GlobalArgv = ReturnType<typeof globalOptions>
+export type GlobalArgv = ReturnType<typeof addGlobalOptions>
 
 /** The help heading of the global options. A command's own options are listed last, where they are easiest to see. */
 export const globalOptionsHeading = 'Everywhere:'
 
-export function globalOptions(y: Argv, env: Environment) {
+export function addGlobalOptions(y: Argv, env: Environment) {
   const definitions = globalOptionDefinitions(env)
   return y.options(definitions).group(Object.keys(definitions), globalOptionsHeading)
 }
@@ -71,7 +71,7 @@ export function globalOptionDefinitions(env: Environment) {
   return {
     home: {
       ...text('ROOKERY_HOME', 'folder with your keys and messages (~/.rookery)'),
-      coerce: coercePath('--home'),
+      coerce: createNonEmptyPathCoercer('--home'),
     },
     mixnet: {
       ...text(
@@ -87,7 +87,7 @@ export function globalOptionDefinitions(env: Environment) {
         'ROOKERY_MIXNET_API',
         'URL of the nym-api; with several, the next is tried when one fails',
       ),
-      coerce: parseList,
+      coerce: parseMultiValueOption,
     },
     gateway: text('ROOKERY_GATEWAY', 'key of the gateway to use, or best to pick a reliable one'),
     tls: {
@@ -109,7 +109,7 @@ export function globalOptionDefinitions(env: Environment) {
     'nym-client': text('ROOKERY_NYM_CLIENT', 'websocket URL of a running nym-client'),
     'passphrase-file': {
       ...text('ROOKERY_PASSPHRASE_FILE', 'file with the passphrase of your keys in its first line'),
-      coerce: coercePath('--passphrase-file'),
+      coerce: createNonEmptyPathCoercer('--passphrase-file'),
     },
     nymchat: {
       ...({ type: 'string', requiresArg: true, global: true } as const),
@@ -134,13 +134,13 @@ export function globalOptionDefinitions(env: Environment) {
       describe: `average delay of receipts in minutes; with 0, nodes can see who talks to whom [default: ${receiptMinutesDefault}]`,
       coerce: lastOptionValue<number>,
     },
-    json: flag('print JSON'),
-    verbose: flag('print details on stderr'),
+    json: booleanFlagOption('print JSON'),
+    verbose: booleanFlagOption('print details on stderr'),
   } as const
 }
 
 /** Parses an option with several values, which may be repeated or separated by commas. */
-function parseList(
+function parseMultiValueOption(
   value: string | readonly string[] | undefined,
 ): string | readonly string[] | undefined {
   if (value === undefined) return undefined

@@ -4,12 +4,12 @@
  */
 import { ClientError, normaliseName, statesEndingWait, unlessAborted } from '../library/helpers.js'
 import {
-  chooseInvite,
+  givenOrStoredInvite,
   type Home,
   type HomeUse,
   type HomeWithRookery,
-  mixnetFor,
-  namesIn,
+  savedMixnetConfigOf,
+  listNamesWithKeys,
   openForCommand,
 } from '../library/home.js'
 import type { RookeryEvent } from '../library/index.js'
@@ -25,10 +25,10 @@ import { type HomeEvent, subscribeToHome } from '../rpc/server/home-events.js'
 import { type Method, type ResultOf, requests } from '../rpc/server/methods.js'
 import { deviceNotListedError, selectOwnName } from '../rpc/server/own-names.js'
 import { createContextOpener } from '../rpc/server/register-methods.js'
-import { keyChangeWarningOf, warningOf } from '../tui/text/format-messages.js'
+import { keyChangeWarningOf, urgentWarningOfEvent } from '../tui/text/format-messages.js'
 import type { CommandContext } from './command-context.js'
-import { resolveMixnet } from './mixnet.js'
-import { inviteFaults, recordFailure } from './open-home.js'
+import { mergeMixnetConfiguration } from './mixnet.js'
+import { createInviteErrors, recordErrorForProblemReport } from './open-home.js'
 
 export interface HomeCallsOptions {
   /** The user's name to act as. If undefined, the home must have exactly one name. */
@@ -99,7 +99,7 @@ async function withLocalHome<T>(
     if (needs.staysAs === undefined) return await work({ ...calls, isClosedAfter: true })
     return await whileSharingHome(context, needs.staysAs, opened, () => work(calls))
   } catch (error) {
-    recordFailure(error)
+    recordErrorForProblemReport(error)
     throw error
   } finally {
     context.feedback.done()
@@ -119,7 +119,7 @@ async function whileSharingHome<T>(
   await unlessAborted(opened.rookery.messenger(), signal)
   feedback.done()
   // Imported lazily, because most commands do not share the home.
-  const { shareHome } = await import('./share-home.js')
+  const { serveHomeToOtherProcesses: shareHome } = await import('./share-home.js')
   const shared = await shareHome(context, { holder, opened, activeName: opened.rookery.name })
   try {
     return await work()
@@ -143,7 +143,7 @@ export function createLocalCalls(
     signal,
     async ask(method, { as, ...params }) {
       const { answer } = requests[method]
-      const timed = { ...timeoutParameterOf(method, options.timeoutMs), ...params }
+      const timed = { ...timeoutParameterIfAccepted(method, options.timeoutMs), ...params }
       const call = { signal, tell: feedback.tell }
       return (await answer(timed, await open(as), call)) as ResultOf<typeof method>
     },
@@ -153,7 +153,7 @@ export function createLocalCalls(
   }
 }
 
-function timeoutParameterOf(method: Method, timeoutMs: number) {
+function timeoutParameterIfAccepted(method: Method, timeoutMs: number) {
   return 'timeoutMs' in requests[method].kinds ? { timeoutMs } : {}
 }
 
@@ -169,10 +169,10 @@ function createRemoteCalls(
   if (!isOnline && needs.uses !== 'home') {
     const sentence = `${remote.holder}, which uses this home, is offline.`
     if (!needs.isOfflineToo) throw new ClientError('unreachable', sentence)
-    feedback.show(offlineText(sentence, needs))
+    feedback.show(appendSentLaterHint(sentence, needs))
   }
   const name = selectActiveName(remote.names, needs)
-  const warn = createWarn(feedback, needs)
+  const warn = createWarningReporter(feedback, needs)
   return {
     name: name ?? '',
     isOnline,
@@ -180,7 +180,7 @@ function createRemoteCalls(
     connectMs: 0,
     signal,
     async ask(method, params) {
-      const fullParams = { ...timeoutParameterOf(method, timeoutMs), as: name, ...params }
+      const fullParams = { ...timeoutParameterIfAccepted(method, timeoutMs), as: name, ...params }
       return (await remote.request(method, fullParams)) as ResultOf<typeof method>
     },
     follow: (listener) =>
@@ -205,7 +205,7 @@ async function warnOfOtherTrafficMode(
   const answer = await remote.request('traffic.show', {}).catch(() => ({}))
   const { mode = 'its own traffic mode' } = answer as ResultOf<'traffic.show'>
   if (mode === traffic) return
-  const warn = createWarn(feedback, needs)
+  const warn = createWarningReporter(feedback, needs)
   warn(`--traffic ${traffic} has no effect: ${remote.holder} has this home open, and uses ${mode}.`)
 }
 
@@ -213,7 +213,7 @@ function openLocalHome(context: CommandContext, needs: HomeCallsOptions): Promis
   const { options, feedback, signal, passphrase, ways } = context
   const { isOfflineToo, isWriting = false, uses = 'messages', staysAs } = needs
   const count = createMessageCounter(context)
-  const warn = createWarn(feedback, needs)
+  const warn = createWarningReporter(feedback, needs)
   return openForCommand({
     folder: options.home,
     passphrase,
@@ -222,10 +222,10 @@ function openLocalHome(context: CommandContext, needs: HomeCallsOptions): Promis
     timeoutMs: options.timeoutMs,
     ...(options.receiptDelayMs !== undefined && { receiptDelayMs: options.receiptDelayMs }),
     async choose(home: Home) {
-      const invite = chooseInvite(home.setting('invite'), undefined, inviteFaults(home))
+      const invite = givenOrStoredInvite(home.setting('invite'), undefined, createInviteErrors(home))
       // A command that stays offline needs no mixnet, so its mixnet options are ignored.
-      const mixnet = resolveMixnet(uses === 'home' ? {} : options, mixnetFor(home))
-      const name = selectActiveName(await namesIn(home), needs)
+      const mixnet = mergeMixnetConfiguration(uses === 'home' ? {} : options, savedMixnetConfigOf(home))
+      const name = selectActiveName(await listNamesWithKeys(home), needs)
       return { invite, mixnet, name }
     },
     uses,
@@ -237,16 +237,16 @@ function openLocalHome(context: CommandContext, needs: HomeCallsOptions): Promis
     isStaying: staysAs !== undefined,
     unlisted: deviceNotListedError,
     ...(isOfflineToo && {
-      onOffline: (reason: ClientError) => feedback.show(offlineText(reason.message, needs)),
+      onOffline: (reason: ClientError) => feedback.show(appendSentLaterHint(reason.message, needs)),
     }),
     onEvent(event) {
       count(event)
-      reportEvent(context, warn, event)
+      showEventFeedback(context, warn, event)
     },
   })
 }
 
-function offlineText(sentence: string, { uses = 'messages' }: HomeCallsOptions): string {
+function appendSentLaterHint(sentence: string, { uses = 'messages' }: HomeCallsOptions): string {
   return uses === 'messages'
     ? `${sentence} Your messages are saved and will be sent later.`
     : sentence
@@ -264,11 +264,11 @@ function createMessageCounter({ feedback }: CommandContext): (event: RookeryEven
 
 type Warn = (sentence: string) => void
 
-function createWarn({ show }: CommandContext['feedback'], { onWarning }: HomeCallsOptions): Warn {
+function createWarningReporter({ show }: CommandContext['feedback'], { onWarning }: HomeCallsOptions): Warn {
   return onWarning ?? ((sentence) => show(`Warning: ${sentence}`))
 }
 
-function reportEvent({ feedback }: CommandContext, warn: Warn, event: RookeryEvent): void {
+function showEventFeedback({ feedback }: CommandContext, warn: Warn, event: RookeryEvent): void {
   if (event.kind === 'state-change') {
     // The envelopes of a group message are sent one by one, which takes a few seconds.
     const states = Object.values(event.message.deliveries ?? {})
@@ -280,7 +280,7 @@ function reportEvent({ feedback }: CommandContext, warn: Warn, event: RookeryEve
     for (const line of event.sentence.split(/ (?=Until then,)/)) feedback.show(line)
     return
   }
-  const warning = warningOf(event)
+  const warning = urgentWarningOfEvent(event)
   if (warning === undefined) reportProgressToCaller(feedback, event)
   else warn(warning)
 }

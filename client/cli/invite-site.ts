@@ -4,17 +4,17 @@
  */
 
 import { isLoopback } from '../../proto/basics/loopback.js'
-import { chunksOf } from '../../proto/basics/stream-chunks.js'
+import { iterateStreamChunks } from '../../proto/basics/stream-chunks.js'
 import {
   describeFetchError,
-  type Invite,
+  type FederationInvite,
   inviteFilePath,
   parseEnteredInvite,
   RefusedError,
 } from '../library/helpers.js'
 import { FileError } from '../platform/files/errors.js'
-import { readStream } from '../platform/files/read-bytes.js'
-import { decodeText } from '../platform/files/text-encoding.js'
+import { readStreamToEnd } from '../platform/files/read-bytes.js'
+import { decodeTextStrictly } from '../platform/files/text-encoding.js'
 import { UsageError } from '../rpc/failures.js'
 import { sitePageBytesMax, siteRedirectsMax } from './limits.js'
 
@@ -58,13 +58,13 @@ export interface FetchOptions {
  * Downloads an invite, following redirects.
  * @throws UsageError that names the address and the problem
  */
-export async function fetchInvite(address: URL, options: FetchOptions): Promise<Invite> {
+export async function fetchInvite(address: URL, options: FetchOptions): Promise<FederationInvite> {
   let url = address
   for (let redirects = 0; redirects <= siteRedirectsMax; redirects++) {
     try {
-      const answer = await fetchOnce(url, options)
+      const answer = await fetchWithoutRedirecting(url, options)
       if ('invite' in answer) return answer.invite
-      url = resolveRedirect(answer.next, url)
+      url = resolveSameProtocolRedirect(answer.next, url)
     } catch (error) {
       if (error instanceof UsageError) throw error
       const reason = error instanceof FileError ? error.message : `${describeFetchError(error)}.`
@@ -74,9 +74,9 @@ export async function fetchInvite(address: URL, options: FetchOptions): Promise<
   throw new UsageError(`${address.href} redirects too many times.`)
 }
 
-type Answer = { readonly invite: Invite } | { readonly next: string }
+type Answer = { readonly invite: FederationInvite } | { readonly next: string }
 
-async function fetchOnce(url: URL, { fetch, signal }: FetchOptions): Promise<Answer> {
+async function fetchWithoutRedirecting(url: URL, { fetch, signal }: FetchOptions): Promise<Answer> {
   const headers = { accept: 'text/plain, text/html;q=0.5' }
   const {
     status,
@@ -96,7 +96,7 @@ async function fetchOnce(url: URL, { fetch, signal }: FetchOptions): Promise<Ans
  * Resolves the target of a redirect. It must keep the protocol, so that https is never downgraded.
  * @throws UsageError
  */
-function resolveRedirect(next: string, from: URL): URL {
+function resolveSameProtocolRedirect(next: string, from: URL): URL {
   const url = URL.canParse(next, from) ? new URL(next, from) : undefined
   if (url?.protocol === from.protocol) return requireSecureUrl(url)
   throw new UsageError(`${from.href} redirects to ${next}, which is not allowed for invites.`)
@@ -106,11 +106,11 @@ function resolveRedirect(next: string, from: URL): URL {
 async function readInviteFromBody(
   body: ReadableStream<Uint8Array>,
   { href }: URL,
-): Promise<Invite> {
+): Promise<FederationInvite> {
   const what = `The content of ${href}`
-  const page = await readStream(chunksOf(body), { what, bytesMax: sitePageBytesMax })
+  const page = await readStreamToEnd(iterateStreamChunks(body), { what, bytesMax: sitePageBytesMax })
   try {
-    return parseEnteredInvite(decodeText(page, what))
+    return parseEnteredInvite(decodeTextStrictly(page, what))
   } catch (error) {
     if (!(error instanceof RefusedError)) throw error
     throw new UsageError(`${href} has no valid invite. ${error.message}`)

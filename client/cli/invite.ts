@@ -5,7 +5,7 @@ import { UsageError } from '../rpc/failures.js'
 import type { CommandContext } from './command-context.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
 import { withHomeCalls } from './home-calls.js'
-import { friendLink } from './inviter.js'
+import { buildLinkNamingInviter } from './inviter.js'
 import { readHomeSettings } from './open-home.js'
 
 /**
@@ -14,7 +14,7 @@ import { readHomeSettings } from './open-home.js'
  */
 const shortAddressesMax = 2
 
-export async function invite(context: CommandContext): Promise<ExitCode> {
+export async function printStoredInvite(context: CommandContext): Promise<ExitCode> {
   const { invite: stored } = await readHomeSettings(context)
   if (stored === undefined) {
     throw new HomeError('missing', 'You have not joined a federation yet. Run: rookery init INVITE')
@@ -33,7 +33,7 @@ export async function invite(context: CommandContext): Promise<ExitCode> {
  * @param nameInput The user's name that invites. If undefined, the home's only name.
  * @param page The address of a chat page. If given, the link opens a chat with the inviter there.
  */
-export async function inviteFriend(
+export async function printFriendInvitationLink(
   context: CommandContext,
   nameInput: string | undefined,
   page: string | undefined,
@@ -43,7 +43,7 @@ export async function inviteFriend(
   return withHomeCalls(context, { as: nameInput }, async ({ ask, name }) => {
     const { links, left } = await ask('inviteFriend', {})
     const [made = ''] = links
-    const link = friendLink(name, made, address)
+    const link = buildLinkNamingInviter(name, made, address)
     context.print({ ok: true, invite: link, ...(left !== undefined && { left }) }, [link])
     if (left !== undefined) {
       context.feedback.show(`It works for one person. You can invite ${left} more this month.`)

@@ -11,17 +11,17 @@ const inviterFileOf = (folder: string) => join(folder, 'inviter')
  * Builds an invitation link that names the inviter.
  * @param page The address of a chat page. If given, the link opens a chat with `name` there.
  */
-export function friendLink(name: string, invite: string, page: string | undefined): string {
+export function buildLinkNamingInviter(name: string, invite: string, page: string | undefined): string {
   return page === undefined ? `${name}@${invite}` : `${page}#/${name}?${invite}`
 }
 
-/** Returns the inviter's name from a link made by `friendLink`, or undefined for any other link. */
-export function parseInviter(link: string): string | undefined {
+/** Returns the inviter's name from a link made by `buildLinkNamingInviter`, or undefined for any other link. */
+export function parseInviterNameFromLink(link: string): string | undefined {
   return /(?:^|\s|#\/)([a-z0-9._-]{1,64})[@?]rookery:/.exec(link)?.[1]
 }
 
-export function saveInviter(folder: string, link: string): void {
-  const name = parseInviter(link)
+export function saveInviterNameFromLink(folder: string, link: string): void {
+  const name = parseInviterNameFromLink(link)
   if (name !== undefined) writeFileSync(inviterFileOf(folder), `${name}\n`, { mode: 0o600 })
 }
 
@@ -29,7 +29,7 @@ export function saveInviter(folder: string, link: string): void {
  * Returns the stored inviter and deletes the file, so that the name is used only once. Returns undefined if the home
  * was not created from a friend's link.
  */
-export function consumeInviter(folder: string): string | undefined {
+export function readAndDeleteInviterName(folder: string): string | undefined {
   try {
     const name = /^[a-z0-9._-]+$/.exec(readFileSync(inviterFileOf(folder), 'utf8').trim())?.[0]
     rmSync(inviterFileOf(folder))

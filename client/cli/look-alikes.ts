@@ -4,7 +4,7 @@
 import { ClientError } from '../library/helpers.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
 import type { CommandContext } from './command-context.js'
-import { canPrompt, confirm } from './confirm.js'
+import { canPrompt, askYesOrNo } from './confirm.js'
 
 /**
  * Returns a warning if the peer of a direct conversation has a name that looks like a contact's, and otherwise
@@ -43,6 +43,6 @@ export async function warnAboutLookAlikes(
   if (context.options.json || !canPrompt(context))
     return context.feedback.show(`Warning: ${warning}`)
   const { question, refusal } = actions[action]
-  if (await confirm(context, `${warning} ${question} '${name}'`)) return
+  if (await askYesOrNo(context, `${warning} ${question} '${name}'`)) return
   throw new ClientError('aborted', refusal)
 }

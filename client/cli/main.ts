@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { isDerivingKey } from '../library/helpers.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
 import { duplicateSignalMsMax, shutdownMsMax } from './limits.js'
-import { openOutput } from './output.js'
+import { createOutputWriter } from './output.js'
 import { runToExitCode } from './run-to-exit-code.js'
 import { createProcessTerminal } from './terminal.js'
 
@@ -27,7 +27,7 @@ for (const signal of ['SIGINT', 'SIGTERM', ...hangUpSignals] as const) {
     setTimeout(() => exitNow(exitCodes.interrupted), shutdownMsMax).unref()
   })
 }
-const output = openOutput(process.stdout)
+const output = createOutputWriter(process.stdout)
 // Stop when stdout can no longer be written, as in `rookery nodes | head -1`.
 output.failure.addEventListener('abort', () => {
   stop.abort(output.failure.reason)
@@ -39,7 +39,7 @@ process.stderr.on('error', () => {})
 process.exitCode = await runToExitCode(process.argv.slice(2), {
   signal: stop.signal,
   env: process.env,
-  version: versionOf(new URL('../../../package.json', import.meta.url)),
+  version: readPackageVersion(new URL('../../../package.json', import.meta.url)),
   terminal: createProcessTerminal(output),
 })
 if (stop.signal.aborted && isDerivingKey()) exitNow(exitCodes.interrupted)
@@ -54,7 +54,7 @@ function exitNow(exitCode: ExitCode): void {
   process.kill(process.pid, 'SIGINT')
 }
 
-function versionOf(file: URL): string {
+function readPackageVersion(file: URL): string {
   const { version }: { version?: unknown } = JSON.parse(readFileSync(file, 'utf8'))
   return typeof version === 'string' ? version : 'unknown'
 }

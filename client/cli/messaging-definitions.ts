@@ -14,7 +14,7 @@ import {
   withOwnNameArgument,
 } from './command-line.js'
 import type { DefinitionContext } from './definition-context.js'
-import { coercePath, type Environment, flag, type GlobalArgv } from './global-options.js'
+import { createNonEmptyPathCoercer, type Environment, booleanFlagOption, type GlobalArgv } from './global-options.js'
 import { defineConversationsCommand } from './messaging/conversations-definitions.js'
 import { defineDevicesCommand } from './messaging/devices-definitions.js'
 import { defineGroupCommand } from './messaging/groups-definitions.js'
@@ -27,7 +27,7 @@ import {
   groupOption,
   keepDetailsOption,
   originalOption,
-  waitOption,
+  defineWaitOption,
 } from './send-options.js'
 
 export function defineMessagingCommands(y: GlobalArgv, context: DefinitionContext): GlobalArgv {
@@ -55,9 +55,9 @@ function defineMessageCommands(
       'get new messages and send unsent ones',
       (c) =>
         withOwnNameArgument(c)
-          .option('stay', flag('stay online and print new messages as they arrive'))
+          .option('stay', booleanFlagOption('stay online and print new messages as they arrive'))
           .example('$0 login --stay --json', 'one JSON object per message'),
-      (o) => run(import('./messaging/login.js').then((m) => m.login(running(o), o))),
+      (o) => run(import('./messaging/login.js').then((m) => m.runLoginCommand(running(o), o))),
     )
     .command(
       'send [words..]',
@@ -73,7 +73,7 @@ function defineMessageCommands(
           .option('file', fileOption)
           .option('original', originalOption)
           .option('keep-details', keepDetailsOption)
-          .option('wait', waitOption(env))
+          .option('wait', defineWaitOption(env))
           .example('$0 send bob hello there', 'send a message')
           .example('$0 send bob --file tea.jpg Our tea', 'send a picture with a caption')
           .example('$0 send bob hello --json', 'options can also go at the end')
@@ -83,7 +83,7 @@ function defineMessageCommands(
       (o) =>
         run(
           import('./messaging/send.js').then((m) =>
-            m.send(running(o), { ...o, words: [...o.words, ...text] }),
+            m.runSendCommand(running(o), { ...o, words: [...o.words, ...text] }),
           ),
         ),
     )
@@ -102,13 +102,13 @@ function defineMessageCommands(
           .option('to', {
             type: 'string',
             requiresArg: true,
-            coerce: coercePath('--to'),
+            coerce: createNonEmptyPathCoercer('--to'),
             describe: 'folder or file name to save to (default: the current folder)',
           })
-          .option('force', flag('with --to: overwrite an existing file'))
+          .option('force', booleanFlagOption('with --to: overwrite an existing file'))
           .example('$0 save bob', 'save the newest file from bob')
           .example('$0 save bob 3f9a2c --to ~/Pictures', 'save the file with this number'),
-      (o) => run(import('./messaging/save.js').then((m) => m.save(running(o), { ...o, to: o.to }))),
+      (o) => run(import('./messaging/save.js').then((m) => m.saveAttachedFiles(running(o), { ...o, to: o.to }))),
     )
     .command(
       'inbox [name]',
@@ -116,7 +116,7 @@ function defineMessageCommands(
       (c) =>
         withAsAndGroupOptions(c, env)
           .positional('name', { type: 'string', describe: 'only messages of this conversation' })
-          .option('all', flag('include messages that were shown before and your own'))
+          .option('all', booleanFlagOption('include messages that were shown before and your own'))
           .option('limit', {
             type: 'number',
             requiresArg: true,
@@ -125,11 +125,11 @@ function defineMessageCommands(
               parseLimit(lastOptionValue(value)),
             describe: 'show at most this many messages per conversation (with --all: 50)',
           })
-          .option('watch', flag('keep running and print new messages, until Ctrl-C'))
+          .option('watch', booleanFlagOption('keep running and print new messages, until Ctrl-C'))
           .example('$0 inbox bob --all', 'show the last 50 messages with bob'),
       (o) =>
         run(
-          import('./messaging/inbox.js').then((m) => m.inbox(running(o), { ...o, limit: o.limit })),
+          import('./messaging/inbox.js').then((m) => m.runInboxCommand(running(o), { ...o, limit: o.limit })),
         ),
     )
     .command(
@@ -146,7 +146,7 @@ function defineMessageCommands(
             'Missing name. Use: rookery chat NAME, or rookery chat --group GROUP',
           )
         }
-        return run(import('./messaging/chat.js').then((m) => m.chat(running(o), o)))
+        return run(import('./messaging/chat.js').then((m) => m.runInteractiveChat(running(o), o)))
       },
     )
 }
@@ -163,14 +163,14 @@ function defineServeCommand(y: GlobalArgv, { env, running, run }: DefinitionCont
           coerce: lastOptionValue<string | undefined>,
           describe: 'path of the Unix socket (default: in your home folder)',
         })
-        .option('stdio', flag('use stdin and stdout instead of a socket'))
-        .option('schema', flag('print the API description (OpenRPC) and exit'))
+        .option('stdio', booleanFlagOption('use stdin and stdout instead of a socket'))
+        .option('schema', booleanFlagOption('print the API description (OpenRPC) and exit'))
         .example('$0 serve --json', 'print a JSON object when ready'),
     (o) =>
       run(
         o.schema
-          ? import('./print-schema.js').then((m) => m.printSchema(running(o)))
-          : import('./serve.js').then((m) => m.serve(running(o), { ...o, socket: o.socket })),
+          ? import('./print-schema.js').then((m) => m.printOpenRpcSchema(running(o)))
+          : import('./serve.js').then((m) => m.runServeCommand(running(o), { ...o, socket: o.socket })),
       ),
   )
 }
@@ -192,33 +192,33 @@ function defineContactsCommand(
         'show <name>',
         'show a contact and its safety number',
         (d) => withNameArgument(d),
-        (o) => run(load().then((m) => m.showContact(running(o), o.as, o.name))),
+        (o) => run(load().then((m) => m.showContactSafetyNumber(running(o), o.as, o.name))),
       )
       .command(
         'accept <name>',
         'trust a changed key, or accept a message request',
         (d) => withNameArgument(d),
-        (o) => run(load().then((m) => m.acceptContact(running(o), o.as, o.name))),
+        (o) => run(load().then((m) => m.acceptContactKeyAndRequest(running(o), o.as, o.name))),
       )
       .command(
         'dismiss <name>',
         'delete a message request',
         (d) => withNameArgument(d),
-        (o) => run(load().then((m) => m.dismissContact(running(o), o.as, o.name))),
+        (o) => run(load().then((m) => m.dismissMessageRequest(running(o), o.as, o.name))),
       )
       .command(
         'block <name>',
         'block a person',
         (d) => withNameArgument(d),
         (o) =>
-          run(load().then((m) => m.blockContact(running(o), o.as, o.name, { isBlocked: true }))),
+          run(load().then((m) => m.setContactBlocked(running(o), o.as, o.name, { isBlocked: true }))),
       )
       .command(
         'unblock <name>',
         'unblock a person and show the messages they sent meanwhile',
         (d) => withNameArgument(d),
         (o) =>
-          run(load().then((m) => m.blockContact(running(o), o.as, o.name, { isBlocked: false }))),
+          run(load().then((m) => m.setContactBlocked(running(o), o.as, o.name, { isBlocked: false }))),
       ),
   )
 }
@@ -231,7 +231,7 @@ function defineRecoveryCommands(y: GlobalArgv, { running, run }: DefinitionConte
       'show the 24 recovery words of a name',
       (c) =>
         withOwnNameArgument(c)
-          .option('print', flag('print them even if the output is not a terminal'))
+          .option('print', booleanFlagOption('print them even if the output is not a terminal'))
           .epilogue(
             'Write them on paper and keep them safe: anybody who has them can take over the name.',
           ),
@@ -247,7 +247,7 @@ function defineRecoveryCommands(y: GlobalArgv, { running, run }: DefinitionConte
           .epilogue(
             'Without a terminal, the words are read from stdin. The name gets a new owner key, and with it new words.',
           ),
-      (o) => run(load().then((m) => m.recover(running(o), o.name))),
+      (o) => run(load().then((m) => m.recoverNameFromPhrase(running(o), o.name))),
     )
 }
 
@@ -261,15 +261,15 @@ function defineBackupCommands(
       'write an encrypted backup',
       (c) =>
         withFileArgument(c, 'file to write; - for stdout')
-          .option('force', flag('overwrite an existing file'))
+          .option('force', booleanFlagOption('overwrite an existing file'))
           .option('backup-passphrase-file', backupPassphraseOption(env))
-          .option('ask-passphrase', flag('ask for a separate passphrase for the backup')),
+          .option('ask-passphrase', booleanFlagOption('ask for a separate passphrase for the backup')),
       (o) =>
         run(
           o.file === '-'
             ? exportToStdout()
             : import('./messaging/export.js').then((m) =>
-                m.exportHome(running(o), { ...o, backupPassphraseFile: o.backupPassphraseFile }),
+                m.exportHomeBackup(running(o), { ...o, backupPassphraseFile: o.backupPassphraseFile }),
               ),
         ),
     )
@@ -287,7 +287,7 @@ function defineBackupCommands(
       (o) =>
         run(
           import('./messaging/import.js').then((m) =>
-            m.importHome(running(o), {
+            m.importHomeFromBackup(running(o), {
               ...o,
               backupPassphraseFile: o.backupPassphraseFile,
               replaceDevice: o.replaceDevice,

@@ -12,7 +12,7 @@ import type { MixnetOptions } from './mixnet-options.js'
  * the same kind of mixnet.
  * @throws UsageError for contradictory options; CarrierError `configuration` for malformed values
  */
-export function resolveMixnet(
+export function mergeMixnetConfiguration(
   { mixnet, mixnetApi, nymClient, gateway, tls, traffic }: MixnetOptions,
   stored: CarrierConfiguration | undefined,
 ): CarrierConfiguration {

@@ -7,27 +7,27 @@ import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { ClientError, formatInvite, newestManifestOf, normaliseName } from '../library/helpers.js'
 import { defaultHome } from '../library/home.js'
 import type { Assurance } from '../library/index.js'
-import { presenceData } from '../rpc/answers/node-data.js'
+import { presenceToJson } from '../rpc/answers/node-data.js'
 import { exclusiveAccessError, runLocallyOrRemotely } from '../rpc/connection/locked-home.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
 import type { ResultOf } from '../rpc/server/methods.js'
-import { table } from '../tui/text/table.js'
+import { formatLabelValueTable } from '../tui/text/table.js'
 import type { CommandContext } from './command-context.js'
 import { confirmRetirement } from './confirm-retirement.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
-import { missingMemberLines, nodeLines } from './format-nodes.js'
-import { quorumText } from './format-quorum.js'
-import { certificateLines } from './format-results.js'
+import { missingMemberLines, formatNodeTable } from './format-nodes.js'
+import { formatQuorumAgreement } from './format-quorum.js'
+import { formatCertificateTable } from './format-results.js'
 import { withHomeCalls } from './home-calls.js'
 import { fetchInvite, parseInviteUrl } from './invite-site.js'
-import { consumeInviter, parseInviter, saveInviter } from './inviter.js'
+import { readAndDeleteInviterName, parseInviterNameFromLink, saveInviterNameFromLink } from './inviter.js'
 import { siteTimeoutMsMax } from './limits.js'
-import { withClient } from './open-home.js'
+import { withConnectedClient } from './open-home.js'
 import { addHomeOption } from './suggested-commands.js'
 
 const roundToTenth = (ms: number) => Math.round(ms * 10) / 10
 
-export async function init(context: CommandContext, input: string): Promise<ExitCode> {
+export async function runInitCommand(context: CommandContext, input: string): Promise<ExitCode> {
   const newInvite = (await fetchInviteFromSite(context, input)) ?? input
   return runLocallyOrRemotely(
     context,
@@ -39,7 +39,7 @@ export async function init(context: CommandContext, input: string): Promise<Exit
 }
 
 function joinFederation(context: CommandContext, newInvite: string): Promise<ExitCode> {
-  return withClient(context, { newInvite }, async ({ client, home, connectMs }) => {
+  return withConnectedClient(context, { newInvite }, async ({ client, home, connectMs }) => {
     context.feedback.doing('Looking for more nodes')
     const { signal, options } = context
     const nodes = await client.nodes({ timeoutMs: options.timeoutMs, signal })
@@ -51,13 +51,13 @@ function joinFederation(context: CommandContext, newInvite: string): Promise<Exi
       epoch: manifest.epoch,
       members: manifest.members.length,
       quorum: manifest.quorum,
-      nodes: nodes.map(presenceData),
+      nodes: nodes.map(presenceToJson),
       connectMs: roundToTenth(connectMs),
     }
-    saveInviter(home.folder, newInvite)
+    saveInviterNameFromLink(home.folder, newInvite)
     context.feedback.done()
     context.print(data, [
-      ...table([
+      ...formatLabelValueTable([
         ['federation', data.federationId],
         ['epoch', `${data.epoch}, ${countWithNoun(data.members, 'member')}, quorum ${data.quorum}`],
         ['nodes', `${nodes.length} known`],
@@ -128,7 +128,7 @@ export function runNameAction(
     const regainedField = regained ? { regained } : {}
     const connectMs = roundToTenth(calls.connectMs)
     context.print({ ok: true, ...shown, changed, ...regainedField, ms, connectMs }, [
-      ...certificateLines(done),
+      ...formatCertificateTable(done),
       regained ? 'You have the name again.' : doneTexts[action][changed ? 0 : 1],
     ])
     if (action === 'register') {
@@ -145,8 +145,8 @@ export function runNameAction(
 
 /** Suggests a first message to the friend whose invitation link the new user joined with. */
 function suggestFirstChat({ options, feedback }: CommandContext, own: string, link = ''): void {
-  const savedInviter = consumeInviter(options.home ?? defaultHome())
-  const inviter = parseInviter(link) ?? savedInviter
+  const savedInviter = readAndDeleteInviterName(options.home ?? defaultHome())
+  const inviter = parseInviterNameFromLink(link) ?? savedInviter
   if (inviter === undefined || inviter === own) return
   feedback.show(`Your link is from '${inviter}'. Say hello: rookery send ${inviter} Hello`)
 }
@@ -173,7 +173,7 @@ async function requestNameChange(
  * Retires a name.
  * @param isConfirmed Skips the confirmation prompt.
  */
-export async function retire(
+export async function retireName(
   context: CommandContext,
   nameInput: string,
   isConfirmed: boolean,
@@ -183,7 +183,7 @@ export async function retire(
   return runNameAction(context, 'retire', name)
 }
 
-export function lookUp(
+export function lookUpAndPrintName(
   context: CommandContext,
   nameInput: string,
   assurance: Assurance,
@@ -195,11 +195,11 @@ export function lookUp(
     const found = await calls.ask('lookup', { name, assurance })
     const ms = roundToTenth(performance.now() - startedMs)
     context.feedback.done()
-    return showLookup(context, found, { ms, connectMs: roundToTenth(calls.connectMs) })
+    return printLookupResult(context, found, { ms, connectMs: roundToTenth(calls.connectMs) })
   })
 }
 
-function showLookup(
+function printLookupResult(
   context: CommandContext,
   { nameFault, ...found }: ResultOf<'lookup'>,
   times: { readonly ms: number; readonly connectMs: number },
@@ -207,7 +207,7 @@ function showLookup(
   const { status, name, quorum } = found
   const data = { ok: status === 'held', ...found, ...times }
   if (status === 'pending') {
-    const quorumLines = quorum ? table([['members', quorumText(quorum)]]) : []
+    const quorumLines = quorum ? formatLabelValueTable([['members', formatQuorumAgreement(quorum)]]) : []
     context.print(data, [
       `'${name}' is being registered right now. Try again in a moment.`,
       ...quorumLines,
@@ -215,13 +215,13 @@ function showLookup(
     return exitCodes.timeout
   }
   if (status === 'absent') {
-    context.print(data, absentLines(found))
+    context.print(data, formatNameNotRegistered(found))
     if (nameFault !== undefined) {
       context.feedback.show(`Nobody can register this name in this federation: ${nameFault}`)
     }
     return exitCodes.notFound
   }
-  const lines = certificateLines(found, quorum)
+  const lines = formatCertificateTable(found, quorum)
   if (!found.settled) {
     context.feedback.show('Warning: no node is up to date. This registration may be outdated.')
   }
@@ -232,10 +232,10 @@ function showLookup(
 
 type Absent = Extract<ResultOf<'lookup'>, { readonly status: 'absent' }>
 
-function absentLines({ name, epoch, quorum }: Omit<Absent, 'nameFault'>): string[] {
+function formatNameNotRegistered({ name, epoch, quorum }: Omit<Absent, 'nameFault'>): string[] {
   if (quorum !== undefined) {
     const line = `'${name}' is not registered. Each of these members has signed this, and the signatures are valid.`
-    return [line, ...table([['members', quorumText(quorum)]])]
+    return [line, ...formatLabelValueTable([['members', formatQuorumAgreement(quorum)]])]
   }
   const line = `'${name}' is not registered. The node has signed this for epoch ${epoch}, and the signature is valid.`
   return [
@@ -250,7 +250,7 @@ export function listNodes(context: CommandContext, ask: boolean): Promise<ExitCo
     context.feedback.doing(ask ? 'Checking each node' : 'Getting the list of nodes')
     const { nodes, missing } = await calls.ask('nodes', { ask })
     context.feedback.done()
-    const blocks = [...nodes.map(nodeLines), ...missing.map(missingMemberLines)]
+    const blocks = [...nodes.map(formatNodeTable), ...missing.map(missingMemberLines)]
     context.print(
       { ok: true, nodes, missing },
       blocks.flatMap((lines, i) => (i === 0 ? lines : ['', ...lines])),
@@ -267,14 +267,14 @@ export function whoAmI(context: CommandContext): Promise<ExitCode> {
   return withHomeCalls(context, { isNameless: true, uses: 'home' }, async ({ ask }) => {
     const { home, federationId, names } = await ask('whoami', {})
     context.print({ ok: true, home, federationId, names }, [
-      ...table([
+      ...formatLabelValueTable([
         ['home', home],
         ['federation', federationId],
         ['names', names.length === 0 ? 'none yet' : String(names.length)],
       ]),
       ...names.flatMap((state) => [
         '',
-        ...table([
+        ...formatLabelValueTable([
           ['name', `${state.name}: ${state.status}`],
           ['owner key', state.fingerprint ?? 'none'],
           ['device key here', state.device ?? 'none'],

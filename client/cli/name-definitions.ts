@@ -6,7 +6,7 @@ import { lastOptionValue } from '../platform/command-line/repeated-option.js'
 import { UsageError } from '../rpc/failures.js'
 import { withNameArgument } from './command-line.js'
 import type { DefinitionContext } from './definition-context.js'
-import { flag, type GlobalArgv } from './global-options.js'
+import { booleanFlagOption, type GlobalArgv } from './global-options.js'
 import { ownNameOption } from './send-options.js'
 
 export function defineNameCommands(y: GlobalArgv, context: DefinitionContext): GlobalArgv {
@@ -41,7 +41,7 @@ function defineInviteCommands(y: GlobalArgv, { env, running, run }: DefinitionCo
           ),
       (options) => {
         const input = options.invite ?? options.from.join(' ')
-        if (input.trim() !== '') return run(load().then((m) => m.init(running(options), input)))
+        if (input.trim() !== '') return run(importNameCommands().then((m) => m.runInitCommand(running(options), input)))
         throw new UsageError(
           'Missing invite. Use: rookery init INVITE, or rookery init community.example',
         )
@@ -52,7 +52,7 @@ function defineInviteCommands(y: GlobalArgv, { env, running, run }: DefinitionCo
       'show the invite of your federation, to share with others',
       (y) =>
         y
-          .option('friend', flag('create a link that lets one friend register a name'))
+          .option('friend', booleanFlagOption('create a link that lets one friend register a name'))
           .option('page', {
             type: 'string',
             requiresArg: true,
@@ -65,8 +65,8 @@ function defineInviteCommands(y: GlobalArgv, { env, running, run }: DefinitionCo
         run(
           import('./invite.js').then((m) =>
             friend || page !== undefined
-              ? m.inviteFriend(running(options), name, page)
-              : m.invite(running(options)),
+              ? m.printFriendInvitationLink(running(options), name, page)
+              : m.printStoredInvite(running(options)),
           ),
         ),
     )
@@ -89,7 +89,7 @@ function defineOwnershipCommands(
             'invitation code or link, if the federation needs one; not needed if you gave it to init',
         }),
       ({ name, invitation, ...options }) =>
-        run(load().then((m) => m.runNameAction(running(options), 'register', name, invitation))),
+        run(importNameCommands().then((m) => m.runNameAction(running(options), 'register', name, invitation))),
     )
     .command(
       'lookup <name>',
@@ -103,25 +103,25 @@ function defineOwnershipCommands(
           describe: 'one: ask one node [default]; quorum: ask a majority of the members',
         }),
       (options) =>
-        run(load().then((m) => m.lookUp(running(options), options.name, options.assurance))),
+        run(importNameCommands().then((m) => m.lookUpAndPrintName(running(options), options.name, options.assurance))),
     )
     .command(
       'rotate <name>',
       'replace the owner key of a name',
       (y) => withNameArgument(y),
       (options) =>
-        run(load().then((m) => m.runNameAction(running(options), 'rotate', options.name))),
+        run(importNameCommands().then((m) => m.runNameAction(running(options), 'rotate', options.name))),
     )
     .command(
       'retire <name>',
       'give up a name',
       (y) =>
         withNameArgument(y)
-          .option('yes', flag('do not ask for confirmation'))
+          .option('yes', booleanFlagOption('do not ask for confirmation'))
           .epilogue(
             'You will no longer receive messages for this name. You can register it again; others can after a waiting period, usually 30 days.',
           ),
-      (options) => run(load().then((m) => m.retire(running(options), options.name, options.yes))),
+      (options) => run(importNameCommands().then((m) => m.retireName(running(options), options.name, options.yes))),
     )
 }
 
@@ -131,19 +131,19 @@ function defineStatusCommands(y: GlobalArgv, { running, run }: DefinitionContext
       'whoami',
       'list your names and keys',
       (y) => y,
-      (o) => run(load().then((m) => m.whoAmI(running(o)))),
+      (o) => run(importNameCommands().then((m) => m.whoAmI(running(o)))),
     )
     .command(
       'nodes',
       'list the nodes of the federation',
-      (y) => y.option('ask', flag('check whether each node answers')),
-      (options) => run(load().then((m) => m.listNodes(running(options), options.ask))),
+      (y) => y.option('ask', booleanFlagOption('check whether each node answers')),
+      (options) => run(importNameCommands().then((m) => m.listNodes(running(options), options.ask))),
     )
     .command(
       'report',
       'print a problem report without names',
       (y) => y,
-      (options) => run(import('./problem-report.js').then((m) => m.report(running(options)))),
+      (options) => run(import('./problem-report.js').then((m) => m.printProblemReport(running(options)))),
     )
 }
 
@@ -154,6 +154,6 @@ function parseAssurance(value: string): Assurance {
 }
 
 /** Imports the implementations lazily, because help and shell completion do not need them. */
-function load() {
+function importNameCommands() {
   return import('./name-commands.js')
 }

@@ -1,14 +1,14 @@
 /** Opens the home for a command, with or without a connection, and closes it afterwards. */
 import { HomeError, parseEnteredInvite } from '../library/helpers.js'
 import {
-  chooseInvite,
+  givenOrStoredInvite,
   defaultHome,
   type Home,
   type HomeConnectOptions,
   hasHome,
-  homeSettingsOf,
+  storedInviteAndMixnetOf,
   type InviteErrors,
-  mixnetFor,
+  savedMixnetConfigOf,
   type OpenedHome,
   openHomeForCommand,
   recordProblem,
@@ -18,24 +18,24 @@ import { withDiskErrors } from '../platform/files/disk-errors.js'
 import { openWhenUnlocked, runLocallyOrRemotely } from '../rpc/connection/locked-home.js'
 import { UsageError } from '../rpc/failures.js'
 import { reportProgressToCaller } from '../rpc/server/current-caller.js'
-import { warningOf } from '../tui/text/format-messages.js'
+import { urgentWarningOfEvent } from '../tui/text/format-messages.js'
 import type { CommandContext } from './command-context.js'
 import { exitCodeOf, exitCodes } from './exit-codes.js'
-import { resolveMixnet } from './mixnet.js'
+import { mergeMixnetConfiguration } from './mixnet.js'
 
 /**
  * Opens the home without connecting, runs `work`, and closes the home.
  * @param opening With `create`, a missing home is created.
  */
-export function withHome<T>(
+export function withOfflineHome<T>(
   running: CommandContext,
-  opening: Pick<Opening, 'create'>,
+  opening: Pick<HomeOpeningOptions, 'create'>,
   work: (home: Home) => Promise<T>,
 ): Promise<T> {
   return withOpenedHome(running, opening, ({ home }) => work(home))
 }
 
-interface Opening {
+interface HomeOpeningOptions {
   readonly create: boolean
   /** How to connect to the federation. If undefined, the home stays offline. */
   readonly connecting?: HomeConnectOptions
@@ -45,7 +45,7 @@ interface Opening {
 
 function withOpenedHome<T>(
   running: CommandContext,
-  { create, connecting, isStaying = false }: Opening,
+  { create, connecting, isStaying = false }: HomeOpeningOptions,
   work: (opened: OpenedHome) => Promise<T>,
 ): Promise<T> {
   const { options, feedback, signal, passphrase } = running
@@ -60,7 +60,7 @@ function withOpenedHome<T>(
         timeoutMs,
         ...(receiptDelayMs !== undefined && { receiptDelayMs }),
         onEvent(event) {
-          const warning = warningOf(event)
+          const warning = urgentWarningOfEvent(event)
           if (warning === undefined) reportProgressToCaller(feedback, event)
           else feedback.show(`Warning: ${warning}`)
         },
@@ -82,7 +82,7 @@ function withOpenedHome<T>(
       try {
         return await work(opened)
       } catch (error) {
-        recordFailure(error)
+        recordErrorForProblemReport(error)
         throw error
       } finally {
         feedback.done()
@@ -95,7 +95,7 @@ function withOpenedHome<T>(
 }
 
 /** Records an error for `rookery report`. Usage errors are not recorded. */
-export function recordFailure(error: unknown): void {
+export function recordErrorForProblemReport(error: unknown): void {
   if (exitCodeOf(error) !== exitCodes.usage) recordProblem('command', error)
 }
 
@@ -104,7 +104,7 @@ export interface ConnectedHome extends OpenedHome {
 }
 
 /** The requirements of a command for its connection. */
-export interface Wanted extends Pick<Opening, 'isStaying'> {
+export interface ConnectionRequirements extends Pick<HomeOpeningOptions, 'isStaying'> {
   /** An invite to use instead of the stored one. The home saves it once it has been verified. */
   readonly newInvite?: string
   /** Whether the command uses private keys. If so, the passphrase is requested before connecting. */
@@ -116,19 +116,19 @@ export interface Wanted extends Pick<Opening, 'isStaying'> {
 }
 
 /** Opens the home, connects to its federation, runs `work`, and closes both. */
-export async function withClient<T>(
+export async function withConnectedClient<T>(
   running: CommandContext,
-  { newInvite, keys = false, contacts = false, expect, ...opening }: Wanted,
+  { newInvite, keys = false, contacts = false, expect, ...opening }: ConnectionRequirements,
   work: (connected: ConnectedHome) => Promise<T>,
 ): Promise<T> {
   const { options, feedback, ways } = running
   // Validate the mixnet options before a home is created.
-  if (!hasHome(options.home)) resolveMixnet(options, undefined)
+  if (!hasHome(options.home)) mergeMixnetConfiguration(options, undefined)
   const given = newInvite === undefined ? undefined : parseEnteredInvite(newInvite)
   const connecting = {
     async choose(home: Home) {
-      const invite = chooseInvite(home.setting('invite'), given, inviteFaults(home))
-      const mixnet = resolveMixnet(options, mixnetFor(home))
+      const invite = givenOrStoredInvite(home.setting('invite'), given, createInviteErrors(home))
+      const mixnet = mergeMixnetConfiguration(options, savedMixnetConfigOf(home))
       await expect?.(home)
       return { invite, mixnet, invitation: given?.code }
     },
@@ -146,7 +146,7 @@ export async function withClient<T>(
   })
 }
 
-export function inviteFaults({ folder }: Home): InviteErrors {
+export function createInviteErrors({ folder }: Home): InviteErrors {
   return {
     missing() {
       const sentence = `The home in ${folder} has not joined a federation yet. Run: rookery init INVITE`
@@ -164,10 +164,10 @@ export function inviteFaults({ folder }: Home): InviteErrors {
  */
 export function readHomeSettings(
   running: CommandContext,
-): Promise<ReturnType<typeof homeSettingsOf>> {
+): Promise<ReturnType<typeof storedInviteAndMixnetOf>> {
   return runLocallyOrRemotely(
     running,
-    () => withHome(running, { create: false }, async (home) => homeSettingsOf(home)),
+    () => withOfflineHome(running, { create: false }, async (home) => storedInviteAndMixnetOf(home)),
     async (remote) => remote,
   )
 }

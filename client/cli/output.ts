@@ -5,7 +5,7 @@ import { Socket } from 'node:net'
 import type { Writable } from 'node:stream'
 import { OutputError, writeAllSync } from '../platform/files/stdout.js'
 
-export interface Output {
+export interface OutputWriter {
   /** Writes text. After a failure nothing more is written, because output with a gap could be mistaken for complete. */
   write(text: string): void
   /**
@@ -18,7 +18,7 @@ export interface Output {
 }
 
 /** @param stream The stdout of this process, which may be a file, a pipe or a terminal. */
-export function openOutput(stream: Writable & { readonly fd: number }): Output {
+export function createOutputWriter(stream: Writable & { readonly fd: number }): OutputWriter {
   const failing = new AbortController()
   let lastWrite = Promise.resolve()
   const recordFailure = (error: unknown) => {

@@ -1,7 +1,7 @@
 /** Reads the passphrase from a file or from a terminal prompt, but never from a command-line argument. */
 import { statSync } from 'node:fs'
 import { HomeError } from '../library/helpers.js'
-import type { Passphrase } from '../library/home.js'
+import type { PassphraseReadings } from '../library/home.js'
 import type { PassphraseSource } from '../library/index.js'
 import { FileError } from '../platform/files/errors.js'
 import { type FilePassphrase, readPassphraseFile } from '../platform/files/passphrase-file.js'
@@ -44,8 +44,8 @@ export function createPassphraseSource(options: PassphraseOptions): PassphraseSo
  * Reads the passphrase from a file, and warns if other users can read the file.
  * @throws HomeError `passphrase`
  */
-function passphraseFromFile(file: string, isNew: boolean, feedback: Feedback): Passphrase {
-  const { text, earlier, fault } = readFile(file)
+function passphraseFromFile(file: string, isNew: boolean, feedback: Feedback): PassphraseReadings {
+  const { text, earlier, fault } = loadPassphraseFile(file)
   const stats = statSync(file, { throwIfNoEntry: false })
   if (stats?.isFile() && (stats.mode & 0o077) !== 0) {
     feedback.show(
@@ -61,7 +61,7 @@ function passphraseFromFile(file: string, isNew: boolean, feedback: Feedback): P
   return { text: legacyReading, earlier: [] }
 }
 
-function readFile(file: string): FilePassphrase {
+function loadPassphraseFile(file: string): FilePassphrase {
   try {
     return readPassphraseFile(file)
   } catch (error) {
@@ -75,6 +75,6 @@ async function promptForPassphrase(
   { input, output }: PassphraseOptions,
   question: string,
 ): Promise<string> {
-  const { readSecret } = await import('./secret-prompt.js')
+  const { promptForSecret: readSecret } = await import('./secret-prompt.js')
   return readSecret({ input, output, question })
 }

@@ -5,7 +5,7 @@ import { type ExitCode, exitCodes } from './exit-codes.js'
 import { withHomeCalls } from './home-calls.js'
 
 /** Prints the report. It also works offline and without a name, because that may be the problem. */
-export function report(context: CommandContext): Promise<ExitCode> {
+export function printProblemReport(context: CommandContext): Promise<ExitCode> {
   const needs = { isNameless: true, uses: 'names', isOfflineToo: true } as const
   return withHomeCalls(context, needs, async ({ ask }) => {
     context.feedback.doing('Checking your home nodes')

@@ -1,6 +1,6 @@
 /** Assembles the commands of `rookery`, and runs a command line. */
 import yargs from 'yargs'
-import { completionCommand, completionHint } from '../platform/command-line/completion.js'
+import { createCompletionCommand, completionHelpHint } from '../platform/command-line/completion.js'
 import { readPrefixedVariables } from '../platform/files/environment.js'
 import { HomeElsewhere } from '../rpc/failures.js'
 import {
@@ -15,7 +15,7 @@ import type { ExitCode } from './exit-codes.js'
 import { moveOptionsBeforeText, type SplitCommandLine } from './free-text.js'
 import {
   type GlobalArguments,
-  globalOptions,
+  addGlobalOptions,
   parseReceiptDelayMs,
   parseTimeoutMs,
 } from './global-options.js'
@@ -35,7 +35,7 @@ ROOKERY_NYM_CLIENT, ROOKERY_PASSPHRASE_FILE, ROOKERY_TIMEOUT, ROOKERY_ASSURANCE,
 ROOKERY_AS, ROOKERY_WAIT, ROOKERY_LIMIT, ROOKERY_RECEIPT_DELAY,
 ROOKERY_BACKUP_PASSPHRASE_FILE.
 
-${completionHint('rookery')}`
+${completionHelpHint('rookery')}`
 
 /**
  * Runs one command line.
@@ -91,9 +91,9 @@ async function runFederationProgram(
     })
   }
   const context: DefinitionContext = { env, running, run, text, exportToStdout }
-  const names = defineNameCommands(globalOptions(yargs([...argv]), env), context)
+  const names = defineNameCommands(addGlobalOptions(yargs([...argv]), env), context)
   const all = defineWebCommand(defineMessagingCommands(names, context), context)
-    .command(completionCommand('rookery', terminal.write))
+    .command(createCompletionCommand('rookery', terminal.write))
     .example('$0 init rookery:…', 'join a federation on the public Nym network')
     .example('$0 register alice', 'register a name; asks for a passphrase')
     .example('$0 lookup alice --json', 'print JSON')

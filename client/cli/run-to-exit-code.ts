@@ -2,7 +2,7 @@
 
 import { OutputError } from '../platform/files/stdout.js'
 import { toTerminalSafeJson } from '../rpc/connection/plain-json.js'
-import { failureOf } from '../rpc/failures.js'
+import { toReportableFailure } from '../rpc/failures.js'
 import { sanitiseLine } from '../tui/text/plain-text.js'
 import { isExternalStopReason, type ProgramOptions } from './command-context.js'
 import { type ExitCode, exitCodeOf, exitCodes } from './exit-codes.js'
@@ -54,7 +54,7 @@ function printError(
   const print = (errorData: object) => {
     if (isJson) terminal.write(`${toTerminalSafeJson({ ok: false, error: errorData })}\n`)
   }
-  const failure = failureOf(error)
+  const failure = toReportableFailure(error)
   if (failure === undefined) {
     const trace = error instanceof Error ? (error.stack ?? error.message) : String(error)
     show(['This is a bug in rookery. Please report it.', ...trace.split('\n')])

@@ -1,7 +1,7 @@
 /** Reads one secret line from the terminal without echo, with the usual line-editing keys. */
 import { ClientError } from '../library/helpers.js'
-import { type Editor, edit, emptyEditor } from '../tui/terminal/editor.js'
-import { type Key, readKeyboard } from '../tui/terminal/keyboard.js'
+import { type EditorState, applyEditingKey, emptyEditor } from '../tui/terminal/editor.js'
+import { type Key, createKeyboardReader } from '../tui/terminal/keyboard.js'
 
 export interface SecretQuestion {
   readonly input: NodeJS.ReadStream
@@ -17,7 +17,7 @@ const disableBracketedPaste = '\u001b[?2004l'
  * Prompts for a secret.
  * @throws ClientError `aborted` on Ctrl-C, or on Ctrl-D in an empty line
  */
-export function readSecret({ input, output, question }: SecretQuestion): Promise<string> {
+export function promptForSecret({ input, output, question }: SecretQuestion): Promise<string> {
   return new Promise((resolve, reject) => {
     let editor = emptyEditor
     let isOver = false
@@ -42,7 +42,7 @@ export function readSecret({ input, output, question }: SecretQuestion): Promise
         hasExtraLines ||= key.kind === 'text'
       } else if (key.kind === 'text') {
         const [line = '', ...others] = key.text.split(/\r\n?|\n/)
-        editor = insert(editor, line)
+        editor = insertWithoutControlCharacters(editor, line)
         hasExtraLines = others.some((other) => other !== '')
         if (others.length > 0) enter()
       } else if (key.name === 'send' || key.name === 'new-line') {
@@ -50,7 +50,7 @@ export function readSecret({ input, output, question }: SecretQuestion): Promise
       } else if (key.name === 'quit') {
         abort()
       } else {
-        editor = edit(editor, key) ?? editor
+        editor = applyEditingKey(editor, key) ?? editor
       }
     }
     const onData = (chunk: Buffer | string) => {
@@ -59,7 +59,7 @@ export function readSecret({ input, output, question }: SecretQuestion): Promise
     // Turn echo off before showing the prompt, so that even an immediate answer stays hidden.
     input.setRawMode(true)
     input.on('data', onData)
-    const stop = readKeyboard(input).onKey(onKey)
+    const stop = createKeyboardReader(input).onKey(onKey)
     input.resume()
     output.write(`${output.isTTY ? enableBracketedPaste : ''}${question}`)
   })
@@ -68,7 +68,7 @@ export function readSecret({ input, output, question }: SecretQuestion): Promise
 /**
  * Inserts text as typed, dropping only control characters. Unlike the chat's editor, it must not sanitise a passphrase.
  */
-function insert({ text, cursor }: Editor, typed: string): Editor {
+function insertWithoutControlCharacters({ text, cursor }: EditorState, typed: string): EditorState {
   const kept = [...typed].filter((one) => one >= ' ' && one !== '\u007f').join('')
   return {
     text: text.slice(0, cursor) + kept + text.slice(cursor),

@@ -7,7 +7,7 @@ import { rewriteHelpAndVersion } from '../platform/command-line/help-and-version
 import { lastOptionValue } from '../platform/command-line/repeated-option.js'
 import { UsageError } from '../rpc/failures.js'
 import { type SplitCommandLine, splitFreeText } from './free-text.js'
-import { type Environment, flag, globalOptionDefinitions } from './global-options.js'
+import { type Environment, booleanFlagOption, globalOptionDefinitions } from './global-options.js'
 
 /** The same values as in `messaging/send.ts`, repeated here so that the messaging code need not be loaded. */
 const waitChoices = ['stored', 'delivered'] as const
@@ -33,12 +33,12 @@ export const groupOption = {
   describe: 'a group instead of a person: its title or number',
 } as const
 
-export function waitOption(env: Environment) {
+export function defineWaitOption(env: Environment) {
   return {
     type: 'string',
     requiresArg: true,
     default: env.ROOKERY_WAIT ?? 'stored',
-    coerce: (value: string | readonly string[]) => parseWait(lastOptionValue(value)),
+    coerce: (value: string | readonly string[]) => parseWaitOption(lastOptionValue(value)),
     describe: 'stored: until a node has it [default]; delivered: until a device has it',
   } as const
 }
@@ -50,14 +50,14 @@ export const fileOption = {
   describe: 'file or picture to send, up to 10 MB; can be repeated',
 } as const
 
-export const originalOption = flag('with --file: send pictures in full size')
+export const originalOption = booleanFlagOption('with --file: send pictures in full size')
 
-export const keepDetailsOption = flag(
+export const keepDetailsOption = booleanFlagOption(
   'with --file: send pictures as they are, with location, time and camera details',
 )
 
 /** Defines `--direct`, which exists only with `--nymchat`. */
-export const directOption = flag(
+export const directOption = booleanFlagOption(
   'send directly to the recipient, not through the server; without confirmation of delivery',
 )
 
@@ -68,7 +68,7 @@ export function splitCommandLine(argv: readonly string[]): SplitCommandLine {
     ...globalOptionDefinitions({}),
     as: ownNameOption({}),
     group: groupOption,
-    wait: waitOption({}),
+    wait: defineWaitOption({}),
     file: fileOption,
     original: originalOption,
     'keep-details': keepDetailsOption,
@@ -78,7 +78,7 @@ export function splitCommandLine(argv: readonly string[]): SplitCommandLine {
   })
 }
 
-function parseWait(value: string): (typeof waitChoices)[number] {
+function parseWaitOption(value: string): (typeof waitChoices)[number] {
   const word = waitChoices.find((one) => one === value)
   if (word !== undefined) return word
   throw new UsageError(`--wait must be one of ${waitChoices.join(', ')}, not ${value}.`)

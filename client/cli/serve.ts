@@ -10,7 +10,7 @@ import {
   describeSocketPathProblem,
   homeSocketPath,
   type OpenSocket,
-  openSocket,
+  listenAtSocketPath,
 } from '../rpc/connection/home-socket.js'
 import { runLocallyOrRemotely } from '../rpc/connection/locked-home.js'
 import { socketStreams } from '../rpc/connection/rpc-connection.js'
@@ -19,8 +19,8 @@ import type { HomeServer } from '../rpc/server/home-server.js'
 import { resolveOwnName } from '../rpc/server/own-names.js'
 import type { CommandContext } from './command-context.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
-import { withClient } from './open-home.js'
-import { shareHome } from './share-home.js'
+import { withConnectedClient } from './open-home.js'
+import { serveHomeToOtherProcesses } from './share-home.js'
 import { stdioStreams } from './terminal.js'
 import { untilAborted } from './waiting.js'
 
@@ -32,12 +32,12 @@ export interface ServeOptions {
   readonly stdio: boolean
 }
 
-export async function serve(context: CommandContext, options: ServeOptions): Promise<ExitCode> {
+export async function runServeCommand(context: CommandContext, options: ServeOptions): Promise<ExitCode> {
   if (options.stdio && options.socket !== undefined) {
     throw new UsageError('Give --stdio or --socket, not both.')
   }
   if (options.stdio) {
-    return serveHome(context, options).catch((error: unknown) => {
+    return openHomeAndServeRpc(context, options).catch((error: unknown) => {
       if (!(error instanceof HomeElsewhere)) throw error
       // The process that has the home open also serves JSON-RPC, so relay stdin and stdout to its socket.
       return relayStdioToSocket(context, error.socket)
@@ -46,7 +46,7 @@ export async function serve(context: CommandContext, options: ServeOptions): Pro
   const socket = homeSocketPath(resolve(context.options.home ?? defaultHome()))
   return runLocallyOrRemotely(
     context,
-    () => serveHome(context, options),
+    () => openHomeAndServeRpc(context, options),
     async ({ holder, process }) => {
       const advice = describeSocketPathProblem(socket)
       const errorMessage = `${holder} (process ${process}) already serves this home at ${socket}${advice === undefined ? '' : `. ${advice}`}`
@@ -55,7 +55,7 @@ export async function serve(context: CommandContext, options: ServeOptions): Pro
   )
 }
 
-function serveHome(
+function openHomeAndServeRpc(
   context: CommandContext,
   { as, socket, stdio }: ServeOptions,
 ): Promise<ExitCode> {
@@ -65,16 +65,16 @@ function serveHome(
     isStaying: true,
     expect: (home: Home) => resolveActiveName(home, as),
   }
-  return withClient(context, needs, async (opened) => {
+  return withConnectedClient(context, needs, async (opened) => {
     const { home } = opened
     const activeName = await resolveActiveName(home, as)
-    const shared = await shareHome(context, { opened, activeName, holder: 'rookery serve' })
+    const shared = await serveHomeToOtherProcesses(context, { opened, activeName, holder: 'rookery serve' })
     const { terminal, signal, options, feedback } = context
     let extraSocket: OpenSocket | undefined
     try {
       if (socket !== undefined) {
         const answer = (one: Socket) => void shared.answer(socketStreams(one))
-        extraSocket = await openSocket(resolve(terminal.folder, expandTilde(socket)), answer)
+        extraSocket = await listenAtSocketPath(resolve(terminal.folder, expandTilde(socket)), answer)
       }
       if (activeName !== undefined) {
         feedback.doing('Connecting to your home nodes')

@@ -1,12 +1,12 @@
 /** The input and output of a command. */
 
-import type { Passphrase } from '../library/home.js'
+import type { PassphraseReadings } from '../library/home.js'
 import { readTextStream } from '../platform/files/text-file.js'
 import type { RpcStreams } from '../rpc/connection/rpc-connection.js'
-import type { Screen } from '../tui/terminal/tty.js'
+import type { ChatTtyStreams } from '../tui/terminal/tty.js'
 import { createFeedback } from './feedback.js'
 import { terminalInputBytesMax } from './limits.js'
-import type { Output } from './output.js'
+import type { OutputWriter } from './output.js'
 import { createPassphraseSource } from './passphrase.js'
 
 /** A request for a passphrase: the file to read it from, or the prompt to show. */
@@ -46,16 +46,16 @@ export interface Terminal {
    * Reads or prompts for a passphrase.
    * @throws HomeError `passphrase`, ClientError `aborted`
    */
-  passphrase(question: PassphraseQuestion): Promise<string | Passphrase>
+  passphrase(question: PassphraseQuestion): Promise<string | PassphraseReadings>
   /** The interactive terminal, or undefined if stdin or stdout is redirected. */
-  readonly screen: Screen | undefined
+  readonly screen: ChatTtyStreams | undefined
 }
 
 /**
  * Returns the terminal of this process.
  * @param output The wrapper of this process's stdout.
  */
-export function createProcessTerminal(output: Output): Terminal {
+export function createProcessTerminal(output: OutputWriter): Terminal {
   const { stdin, stdout, stderr } = process
   let all: Promise<string> | undefined
   return {

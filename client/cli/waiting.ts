@@ -26,6 +26,6 @@ export async function waitAtMost(
 }
 
 /** Throws the ClientError `aborted` if the signal has fired. */
-export function pause(delayMs: number, signal: AbortSignal): Promise<void> {
+export function sleepUnlessAborted(delayMs: number, signal: AbortSignal): Promise<void> {
   return waitAtMost(new Promise(() => {}), delayMs, signal)
 }

@@ -2,7 +2,7 @@
 import { lastOptionValue } from '../platform/command-line/repeated-option.js'
 import { UsageError } from '../rpc/failures.js'
 import type { DefinitionContext } from './definition-context.js'
-import { coercePath, flag, type GlobalArgv } from './global-options.js'
+import { createNonEmptyPathCoercer, booleanFlagOption, type GlobalArgv } from './global-options.js'
 
 /** The default port is fixed, because a browser stores names per origin and would not find them at another port. */
 const portDefault = 7480
@@ -13,7 +13,7 @@ export function defineWebCommand(y: GlobalArgv, { running, run }: DefinitionCont
     'run the chat page for your browser, until Ctrl-C',
     (c) =>
       c
-        .option('open', flag('open the page in your browser'))
+        .option('open', booleanFlagOption('open the page in your browser'))
         .option('port', {
           type: 'number',
           requiresArg: true,
@@ -38,7 +38,7 @@ export function defineWebCommand(y: GlobalArgv, { running, run }: DefinitionCont
         .option('export', {
           type: 'string',
           requiresArg: true,
-          coerce: coercePath('--export'),
+          coerce: createNonEmptyPathCoercer('--export'),
           describe: 'write the page to this folder instead, to publish it on a website',
         })
         .example('$0 web --open', 'open the chat in your browser')
@@ -46,7 +46,7 @@ export function defineWebCommand(y: GlobalArgv, { running, run }: DefinitionCont
     (o) =>
       run(
         import('./web.js').then((m) =>
-          m.web(running(o), { ...o, invite: o.invite, export: o.export }),
+          m.serveOrExportWebClient(running(o), { ...o, invite: o.invite, export: o.export }),
         ),
       ),
   )

@@ -4,13 +4,13 @@ import { formatInvite, parseEnteredInvite } from '../library/helpers.js'
 import { hasHome, parseStoredMixnet } from '../library/home.js'
 import { withDiskErrors } from '../platform/files/disk-errors.js'
 import { exportSite } from '../web/export-site.js'
-import { openBrowser } from '../web/open-browser.js'
+import { openUrlInBrowser } from '../web/open-browser.js'
 import type { SiteMixnet } from '../web/policies.js'
 import { PortError, type ServingOptions, serveSite } from '../web/serve-site.js'
-import { readSite, type SiteConfiguration } from '../web/site-files.js'
+import { loadSiteFiles, type SiteConfiguration } from '../web/site-files.js'
 import type { CommandContext } from './command-context.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
-import { resolveMixnet } from './mixnet.js'
+import { mergeMixnetConfiguration } from './mixnet.js'
 import { readHomeSettings } from './open-home.js'
 import { untilAborted } from './waiting.js'
 
@@ -22,26 +22,26 @@ export interface WebOptions extends Required<ServingOptions> {
   readonly export: string | undefined
 }
 
-export async function web(context: CommandContext, options: WebOptions): Promise<ExitCode> {
+export async function serveOrExportWebClient(context: CommandContext, options: WebOptions): Promise<ExitCode> {
   const configuration = await resolveSiteConfiguration(context, options.invite)
   return options.export === undefined
-    ? serve(context, configuration, options)
-    : exportTo(context, configuration, options.export)
+    ? serveWebClient(context, configuration, options)
+    : exportWebClientToFolder(context, configuration, options.export)
 }
 
-async function serve(
+async function serveWebClient(
   { print, signal, feedback }: CommandContext,
   configuration: SiteConfiguration,
   { port, host, open }: WebOptions,
 ): Promise<ExitCode> {
-  const server = await serveSite(readSite(configuration), { port, host }).catch(rethrowWithAdvice)
+  const server = await serveSite(loadSiteFiles(configuration), { port, host }).catch(rethrowWithAdvice)
   const { url } = server
   try {
     const lines = [`Open ${url} in your browser. Press Ctrl-C to stop the server.`]
     if (configuration.invite === undefined) lines.push('The page will ask you for an invite.')
     print({ event: 'ready', url }, lines)
     if (open)
-      openBrowser(url, () => feedback.show(`Could not open a browser. Open ${url} yourself.`))
+      openUrlInBrowser(url, () => feedback.show(`Could not open a browser. Open ${url} yourself.`))
     await untilAborted(signal)
     return exitCodes.ok
   } finally {
@@ -57,13 +57,13 @@ function rethrowWithAdvice(error: unknown): never {
   throw new PortError(error.code, `${error.message} ${advice}`, { cause: error })
 }
 
-async function exportTo(
+async function exportWebClientToFolder(
   { print, feedback, terminal }: CommandContext,
   configuration: SiteConfiguration,
   to: string,
 ): Promise<ExitCode> {
   const folder = resolve(terminal.folder, to)
-  const files = readSite(configuration)
+  const files = loadSiteFiles(configuration)
   await withDiskErrors(folder, async () => exportSite(files, folder))
   const { invite, mixnet } = configuration
   const hashes = Object.fromEntries([...files].map(([path, { sha256 }]) => [path, sha256]))
@@ -101,7 +101,7 @@ function resolveSiteMixnet(
   { options, feedback }: CommandContext,
   stored: string | undefined,
 ): SiteMixnet {
-  const found = resolveMixnet(options, stored === undefined ? undefined : parseStoredMixnet(stored))
+  const found = mergeMixnetConfiguration(options, stored === undefined ? undefined : parseStoredMixnet(stored))
   if (found.kind === 'nym-client') {
     feedback.show(
       'The page cannot use your nym-client. It connects to the public network by itself.',

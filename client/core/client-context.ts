@@ -5,7 +5,7 @@ import type { Context } from './context.js'
 
 const contexts = new WeakMap<object, Context>()
 
-export function registerContext(client: object, context: Context): void {
+export function attachContextToClient(client: object, context: Context): void {
   contexts.set(client, context)
 }
 

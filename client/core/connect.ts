@@ -3,13 +3,13 @@
  * "Names only: connect".
  */
 import { RefusedError } from '../../proto/errors.js'
-import { type Invite, parseInvite } from '../../proto/invites/invite.js'
+import { type FederationInvite, parseInvite } from '../../proto/invites/invite.js'
 import type { ManifestChain } from '../../proto/members/manifest.js'
 import type { Presence } from '../../proto/members/presence.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
-import type { Signatures, Verified } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier, Verified } from '../../proto/signatures/signatures.js'
 import type { TransportState } from '../mixnet/transport.js'
-import { contextOf, registerContext } from './client-context.js'
+import { contextOf, attachContextToClient } from './client-context.js'
 import type { Context } from './context.js'
 import { createContext, type OpenLane } from './create-context.js'
 import { backgroundDeadline, type Deadline, deadlineIn } from './deadlines.js'
@@ -19,7 +19,7 @@ import type { ClientEvent, Tell } from './events.js'
 import { createKeyedMutex } from './keyed-mutex.js'
 import type { ClaimWishes, NameChangeResult, ServiceWishes } from './names/change-name.js'
 import { storeInvitation } from './names/invitation.js'
-import { type FriendInvites, inviteFriends } from './names/invite-friends.js'
+import { type FriendInvites, createFriendInviteLinks } from './names/invite-friends.js'
 import { type Assurance, type LookupResult, lookup, normaliseName } from './names/lookup.js'
 import { followPushedCertificates } from './names/pushed-certificates.js'
 import { createMemberDiscovery, followMovedNode } from './nodes/discover-members.js'
@@ -35,7 +35,7 @@ import {
   systemClock,
   systemRandom,
 } from './ports.js'
-import { type Exchange, openExchange } from './requests/exchange.js'
+import { type RequestExchange, openExchange } from './requests/exchange.js'
 import { createPushListeners } from './requests/pushed-messages.js'
 import {
   type RetransmissionTiming,
@@ -48,7 +48,7 @@ import { createInMemoryKeys, createInMemoryStore } from './store-in-memory.js'
 
 export interface ConnectOptions {
   /** The federation's invite, as text (`rookery:<federation id>@<address>,…`) or parsed. */
-  readonly invite: string | Invite
+  readonly invite: string | FederationInvite
   /**
    * The order in which the invite's nodes are first contacted: `drawn` (random, the default) or `given`. All users have
    * the same invite, so a fixed order would send them all to the same node.
@@ -68,7 +68,7 @@ export interface ConnectOptions {
   readonly keys?: Keys
   /** The store for verified manifests, known nodes and certificates. By default they are kept in memory only. */
   readonly memory?: Memory
-  readonly signatures?: Signatures
+  readonly signatures?: SignatureVerifier
   readonly clock?: Clock
   readonly random?: RandomBytes
   readonly patience?: RetransmissionTiming
@@ -161,7 +161,7 @@ export async function connect(options: ConnectOptions): Promise<Client> {
     openSeparateCarrier,
     signal,
   } = options
-  const invite = prepareInvite(options, random)
+  const invite = parseAndShuffleInvite(options, random)
   const tell: Tell = (event) => options.onEvent?.(event)
   const until = (call: CallOptions = {}) =>
     deadlineIn(clock, call.timeoutMs ?? timeoutMs, call.signal)
@@ -205,7 +205,7 @@ export async function connect(options: ConnectOptions): Promise<Client> {
     }
     const { context, close: closeOthers } = createContext(parts)
     tell({ kind: 'stage', stage: 'asking' })
-    await federation.withNode(connectDeadline, async () => {})
+    await federation.withNodeFailover(connectDeadline, async () => {})
     if (invite.code !== undefined) {
       // A failure to save the code, as on a full disk, must not prevent the connection.
       await storeInvitation(memory, invite.code).catch(() => {})
@@ -221,7 +221,7 @@ export async function connect(options: ConnectOptions): Promise<Client> {
       await Promise.all([exchange.close(), closeOthers()])
       await Promise.all([discovery.ended(), certificatesHandled()])
       // If saving fails, the next run detects the unresponsive nodes again.
-      await federation.saveSilences().catch(() => {})
+      await federation.saveUnresponsiveNodes().catch(() => {})
     }
     return createClient(context, { exchange, until, assurance, close })
   } catch (error) {
@@ -234,13 +234,13 @@ export async function connect(options: ConnectOptions): Promise<Client> {
  * Parses the invite and shuffles its addresses, unless `inviteOrder` is `given`.
  * @throws ClientError `invalid-input`
  */
-function prepareInvite({ invite, inviteOrder }: ConnectOptions, random: RandomBytes): Invite {
+function parseAndShuffleInvite({ invite, inviteOrder }: ConnectOptions, random: RandomBytes): FederationInvite {
   const given = readInvite(invite)
   if (inviteOrder === 'given') return given
   return { ...given, addresses: shuffled(given.addresses, random) }
 }
 
-function readInvite(invite: string | Invite): Invite {
+function readInvite(invite: string | FederationInvite): FederationInvite {
   if (typeof invite !== 'string') return invite
   try {
     return parseInvite(invite)
@@ -251,7 +251,7 @@ function readInvite(invite: string | Invite): Invite {
 }
 
 interface ClientDeps {
-  readonly exchange: Exchange
+  readonly exchange: RequestExchange
   readonly until: (call?: CallOptions) => Deadline
   readonly assurance: Assurance
   readonly close: () => Promise<void>
@@ -288,34 +288,34 @@ function createClient(context: Context, { exchange, until, assurance, close }: C
     register: async (text, call = {}) => {
       const name = normaliseName(text)
       return runExclusive(name, async () =>
-        (await loadNameChanges()).register(context, name, call, until(call)),
+        (await loadNameChanges()).registerName(context, name, call, until(call)),
       )
     },
     update: async (text, call) => {
       const name = normaliseName(text)
       return runExclusive(name, async () =>
-        (await loadNameChanges()).update(context, name, call, until(call)),
+        (await loadNameChanges()).updateDevicesAndHomeNodes(context, name, call, until(call)),
       )
     },
     rotate: async (text, call = {}) => {
       const name = normaliseName(text)
       return runExclusive(name, async () =>
-        (await loadNameChanges()).rotate(context, name, call, until(call)),
+        (await loadNameChanges()).rotateOwnerKey(context, name, call, until(call)),
       )
     },
     retire: async (text, call) => {
       const name = normaliseName(text)
       return runExclusive(name, async () =>
-        (await loadNameChanges()).retire(context, name, until(call)),
+        (await loadNameChanges()).retireName(context, name, until(call)),
       )
     },
     inviteFriends: async (name, call = {}) =>
-      inviteFriends(context, normaliseName(name), call.count ?? 1, until(call)),
+      createFriendInviteLinks(context, normaliseName(name), call.count ?? 1, until(call)),
     login: async (name, call) => login(context, normaliseName(name), until(call)),
     logout: (session, call) => logout(context, session, until(call)),
     ping: (call) => ping(context, call?.node, until(call)),
     nodes: (call) =>
-      federation.withNode(until(call), async ({ address }, nodeDeadline) => {
+      federation.withNodeFailover(until(call), async ({ address }, nodeDeadline) => {
         const presences: Verified<Presence>[] = []
         for await (const nodes of fetchPresences(federation, address, nodeDeadline)) {
           presences.push(...(await federation.answers.meet(address, nodes, nodeDeadline)))
@@ -324,6 +324,6 @@ function createClient(context: Context, { exchange, until, assurance, close }: C
       }),
     close,
   }
-  registerContext(client, context)
+  attachContextToClient(client, context)
   return client
 }

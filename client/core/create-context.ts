@@ -7,12 +7,12 @@ import type { Deadline } from './deadlines.js'
 import { createOnlineNames } from './names/online-names.js'
 import { isOwnName } from './names/own-keys.js'
 import type { Federation } from './nodes/federation.js'
-import type { Exchange, ExchangeOptions } from './requests/exchange.js'
+import type { RequestExchange, ExchangeOptions } from './requests/exchange.js'
 import { LanePool } from './requests/lane-pool.js'
 import {
   createPushListeners,
   type PushListeners,
-  subscriptionsTo,
+  createPushSubscribers,
 } from './requests/pushed-messages.js'
 
 /**
@@ -22,12 +22,12 @@ import {
 export type OpenLane = (
   listeners: Pick<ExchangeOptions, 'onUnasked' | 'onForeign'>,
   deadline: Deadline,
-) => Promise<Exchange>
+) => Promise<RequestExchange>
 
 export interface ContextDeps
   extends Pick<Context, 'federation' | 'keys' | 'memory' | 'clock' | 'random' | 'tell' | 'closed'> {
   /** The exchange of the main lane. `unasked` has the listeners for its unsolicited messages. */
-  readonly exchange: Exchange
+  readonly exchange: RequestExchange
   readonly unasked: PushListeners
   /** Opens an additional lane. Undefined if the transport has only one. */
   readonly openAnother: OpenLane | undefined
@@ -60,10 +60,10 @@ export function createContext(deps: ContextDeps): OpenContext {
           { onUnasked: () => {}, onForeign: () => {} },
           deps.until(),
         )
-        return { federation: federation.onLane(laneExchange), close: () => laneExchange.close() }
+        return { federation: federation.copyForLane(laneExchange), close: () => laneExchange.close() }
       },
     })
-  const onlineLanes = new Set<Exchange>()
+  const onlineLanes = new Set<RequestExchange>()
   const dedicatedLanes = new Set<DedicatedLane>()
   const context: Context = {
     federation,
@@ -88,7 +88,7 @@ export function createContext(deps: ContextDeps): OpenContext {
       const laneExchange = await openAnother({ onUnasked: () => {}, onForeign: () => {} }, deadline)
       let closing: Promise<void> | undefined
       const client: DedicatedLane = {
-        federation: federation.onLane(laneExchange),
+        federation: federation.copyForLane(laneExchange),
         close() {
           closing ??= laneExchange.close().finally(() => dedicatedLanes.delete(client))
           return closing
@@ -119,8 +119,8 @@ export function createContext(deps: ContextDeps): OpenContext {
     get address() {
       return exchange.address
     },
-    ...subscriptionsTo(deps.unasked),
-    sendForeign: (address, bytes) => exchange.sendForeign(address, bytes),
+    ...createPushSubscribers(deps.unasked),
+    sendForeign: (address, bytes) => exchange.sendRawBytesOnce(address, bytes),
     closed,
   }
   return {
@@ -148,19 +148,19 @@ function contextForName(name: string, context: Context, federation: Federation):
 function contextForOnlineName(
   name: string,
   context: Context,
-  laneExchange: Exchange,
+  laneExchange: RequestExchange,
   unasked: PushListeners,
 ): Context {
   const online: Context = {
-    ...contextForName(name, context, context.federation.onLane(laneExchange)),
-    ...subscriptionsTo(unasked),
+    ...contextForName(name, context, context.federation.copyForLane(laneExchange)),
+    ...createPushSubscribers(unasked),
     about: (other, deadline, work) =>
       other === name ? work(online) : context.about(other, deadline, work),
     apart: context.apart,
     get address() {
       return laneExchange.address
     },
-    sendForeign: (address, bytes) => laneExchange.sendForeign(address, bytes),
+    sendForeign: (address, bytes) => laneExchange.sendRawBytesOnce(address, bytes),
   }
   return online
 }

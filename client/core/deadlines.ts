@@ -3,7 +3,7 @@ import { type RetryDelays, retryDelayMs } from '../../proto/basics/exponential-d
 import { ClientError, type ClientErrorCode } from './errors.js'
 import { requestQueuedMsMax } from './limits.js'
 import type { Clock } from './ports.js'
-import { Stopwatch } from './stopwatch.js'
+import { NodeWaitStopwatch } from './stopwatch.js'
 
 /** The time limit of an operation, and the signal that aborts it earlier. */
 export interface Deadline {
@@ -14,11 +14,11 @@ export interface Deadline {
   readonly atMs: number
   readonly signal: AbortSignal | undefined
   /** Limits on the time that nodes may take. Time in our own send queue does not count towards them. */
-  readonly allowances?: readonly Allowance[]
+  readonly allowances?: readonly NodeTimeAllowance[]
 }
 
-interface Allowance {
-  readonly stopwatch: Stopwatch
+interface NodeTimeAllowance {
+  readonly stopwatch: NodeWaitStopwatch
   /** The stopwatch reading at which the allowance is used up. */
   readonly endMs: number
 }
@@ -51,20 +51,20 @@ export function remainingMs({ clock, atMs, allowances = [] }: Deadline): number 
 export function narrowDeadline(
   deadline: Deadline,
   timeoutMs: number,
-  stopwatch = new Stopwatch(deadline.clock),
+  stopwatch = new NodeWaitStopwatch(deadline.clock),
 ): Deadline {
   const allowance = { stopwatch, endMs: stopwatch.elapsedMs + timeoutMs }
   return { ...deadline, allowances: [...(deadline.allowances ?? []), allowance] }
 }
 
 /** Returns the same deadline, except that the requests made under it also pause the stopwatch. */
-export function timedBy(deadline: Deadline, stopwatch: Stopwatch): Deadline {
+export function deadlineWithStopwatch(deadline: Deadline, stopwatch: NodeWaitStopwatch): Deadline {
   return narrowDeadline(deadline, Number.POSITIVE_INFINITY, stopwatch)
 }
 
 /** Pauses the deadline's allowances whenever the stopwatch of a request is paused. */
-export function pauseWith({ allowances = [] }: Deadline, request: Stopwatch): void {
-  for (const { stopwatch } of allowances) request.addFollower(stopwatch)
+export function pauseAllowancesWithRequest({ allowances = [] }: Deadline, request: NodeWaitStopwatch): void {
+  for (const { stopwatch } of allowances) request.propagatePausesTo(stopwatch)
 }
 
 /** Extends a deadline by the time since `sinceMs` (by `clock.elapsedMs`), which we spent on our own work. */
@@ -81,7 +81,7 @@ export function extendByOwnTime(deadline: Deadline, sinceMs: number): Deadline {
  * Returns the result of `work`, or undefined if the deadline passes first.
  * @throws ClientError `aborted` as soon as the signal fires, and any error of `work`
  */
-export async function raceDeadline<T extends NonNullable<unknown>>(
+export async function resultWithinDeadline<T extends NonNullable<unknown>>(
   work: Promise<T>,
   deadline: Deadline,
 ): Promise<T | undefined> {
@@ -92,7 +92,7 @@ export async function raceDeadline<T extends NonNullable<unknown>>(
       return stopwatch.isPaused && leftMs > 0 ? Math.max(leftMs, recheckMs) : leftMs
     })
     const waitMs = Math.max(0, Math.min(atMs - clock.elapsedMs(), ...waitsMs))
-    const result = await raceTimeout(work, waitMs, deadline)
+    const result = await resultWithinTimeout(work, waitMs, deadline)
     if (result !== undefined || remainingMs(deadline) === 0) return result
   }
 }
@@ -106,7 +106,7 @@ export function throwIfAborted(signal: AbortSignal | undefined): void {
  * Returns the result of `work`, or undefined if `delayMs` passes first.
  * @throws ClientError `aborted` as soon as the signal fires, and any error of `work`
  */
-export function raceTimeout<T>(
+export function resultWithinTimeout<T>(
   work: Promise<T>,
   delayMs: number,
   { clock, signal }: Pick<Deadline, 'clock' | 'signal'>,
@@ -170,11 +170,11 @@ function addAbortCallback(signal: AbortSignal | undefined, callback: () => void)
  * Waits for `delayMs`.
  * @throws ClientError `aborted` as soon as the signal fires
  */
-export async function pause(
+export async function sleep(
   delayMs: number,
   deadline: Pick<Deadline, 'clock' | 'signal'>,
 ): Promise<void> {
-  await raceTimeout(new Promise<never>(() => {}), delayMs, deadline)
+  await resultWithinTimeout(new Promise<never>(() => {}), delayMs, deadline)
 }
 
 /**
@@ -195,7 +195,7 @@ export async function withRetries<T>(
       const isRetryable = error instanceof ClientError && codes.includes(error.code)
       if (!isRetryable || pauseMs >= remainingMs(deadline)) throw error
     }
-    await pause(pauseMs, deadline)
+    await sleep(pauseMs, deadline)
   }
 }
 

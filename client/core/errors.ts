@@ -1,6 +1,6 @@
 /** Defines the errors of a client. Error codes are stable; error messages may change. */
 import { truncateErrorMessage } from '../../proto/basics/truncate.js'
-import { describeReason, parseReason, type Reason } from '../../proto/reasons.js'
+import { describeReason, reasonFromEnglishText, type Reason } from '../../proto/reasons.js'
 import type { Refusal } from '../../proto/requests/requests.js'
 import type { Holder, QuorumView } from './names/quorum-view.js'
 
@@ -100,7 +100,7 @@ export class ClientError extends Error {
   /** The specific code and the parameters of `message`, for translating it. Rare errors have none. */
   get reason(): Reason | undefined {
     // An error that passes on a node's refusal or a stored reason was made from the text alone.
-    return this.#reason ?? parseReason(this.message)
+    return this.#reason ?? reasonFromEnglishText(this.message)
   }
 }
 
@@ -111,7 +111,7 @@ export class ClientError extends Error {
 export function reasonOf(source: unknown): Reason | undefined {
   if (source instanceof ClientError) return source.reason
   const text = source instanceof Error ? source.message : source
-  return typeof text === 'string' ? parseReason(text) : undefined
+  return typeof text === 'string' ? reasonFromEnglishText(text) : undefined
 }
 
 /** Creates the `misbehaviour` error for a node whose response failed verification. */

@@ -3,7 +3,7 @@ import { p256 } from '@noble/curves/nist.js'
 import { asciiBytes } from '../../proto/basics/bytes.js'
 
 /** Returns the RFC 9180 suite for the P-256 keys of registrations: DHKEM(P-256, HKDF-SHA256), HKDF-SHA256, AES-128-GCM. */
-export function sealingSuite(): CipherSuite {
+export function hpkeCipherSuite(): CipherSuite {
   return new CipherSuite({ kem: new P256Kem(), kdf: new HkdfSha256(), aead: new Aes128Gcm() })
 }
 
@@ -16,7 +16,7 @@ const empty = new Uint8Array()
  */
 class P256Kem extends DhkemP256HkdfSha256 {
   override async deserializePrivateKey(key: ArrayBufferLike | ArrayBufferView): Promise<CryptoKey> {
-    const scalar = bytesOf(key)
+    const scalar = asUint8Array(key)
     const point = p256.getPublicKey(scalar, false)
     const jwk = {
       kty: 'EC',
@@ -30,10 +30,10 @@ class P256Kem extends DhkemP256HkdfSha256 {
 
   /** Implements DeriveKeyPair of RFC 9180, section 7.1.3. */
   override async deriveKeyPair(ikm: ArrayBufferLike | ArrayBufferView): Promise<CryptoKeyPair> {
-    const secret = await this._kdf.labeledExtract(empty, asciiBytes('dkp_prk'), bytesOf(ikm))
+    const secret = await this._kdf.labeledExtract(empty, asciiBytes('dkp_prk'), asUint8Array(ikm))
     for (let counter = 0; counter < 256; counter++) {
       const info = Uint8Array.of(counter)
-      const scalar = bytesOf(
+      const scalar = asUint8Array(
         await this._kdf.labeledExpand(secret, asciiBytes('candidate'), info, scalarBytes),
       )
       if (!p256.utils.isValidSecretKey(scalar)) continue
@@ -44,7 +44,7 @@ class P256Kem extends DhkemP256HkdfSha256 {
   }
 }
 
-function bytesOf(bytes: ArrayBufferLike | ArrayBufferView): Uint8Array {
+function asUint8Array(bytes: ArrayBufferLike | ArrayBufferView): Uint8Array {
   return ArrayBuffer.isView(bytes)
     ? new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength)
     : new Uint8Array(bytes)

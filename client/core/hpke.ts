@@ -19,11 +19,11 @@ export type Opener = (
  * @param privateKey The secret scalar, 32 bytes big-endian. The returned function keeps a copy of it.
  */
 export function createHpkeOpener(privateKey: Uint8Array): Opener {
-  const privateBytes = exactBuffer(privateKey)
+  const privateBytes = copyToArrayBuffer(privateKey)
   let loading: Promise<{ suite: CipherSuite; recipientKey: CryptoKey }> | undefined
   const load = async () => {
     // The suite is loaded on demand, because most commands hold a key but decrypt nothing.
-    const suite = (await import('./hpke-suite.js')).sealingSuite()
+    const suite = (await import('./hpke-suite.js')).hpkeCipherSuite()
     return { suite, recipientKey: await suite.kem.deserializePrivateKey(privateBytes) }
   }
   return async (encapsulated, sealed, info) => {
@@ -31,8 +31,8 @@ export function createHpkeOpener(privateKey: Uint8Array): Opener {
     const { suite, recipientKey } = await loading
     try {
       const opened = await suite.open(
-        { recipientKey, enc: exactBuffer(encapsulated), info: exactBuffer(info) },
-        exactBuffer(sealed),
+        { recipientKey, enc: copyToArrayBuffer(encapsulated), info: copyToArrayBuffer(info) },
+        copyToArrayBuffer(sealed),
       )
       return new Uint8Array(opened)
     } catch {
@@ -42,6 +42,6 @@ export function createHpkeOpener(privateKey: Uint8Array): Opener {
 }
 
 /** Copies the bytes into an ArrayBuffer of exactly their length, as @hpke/core requires. */
-export function exactBuffer(bytes: Uint8Array): ArrayBuffer {
+export function copyToArrayBuffer(bytes: Uint8Array): ArrayBuffer {
   return Uint8Array.from(bytes).buffer
 }

@@ -4,10 +4,10 @@ import type { Clock } from './ports.js'
  * Measures how long we have waited for nodes. It is paused while one of the requests that it times is in our own send
  * queue.
  */
-export class Stopwatch {
+export class NodeWaitStopwatch {
   readonly #clock: Pick<Clock, 'elapsedMs'>
   readonly #startedAtMs: number
-  readonly #followers: Stopwatch[] = []
+  readonly #followers: NodeWaitStopwatch[] = []
   #pauses = 0
   #pausedAtMs = 0
   #pausedMs = 0
@@ -35,23 +35,23 @@ export class Stopwatch {
   /** Pauses the stopwatch; pauses may overlap. Returns a function that ends this pause, and is safe to call twice. */
   pause(): () => void {
     let pauses = 1
-    this.#addPauses(pauses)
+    this.#adjustPauseCount(pauses)
     return () => {
-      this.#addPauses(-pauses)
+      this.#adjustPauseCount(-pauses)
       pauses = 0
     }
   }
 
   /** Makes another stopwatch pause whenever this one is paused. */
-  addFollower(follower: Stopwatch): void {
+  propagatePausesTo(follower: NodeWaitStopwatch): void {
     this.#followers.push(follower)
-    follower.#addPauses(this.#pauses)
+    follower.#adjustPauseCount(this.#pauses)
   }
 
-  #addPauses(count: number): void {
+  #adjustPauseCount(count: number): void {
     this.#pausedMs = this.pausedMs
     this.#pausedAtMs = this.#clock.elapsedMs()
     this.#pauses += count
-    for (const follower of this.#followers) follower.#addPauses(count)
+    for (const follower of this.#followers) follower.#adjustPauseCount(count)
   }
 }

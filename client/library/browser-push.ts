@@ -39,9 +39,9 @@ export async function registerPush(
   subscribe: (applicationServerKey: Uint8Array) => Promise<string>,
   options: CallOptions = {},
 ): Promise<PushRegistration | undefined> {
-  const context = connectedContext(rookery)
+  const context = requireConnectedContext(rookery)
   const homes = (await rookery.login()).map(({ node }) => node)
-  return registerPushAddress(context, homes, subscribe, deadlineOf(options))
+  return registerPushAddress(context, homes, subscribe, deadlineFromCallOptions(options))
 }
 
 /**
@@ -67,7 +67,7 @@ export async function renewPush(
   registration: PushRegistration,
   options: CallOptions = {},
 ): Promise<boolean> {
-  return renewPushAddress(connectedContext(rookery), registration, deadlineOf(options))
+  return renewPushAddress(requireConnectedContext(rookery), registration, deadlineFromCallOptions(options))
 }
 
 /** Removes a push address from its node. @throws ClientError `unreachable`, `timeout` */
@@ -76,14 +76,14 @@ export async function unregisterPush(
   registration: PushRegistration,
   options: CallOptions = {},
 ): Promise<void> {
-  await withdrawPushAddress(connectedContext(rookery), registration, deadlineOf(options))
+  await withdrawPushAddress(requireConnectedContext(rookery), registration, deadlineFromCallOptions(options))
 }
 
-function connectedContext({ client }: Rookery): Context {
+function requireConnectedContext({ client }: Rookery): Context {
   if (client === undefined) throw new ClientError('unreachable', 'There is no connection now.')
   return contextOf(client)
 }
 
-function deadlineOf({ timeoutMs = timeoutMsDefault, signal }: CallOptions): Deadline {
+function deadlineFromCallOptions({ timeoutMs = timeoutMsDefault, signal }: CallOptions): Deadline {
   return deadlineIn(systemClock, timeoutMs, signal)
 }

@@ -4,24 +4,24 @@
  */
 import { text } from '../../proto/basics/input-validators.js'
 import { ClientError } from '../core/errors.js'
-import { databaseName } from '../mixnet/browser-messages.js'
+import { nymClientDatabaseName } from '../mixnet/browser-messages.js'
 import { removeDatabase } from '../mixnet/indexed-db-content.js'
 import { TrafficControl } from '../mixnet/traffic-modes.js'
 import type { ScryptCost } from '../store/cipher.js'
 import { parseEnteredInvite } from './homes/entered-invite.js'
-import { openInPlace, readInvite, resolveInvite } from './homes/open-in-place.js'
+import { openInPlace, readInvite, resolveGivenOrStoredInvite } from './homes/open-in-place.js'
 import { createInMemoryStorage } from './homes/storage-location.js'
 import { openOptionsSchema, pageMixnetSchema } from './option-schemas.js'
 import { homeDatabaseName, openPageHome } from './page/home.js'
 import {
-  browserTransports,
-  clientIdOf,
-  mixnetSetting,
+  browserTransportFactories,
+  nymClientIdOf,
+  serializeMixnetSetting,
   type PageMixnet,
   pageTrafficMode,
 } from './page/transports.js'
 import type { CommonOptions, Rookery } from './rookery.js'
-import { validateInput, validateOptions } from './validate-calls.js'
+import { validateArgument, validateOptions } from './validate-calls.js'
 
 export type { ManifestChain, Member } from '../../proto/members/manifest.js'
 export type { FriendInvites } from '../core/names/invite-friends.js'
@@ -46,7 +46,7 @@ export {
   unsealWithKey,
   unsealWithPassphrase,
 } from './page/client-secrets.js'
-export { type CopiedHome, type CopyHomeOptions, copyHome } from './page/copy-home.js'
+export { type CopiedHome, type CopyHomeOptions, copyHomeUnderNewKey } from './page/copy-home.js'
 export { type RestorePageOptions, restoreHome } from './page/restore-home.js'
 
 export { smallPicture } from './page/small-picture.js'
@@ -102,7 +102,7 @@ export async function openRookery(given: PageOptions): Promise<Rookery> {
     throw new ClientError('invalid-input', 'In a web page, openRookery needs the option mixnet.')
   }
   const trafficControl = new TrafficControl(pageTrafficMode(options.mixnet))
-  const ways = browserTransports(options.mixnet, home, {
+  const ways = browserTransportFactories(options.mixnet, home, {
     trafficControl,
     timeoutMs: options.timeoutMs,
   })
@@ -112,10 +112,10 @@ export async function openRookery(given: PageOptions): Promise<Rookery> {
       ? createInMemoryStorage()
       : await openPageHome({ name: home, passphrase, scryptCost })
   try {
-    const inviteText = resolveInvite(storage, options.invite)
+    const inviteText = resolveGivenOrStoredInvite(storage, options.invite)
     const given = options.invite === undefined ? undefined : readInvite(options.invite)
     const invite = { ...readInvite(inviteText), code: given?.code }
-    const settings = { invite: inviteText, mixnet: mixnetSetting(options.mixnet) }
+    const settings = { invite: inviteText, mixnet: serializeMixnetSetting(options.mixnet) }
     return await openInPlace({ place: storage, invite, ways, trafficControl, options, settings })
   } catch (error) {
     await storage.close()
@@ -125,7 +125,7 @@ export async function openRookery(given: PageOptions): Promise<Rookery> {
 
 /** Permanently deletes a home from this browser. It must not be open in any page. */
 export async function removeHome(home: string): Promise<void> {
-  validateInput(text, home, "'home' of removeHome()")
+  validateArgument(text, home, "'home' of removeHome()")
   await removeDatabase(indexedDB, homeDatabaseName(home))
-  await removeDatabase(indexedDB, databaseName(clientIdOf(home)))
+  await removeDatabase(indexedDB, nymClientDatabaseName(nymClientIdOf(home)))
 }

@@ -17,24 +17,24 @@ import { createGroupsApi } from './chats/groups.js'
 import { MessageSender } from './chats/message-sender.js'
 import { createProfilesApi } from './chats/profiles.js'
 import { createDevicesApi } from './devices/devices.js'
-import { nameOfKey, recoverName, recoveryPhraseOf } from './devices/recovery.js'
-import { replaceDevices } from './devices/replace-devices.js'
+import { nameOfKey, recoverNameAndRotateKey, recoveryPhraseOf } from './devices/recovery.js'
+import { replaceBackedUpDevices } from './devices/replace-devices.js'
 import { createHomeNodesApi } from './home-nodes/home-nodes.js'
 import { isTemporaryError, waitForHomeNodes } from './home-nodes/wait-for-home-nodes.js'
 import type { IncomingMessage } from './interface/messages.js'
 import { ActiveName, type ActiveNameDeps } from './messenger/active-name.js'
 import { fetchAllWaiting } from './messenger/fetch-all.js'
 import type { YieldedMessage } from './messenger/incoming-queue.js'
-import { ownNames } from './messenger/own-names.js'
+import { listNamesWithUsableKey } from './messenger/own-names.js'
 import { createPassesApi } from './polls/passes-api.js'
 import { createPollsApi } from './polls/polls-api.js'
 import type { Rookery } from './rookery.js'
 import { createTrafficApi } from './traffic.js'
-import { withMessageValidation, withValidation } from './validate-calls.js'
+import { withMessageValidation, addArgumentValidation } from './validate-calls.js'
 
 /** Creates a Rookery. Closing it also closes the client and the storage. */
 export async function createRookery(deps: ActiveNameDeps): Promise<Rookery> {
-  return buildRookery(deps, await ownNames(deps.place))
+  return assembleRookeryObject(deps, await listNamesWithUsableKey(deps.place))
 }
 
 const activeNames = new WeakMap<Rookery, ActiveName>()
@@ -42,7 +42,7 @@ const activeNames = new WeakMap<Rookery, ActiveName>()
 /**
  * Returns the internal state of a Rookery. The commands of `rookery` use it; it is not part of the public interface.
  */
-export function activeNameOf(rookery: Rookery): ActiveName {
+export function activeNameStateOf(rookery: Rookery): ActiveName {
   const activeName = activeNames.get(rookery)
   if (activeName === undefined) throw new TypeError('This is no Rookery of `createRookery`')
   return activeName
@@ -52,7 +52,7 @@ export function activeNameOf(rookery: Rookery): ActiveName {
  * Builds the Rookery object synchronously.
  * @param names The user's names that the storage has at this time.
  */
-export function buildRookery(deps: ActiveNameDeps, names: readonly string[]): Rookery {
+export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly string[]): Rookery {
   const { place: storage, client, federationId, listeners, trafficControl } = deps
   const noteActivity = () => trafficControl?.noteActivity()
   const activeName = new ActiveName(deps, names)
@@ -121,7 +121,7 @@ export function buildRookery(deps: ActiveNameDeps, names: readonly string[]): Ro
     async *messages({ notes = false, signal } = {}) {
       activeName.assertOpen()
       const { messenger: activeMessenger, incoming } = await activeName.messaging()
-      for await (const yielded of incoming.each(signal)) {
+      for await (const yielded of incoming.iterateMessages(signal)) {
         if (!notes && yielded.message.kind !== 'text') continue
         yield withMessageValidation(
           toIncomingMessage(yielded, activeMessenger, sender),
@@ -147,14 +147,14 @@ export function buildRookery(deps: ActiveNameDeps, names: readonly string[]): Ro
     async archive(input, { stays = false } = {}) {
       const activeMessenger = await readOnlyMessenger()
       const key = normalConversationKey(input)
-      return setArchived(
+      return setConversationArchived(
         activeMessenger,
         key,
         stays || activeMessenger.conversation(key)?.isMuted ? 'always' : 'until-text',
       )
     },
     unarchive: async (input) =>
-      setArchived(await readOnlyMessenger(), normalConversationKey(input), undefined),
+      setConversationArchived(await readOnlyMessenger(), normalConversationKey(input), undefined),
     async mark(input, marks = {}) {
       const activeMessenger = await readOnlyMessenger()
       const key = normalConversationKey(input)
@@ -183,7 +183,7 @@ export function buildRookery(deps: ActiveNameDeps, names: readonly string[]): Ro
     async *backup(passphrase) {
       activeName.assertOpen()
       try {
-        const { backupFile } = await import('./homes/backup.js')
+        const { streamEncryptedBackup: backupFile } = await import('./homes/backup.js')
         yield* backupFile(storage, passphrase)
       } catch (error) {
         // If the Rookery was closed during the backup, throw `closed` instead of the resulting read error.
@@ -202,17 +202,17 @@ export function buildRookery(deps: ActiveNameDeps, names: readonly string[]): Ro
       const name = input === undefined ? await nameOfKey(storage, privateKey) : normaliseName(input)
       if (name === undefined)
         throw new ClientError('no-name', 'Missing name: which name do these words belong to?')
-      await recoverName(storage, onlineClient, { name, privateKey }, { timeoutMs, ...call })
+      await recoverNameAndRotateKey(storage, onlineClient, { name, privateKey }, { timeoutMs, ...call })
       return { ...(await rookery.register(name, call)), changed: true }
     },
     async replaceDevices(call) {
       const onlineClient = activeName.requireClient()
       const name = activeName.requireName()
-      await replaceDevices(storage, onlineClient, name, { timeoutMs, ...call })
+      await replaceBackedUpDevices(storage, onlineClient, name, { timeoutMs, ...call })
       activeName.registered(name)
     },
     async report(call) {
-      const { makeReport } = await import('./report/make-report.js')
+      const { buildProblemReport: makeReport } = await import('./report/make-report.js')
       return makeReport({ activeName, place: storage, client }, call)
     },
     onEvent: listeners.add,
@@ -220,14 +220,14 @@ export function buildRookery(deps: ActiveNameDeps, names: readonly string[]): Ro
     [Symbol.asyncDispose]: () => activeName.close(),
   }
   activeNames.set(rookery, activeName)
-  return withValidation(rookery, noteActivity)
+  return addArgumentValidation(rookery, noteActivity)
 }
 
 function normalConversationKey(input: string): string {
   return input.startsWith('@') ? `@${normaliseName(input)}` : input
 }
 
-async function setArchived(
+async function setConversationArchived(
   activeMessenger: Messenger,
   key: string,
   how: Parameters<Messenger['archive']>[1],

@@ -9,7 +9,7 @@ export { RefusedError } from '../../proto/errors.js'
 // Invites.
 export {
   formatInvite,
-  type Invite,
+  type FederationInvite,
   inviteFilePath,
   parseInvite,
 } from '../../proto/invites/invite.js'
@@ -52,21 +52,21 @@ export { CarrierError } from '../mixnet/transport.js'
 export { NymchatError, type NymchatErrorCode } from '../nymchat/ports.js'
 export { HomeError } from '../store/errors.js'
 export { isDerivingKey } from '../store/sealing.js'
-export { durationOf, shownAtMs, titleOf } from './chats/display.js'
-export { isAdminOf, isAllowedTo, isInvitingRestricted, needsSuccessor } from './chats/roles.js'
+export { toLargestWholeUnit, shownAtMs, displayTitleOf } from './chats/display.js'
+export { isAdminOf, isAllowedTo, isInvitingRestricted, needsSuccessorAdminOnLeave } from './chats/roles.js'
 export {
   type DeliveryProgress,
-  deliveryReasonOf,
+  deliveryStateReasonOf,
   statesEndingWait,
 } from './chats/wait-for-delivery.js'
 export { isDeviceCode, nameInDeviceCode, parseDeviceCode } from './devices/device-code.js'
 export {
   type KnownNode,
-  knownNodes,
+  describeNodesFromCache,
   type ListedNode,
-  listNodes,
+  fetchFederationNodes,
 } from './home-nodes/federation-nodes.js'
-export { shortKey } from './home-nodes/node-info.js'
+export { keyPrefixHex } from './home-nodes/node-info.js'
 export { isTemporaryError } from './home-nodes/wait-for-home-nodes.js'
 export { parseEnteredInvite } from './homes/entered-invite.js'
 export { version } from './report/version.js'

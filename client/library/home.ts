@@ -21,28 +21,28 @@ export type {
   NymchatText,
 } from '../store/nymchat-store.js'
 // Its passphrase.
-export { type Passphrase, passphraseTextOf, tryPassphrases } from '../store/passphrase.js'
-export { chooseInvite, type InviteErrors } from './homes/choose-invite.js'
+export { type PassphraseReadings, passphraseForEncryption, tryEachPassphraseReading } from '../store/passphrase.js'
+export { givenOrStoredInvite, type InviteErrors } from './homes/choose-invite.js'
 // Backups and problem reports.
 export {
   type BackupSummary,
   createBackup,
   type LockedBackup,
   type NewBackup,
-  openBackup,
+  openLockedBackup,
   replaceFormerDevices,
   type UnlockedBackup,
 } from './homes/home-backups.js'
 // Its names and devices.
 export {
-  listedDevices,
-  loginKeyOf,
+  devicesFromLookup,
+  loginPublicKeyOf,
   type NameState,
-  nameStates,
-  namesIn,
-  requestedCode,
+  loadAllNameStates,
+  listNamesWithKeys,
+  findRequestedDeviceCode,
 } from './homes/home-names.js'
-export { homeSettingsOf, mixnetFor } from './homes/home-settings.js'
+export { storedInviteAndMixnetOf, savedMixnetConfigOf } from './homes/home-settings.js'
 export { parseStoredMixnet, type TransportFactories } from './homes/mixnet.js'
 export {
   type HomeUse,

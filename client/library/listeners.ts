@@ -4,7 +4,7 @@ import type { RookeryEvent } from './rookery.js'
 
 type Listener = (event: RookeryEvent) => void
 
-export interface Listeners {
+export interface EventListenerSet {
   readonly tell: Listener
   /** Adds a listener, and returns a function that removes it. */
   readonly add: (listener: Listener) => () => void
@@ -19,7 +19,7 @@ const problemEventKinds: readonly RookeryEvent['kind'][] = [
   'not-taken',
 ]
 
-export function createListeners(initialListener: Listener | undefined): Listeners {
+export function createListeners(initialListener: Listener | undefined): EventListenerSet {
   const listeners = new Set<{ readonly listener: Listener }>()
   const add = (listener: Listener) => {
     const entry = { listener }

@@ -15,7 +15,7 @@ import type { PassphraseSource } from '../store/sealed-keys.js'
 import { nativeCipher } from '../store/sealing.js'
 import { parseEnteredInvite } from './homes/entered-invite.js'
 import { createTransportFactories, parseStoredMixnet } from './homes/mixnet.js'
-import { openInPlace, readInvite, resolveInvite } from './homes/open-in-place.js'
+import { openInPlace, readInvite, resolveGivenOrStoredInvite } from './homes/open-in-place.js'
 import { createInMemoryStorage, type HomeStorage } from './homes/storage-location.js'
 import { openOptionsSchema } from './option-schemas.js'
 import { loadNativeChecks } from './polls/count-natively.js'
@@ -71,14 +71,14 @@ const optionKinds = openOptionsSchema({ passphrase: textOrCallback, offline: yes
 export async function openRookery(given: RookeryOptions): Promise<Rookery> {
   const options = validateOptions(optionKinds, given, 'openRookery()')
   const { passphrase, offline = false } = options
-  checkOptions(options)
-  const home = options.home === undefined ? undefined : openFolder(options.home, options)
+  assertOptionsCompatible(options)
+  const home = options.home === undefined ? undefined : openOrCreateHomeInFolder(options.home, options)
   const storage: HomeStorage = home ?? createInMemoryStorage(nativeCipher)
   try {
-    const text = resolveInvite(storage, options.invite)
+    const text = resolveGivenOrStoredInvite(storage, options.invite)
     const given = options.invite === undefined ? undefined : readInvite(options.invite)
     const invite = { ...readInvite(text), code: given?.code }
-    const mixnet = options.mixnet ?? mixnetOf(home)
+    const mixnet = options.mixnet ?? savedMixnetOrDefault(home)
     if (passphrase !== undefined && home) await unlessAborted(home.keys.unlock(), options.signal)
     const { trafficControl, ...ways } = createTransportFactories(mixnet, home, options.timeoutMs)
     const connection = offline ? { ways: undefined } : { ways, trafficControl }
@@ -95,7 +95,7 @@ export async function openRookery(given: RookeryOptions): Promise<Rookery> {
  * Checks the combination of options, so that a mistake is reported before a home is created.
  * @throws ClientError `invalid-input`
  */
-function checkOptions({ home, memory = false, invite, mixnet, offline }: RookeryOptions): void {
+function assertOptionsCompatible({ home, memory = false, invite, mixnet, offline }: RookeryOptions): void {
   if ((home !== undefined) === memory) {
     const errorMessage = 'Give openRookery either a home, which is a folder, or memory: true.'
     throw new ClientError('invalid-input', errorMessage)
@@ -122,7 +122,7 @@ function checkOptions({ home, memory = false, invite, mixnet, offline }: Rookery
  * Opens the home in a folder. It creates the home only when online and with an invite.
  * @throws HomeError
  */
-function openFolder(
+function openOrCreateHomeInFolder(
   folder: string,
   { invite, passphrase, offline, scryptCost }: RookeryOptions,
 ): Home {
@@ -145,7 +145,7 @@ function openFolder(
   })
 }
 
-function mixnetOf(home: Home | undefined): CarrierConfiguration {
+function savedMixnetOrDefault(home: Home | undefined): CarrierConfiguration {
   const stored = home?.setting('mixnet')
   return stored === undefined ? { kind: 'nym' } : parseStoredMixnet(stored)
 }

@@ -7,15 +7,15 @@ import {
   InputError,
   type InputValidator,
   type InputValidators,
-  listOf,
+  listValidator,
   milliseconds,
   object,
-  oneOf,
-  options,
+  oneOfValidator,
+  optionsObjectValidator,
   signal,
   text,
   textOrUrl,
-  wholeNumber,
+  integerRangeValidator,
   yesOrNo,
 } from '../../proto/basics/input-validators.js'
 import { assurances } from '../core/names/lookup.js'
@@ -25,8 +25,8 @@ import { trafficModes } from '../mixnet/traffic-modes.js'
 import { type ScryptCost, scryptMemoryBytesOf } from '../store/cipher.js'
 
 const timed = { timeoutMs: milliseconds, signal }
-const sending = { ...timed, wait: oneOf(['written', 'stored', 'delivered']), replyTo: text }
-const pixels = wholeNumber(0, 1_000_000)
+const sending = { ...timed, wait: oneOfValidator(['written', 'stored', 'delivered']), replyTo: text }
+const pixels = integerRangeValidator(0, 1_000_000)
 const sendingFile = {
   ...sending,
   name: text,
@@ -34,12 +34,12 @@ const sendingFile = {
   preview: bytes,
   width: pixels,
   height: pixels,
-  durationMs: wholeNumber(0, 2 ** 32 - 1),
+  durationMs: integerRangeValidator(0, 2 ** 32 - 1),
   keepDetails: yesOrNo,
 }
 const changing = { ...timed, onRegistered: callback }
 const leaving = { ...changing, leaveSilent: callback }
-const rights = listOf(oneOf(memberRights))
+const rights = listValidator(oneOfValidator(memberRights))
 
 /** The options of the Rookery's methods, by the purpose of the call. */
 const optionsByCall = {
@@ -50,11 +50,11 @@ const optionsByCall = {
   leaving,
   registering: {
     ...timed,
-    devices: listOf(bytes),
-    homeNodes: listOf(bytes),
+    devices: listValidator(bytes),
+    homeNodes: listValidator(bytes),
     invitation: text,
   },
-  lookingUp: { ...timed, assurance: oneOf(assurances) },
+  lookingUp: { ...timed, assurance: oneOfValidator(assurances) },
   hearing: { signal, notes: yesOrNo },
   archiving: { stays: yesOrNo },
   marking: { isMuted: yesOrNo, isPinned: yesOrNo },
@@ -66,9 +66,9 @@ const optionsByCall = {
   losing: { ...changing, backup: object, passphrase: text },
   profile: { displayName: text, picture: bytes },
   creatingGroup: { hasAdmins: yesOrNo },
-  changingRoles: { promote: listOf(text), demote: listOf(text), allow: rights, restrict: rights },
-  linking: { entry: oneOf([...groupEntries, 'nobody']), isNew: yesOrNo },
-  adding: { ...changing, nodes: listOf(bytes) },
+  changingRoles: { promote: listValidator(text), demote: listValidator(text), allow: rights, restrict: rights },
+  linking: { entry: oneOfValidator([...groupEntries, 'nobody']), isNew: yesOrNo },
+  adding: { ...changing, nodes: listValidator(bytes) },
   moving: { ...leaving, to: bytes },
   asking: { ...timed, lastDayMs: count, ageDays: count },
   checkingAge: { ...timed, ageDays: count },
@@ -82,13 +82,13 @@ const allCallOptionNames = Object.values(optionsByCall).flatMap((kinds) => Objec
 export type OptionsOfCall = keyof typeof optionsByCall
 
 export function optionsSchemaOf(call: OptionsOfCall) {
-  return options(optionsByCall[call], allCallOptionNames)
+  return optionsObjectValidator(optionsByCall[call], allCallOptionNames)
 }
 
-const scryptCostFields = options({
-  costLog2: wholeNumber(1, 30),
-  blockSize: wholeNumber(1, 255),
-  parallelism: wholeNumber(1, 255),
+const scryptCostFields = optionsObjectValidator({
+  costLog2: integerRangeValidator(1, 30),
+  blockSize: integerRangeValidator(1, 255),
+  parallelism: integerRangeValidator(1, 255),
 })
 const memoryMax = 2 ** 30
 
@@ -108,15 +108,15 @@ const scryptCost: InputValidator = {
  * The schema of the option `mixnet` in a browser. It also tolerates the transport options of Node.js, which are passed
  * on or have no effect.
  */
-export const pageMixnetSchema = options(
+export const pageMixnetSchema = optionsObjectValidator(
   {
-    kind: oneOf(['nym', 'local']),
+    kind: oneOfValidator(['nym', 'local']),
     workerUrl: textOrUrl,
     apiUrl: anything,
     preferredGateway: text,
     forceTls: yesOrNo,
     coverTraffic: yesOrNo,
-    trafficMode: oneOf(trafficModes),
+    trafficMode: oneOfValidator(trafficModes),
   },
   [
     ...['connectTimeoutMs', 'waitMsMax', 'messageBytesMax', 'closeGraceMs', 'averageHopDelayMs'],
@@ -133,7 +133,7 @@ const commonOpenOptions = {
   scryptCost,
   name: text,
   timeoutMs: milliseconds,
-  assurance: oneOf(assurances),
+  assurance: oneOfValidator(assurances),
   receiptDelayMs: milliseconds,
   isDirect: yesOrNo,
   fetchesPictures: yesOrNo,
@@ -148,7 +148,7 @@ const commonOpenOptions = {
 const openOptionNames = [...Object.keys(commonOpenOptions), 'passphrase', 'offline']
 
 export function openOptionsSchema(kinds: InputValidators): InputValidator {
-  return options({ ...commonOpenOptions, ...kinds }, openOptionNames)
+  return optionsObjectValidator({ ...commonOpenOptions, ...kinds }, openOptionNames)
 }
 
 /**
@@ -156,5 +156,5 @@ export function openOptionsSchema(kinds: InputValidators): InputValidator {
  * @param passphrase The schema of the new home's passphrase.
  */
 export function restoreOptionsSchema(passphrase: InputValidator): InputValidator {
-  return options({ home: text, passphrase, scryptCost }, openOptionNames)
+  return optionsObjectValidator({ home: text, passphrase, scryptCost }, openOptionNames)
 }

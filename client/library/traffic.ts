@@ -1,8 +1,8 @@
 /** Implements `rookery.traffic`, which controls the cover traffic and counts the data used. */
-import { oneOf, yesOrNo } from '../../proto/basics/input-validators.js'
+import { oneOfValidator, yesOrNo } from '../../proto/basics/input-validators.js'
 import { type TrafficControl, trafficModes } from '../mixnet/traffic-modes.js'
 import type { Traffic } from './rookery.js'
-import { validateInput } from './validate-calls.js'
+import { validateArgument } from './validate-calls.js'
 
 export function createTrafficApi(control: TrafficControl): Traffic {
   return {
@@ -16,9 +16,9 @@ export function createTrafficApi(control: TrafficControl): Traffic {
       return control.bytes.receivedBytes
     },
     setMode: (mode) =>
-      control.setMode(validateInput(oneOf(trafficModes), mode, "'mode' of traffic.setMode()")),
+      control.setMode(validateArgument(oneOfValidator(trafficModes), mode, "'mode' of traffic.setMode()")),
     setHidden: (isHidden) =>
-      control.setHidden(validateInput(yesOrNo, isHidden, "'isHidden' of traffic.setHidden()")),
+      control.setHidden(validateArgument(yesOrNo, isHidden, "'isHidden' of traffic.setHidden()")),
     noteActivity: () => control.noteActivity(),
   }
 }

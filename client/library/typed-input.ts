@@ -1,8 +1,8 @@
 /** Reads invites, links and names that a user has typed or pasted, without asking a node. */
 import { bytesToHex, equalBytes, hexToBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
-import { groupMarkOf } from '../../proto/invites/group-link.js'
-import type { Invite } from '../../proto/invites/invite.js'
+import { groupFingerprintOf } from '../../proto/invites/group-link.js'
+import type { FederationInvite } from '../../proto/invites/invite.js'
 import { newestManifestOf } from '../../proto/members/manifest.js'
 import type { NameGrammar } from '../../proto/names/names.js'
 import type { Client } from '../core/connect.js'
@@ -11,12 +11,12 @@ import { parseEnteredInvite } from './homes/entered-invite.js'
 import { readInvite } from './homes/open-in-place.js'
 
 /** Finds an invite in a text, which may have line breaks, quotes or other words around it. @throws ClientError `invalid-input` */
-export function parseInvite(text: string): Invite {
+export function extractInviteFromText(text: string): FederationInvite {
   return readInvite(text)
 }
 
 /** Reads an invite as `parseInvite` does, and also checks that it has only Nym addresses. @throws ClientError `invalid-input` */
-export function parseNewInvite(text: string): Invite {
+export function parseNewInvite(text: string): FederationInvite {
   return readInvite(text, parseEnteredInvite)
 }
 
@@ -40,7 +40,7 @@ export function previewGroupLink(
   try {
     const { title, names, secret, mark } = parseShowableGroupLink(federationId, link)
     const leadsTo = (group: string): boolean =>
-      equalBytes(groupMarkOf(secret, hexToBytes(group)), mark)
+      equalBytes(groupFingerprintOf(secret, hexToBytes(group)), mark)
     return { title, names, joiningKey: bytesToHex(mark), leadsTo }
   } catch (error) {
     if (error instanceof RefusedError) return undefined
@@ -49,6 +49,6 @@ export function previewGroupLink(
 }
 
 /** Returns the rules that the federation currently has for new names. */
-export function nameGrammarOf(client: Client): NameGrammar {
+export function currentNameGrammarOf(client: Client): NameGrammar {
   return newestManifestOf(client.manifests).manifest.policy.names
 }

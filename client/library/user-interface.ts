@@ -1,6 +1,6 @@
 /** The part of `rookery/browser` with which a user interface checks input and presents conversations. None of it asks a node. */
 
-export { formatInvite, type Invite } from '../../proto/invites/invite.js'
+export { formatInvite, type FederationInvite } from '../../proto/invites/invite.js'
 export {
   cleanTypedName,
   defaultNameGrammar,
@@ -16,7 +16,7 @@ export {
   findLookAlike,
   normalizeDisplayName,
 } from '../messaging/contacts/display-names.js'
-export { type ContactLookup, lookAlikesOf } from '../messaging/contacts/look-alikes.js'
+export { type ContactLookup, findLookAlikeContacts } from '../messaging/contacts/look-alikes.js'
 export { groupEntries } from '../messaging/content/group-link-content.js'
 export {
   isWithinPixelLimit,
@@ -25,21 +25,21 @@ export {
 } from '../messaging/files/picture-size.js'
 export type { Action } from '../messaging/groups/roles/permissions.js'
 export { memberRights } from '../messaging/mls/roles.js'
-export { durationOf, shownAtMs, titleOf } from './chats/display.js'
+export { toLargestWholeUnit, shownAtMs, displayTitleOf } from './chats/display.js'
 export { type PictureLimits, pictureLimits } from './chats/picture-limits.js'
 export {
   isAdminOf,
   isAllowedTo,
   isInvitingRestricted,
-  needsSuccessor,
+  needsSuccessorAdminOnLeave,
   type WithRoles,
 } from './chats/roles.js'
 export { type DeviceCode, parseDeviceCode } from './devices/device-code.js'
 export { inputLimits } from './input-limits.js'
 export {
   type GroupLinkPreview,
-  nameGrammarOf,
-  parseInvite,
+  currentNameGrammarOf,
+  extractInviteFromText,
   parseNewInvite,
   previewGroupLink,
 } from './typed-input.js'

@@ -10,7 +10,7 @@ import {
   InputError,
   type InputValidator,
   type InputValidators,
-  listOf,
+  listValidator,
   object,
   text,
 } from '../../proto/basics/input-validators.js'
@@ -63,7 +63,7 @@ const rookeryMethods: MethodSchemas<Rookery> = {
   message: { key: text },
   unread: { conversation: text },
   newMessages: { conversation: text, options: optionsSchemaOf('readingNew') },
-  markRead: { messages: listOf(object) },
+  markRead: { messages: listValidator(object) },
   login: timed,
   start: {},
   requestCopies: {},
@@ -82,10 +82,10 @@ const rookeryMethods: MethodSchemas<Rookery> = {
 
 const groupsMethods: MethodSchemas<Groups> = {
   list: {},
-  create: { title: text, members: listOf(text), options: optionsSchemaOf('creatingGroup') },
+  create: { title: text, members: listValidator(text), options: optionsSchemaOf('creatingGroup') },
   send: { group: text, ...sending },
   sendFile: { group: text, ...sendingFile },
-  invite: { group: text, names: listOf(text), ...timed },
+  invite: { group: text, names: listValidator(text), ...timed },
   remove: { group: text, name: text, ...timed },
   changeRoles: { group: text, change: optionsSchemaOf('changingRoles'), ...timed },
   rename: { group: text, title: text, ...timed },
@@ -143,7 +143,7 @@ const homeNodesMethods: MethodSchemas<HomeNodes> = {
 
 const pollsMethods: MethodSchemas<Polls> = {
   checkAge: { options: optionsSchemaOf('checkingAge') },
-  create: { question: text, choices: listOf(text), options: optionsSchemaOf('asking') },
+  create: { question: text, choices: listValidator(text), options: optionsSchemaOf('asking') },
   open: { link: text, ...timed },
   list: {},
   vote: { link: text, choice: count, options: optionsSchemaOf('voting') },
@@ -208,19 +208,19 @@ const methodsByNamespace = {
  * arguments with ClientError `invalid-input`.
  * @param noteActivity Called when a method that acts for the user has passed validation.
  */
-export function withValidation(rookery: Rookery, noteActivity: () => void): Rookery {
+export function addArgumentValidation(rookery: Rookery, noteActivity: () => void): Rookery {
   for (const part of Object.keys(methodsByNamespace) as (keyof typeof methodsByNamespace)[]) {
     const actions = userActions[part]
-    addValidation(rookery[part], methodsByNamespace[part], { actions, noteActivity }, `${part}.`)
+    wrapMethodsWithValidation(rookery[part], methodsByNamespace[part], { actions, noteActivity }, `${part}.`)
   }
-  return addValidation(rookery, rookeryMethods, { actions: userActions.rookery, noteActivity })
+  return wrapMethodsWithValidation(rookery, rookeryMethods, { actions: userActions.rookery, noteActivity })
 }
 
 export function withMessageValidation(
   message: IncomingMessage,
   noteActivity: () => void,
 ): IncomingMessage {
-  return addValidation(message, messageMethods, { actions: ['reply'], noteActivity })
+  return wrapMethodsWithValidation(message, messageMethods, { actions: ['reply'], noteActivity })
 }
 
 /**
@@ -228,7 +228,7 @@ export function withMessageValidation(
  * @param name How the error message refers to the argument.
  * @throws ClientError `invalid-input`
  */
-export function validateInput<Value>(kind: InputValidator, value: Value, name: string): Value {
+export function validateArgument<Value>(kind: InputValidator, value: Value, name: string): Value {
   try {
     return kind.take(value, name) as Value
   } catch (error) {
@@ -246,7 +246,7 @@ export function validateOptions<Options extends object>(
   given: Options,
   methodLabel: string,
 ): Options {
-  return validateInput(kind, given, methodLabel) ?? ({} as Options)
+  return validateArgument(kind, given, methodLabel) ?? ({} as Options)
 }
 
 type Call = (...given: unknown[]) => unknown
@@ -254,7 +254,7 @@ type Call = (...given: unknown[]) => unknown
 /** The methods that do not return a promise, and so throw validation errors synchronously. */
 const synchronousMethods = ['messages', 'fileOf', 'backup', 'onEvent']
 
-function addValidation<Part extends object>(
+function wrapMethodsWithValidation<Part extends object>(
   part: Part,
   kinds: Readonly<Record<string, InputValidators>>,
   {
@@ -269,7 +269,7 @@ function addValidation<Part extends object>(
       const intended = isArrayMapCall(given) ? given.slice(0, 1) : given
       return Object.entries(parameters).map(([parameter, kind], i) => {
         const methodLabel = `${path}${name}()`
-        return validateInput(
+        return validateArgument(
           kind,
           intended[i],
           parameter === 'options' ? methodLabel : `'${parameter}' of ${methodLabel}`,

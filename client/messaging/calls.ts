@@ -2,30 +2,30 @@
 
 import { ClientError } from '../core/errors.js'
 import {
-  acceptContact,
-  contactOf,
+  acceptContactKeyChange,
+  contactFromRow,
   listVisibleContacts,
   safetyNumberWith,
   syncOwnDevices,
 } from './contacts/contacts.js'
-import { type ProfileChange, readOwnProfile, setProfile } from './contacts/own-profile.js'
+import { type ProfileChange, readOwnProfile, saveAndSyncOwnProfile } from './contacts/own-profile.js'
 import { listVisibleProfiles, readVisiblePicture } from './contacts/visible-profiles.js'
 import type { AttachedFile } from './content/attached-file.js'
 import { validateGroupTitle } from './content/sendable-text.js'
 import { conversationOf } from './conversations/conversation-view.js'
 import {
-  deleteConversation,
+  deleteConversationOnOwnDevices,
   setArchived,
   setConversationMarks,
 } from './conversations/delete-conversation.js'
-import { messageOf, putUpload } from './conversations/history.js'
+import { messageFromRow, recordUploadState } from './conversations/history.js'
 import {
-  expiryClock,
+  currentTimeForExpiry,
   hasExpired,
   startExpiryAfterUpload,
   startExpiryOnRead,
 } from './conversations/message-expiry.js'
-import { setLifetime, validateLifetime } from './conversations/set-lifetime.js'
+import { setLifetime, validateLifetimeToSeconds } from './conversations/set-lifetime.js'
 import type { ConversationMarks, Message } from './events.js'
 import * as grouping from './groups/change-group.js'
 import { hasCurrentDevices } from './groups/check-direct-devices.js'
@@ -36,13 +36,13 @@ import {
 } from './groups/join-links/incoming-join-requests.js'
 import {
   findConversationByLink,
-  forgetJoining,
-  joiningOf,
+  dropOwnJoinRequest,
+  ownJoinRequestFromRow,
   parseJoinLink,
   sendJoinRequest,
 } from './groups/join-links/outgoing-join-requests.js'
-import { currentGroupOf } from './groups/membership.js'
-import { changeRoles, type RoleChange } from './groups/roles/role-changes.js'
+import { latestSuccessorKeyOf } from './groups/membership.js'
+import { queueRoleChange, type RoleChange } from './groups/roles/role-changes.js'
 import {
   acceptMessageRequest,
   blockName,
@@ -51,17 +51,17 @@ import {
 } from './receive/requests-and-blocking.js'
 import { historyPageMax } from './runtime/limits.js'
 import {
-  callDeadline,
+  newRequestDeadline,
   directConversationKey,
   type MessengerDeps,
   messageKeyOf,
 } from './runtime/messenger-deps.js'
 import { stepWithLookups } from './runtime/step-with-lookups.js'
-import { deleteForAll, edit, react } from './send/edit-react-delete.js'
-import { checkDeliveries } from './send/outbox.js'
+import { deleteForAll, editOwnMessage, setOwnReaction } from './send/edit-react-delete.js'
+import { queryUnconfirmedDeliveries } from './send/outbox.js'
 import { flushReactions } from './send/outgoing-message-updates.js'
-import { flushCopies } from './send/own-copies.js'
-import { requestCopies } from './send/request-copies.js'
+import { makeOwnCopiesDueWithin } from './send/own-copies.js'
+import { requestCopiesFromOwnDevices } from './send/request-copies.js'
 import {
   type MessageInput,
   retryFailedMessage,
@@ -70,7 +70,7 @@ import {
 } from './send/send-message.js'
 import type { TextsOptions } from './store/bare-texts.js'
 import type { HistoryRow, Upload } from './store/rows/history-rows.js'
-import { expectEmoji, expectMessageInput, expectName, expectReason } from './user-input.js'
+import { expectSingleEmojiOrEmpty, expectMessageInput, normaliseTypedName, expectRecreationReason } from './user-input.js'
 
 /** Options for sending a message. */
 export interface WriteOptions {
@@ -106,7 +106,7 @@ export function createSendMethods(deps: MessengerDeps, retryHomeNodes: () => voi
   }
   return {
     async send(to: string, text: string, options: WriteOptions = {}): Promise<Message> {
-      const peer = expectName(to)
+      const peer = normaliseTypedName(to)
       if (peer === deps.name) {
         throw new ClientError('invalid-input', { code: 'message-to-self' })
       }
@@ -115,7 +115,7 @@ export function createSendMethods(deps: MessengerDeps, retryHomeNodes: () => voi
         (await findAlreadySent(directConversationKey(peer), input)) ??
         (await sendDirectMessage(deps, peer, input))
       retryHomeNodes()
-      return messageOf(written)
+      return messageFromRow(written)
     },
     async sendGroup(conversation: string, text: string, options: WriteOptions = {}) {
       const input = expectMessageInput(text, options)
@@ -123,26 +123,26 @@ export function createSendMethods(deps: MessengerDeps, retryHomeNodes: () => voi
         (await findAlreadySent(conversation, input)) ??
         (await sendGroupMessage(deps, conversation, input))
       retryHomeNodes()
-      return messageOf(written)
+      return messageFromRow(written)
     },
     retry: (key: string) => retryFailedMessage(deps, key),
     noteUpload: (key: string, upload: Upload | undefined) =>
       deps.transactions.step(async (transaction) => {
-        await putUpload(transaction, key, upload)
+        await recordUploadState(transaction, key, upload)
         await startExpiryAfterUpload(deps, transaction, key)
       }),
-    isCurrentWith: async (name: string) => hasCurrentDevices(deps, expectName(name)),
-    attend: createAttend(deps),
+    isCurrentWith: async (name: string) => hasCurrentDevices(deps, normaliseTypedName(name)),
+    attend: createThrottledCopyRequester(deps),
     hurry: (withinMs = deps.timings.spreadMs) =>
       deps.transactions.step(async (transaction) => {
         await flushReactions(deps, transaction)
-        await flushCopies(deps, transaction, withinMs)
+        await makeOwnCopiesDueWithin(deps, transaction, withinMs)
       }),
-    edit: async (key: string, text: string) => messageOf(await edit(deps, key, text)),
-    deleteForAll: async (key: string) => messageOf(await deleteForAll(deps, key)),
+    edit: async (key: string, text: string) => messageFromRow(await editOwnMessage(deps, key, text)),
+    deleteForAll: async (key: string) => messageFromRow(await deleteForAll(deps, key)),
     react: async (key: string, emoji: string) =>
-      messageOf(await react(deps, key, expectEmoji(emoji))),
-    checkDeliveries: (conversation: string) => checkDeliveries(deps, conversation),
+      messageFromRow(await setOwnReaction(deps, key, expectSingleEmojiOrEmpty(emoji))),
+    checkDeliveries: (conversation: string) => queryUnconfirmedDeliveries(deps, conversation),
   }
 }
 
@@ -157,7 +157,7 @@ async function readVisibleRows(
   limit: number,
 ): Promise<HistoryRow[]> {
   const shown: HistoryRow[] = []
-  const { nowMs } = expiryClock(deps)
+  const { nowMs } = currentTimeForExpiry(deps)
   for (let from = before, isMore = true; isMore && shown.length < limit; ) {
     const wanted = limit - shown.length
     const page = await deps.transactions.page(conversation, from, wanted)
@@ -172,13 +172,13 @@ async function readVisibleRows(
  * Creates the `attend` method. It asks our other devices for their messages at most once in `attendMs`, however often
  * it is called.
  */
-function createAttend(deps: MessengerDeps): () => Promise<void> {
+function createThrottledCopyRequester(deps: MessengerDeps): () => Promise<void> {
   let askedAtMs = Number.NEGATIVE_INFINITY
   return async () => {
     const { clock, timings, transactions } = deps
     if (clock.elapsedMs() - askedAtMs < timings.attendMs) return
     askedAtMs = clock.elapsedMs()
-    await transactions.step((transaction) => requestCopies(deps, transaction))
+    await transactions.step((transaction) => requestCopiesFromOwnDevices(deps, transaction))
   }
 }
 
@@ -188,17 +188,17 @@ export function createReadMethods(deps: MessengerDeps) {
     async history(conversation: string, { before, limit = 50 }: HistoryOptions = {}) {
       const from = before ?? Number.MAX_SAFE_INTEGER
       const rows = await readVisibleRows(deps, conversation, from, Math.min(limit, historyPageMax))
-      return rows.map(messageOf).reverse()
+      return rows.map(messageFromRow).reverse()
     },
     async texts(conversation: string, { before = Number.MAX_SAFE_INTEGER }: TextsOptions = {}) {
       const { texts, from } = await transactions.texts(conversation, before)
-      const { nowMs } = expiryClock(deps)
+      const { nowMs } = currentTimeForExpiry(deps)
       return { texts: texts.filter((text) => !hasExpired(text, nowMs)), from }
     },
     async message(key: string) {
       const row = await transactions.step((transaction) => transaction.get('history', key))
-      const isShown = row?.amends === undefined && row && !hasExpired(row, expiryClock(deps).nowMs)
-      return isShown ? messageOf(row) : undefined
+      const isShown = row?.amends === undefined && row && !hasExpired(row, currentTimeForExpiry(deps).nowMs)
+      return isShown ? messageFromRow(row) : undefined
     },
     conversations: () =>
       transactions
@@ -215,13 +215,13 @@ export function createReadMethods(deps: MessengerDeps) {
 
 export function createContactMethods(deps: MessengerDeps) {
   return {
-    accept: (name: string) => acceptContact(deps, name),
+    accept: (name: string) => acceptContactKeyChange(deps, name),
     safetyNumber: (name: string) => safetyNumberWith(deps, name),
     async checkContact(typed: string) {
-      const name = expectName(typed)
-      await deps.nameCache.ask(name, callDeadline(deps), { isFresh: true })
+      const name = normaliseTypedName(typed)
+      await deps.nameCache.ask(name, newRequestDeadline(deps), { isFresh: true })
       const row = deps.transactions.find('contacts', name)
-      return row && contactOf(row)
+      return row && contactFromRow(row)
     },
     acceptRequest: (conversation: string) => acceptMessageRequest(deps, conversation),
     dismissRequest: (conversation: string) => dismissMessageRequest(deps, conversation),
@@ -229,21 +229,21 @@ export function createContactMethods(deps: MessengerDeps) {
       setArchived(deps, conversation, archived),
     mark: (conversation: string, marks: ConversationMarks) =>
       setConversationMarks(deps, conversation, marks),
-    deleteConversation: (conversation: string) => deleteConversation(deps, conversation),
+    deleteConversation: (conversation: string) => deleteConversationOnOwnDevices(deps, conversation),
     setLifetime: async (conversation: string, lifetimeMs: number) =>
-      setLifetime(deps, conversation, validateLifetime(lifetimeMs)),
+      setLifetime(deps, conversation, validateLifetimeToSeconds(lifetimeMs)),
     noteShown: (keys: readonly string[]) => startExpiryOnRead(deps, keys),
-    block: async (name: string) => blockName(deps, expectName(name)),
-    unblock: async (name: string) => unblockName(deps, expectName(name)),
+    block: async (name: string) => blockName(deps, normaliseTypedName(name)),
+    unblock: async (name: string) => unblockName(deps, normaliseTypedName(name)),
     profiles: () => listVisibleProfiles(deps.transactions, deps.name),
     async profilePicture(typed: string) {
-      const name = expectName(typed)
+      const name = normaliseTypedName(typed)
       return deps.transactions.step((transaction) => readVisiblePicture(deps, transaction, name))
     },
     ownProfile: () => deps.transactions.step((transaction) => readOwnProfile(deps, transaction)),
-    setProfile: (change: ProfileChange) => setProfile(deps, change),
+    setProfile: (change: ProfileChange) => saveAndSyncOwnProfile(deps, change),
     async syncDevices() {
-      await deps.nameCache.ask(deps.name, callDeadline(deps), { isFresh: true })
+      await deps.nameCache.ask(deps.name, newRequestDeadline(deps), { isFresh: true })
       await stepWithLookups(deps, async (transaction) => syncOwnDevices(deps, transaction))
     },
   }
@@ -259,25 +259,25 @@ export function createGroupMethods(deps: MessengerDeps) {
       grouping.createGroupConversation(
         deps,
         validateGroupTitle(title),
-        members.map(expectName),
+        members.map(normaliseTypedName),
         options,
       ),
     changeRoles: async (conversation: string, change: RoleChange) =>
-      changeRoles(deps, conversation, {
+      queueRoleChange(deps, conversation, {
         ...change,
-        promote: change.promote?.map(expectName),
-        demote: change.demote?.map(expectName),
+        promote: change.promote?.map(normaliseTypedName),
+        demote: change.demote?.map(normaliseTypedName),
       }),
     invite: async (conversation: string, names: readonly string[]) =>
-      grouping.inviteMembers(deps, conversation, names.map(expectName)),
+      grouping.inviteMembers(deps, conversation, names.map(normaliseTypedName)),
     remove: async (conversation: string, name: string) =>
-      grouping.removeMember(deps, conversation, expectName(name)),
-    leave: (conversation: string) => grouping.leave(deps, conversation),
+      grouping.removeMember(deps, conversation, normaliseTypedName(name)),
+    leave: (conversation: string) => grouping.leaveGroupByKey(deps, conversation),
     rename: async (conversation: string, title: string) =>
       grouping.setGroupTitle(deps, conversation, validateGroupTitle(title)),
     recreate: async (conversation: string, reason: string) =>
-      grouping.recreateConversation(deps, conversation, expectReason(reason)),
-    currentGroup: (conversation: string) => currentGroupOf(deps.transactions, conversation),
+      grouping.continueInNewMlsGroup(deps, conversation, expectRecreationReason(reason)),
+    currentGroup: (conversation: string) => latestSuccessorKeyOf(deps.transactions, conversation),
     changeLink: (conversation: string, change: LinkChange) =>
       changeLink(deps, conversation, change),
     link: (conversation: string) => readJoinLink(deps, conversation),
@@ -285,12 +285,12 @@ export function createGroupMethods(deps: MessengerDeps) {
       const link = parseJoinLink(deps, text)
       return findConversationByLink(deps, link) ?? (await sendJoinRequest(deps, link))
     },
-    joining: () => deps.transactions.list('joining').map(joiningOf),
+    joining: () => deps.transactions.list('joining').map(ownJoinRequestFromRow),
     forgetJoining: (key: string) =>
-      deps.transactions.step(async (transaction) => forgetJoining(transaction, key)),
+      deps.transactions.step(async (transaction) => dropOwnJoinRequest(transaction, key)),
     letIn: async (conversation: string, name: string) =>
-      approveJoinRequest(deps, conversation, expectName(name)),
+      approveJoinRequest(deps, conversation, normaliseTypedName(name)),
     turnAway: async (conversation: string, name: string) =>
-      declineJoinRequest(deps, conversation, expectName(name)),
+      declineJoinRequest(deps, conversation, normaliseTypedName(name)),
   }
 }

@@ -4,8 +4,8 @@
  * `openMessenger`".
  */
 import type { RingPlace } from '../../proto/requests/push.js'
-import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
-import { raceTimeout, remainingMs } from '../core/deadlines.js'
+import type { SignatureVerifier, Signer } from '../../proto/signatures/signatures.js'
+import { resultWithinTimeout, remainingMs } from '../core/deadlines.js'
 import type { Opener } from '../core/hpke.js'
 import type { Clock, RandomBytes } from '../core/ports.js'
 import {
@@ -18,8 +18,8 @@ import {
 } from './calls.js'
 import { createOwnTokenStore } from './contacts/contact-tokens.js'
 import type { ProfileChange } from './contacts/own-profile.js'
-import { type HasTransfers, transfersOf } from './conversations/history-transfers.js'
-import { recheckExpiries } from './conversations/message-expiry.js'
+import { type HasTransfers, createHistoryTransferState } from './conversations/history-transfers.js'
+import { makeAllExpiryChecksDue } from './conversations/message-expiry.js'
 import type {
   Contact,
   Conversation,
@@ -38,17 +38,17 @@ import { initializeLastRead, recordMailboxRead } from './groups/resync/absence.j
 import type { RoleChange } from './groups/roles/role-changes.js'
 import { handleLookupResult } from './groups/unchecked-members.js'
 import type { HomeState, Mail, Mailbox, MailboxOptions } from './mail/mail.js'
-import { openEngine } from './mls/engine.js'
+import { createDeviceMlsEngine } from './mls/engine.js'
 import { handleEnvelope } from './receive/inbox.js'
-import { callDeadline, isOnline, type MessengerDeps } from './runtime/messenger-deps.js'
+import { newRequestDeadline, isAnyHomeNodeOnline, type MessengerDeps } from './runtime/messenger-deps.js'
 import { NameCache } from './runtime/name-cache.js'
 import { defaultTimings, type Timings } from './runtime/timings.js'
-import { retryNow } from './send/retry-now.js'
+import { makePostponedWorkDueNow } from './send/retry-now.js'
 import type { TextPage, TextsOptions } from './store/bare-texts.js'
 import type { MessageStore } from './store/message-store.js'
 import type { Upload } from './store/rows/history-rows.js'
-import { type Transaction, Transactions } from './store/transactions.js'
-import { openWorkers } from './workers.js'
+import { type Transaction, TransactionRunner } from './store/transactions.js'
+import { createBackgroundWorkers } from './workers.js'
 
 export type { HistoryOptions, WriteOptions } from './calls.js'
 
@@ -64,7 +64,7 @@ export interface MessengerOptions {
   readonly openMailbox: (options: MailboxOptions) => Promise<Mailbox>
   /** The message store. It must belong to this name and device alone, and only one messenger may use it at a time. */
   readonly memory: MessageStore
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
   readonly clock: Clock
   /**
    * Returns the time by the nodes' clocks, in ms since 1970, with which messages are dated. The default is
@@ -342,7 +342,7 @@ export async function openMessenger(options: MessengerOptions): Promise<Messenge
   }
   const closing = new AbortController()
   let wakeWorkers = () => {}
-  const transactions = await Transactions.open(options.memory, emit, () => wakeWorkers())
+  const transactions = await TransactionRunner.open(options.memory, emit, () => wakeWorkers())
   let mailbox: Mailbox | undefined
   const deps = await createMessengerDeps(
     options,
@@ -350,7 +350,7 @@ export async function openMessenger(options: MessengerOptions): Promise<Messenge
     closing.signal,
     () => mailbox?.homes ?? [],
   )
-  const workers = openWorkers(deps, emit)
+  const workers = createBackgroundWorkers(deps, emit)
   await initializeLastRead(deps)
   const opened = await options.openMailbox({
     name: options.name,
@@ -373,18 +373,18 @@ export async function openMessenger(options: MessengerOptions): Promise<Messenge
     ...createReadMethods(deps),
     ...createContactMethods(deps),
     ...createGroupMethods(deps),
-    transfers: transfersOf(deps),
+    transfers: createHistoryTransferState(deps),
     name: options.name,
     get homes() {
       return opened.homes
     },
-    syncHomes: () => opened.follow(callDeadline(deps)),
+    syncHomes: () => opened.follow(newRequestDeadline(deps)),
     ringAt: (place) => opened.ringAt(place),
     async fetch() {
-      const deadline = callDeadline(deps)
+      const deadline = newRequestDeadline(deps)
       const taken = await opened.fetch(deadline)
       // Messages whose senders had to be looked up are processed in the background, so wait for those too.
-      await raceTimeout(workers.caughtUp(), remainingMs(deadline), deadline)
+      await resultWithinTimeout(workers.caughtUp(), remainingMs(deadline), deadline)
       return taken
     },
     onEvent(listener) {
@@ -407,8 +407,8 @@ export async function openMessenger(options: MessengerOptions): Promise<Messenge
 
 /** Makes postponed work due now, because it may have become possible. */
 function resumePostponedWork(deps: MessengerDeps, transaction: Transaction): void {
-  retryNow(deps, transaction)
-  recheckExpiries(transaction)
+  makePostponedWorkDueNow(deps, transaction)
+  makeAllExpiryChecksDue(transaction)
 }
 
 /**
@@ -446,14 +446,14 @@ function watchHomeNodes(
       const onSettled = () => {
         isRetrying = false
       }
-      mailbox.fetch(callDeadline(deps)).then(onSettled, onSettled)
+      mailbox.fetch(newRequestDeadline(deps)).then(onSettled, onSettled)
     },
   }
 }
 
 async function createMessengerDeps(
   options: MessengerOptions,
-  transactions: Transactions,
+  transactions: TransactionRunner,
   signal: AbortSignal,
   homes: MessengerDeps['homes'],
 ): Promise<MessengerDeps> {
@@ -463,7 +463,7 @@ async function createMessengerDeps(
     clock,
     onAnswer: (addressee) => handleLookupResult(deps, addressee),
   })
-  const engine = await openEngine({
+  const engine = await createDeviceMlsEngine({
     name,
     signer: device.signer,
     signatures,
@@ -486,7 +486,7 @@ async function createMessengerDeps(
     timeMs: options.timeMs ?? (() => clock.nowMs()),
     earliestTimeMs: options.earliestTimeMs ?? options.timeMs ?? (() => clock.nowMs()),
     isTimeKnown() {
-      isTimeKnown ||= isOnline({ homes })
+      isTimeKnown ||= isAnyHomeNodeOnline({ homes })
       return isTimeKnown
     },
     isDirect: options.isDirect ?? false,

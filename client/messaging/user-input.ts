@@ -6,10 +6,10 @@ import { parseTypedName } from '../../proto/names/names.js'
 import { ClientError } from '../core/errors.js'
 import type { AttachedFile } from './content/attached-file.js'
 import { encodeContent } from './content/content.js'
-import { isEmoji } from './content/emoji.js'
+import { isSingleEmoji } from './content/emoji.js'
 import { sanitiseFileName } from './content/safe-file-name.js'
 import { expectSendable } from './content/sendable-text.js'
-import { expectShowable } from './content/showable.js'
+import { expectShowableText } from './content/showable.js'
 import type { MessageInput } from './send/send-message.js'
 import type { Upload } from './store/rows/history-rows.js'
 
@@ -17,7 +17,7 @@ import type { Upload } from './store/rows/history-rows.js'
  * Returns the normal form of a name that the user has typed.
  * @throws ClientError `invalid-name`
  */
-export function expectName(name: string): string {
+export function normaliseTypedName(name: string): string {
   return asClientError('invalid-name', () => parseTypedName(name))
 }
 
@@ -57,8 +57,8 @@ export function expectMessageInput(
  * Returns the reaction if it is a single emoji or empty.
  * @throws ClientError `invalid-input`
  */
-export function expectEmoji(emoji: string): string {
-  if (emoji === '' || isEmoji(emoji)) return emoji
+export function expectSingleEmojiOrEmpty(emoji: string): string {
+  if (emoji === '' || isSingleEmoji(emoji)) return emoji
   throw new ClientError('invalid-input', 'A reaction must be one emoji, or empty to remove it.')
 }
 
@@ -66,9 +66,9 @@ export function expectEmoji(emoji: string): string {
  * Returns the reason for recreating a group if it is one short line of showable text.
  * @throws ClientError `invalid-input`
  */
-export function expectReason(reason: string): string {
+export function expectRecreationReason(reason: string): string {
   return asClientError('invalid-input', () =>
-    expectShowable(reason, systemMessageLengthMax, 'line', 'Reason'),
+    expectShowableText(reason, systemMessageLengthMax, 'line', 'Reason'),
   )
 }
 

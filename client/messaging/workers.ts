@@ -2,22 +2,22 @@
 
 import { ClientError } from '../core/errors.js'
 import { syncOwnDevices } from './contacts/contacts.js'
-import { dueExpiries, runExpiries } from './conversations/message-expiry.js'
+import { expiryDueTimes, runDueMessageExpiry } from './conversations/message-expiry.js'
 import type { MessengerEvent } from './events.js'
-import { dueRemovals, runRemovals } from './groups/announced-removals.js'
-import { dueCommitConfirmations, runCommitConfirmation } from './groups/commits/confirm-commits.js'
-import { dueLeafUpdates, runLeafUpdate } from './groups/commits/leaf-updates.js'
-import { dueGroupChanges, runGroupChanges } from './groups/commits/own-commits.js'
-import { dueSuccessors, runSuccessors } from './groups/commits/successors.js'
-import { dueJoinRequests, runJoinRequest } from './groups/join-links/incoming-join-requests.js'
-import { dueJoinTimeouts, runJoinTimeout } from './groups/join-links/outgoing-join-requests.js'
-import { dueDrafts, runDrafts } from './groups/new-direct-conversation.js'
-import { dueResyncs, runResync } from './groups/resync/stale-groups.js'
-import { dueAdminSuccessions, runAdminSuccession } from './groups/roles/role-changes.js'
-import { dueWaitingMessages, runWaitingMessages } from './receive/inbox.js'
-import { dueReceipts, runReceipts } from './receive/receipts.js'
+import { removalTakeoverDueTimes, queueOverdueRemovals } from './groups/announced-removals.js'
+import { commitConfirmationDueTimes, runCommitConfirmation } from './groups/commits/confirm-commits.js'
+import { leafUpdateDueTimes, runLeafUpdate } from './groups/commits/leaf-updates.js'
+import { groupChangeDueTimes, runGroupChanges } from './groups/commits/own-commits.js'
+import { successorOfferDueTimes, acceptJoinedSuccessors } from './groups/commits/successors.js'
+import { joinRequestDueTimes, runJoinRequest } from './groups/join-links/incoming-join-requests.js'
+import { joinTimeoutDueTimes, runJoinTimeout } from './groups/join-links/outgoing-join-requests.js'
+import { draftDueTimes, ensureGroupAndEncryptDrafts } from './groups/new-direct-conversation.js'
+import { resyncDueTimes, runResync } from './groups/resync/stale-groups.js'
+import { adminSuccessionDueTimes, runAdminSuccession } from './groups/roles/role-changes.js'
+import { waitingMessageDueTimes, runWaitingMessages } from './receive/inbox.js'
+import { receiptDueTimes, sendDueReceipt } from './receive/receipts.js'
 import {
-  callDeadline,
+  newRequestDeadline,
   errorMessageOf,
   isRetryable,
   type MessengerDeps,
@@ -25,8 +25,8 @@ import {
 import { stepWithLookups } from './runtime/step-with-lookups.js'
 import { randomBelow } from './runtime/timings.js'
 import { type WorkQueue, WorkQueues } from './runtime/work-queues.js'
-import { dueAddressAnnouncements, runAddressAnnouncement } from './send/direct-mode.js'
-import { dueOutbox, runOutbox } from './send/outbox.js'
+import { addressAnnouncementDueTimes, runAddressAnnouncement } from './send/direct-mode.js'
+import { outboxDueTimes, processNextOutboxRow } from './send/outbox.js'
 import { isDiskFullError } from './store/transactions.js'
 
 interface WorkKind {
@@ -37,17 +37,17 @@ interface WorkKind {
 }
 
 const workKinds: readonly WorkKind[] = [
-  { runningMax: 8, due: dueOutbox, run: runOutbox },
-  { runningMax: 4, due: dueDrafts, run: runDrafts },
-  { runningMax: 4, due: dueGroupChanges, run: runGroupChanges },
-  { runningMax: 1, due: dueRemovals, run: runRemovals },
-  { runningMax: 1, due: dueSuccessors, run: runSuccessors },
-  { runningMax: 1, due: dueLeafUpdates, run: runLeafUpdate },
-  { runningMax: 1, due: dueResyncs, run: runResync },
-  { runningMax: 1, due: dueReceipts, run: runReceipts },
-  { runningMax: 1, due: dueAddressAnnouncements, run: runAddressAnnouncement },
-  { runningMax: 1, due: dueExpiries, run: runExpiries },
-  { runningMax: 1, due: dueJoinTimeouts, run: runJoinTimeout },
+  { runningMax: 8, due: outboxDueTimes, run: processNextOutboxRow },
+  { runningMax: 4, due: draftDueTimes, run: ensureGroupAndEncryptDrafts },
+  { runningMax: 4, due: groupChangeDueTimes, run: runGroupChanges },
+  { runningMax: 1, due: removalTakeoverDueTimes, run: queueOverdueRemovals },
+  { runningMax: 1, due: successorOfferDueTimes, run: acceptJoinedSuccessors },
+  { runningMax: 1, due: leafUpdateDueTimes, run: runLeafUpdate },
+  { runningMax: 1, due: resyncDueTimes, run: runResync },
+  { runningMax: 1, due: receiptDueTimes, run: sendDueReceipt },
+  { runningMax: 1, due: addressAnnouncementDueTimes, run: runAddressAnnouncement },
+  { runningMax: 1, due: expiryDueTimes, run: runDueMessageExpiry },
+  { runningMax: 1, due: joinTimeoutDueTimes, run: runJoinTimeout },
 ]
 
 export interface Workers {
@@ -57,7 +57,7 @@ export interface Workers {
   close(): Promise<void>
 }
 
-export function openWorkers(deps: MessengerDeps, emit: (event: MessengerEvent) => void): Workers {
+export function createBackgroundWorkers(deps: MessengerDeps, emit: (event: MessengerEvent) => void): Workers {
   const { clock, timings } = deps
   const onFault = (fault: unknown) => {
     const isStoreFailure =
@@ -72,14 +72,14 @@ export function openWorkers(deps: MessengerDeps, emit: (event: MessengerEvent) =
     const work = { due: () => due(deps), run: (queue: string) => run(deps, queue) }
     return new WorkQueues({ ...common, runningMax, ...work })
   }
-  const waiting = queuesOf({ runningMax: 4, due: dueWaitingMessages, run: runWaitingMessages })
+  const waiting = queuesOf({ runningMax: 4, due: waitingMessageDueTimes, run: runWaitingMessages })
   const proofs = queuesOf({
     runningMax: 4,
-    due: dueCommitConfirmations,
+    due: commitConfirmationDueTimes,
     run: runCommitConfirmation,
   })
-  const joinRequests = queuesOf({ runningMax: 2, due: dueJoinRequests, run: runJoinRequest })
-  const successions = queuesOf({ runningMax: 1, due: dueAdminSuccessions, run: runAdminSuccession })
+  const joinRequests = queuesOf({ runningMax: 2, due: joinRequestDueTimes, run: runJoinRequest })
+  const successions = queuesOf({ runningMax: 1, due: adminSuccessionDueTimes, run: runAdminSuccession })
   const queues = [waiting, proofs, joinRequests, successions, ...workKinds.map(queuesOf)]
   // Finding that an admin's name is retired changes no row, so nothing else would wake that queue.
   const checks = createContactChecks(deps, () => successions.wake())
@@ -125,7 +125,7 @@ function createContactChecks(deps: MessengerDeps, onChecked: () => void) {
     },
     async run(name: string): Promise<void> {
       try {
-        await nameCache.ask(name, callDeadline(deps))
+        await nameCache.ask(name, newRequestDeadline(deps))
         if (name === ownName)
           await stepWithLookups(deps, async (transaction) => syncOwnDevices(deps, transaction))
       } catch (error) {

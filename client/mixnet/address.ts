@@ -1,5 +1,5 @@
 import { base58 } from '@scure/base'
-import { mixnetAddressOf, mixnetKeysOf } from '../../proto/invites/mixnet-address.js'
+import { formatMixnetAddress, tryParseMixnetAddress } from '../../proto/invites/mixnet-address.js'
 import { CarrierError, type SenderTag } from './transport.js'
 
 /** The length of a sender tag. See docs/protocol/nym.md, "Addresses and sender tags". */
@@ -18,8 +18,8 @@ export interface NymAddress {
  * @throws CarrierError `invalid-address`
  */
 export function parseAddress(text: string): NymAddress {
-  const keys = typeof text === 'string' ? mixnetKeysOf(text) : undefined
-  if (keys === undefined) throw invalidAddress()
+  const keys = typeof text === 'string' ? tryParseMixnetAddress(text) : undefined
+  if (keys === undefined) throw invalidAddressError()
   const [identity, encryption, gateway] = keys
   return { identity, encryption, gateway }
 }
@@ -28,13 +28,13 @@ export function parseAddress(text: string): NymAddress {
  * Returns the base58 key of the gateway in an address.
  * @throws CarrierError `invalid-address`
  */
-export function gatewayOf(address: string): string {
+export function gatewayKeyOf(address: string): string {
   return base58.encode(parseAddress(address).gateway)
 }
 
 /** Formats an address as text. This is the inverse of `parseAddress`. */
 export function formatAddress({ identity, encryption, gateway }: NymAddress): string {
-  return mixnetAddressOf([identity, encryption, gateway])
+  return formatMixnetAddress([identity, encryption, gateway])
 }
 
 /** Encodes Nym's 16 bytes as the sender tag that the transport interface uses. */
@@ -51,7 +51,7 @@ export function senderTagToBytes(tag: string): Uint8Array | undefined {
   return bytes.length === senderTagBytes ? bytes : undefined
 }
 
-function invalidAddress(): CarrierError {
+function invalidAddressError(): CarrierError {
   return new CarrierError(
     'invalid-address',
     'not a mixnet address: it must read <identity>.<encryption>@<gateway>, each base58 of 32 bytes',

@@ -1,6 +1,6 @@
 /** Implements the mixnet transport for browsers: Nym's SDK runs in web workers, and keeps its identity in IndexedDB. */
 import type { BrowserWorkerStart } from './browser-messages.js'
-import { openConnected } from './early-frames.js'
+import { connectBufferingEarlyFrames } from './early-frames.js'
 import { bestGateway } from './gateway-choice.js'
 import { SdkTransport, type SdkTransportOptions } from './sdk-transport.js'
 import { CarrierError, type ClientTransport, type TransportEvents } from './transport.js'
@@ -46,7 +46,7 @@ export async function openBrowserCarrier(
     failedGateways,
     onClosed,
   }
-  return openConnected(events, (held) => new SdkTransport(options, platform, held))
+  return connectBufferingEarlyFrames(events, (held) => new SdkTransport(options, platform, held))
 }
 
 function webWorkerStarter(url: URL): StartThreads {

@@ -13,6 +13,6 @@ export const sdkParameter = 'sdk'
 export const sdkWorkerDefault = 'nym-sdk-worker.js'
 
 /** Returns the name of the Nym client's IndexedDB database (docs/protocol/nym.md, "Identity"). */
-export function databaseName(clientId: string): string {
+export function nymClientDatabaseName(clientId: string): string {
   return `wasm-client-storage-${clientId}`
 }

@@ -17,7 +17,7 @@ const openSocket = (url: string): PlainSocket => new WebSocket(url) as unknown a
  * Returns the SDK's compiled WASM module. The SDK's script begins by compiling the WASM embedded in it, so we intercept
  * that call and never let the script start its own single client.
  */
-function compileSdk(): Promise<WebAssembly.Module> {
+function compileSdkWasm(): Promise<WebAssembly.Module> {
   const { compile } = WebAssembly
   return new Promise((resolve) => {
     WebAssembly.compile = (bytes) => {
@@ -30,18 +30,18 @@ function compileSdk(): Promise<WebAssembly.Module> {
 }
 
 /** Reports a WASM trap as a crash, because the instance is unusable afterwards. */
-function onTrap(problem: unknown): void {
+function reportWasmTrapAsCrash(problem: unknown): void {
   if (problem instanceof WebAssembly.RuntimeError)
     postToPage({ kind: 'crashed', problem: problem.message })
 }
 
-self.addEventListener('unhandledrejection', (event) => onTrap(event.reason))
+self.addEventListener('unhandledrejection', (event) => reportWasmTrapAsCrash(event.reason))
 self.onmessage = ({ data: { start, pacerPort } }: MessageEvent<BrowserWorkerStart>) => {
   self.onmessage = null
   if (start === undefined) return pacerPort && servePacerAt(pacerPort, openSocket)
   return runStreamWorker(start, {
     indexedDB,
-    compileSdk,
+    compileSdk: compileSdkWasm,
     pacer: pacerPort ?? openSocket,
     tell: postToPage,
     listen(listener) {

@@ -6,14 +6,14 @@ import { CarrierError } from './transport.js'
  * Validates the arguments of a send. Every transport calls this first.
  * @throws CarrierError `invalid-address`, `oversized`
  */
-export function checkSend(
+export function checkSendArguments(
   address: string,
   bytes: Uint8Array,
   replySurbs: number,
   bytesMax: number,
 ): void {
   parseAddress(address)
-  checkSize(bytes, bytesMax)
+  checkMessageSize(bytes, bytesMax)
   if (!Number.isInteger(replySurbs) || replySurbs < 0 || replySurbs > replySurbsMax) {
     throw new RangeError(`replySurbs is an integer from 0 to ${replySurbsMax}, not ${replySurbs}`)
   }
@@ -23,7 +23,7 @@ export function checkSend(
  * Checks that a message does not exceed the size limit.
  * @throws CarrierError `oversized`
  */
-export function checkSize(bytes: Uint8Array, bytesMax: number): void {
+export function checkMessageSize(bytes: Uint8Array, bytesMax: number): void {
   if (bytes.length > bytesMax) {
     const text = `a message has at most ${bytesMax} bytes here, this one has ${bytes.length}`
     throw new CarrierError('oversized', text)
@@ -41,6 +41,6 @@ export function corruptIdentityError(detail: string): CarrierError {
   return new CarrierError('identity', text)
 }
 
-export function closedError(): CarrierError {
+export function transportClosedError(): CarrierError {
   return new CarrierError('closed', 'the carrier is closed')
 }

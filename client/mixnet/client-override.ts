@@ -32,7 +32,7 @@ const refreshMsMin = 500
  * Adds the topology settings. Gateways with poor performance stay in the topology, since the client routes through a
  * gateway only if its own address or a recipient's address is there.
  */
-export function withTopology(
+export function withTopologySettings(
   override: ClientOverride,
   rotations: KeyRotations | undefined,
 ): ClientOverride {
@@ -50,7 +50,7 @@ export function withTopology(
  * Returns our overrides of the Nym client's configuration. The SDK sends no dummy packets and writes its packets at
  * once, because `stream/pacer.ts` paces them.
  */
-export function clientOverride(
+export function buildNymConfigOverride(
   tuning: NymClientTuning,
   { isUser }: { readonly isUser: boolean },
 ): ClientOverride {

@@ -1,4 +1,4 @@
-import { closedError } from './checks.js'
+import { transportClosedError } from './checks.js'
 import { earlyBytesMax, earlyFramesMax } from './settings.js'
 import type { Frame, TransportEvents, TransportState } from './transport.js'
 
@@ -47,7 +47,7 @@ interface Connectable {
  * Creates and connects a transport, and buffers its early frames meanwhile. Closes the transport if it cannot connect.
  * @throws The errors of the transport's `connect`, and CarrierError `closed` if the signal fires.
  */
-export async function openConnected<Carrier extends Connectable>(
+export async function connectBufferingEarlyFrames<Carrier extends Connectable>(
   events: TransportEvents,
   create: (events: TransportEvents) => Carrier,
 ): Promise<Carrier> {
@@ -56,7 +56,7 @@ export async function openConnected<Carrier extends Connectable>(
   const { signal } = events
   let end = () => {}
   const ended = new Promise<never>((_resolve, reject) => {
-    end = () => reject(closedError())
+    end = () => reject(transportClosedError())
   })
   signal?.addEventListener('abort', end)
   try {

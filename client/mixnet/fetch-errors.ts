@@ -9,10 +9,10 @@ export function describeFetchError(error: unknown): string {
   const isCertificateTimeError = code === 'CERT_NOT_YET_VALID' || code === 'CERT_HAS_EXPIRED'
   const message = reason.message || error.message
   return isCertificateTimeError
-    ? `${message}. Check the clock of this computer: it says ${now()}`
+    ? `${message}. Check the clock of this computer: it says ${formatCurrentUtcTime()}`
     : message
 }
 
-function now(): string {
+function formatCurrentUtcTime(): string {
   return `${new Date().toISOString().slice(0, 16).replace('T', ' ')} UTC`
 }

@@ -27,13 +27,13 @@ export function fileIdentityStore(path: string): IdentityStore {
     async load() {
       const content = await readIfExists(path)
       if (content === undefined) return undefined
-      const identity = unframe(path, content)
+      const identity = verifyAndStripHeader(path, content)
       // A file copied from elsewhere may be world-readable, and must not stay so.
       await chmod(path, privateMode)
       return identity
     },
     async save(identity) {
-      const content = frame(identity)
+      const content = addChecksumHeader(identity)
       if (content.length > fileBytesMax)
         throw unusableFileError(path, `${content.length} bytes are too many`)
       await mkdir(dirname(path), { recursive: true, mode: privateFolderMode })
@@ -51,12 +51,12 @@ async function readIfExists(path: string): Promise<Uint8Array | undefined> {
   }
 }
 
-function frame(identity: Uint8Array): Uint8Array {
+function addChecksumHeader(identity: Uint8Array): Uint8Array {
   const head = `${header}\n${bytesToHex(sha256(identity))}\n`
   return Uint8Array.from([...new TextEncoder().encode(head), ...identity])
 }
 
-function unframe(path: string, content: Uint8Array): Uint8Array {
+function verifyAndStripHeader(path: string, content: Uint8Array): Uint8Array {
   if (content.length > fileBytesMax)
     throw unusableFileError(path, `${content.length} bytes are too many`)
   const head = new TextDecoder().decode(content.subarray(0, headBytes))
@@ -78,7 +78,7 @@ function unusableFileError(path: string, detail: string): CarrierError {
 async function replaceAtomically(path: string, content: Uint8Array): Promise<void> {
   const temporary = `${path}.${randomBytes(6).toString('hex')}.tmp`
   try {
-    await writeDurably(temporary, content)
+    await writeNewFileDurably(temporary, content)
     await rename(temporary, path)
   } catch (error) {
     await rm(temporary, { force: true })
@@ -87,7 +87,7 @@ async function replaceAtomically(path: string, content: Uint8Array): Promise<voi
   await syncAndClose(await open(dirname(path), 'r'))
 }
 
-async function writeDurably(path: string, content: Uint8Array): Promise<void> {
+async function writeNewFileDurably(path: string, content: Uint8Array): Promise<void> {
   const file = await open(path, 'wx', privateMode)
   try {
     await file.writeFile(content)

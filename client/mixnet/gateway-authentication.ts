@@ -13,7 +13,7 @@ export interface GatewayKeys {
 }
 
 /** Makes a fresh `authenticateV2` frame (docs/protocol/nym.md, "Authentication"). */
-export function authenticationFrame(
+export function buildAuthenticationFrame(
   keys: GatewayKeys,
   protocolVersion: number,
   unixSeconds: number,

@@ -47,7 +47,7 @@ export const ownGatewayAttempts = 2
  * Returns the number of the next connection attempt. A client that may move skips its remaining attempts at an
  * unresponsive gateway, since each would take as long as the first.
  */
-export function nextAttempt(
+export function nextAttemptNumber(
   attempt: number,
   error: unknown,
   { mayMove }: { readonly mayMove: boolean },
@@ -70,7 +70,7 @@ const earlyPolls = 60
  * @param onWaiting Called with the reason for waiting, whenever that reason changes.
  * @throws GatewayChoiceError, or the signal's reason
  */
-export async function awaitGateway(
+export async function pollForSuitableGateway(
   directory: NetworkDirectory,
   criteria: GatewayCriteria,
   attempt: number,
@@ -83,7 +83,7 @@ export async function awaitGateway(
       () => undefined,
       (error: Error) => error.message,
     )
-    const found = reason ?? chooseGateway(directory, criteria, attempt)
+    const found = reason ?? chooseGatewayOrWaitReason(directory, criteria, attempt)
     if (typeof found !== 'string') return found
     const waitsFor = found
     if (waitsFor !== reported) onWaiting(waitsFor)
@@ -99,7 +99,7 @@ export async function awaitGateway(
  * Returns the gateway to use or, if none is available now, the reason for waiting.
  * @throws GatewayChoiceError
  */
-function chooseGateway(
+function chooseGatewayOrWaitReason(
   directory: NetworkDirectory,
   criteria: GatewayCriteria,
   attempt: number,

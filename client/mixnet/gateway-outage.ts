@@ -13,7 +13,7 @@ export interface OutageDeps {
 }
 
 /** Returns a function to call whenever the link to the gateway goes up or down. */
-export function watchOutage({
+export function createOutageWatcher({
   directory,
   msMax = gatewayOutageMsMax,
   onOver,

@@ -31,7 +31,7 @@ export function explainRefusal(message: string): GatewayRefusal {
   // The second pattern means that the gateway has a later registration, whose shared key we did not save.
   const isForgotten = /client is not registered|verify provided address ciphertext/i.test(message)
   const known = explanations.find(([pattern]) => pattern.test(message))?.[1]
-  const quoted = `the gateway says "${sanitise(message)}"`
+  const quoted = `the gateway says "${toShortPrintableLine(message)}"`
   return { isForgotten, reason: known === undefined ? quoted : `${known} (${quoted})` }
 }
 
@@ -45,12 +45,12 @@ export function explainStartFailure(message: string): GatewayRefusal {
   const isUnreachable = /network error|connection (was|is|has)|timed? ?out/i.test(message)
   const reason = isUnreachable
     ? 'the gateway cannot be reached'
-    : `the Nym client could not connect: ${sanitise(message)}`
+    : `the Nym client could not connect: ${toShortPrintableLine(message)}`
   return { isForgotten: false, reason }
 }
 
 /** Reduces a message to one short line of printable ASCII, because it goes to logs and terminals. */
-function sanitise(message: string): string {
+function toShortPrintableLine(message: string): string {
   const printable = message.replace(/[^\x20-\x7e]+/g, ' ').trim()
   return printable.length > 200 ? `${printable.slice(0, 200)}…` : printable
 }

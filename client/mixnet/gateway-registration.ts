@@ -32,7 +32,7 @@ export function createGatewayHandshake({ identitySeed, gateway }: GatewayKeys): 
   const { secretKey, publicKey: ours } = x25519.keygen()
   const salt = crypto.getRandomValues(new Uint8Array(saltBytes))
   return {
-    greeting: payload([...identity, ...ours, ...salt]),
+    greeting: handshakePayloadJson([...identity, ...ours, ...salt]),
     follow({ data }) {
       const answer = Uint8Array.from(data as number[])
       if (answer.length !== keyBytes + sealedSignatureBytes + nonceBytes) {
@@ -48,12 +48,12 @@ export function createGatewayHandshake({ identitySeed, gateway }: GatewayKeys): 
       }
       const nonce = crypto.getRandomValues(new Uint8Array(nonceBytes))
       const proof = ed25519.sign(Uint8Array.of(...ours, ...theirs), identitySeed)
-      const text = payload([...gcmsiv(gatewayKey, nonce).encrypt(proof), ...nonce])
+      const text = handshakePayloadJson([...gcmsiv(gatewayKey, nonce).encrypt(proof), ...nonce])
       return { text, gatewayKey }
     },
   }
 }
 
-function payload(data: readonly number[]): string {
+function handshakePayloadJson(data: readonly number[]): string {
   return JSON.stringify({ type: 'handshakePayload', protocol_version: handshakeVersion, data })
 }

@@ -15,7 +15,7 @@ export function parseGatewayText(text: string): GatewayText | undefined {
 function isOutOfBandwidth(text: GatewayText | undefined): boolean {
   const error = text?.type === 'typedError' ? (text.error as GatewayText | undefined) : undefined
   const bandwidth = error?.out_of_bandwidth as GatewayText | undefined
-  return isInteger(bandwidth?.required) && isInteger(bandwidth?.available)
+  return isSafeInteger(bandwidth?.required) && isSafeInteger(bandwidth?.available)
 }
 
 /**
@@ -25,13 +25,13 @@ function isOutOfBandwidth(text: GatewayText | undefined): boolean {
 export const unlimitedBandwidth = 1e15
 
 /** Returns the number of bytes that the gateway will still forward, if the frame states it. */
-export function bandwidthLeft(text: GatewayText | undefined): number | undefined {
+export function bandwidthBytesLeft(text: GatewayText | undefined): number | undefined {
   if (isOutOfBandwidth(text)) return 0
-  return text?.type === 'send' && isInteger(text.remaining_bandwidth)
+  return text?.type === 'send' && isSafeInteger(text.remaining_bandwidth)
     ? Number(text.remaining_bandwidth)
     : undefined
 }
 
-function isInteger(value: unknown): boolean {
+function isSafeInteger(value: unknown): boolean {
   return Number.isSafeInteger(value)
 }

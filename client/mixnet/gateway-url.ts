@@ -17,7 +17,7 @@ export function createGatewayUrlResolver(
   { wish, attempt }: { readonly wish: { readonly tls: boolean }; readonly attempt: number },
 ): GatewayUrlResolver {
   return (failures) => {
-    if (failures > 0) directory.refreshSoon()
+    if (failures > 0) directory.refreshInBackgroundIfDue()
     const { url, tlsUrl } = directory.gateway(gateway.identity) ?? gateway
     // Fall back to the earlier wss URL, which may work again: a page loaded over https cannot open anything else.
     if (wish.tls) return tlsUrl ?? gateway.tlsUrl ?? url

@@ -1,9 +1,9 @@
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
-import { authenticationFrame, decryptFrame, type GatewayKeys } from './gateway-authentication.js'
+import { buildAuthenticationFrame, decryptFrame, type GatewayKeys } from './gateway-authentication.js'
 import { explainRefusal } from './gateway-refusal.js'
 import { createGatewayHandshake, type GatewayHandshake } from './gateway-registration.js'
 import {
-  bandwidthLeft,
+  bandwidthBytesLeft,
   type GatewayText,
   parseGatewayText,
   unlimitedBandwidth,
@@ -108,7 +108,7 @@ export class GatewayWebSocket {
   constructor(url: string, hooks: GatewayHooks) {
     this.url = url
     this.#hooks = hooks
-    this.#socket = this.#open()
+    this.#socket = this.#openSocket()
   }
 
   get key(): Uint8Array | undefined {
@@ -121,11 +121,11 @@ export class GatewayWebSocket {
 
   /** Passes a binary frame to the Nym client. The frame must be encrypted with that client's key. */
   deliver(frame: Uint8Array): void {
-    this.#emit('message', { type: 'message', data: frame.buffer })
+    this.#emitToNymClient('message', { type: 'message', data: frame.buffer })
   }
 
   /** Records that a packet was sent, which the gateway must answer. */
-  noteSent(): void {
+  recordPacketAwaitingAnswer(): void {
     if (this.#isUp) this.#unansweredSinceMs ??= performance.now()
   }
 
@@ -165,7 +165,7 @@ export class GatewayWebSocket {
 
   #sendText(text: string): void {
     if (!this.#isLoggedIn) {
-      this.#recordLogin(text)
+      this.#recordLoginRequest(text)
       this.#startResponseTimeout(this.#socket)
       this.#socket.send(text)
       return
@@ -183,25 +183,25 @@ export class GatewayWebSocket {
       this.#sendRequest(claimBandwidthFrame, false)
   }
 
-  #open(): PlainSocket {
+  #openSocket(): PlainSocket {
     const socket = this.#hooks.openSocket(this.#hooks.gatewayUrl(this.#failures))
     this.#socket = socket
     socket.binaryType = 'arraybuffer'
     this.#startResponseTimeout(socket)
     // At start-up, the Nym client would wait for ever for a failed connection unless it gets an error event.
     socket.onerror = () => {
-      if (this.#socket === socket && !this.#isLoggedIn) this.#emit('error', { type: 'error' })
+      if (this.#socket === socket && !this.#isLoggedIn) this.#emitToNymClient('error', { type: 'error' })
     }
     socket.onopen = () => {
       if (this.#isLoggedIn) void this.#logInAgain(socket)
       else {
         clearTimeout(this.#timer)
         this.readyState = 1
-        this.#emit('open', { type: 'open' })
+        this.#emitToNymClient('open', { type: 'open' })
       }
     }
     socket.onmessage = (event: { data: string | ArrayBuffer }) => {
-      if (this.#socket === socket) this.#receive(event.data)
+      if (this.#socket === socket) this.#handleGatewayFrame(event.data)
     }
     socket.onclose = (event: { code?: number; reason?: string }) => {
       if (this.#socket === socket) this.#handleClose(event)
@@ -209,14 +209,14 @@ export class GatewayWebSocket {
     return socket
   }
 
-  #recordLogin(text: string): void {
+  #recordLoginRequest(text: string): void {
     const request = parseGatewayText(text)
     if (request?.type !== 'authenticateV2') return
     this.#protocolVersion = Number(request.protocolVersion ?? 4)
     this.#loginSecond = Number(request.requestUnixTimestamp ?? 0)
   }
 
-  #receive(data: string | ArrayBuffer): void {
+  #handleGatewayFrame(data: string | ArrayBuffer): void {
     this.#unansweredSinceMs = undefined
     this.#hooks.onReceived(typeof data === 'string' ? data.length : data.byteLength)
     if (typeof data !== 'string') this.#receiveBinary(data)
@@ -231,14 +231,14 @@ export class GatewayWebSocket {
     const text = parseGatewayText(data)
     if (text?.type === 'error') this.#hooks.onRefusal(explainRefusal(String(text.message)).reason)
     if (text?.type === 'authenticate' && text.status === true) void this.#handleFirstLogin()
-    this.#emit('message', { type: 'message', data })
+    this.#emitToNymClient('message', { type: 'message', data })
   }
 
   async #handleFirstLogin(): Promise<void> {
     this.#isLoggedIn = true
     this.#isUp = true
     this.#socket.watch?.()
-    this.#silenceTimer = setInterval(() => this.#checkSilence(), gatewaySilenceMsMax / 2)
+    this.#silenceTimer = setInterval(() => this.#abandonIfUnanswered(), gatewaySilenceMsMax / 2)
     try {
       this.#gatewayKey = (await this.#hooks.loadKeys()).gatewayKey
     } catch {
@@ -248,7 +248,7 @@ export class GatewayWebSocket {
 
   #receiveText(data: string): void {
     const text = parseGatewayText(data)
-    const bytesLeft = bandwidthLeft(text)
+    const bytesLeft = bandwidthBytesLeft(text)
     if (bytesLeft !== undefined) this.#claimIfLow(bytesLeft)
     const request = this.#pendingRequest
     if (bytesLeft !== undefined || request === undefined) return
@@ -257,7 +257,7 @@ export class GatewayWebSocket {
       text?.type === 'bandwidth'
         ? JSON.stringify({ ...text, available_total: unlimitedBandwidth })
         : data
-    if (request.isByClient) this.#emit('message', { type: 'message', data: answer })
+    if (request.isByClient) this.#emitToNymClient('message', { type: 'message', data: answer })
     if (text?.type === 'error') {
       this.#hooks.onUseless(explainRefusal(String(text.message)).reason)
     }
@@ -270,7 +270,7 @@ export class GatewayWebSocket {
   #receiveBinary(data: ArrayBuffer): void {
     const frame = new Uint8Array(data)
     const plaintext = this.#gatewayKey && decryptFrame(frame, this.#gatewayKey)
-    if (this.#gatewayKey !== undefined && plaintext === undefined) this.#abandon(this.#socket)
+    if (this.#gatewayKey !== undefined && plaintext === undefined) this.#abandonSocket(this.#socket)
     else this.#hooks.onPush(frame, plaintext)
   }
 
@@ -288,9 +288,9 @@ export class GatewayWebSocket {
       this.#gatewayKey = keys.gatewayKey
       this.#loginSecond = Math.floor(Date.now() / 1_000)
       const nonce = crypto.getRandomValues(new Uint8Array(12))
-      socket.send(authenticationFrame(keys, this.#protocolVersion, this.#loginSecond, nonce))
+      socket.send(buildAuthenticationFrame(keys, this.#protocolVersion, this.#loginSecond, nonce))
     } catch {
-      this.#abandon(socket)
+      this.#abandonSocket(socket)
     }
   }
 
@@ -301,7 +301,7 @@ export class GatewayWebSocket {
   #startResponseTimeout(socket: PlainSocket): void {
     clearTimeout(this.#timer)
     this.#timer = setTimeout(() => {
-      if (this.#isLoggedIn) this.#abandon(socket)
+      if (this.#isLoggedIn) this.#abandonSocket(socket)
       else this.#hooks.onSilence()
     }, gatewayResponseTimeoutMs)
   }
@@ -328,7 +328,7 @@ export class GatewayWebSocket {
       this.#isForgotten ||= isForgotten
       this.#hooks.onLink({ isUp: false, reason })
       // Drop the connection now, because the gateway would send the same error a second time.
-      this.#abandon(this.#socket)
+      this.#abandonSocket(this.#socket)
     }
   }
 
@@ -345,7 +345,7 @@ export class GatewayWebSocket {
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error)
       this.#hooks.onLink({ isUp: false, reason })
-      this.#abandon(this.#socket)
+      this.#abandonSocket(this.#socket)
     }
   }
 
@@ -371,14 +371,14 @@ export class GatewayWebSocket {
    * Abandons the connection if a packet has gone unanswered for too long. We do not wait for it to close, which takes
    * half a minute for a dead connection, and minutes in a browser.
    */
-  #checkSilence(): void {
+  #abandonIfUnanswered(): void {
     const since = this.#unansweredSinceMs
     if (this.#isUp && since !== undefined && performance.now() - since > gatewaySilenceMsMax) {
-      this.#abandon(this.#socket)
+      this.#abandonSocket(this.#socket)
     }
   }
 
-  #abandon(socket: PlainSocket): void {
+  #abandonSocket(socket: PlainSocket): void {
     if (this.#socket !== socket) return
     this.#handleClose({})
     socket.onclose = null
@@ -392,7 +392,7 @@ export class GatewayWebSocket {
       this.readyState = 3
       clearInterval(this.#silenceTimer)
       const { code = 1006, reason = '' } = event
-      this.#emit('close', { type: 'close', code, reason, wasClean: code === 1000 || code === 1005 })
+      this.#emitToNymClient('close', { type: 'close', code, reason, wasClean: code === 1000 || code === 1005 })
       return
     }
     if (this.#isUp) this.#hooks.onLink({ isUp: false })
@@ -401,14 +401,14 @@ export class GatewayWebSocket {
     this.#unansweredSinceMs = undefined
     const delayMs = retryDelayMs(this.#failures, retryDelays)
     const jitter = 0.5 + Math.random() / 2
-    this.#timer = setTimeout(() => this.#open(), delayMs * jitter)
+    this.#timer = setTimeout(() => this.#openSocket(), delayMs * jitter)
   }
 
   /**
    * Dispatches an event to the Nym client. The client frees its closures before a socket's last events arrive, so the
    * resulting error is harmless and ignored.
    */
-  #emit(type: string, event: unknown): void {
+  #emitToNymClient(type: string, event: unknown): void {
     const listeners = this.#listeners.get(type) ?? []
     this.#listeners.set(
       type,

@@ -4,7 +4,7 @@ import WebSocket from 'ws'
  * Detects a connection that died silently. A peer that has sent nothing for one interval is pinged, and the socket is
  * terminated if nothing arrives within the next interval.
  */
-export function watchHeartbeat(socket: WebSocket, intervalMs: number): void {
+export function pingAndTerminateIfSilent(socket: WebSocket, intervalMs: number): void {
   let receivedSinceTick = true
   let pingedLastTick = false
   // Some gateways never answer pings, so a missing pong counts only if this peer has answered one before.

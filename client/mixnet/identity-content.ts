@@ -38,7 +38,7 @@ export function encodeIdentity(content: DatabaseContent): Uint8Array {
  * @throws CarrierError `identity` if the blob is not what `encodeIdentity` produces
  */
 export function decodeIdentity(identity: Uint8Array): DatabaseContent {
-  const parsed = parseJson(new TextDecoder().decode(identity))
+  const parsed = tryParseJsonWithBytes(new TextDecoder().decode(identity))
   if (!isDatabaseContent(parsed)) {
     throw corruptIdentityError('it is not a client database')
   }
@@ -67,20 +67,20 @@ export function withGatewayKey(content: DatabaseContent, key: Uint8Array): Datab
 }
 
 /** Returns the key of the gateway at which the identity is registered, if any. */
-export function registeredGateway(content: DatabaseContent | undefined): string | undefined {
+export function registeredGatewayKeyOf(content: DatabaseContent | undefined): string | undefined {
   const active = content?.stores.find(({ name }) => name === 'active_gateway')
   return content && active?.rows.length ? identityKeysOf(content).gateway : undefined
 }
 
 /** Returns the secret X25519 key to which others encrypt their messages. @throws CarrierError `identity` */
-export function encryptionSecret(content: DatabaseContent): Uint8Array {
-  return keyBytes(
-    lookUp(content, 'keys', 'x25519_encryption_keypair').private_key,
+export function encryptionSecretKeyOf(content: DatabaseContent): Uint8Array {
+  return require32ByteKey(
+    requireStoredRecord(content, 'keys', 'x25519_encryption_keypair').private_key,
     'encryption key',
   )
 }
 
-function parseJson(text: string): unknown {
+function tryParseJsonWithBytes(text: string): unknown {
   try {
     return JSON.parse(text, (_key, value: unknown) =>
       isMarkedBytes(value) ? Uint8Array.from(value.bytes) : value,
@@ -95,28 +95,28 @@ function parseJson(text: string): unknown {
  * @throws CarrierError `identity` if a key is missing or has the wrong length
  */
 export function identityKeysOf(content: DatabaseContent): IdentityKeys {
-  const pair = lookUp(content, 'keys', 'ed25519_identity_keypair')
-  const active = lookUp(content, 'active_gateway', 'active_gateway')
+  const pair = requireStoredRecord(content, 'keys', 'ed25519_identity_keypair')
+  const active = requireStoredRecord(content, 'active_gateway', 'active_gateway')
   const gateway = active.active_gateway_id_bs58
   if (typeof gateway !== 'string' || !isKeyText(gateway))
     throw corruptIdentityError('it names no gateway')
-  const registration = lookUp(content, 'gateway_registrations', gateway)
+  const registration = requireStoredRecord(content, 'gateway_registrations', gateway)
   return {
-    identitySeed: keyBytes(pair.private_key, 'identity key'),
+    identitySeed: require32ByteKey(pair.private_key, 'identity key'),
     gateway,
-    gatewayKey: keyBytes(registration.derived_aes256_gcm_siv_key, 'gateway key'),
+    gatewayKey: require32ByteKey(registration.derived_aes256_gcm_siv_key, 'gateway key'),
   }
 }
 
-function lookUp(content: DatabaseContent, store: string, key: string): Record<string, unknown> {
+function requireStoredRecord(content: DatabaseContent, store: string, key: string): Record<string, unknown> {
   const rows = content.stores.find(({ name }) => name === store)?.rows
   const value = rows?.find(([rowKey]) => rowKey === key)?.[1]
   if (!isRecord(value)) throw corruptIdentityError(`${store}/${key} is missing`)
   return value
 }
 
-function keyBytes(value: unknown, what: string): Uint8Array {
-  const bytes = value instanceof Uint8Array ? value : Uint8Array.from(isNumbers(value) ? value : [])
+function require32ByteKey(value: unknown, what: string): Uint8Array {
+  const bytes = value instanceof Uint8Array ? value : Uint8Array.from(isNumberArray(value) ? value : [])
   if (bytes.length !== 32) throw corruptIdentityError(`its ${what} does not have 32 bytes`)
   return bytes
 }
@@ -140,10 +140,10 @@ function isStoreContent(value: unknown): value is StoreContent {
 }
 
 function isMarkedBytes(value: unknown): value is { bytes: number[] } {
-  return isRecord(value) && Object.keys(value).length === 1 && isNumbers(value.bytes)
+  return isRecord(value) && Object.keys(value).length === 1 && isNumberArray(value.bytes)
 }
 
-function isNumbers(value: unknown): value is number[] {
+function isNumberArray(value: unknown): value is number[] {
   return Array.isArray(value) && value.every((entry) => typeof entry === 'number')
 }
 

@@ -28,7 +28,7 @@ export async function readDatabase(
 }
 
 /** Creates a database with this content. The database must not exist yet. */
-export async function writeDatabase(factory: IDBFactory, content: DatabaseContent): Promise<void> {
+export async function createDatabaseWithContent(factory: IDBFactory, content: DatabaseContent): Promise<void> {
   const request = factory.open(content.name, content.version)
   request.onupgradeneeded = () => {
     for (const { name, rows } of content.stores) {
@@ -41,7 +41,7 @@ export async function writeDatabase(factory: IDBFactory, content: DatabaseConten
 }
 
 /** Writes all rows of this content into an existing database that has the same object stores. */
-export async function putRows(factory: IDBFactory, content: DatabaseContent): Promise<void> {
+export async function putRowsInExistingDatabase(factory: IDBFactory, content: DatabaseContent): Promise<void> {
   const database = await awaitRequest(factory.open(content.name))
   try {
     const names = content.stores.map(({ name }) => name)
@@ -56,7 +56,7 @@ export async function putRows(factory: IDBFactory, content: DatabaseContent): Pr
 }
 
 /** Deletes the gateway registration from a client's database. The next client keeps the keys, and registers again. */
-export async function forgetRegistration(factory: IDBFactory, name: string): Promise<void> {
+export async function deleteGatewayRegistration(factory: IDBFactory, name: string): Promise<void> {
   const database = await awaitRequest(factory.open(name))
   try {
     const transaction = database.transaction(registrationStores, 'readwrite')

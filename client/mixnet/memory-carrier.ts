@@ -1,8 +1,8 @@
 import { formatAddress, senderTagFromBytes } from './address.js'
-import { checkSend, checkSize, closedError, unknownTagError } from './checks.js'
+import { checkSendArguments, checkMessageSize, transportClosedError, unknownTagError } from './checks.js'
 import { KnownTags } from './known-tags.js'
 import { Outbox } from './outbox.js'
-import { type SeededRandom, seededRandom } from './seeded-random.js'
+import { type SeededRandom, createSeededRandom } from './seeded-random.js'
 import { messageBytesMaxDefault, replySurbsMax, waitMsMaxDefault } from './settings.js'
 import {
   CarrierError,
@@ -77,16 +77,16 @@ const surbBytes = 1_604
 const inboxMessagesMax = 10_000
 
 /** The gateway's state for one address, which outlives the transport. */
-interface Mailbox {
+interface GatewayInbox {
   carrier: MemoryTransport | undefined
-  readonly inbox: Delivery[]
+  readonly inbox: InFlightMessage[]
 }
 
 /**
  * A message in flight. For a reply, `life` identifies the run of the recipient whose keys can decrypt it; after a
  * restart, the recipient cannot read it.
  */
-interface Delivery {
+interface InFlightMessage {
   readonly to: string
   readonly bytes: Uint8Array
   readonly senderTag?: SenderTag
@@ -95,23 +95,23 @@ interface Delivery {
 
 /** Creates an in-memory mixnet that behaves like the real one, for unit tests of the layers above the transport. */
 export function createMemoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork {
-  return new Network(options)
+  return new SimulatedNetwork(options)
 }
 
-class Network implements MemoryNetwork {
+class SimulatedNetwork implements MemoryNetwork {
   readonly options: MemoryNetworkOptions
   readonly random: SeededRandom
   readonly counts = { delivered: 0, lost: 0, repeated: 0 }
   reachable = true
-  readonly #mailboxes = new Map<string, Mailbox>()
-  #inFlight: Delivery[] = []
-  #delayed: Delivery[] = []
+  readonly #mailboxes = new Map<string, GatewayInbox>()
+  #inFlight: InFlightMessage[] = []
+  #delayed: InFlightMessage[] = []
   #scheduled = false
   #lives = 0
 
   constructor(options: MemoryNetworkOptions) {
     this.options = options
-    this.random = seededRandom(options.seed ?? 1)
+    this.random = createSeededRandom(options.seed ?? 1)
   }
 
   async open(
@@ -120,10 +120,10 @@ class Network implements MemoryNetwork {
     pace?: MemoryPace,
   ): Promise<ServerTransport> {
     const stored = await identityStore?.load()
-    const address = stored === undefined ? this.#newAddress() : new TextDecoder().decode(stored)
-    if (stored !== undefined) this.#checkStored(address)
+    const address = stored === undefined ? this.#randomAddress() : new TextDecoder().decode(stored)
+    if (stored !== undefined) this.#checkStoredAddressIsKnown(address)
     else await identityStore?.save(new TextEncoder().encode(address))
-    const mailbox = this.#mailbox(address)
+    const mailbox = this.#getOrCreateInbox(address)
     if (mailbox.carrier !== undefined) {
       // Like a real gateway, keep the existing connection and refuse the new one.
       throw new CarrierError(
@@ -133,7 +133,7 @@ class Network implements MemoryNetwork {
     }
     const carrier = new MemoryTransport(this, address, events, pace)
     mailbox.carrier = carrier
-    for (const delivery of mailbox.inbox.splice(0)) this.dispatch(delivery)
+    for (const delivery of mailbox.inbox.splice(0)) this.sendWithSimulatedFaults(delivery)
     carrier.start()
     return carrier
   }
@@ -148,7 +148,7 @@ class Network implements MemoryNetwork {
     for (const { carrier } of this.#mailboxes.values()) carrier?.follow()
   }
 
-  newLife(): number {
+  allocateClientRunId(): number {
     this.#lives += 1
     return this.#lives
   }
@@ -158,12 +158,12 @@ class Network implements MemoryNetwork {
     if (mailbox?.carrier === carrier) mailbox.carrier = undefined
   }
 
-  carrierAt(address: string): MemoryTransport | undefined {
+  openTransportAt(address: string): MemoryTransport | undefined {
     return this.#mailboxes.get(address)?.carrier
   }
 
   /** Sends one message, with the loss, duplication and reordering that the options ask for. */
-  dispatch(delivery: Delivery): void {
+  sendWithSimulatedFaults(delivery: InFlightMessage): void {
     const { loss = 0, duplication = 0, reordering = 0 } = this.options
     if (this.random.chance(loss)) {
       this.counts.lost += 1
@@ -175,27 +175,27 @@ class Network implements MemoryNetwork {
       const queue = this.random.chance(reordering) ? this.#delayed : this.#inFlight
       queue.push(delivery)
     }
-    this.#schedule()
+    this.#scheduleDeliveryRound()
   }
 
-  #schedule(): void {
+  #scheduleDeliveryRound(): void {
     if (this.#scheduled) return
     this.#scheduled = true
     const { startTurn = (deliver) => setTimeout(deliver, 0) } = this.options
-    startTurn(() => this.#deliverAll())
+    startTurn(() => this.#runDeliveryRound())
   }
 
   /** Runs one round of deliveries. Messages that were delayed for reordering arrive in the next round, shuffled. */
-  #deliverAll(): void {
+  #runDeliveryRound(): void {
     this.#scheduled = false
     const due = this.#inFlight
     this.#inFlight = this.random.shuffled(this.#delayed)
     this.#delayed = []
-    if (this.#inFlight.length > 0) this.#schedule()
-    for (const delivery of due) this.#deliver(delivery)
+    if (this.#inFlight.length > 0) this.#scheduleDeliveryRound()
+    for (const delivery of due) this.#deliverOrQueueInInbox(delivery)
   }
 
-  #deliver(delivery: Delivery): void {
+  #deliverOrQueueInInbox(delivery: InFlightMessage): void {
     const mailbox = this.#mailboxes.get(delivery.to)
     if (mailbox === undefined) return
     if (mailbox.carrier === undefined || !this.reachable) {
@@ -207,25 +207,25 @@ class Network implements MemoryNetwork {
     mailbox.carrier.receive(delivery)
   }
 
-  takeInbox(address: string): Delivery[] {
+  takeInbox(address: string): InFlightMessage[] {
     return this.#mailboxes.get(address)?.inbox.splice(0) ?? []
   }
 
-  #mailbox(address: string): Mailbox {
+  #getOrCreateInbox(address: string): GatewayInbox {
     const known = this.#mailboxes.get(address)
     if (known !== undefined) return known
-    const mailbox: Mailbox = { carrier: undefined, inbox: [] }
+    const mailbox: GatewayInbox = { carrier: undefined, inbox: [] }
     this.#mailboxes.set(address, mailbox)
     return mailbox
   }
 
-  #newAddress(): string {
+  #randomAddress(): string {
     const [identity, encryption, gateway] = [0, 1, 2].map(() => this.random.bytes(32))
     if (!identity || !encryption || !gateway) throw new Error('three keys were made')
     return formatAddress({ identity, encryption, gateway })
   }
 
-  #checkStored(address: string): void {
+  #checkStoredAddressIsKnown(address: string): void {
     if (this.#mailboxes.has(address)) return
     throw new CarrierError('identity', 'the stored identity is corrupt or of another network')
   }
@@ -249,7 +249,7 @@ interface ReplyRoute {
 class MemoryTransport implements ServerTransport {
   readonly address: string
   readonly traffic = { sentBytes: 0, receivedBytes: 0 } satisfies TransportTraffic
-  readonly #network: Network
+  readonly #network: SimulatedNetwork
   readonly #events: TransportEvents
   readonly #tags = new KnownTags()
   readonly #routes = new Map<string, ReplyRoute>()
@@ -258,15 +258,15 @@ class MemoryTransport implements ServerTransport {
   #life: number
   #state: TransportState = 'connecting'
 
-  constructor(network: Network, address: string, events: TransportEvents, pace?: MemoryPace) {
+  constructor(network: SimulatedNetwork, address: string, events: TransportEvents, pace?: MemoryPace) {
     this.address = address
-    this.#life = network.newLife()
+    this.#life = network.allocateClientRunId()
     this.#network = network
     this.#events = events
     const { waitMsMax = waitMsMaxDefault } = network.options
     this.#outbox = new Outbox({ windowMax: 1, waitMsMax, attemptsMax: 1 }, (id, job) => {
       const take = () => {
-        if (this.#state !== 'closed') this.#perform(job)
+        if (this.#state !== 'closed') this.#sendJob(job)
         queueMicrotask(() => this.#outbox.accepted(id))
       }
       if (pace === undefined) take()
@@ -295,21 +295,21 @@ class MemoryTransport implements ServerTransport {
     if (this.#state === 'closed') return
     if (!this.#network.reachable) {
       this.#setState('reconnecting', 'the network is interrupted')
-      this.#outbox.shutGate()
+      this.#outbox.pauseSending()
       return
     }
     this.#setState('connected')
-    this.#outbox.openGate()
-    for (const delivery of this.#network.takeInbox(this.address)) this.#network.dispatch(delivery)
+    this.#outbox.resumeSending()
+    for (const delivery of this.#network.takeInbox(this.address)) this.#network.sendWithSimulatedFaults(delivery)
   }
 
   async send(address: string, bytes: Uint8Array, replySurbs: number): Promise<void> {
-    checkSend(address, bytes, replySurbs, this.#messageBytesMax)
+    checkSendArguments(address, bytes, replySurbs, this.#messageBytesMax)
     await this.#outbox.submit({ kind: 'send', address, bytes, replySurbs })
   }
 
   async reply(senderTag: SenderTag, bytes: Uint8Array): Promise<void> {
-    checkSize(bytes, this.#messageBytesMax)
+    checkMessageSize(bytes, this.#messageBytesMax)
     if (this.#state !== 'closed' && !this.#tags.has(senderTag)) throw unknownTagError()
     await this.#outbox.submit({ kind: 'reply', senderTag, bytes })
   }
@@ -321,23 +321,23 @@ class MemoryTransport implements ServerTransport {
   renew(): void {
     if (this.#state === 'closed') return
     this.#setState('reconnecting', 'the client is being started anew')
-    this.#outbox.shutGate()
-    this.#life = this.#network.newLife()
+    this.#outbox.pauseSending()
+    this.#life = this.#network.allocateClientRunId()
     this.#tags.clear()
     this.#routes.clear()
     this.#tagByRecipient.clear()
-    this.#outbox.refuseWaiting(({ kind }) => kind === 'reply', unknownTagError())
+    this.#outbox.rejectMatchingWaitingJobs(({ kind }) => kind === 'reply', unknownTagError())
     setTimeout(() => this.follow(), 0)
   }
 
   async close(): Promise<void> {
     if (this.#state === 'closed') return
     this.#setState('closed')
-    this.#outbox.end(closedError())
+    this.#outbox.end(transportClosedError())
     this.#network.closed(this.address, this)
   }
 
-  receive(delivery: Delivery): void {
+  receive(delivery: InFlightMessage): void {
     const { senderTag } = delivery
     const bytes = delivery.bytes.slice()
     this.traffic.receivedBytes += bytes.length
@@ -360,7 +360,7 @@ class MemoryTransport implements ServerTransport {
     return this.#network.options.messageBytesMax ?? messageBytesMaxDefault
   }
 
-  #perform(job: Job): void {
+  #sendJob(job: Job): void {
     const bytes = new Uint8Array(job.bytes)
     this.traffic.sentBytes += bytes.length
     if (job.kind === 'reply') {
@@ -369,13 +369,13 @@ class MemoryTransport implements ServerTransport {
       return
     }
     if (job.replySurbs === 0) {
-      this.#network.dispatch({ to: job.address, bytes })
+      this.#network.sendWithSimulatedFaults({ to: job.address, bytes })
       return
     }
-    const senderTag = this.#tagFor(job.address)
-    const recipient = this.#network.carrierAt(job.address)
+    const senderTag = this.#getOrCreateSenderTag(job.address)
+    const recipient = this.#network.openTransportAt(job.address)
     recipient?.creditSurbs(senderTag, this.address, this.#life, job.replySurbs)
-    this.#network.dispatch({ to: job.address, bytes, senderTag })
+    this.#network.sendWithSimulatedFaults({ to: job.address, bytes, senderTag })
   }
 
   #sendReply(route: ReplyRoute, bytes: Uint8Array): void {
@@ -386,10 +386,10 @@ class MemoryTransport implements ServerTransport {
       return
     }
     route.surbs = Math.max(replenishes ? 1 : 0, route.surbs - needed)
-    this.#network.dispatch({ to: route.to, bytes, life: route.life })
+    this.#network.sendWithSimulatedFaults({ to: route.to, bytes, life: route.life })
   }
 
-  #tagFor(recipient: string): SenderTag {
+  #getOrCreateSenderTag(recipient: string): SenderTag {
     const known = this.#tagByRecipient.get(recipient)
     if (known !== undefined) return known
     const tag = senderTagFromBytes(this.#network.random.bytes(16))

@@ -57,7 +57,7 @@ interface NodeList {
   readonly nodes: { readonly pagination: object; readonly data: readonly SkimmedNode[] }
 }
 
-interface Documents {
+interface NymApiDocuments {
   readonly rotation: {
     readonly key_rotation_state: { validity_epochs: number; initial_epoch_id: number }
     readonly current_absolute_epoch_id: number
@@ -70,13 +70,13 @@ interface Documents {
 }
 
 /** The paths of the documents, relative to a base URL. */
-const paths: Readonly<Record<keyof Documents, string>> = {
+const paths: Readonly<Record<keyof NymApiDocuments, string>> = {
   rotation: 'v1/epoch/key-rotation-info',
   rewarded: 'v1/nym-nodes/rewarded-set',
   mixes: 'v2/unstable/nym-nodes/skimmed/mixnodes/active',
   gateways: 'v2/unstable/nym-nodes/skimmed/entry-gateways',
 }
-const documentNames = Object.keys(paths) as (keyof Documents)[]
+const documentNames = Object.keys(paths) as (keyof NymApiDocuments)[]
 
 const answerMsMaxDefault = 15_000
 /**
@@ -94,9 +94,9 @@ export class NetworkDirectory {
   readonly #deps: NetworkDirectoryDeps
   /** The keys of the gateways in the newest download. */
   #listed: ReadonlySet<string> = new Set()
-  #documents: Documents | undefined
+  #documents: NymApiDocuments | undefined
   #downloadedAtMs = Number.NEGATIVE_INFINITY
-  #loading: Promise<Documents> | undefined
+  #loading: Promise<NymApiDocuments> | undefined
   #receivedBytes = 0
   #periodMs = Number.POSITIVE_INFINITY
 
@@ -109,7 +109,7 @@ export class NetworkDirectory {
    * @throws DirectoryError if no URL responds, even if older documents are available
    */
   async refresh(): Promise<void> {
-    await this.#load()
+    await this.#startOrJoinDownload()
   }
 
   /** The total size of all downloads. The compressed size counts where the server has stated it. */
@@ -118,7 +118,7 @@ export class NetworkDirectory {
   }
 
   /** Downloads the documents regularly, for as long as this thread lives. */
-  keepFresh({ isUser }: { readonly isUser: boolean }): void {
+  startPeriodicRefresh({ isUser }: { readonly isUser: boolean }): void {
     const epochMs = this.rotations?.epochMs ?? 3_600_000
     const periodMs = Math.max(
       directoryDownloadMsMin,
@@ -129,13 +129,13 @@ export class NetworkDirectory {
     setInterval(() => {
       // A failure is ignored. Mixes keep their keys for a day, and gateways keep their addresses, so the old documents
       // still work.
-      if (this.#ageMs >= periodMs - checkMs) this.#load().catch(() => {})
+      if (this.#ageMs >= periodMs - checkMs) this.#startOrJoinDownload().catch(() => {})
     }, checkMs)
   }
 
   /** Starts a download in the background, unless one has just finished. */
-  refreshSoon(): void {
-    if (this.#ageMs > directoryRefreshSoonAgeMs) this.#load().catch(() => {})
+  refreshInBackgroundIfDue(): void {
+    if (this.#ageMs > directoryRefreshSoonAgeMs) this.#startOrJoinDownload().catch(() => {})
   }
 
   /** Returns a gateway as it was last listed. Undefined if it is unknown, or before the first download. */
@@ -144,7 +144,7 @@ export class NetworkDirectory {
   }
 
   gateways(): readonly ListedGateway[] {
-    return (this.#documents?.gateways.nodes.data ?? []).flatMap((node) => listedGateway(node) ?? [])
+    return (this.#documents?.gateways.nodes.data ?? []).flatMap((node) => toListedGateway(node) ?? [])
   }
 
   /**
@@ -156,7 +156,7 @@ export class NetworkDirectory {
   }
 
   get rotations(): KeyRotations | undefined {
-    return this.#documents && keyRotations(this.#documents.rotation)
+    return this.#documents && toKeyRotationSchedule(this.#documents.rotation)
   }
 
   /**
@@ -167,7 +167,7 @@ export class NetworkDirectory {
     const url = input instanceof Request ? input.url : String(input)
     const name = documentNames.find((one) => new URL(url).pathname.endsWith(`/${paths[one]}`))
     if (name === undefined) return this.#deps.fetch(input, init)
-    const documents = await this.#current()
+    const documents = await this.#getOrDownloadDocuments()
     const response = new Response(JSON.stringify(documents[name]), {
       headers: { 'content-type': 'application/json' },
     })
@@ -179,10 +179,10 @@ export class NetworkDirectory {
    * Returns the cached documents. Downloads them only if the timer has missed its turns, as after sleep.
    * @throws DirectoryError if no download has ever succeeded
    */
-  async #current(): Promise<Documents> {
+  async #getOrDownloadDocuments(): Promise<NymApiDocuments> {
     const known = this.#documents
-    if (known === undefined) return this.#load()
-    return this.#ageMs < 2 * this.#periodMs ? known : this.#load().catch(() => known)
+    if (known === undefined) return this.#startOrJoinDownload()
+    return this.#ageMs < 2 * this.#periodMs ? known : this.#startOrJoinDownload().catch(() => known)
   }
 
   /** The age of the documents by the wall clock, which keeps running while the machine sleeps. */
@@ -190,14 +190,14 @@ export class NetworkDirectory {
     return Math.abs(Date.now() - this.#downloadedAtMs)
   }
 
-  #load(): Promise<Documents> {
-    this.#loading ??= this.#download().finally(() => {
+  #startOrJoinDownload(): Promise<NymApiDocuments> {
+    this.#loading ??= this.#downloadFromAnyApi().finally(() => {
       this.#loading = undefined
     })
     return this.#loading
   }
 
-  async #download(): Promise<Documents> {
+  async #downloadFromAnyApi(): Promise<NymApiDocuments> {
     const problems: string[] = []
     for (const apiUrl of this.#deps.apiUrls) {
       try {
@@ -216,7 +216,7 @@ export class NetworkDirectory {
     throw new DirectoryError(`nym-api does not answer (${problems.join('; ')})`)
   }
 
-  async #downloadFrom(apiUrl: string): Promise<Documents> {
+  async #downloadFrom(apiUrl: string): Promise<NymApiDocuments> {
     const signal = AbortSignal.timeout(this.#deps.answerMsMax ?? answerMsMaxDefault)
     const base = apiUrl.replace(/\/*$/, '/')
     const entries = await Promise.all(
@@ -225,15 +225,15 @@ export class NetworkDirectory {
         const requestOptions = { signal, cache: 'no-store' } as const
         const response = await this.#deps.fetch(`${base}${paths[name]}`, requestOptions)
         if (!response.ok) {
-          throw new Error(`${paths[name]} gives status ${response.status}${urlHint(base)}`)
+          throw new Error(`${paths[name]} gives status ${response.status}${missingApiSuffixHint(base)}`)
         }
         const text = await response.text()
         this.#receivedBytes += Number(response.headers.get('content-length')) || text.length
         return [name, parseJsonResponse(text, base)] as const
       }),
     )
-    const documents = Object.fromEntries(entries) as unknown as Documents
-    checkDocuments(documents)
+    const documents = Object.fromEntries(entries) as unknown as NymApiDocuments
+    checkDocumentsAreConsistent(documents)
     return documents
   }
 }
@@ -243,7 +243,7 @@ export class NetworkDirectory {
  * epochs.
  * @throws Error
  */
-function checkDocuments({ rotation, rewarded, mixes, gateways }: Documents): void {
+function checkDocumentsAreConsistent({ rotation, rewarded, mixes, gateways }: NymApiDocuments): void {
   const epoch = rewarded?.epoch_id
   if (!Number.isInteger(epoch) || typeof rotation?.current_epoch_start !== 'string') {
     throw new Error('its answer is not that of a nym-api')
@@ -259,7 +259,7 @@ function checkDocuments({ rotation, rewarded, mixes, gateways }: Documents): voi
  * expire. nym-api omits a gateway that it briefly could not reach, and without the entry the client could neither send
  * to addresses there nor reply from there.
  */
-function withAbsentGateways(documents: Documents, before: Documents | undefined): Documents {
+function withAbsentGateways(documents: NymApiDocuments, before: NymApiDocuments | undefined): NymApiDocuments {
   const { metadata, nodes } = documents.gateways
   if (before?.gateways.metadata.rotation_id !== metadata.rotation_id) return documents
   const listed = new Set(nodes.data.map((node) => node.node_id))
@@ -270,7 +270,7 @@ function withAbsentGateways(documents: Documents, before: Documents | undefined)
   return { ...documents, gateways: { metadata, nodes: { pagination, data } } }
 }
 
-function listedGateway(node: SkimmedNode): ListedGateway | undefined {
+function toListedGateway(node: SkimmedNode): ListedGateway | undefined {
   const { entry, ip_addresses: addresses } = node
   const host = entry?.hostname ?? addresses[0]
   if (entry === null || host === undefined) return undefined
@@ -283,7 +283,7 @@ function listedGateway(node: SkimmedNode): ListedGateway | undefined {
   }
 }
 
-function keyRotations(rotation: Documents['rotation']): KeyRotations {
+function toKeyRotationSchedule(rotation: NymApiDocuments['rotation']): KeyRotations {
   const { key_rotation_state: state, epoch_duration: duration } = rotation
   const epochMs = duration.secs * 1_000 + duration.nanos / 1e6
   const epochsBefore = rotation.current_absolute_epoch_id - state.initial_epoch_id
@@ -299,11 +299,11 @@ function parseJsonResponse(text: string, base: string): unknown {
   try {
     return JSON.parse(text)
   } catch {
-    throw new Error(`its answer is not that of a nym-api${urlHint(base)}`)
+    throw new Error(`its answer is not that of a nym-api${missingApiSuffixHint(base)}`)
   }
 }
 
 /** Returns a hint for the most common mistake in a base URL: the missing `/api` at its end. */
-function urlHint(base: string): string {
+function missingApiSuffixHint(base: string): string {
   return new URL(base).pathname.endsWith('/api/') ? '' : '; such an address mostly ends with /api'
 }

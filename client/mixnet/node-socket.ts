@@ -1,9 +1,9 @@
 import WebSocket from 'ws'
 import type { PlainSocket } from './gateway-websocket.js'
-import { watchHeartbeat } from './heartbeat.js'
+import { pingAndTerminateIfSilent } from './heartbeat.js'
 import { socketHandshakeTimeoutMs, socketIncomingBytesMax } from './settings.js'
 
-/** The default interval of `watchHeartbeat`. */
+/** The default interval of `pingAndTerminateIfSilent`. */
 const heartbeatMsDefault = 15_000
 
 /**
@@ -15,6 +15,6 @@ export function openNodeSocket(url: string, heartbeatMs = heartbeatMsDefault): P
     maxPayload: socketIncomingBytesMax,
     perMessageDeflate: false,
   })
-  const watch = () => watchHeartbeat(socket, heartbeatMs)
+  const watch = () => pingAndTerminateIfSilent(socket, heartbeatMs)
   return Object.assign(socket as unknown as PlainSocket, { watch })
 }

@@ -78,27 +78,27 @@ export function encodeRequest(request: NymClientRequest): Uint8Array {
       return buildFrame(
         0,
         addressToBytes(request.recipient),
-        u64(request.connectionId),
+        encodeU64(request.connectionId),
         lengthPrefixed(request),
       )
     case 'sendAnonymous': {
-      const surbs = u32(request.replySurbs)
+      const surbs = encodeU32(request.replySurbs)
       const recipient = addressToBytes(request.recipient)
-      return buildFrame(1, surbs, recipient, u64(request.connectionId), lengthPrefixed(request))
+      return buildFrame(1, surbs, recipient, encodeU64(request.connectionId), lengthPrefixed(request))
     }
     case 'reply':
       return buildFrame(
         2,
         tagToBytes(request.senderTag),
-        u64(request.connectionId),
+        encodeU64(request.connectionId),
         lengthPrefixed(request),
       )
     case 'selfAddress':
       return Uint8Array.of(3)
     case 'closedConnection':
-      return buildFrame(4, u64(request.connectionId))
+      return buildFrame(4, encodeU64(request.connectionId))
     case 'laneQueueLength':
-      return buildFrame(5, u64(request.connectionId))
+      return buildFrame(5, encodeU64(request.connectionId))
   }
 }
 
@@ -109,14 +109,14 @@ export function encodeRequest(request: NymClientRequest): Uint8Array {
 export function decodeRequest(frame: Uint8Array): NymClientRequest {
   const reader = new FrameReader(frame, tooShortRequest, malformedRequest)
   if (frame.length === 0) throw new NymClientFrameError(emptyRequest, 'no data provided')
-  const tag = reader.byte()
+  const tag = reader.readByte()
   switch (tag) {
     case 0: {
       const recipient = reader.address()
-      return { kind: 'send', recipient, ...reader.connection(), message: reader.sized() }
+      return { kind: 'send', recipient, ...reader.connection(), message: reader.readFinalLengthPrefixed() }
     }
     case 1: {
-      const replySurbs = reader.u32()
+      const replySurbs = reader.readU32()
       const recipient = reader.address()
       const connection = reader.connection()
       return {
@@ -124,19 +124,19 @@ export function decodeRequest(frame: Uint8Array): NymClientRequest {
         recipient,
         replySurbs,
         ...connection,
-        message: reader.sized(),
+        message: reader.readFinalLengthPrefixed(),
       }
     }
     case 2: {
       const senderTag = senderTagFromBytes(reader.take(senderTagBytes))
-      return { kind: 'reply', senderTag, ...reader.connection(), message: reader.sized() }
+      return { kind: 'reply', senderTag, ...reader.connection(), message: reader.readFinalLengthPrefixed() }
     }
     case 3:
       return { kind: 'selfAddress' }
     case 4:
-      return { kind: 'closedConnection', connectionId: reader.lastU64() }
+      return { kind: 'closedConnection', connectionId: reader.readFinalU64() }
     case 5:
-      return { kind: 'laneQueueLength', connectionId: reader.lastU64() }
+      return { kind: 'laneQueueLength', connectionId: reader.readFinalU64() }
     default:
       throw new NymClientFrameError(
         unknownRequest,
@@ -148,29 +148,29 @@ export function decodeRequest(frame: Uint8Array): NymClientRequest {
 /** Parses a text request, which is JSON with camel-case fields. Unknown fields are ignored, as serde does. */
 export function parseTextRequest(text: string): NymClientRequest {
   const fields = parseJsonObject(text)
-  const message = () => new TextEncoder().encode(stringField(fields, 'message'))
+  const message = () => new TextEncoder().encode(requireStringField(fields, 'message'))
   switch (fields.type) {
     case 'send': {
-      const recipient = addressField(fields)
-      return { kind: 'send', recipient, ...connectionField(fields), message: message() }
+      const recipient = requireRecipientAddress(fields)
+      return { kind: 'send', recipient, ...readOptionalConnectionIdField(fields), message: message() }
     }
     case 'sendAnonymous': {
-      const recipient = addressField(fields)
-      const replySurbs = numberField(fields, 'replySurbs', 2 ** 32 - 1)
-      const connection = connectionField(fields)
+      const recipient = requireRecipientAddress(fields)
+      const replySurbs = requireIntegerField(fields, 'replySurbs', 2 ** 32 - 1)
+      const connection = readOptionalConnectionIdField(fields)
       return { kind: 'sendAnonymous', recipient, replySurbs, ...connection, message: message() }
     }
     case 'reply': {
-      const senderTag = stringField(fields, 'senderTag')
+      const senderTag = requireStringField(fields, 'senderTag')
       if (senderTagToBytes(senderTag) === undefined) {
         throw new NymClientFrameError(malformedRequest, 'the sender tag is not base58 of 16 bytes')
       }
-      return { kind: 'reply', senderTag, ...connectionField(fields), message: message() }
+      return { kind: 'reply', senderTag, ...readOptionalConnectionIdField(fields), message: message() }
     }
     case 'selfAddress':
       return { kind: 'selfAddress' }
     default:
-      throw new NymClientFrameError(malformedRequest, wrongType(fields.type))
+      throw new NymClientFrameError(malformedRequest, describeInvalidTypeField(fields.type))
   }
 }
 
@@ -189,7 +189,7 @@ export function encodeResponse(response: NymClientResponse): Uint8Array {
     case 'selfAddress':
       return buildFrame(2, addressToBytes(response.address))
     case 'laneQueueLength':
-      return buildFrame(3, u64(response.lane), u64(response.queueLength))
+      return buildFrame(3, encodeU64(response.lane), encodeU64(response.queueLength))
   }
 }
 
@@ -224,28 +224,28 @@ export function formatTextResponse(response: NymClientResponse): string {
  */
 export function decodeResponse(frame: Uint8Array): NymClientResponse {
   const reader = new FrameReader(frame, tooShortResponse, malformedResponse)
-  const tag = reader.byte()
+  const tag = reader.readByte()
   switch (tag) {
     case 0: {
-      const code = reader.byte()
-      const message = new TextDecoder().decode(reader.sized())
+      const code = reader.readByte()
+      const message = new TextDecoder().decode(reader.readFinalLengthPrefixed())
       if (!isErrorCode(code)) {
         throw new NymClientFrameError(malformedResponse, `invalid error code ${code}`)
       }
       return { kind: 'error', code, message }
     }
     case 1: {
-      const flag = reader.byte()
+      const flag = reader.readByte()
       if (flag > 1) {
         throw new NymClientFrameError(malformedResponse, `invalid sender tag flag ${flag}`)
       }
       const senderTag = flag === 1 ? senderTagFromBytes(reader.take(senderTagBytes)) : undefined
-      return { kind: 'received', ...(senderTag && { senderTag }), message: reader.sized() }
+      return { kind: 'received', ...(senderTag && { senderTag }), message: reader.readFinalLengthPrefixed() }
     }
     case 2:
       return { kind: 'selfAddress', address: reader.address() }
     case 3:
-      return { kind: 'laneQueueLength', lane: reader.u64(), queueLength: reader.lastU64() }
+      return { kind: 'laneQueueLength', lane: reader.readU64(), queueLength: reader.readFinalU64() }
     default:
       throw new NymClientFrameError(
         unknownResponse,
@@ -274,23 +274,23 @@ class FrameReader {
     return this.#frame.subarray(this.#offset - length, this.#offset)
   }
 
-  byte(): number {
+  readByte(): number {
     return this.take(1)[0] ?? 0
   }
 
-  u32(): number {
-    return view(this.take(4)).getUint32(0)
+  readU32(): number {
+    return dataViewOf(this.take(4)).getUint32(0)
   }
 
-  u64(): bigint {
-    return view(this.take(8)).getBigUint64(0)
+  readU64(): bigint {
+    return dataViewOf(this.take(8)).getBigUint64(0)
   }
 
-  lastU64(): bigint {
+  readFinalU64(): bigint {
     if (this.#frame.length !== this.#offset + 8) {
       throw new NymClientFrameError(this.#malformed, 'the frame has invalid length')
     }
-    return this.u64()
+    return this.readU64()
   }
 
   address(): string {
@@ -303,13 +303,13 @@ class FrameReader {
   }
 
   connection(): { connectionId?: bigint } {
-    const connectionId = this.u64()
+    const connectionId = this.readU64()
     return connectionId === 0n ? {} : { connectionId }
   }
 
   /** Reads a length and returns a copy of that many bytes, which must end exactly at the end of the frame. */
-  sized(): Uint8Array {
-    const length = this.u64()
+  readFinalLengthPrefixed(): Uint8Array {
+    const length = this.readU64()
     const rest = this.#frame.length - this.#offset
     if (length !== BigInt(rest)) {
       const text = `data len has inconsistent length. specified: ${length} got: ${rest}`
@@ -332,24 +332,24 @@ function buildFrame(tag: number, ...parts: Uint8Array[]): Uint8Array {
 
 function lengthPrefixed({ message }: { message: Uint8Array }): Uint8Array {
   const part = new Uint8Array(8 + message.length)
-  part.set(u64(BigInt(message.length)))
+  part.set(encodeU64(BigInt(message.length)))
   part.set(message, 8)
   return part
 }
 
-function u64(value: bigint | undefined): Uint8Array {
+function encodeU64(value: bigint | undefined): Uint8Array {
   const bytes = new Uint8Array(8)
-  view(bytes).setBigUint64(0, value ?? 0n)
+  dataViewOf(bytes).setBigUint64(0, value ?? 0n)
   return bytes
 }
 
-function u32(value: number): Uint8Array {
+function encodeU32(value: number): Uint8Array {
   const bytes = new Uint8Array(4)
-  view(bytes).setUint32(0, value)
+  dataViewOf(bytes).setUint32(0, value)
   return bytes
 }
 
-function view(bytes: Uint8Array): DataView {
+function dataViewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
 }
 
@@ -381,21 +381,21 @@ function parseJsonObject(text: string): Record<string, unknown> {
   throw new NymClientFrameError(malformedRequest, 'a request is a JSON object')
 }
 
-function wrongType(type: unknown): string {
+function describeInvalidTypeField(type: unknown): string {
   if (typeof type !== 'string') return 'missing field `type`'
   const known = '`send`, `sendAnonymous`, `reply`, `selfAddress`'
   return `unknown variant \`${type.slice(0, 64)}\`, expected one of ${known}`
 }
 
-function stringField(fields: Record<string, unknown>, name: string): string {
+function requireStringField(fields: Record<string, unknown>, name: string): string {
   const value = fields[name]
   if (typeof value === 'string') return value
   const fault = value === undefined ? `missing field \`${name}\`` : `\`${name}\` must be a string`
   throw new NymClientFrameError(malformedRequest, fault)
 }
 
-function addressField(fields: Record<string, unknown>): string {
-  const recipient = stringField(fields, 'recipient')
+function requireRecipientAddress(fields: Record<string, unknown>): string {
+  const recipient = requireStringField(fields, 'recipient')
   try {
     parseAddress(recipient)
   } catch (error) {
@@ -404,7 +404,7 @@ function addressField(fields: Record<string, unknown>): string {
   return recipient
 }
 
-function numberField(fields: Record<string, unknown>, name: string, max: number): number {
+function requireIntegerField(fields: Record<string, unknown>, name: string, max: number): number {
   const value = fields[name]
   if (typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= max) {
     return value
@@ -416,8 +416,8 @@ function numberField(fields: Record<string, unknown>, name: string, max: number)
   throw new NymClientFrameError(malformedRequest, fault)
 }
 
-function connectionField(fields: Record<string, unknown>): { connectionId?: bigint } {
+function readOptionalConnectionIdField(fields: Record<string, unknown>): { connectionId?: bigint } {
   if (fields.connectionId === undefined || fields.connectionId === null) return {}
-  const id = numberField(fields, 'connectionId', Number.MAX_SAFE_INTEGER)
+  const id = requireIntegerField(fields, 'connectionId', Number.MAX_SAFE_INTEGER)
   return id === 0 ? {} : { connectionId: BigInt(id) }
 }

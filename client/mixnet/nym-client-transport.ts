@@ -1,8 +1,8 @@
 import WebSocket from 'ws'
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
-import { checkSend, checkSize, closedError, unknownTagError } from './checks.js'
-import { openConnected } from './early-frames.js'
-import { watchHeartbeat } from './heartbeat.js'
+import { checkSendArguments, checkMessageSize, transportClosedError, unknownTagError } from './checks.js'
+import { connectBufferingEarlyFrames } from './early-frames.js'
+import { pingAndTerminateIfSilent } from './heartbeat.js'
 import { KnownTags } from './known-tags.js'
 import {
   decodeResponse,
@@ -45,7 +45,7 @@ export interface NymClientTransportOptions {
   readonly answerMsMax?: number
 }
 
-interface Job {
+interface SendJob {
   readonly request: NymClientRequest
   readonly bytes: Uint8Array
 }
@@ -67,14 +67,14 @@ export async function openNymClientTransport(
   options: NymClientTransportOptions,
   events: TransportEvents,
 ): Promise<ServerTransport> {
-  return openConnected(events, (held) => new NymClientTransport(options, held))
+  return connectBufferingEarlyFrames(events, (held) => new NymClientTransport(options, held))
 }
 
 class NymClientTransport implements ServerTransport {
   readonly #options: NymClientTransportOptions
   readonly #events: TransportEvents
   readonly #tags = new KnownTags()
-  readonly #outbox: Outbox<Job>
+  readonly #outbox: Outbox<SendJob>
   #address = ''
   #state: TransportState = 'connecting'
   #socket: WebSocket | undefined
@@ -93,7 +93,7 @@ class NymClientTransport implements ServerTransport {
     const waitMsMax = options.waitMsMax ?? waitMsMaxDefault
     this.#outbox = new Outbox(
       { windowMax: nymClientWindowMax, waitMsMax, attemptsMax: nymClientAttemptsMax },
-      (id, { request }) => this.#write(id, request),
+      (id, { request }) => this.#writeWithConfirmationProbe(id, request),
     )
   }
 
@@ -116,12 +116,12 @@ class NymClientTransport implements ServerTransport {
         clearTimeout(this.#connectTimer)
         resolve()
       }
-      this.#open()
+      this.#openSocket()
     })
   }
 
   async send(address: string, bytes: Uint8Array, replySurbs: number): Promise<void> {
-    checkSend(address, bytes, replySurbs, this.#messageBytesMax)
+    checkSendArguments(address, bytes, replySurbs, this.#messageBytesMax)
     const message = new Uint8Array(bytes)
     const request: NymClientRequest =
       replySurbs === 0
@@ -131,7 +131,7 @@ class NymClientTransport implements ServerTransport {
   }
 
   async reply(senderTag: SenderTag, bytes: Uint8Array): Promise<void> {
-    checkSize(bytes, this.#messageBytesMax)
+    checkMessageSize(bytes, this.#messageBytesMax)
     const isEnded = this.#state === 'closed' || this.#state === 'failed'
     if (!isEnded && !this.#tags.has(senderTag)) throw unknownTagError()
     const message = new Uint8Array(bytes)
@@ -144,7 +144,7 @@ class NymClientTransport implements ServerTransport {
    */
   async close(): Promise<void> {
     this.#setState('closed')
-    this.#outbox.end(closedError())
+    this.#outbox.end(transportClosedError())
     clearTimeout(this.#connectTimer)
     clearTimeout(this.#retryTimer)
     clearTimeout(this.#answerTimer)
@@ -167,7 +167,7 @@ class NymClientTransport implements ServerTransport {
     return this.#options.messageBytesMax ?? messageBytesMaxDefault
   }
 
-  #open(): void {
+  #openSocket(): void {
     const socket = new WebSocket(this.#options.url, {
       handshakeTimeout: nymClientHandshakeTimeoutMs,
       maxPayload: nymClientIncomingBytesMax,
@@ -178,13 +178,13 @@ class NymClientTransport implements ServerTransport {
     socket.on('error', (error) => {
       this.#lastProblem = error.message
     })
-    watchHeartbeat(socket, nymClientHeartbeatMs)
+    pingAndTerminateIfSilent(socket, nymClientHeartbeatMs)
     socket.on('open', () => {
       socket.send(encodeRequest({ kind: 'selfAddress' }))
       this.#startResponseTimeout(socket)
     })
     socket.on('message', (data: Buffer, isBinary) => {
-      if (this.#socket === socket && isBinary) this.#receive(data)
+      if (this.#socket === socket && isBinary) this.#handleResponseFrame(data)
     })
     socket.on('close', () => {
       if (this.#socket === socket) this.#handleDisconnect()
@@ -208,7 +208,7 @@ class NymClientTransport implements ServerTransport {
    * Writes a message, followed by a `selfAddress` request. The nym-client handles frames strictly in order and answers
    * that request at once. The response therefore confirms the message, and shows which message an `error` belongs to.
    */
-  #write(id: number, request: NymClientRequest): void {
+  #writeWithConfirmationProbe(id: number, request: NymClientRequest): void {
     const socket = this.#socket
     if (socket === undefined) return
     this.#unconfirmed.push({ id, error: undefined })
@@ -217,7 +217,7 @@ class NymClientTransport implements ServerTransport {
     socket.send(encodeRequest({ kind: 'selfAddress' }))
   }
 
-  #receive(data: Buffer): void {
+  #handleResponseFrame(data: Buffer): void {
     let response: NymClientResponse
     try {
       response = decodeResponse(new Uint8Array(data))
@@ -226,12 +226,12 @@ class NymClientTransport implements ServerTransport {
       this.#socket?.terminate()
       return
     }
-    if (response.kind === 'selfAddress') this.#confirm(response.address)
-    else if (response.kind === 'received') this.#deliver(response.message, response.senderTag)
-    else if (response.kind === 'error') this.#recordError(response.message)
+    if (response.kind === 'selfAddress') this.#handleSelfAddressResponse(response.address)
+    else if (response.kind === 'received') this.#emitReceivedFrame(response.message, response.senderTag)
+    else if (response.kind === 'error') this.#recordErrorOnOldestSend(response.message)
   }
 
-  #confirm(address: string): void {
+  #handleSelfAddressResponse(address: string): void {
     if (this.#state !== 'connected') {
       this.#handleFirstAddress(address)
       return
@@ -250,25 +250,25 @@ class NymClientTransport implements ServerTransport {
    */
   #handleFirstAddress(address: string): void {
     if (this.#address !== '' && this.#address !== address) {
-      this.#fail('the nym-client came back with another address')
+      this.#failPermanently('the nym-client came back with another address')
       return
     }
     clearTimeout(this.#answerTimer)
     this.#address = address
     this.#retries = 0
     this.#setState('connected')
-    this.#outbox.openGate()
+    this.#outbox.resumeSending()
     this.#onConnected?.()
   }
 
-  #recordError(message: string): void {
+  #recordErrorOnOldestSend(message: string): void {
     const oldest = this.#unconfirmed[0]
     if (oldest === undefined) return
     const code = /recipient|address/i.test(message) ? 'invalid-address' : 'failed'
     oldest.error = new CarrierError(code, `the nym-client refused the message: ${message}`)
   }
 
-  #deliver(bytes: Uint8Array, tag: string | undefined): void {
+  #emitReceivedFrame(bytes: Uint8Array, tag: string | undefined): void {
     const frame = tag === undefined ? { bytes } : { bytes, senderTag: this.#tags.remember(tag) }
     this.#events.onFrame(frame)
   }
@@ -277,14 +277,14 @@ class NymClientTransport implements ServerTransport {
     if (this.#state === 'connected') this.#setState('reconnecting')
     clearTimeout(this.#answerTimer)
     this.#unconfirmed = []
-    this.#outbox.shutGate()
+    this.#outbox.pauseSending()
     this.#outbox.requeueInFlight()
     const delayMs = retryDelayMs(this.#retries, retryDelays) * (0.5 + Math.random() / 2)
-    this.#retryTimer = setTimeout(() => this.#open(), delayMs)
+    this.#retryTimer = setTimeout(() => this.#openSocket(), delayMs)
     this.#retries += 1
   }
 
-  #fail(reason: string): void {
+  #failPermanently(reason: string): void {
     clearTimeout(this.#answerTimer)
     this.#setState('failed')
     this.#outbox.end(

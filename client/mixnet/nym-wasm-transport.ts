@@ -4,7 +4,7 @@
  */
 
 import { startNodeThreads } from './client-thread.js'
-import { openConnected } from './early-frames.js'
+import { connectBufferingEarlyFrames } from './early-frames.js'
 import { decodeIdentity } from './identity-content.js'
 import { SdkTransport, type SdkTransportOptions } from './sdk-transport.js'
 import type { IdentityStore, ServerTransport, TransportEvents } from './transport.js'
@@ -43,5 +43,5 @@ export async function openNymWasmTransport(
     startThreads: startNodeThreads,
     identity: { stored: identity, save: async (bytes: Uint8Array) => identityStore?.save(bytes) },
   }
-  return openConnected(events, (held) => new SdkTransport(options, platform, held))
+  return connectBufferingEarlyFrames(events, (held) => new SdkTransport(options, platform, held))
 }

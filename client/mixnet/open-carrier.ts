@@ -1,6 +1,6 @@
 import { base58 } from '@scure/base'
-import { quoted, truncateMiddle } from '../../proto/basics/truncate.js'
-import { gatewayOf } from './address.js'
+import { quoteTruncated, truncateMiddle } from '../../proto/basics/truncate.js'
+import { gatewayKeyOf } from './address.js'
 import { bestGateway } from './gateway-choice.js'
 import { type NymWasmTransportOptions, openNymWasmTransport } from './nym-wasm-transport.js'
 import { openLaneAt } from './sdk-transport.js'
@@ -128,7 +128,7 @@ export async function openCarrier(
       events,
     )
   }
-  const options = wasmOptionsOf(configuration, identityStore)
+  const options = wasmTransportOptionsOf(configuration, identityStore)
   return openNymWasmTransport({ ...options, ...(trafficControl && { trafficControl }) }, events)
 }
 
@@ -157,8 +157,8 @@ export function openSeparateCarrier(
   return async (events, ownAddress) => {
     const lane = openLaneAt(ownAddress, events)
     if (lane !== undefined) return lane
-    const suggestedGateway = gatewayOf(ownAddress)
-    return openNymWasmTransport({ ...wasmOptionsOf(separate, undefined), suggestedGateway }, events)
+    const suggestedGateway = gatewayKeyOf(ownAddress)
+    return openNymWasmTransport({ ...wasmTransportOptionsOf(separate, undefined), suggestedGateway }, events)
   }
 }
 
@@ -172,34 +172,34 @@ export function checkCarrierConfiguration(
   const options = configuration as Record<string, unknown>
   const { kind } = options
   if (kind !== 'nym' && kind !== 'local' && kind !== 'nym-client') {
-    throw configurationError(`kind must be nym, local or nym-client, not ${quoted(kind)}`)
+    throw configurationError(`kind must be nym, local or nym-client, not ${quoteTruncated(kind)}`)
   }
   for (const name of Object.keys(options)) {
     if (!optionsOf[kind].includes(name))
       throw configurationError(`the kind ${kind} has no option ${truncateMiddle(name)}`)
   }
-  checkNumber(options, 'connectTimeoutMs', 1, timerMsMax)
-  checkNumber(options, 'waitMsMax', 0, timerMsMax)
-  checkNumber(options, 'messageBytesMax', 1, messageBytesCeiling)
-  checkNumber(options, 'replySurbsKeptMin', 0, replySurbsMax)
-  checkNumber(options, 'averageHopDelayMs', 0, 60_000)
-  checkNumber(options, 'ackPatienceMs', 100, 600_000)
-  checkBoolean(options, 'forceTls')
-  checkBoolean(options, 'coverTraffic')
-  checkBoolean(options, 'mayMove')
+  checkOptionalIntegerInRange(options, 'connectTimeoutMs', 1, timerMsMax)
+  checkOptionalIntegerInRange(options, 'waitMsMax', 0, timerMsMax)
+  checkOptionalIntegerInRange(options, 'messageBytesMax', 1, messageBytesCeiling)
+  checkOptionalIntegerInRange(options, 'replySurbsKeptMin', 0, replySurbsMax)
+  checkOptionalIntegerInRange(options, 'averageHopDelayMs', 0, 60_000)
+  checkOptionalIntegerInRange(options, 'ackPatienceMs', 100, 600_000)
+  checkOptionalBoolean(options, 'forceTls')
+  checkOptionalBoolean(options, 'coverTraffic')
+  checkOptionalBoolean(options, 'mayMove')
   if (options.trafficMode !== undefined && !isTrafficMode(options.trafficMode)) {
     throw configurationError(
-      `trafficMode must be one of ${trafficModes.join(', ')}, not ${quoted(options.trafficMode)}`,
+      `trafficMode must be one of ${trafficModes.join(', ')}, not ${quoteTruncated(options.trafficMode)}`,
     )
   }
-  checkUrls(options, 'apiUrl', ['http:', 'https:'], {
+  checkUrlOrUrlListOption(options, 'apiUrl', ['http:', 'https:'], {
     isRequired: kind === 'local',
   })
-  checkUrl(options, 'url', ['ws:', 'wss:'], { isRequired: false })
-  checkGateway(options.preferredGateway)
+  checkUrlOption(options, 'url', ['ws:', 'wss:'], { isRequired: false })
+  checkPreferredGateway(options.preferredGateway)
 }
 
-function wasmOptionsOf(
+function wasmTransportOptionsOf(
   configuration: Exclude<CarrierConfiguration, { kind: 'nym-client' }>,
   identityStore: IdentityStore | undefined,
 ): NymWasmTransportOptions {
@@ -219,7 +219,7 @@ function wasmOptionsOf(
   }
 }
 
-function checkNumber(
+function checkOptionalIntegerInRange(
   options: Record<string, unknown>,
   name: string,
   min: number,
@@ -228,17 +228,17 @@ function checkNumber(
   const value = options[name]
   if (value === undefined) return
   if (typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max) return
-  throw configurationError(`${name} must be an integer from ${min} to ${max}, not ${quoted(value)}`)
+  throw configurationError(`${name} must be an integer from ${min} to ${max}, not ${quoteTruncated(value)}`)
 }
 
-function checkBoolean(options: Record<string, unknown>, name: string): void {
+function checkOptionalBoolean(options: Record<string, unknown>, name: string): void {
   const value = options[name]
   if (value === undefined || typeof value === 'boolean') return
-  throw configurationError(`${name} must be true or false, not ${quoted(value)}`)
+  throw configurationError(`${name} must be true or false, not ${quoteTruncated(value)}`)
 }
 
 /** Checks that an option is a URL or a non-empty list of URLs. */
-function checkUrls(
+function checkUrlOrUrlListOption(
   options: Record<string, unknown>,
   name: string,
   protocols: readonly string[],
@@ -246,10 +246,10 @@ function checkUrls(
 ): void {
   const value = options[name]
   const urls = Array.isArray(value) && value.length > 0 ? value : [value]
-  for (const one of urls) checkUrl({ [name]: one }, name, protocols, { isRequired })
+  for (const one of urls) checkUrlOption({ [name]: one }, name, protocols, { isRequired })
 }
 
-function checkUrl(
+function checkUrlOption(
   options: Record<string, unknown>,
   name: string,
   protocols: readonly string[],
@@ -260,7 +260,7 @@ function checkUrl(
   const url = typeof value === 'string' && URL.canParse(value) ? new URL(value) : undefined
   if (url !== undefined && protocols.includes(url.protocol)) return
   const forms = protocols.map((protocol) => `${protocol}//…`).join(' or ')
-  throw configurationError(`${name} must be a URL ${forms}, not ${quoted(value)}`)
+  throw configurationError(`${name} must be a URL ${forms}, not ${quoteTruncated(value)}`)
 }
 
 /** Whether a value can select a gateway: `best`, or a gateway's key in base58. */
@@ -270,10 +270,10 @@ export function isGatewayName(value: unknown): boolean {
   return isText && base58.decode(value).length === 32
 }
 
-function checkGateway(value: unknown): void {
+function checkPreferredGateway(value: unknown): void {
   if (value === undefined || isGatewayName(value)) return
   throw configurationError(
-    `preferredGateway must be ${bestGateway} or base58 of 32 bytes, not ${quoted(value)}`,
+    `preferredGateway must be ${bestGateway} or base58 of 32 bytes, not ${quoteTruncated(value)}`,
   )
 }
 

@@ -1,7 +1,7 @@
 import { queueBytesMax, queueMessagesMax } from './settings.js'
 import { CarrierError } from './transport.js'
 
-interface Entry<Job> {
+interface QueuedJob<Job> {
   readonly id: number
   readonly job: Job
   readonly resolve: () => void
@@ -31,8 +31,8 @@ export interface OutboxOptions {
 export class Outbox<Job extends { readonly bytes: Uint8Array }> {
   readonly #options: OutboxOptions
   readonly #handOver: (id: number, job: Job) => void
-  #waiting: Entry<Job>[] = []
-  readonly #inFlight = new Map<number, Entry<Job>>()
+  #waiting: QueuedJob<Job>[] = []
+  readonly #inFlight = new Map<number, QueuedJob<Job>>()
   #bytes = 0
   #nextId = 1
   #shutSince: number | undefined = performance.now()
@@ -58,39 +58,39 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
       return Promise.reject(new CarrierError('overloaded', text))
     }
     const id = this.#nextId++
-    const withdraw = (): void => this.#withdraw(id)
+    const withdraw = (): void => this.#withdrawJob(id)
     signal?.addEventListener('abort', withdraw)
     const accepted = new Promise<void>((resolve, reject) => {
       this.#bytes += job.bytes.length
       const waitingSince = performance.now()
       this.#waiting.push({ id, job, resolve, reject, waitingSince, attempts: 0 })
-      this.#pump()
+      this.#handOverWaitingJobs()
     })
     return signal ? accepted.finally(() => signal.removeEventListener('abort', withdraw)) : accepted
   }
 
-  #withdraw(id: number): void {
+  #withdrawJob(id: number): void {
     if (this.#inFlight.has(id)) {
       this.#options.onWithdrawn?.(id)
       this.refused(id, withdrawnError())
       return
     }
     const job = this.#waiting.find((entry) => entry.id === id)?.job
-    this.refuseWaiting((one) => one === job, withdrawnError())
+    this.rejectMatchingWaitingJobs((one) => one === job, withdrawnError())
   }
 
-  openGate(): void {
+  resumeSending(): void {
     this.#shutSince = undefined
     clearTimeout(this.#timer)
     this.#timer = undefined
-    this.#pump()
+    this.#handOverWaitingJobs()
   }
 
   /**
    * Stops handing over jobs. Those already handed over stay with the consumer.
    * @param reason Added to the error message of jobs that time out.
    */
-  shutGate(reason?: string): void {
+  pauseSending(reason?: string): void {
     this.#shutSince ??= performance.now()
     this.#reason = reason
     this.#scheduleExpiry()
@@ -98,19 +98,19 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
 
   accepted(id: number): void {
     this.#removeInFlight(id)?.resolve()
-    this.#pump()
+    this.#handOverWaitingJobs()
   }
 
   refused(id: number, error: CarrierError): void {
     this.#removeInFlight(id)?.reject(error)
-    this.#pump()
+    this.#handOverWaitingJobs()
   }
 
   /** Requeues the jobs that a lost consumer had not accepted. Jobs that have reached `attemptsMax` are rejected. */
   requeueInFlight(): void {
     const unaccepted = [...this.#inFlight.values()]
     this.#inFlight.clear()
-    const requeued: Entry<Job>[] = []
+    const requeued: QueuedJob<Job>[] = []
     for (const entry of unaccepted) {
       if (entry.attempts < this.#options.attemptsMax) requeued.push(entry)
       else {
@@ -119,12 +119,12 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
       }
     }
     this.#waiting = [...requeued, ...this.#waiting]
-    this.#pump()
+    this.#handOverWaitingJobs()
   }
 
   /** Rejects the jobs that match the predicate and have not been handed over. */
-  refuseWaiting(matches: (job: Job) => boolean, error: CarrierError): void {
-    const remaining: Entry<Job>[] = []
+  rejectMatchingWaitingJobs(matches: (job: Job) => boolean, error: CarrierError): void {
+    const remaining: QueuedJob<Job>[] = []
     for (const entry of this.#waiting) {
       if (!matches(entry.job)) remaining.push(entry)
       else {
@@ -146,7 +146,7 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
     this.#bytes = 0
   }
 
-  #pump(): void {
+  #handOverWaitingJobs(): void {
     if (this.#ended !== undefined) return
     while (this.#shutSince === undefined && this.#inFlight.size < this.#options.windowMax) {
       const entry = this.#waiting.shift()
@@ -158,7 +158,7 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
     this.#scheduleExpiry()
   }
 
-  #removeInFlight(id: number): Entry<Job> | undefined {
+  #removeInFlight(id: number): QueuedJob<Job> | undefined {
     const entry = this.#inFlight.get(id)
     if (entry === undefined) return undefined
     this.#inFlight.delete(id)
@@ -171,26 +171,26 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
    * that order.
    */
   #scheduleExpiry(): void {
-    const [head = this.#waiting[0]] = this.#withdrawable()
+    const [head = this.#waiting[0]] = this.#withdrawableInFlightJobs()
     if (this.#ended !== undefined || this.#timer !== undefined) return
     if (this.#shutSince === undefined || head === undefined) return
     const since = Math.max(this.#shutSince, head.waitingSince)
     const left = since + this.#options.waitMsMax - performance.now()
-    this.#timer = setTimeout(() => this.#expire(), Math.max(0, Math.ceil(left)))
+    this.#timer = setTimeout(() => this.#rejectTimedOutJobs(), Math.max(0, Math.ceil(left)))
   }
 
-  #withdrawable(): Entry<Job>[] {
+  #withdrawableInFlightJobs(): QueuedJob<Job>[] {
     return this.#options.onWithdrawn ? [...this.#inFlight.values()] : []
   }
 
-  #expire(): void {
+  #rejectTimedOutJobs(): void {
     this.#timer = undefined
     const shutSince = this.#shutSince
     if (shutSince === undefined) return
     const now = performance.now()
     const waitMsMax = this.#options.waitMsMax
     const because = this.#reason === undefined ? '' : `: ${this.#reason}`
-    for (const { id, waitingSince } of this.#withdrawable()) {
+    for (const { id, waitingSince } of this.#withdrawableInFlightJobs()) {
       if (Math.max(shutSince, waitingSince) + waitMsMax > now) break
       this.#options.onWithdrawn?.(id)
       const text = `the mixnet has been out of reach for ${waitMsMax} ms; the message has not left`

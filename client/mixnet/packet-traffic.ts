@@ -14,12 +14,12 @@ export class PacketTraffic {
   #acks = 0
   #lastSentAt = Number.NEGATIVE_INFINITY
 
-  noteWritten(): void {
+  countPacketQueued(): void {
     this.#sent += 1
     this.#waiting += 1
   }
 
-  noteLeft(): void {
+  countPacketSent(): void {
     this.#waiting -= 1
     this.#lastSentAt = performance.now()
   }
@@ -28,7 +28,7 @@ export class PacketTraffic {
    * Counts an ack, up to the number of packets that have left. The limit is needed because the main lane also receives
    * the late acks of closed lanes.
    */
-  noteAck(): void {
+  countAck(): void {
     this.#acks = Math.min(this.#acks + 1, this.#sent - this.#waiting)
   }
 

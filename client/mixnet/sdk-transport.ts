@@ -1,11 +1,11 @@
 /** Starts the threads that run Nym's SDK, replaces them when they fail, and shares their connection among lanes. */
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
-import { gatewayOf } from './address.js'
-import { closedError } from './checks.js'
-import { clientOverride, type NymClientTuning } from './client-override.js'
+import { gatewayKeyOf } from './address.js'
+import { transportClosedError } from './checks.js'
+import { buildNymConfigOverride, type NymClientTuning } from './client-override.js'
 import {
   type GatewayCriteria,
-  nextAttempt,
+  nextAttemptNumber,
   ownGatewayAttempts,
   SilentGatewayError,
 } from './gateway-choice.js'
@@ -25,7 +25,7 @@ import {
   waitMsMaxDefault,
 } from './settings.js'
 import {
-  type Pace,
+  type PoissonSendRate,
   type TrafficChange,
   type TrafficChoice,
   TrafficControl,
@@ -46,7 +46,7 @@ import {
   type FromWorker,
   mainLane,
   type StartThreads,
-  type Threads,
+  type ClientThreadsHandle,
   type ToWorker,
   type WorkerStart,
 } from './worker-messages.js'
@@ -128,7 +128,7 @@ export class SdkTransport implements ServerTransport {
   #activityAtMs = Number.NEGATIVE_INFINITY
   #rotations: KeyRotations | undefined
   #traffic: TransportTraffic = { sentBytes: 0, receivedBytes: 0 }
-  #threads: Threads | undefined
+  #threads: ClientThreadsHandle | undefined
   /** True while the client in `#threads` is connected and accepts messages. */
   #isServing = false
   /** Resolves when all abandoned threads have ended. */
@@ -177,7 +177,7 @@ export class SdkTransport implements ServerTransport {
 
   async connect(): Promise<void> {
     const deadline = performance.now() + (this.#options.connectTimeoutMs ?? connectTimeoutMsDefault)
-    await this.#startUntil(deadline, 0)
+    await this.#retryStartUntilDeadline(deadline, 0)
     if (!this.#main.isOver) openTransports.add(this)
     this.#handleConnected()
   }
@@ -217,29 +217,29 @@ export class SdkTransport implements ServerTransport {
       send: (...message) => lane.send(...message),
       reply: (...message) => lane.reply(...message),
       close: async () => {
-        lane.setState('closed', undefined, closedError())
+        lane.setState('closed', undefined, transportClosedError())
         if (this.#lanes.delete(id))
-          this.#post({ kind: 'close-lane', lane: id, graceMs: this.#graceMs })
+          this.#postToWorkerIfServing({ kind: 'close-lane', lane: id, graceMs: this.#graceMs })
       },
     }
   }
 
   close(): Promise<void> {
-    this.#closing ??= this.#close()
+    this.#closing ??= this.#closeGracefully()
     return this.#closing
   }
 
-  async #close(): Promise<void> {
-    this.#end('closed', undefined, closedError())
+  async #closeGracefully(): Promise<void> {
+    this.#enterFinalState('closed', undefined, transportClosedError())
     // A client that is still starting has none of our messages to send, so it needs no grace period.
     if (this.#isServing && this.#graceMs > 0) {
       await new Promise<void>((resolve) => {
         const timer = setTimeout(resolve, this.#graceMs + 1_000)
         this.#onClosed = () => resolve(clearTimeout(timer))
-        this.#post({ kind: 'close', graceMs: this.#graceMs })
+        this.#postToWorkerIfServing({ kind: 'close', graceMs: this.#graceMs })
       })
     }
-    await this.#terminate()
+    await this.#terminateThreads()
     this.#platform.onClosed?.()
   }
 
@@ -256,48 +256,48 @@ export class SdkTransport implements ServerTransport {
     const id = this.#nextLane++
     const post = (message: ToWorker): void => {
       if (message.kind === 'job' && trafficControl === undefined) this.#control.noteActivity()
-      this.#post(message)
+      this.#postToWorkerIfServing(message)
     }
     const lane = new TransportLane({ id, events, post, waitMsMax, messageBytesMax })
     this.#lanes.set(id, lane)
     return { id, lane }
   }
 
-  #post(message: ToWorker): void {
+  #postToWorkerIfServing(message: ToWorker): void {
     if (this.#isServing) this.#threads?.post(message)
   }
 
   #handleTrafficChange(change: TrafficChange): void {
-    if (change === 'pace') this.#post({ kind: 'pace', pace: this.#pace() })
+    if (change === 'pace') this.#postToWorkerIfServing({ kind: 'pace', pace: this.#effectivePace() })
     if (change !== 'activity' || performance.now() - this.#activityAtMs < activityIntervalMs) return
     this.#activityAtMs = performance.now()
-    this.#post({ kind: 'activity' })
+    this.#postToWorkerIfServing({ kind: 'activity' })
   }
 
-  #pace(): Pace | undefined {
+  #effectivePace(): PoissonSendRate | undefined {
     const { pace } = this.#control
     return pace && { ...pace, slotMs: pace.slotMs * (this.#options.slowMotion ?? 1) }
   }
 
   /** Retries starting the client until the deadline, because the network may come up later than this program. */
-  async #startUntil(deadline: number, firstAttempt: number): Promise<void> {
+  async #retryStartUntilDeadline(deadline: number, firstAttempt: number): Promise<void> {
     let timeoutMs = sdkStartTimeoutMsMin
     // A gateway accepts only one login per second from a client.
     const nextLoginMs = (Math.floor(this.#connectedAtMs / 1_000) + 1) * 1_000
-    await this.#pause(Math.min(1_000, nextLoginMs - Date.now()))
+    await this.#sleep(Math.min(1_000, nextLoginMs - Date.now()))
     for (let attempt = firstAttempt; ; ) {
       const delayMs = retryDelayMs(attempt, retryDelays)
       try {
-        await this.#adoptIdentity(await this.#start(attempt, deadline, timeoutMs))
+        await this.#adoptIdentity(await this.#startClientThreads(attempt, deadline, timeoutMs))
         return
       } catch (error) {
         if (!(error instanceof CarrierError) || error.code !== 'disconnected') throw error
         for (const gateway of this.#tried) this.#platform.failedGateways?.add(gateway)
         if (deadline - performance.now() < delayMs) throw error
-        this.#reportReason(error.message)
-        attempt = nextAttempt(attempt, error, this.#platform.wish)
+        this.#reportDisconnectedReason(error.message)
+        attempt = nextAttemptNumber(attempt, error, this.#platform.wish)
       }
-      await this.#pause(delayMs)
+      await this.#sleep(delayMs)
       timeoutMs = Math.min(sdkStartTimeoutMsMax, timeoutMs * 2)
     }
   }
@@ -306,7 +306,7 @@ export class SdkTransport implements ServerTransport {
    * Waits for `ms`.
    * @throws CarrierError `closed` if the transport is closed meanwhile
    */
-  async #pause(ms: number): Promise<void> {
+  async #sleep(ms: number): Promise<void> {
     const { signal } = this.#aborted
     if (ms > 0 && !signal.aborted) {
       await new Promise<void>((resolve) => {
@@ -319,7 +319,7 @@ export class SdkTransport implements ServerTransport {
         signal.addEventListener('abort', end)
       })
     }
-    if (signal.aborted) throw closedError()
+    if (signal.aborted) throw transportClosedError()
   }
 
   /**
@@ -330,16 +330,16 @@ export class SdkTransport implements ServerTransport {
     this.#identity = identity
     this.#isForgotten = false
     this.#address = address
-    this.#platform.failedGateways?.delete(gatewayOf(address))
+    this.#platform.failedGateways?.delete(gatewayKeyOf(address))
   }
 
   /**
    * Starts the threads and waits until their client is connected. The worker may wait for the network and the gateway
    * until `deadline`; `timeoutMs` limits only the start of the client itself.
    */
-  #start(attempt: number, deadline: number, timeoutMs: number): Promise<Ready> {
+  #startClientThreads(attempt: number, deadline: number, timeoutMs: number): Promise<Ready> {
     const { signal } = this.#aborted
-    if (signal.aborted) return Promise.reject(closedError())
+    if (signal.aborted) return Promise.reject(transportClosedError())
     return new Promise<Ready>((resolve, reject) => {
       let timer: ReturnType<typeof setTimeout> | undefined
       const limit = (ms: number): void => {
@@ -354,10 +354,10 @@ export class SdkTransport implements ServerTransport {
       }
       const abandon = (error: CarrierError): void => {
         settle()
-        void this.#terminate()
+        void this.#terminateThreads()
         reject(error)
       }
-      const onAbort = (): void => abandon(closedError())
+      const onAbort = (): void => abandon(transportClosedError())
       const onEnd = (problem: string): void => {
         if (this.#threads !== threads) return
         if (this.#isServing) this.#handleCrash(problem)
@@ -369,20 +369,20 @@ export class SdkTransport implements ServerTransport {
           this.#startProblem = undefined
           this.#tried.add(message.gateway)
           limit(timeoutMs)
-        } else if (message.kind === 'unready') abandon(this.#startError(message))
+        } else if (message.kind === 'unready') abandon(this.#interpretStartFailure(message))
         else if (message.kind === 'silence') abandon(new SilentGatewayError())
         else if (message.kind === 'crashed') onEnd(message.problem)
-        else if (message.kind !== 'ready') this.#receive(message)
+        else if (message.kind !== 'ready') this.#handleWorkerMessage(message)
         else {
           settle()
           this.#isServing = true
           // The traffic mode may have changed during the start.
-          if (JSON.stringify(this.#pace()) !== JSON.stringify(start.pace))
+          if (JSON.stringify(this.#effectivePace()) !== JSON.stringify(start.pace))
             this.#handleTrafficChange('pace')
           resolve(message)
         }
       }
-      const start = this.#workerStart(attempt)
+      const start = this.#buildWorkerStartOptions(attempt)
       const threads = this.#platform.startThreads(start, { onMessage, onEnd })
       this.#threads = threads
       signal.addEventListener('abort', onAbort)
@@ -390,7 +390,7 @@ export class SdkTransport implements ServerTransport {
     })
   }
 
-  #workerStart(attempt: number): WorkerStart {
+  #buildWorkerStartOptions(attempt: number): WorkerStart {
     const { apiUrl, forceTls = false, trafficControl } = this.#options
     const { clientId, wish, identity } = this.#platform
     const hasCover = this.#control.mode !== 'save-data'
@@ -400,12 +400,12 @@ export class SdkTransport implements ServerTransport {
       apiUrls: [apiUrl].flat(),
       wish: { ...wish, tried: [...this.#failedBefore, ...this.#tried], tls: forceTls },
       failedBefore: this.#connectedAtMs === 0 ? this.#failedBefore : [],
-      clientOverride: clientOverride(this.#options, { isUser }),
+      clientOverride: buildNymConfigOverride(this.#options, { isUser }),
       identity: identity && this.#identity,
       isForgotten: this.#isForgotten,
       outageMsMax: this.#options.outageMsMax ?? gatewayOutageMsMax,
       attempt,
-      pace: this.#pace(),
+      pace: this.#effectivePace(),
       // A TrafficControl can turn dummy packets on later, so it needs the thread too. The exception is a local network
       // without hop delays, where no observer watches the timing.
       hasPacerThread:
@@ -420,14 +420,14 @@ export class SdkTransport implements ServerTransport {
     )
   }
 
-  #startError({ reason, isFinal }: Extract<FromWorker, { kind: 'unready' }>): CarrierError {
+  #interpretStartFailure({ reason, isFinal }: Extract<FromWorker, { kind: 'unready' }>): CarrierError {
     if (isFinal) return new CarrierError('configuration', reason)
     const { isForgotten, reason: explained } = explainStartFailure(reason)
     this.#isForgotten ||= isForgotten
     return disconnectedError(this.#startProblem ?? explained)
   }
 
-  async #terminate(): Promise<void> {
+  async #terminateThreads(): Promise<void> {
     const threads = this.#threads
     this.#threads = undefined
     this.#isServing = false
@@ -442,7 +442,7 @@ export class SdkTransport implements ServerTransport {
     if (this.#restarts.length <= sdkRestartsMax)
       this.#restartClient(`the Nym client crashed: ${problem}`)
     else
-      this.#fail(
+      this.#failPermanently(
         `the Nym client crashed ${sdkRestartsMax} times within a minute: ${problem}${this.#panic}`,
       )
   }
@@ -450,12 +450,12 @@ export class SdkTransport implements ServerTransport {
   /** Terminates a running client that has become unusable, and starts another with the same identity. */
   #restartClient(reason: string | undefined, firstAttempt = 0): void {
     if (this.#main.isOver || !this.#isServing) return
-    void this.#terminate()
+    void this.#terminateThreads()
     this.#setState('reconnecting', reason)
     for (const lane of this.#lanes.values()) lane.handleThreadLoss()
-    this.#startUntil(Number.POSITIVE_INFINITY, firstAttempt).then(
+    this.#retryStartUntilDeadline(Number.POSITIVE_INFINITY, firstAttempt).then(
       () => this.#handleConnected(),
-      (error: unknown) => this.#fail(error instanceof Error ? error.message : String(error)),
+      (error: unknown) => this.#failPermanently(error instanceof Error ? error.message : String(error)),
     )
   }
 
@@ -466,7 +466,7 @@ export class SdkTransport implements ServerTransport {
     this.#setState('connected')
   }
 
-  #receive(message: FromWorker): void {
+  #handleWorkerMessage(message: FromWorker): void {
     switch (message.kind) {
       case 'accepted':
       case 'refused':
@@ -480,7 +480,7 @@ export class SdkTransport implements ServerTransport {
       case 'waiting':
       case 'refusal':
         this.#startProblem = message.reason
-        this.#reportReason(message.reason)
+        this.#reportDisconnectedReason(message.reason)
         break
       case 'identity':
         this.#identity = message.identity
@@ -516,21 +516,21 @@ export class SdkTransport implements ServerTransport {
   }
 
   /** Reports a new reason why the transport is not connected, without changing its state. */
-  #reportReason(reason: string): void {
+  #reportDisconnectedReason(reason: string): void {
     if (this.state !== 'connected') this.#setState(this.state, reason)
   }
 
-  #fail(reason: string): void {
+  #failPermanently(reason: string): void {
     if (this.#main.isOver) return
-    this.#end(
+    this.#enterFinalState(
       'failed',
       reason,
       new CarrierError('failed', `the connection to the mixnet failed permanently: ${reason}`),
     )
-    void this.#terminate()
+    void this.#terminateThreads()
   }
 
-  #end(state: 'closed' | 'failed', reason: string | undefined, error: CarrierError): void {
+  #enterFinalState(state: 'closed' | 'failed', reason: string | undefined, error: CarrierError): void {
     openTransports.delete(this)
     this.#unsubscribe()
     for (const lane of this.#lanes.values()) lane.setState(state, reason, error)

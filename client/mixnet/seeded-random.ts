@@ -10,7 +10,7 @@ export interface SeededRandom {
 }
 
 /** Creates a Mulberry32 generator, which is small, fast and gives the same results on every platform. */
-export function seededRandom(seed: number): SeededRandom {
+export function createSeededRandom(seed: number): SeededRandom {
   let state = seed >>> 0
   const next = (): number => {
     state = (state + 0x6d2b79f5) >>> 0

@@ -3,9 +3,9 @@
  * identity. Identities that a closed page left behind are deleted by the next page.
  */
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { gatewayOf } from './address.js'
+import { gatewayKeyOf } from './address.js'
 import { type BrowserCarrierOptions, identityLock, openBrowserCarrier } from './browser-carrier.js'
-import { databaseName } from './browser-messages.js'
+import { nymClientDatabaseName } from './browser-messages.js'
 import { removeDatabase } from './indexed-db-content.js'
 import { openLaneAt } from './sdk-transport.js'
 import type { ClientTransport, TransportEvents } from './transport.js'
@@ -22,7 +22,7 @@ export function openSeparateBrowserCarrier(
 ): (events: TransportEvents, ownAddress: string) => Promise<ClientTransport> {
   const { trafficControl: _, ...others } = options
   return async (events, ownAddress) => {
-    const separate = { trafficMode: 'save-data', preferredGateway: gatewayOf(ownAddress) } as const
+    const separate = { trafficMode: 'save-data', preferredGateway: gatewayKeyOf(ownAddress) } as const
     return (
       openLaneAt(ownAddress, events) ??
       openPassingBrowserCarrier({ ...others, ...separate }, events)
@@ -35,9 +35,9 @@ export async function openPassingBrowserCarrier(
   options: Omit<BrowserCarrierOptions, 'clientId'>,
   events: TransportEvents,
 ): Promise<ClientTransport> {
-  await removeLeftovers()
+  await removeUnusedIdentityDatabases()
   const clientId = idPrefix + bytesToHex(crypto.getRandomValues(new Uint8Array(16)))
-  const deleteIdentity = () => removeDatabase(indexedDB, databaseName(clientId))
+  const deleteIdentity = () => removeDatabase(indexedDB, nymClientDatabaseName(clientId))
   try {
     const transport = await openBrowserCarrier({ ...options, clientId }, events)
     return {
@@ -59,14 +59,14 @@ export async function openPassingBrowserCarrier(
   }
 }
 
-async function removeLeftovers(): Promise<void> {
+async function removeUnusedIdentityDatabases(): Promise<void> {
   // Without Web Locks, we cannot tell which identities another page is still using.
   if (navigator.locks === undefined) return
   const names = (await indexedDB.databases()).map(({ name = '' }) => name)
   const { held = [] } = await navigator.locks.query()
   const inUse = new Set(held.map(({ name }) => name))
-  for (const name of names.filter((one) => one.startsWith(databaseName(idPrefix)))) {
-    const clientId = name.slice(databaseName('').length)
+  for (const name of names.filter((one) => one.startsWith(nymClientDatabaseName(idPrefix)))) {
+    const clientId = name.slice(nymClientDatabaseName('').length)
     if (!inUse.has(identityLock(clientId))) await removeDatabase(indexedDB, name)
   }
 }

@@ -16,7 +16,7 @@ export const trafficModes = ['balanced', 'save-data', 'maximum'] as const
 export type TrafficMode = (typeof trafficModes)[number]
 
 /** The rate of a Poisson stream in which every slot carries a real packet or a dummy. Slot times are means. */
-export interface Pace {
+export interface PoissonSendRate {
   readonly slotMs: number
   /** The slower slot time that applies once the user has been inactive for `afterMs`. */
   readonly idle?: { readonly afterMs: number; readonly slotMs: number }
@@ -24,14 +24,14 @@ export interface Pace {
   readonly burst?: { readonly slots: number; readonly slotMs: number }
 }
 
-const balanced: Pace = {
+const balanced: PoissonSendRate = {
   slotMs: 250,
   idle: { afterMs: 60_000, slotMs: 2_000 },
   burst: { slots: 100, slotMs: 25 },
 }
 
 /** The rate of Nym's own client, which sends a packet every 20 ms and an additional loop cover packet every 200 ms. */
-const maximum: Pace = { slotMs: 1 / (1 / 20 + 1 / 200) }
+const maximum: PoissonSendRate = { slotMs: 1 / (1 / 20 + 1 / 200) }
 
 /** Returns whether a value, such as a stored setting, is a `TrafficMode`. */
 export function isTrafficMode(value: unknown): value is TrafficMode {
@@ -86,7 +86,7 @@ export class TrafficControl {
   }
 
   /** The current rate of the stream. Undefined if packets leave at once, without dummies. */
-  get pace(): Pace | undefined {
+  get pace(): PoissonSendRate | undefined {
     if (this.#mode === 'maximum') return maximum
     return this.#mode === 'balanced' && !this.#isHidden ? balanced : undefined
   }
@@ -94,19 +94,19 @@ export class TrafficControl {
   setMode(mode: TrafficMode): void {
     if (mode === this.#mode) return
     this.#mode = mode
-    this.#emit('pace')
+    this.#notifyListeners('pace')
   }
 
   /** Reports whether the program is hidden from the user. The mode `balanced` sends no dummies while it is. */
   setHidden(isHidden: boolean): void {
     if (isHidden === this.#isHidden) return
     this.#isHidden = isHidden
-    this.#emit('pace')
+    this.#notifyListeners('pace')
   }
 
   /** Reports that the user has done something. The mode `balanced` stays fast for a minute afterwards. */
   noteActivity(): void {
-    this.#emit('activity')
+    this.#notifyListeners('activity')
   }
 
   /** Adds to the traffic counters. Only transports call this. */
@@ -115,7 +115,7 @@ export class TrafficControl {
       sentBytes: this.#bytes.sentBytes + sentBytes,
       receivedBytes: this.#bytes.receivedBytes + receivedBytes,
     }
-    this.#emit('bytes')
+    this.#notifyListeners('bytes')
   }
 
   /** Calls the listener for each change. Returns a function that unsubscribes. */
@@ -124,7 +124,7 @@ export class TrafficControl {
     return () => this.#listeners.delete(listener)
   }
 
-  #emit(change: TrafficChange): void {
+  #notifyListeners(change: TrafficChange): void {
     for (const listener of this.#listeners) listener(change)
   }
 }

@@ -3,7 +3,7 @@
  * tags for each lane.
  */
 
-import { checkSend, checkSize, unknownTagError } from './checks.js'
+import { checkSendArguments, checkMessageSize, unknownTagError } from './checks.js'
 import { KnownTags } from './known-tags.js'
 import { Outbox } from './outbox.js'
 import { laneWindowMax } from './settings.js'
@@ -68,13 +68,13 @@ export class TransportLane implements Pick<ServerTransport, 'state' | 'send' | '
     replySurbs: number,
     options: SendOptions = {},
   ): Promise<void> {
-    checkSend(address, bytes, replySurbs, this.#deps.messageBytesMax)
+    checkSendArguments(address, bytes, replySurbs, this.#deps.messageBytesMax)
     const { isBulk = false, signal } = options
     await this.#outbox.submit({ kind: 'send', address, bytes, replySurbs, isBulk }, signal)
   }
 
   async reply(senderTag: SenderTag, bytes: Uint8Array): Promise<void> {
-    checkSize(bytes, this.#deps.messageBytesMax)
+    checkMessageSize(bytes, this.#deps.messageBytesMax)
     if (!this.#tags.has(senderTag) && !this.isOver) throw unknownTagError()
     await this.#outbox.submit({ kind: 'reply', senderTag, bytes })
   }
@@ -102,8 +102,8 @@ export class TransportLane implements Pick<ServerTransport, 'state' | 'send' | '
       this.#deps.events.onState?.(state, reason)
     }
     if (error !== undefined) this.#outbox.end(error)
-    else if (state === 'connected') this.#outbox.openGate()
-    else this.#outbox.shutGate(reason)
+    else if (state === 'connected') this.#outbox.resumeSending()
+    else this.#outbox.pauseSending(reason)
   }
 
   /**
@@ -113,7 +113,7 @@ export class TransportLane implements Pick<ServerTransport, 'state' | 'send' | '
   handleThreadLoss(): void {
     this.#tags.clear()
     this.#outbox.requeueInFlight()
-    this.#outbox.refuseWaiting(({ kind }) => kind === 'reply', unknownTagError())
+    this.#outbox.rejectMatchingWaitingJobs(({ kind }) => kind === 'reply', unknownTagError())
   }
 }
 

@@ -2,7 +2,7 @@ import type { ClientOverride } from './client-override.js'
 import type { GatewayCriteria } from './gateway-choice.js'
 import type { KeyRotations } from './network-directory.js'
 import type { LaneJob } from './stream/lane.js'
-import type { Pace } from './traffic-modes.js'
+import type { PoissonSendRate } from './traffic-modes.js'
 
 /** Defines the messages between an SDK transport and its worker thread. */
 
@@ -34,7 +34,7 @@ export interface WorkerStart {
   readonly outageMsMax?: number
   /** The number of earlier attempts to start the client. Successive attempts alternate between the gateway's URLs. */
   readonly attempt: number
-  readonly pace: Pace | undefined
+  readonly pace: PoissonSendRate | undefined
   readonly hasPacerThread: boolean
   /**
    * True for a user's client, which unlike a node saves data: it limits retransmissions, and downloads the directory
@@ -44,7 +44,7 @@ export interface WorkerStart {
 }
 
 /** A handle for the SDK's thread, and for the pacer's thread if there is one. */
-export interface Threads {
+export interface ClientThreadsHandle {
   post(message: ToWorker): void
   terminate(): Promise<void>
 }
@@ -52,14 +52,14 @@ export interface Threads {
 export type StartThreads = (
   start: WorkerStart,
   listeners: { onMessage(message: FromWorker): void; onEnd(problem: string): void },
-) => Threads
+) => ClientThreadsHandle
 
 export type ToWorker =
   /** A message to send. The first job for a lane opens that lane. */
   | { readonly kind: 'job'; lane: number; id: number; job: LaneJob }
   | { readonly kind: 'withdraw'; lane: number; id: number }
   | { readonly kind: 'close-lane'; lane: number; graceMs: number }
-  | { readonly kind: 'pace'; pace: Pace | undefined }
+  | { readonly kind: 'pace'; pace: PoissonSendRate | undefined }
   | { readonly kind: 'activity' }
   | { readonly kind: 'close'; graceMs: number }
 

@@ -8,14 +8,14 @@ import { equalBytes } from '../../proto/basics/bytes.js'
 import {
   type MessageContent,
   type MessageSecrets,
-  sealBody,
+  encryptAndSignBody,
 } from '../../proto/nymchat/encryption.js'
-import { clientFrames, parseReply, type ReceivedReply } from '../../proto/nymchat/frames.js'
+import { clientFrames, parseServerReply, type ReceivedReply } from '../../proto/nymchat/frames.js'
 import { parseJsonObject } from '../../proto/nymchat/json.js'
-import { contentText } from '../../proto/nymchat/message.js'
+import { serialiseSendContent } from '../../proto/nymchat/message.js'
 import { pemOfKey } from '../../proto/nymchat/public-key.js'
-import { signText } from '../../proto/nymchat/signature.js'
-import { textOf } from '../../proto/nymchat/text.js'
+import { signTextAsDerHex } from '../../proto/nymchat/signature.js'
+import { tryDecodeUtf8 } from '../../proto/nymchat/text.js'
 import { p256PrivateKey } from '../../proto/signatures/portable-signatures.js'
 import type { RandomBytes } from '../core/ports.js'
 import type { Frame } from '../mixnet/transport.js'
@@ -35,7 +35,7 @@ export interface NymchatClient {
    * contacted the server since.
    * @returns Whether the server was reached. If not, it may deliver the same messages again.
    */
-  confirmed(): Promise<boolean>
+  waitForDeliveryConfirmation(): Promise<boolean>
   /**
    * Registers the name at the server.
    * @throws NymchatError `refused` with the server's text, `timeout`, `closed`
@@ -86,7 +86,7 @@ export interface AcceptedKey {
 }
 
 /** Generates the random ephemeral key, salt and IV for one message. */
-export function freshSecrets(random: RandomBytes): MessageSecrets {
+export function generateMessageSecrets(random: RandomBytes): MessageSecrets {
   return { ephemeralPrivateKey: p256PrivateKey(random(48)), salt: random(16), iv: random(12) }
 }
 
@@ -120,7 +120,7 @@ class ServerClient implements NymchatClient {
   }
 
   keyAtServer(name: string): Promise<Uint8Array | undefined> {
-    return this.#requests.keyOf(name)
+    return this.#requests.fetchPublicKeyOf(name)
   }
 
   async lookUp(name: string): Promise<Uint8Array | undefined> {
@@ -172,11 +172,11 @@ class ServerClient implements NymchatClient {
     const { name, signer, contacts, secrets } = this.#deps
     const key = (await contacts.keyOf(recipient)) ?? (await this.lookUp(recipient))
     if (key === undefined) throw unknownNameError(recipient)
-    const body = sealBody(message, signer, key, secrets())
+    const body = encryptAndSignBody(message, signer, key, secrets())
     const isFirst = message.kind === 'chat' && !(await contacts.hasHistory(recipient))
     const senderPublicKey = isFirst ? pemOfKey(signer.publicKey) : undefined
-    const content = contentText({ sender: name, recipient, body, senderPublicKey })
-    return { content, signature: signText(signer, content) }
+    const content = serialiseSendContent({ sender: name, recipient, body, senderPublicKey })
+    return { content, signature: signTextAsDerHex(signer, content) }
   }
 
   /**
@@ -191,7 +191,7 @@ class ServerClient implements NymchatClient {
     const isMessage = action === 'incomingMessage' && context === 'chat'
     const isByServer = () =>
       senderTag === undefined && this.#serverKey.mayHaveSigned(content, signature)
-    if (isMessage && (isDirect(content) || (this.#serverKey.isKnown && isByServer()))) {
+    if (isMessage && (isDirectModeMessage(content) || (this.#serverKey.isKnown && isByServer()))) {
       this.#handleMessage(reply)
     } else if (!isMessage && isByServer() && replies.isExpected(reply)) {
       this.#serverKey.learn(content, signature)
@@ -203,7 +203,7 @@ class ServerClient implements NymchatClient {
     this.#processed = this.#processed
       .then(() => this.#incoming.take(content, signature))
       .then((isHandled) => {
-        if (isHandled && !isDirect(content)) this.#confirmer.recordArrival()
+        if (isHandled && !isDirectModeMessage(content)) this.#confirmer.recordArrival()
       })
       .catch(this.#deps.onFault)
   }
@@ -212,7 +212,7 @@ class ServerClient implements NymchatClient {
     return this.#processed
   }
 
-  confirmed(): Promise<boolean> {
+  waitForDeliveryConfirmation(): Promise<boolean> {
     return this.#processed.then(() => this.#confirmer.settled())
   }
 
@@ -222,13 +222,13 @@ class ServerClient implements NymchatClient {
   }
 }
 
-function isDirect(content: string): boolean {
+function isDirectModeMessage(content: string): boolean {
   return tryParse(() => parseJsonObject(content).has('recipient')) ?? false
 }
 
 function parseReplyFrame(bytes: Uint8Array): ReceivedReply | undefined {
-  const text = textOf(bytes)
-  return text === undefined ? undefined : tryParse(() => parseReply(text))
+  const text = tryDecodeUtf8(bytes)
+  return text === undefined ? undefined : tryParse(() => parseServerReply(text))
 }
 
 function unknownNameError(name: string): NymchatError {

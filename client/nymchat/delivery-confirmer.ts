@@ -36,12 +36,12 @@ export function createDeliveryConfirmer(
   let isClosed = false
   let waiting: ((waiters: boolean) => void)[] = []
 
-  function start(): void {
+  function restartConfirmTimer(): void {
     cancel?.()
-    cancel = clock.startTimer(nymchatConfirmMs, () => void confirm())
+    cancel = clock.startTimer(nymchatConfirmMs, () => void confirmByContactingServer())
   }
 
-  async function confirm(): Promise<void> {
+  async function confirmByContactingServer(): Promise<void> {
     cancel = undefined
     unconfirmed = 0
     isConfirming = true
@@ -50,11 +50,11 @@ export function createDeliveryConfirmer(
       () => false,
     )
     isConfirming = false
-    if (unconfirmed > 0 && !isClosed) start()
-    else settle()
+    if (unconfirmed > 0 && !isClosed) restartConfirmTimer()
+    else resolveWaiters()
   }
 
-  function settle(): void {
+  function resolveWaiters(): void {
     const waiters = waiting
     waiting = []
     for (const resolveWaiter of waiters) resolveWaiter(isConfirmed)
@@ -64,7 +64,7 @@ export function createDeliveryConfirmer(
     recordArrival() {
       unconfirmed += 1
       if (isClosed || isConfirming) return
-      if (cancel === undefined || unconfirmed < unconfirmedMax) start()
+      if (cancel === undefined || unconfirmed < unconfirmedMax) restartConfirmTimer()
     },
     settled() {
       if (cancel === undefined && !isConfirming) return Promise.resolve(isConfirmed)
@@ -76,7 +76,7 @@ export function createDeliveryConfirmer(
       cancel()
       cancel = undefined
       isConfirmed = false
-      settle()
+      resolveWaiters()
     },
   }
 }

@@ -6,17 +6,17 @@
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { mixnetAddressLengthMax } from '../../proto/limits.js'
-import { type MessageContent, openBody } from '../../proto/nymchat/encryption.js'
+import { type MessageContent, verifyAndDecryptBody } from '../../proto/nymchat/encryption.js'
 import {
   isJsonObject,
   type JsonObject,
   type JsonValue,
   parseJsonObject,
-  pythonJson,
+  stringifyLikePython,
 } from '../../proto/nymchat/json.js'
 import { keyOfPem } from '../../proto/nymchat/public-key.js'
 import { isSignedText } from '../../proto/nymchat/signature.js'
-import { utf8Of } from '../../proto/nymchat/text.js'
+import { tryEncodeUtf8 } from '../../proto/nymchat/text.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
 import { createInMemorySeen } from './in-memory-stores.js'
 import {
@@ -86,7 +86,7 @@ export class IncomingMessages {
       await this.#seen.add(message.id)
       return true
     } catch (error) {
-      const code = codeOf(error)
+      const code = problemCodeOf(error)
       onProblem({ code, sender })
       return code === 'repeated' || code === 'bad-message'
     }
@@ -102,12 +102,12 @@ export class IncomingMessages {
     if (typeof sender !== 'string' || !isJsonObject(body)) throw new MessageProblem('bad-message')
     const isDirect = fields.has('recipient')
     if (isDirect && fields.get('recipient') !== name) throw new MessageProblem('bad-message')
-    const senderKey = await this.#keyOf(sender, fields.get('senderPublicKey'))
+    const senderKey = await this.#verificationKeyOf(sender, fields.get('senderPublicKey'))
     if (isDirect && !isSignedText(signatures, senderKey.key, content, signature)) {
       throw new MessageProblem('bad-message')
     }
-    const plaintext = openBody(body, senderKey.key, privateKey, signatures)
-    const id = idOf(body.get('encryptedPayload') ?? null)
+    const plaintext = verifyAndDecryptBody(body, senderKey.key, privateKey, signatures)
+    const id = deduplicationIdOf(body.get('encryptedPayload') ?? null)
     if (await this.#seen.has(id)) throw new MessageProblem('repeated')
     if (!senderKey.isRemembered && senderKey.isVerified) await contacts.pin(sender, senderKey.key)
     return { id, sender, saying: plaintext, isDirect, isVerified: senderKey.isVerified }
@@ -118,7 +118,7 @@ export class IncomingMessages {
    * @param attached The key that came with the message.
    * @throws MessageProblem
    */
-  async #keyOf(sender: string, attached: JsonValue | undefined): Promise<SenderKey> {
+  async #verificationKeyOf(sender: string, attached: JsonValue | undefined): Promise<SenderKey> {
     const { contacts, firstContact } = this.#deps
     const pinned = await contacts.keyOf(sender)
     if (pinned !== undefined) {
@@ -173,15 +173,15 @@ export class IncomingMessages {
  * Returns the id by which duplicates are detected. The same ciphertext is the same message, by whatever route it
  * arrives.
  */
-function idOf(payload: JsonValue): string {
-  return bytesToHex(sha256(utf8Of(pythonJson(payload)) ?? new Uint8Array()))
+function deduplicationIdOf(payload: JsonValue): string {
+  return bytesToHex(sha256(tryEncodeUtf8(stringifyLikePython(payload)) ?? new Uint8Array()))
 }
 
 /**
  * Returns the problem code for an error.
  * @throws The error itself, if it concerns neither the message nor the server.
  */
-function codeOf(error: unknown): NymchatProblem['code'] {
+function problemCodeOf(error: unknown): NymchatProblem['code'] {
   if (error instanceof MessageProblem) return error.code
   if (error instanceof RefusedError) return 'bad-message'
   if (error instanceof NymchatError) {

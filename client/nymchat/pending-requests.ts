@@ -38,12 +38,12 @@ export function createPendingRequests(clock: Pick<Clock, 'startTimer'>): Pending
   let waiting: PendingRequest[] = []
   let closed = false
 
-  function find(reply: ReceivedReply): PendingRequest | undefined {
+  function findRequestForReply(reply: ReceivedReply): PendingRequest | undefined {
     const sure = waiting.find(({ matches }) => matches(reply) === 'surely')
     return sure ?? waiting.find(({ matches }) => matches(reply) === 'maybe')
   }
 
-  function forget(request: PendingRequest): void {
+  function removePendingRequest(request: PendingRequest): void {
     waiting = waiting.filter((other) => other !== request)
   }
 
@@ -69,7 +69,7 @@ export function createPendingRequests(clock: Pick<Clock, 'startTimer'>): Pending
           request.settle = undefined
           // Keep the entry for a while: its answer may still arrive, and must not be mistaken for that of a later
           // request.
-          clock.startTimer(timeoutMs, () => forget(request))
+          clock.startTimer(timeoutMs, () => removePendingRequest(request))
         })
         const request: PendingRequest = {
           matches,
@@ -83,11 +83,11 @@ export function createPendingRequests(clock: Pick<Clock, 'startTimer'>): Pending
         add(request)
       })
     },
-    isExpected: (reply) => find(reply) !== undefined,
+    isExpected: (reply) => findRequestForReply(reply) !== undefined,
     hear(reply) {
-      const request = find(reply)
+      const request = findRequestForReply(reply)
       if (request === undefined) return false
-      forget(request)
+      removePendingRequest(request)
       request.settle?.(reply)
       return true
     },

@@ -1,7 +1,7 @@
 /** The dependencies, callbacks and errors of a nymCHAT client. */
 import { truncateErrorMessage } from '../../proto/basics/truncate.js'
 import type { MessageSecrets } from '../../proto/nymchat/encryption.js'
-import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier, Signer } from '../../proto/signatures/signatures.js'
 import type { Clock } from '../core/ports.js'
 import type { ClientTransport } from '../mixnet/transport.js'
 
@@ -92,8 +92,8 @@ export interface NymchatClientDeps {
   readonly contacts: NymchatContacts
   /** The store for detecting duplicates. Defaults to one in memory, which lasts as long as the client. */
   readonly seen?: NymchatSeen | undefined
-  readonly signatures: Signatures
-  /** Returns fresh random secrets for each message. See `freshSecrets`. */
+  readonly signatures: SignatureVerifier
+  /** Returns fresh random secrets for each message. See `generateMessageSecrets`. */
   readonly secrets: () => MessageSecrets
   readonly clock: Pick<Clock, 'startTimer'>
   /** How long to wait for an answer of the server. */

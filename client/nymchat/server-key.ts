@@ -8,12 +8,12 @@ import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { JsonValue } from '../../proto/nymchat/json.js'
 import { signatureOfHex } from '../../proto/nymchat/signature.js'
-import { utf8Of } from '../../proto/nymchat/text.js'
+import { tryEncodeUtf8 } from '../../proto/nymchat/text.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
 
 /** Returns the keys that may have signed a text, SEC1 compressed. The list is empty if the signature is malformed. */
-export function recoverSigners(content: string, signature: JsonValue | undefined): Uint8Array[] {
-  const message = utf8Of(content)
+export function recoverCandidateSigningKeys(content: string, signature: JsonValue | undefined): Uint8Array[] {
+  const message = tryEncodeUtf8(content)
   if (message === undefined) return []
   let rs: Uint8Array
   try {
@@ -48,8 +48,8 @@ export function createServerKey(
 ): ServerKey {
   let candidates = known
 
-  function narrowed(content: string, signature: JsonValue | undefined): readonly Uint8Array[] {
-    const signers = recoverSigners(content, signature)
+  function candidatesMatchingSignature(content: string, signature: JsonValue | undefined): readonly Uint8Array[] {
+    const signers = recoverCandidateSigningKeys(content, signature)
     return candidates?.filter((key) => signers.some((one) => equalBytes(one, key))) ?? signers
   }
 
@@ -57,9 +57,9 @@ export function createServerKey(
     get isKnown() {
       return candidates !== undefined
     },
-    mayHaveSigned: (content, signature) => narrowed(content, signature).length > 0,
+    mayHaveSigned: (content, signature) => candidatesMatchingSignature(content, signature).length > 0,
     learn(content, signature) {
-      const remaining = narrowed(content, signature)
+      const remaining = candidatesMatchingSignature(content, signature)
       if (remaining.length === 0 || remaining.length === candidates?.length) return
       candidates = remaining
       onChange(remaining)

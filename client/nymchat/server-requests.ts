@@ -4,8 +4,8 @@ import { success } from '../../proto/nymchat/answers.js'
 import { clientFrames, parseNonce, type ReceivedReply } from '../../proto/nymchat/frames.js'
 import { parseJsonObject } from '../../proto/nymchat/json.js'
 import { keyOfPem, pemOfKey } from '../../proto/nymchat/public-key.js'
-import { signText } from '../../proto/nymchat/signature.js'
-import { utf8Of } from '../../proto/nymchat/text.js'
+import { signTextAsDerHex } from '../../proto/nymchat/signature.js'
+import { tryEncodeUtf8 } from '../../proto/nymchat/text.js'
 import {
   createPendingRequests,
   type PendingRequests,
@@ -23,9 +23,9 @@ export class ServerRequests {
   readonly replies: PendingRequests
   readonly #deps: Parts
   /** Only one request of each kind runs at a time, because answers do not identify their request. */
-  readonly #accounts = createQueue()
-  readonly #queries = createQueue()
-  readonly #sends = createQueue()
+  readonly #accounts = createSerialTaskQueue()
+  readonly #queries = createSerialTaskQueue()
+  readonly #sends = createSerialTaskQueue()
 
   constructor(deps: Parts) {
     this.#deps = deps
@@ -67,7 +67,7 @@ export class ServerRequests {
    * Returns the key that the server has for a name, SEC1 compressed, or undefined if the name is not registered.
    * @throws The same errors as `register`.
    */
-  async keyOf(name: string): Promise<Uint8Array | undefined> {
+  async fetchPublicKeyOf(name: string): Promise<Uint8Array | undefined> {
     const { content } = await this.query(name)
     const found = parseQueryKey(content, name)
     if (found === undefined && content.startsWith('error')) throw refusedError(content)
@@ -81,7 +81,7 @@ export class ServerRequests {
   async send(content: string, signature: string): Promise<void> {
     const frame = clientFrames.send(content, signature)
     const answer = await this.#sends(() =>
-      this.#request(frame, matchContext('chat', ['sendResponse'])),
+      this.#request(frame, createReplyMatcher('chat', ['sendResponse'])),
     )
     if (answer.content !== success) throw refusedError(answer.content)
   }
@@ -107,11 +107,11 @@ export class ServerRequests {
     const { name, signer } = this.#deps
     const first = await this.#request(
       request,
-      matchContext(context, ['challenge', 'challengeResponse']),
+      createReplyMatcher(context, ['challenge', 'challengeResponse']),
     )
     if (first.action !== 'challenge') throw refusedError(first.content)
-    const answer = response(name, signText(signer, nonceOf(first.content)))
-    const last = await this.#request(answer, matchContext(context, ['challengeResponse']))
+    const answer = response(name, signTextAsDerHex(signer, parseChallengeNonce(first.content)))
+    const last = await this.#request(answer, createReplyMatcher(context, ['challengeResponse']))
     if (last.content !== success) throw refusedError(last.content)
   }
 }
@@ -119,7 +119,7 @@ export class ServerRequests {
 type Queue = <Result>(work: () => Promise<Result>) => Promise<Result>
 
 /** Returns a queue that runs tasks one after another, even if some fail. */
-function createQueue(): Queue {
+function createSerialTaskQueue(): Queue {
   let last: Promise<unknown> = Promise.resolve()
   return (work) => {
     const result = last.then(work)
@@ -128,7 +128,7 @@ function createQueue(): Queue {
   }
 }
 
-function matchContext(context: string, actions: readonly string[]): ReplyMatcher {
+function createReplyMatcher(context: string, actions: readonly string[]): ReplyMatcher {
   return (reply) => (reply.context === context && actions.includes(reply.action) ? 'maybe' : 'no')
 }
 
@@ -158,7 +158,7 @@ function parseQueryKey(content: string, name: string): Uint8Array | undefined {
  * Returns the nonce of a challenge.
  * @throws NymchatError `refused` if the challenge is anything other than a nonce
  */
-function nonceOf(content: string): string {
+function parseChallengeNonce(content: string): string {
   const nonce = tryParse(() => parseNonce(content))
   if (nonce === undefined)
     throw refusedError('The server asked to sign something unexpected. Nothing was signed.')
@@ -176,7 +176,7 @@ export function tryParse<Result>(parse: () => Result): Result | undefined {
 }
 
 export function encodeFrame(frame: string): Uint8Array {
-  const bytes = utf8Of(frame)
+  const bytes = tryEncodeUtf8(frame)
   if (bytes === undefined) throw new RangeError('Frames are ASCII')
   return bytes
 }

@@ -15,7 +15,7 @@ import {
 } from '../library/helpers.js'
 import { FileError } from '../platform/files/errors.js'
 import { OutputError } from '../platform/files/stdout.js'
-import { quorumData } from './answers/name-data.js'
+import { quorumViewToJson } from './answers/name-data.js'
 
 /** The command line or the parameters of a request are invalid. */
 export class UsageError extends Error {
@@ -46,13 +46,13 @@ export async function withUsageErrors<T>(work: () => T | Promise<T>, advice?: st
   try {
     return await work()
   } catch (error) {
-    const failure = failureOf(error)
+    const failure = toReportableFailure(error)
     if (failure?.code !== 'invalid-input') throw error
     throw new UsageError(advice === undefined ? failure.message : `${failure.message} ${advice}`)
   }
 }
 
-export interface Failure {
+export interface ReportableFailure {
   /** The stable error code for programs. */
   readonly code: string
   readonly message: string
@@ -63,7 +63,7 @@ export interface Failure {
  * Maps an error to its exit code, error code and message.
  * @returns Undefined for an unexpected error. That is a bug, which should be reported with its stack trace.
  */
-export function failureOf(error: unknown): Failure | undefined {
+export function toReportableFailure(error: unknown): ReportableFailure | undefined {
   if (error instanceof RemoteError) {
     const { code, message, details } = error
     return { code, message, details }
@@ -81,12 +81,12 @@ export function failureOf(error: unknown): Failure | undefined {
   if (error instanceof ClientError) {
     const { cause } = error
     if (error.code === 'unreachable' && cause instanceof CarrierError)
-      return transportFailure(cause)
+      return failureFromTransportError(cause)
     const { code, message } = error
-    return { code, message, details: detailsOf(error) }
+    return { code, message, details: errorDetailsToJson(error) }
   }
-  if (error instanceof CarrierError) return transportFailure(error)
-  if (error instanceof NymchatError) return nymchatFailure(error)
+  if (error instanceof CarrierError) return failureFromTransportError(error)
+  if (error instanceof NymchatError) return failureFromNymchatError(error)
   if (error instanceof RefusedError) {
     return { code: error.code, message: error.message }
   }
@@ -98,10 +98,10 @@ export function failureOf(error: unknown): Failure | undefined {
   return undefined
 }
 
-function detailsOf({ details }: ClientError) {
+function errorDetailsToJson({ details }: ClientError) {
   const { refusal, statement, node, holder, quorum, silentNode } = details
   return {
-    ...(quorum && { quorum: quorumData(quorum) }),
+    ...(quorum && { quorum: quorumViewToJson(quorum) }),
     ...(node && { node }),
     ...(silentNode && { silentNode: bytesToHex(silentNode) }),
     ...(statement && { statement }),
@@ -122,7 +122,7 @@ const nymchatAdvice: Readonly<Partial<Record<NymchatErrorCode, string>>> = {
   'no-address': ' The other person can send it: rookery --nymchat ADDRESS greet NAME.',
 }
 
-function nymchatFailure({ code, message }: NymchatError): Failure {
+function failureFromNymchatError({ code, message }: NymchatError): ReportableFailure {
   if (code !== 'refused') {
     return {
       code,
@@ -133,7 +133,7 @@ function nymchatFailure({ code, message }: NymchatError): Failure {
   return { code: isTaken ? 'taken' : code, message: `The server says: ${message}` }
 }
 
-function transportFailure({ code, message }: CarrierError): Failure {
+function failureFromTransportError({ code, message }: CarrierError): ReportableFailure {
   if (code === 'configuration') {
     return { code: 'usage', message: `Mixnet: ${message}.` }
   }

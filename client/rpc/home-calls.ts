@@ -1,5 +1,5 @@
 /** The client interface of a home. It is the same whether this process or another one has the home open. */
-import { failureOf } from './failures.js'
+import { toReportableFailure } from './failures.js'
 import type { HomeEvent } from './server/home-events.js'
 import type { Method, ParametersOf, ResultOf } from './server/methods.js'
 
@@ -35,6 +35,6 @@ export async function awaitIgnoringAbort(asked: Promise<unknown>): Promise<void>
   try {
     await asked
   } catch (error) {
-    if (failureOf(error)?.code !== 'aborted') throw error
+    if (toReportableFailure(error)?.code !== 'aborted') throw error
   }
 }

@@ -3,7 +3,7 @@ import { type Stage, shortAddress, showDuration } from '../library/helpers.js'
 import type { RookeryEvent } from '../library/index.js'
 
 /** A progress update of a running command. It is also the payload of the JSON-RPC notification `progress`. */
-export interface Told {
+export interface ProgressUpdate {
   /** The description of the step that is starting. */
   readonly doing?: string
   /** The progress of the current step, such as `2 of 5`. */
@@ -18,7 +18,7 @@ export interface Told {
 export interface ProgressOutput {
   /** Shows a line that stays on the screen. */
   show(line: string): void
-  tell(told: Told): void
+  tell(told: ProgressUpdate): void
 }
 
 const stageTexts: Readonly<Record<Stage, string>> = {
@@ -30,7 +30,7 @@ const stageTexts: Readonly<Record<Stage, string>> = {
 }
 
 /** Converts a library event to a progress update, which is empty if the user need not see the event. */
-export function progressUpdateOf(event: RookeryEvent): Told {
+export function progressUpdateOf(event: RookeryEvent): ProgressUpdate {
   if (event.kind === 'stage') return { doing: stageTexts[event.stage] }
   if (event.kind === 'working') {
     return { progress: `${event.tried} of about ${event.expected} tries` }
@@ -39,18 +39,18 @@ export function progressUpdateOf(event: RookeryEvent): Told {
     const line = `Node ${shortAddress(event.node)} did not answer. Trying again.`
     return { progress: `no answer yet, attempt ${event.attempt}`, line, isMinor: true }
   }
-  const line = lineOf(event)
+  const line = describeEventForUser(event)
   return line === undefined ? {} : { line }
 }
 
-function lineOf(event: RookeryEvent): string | undefined {
+function describeEventForUser(event: RookeryEvent): string | undefined {
   switch (event.kind) {
     case 'next-node':
       return `Node ${shortAddress(event.node)} could not help: ${event.reason.message}`
     case 'misbehaviour':
       return `Warning: ${event.reason.message} This node will not be used again.`
     case 'clock-skew':
-      return skewText(event)
+      return formatClockSkewWarning(event)
     case 'key-changed':
       return `Warning: the owner key of '${event.name}' changed. Seen before: ${event.formerHolder.fingerprint}. Now: ${event.holder.fingerprint}.`
     case 'resuming':
@@ -62,7 +62,7 @@ function lineOf(event: RookeryEvent): string | undefined {
   }
 }
 
-function skewText({ aheadMs, isSigned }: Extract<RookeryEvent, { kind: 'clock-skew' }>): string {
+function formatClockSkewWarning({ aheadMs, isSigned }: Extract<RookeryEvent, { kind: 'clock-skew' }>): string {
   const side = aheadMs > 0 ? 'ahead of' : 'behind'
   const what = isSigned ? "so the node's time is used" : 'too far to sign anything'
   return `Warning: this computer's clock is ${showDuration(Math.abs(aheadMs))} ${side} the node's, ${what}. Check it.`

@@ -151,7 +151,7 @@ export async function* decodeBackup(
   let number = 0
   for await (const line of splitLines(content, label)) {
     number += 1
-    const part = parseJsonPart(line, `line ${number}`, label, readPart)
+    const part = parseJsonPart(line, `line ${number}`, label, parseBackupPart)
     if ('facts' in part !== (number === 1))
       throw unsupportedContentError(label, `line ${number} is misplaced.`)
     yield part
@@ -202,12 +202,12 @@ function unsupportedContentError(label: string, reason: string, cause?: unknown)
   return new HomeError('backup', errorMessage, { cause })
 }
 
-function readPart(part: JsonReader): BackupPart {
-  if (part.has('facts')) return { facts: readHeader(part.part('facts')) }
+function parseBackupPart(part: JsonReader): BackupPart {
+  if (part.has('facts')) return { facts: parseBackupHeader(part.part('facts')) }
   if (part.has('said')) {
     const said = part.part('said')
     const isNew = said.maybe('isNew', (one) => one.flag('isNew'))
-    const row = readHistory(said.part('row'))
+    const row = parseHistoryRow(said.part('row'))
     return { said: { name: said.text('name'), row, ...(isNew !== undefined && { isNew }) } }
   }
   const said = part.part('nymchatSaid')
@@ -225,7 +225,7 @@ interface Format1Content {
 function readFormat1Content(content: JsonReader): Format1Content {
   const said = content.list('accounts', (account) => {
     const name = account.text('name')
-    return account.list('history', readHistory).map((row) => ({ name, row }))
+    return account.list('history', parseHistoryRow).map((row) => ({ name, row }))
   })
   const nymchat = content.maybe('nymchat', (one) =>
     one.list('nymchat', (account) => {
@@ -233,7 +233,7 @@ function readFormat1Content(content: JsonReader): Format1Content {
       return account.list('texts', readNymchatText).map((text) => ({ server, name, text }))
     }),
   )
-  return { facts: readHeader(content), said: said.flat(), nymchatSaid: (nymchat ?? []).flat() }
+  return { facts: parseBackupHeader(content), said: said.flat(), nymchatSaid: (nymchat ?? []).flat() }
 }
 
 function* partsOfFormat1({ facts, said, nymchatSaid }: Format1Content): Generator<BackupPart> {
@@ -242,7 +242,7 @@ function* partsOfFormat1({ facts, said, nymchatSaid }: Format1Content): Generato
   for (const one of nymchatSaid) yield { nymchatSaid: one }
 }
 
-function readHeader(content: JsonReader): BackupHeader {
+function parseBackupHeader(content: JsonReader): BackupHeader {
   const settings = content.part('settings')
   return {
     madeAtMs: content.number('madeAtMs'),
@@ -256,22 +256,22 @@ function readHeader(content: JsonReader): BackupHeader {
       name: key.text('name'),
       publicKey: key.bytes('publicKey'),
     })),
-    manifests: content.byteList('manifests'),
-    nodes: content.byteList('nodes'),
-    certificates: content.byteList('certificates'),
-    drafts: content.byteList('drafts'),
+    manifests: content.requireBytesList('manifests'),
+    nodes: content.requireBytesList('nodes'),
+    certificates: content.requireBytesList('certificates'),
+    drafts: content.requireBytesList('drafts'),
     accounts: content.list('accounts', (account) => ({
       name: account.text('name'),
-      contacts: account.list('contacts', readContact),
-      conversations: account.list('conversations', readConversation),
-      profiles: account.maybe('profiles', (one) => one.list('profiles', readProfile)) ?? [],
+      contacts: account.list('contacts', parseContactPin),
+      conversations: account.list('conversations', parseConversationInfo),
+      profiles: account.maybe('profiles', (one) => one.list('profiles', parseProfileBackup)) ?? [],
     })),
-    nymchat: content.maybe('nymchat', (one) => one.list('nymchat', readNymchat)) ?? [],
+    nymchat: content.maybe('nymchat', (one) => one.list('nymchat', parseNymchatAccount)) ?? [],
   }
 }
 
-function readNymchat(account: JsonReader): NymchatBackup {
-  const serverKeys = account.maybe('serverKeys', (one) => one.byteList('serverKeys'))
+function parseNymchatAccount(account: JsonReader): NymchatBackup {
+  const serverKeys = account.maybe('serverKeys', (one) => one.requireBytesList('serverKeys'))
   return {
     server: account.text('server'),
     name: account.text('name'),
@@ -292,12 +292,12 @@ function readNymchatContact(contact: JsonReader): NymchatContact {
 
 function readNymchatText(text: JsonReader): NymchatText {
   const outcome = text.maybe('outcome', (one) =>
-    one.oneOf('outcome', ['accepted', 'refused'] as const),
+    one.requireOneOf('outcome', ['accepted', 'refused'] as const),
   )
   return {
     place: text.number('place'),
     peer: text.text('peer'),
-    direction: text.oneOf('direction', ['in', 'out']),
+    direction: text.requireOneOf('direction', ['in', 'out']),
     text: text.text('text'),
     atMs: text.number('atMs'),
     isDirect: text.flag('isDirect'),
@@ -307,7 +307,7 @@ function readNymchatText(text: JsonReader): NymchatText {
   }
 }
 
-function readContact(contact: JsonReader): ContactPin {
+function parseContactPin(contact: JsonReader): ContactPin {
   // This field is missing in backups of older versions.
   const isBlocked = contact.maybe('isBlocked', (one) => one.flag('isBlocked'))
   return {
@@ -315,13 +315,13 @@ function readContact(contact: JsonReader): ContactPin {
     pinnedKey: contact.bytes('pinnedKey'),
     ownerKey: contact.bytes('ownerKey'),
     sequence: contact.number('sequence'),
-    devices: contact.byteList('devices'),
+    devices: contact.requireBytesList('devices'),
     firstSeenMs: contact.number('firstSeenMs'),
     ...(isBlocked !== undefined && { isBlocked }),
   }
 }
 
-function readProfile(profile: JsonReader): ProfileBackup {
+function parseProfileBackup(profile: JsonReader): ProfileBackup {
   const picture = profile.maybe('picture', (one) => one.bytes('picture'))
   return {
     name: profile.text('name'),
@@ -333,20 +333,20 @@ function readProfile(profile: JsonReader): ProfileBackup {
   }
 }
 
-export function readConversation(conversation: JsonReader): ConversationInfo {
+export function parseConversationInfo(conversation: JsonReader): ConversationInfo {
   const successor = conversation.maybe('successor', (one) => one.text('successor'))
   const archived = conversation.maybe('archived', (one) =>
-    one.oneOf('archived', ['until-text', 'always'] as const),
+    one.requireOneOf('archived', ['until-text', 'always'] as const),
   )
   const isDeleted = conversation.maybe('isDeleted', (one) => one.flag('isDeleted'))
   const deletedUntilMs = conversation.maybe('deletedUntilMs', (one) => one.number('deletedUntilMs'))
-  const lifetime = conversation.maybe('lifetime', (one) => readLifetime(one.part('lifetime')))
+  const lifetime = conversation.maybe('lifetime', (one) => parseMessageLifetime(one.part('lifetime')))
   return {
     key: conversation.text('key'),
-    kind: conversation.oneOf('kind', ['pair', 'group']),
+    kind: conversation.requireOneOf('kind', ['pair', 'group']),
     title: conversation.text('title'),
     creator: conversation.text('creator'),
-    standing: conversation.oneOf('standing', ['open', 'request', 'left', 'removed']),
+    standing: conversation.requireOneOf('standing', ['open', 'request', 'left', 'removed']),
     ...(successor !== undefined && { successor }),
     ...(archived !== undefined && { archived }),
     ...(isDeleted !== undefined && { isDeleted }),
@@ -355,7 +355,7 @@ export function readConversation(conversation: JsonReader): ConversationInfo {
   }
 }
 
-function readLifetime(lifetime: JsonReader): MessageLifetime {
+function parseMessageLifetime(lifetime: JsonReader): MessageLifetime {
   return { seconds: lifetime.number('seconds'), setAtMs: lifetime.number('setAtMs') }
 }
 
@@ -365,27 +365,27 @@ const noteKinds: readonly NoteKind[] = [
   ...(['promoted', 'demoted', 'rights'] as const),
 ]
 
-export function readHistory(row: JsonReader): HistoryRow {
-  const note = row.maybe('note', (one) => one.oneOf('note', noteKinds))
-  const names = row.maybe('names', (one) => one.textList('names'))
+export function parseHistoryRow(row: JsonReader): HistoryRow {
+  const note = row.maybe('note', (one) => one.requireOneOf('note', noteKinds))
+  const names = row.maybe('names', (one) => one.requireStringList('names'))
   const replyTo = row.maybe('replyTo', (one) => one.bytes('replyTo'))
   const isDoubtful = row.maybe('isDoubtful', (one) => one.flag('isDoubtful'))
   const isAfterRemoval = row.maybe('isAfterRemoval', (one) => one.flag('isAfterRemoval'))
-  const deliveries = row.maybe('deliveries', (one) => readDeliveries(one.part('deliveries')))
-  const file = row.maybe('file', (one) => readFile(one.part('file')))
-  const versions = row.maybe('versions', (one) => one.list('versions', readVersion))
+  const deliveries = row.maybe('deliveries', (one) => parseDeliveries(one.part('deliveries')))
+  const file = row.maybe('file', (one) => parseAttachedFile(one.part('file')))
+  const versions = row.maybe('versions', (one) => one.list('versions', parseMessageVersion))
   const isDeleted = row.maybe('isDeleted', (one) => one.flag('isDeleted'))
   const isBrought = row.maybe('isBrought', (one) => one.flag('isBrought'))
-  const lifetime = row.maybe('lifetime', (one) => readLifetime(one.part('lifetime')))
+  const lifetime = row.maybe('lifetime', (one) => parseMessageLifetime(one.part('lifetime')))
   const endsAtMs = row.maybe('endsAtMs', (one) => one.number('endsAtMs'))
-  const reactions = row.maybe('reactions', (one) => readReactions(one.part('reactions')))
+  const reactions = row.maybe('reactions', (one) => parseReactions(one.part('reactions')))
   return {
     key: row.text('key'),
     shelf: row.text('shelf'),
     place: row.number('place'),
     conversation: row.text('conversation'),
-    kind: row.oneOf('kind', ['text', 'note']),
-    direction: row.oneOf('direction', ['in', 'out']),
+    kind: row.requireOneOf('kind', ['text', 'note']),
+    direction: row.requireOneOf('direction', ['in', 'out']),
     sender: row.text('sender'),
     id: row.bytes('id'),
     text: row.text('text'),
@@ -407,7 +407,7 @@ export function readHistory(row: JsonReader): HistoryRow {
   }
 }
 
-function readFile(file: JsonReader): AttachedFile {
+function parseAttachedFile(file: JsonReader): AttachedFile {
   const preview = file.maybe('preview', (one) => one.bytes('preview'))
   const width = file.maybe('width', (one) => one.number('width'))
   const height = file.maybe('height', (one) => one.number('height'))
@@ -427,11 +427,11 @@ function readFile(file: JsonReader): AttachedFile {
   }
 }
 
-function readVersion(version: JsonReader): MessageVersion {
+function parseMessageVersion(version: JsonReader): MessageVersion {
   return { id: version.bytes('id'), text: version.text('text'), atMs: version.number('atMs') }
 }
 
-function readReactions(reactions: JsonReader): Reactions {
+function parseReactions(reactions: JsonReader): Reactions {
   const entries = reactions.names().map((name) => {
     const reaction = reactions.part(name)
     return [name, { emoji: reaction.text('emoji'), atMs: reaction.number('atMs') }] as const
@@ -439,10 +439,10 @@ function readReactions(reactions: JsonReader): Reactions {
   return Object.fromEntries(entries)
 }
 
-function readDeliveries(deliveries: JsonReader): Record<string, Delivery> {
+function parseDeliveries(deliveries: JsonReader): Record<string, Delivery> {
   const entries = deliveries.names().map((name): [string, Delivery] => {
     const delivery = deliveries.part(name)
-    const state = delivery.oneOf('state', deliveryStates)
+    const state = delivery.requireOneOf('state', deliveryStates)
     const reason = delivery.maybe('reason', (one) => one.text('reason'))
     return [name, { state, ...(reason !== undefined && { reason }) }]
   })

@@ -47,13 +47,13 @@ export async function* sealBackupWith(
   const cost = Uint8Array.of(costLog2, blockSize, parallelism)
   const head = concatBytes(asciiBytes(magic), cost, salt)
   const key = await cipher.deriveKey(passphrase, salt, { costLog2, blockSize, parallelism })
-  const probe = cipher.seal(key, probeContent, probeLabel(head))
+  const probe = cipher.seal(key, probeContent, probeSealingLabel(head))
   yield concatBytes(head, probe)
   const source = new ByteSource(content)
   for (let number = 0, isLast = false; !isLast; number++) {
     const chunk = await source.take(chunkBytes)
-    isLast = await source.isEmpty()
-    yield cipher.seal(key, chunk, chunkLabel(head, probe, number, isLast))
+    isLast = await source.isAtEnd()
+    yield cipher.seal(key, chunk, chunkSealingLabel(head, probe, number, isLast))
   }
 }
 
@@ -79,11 +79,11 @@ export async function readBackupWith(
 ): Promise<SealedBackup> {
   const source = new ByteSource(file)
   const prefix = await source.take(headBytes + probeBytes)
-  const format = parseFormat(prefix, what)
+  const format = parseFormatVersion(prefix, what)
   if (prefix.length < headBytes + probeBytes) throw truncatedError(what, prefix.length)
   const head = prefix.subarray(0, headBytes)
   const probe = prefix.subarray(headBytes)
-  const cost = parseCost(head, what)
+  const cost = parseScryptCost(head, what)
   return {
     format,
     async open(passphrase) {
@@ -94,7 +94,7 @@ export async function readBackupWith(
         what,
       })
       const unseal = (sealed: Uint8Array, label: string) => cipher.unseal(key, sealed, label)
-      if (unseal(probe, probeLabel(head)) === undefined) {
+      if (unseal(probe, probeSealingLabel(head)) === undefined) {
         const errorMessage = `${what} cannot be opened: wrong passphrase, or the file is damaged.`
         throw new HomeError('passphrase', errorMessage)
       }
@@ -141,8 +141,8 @@ async function* decryptChunks(
 ): AsyncGenerator<Uint8Array, void, undefined> {
   for (let number = 0, isLast = false; !isLast; number++) {
     const sealed = await source.take(chunkBytes + sealOverheadBytes)
-    isLast = await source.isEmpty()
-    const chunk = unseal(sealed, chunkLabel(head, probe, number, isLast))
+    isLast = await source.isAtEnd()
+    const chunk = unseal(sealed, chunkSealingLabel(head, probe, number, isLast))
     if (chunk === undefined) throw damagedError(what)
     yield chunk
   }
@@ -154,13 +154,13 @@ async function* decryptFormat1(
   { unseal, head, probe, what }: DecryptionContext,
 ): AsyncGenerator<Uint8Array, void, undefined> {
   const sealed = await source.take(format1BytesMax)
-  if (!(await source.isEmpty())) {
+  if (!(await source.isAtEnd())) {
     const errorMessage = `${what} is damaged: it is longer than ${format1BytesMax} bytes.`
     throw new HomeError('backup', errorMessage)
   }
   if (sealed.length < sealOverheadBytes)
     throw truncatedError(what, headBytes + probeBytes + sealed.length)
-  const content = unseal(sealed, format1Label(head, probe))
+  const content = unseal(sealed, format1SealingLabel(head, probe))
   if (content === undefined) throw damagedError(what)
   yield content
 }
@@ -169,7 +169,7 @@ async function* decryptFormat1(
  * Reads the format version from the first bytes of the file.
  * @throws HomeError `backup`
  */
-function parseFormat(prefix: Uint8Array, what: string): SealedBackup['format'] {
+function parseFormatVersion(prefix: Uint8Array, what: string): SealedBackup['format'] {
   const text = String.fromCharCode(...prefix.subarray(0, 32))
   const version = magicAnyVersion.exec(text)?.[1]
   if (version === undefined) throw new HomeError('backup', `${what} is not a Rookery backup.`)
@@ -183,7 +183,7 @@ function parseFormat(prefix: Uint8Array, what: string): SealedBackup['format'] {
  * Reads the scrypt cost from the header, and refuses an excessive one.
  * @throws HomeError `backup`
  */
-function parseCost(head: Uint8Array, what: string): ScryptCost {
+function parseScryptCost(head: Uint8Array, what: string): ScryptCost {
   const [costLog2 = 0, blockSize = 0, parallelism = 0] = head.subarray(magic.length)
   const cost = { costLog2, blockSize, parallelism }
   if (isAcceptableCost(cost)) return cost
@@ -199,16 +199,16 @@ function damagedError(what: string): HomeError {
   return new HomeError('backup', errorMessage)
 }
 
-function probeLabel(head: Uint8Array): string {
+function probeSealingLabel(head: Uint8Array): string {
   return `rookery backup probe ${bytesToHex(head)}`
 }
 
-function chunkLabel(head: Uint8Array, probe: Uint8Array, number: number, isLast: boolean): string {
+function chunkSealingLabel(head: Uint8Array, probe: Uint8Array, number: number, isLast: boolean): string {
   const position = `${number} ${isLast ? 'last' : 'more'}`
   return `rookery backup piece ${position} ${bytesToHex(head)} ${bytesToHex(probe)}`
 }
 
 /** Returns the authenticated label of the single chunk in format 1. */
-function format1Label(head: Uint8Array, probe: Uint8Array): string {
+function format1SealingLabel(head: Uint8Array, probe: Uint8Array): string {
   return `rookery backup content ${bytesToHex(head)} ${bytesToHex(probe)}`
 }

@@ -4,11 +4,11 @@ import { encodeCertifiedManifest } from '../../proto/members/manifest.js'
 import { encodePresence } from '../../proto/members/presence.js'
 import { encodeCertificate } from '../../proto/names/certificate.js'
 import { encodeSignedRegistration } from '../../proto/names/registration.js'
-import { deviceKeysOf } from '../core/names/own-keys.js'
+import { deviceKeysOrOwnerKey } from '../core/names/own-keys.js'
 import { hasExpired } from '../messaging/conversations/message-expiry.js'
-import { userMembershipOf } from '../messaging/groups/awaited-groups.js'
+import { membershipSeenByOwnDevices } from '../messaging/groups/awaited-groups.js'
 import type { MessageStore } from '../messaging/store/message-store.js'
-import { readPartition } from '../messaging/store/row-pages.js'
+import { iteratePartitionDescending } from '../messaging/store/row-pages.js'
 import type {
   AccountBackup,
   BackupHeader,
@@ -26,14 +26,14 @@ const portableSettings = ['invite', 'mixnet'] as const
  * Yields the parts of a backup. Messages are read lazily, as the caller consumes them.
  * @throws HomeError `passphrase`, `damaged`
  */
-export async function* backupOf(
+export async function* streamBackupPartsOf(
   home: PortableHome,
   nowMs: number,
 ): AsyncGenerator<BackupPart, void, undefined> {
-  const facts = await collectHeader(home, nowMs)
+  const facts = await buildBackupHeader(home, nowMs)
   yield { facts }
   for (const account of facts.accounts) {
-    for await (const said of collectMessages(home, account)) yield { said }
+    for await (const said of streamUnexpiredMessages(home, account)) yield { said }
   }
   for (const { server, name } of facts.nymchat) {
     for await (const text of home.nymchatArchive.texts({ server, name })) {
@@ -42,7 +42,7 @@ export async function* backupOf(
   }
 }
 
-async function collectHeader(home: PortableHome, nowMs: number): Promise<BackupHeader> {
+async function buildBackupHeader(home: PortableHome, nowMs: number): Promise<BackupHeader> {
   const { keys, memory } = home
   const entries = await keys.list()
   const ownerKeys: OwnerKey[] = []
@@ -51,8 +51,8 @@ async function collectHeader(home: PortableHome, nowMs: number): Promise<BackupH
     if (privateKey !== undefined) ownerKeys.push({ name, publicKey, privateKey })
   }
   const names = [...new Set(entries.map(({ name }) => name))]
-  const accounts = await Promise.all(names.map((name) => collectAccount(home, name)))
-  const known = new Set([...names, ...accounts.flatMap(({ contacts }) => contacts.map(keyOf))])
+  const accounts = await Promise.all(names.map((name) => buildAccountBackup(home, name)))
+  const known = new Set([...names, ...accounts.flatMap(({ contacts }) => contacts.map(rowKeyOf))])
   const certificates = await Promise.all([...known].map((name) => memory.loadCertificate(name)))
   const drafts = await Promise.all(names.map((name) => memory.loadDraft(name)))
   return {
@@ -65,7 +65,7 @@ async function collectHeader(home: PortableHome, nowMs: number): Promise<BackupH
     ),
     ownerKeys,
     formerDevices: names.flatMap((name) => {
-      return deviceKeysOf(entries, name).map(({ publicKey }) => ({ name, publicKey }))
+      return deviceKeysOrOwnerKey(entries, name).map(({ publicKey }) => ({ name, publicKey }))
     }),
     manifests: (await memory.loadManifests()).map(encodeCertifiedManifest),
     nodes: (await memory.loadNodes()).map(encodePresence),
@@ -76,7 +76,7 @@ async function collectHeader(home: PortableHome, nowMs: number): Promise<BackupH
   }
 }
 
-function keyOf({ key }: { readonly key: string }): string {
+function rowKeyOf({ key }: { readonly key: string }): string {
   return key
 }
 
@@ -92,7 +92,7 @@ async function openMessageStores(
 /**
  * Collects the contacts, conversations and profiles of a name. Rows of later devices override those of earlier ones.
  */
-async function collectAccount(home: PortableHome, name: string): Promise<AccountBackup> {
+async function buildAccountBackup(home: PortableHome, name: string): Promise<AccountBackup> {
   const contacts = new Map<string, AccountBackup['contacts'][number]>()
   const conversations = new Map<string, AccountBackup['conversations'][number]>()
   const profiles = new Map<string, ProfileBackup>()
@@ -110,7 +110,7 @@ async function collectAccount(home: PortableHome, name: string): Promise<Account
         kind,
         title,
         creator,
-        standing: userMembershipOf(row),
+        standing: membershipSeenByOwnDevices(row),
         ...(successor && { successor }),
         ...(archived && { archived }),
         ...(isDeleted && { isDeleted }),
@@ -136,7 +136,7 @@ async function collectAccount(home: PortableHome, name: string): Promise<Account
 }
 
 /** Yields each message once, in the version of the latest device that has it. Expired messages are skipped. */
-async function* collectMessages(
+async function* streamUnexpiredMessages(
   home: PortableHome,
   { name, conversations }: AccountBackup,
 ): AsyncGenerator<MessageBackup, void, undefined> {
@@ -144,7 +144,7 @@ async function* collectMessages(
   for (const [i, memory] of stores.entries()) {
     const later = stores.slice(i + 1)
     for (const { key: conversation } of conversations) {
-      for await (const row of readPartition(memory, 'history', conversation)) {
+      for await (const row of iteratePartitionDescending(memory, 'history', conversation)) {
         const known = await Promise.all(later.map((one) => one.get('history', row.key)))
         if (known.some((one) => one !== undefined)) continue
         if (hasExpired(row, Date.now())) continue

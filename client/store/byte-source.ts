@@ -1,4 +1,4 @@
-import { plainBytes } from '../../proto/basics/bytes.js'
+import { asPlainUint8Array } from '../../proto/basics/bytes.js'
 
 /** Reads a stream of arbitrarily sized chunks in portions of a requested length. */
 export class ByteSource {
@@ -16,7 +16,7 @@ export class ByteSource {
    * chunks.
    */
   async take(length: number): Promise<Uint8Array> {
-    await this.#fill(length)
+    await this.#bufferAtLeast(length)
     const all = joinBytes(this.#buffered)
     const rest = all.subarray(length)
     this.#buffered = rest.length === 0 ? [] : [rest]
@@ -24,17 +24,17 @@ export class ByteSource {
     return all.subarray(0, length)
   }
 
-  async isEmpty(): Promise<boolean> {
-    await this.#fill(1)
+  async isAtEnd(): Promise<boolean> {
+    await this.#bufferAtLeast(1)
     return this.#length === 0
   }
 
-  async #fill(length: number): Promise<void> {
+  async #bufferAtLeast(length: number): Promise<void> {
     while (this.#length < length && !this.#hasEnded) {
       const { value, done } = await this.#parts.next()
       if (done) this.#hasEnded = true
       else {
-        this.#buffered.push(plainBytes(value))
+        this.#buffered.push(asPlainUint8Array(value))
         this.#length += value.length
       }
     }

@@ -25,20 +25,20 @@ export function encodeBytesJson(content: unknown): Uint8Array {
  * @throws SyntaxError or TypeError for malformed input
  */
 export function decodeBytesJson(bytes: Uint8Array): unknown {
-  return reviveBytes(JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes)))
+  return decodeByteArraysInPlace(JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes)))
 }
 
 /**
  * Replaces encoded byte arrays in place. A reviver for `JSON.parse` takes three times as long, and the chat page reads
  * tens of thousands of messages.
  */
-function reviveBytes(content: unknown): unknown {
+function decodeByteArraysInPlace(content: unknown): unknown {
   if (typeof content !== 'object' || content === null) return content
   const parts = content as Record<string, unknown>
   if (typeof parts[bytesMark] === 'string') return base64url.decode(parts[bytesMark])
   for (const name of Object.keys(parts)) {
     const part = parts[name]
-    if (typeof part === 'object') parts[name] = reviveBytes(part)
+    if (typeof part === 'object') parts[name] = decodeByteArraysInPlace(part)
   }
   return parts
 }

@@ -62,7 +62,7 @@ const migrations: readonly string[] = [
  * Opens or creates the database, readable only by its owner, and holds its lock until it is closed.
  * @throws HomeError `locked`, `damaged`
  */
-export function openDatabase(path: string): HomeDatabase {
+export function openAndLockDatabase(path: string): HomeDatabase {
   // Create the file with a private mode, which SQLite also gives its journal. Do not open an existing file here: POSIX
   // drops all of a process's locks on a file when it closes any descriptor of that file.
   if (!existsSync(path)) closeSync(openSync(path, 'a', 0o600))
@@ -81,12 +81,12 @@ export function openDatabase(path: string): HomeDatabase {
     // In exclusive mode, the first write transaction acquires the lock, and SQLite then keeps it.
     database.exec('BEGIN EXCLUSIVE')
     database.exec('COMMIT')
-    migrate(database, path)
+    migrateSchema(database, path)
     emptyStaleJournal(path)
     return database
   } catch (error) {
     database.close()
-    throw homeErrorOf(error, path)
+    throw translateSqliteError(error, path)
   }
 }
 
@@ -137,7 +137,7 @@ function emptyStaleJournal(path: string): void {
   if (existsSync(journal)) truncateSync(journal)
 }
 
-function migrate(database: HomeDatabase, path: string): void {
+function migrateSchema(database: HomeDatabase, path: string): void {
   const version = Number(database.pragma('user_version', { simple: true }))
   if (version > migrations.length) {
     const errorMessage = `${path} was written by a newer version of Rookery. Update Rookery.`
@@ -155,7 +155,7 @@ function migrate(database: HomeDatabase, path: string): void {
   }
 }
 
-function homeErrorOf(error: unknown, path: string): unknown {
+function translateSqliteError(error: unknown, path: string): unknown {
   const code = error instanceof Error && 'code' in error ? error.code : undefined
   if (code === 'SQLITE_BUSY') {
     const errorMessage = `${path} is in use by another process. Wait until it ends, or use --home with another folder.`

@@ -7,7 +7,7 @@ import type { PortableHome } from './portable-home.js'
 
 const settingKeyOf = (name: string) => `former devices of ${name}`
 
-export function formerDevicesOf(
+export function backedUpDeviceKeysOf(
   home: Pick<PortableHome, 'setting'>,
   name: string,
 ): readonly Uint8Array[] {

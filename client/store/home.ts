@@ -17,10 +17,10 @@ import { join, resolve } from 'node:path'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { ForbiddenError, osHomeDirectory, pathExists } from '../platform/files/folders.js'
 import type { ScryptCost } from './cipher.js'
-import { openDatabase, scrubUntilClosed } from './database.js'
+import { openAndLockDatabase, scrubUntilClosed } from './database.js'
 import { HomeError } from './errors.js'
-import { nymchatArchive } from './nymchat-archive.js'
-import { type NymchatAccounts, nymchatAccounts, nymchatServers } from './nymchat-store.js'
+import { createNymchatArchive } from './nymchat-archive.js'
+import { type NymchatAccounts, openNymchatAccountStore, listNymchatServerAddresses } from './nymchat-store.js'
 import type { PortableHome } from './portable-home.js'
 import { createSealedKeys, type PassphraseSource, type SealedKeys } from './sealed-keys.js'
 import { nativeCipher } from './sealing.js'
@@ -93,8 +93,8 @@ export function openHome(options: HomeOptions): Home {
     const errorMessage = `There is no home in ${folder}. Create one: rookery init INVITE`
     throw new HomeError('missing', errorMessage)
   }
-  prepareFolder(folder)
-  const database = openDatabase(path)
+  ensurePrivateFolder(folder)
+  const database = openAndLockDatabase(path)
   const { passphrase, scryptCost, signal } = options
   const keys = createSealedKeys({
     database,
@@ -108,13 +108,13 @@ export function openHome(options: HomeOptions): Home {
     cipher: nativeCipher,
     keys,
     memory: createSqliteClientStore(database),
-    nymchatArchive: nymchatArchive(database, keys),
+    nymchatArchive: createNymchatArchive(database, keys),
     async messages(name, deviceKey) {
       const account = `${name} ${bytesToHex(deviceKey)}`
       return createSqliteMessageStore(database, await keys.vault(), account)
     },
-    nymchat: async (server) => nymchatAccounts(database, await keys.vault(), { server }),
-    nymchatServers: async () => nymchatServers(database, await keys.vault()),
+    nymchat: async (server) => openNymchatAccountStore(database, await keys.vault(), { server }),
+    nymchatServers: async () => listNymchatServerAddresses(database, await keys.vault()),
     setting(key) {
       const row = database
         .prepare<[string], { value: string }>('SELECT value FROM settings WHERE key = ?')
@@ -143,7 +143,7 @@ export async function createHomeAtomically<Made>(
   make: (stagingFolder: string) => Promise<Made>,
 ): Promise<Made> {
   const isNew = !existsSync(folder)
-  prepareFolder(folder)
+  ensurePrivateFolder(folder)
   const stagingFolder = join(folder, `.new-${bytesToHex(randomBytes(4))}`)
   try {
     const made = await make(stagingFolder)
@@ -176,7 +176,7 @@ const fileSystemEntries = ['lost+found']
  * empty.
  * @throws HomeError `permissions` if other users can access a folder that is not empty
  */
-function prepareFolder(folder: string): void {
+function ensurePrivateFolder(folder: string): void {
   mkdirSync(folder, { recursive: true, mode: 0o700 })
   if (process.platform === 'win32') return
   if ((statSync(folder).mode & 0o077) === 0) return

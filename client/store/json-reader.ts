@@ -12,7 +12,7 @@ export class JsonReader {
   }
 
   has(name: string): boolean {
-    return this.#member(name) !== undefined
+    return this.#ownMemberValue(name) !== undefined
   }
 
   names(): string[] {
@@ -20,54 +20,54 @@ export class JsonReader {
   }
 
   text(name: string): string {
-    return this.#expect(name, 'text', (value) => typeof value === 'string')
+    return this.#requireValidMember(name, 'text', (value) => typeof value === 'string')
   }
 
   number(name: string): number {
-    return this.#expect(name, 'whole number', (value) => Number.isSafeInteger(value))
+    return this.#requireValidMember(name, 'whole number', (value) => Number.isSafeInteger(value))
   }
 
   flag(name: string): boolean {
-    return this.#expect(name, 'truth value', (value) => typeof value === 'boolean')
+    return this.#requireValidMember(name, 'truth value', (value) => typeof value === 'boolean')
   }
 
   bytes(name: string): Uint8Array {
-    return this.#expect(name, 'bytes', isBytes)
+    return this.#requireValidMember(name, 'bytes', isBytes)
   }
 
-  oneOf<Word extends string>(name: string, words: readonly Word[]): Word {
-    return this.#expect(name, 'known word', (value) => words.some((word) => word === value))
+  requireOneOf<Word extends string>(name: string, words: readonly Word[]): Word {
+    return this.#requireValidMember(name, 'known word', (value) => words.some((word) => word === value))
   }
 
-  byteList(name: string): Uint8Array[] {
-    return this.#expect(name, 'list of bytes', (value) => isListOf(value, isBytes))
+  requireBytesList(name: string): Uint8Array[] {
+    return this.#requireValidMember(name, 'list of bytes', (value) => isListOf(value, isBytes))
   }
 
-  textList(name: string): string[] {
+  requireStringList(name: string): string[] {
     const isText = (one: unknown) => typeof one === 'string'
-    return this.#expect(name, 'list of texts', (value) => isListOf(value, isText))
+    return this.#requireValidMember(name, 'list of texts', (value) => isListOf(value, isText))
   }
 
   part(name: string): JsonReader {
-    return new JsonReader(this.#member(name), `${this.#path}.${name}`)
+    return new JsonReader(this.#ownMemberValue(name), `${this.#path}.${name}`)
   }
 
   list<Read>(name: string, read: (item: JsonReader) => Read): Read[] {
-    const items = this.#expect<unknown[]>(name, 'list', Array.isArray)
+    const items = this.#requireValidMember<unknown[]>(name, 'list', Array.isArray)
     return items.map((item, i) => read(new JsonReader(item, `${this.#path}.${name}[${i}]`)))
   }
 
   maybe<Read>(name: string, read: (self: JsonReader) => Read): Read | undefined {
-    return this.#member(name) === undefined ? undefined : read(this)
+    return this.#ownMemberValue(name) === undefined ? undefined : read(this)
   }
 
-  #expect<Value>(name: string, what: string, isValid: (value: unknown) => boolean): Value {
-    const value = this.#member(name)
+  #requireValidMember<Value>(name: string, what: string, isValid: (value: unknown) => boolean): Value {
+    const value = this.#ownMemberValue(name)
     if (isValid(value)) return value as Value
     throw new RangeError(`${this.#path}.${name} is no ${what}.`)
   }
 
-  #member(name: string): unknown {
+  #ownMemberValue(name: string): unknown {
     return Object.hasOwn(this.#members, name) ? this.#members[name] : undefined
   }
 }

@@ -2,19 +2,19 @@
 import { p256Signer } from '../../proto/signatures/portable-signatures.js'
 import type { NymchatBackup } from './backup-content.js'
 import type { HomeDatabase } from './database.js'
-import { type NymchatAccounts, nymchatAccounts, nymchatServers } from './nymchat-store.js'
+import { type NymchatAccounts, openNymchatAccountStore, listNymchatServerAddresses } from './nymchat-store.js'
 import type { HomeKeys, NymchatArchive } from './portable-home.js'
 
-export function nymchatArchive(
+export function createNymchatArchive(
   database: HomeDatabase,
   keys: Pick<HomeKeys, 'privateKey' | 'vault'>,
 ): NymchatArchive {
   const accountsAt = async (server: string): Promise<NymchatAccounts> =>
-    nymchatAccounts(database, await keys.vault(), { server })
+    openNymchatAccountStore(database, await keys.vault(), { server })
   return {
     async accounts() {
       const all: NymchatBackup[] = []
-      for (const server of nymchatServers(database, await keys.vault())) {
+      for (const server of listNymchatServerAddresses(database, await keys.vault())) {
         const accounts = await accountsAt(server)
         for (const { name, publicKey, isRegistered, serverKeys, ...account } of accounts.list()) {
           const privateKey = account.privateKey ?? (await keys.privateKey(publicKey))

@@ -98,7 +98,7 @@ const pageRows = 200
 const serversTable = 'nymchat servers'
 
 /** Returns the mixnet addresses of all servers at which the home has an account. */
-export function nymchatServers(database: HomeDatabase, vault: Vault): readonly string[] {
+export function listNymchatServerAddresses(database: HomeDatabase, vault: Vault): readonly string[] {
   return openSealedTable<string>(database, vault, serversTable).all().sort()
 }
 
@@ -108,7 +108,7 @@ export interface NymchatServer {
   readonly seenMax?: number
 }
 
-export function nymchatAccounts(
+export function openNymchatAccountStore(
   database: HomeDatabase,
   vault: Vault,
   { server, seenMax = seenMaxDefault }: NymchatServer,
@@ -116,29 +116,29 @@ export function nymchatAccounts(
   const accounts = openSealedTable<NymchatAccount>(database, vault, `nymchat ${server} accounts`)
   const servers = openSealedTable<string>(database, vault, serversTable)
 
-  function recordServer(): void {
+  function addServerToKnownList(): void {
     if (servers.get(server) === undefined) servers.put(server, server)
   }
 
-  function save(account: NymchatAccount): void {
+  function saveAccount(account: NymchatAccount): void {
     accounts.put(account.name, account)
-    recordServer()
+    addServerToKnownList()
   }
 
   return {
     list() {
       const all = accounts.all()
-      if (all.length > 0) recordServer()
+      if (all.length > 0) addServerToKnownList()
       return all
     },
     create(name) {
       const privateKey = p256PrivateKey(randomBytes(48))
       const { publicKey } = p256Signer(privateKey)
       const account = { name, publicKey, privateKey, isRegistered: false, serverKeys: undefined }
-      save(account)
+      saveAccount(account)
       return account
     },
-    save,
+    save: saveAccount,
     memory: (name) => openAccountStore(database, vault, `nymchat ${server} ${name}`, seenMax),
   }
 }
@@ -153,7 +153,7 @@ function openAccountStore(
   const seen = openSealedTable<true>(database, vault, `${account} seen`)
   const texts = openSealedTable<NymchatText>(database, vault, `${account} texts`)
 
-  function* eachText(): Generator<NymchatText, void, undefined> {
+  function* iterateAllMessages(): Generator<NymchatText, void, undefined> {
     for (let last = 0; ; ) {
       const page = texts.after(last, pageRows)
       yield* page
@@ -162,7 +162,7 @@ function openAccountStore(
     }
   }
 
-  function add(text: Omit<NymchatText, 'place'>): NymchatText {
+  function appendMessage(text: Omit<NymchatText, 'place'>): NymchatText {
     const place = texts.lastPosition() + 1
     const placed = { ...text, place }
     texts.put(String(place), placed, place)
@@ -181,7 +181,7 @@ function openAccountStore(
     },
     contactList() {
       const peers = new Set<string>()
-      for (const { peer } of eachText()) peers.add(peer)
+      for (const { peer } of iterateAllMessages()) peers.add(peer)
       const named = contacts.all().flatMap(({ name }) => name ?? [])
       const names = [...new Set([...named, ...peers])].sort()
       return names.flatMap((name) => {
@@ -192,11 +192,11 @@ function openAccountStore(
     putContact: (contact) => contacts.put(contact.name, contact),
     texts: () => texts.all(),
     text: (place) => texts.get(String(place)),
-    eachText,
-    add,
+    eachText: iterateAllMessages,
+    add: appendMessage,
     addAll(all) {
       database.transaction(() => {
-        for (const text of all) add(text)
+        for (const text of all) appendMessage(text)
       })()
     },
     change: (text) => texts.put(String(text.place), text, text.place),

@@ -7,7 +7,7 @@ import type { HomeErrorCode } from './errors.js'
 const wrongPassphraseCode: HomeErrorCode = 'passphrase'
 
 /** A passphrase read from a file. New data is always encrypted under `text`. */
-export interface Passphrase {
+export interface PassphraseReadings {
   readonly text: string
   /** The passphrases that older versions would have read from the same file. They are tried if `text` is wrong. */
   readonly earlier: readonly string[]
@@ -17,8 +17,8 @@ export interface Passphrase {
  * Calls `open` with the passphrase, and if that is wrong, with each of its older readings.
  * @throws The error of the first attempt, if all are wrong
  */
-export async function tryPassphrases<Opened>(
-  passphrase: string | Passphrase,
+export async function tryEachPassphraseReading<Opened>(
+  passphrase: string | PassphraseReadings,
   open: (text: string) => Promise<Opened>,
 ): Promise<Opened> {
   if (typeof passphrase === 'string') return open(passphrase)
@@ -37,7 +37,7 @@ export async function tryPassphrases<Opened>(
 }
 
 /** Returns the passphrase under which new data is encrypted. */
-export function passphraseTextOf(passphrase: string | Passphrase): string {
+export function passphraseForEncryption(passphrase: string | PassphraseReadings): string {
   return typeof passphrase === 'string' ? passphrase : passphrase.text
 }
 

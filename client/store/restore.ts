@@ -47,7 +47,7 @@ export interface NewDevice {
 }
 
 /** The result of restoring a backup. */
-export interface Restored {
+export interface RestoreResult {
   readonly facts: BackupHeader
   readonly devices: readonly NewDevice[]
   /** The number of restored messages, not counting those of nymCHAT accounts. */
@@ -59,15 +59,15 @@ export interface Restored {
  * the message history.
  * @throws HomeError `backup` if the content is inconsistent, or `passphrase`; any error from reading the parts
  */
-export async function restore(
+export async function restoreHomeFromBackup(
   home: PortableHome,
   parts: AsyncIterable<BackupPart>,
-): Promise<Restored> {
+): Promise<RestoreResult> {
   let restored: { facts: BackupHeader; devices: readonly NewDevice[] } | undefined
   let messages = 0
   for await (const batch of batchesOf(parts)) {
     const [first] = batch
-    if (first !== undefined && 'facts' in first) restored = await restoreHeader(home, first.facts)
+    if (first !== undefined && 'facts' in first) restored = await restoreAllButMessages(home, first.facts)
     if (restored === undefined) break
     const rows = batch.flatMap((part) => ('said' in part ? [part.said] : []))
     messages += rows.length
@@ -90,15 +90,15 @@ async function* batchesOf(parts: AsyncIterable<BackupPart>) {
   if (batch.length > 0) yield batch
 }
 
-async function restoreHeader(home: PortableHome, facts: BackupHeader) {
+async function restoreAllButMessages(home: PortableHome, facts: BackupHeader) {
   const { keys, memory } = home
   await home.saveSettings(facts.settings)
-  await memory.saveManifests(decodeAll('manifest', facts.manifests, decodeCertifiedManifest))
-  await memory.saveNodes(decodeAll('presence', facts.nodes, decodePresence))
-  for (const one of decodeAll('certificate', facts.certificates, decodeCertificate)) {
+  await memory.saveManifests(decodeAllOrThrowDamaged('manifest', facts.manifests, decodeCertifiedManifest))
+  await memory.saveNodes(decodeAllOrThrowDamaged('presence', facts.nodes, decodePresence))
+  for (const one of decodeAllOrThrowDamaged('certificate', facts.certificates, decodeCertificate)) {
     await memory.saveCertificate(one)
   }
-  for (const one of decodeAll('draft', facts.drafts, decodeSignedRegistration)) {
+  for (const one of decodeAllOrThrowDamaged('draft', facts.drafts, decodeSignedRegistration)) {
     await memory.saveDraft(one)
   }
   for (const { name, publicKey, privateKey } of facts.ownerKeys) {
@@ -106,7 +106,7 @@ async function restoreHeader(home: PortableHome, facts: BackupHeader) {
     await keys.keep({ name, purpose: 'owner' }, privateKey)
   }
   for (const one of facts.nymchat) {
-    if (publicKeyOf(one.privateKey) === undefined) {
+    if (tryDerivePublicKey(one.privateKey) === undefined) {
       throw new HomeError('backup', `The key of '${one.name}' at a nymCHAT server is damaged.`)
     }
     await home.nymchatArchive.putAccount(one)
@@ -130,7 +130,7 @@ async function restoreHeader(home: PortableHome, facts: BackupHeader) {
   return { facts, devices }
 }
 
-function decodeAll<Value>(
+function decodeAllOrThrowDamaged<Value>(
   what: string,
   encoded: readonly Uint8Array[],
   decode: (bytes: Uint8Array) => Value,
@@ -144,13 +144,13 @@ function decodeAll<Value>(
 }
 
 function assertKeyPair(publicKey: Uint8Array, privateKey: Uint8Array, name: string): void {
-  const made = publicKeyOf(privateKey)
+  const made = tryDerivePublicKey(privateKey)
   if (made && equalBytes(made, publicKey)) return
   throw new HomeError('backup', `The owner key of '${name}' in the backup is damaged.`)
 }
 
 /** Returns the public key of a private key, or undefined if the private key is invalid. */
-function publicKeyOf(privateKey: Uint8Array): Uint8Array | undefined {
+function tryDerivePublicKey(privateKey: Uint8Array): Uint8Array | undefined {
   try {
     return p256Signer(privateKey).publicKey
   } catch {
@@ -197,12 +197,12 @@ async function restoreAccount(
         },
       }
     }),
-    ...profiles.flatMap(profileRows),
+    ...profiles.flatMap(profileRowChangesOf),
   ]
   await rows.commit(changes)
 }
 
-function profileRows({ name: key, picture, ...facts }: ProfileBackup): RowChange[] {
+function profileRowChangesOf({ name: key, picture, ...facts }: ProfileBackup): RowChange[] {
   const said = { ...facts, hasPicture: picture !== undefined }
   const row: RowChange = { table: 'profiles', put: { key, said } }
   return picture === undefined ? [row] : [row, { table: 'pictures', put: { key, picture } }]

@@ -8,7 +8,7 @@ import type { KeyEntry, KeyLabel } from '../core/ports.js'
 import { type ScryptCost, saltBytes, scryptCostDefault } from './cipher.js'
 import type { HomeDatabase } from './database.js'
 import { HomeError } from './errors.js'
-import { type Passphrase, passphraseTextOf, tryPassphrases } from './passphrase.js'
+import { type PassphraseReadings, passphraseForEncryption, tryEachPassphraseReading } from './passphrase.js'
 import type { HomeKeys } from './portable-home.js'
 import { deriveSealingKey, seal, unseal } from './sealing.js'
 import { openVault } from './vault.js'
@@ -19,7 +19,7 @@ import { openVault } from './vault.js'
  * @param isNew Whether the home has no keys yet, so that this call chooses its passphrase. A prompt should then ask
  *   twice.
  */
-export type PassphraseSource = (isNew: boolean) => Promise<string | Passphrase>
+export type PassphraseSource = (isNew: boolean) => Promise<string | PassphraseReadings>
 
 export interface SealedKeysOptions {
   readonly database: HomeDatabase
@@ -62,7 +62,7 @@ export interface SealedKeys extends HomeKeys {
    * home.
    * @throws HomeError `passphrase`
    */
-  verifyPassphrase(candidate: string | Passphrase): Promise<void>
+  verifyPassphrase(candidate: string | PassphraseReadings): Promise<void>
 }
 
 export function createSealedKeys({
@@ -72,7 +72,7 @@ export function createSealedKeys({
   signal,
 }: SealedKeysOptions): SealedKeys {
   const unlockNow = (given: PassphraseSource) =>
-    unlessAborted(unlock(database, given, cost), signal)
+    unlessAborted(unlockOrCreateSealingKey(database, given, cost), signal)
   let unlocking: Promise<Uint8Array> | undefined
 
   /**
@@ -87,12 +87,12 @@ export function createSealedKeys({
     return unlocking
   }
 
-  async function storeKey({ name, purpose }: KeyLabel, privateKey: Uint8Array): Promise<void> {
+  async function sealAndStoreKey({ name, purpose }: KeyLabel, privateKey: Uint8Array): Promise<void> {
     const key = await sealingKey()
     const { publicKey } = p256Signer(privateKey)
     database
       .prepare('INSERT OR IGNORE INTO keys (public_key, purpose, name, sealed) VALUES (?, ?, ?, ?)')
-      .run(publicKey, purpose, name, seal(key, privateKey, labelOf({ name, purpose, publicKey })))
+      .run(publicKey, purpose, name, seal(key, privateKey, sealingLabelOf({ name, purpose, publicKey })))
   }
 
   return {
@@ -104,7 +104,7 @@ export function createSealedKeys({
       unlocking ??= Promise.resolve(key)
     },
     async opener(publicKey) {
-      const row = keyRow(database, publicKey)
+      const row = findKeyRow(database, publicKey)
       return row && createHpkeOpener(openPrivateKey(row, await sealingKey()))
     },
     async vault() {
@@ -112,33 +112,33 @@ export function createSealedKeys({
     },
     async create(label) {
       const privateKey = p256PrivateKey(randomBytes(48))
-      await storeKey(label, privateKey)
+      await sealAndStoreKey(label, privateKey)
       return p256Signer(privateKey)
     },
-    keep: storeKey,
+    keep: sealAndStoreKey,
     async privateKey(publicKey) {
-      const row = keyRow(database, publicKey)
+      const row = findKeyRow(database, publicKey)
       return row && openPrivateKey(row, await sealingKey())
     },
     async signer(publicKey) {
-      const row = keyRow(database, publicKey)
+      const row = findKeyRow(database, publicKey)
       return row && p256Signer(openPrivateKey(row, await sealingKey()))
     },
     async list() {
-      return database.prepare<[], KeyRow>('SELECT * FROM keys ORDER BY position').all().map(entryOf)
+      return database.prepare<[], KeyRow>('SELECT * FROM keys ORDER BY position').all().map(keyEntryFromRow)
     },
   }
 }
 
-function entryOf({ public_key, purpose, name }: KeyRow): KeyEntry {
+function keyEntryFromRow({ public_key, purpose, name }: KeyRow): KeyEntry {
   return { publicKey: new Uint8Array(public_key), purpose, name }
 }
 
-function labelOf({ purpose, name, publicKey }: KeyLabel & Pick<KeyEntry, 'publicKey'>): string {
+function sealingLabelOf({ purpose, name, publicKey }: KeyLabel & Pick<KeyEntry, 'publicKey'>): string {
   return `rookery key ${purpose} ${name} ${bytesToHex(publicKey)}`
 }
 
-function keyRow(database: HomeDatabase, publicKey: Uint8Array): KeyRow | undefined {
+function findKeyRow(database: HomeDatabase, publicKey: Uint8Array): KeyRow | undefined {
   return database
     .prepare<[Uint8Array], KeyRow>('SELECT * FROM keys WHERE public_key = ?')
     .get(publicKey)
@@ -149,24 +149,24 @@ function keyRow(database: HomeDatabase, publicKey: Uint8Array): KeyRow | undefin
  * @throws HomeError `damaged`
  */
 function openPrivateKey(row: KeyRow, sealingKey: Uint8Array): Uint8Array {
-  const entry = entryOf(row)
-  const privateKey = unseal(sealingKey, row.sealed, labelOf(entry))
+  const entry = keyEntryFromRow(row)
+  const privateKey = unseal(sealingKey, row.sealed, sealingLabelOf(entry))
   const publicKey = privateKey && p256Signer(privateKey).publicKey
   if (privateKey && publicKey && equalBytes(publicKey, entry.publicKey)) return privateKey
   const errorMessage = `The stored ${entry.purpose} key of '${entry.name}' is damaged. Restore the home from a backup.`
   throw new HomeError('damaged', errorMessage)
 }
 
-async function unlock(
+async function unlockOrCreateSealingKey(
   database: HomeDatabase,
   passphrase: PassphraseSource,
   cost: ScryptCost,
 ): Promise<Uint8Array> {
   const row = database.prepare<[], VaultRow>('SELECT * FROM vault').get()
   const given = await passphrase(row === undefined)
-  if (passphraseTextOf(given) === '') throw new HomeError('passphrase', 'The passphrase is empty.')
-  if (row === undefined) return makeVault(database, passphraseTextOf(given), cost)
-  return tryPassphrases(given, (text) => openVaultRow(row, text))
+  if (passphraseForEncryption(given) === '') throw new HomeError('passphrase', 'The passphrase is empty.')
+  if (row === undefined) return createVaultAndDeriveKey(database, passphraseForEncryption(given), cost)
+  return tryEachPassphraseReading(given, (text) => openVaultRow(row, text))
 }
 
 /**
@@ -181,7 +181,7 @@ async function openVaultRow(row: VaultRow, text: string): Promise<Uint8Array> {
   throw new HomeError('passphrase', 'Wrong passphrase.')
 }
 
-async function makeVault(
+async function createVaultAndDeriveKey(
   database: HomeDatabase,
   text: string,
   { costLog2, blockSize, parallelism }: ScryptCost,

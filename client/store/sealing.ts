@@ -9,7 +9,7 @@ export const nativeCipher: Cipher = { deriveKey: deriveSealingKey, seal, unseal 
  * Returns the native cipher with an abortable key derivation: `deriveKey` throws ClientError `aborted` when the signal
  * aborts.
  */
-export function abortableCipher(signal: AbortSignal | undefined): Cipher {
+export function cipherWithAbortableKdf(signal: AbortSignal | undefined): Cipher {
   return {
     ...nativeCipher,
     deriveKey: (passphrase, salt, cost) =>
@@ -32,13 +32,13 @@ export async function deriveSealingKey(
 ): Promise<Uint8Array> {
   runningDerivations += 1
   try {
-    return await scryptKey(passphrase, salt, cost)
+    return await deriveScryptKey(passphrase, salt, cost)
   } finally {
     runningDerivations -= 1
   }
 }
 
-function scryptKey(
+function deriveScryptKey(
   passphrase: string,
   salt: Uint8Array,
   { costLog2, blockSize, parallelism }: ScryptCost,

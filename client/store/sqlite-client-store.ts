@@ -39,7 +39,7 @@ export function createSqliteClientStore(database: HomeDatabase): Memory {
   return {
     async loadManifests() {
       const rows = contents('SELECT content FROM manifests ORDER BY epoch')
-      return rows.map((bytes) => decodeStored('manifest', () => decodeCertifiedManifest(bytes)))
+      return rows.map((bytes) => decodeOrThrowDamaged('manifest', () => decodeCertifiedManifest(bytes)))
     },
     async saveManifests(chain) {
       const insert = database.prepare('INSERT OR REPLACE INTO manifests VALUES (?, ?)')
@@ -49,7 +49,7 @@ export function createSqliteClientStore(database: HomeDatabase): Memory {
     },
     async loadNodes() {
       const rows = contents('SELECT content FROM nodes ORDER BY position')
-      return rows.map((bytes) => decodeStored('presence', () => decodePresence(bytes)))
+      return rows.map((bytes) => decodeOrThrowDamaged('presence', () => decodePresence(bytes)))
     },
     async saveNodes(nodes) {
       const insert = database.prepare('INSERT INTO nodes (content) VALUES (?)')
@@ -58,7 +58,7 @@ export function createSqliteClientStore(database: HomeDatabase): Memory {
         for (const one of nodes) insert.run(encodePresence(one))
       })()
     },
-    loadSilences: async () => parseSilences(setting(silencesKey)),
+    loadSilences: async () => parseNodeNoAnswerTimes(setting(silencesKey)),
     async saveSilences(silences) {
       saveSetting(silencesKey, JSON.stringify(silences))
     },
@@ -76,7 +76,7 @@ export function createSqliteClientStore(database: HomeDatabase): Memory {
     },
     async loadCertificate(name) {
       const [bytes] = contents('SELECT content FROM certificates WHERE name = ?', name)
-      return bytes && decodeStored('certificate', () => decodeCertificate(bytes))
+      return bytes && decodeOrThrowDamaged('certificate', () => decodeCertificate(bytes))
     },
     async saveCertificate(certificate) {
       const { name, sequence } = certificate.registration
@@ -90,7 +90,7 @@ export function createSqliteClientStore(database: HomeDatabase): Memory {
     },
     async loadDraft(name) {
       const [bytes] = contents('SELECT content FROM drafts WHERE name = ?', name)
-      return bytes && decodeStored('draft', () => decodeSignedRegistration(bytes))
+      return bytes && decodeOrThrowDamaged('draft', () => decodeSignedRegistration(bytes))
     },
     async saveDraft(draft) {
       database
@@ -107,7 +107,7 @@ export function createSqliteClientStore(database: HomeDatabase): Memory {
  * Parses the stored times at which nodes failed to answer, by address. They are only hints, so malformed data counts as
  * empty.
  */
-function parseSilences(text = '{}'): Record<string, number> {
+function parseNodeNoAnswerTimes(text = '{}'): Record<string, number> {
   try {
     const entries = Object.entries<unknown>(JSON.parse(text))
     return Object.fromEntries(
@@ -127,12 +127,12 @@ function parseStoredInvitation(text: string): KeptInvitation {
   return {
     code,
     shown: shown.map((one) =>
-      decodeStored('registration', () => decodeSignedRegistration(base64url.decode(one))),
+      decodeOrThrowDamaged('registration', () => decodeSignedRegistration(base64url.decode(one))),
     ),
   }
 }
 
-function decodeStored<T>(what: string, decode: () => T): T {
+function decodeOrThrowDamaged<T>(what: string, decode: () => T): T {
   try {
     return decode()
   } catch (error) {

@@ -11,7 +11,7 @@ import {
   type Table,
   type Tables,
 } from '../messaging/store/message-store.js'
-import { normaliseLimit, positionInPartition } from '../messaging/store/positions.js'
+import { normalisePageLimit, positionInPartition } from '../messaging/store/positions.js'
 import type { Row as MemoryRow } from '../messaging/store/rows/row.js'
 import type { HomeDatabase } from './database.js'
 import { HomeError } from './errors.js'
@@ -36,11 +36,11 @@ export function createSqliteMessageStore(
   }
   const blinded = (table: Table, text: string) => vault.blind(`${account} ${table} ${text}`)
   const decryptRow = <T extends Table>(table: T, { key, sealed }: StoredRow): Tables[T] => {
-    const content = vault.unseal(sealed, labelOf(table, key))
+    const content = vault.unseal(sealed, sealingLabelOf(table, key))
     if (content !== undefined) return deserialize(content) as Tables[T]
     throw new HomeError('damaged', 'A saved message is damaged. Restore the home from a backup.')
   }
-  const statements = prepare(database)
+  const statements = prepareSqlStatements(database)
   const apply = (change: RowChange): void => {
     const { table } = change
     const space = spaceOf(table)
@@ -51,7 +51,7 @@ export function createSqliteMessageStore(
     } else {
       const { key: name, shelf }: MemoryRow = change.put
       const key = blinded(table, name)
-      const sealed = vault.seal(serialize(change.put), labelOf(table, key))
+      const sealed = vault.seal(serialize(change.put), sealingLabelOf(table, key))
       const partitionKey = shelf === undefined ? null : blinded(table, shelf)
       statements.put.run(space, key, partitionKey, positionInPartition(change.put) ?? null, sealed)
     }
@@ -66,7 +66,7 @@ export function createSqliteMessageStore(
     },
     async page(table, shelf, before, limit) {
       const range = [spaceOf(table), blinded(table, shelf), before] as const
-      const rows = statements.page.all(...range, normaliseLimit(limit))
+      const rows = statements.page.all(...range, normalisePageLimit(limit))
       return rows.map((row) => decryptRow(table, row))
     },
     async commit(changes) {
@@ -76,7 +76,7 @@ export function createSqliteMessageStore(
       try {
         write()
       } catch (error) {
-        if (!isFull(error)) throw error
+        if (!isSqliteFullError(error)) throw error
         // SQLite has rolled back the transaction for which the disk had no space.
         throw new NothingSavedError(error.message, { cause: error })
       }
@@ -84,11 +84,11 @@ export function createSqliteMessageStore(
   }
 }
 
-function isFull(error: unknown): error is Error {
+function isSqliteFullError(error: unknown): error is Error {
   return error instanceof Error && 'code' in error && error.code === 'SQLITE_FULL'
 }
 
-function prepare(database: HomeDatabase) {
+function prepareSqlStatements(database: HomeDatabase) {
   return {
     all: database.prepare<[Uint8Array], StoredRow>(
       'SELECT key, sealed FROM message_rows WHERE space = ?',
@@ -108,6 +108,6 @@ function prepare(database: HomeDatabase) {
   }
 }
 
-function labelOf(table: Table, key: Uint8Array): string {
+function sealingLabelOf(table: Table, key: Uint8Array): string {
   return `rookery message row ${table} ${bytesToHex(key)}`
 }

@@ -1,7 +1,7 @@
 /** The `/vote` command of the terminal chat: shows a poll whose link was sent in a message, and votes in it. */
 import { withUsageErrors } from '../rpc/failures.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
-import { formatOwnVote, formatPollCard, resolveChoice } from './text/poll-lines.js'
+import { formatOwnVote, formatPollCard, resolveChoiceIndex } from './text/poll-lines.js'
 
 /**
  * Creates the handler of `/vote`. It takes the message with the link and the typed choice, if any, and returns the text
@@ -17,7 +17,7 @@ export function createVoteHandler(
     const { link, isOver, own } = poll
     const canVote = !isOver && (own.state === 'none' || own.state === 'drawn')
     if (canVote && typed !== '' && shown.has(link)) {
-      const voted = await ask('polls.vote', { link, choice: resolveChoice(poll, typed) })
+      const voted = await ask('polls.vote', { link, choice: resolveChoiceIndex(poll, typed) })
       return formatOwnVote(voted).join('\n')
     }
     shown.add(link)

@@ -6,7 +6,7 @@ import {
   isAllowedTo,
   normaliseName,
   shownAtMs,
-  titleOf,
+  displayTitleOf,
 } from '../library/helpers.js'
 import { UsageError } from '../rpc/failures.js'
 import { awaitIgnoringAbort, type HomeCalls } from '../rpc/home-calls.js'
@@ -14,7 +14,7 @@ import type { HomeEvent } from '../rpc/server/home-events.js'
 import type { ResultOf } from '../rpc/server/methods.js'
 import { conversationHelp, runConversationCommand } from './conversation-commands.js'
 import {
-  actionsOf,
+  availableCommandsHint,
   type Command,
   type MessageCommands,
   type MessageCommandsHost,
@@ -22,8 +22,8 @@ import {
 } from './message-commands.js'
 import type { ChatItem, ChatPort, SubmissionTarget, SubmitResult } from './terminal/chat-port.js'
 import { parseChatInput } from './terminal/parse-input.js'
-import { formatMessageBody, formatReactions, pollHintOf } from './text/format-message-parts.js'
-import { formatRemarks, formatSystemMessage, splitSafetyNumber } from './text/format-messages.js'
+import { formatMessageBody, formatReactions, voteHintIfPollLink } from './text/format-message-parts.js'
+import { formatStatusRemarks, formatSystemMessage, splitSafetyNumber } from './text/format-messages.js'
 import { formatLifetime, parseLifetimeMs } from './text/lifetime.js'
 
 export interface ConversationView {
@@ -104,22 +104,22 @@ class ConversationViewModel implements ConversationView {
     this.#calls = calls
     this.#conversation = conversation
     this.#tools = openTools?.({
-      messages: () => this.#inOrder(),
+      messages: () => this.#messagesByPosition(),
       notice: (noticeText, quoted) => {
         const notice = this.notice(noticeText)
         if (quoted === undefined) return
-        this.#whenGone(quoted).addEventListener('abort', () => {
+        this.#removalSignalFor(quoted).addEventListener('abort', () => {
           this.#notices = this.#notices.filter((one) => one !== notice)
         })
       },
-      whenGone: (key) => this.#whenGone(key),
+      whenGone: (key) => this.#removalSignalFor(key),
       warn: (noticeText) => this.warn(noticeText),
       onProgress: (key) => this.#handleFileProgress(key),
     })
     this.port = {
       view: () => ({
         title: this.#title(),
-        status: this.#status(),
+        status: this.#connectionStatusText(),
         items: this.#allItems(),
         hasOlder: this.#hasOlder,
       }),
@@ -127,7 +127,7 @@ class ConversationViewModel implements ConversationView {
         this.#listeners.add(listener)
         return () => this.#listeners.delete(listener)
       },
-      submit: (text, target) => this.#submit(text, target),
+      submit: (text, target) => this.#handleSubmittedInput(text, target),
       older: () => this.older(),
     }
   }
@@ -165,13 +165,13 @@ class ConversationViewModel implements ConversationView {
   }
 
   older(): Promise<void> {
-    this.#loading ??= this.#loadOlder().finally(() => {
+    this.#loading ??= this.#fetchOlderPage().finally(() => {
       this.#loading = undefined
     })
     return this.#loading
   }
 
-  async #loadOlder(): Promise<void> {
+  async #fetchOlderPage(): Promise<void> {
     const wanted = {
       conversation: this.#conversation,
       before: this.#oldestPosition,
@@ -200,7 +200,7 @@ class ConversationViewModel implements ConversationView {
       isOwn: false,
       sender: '',
       text: noticeText,
-      atMs: Math.max(Date.now(), this.#lastMs()),
+      atMs: Math.max(Date.now(), this.#latestItemTimeMs()),
       isAlarming,
     }
     this.#notices = [...this.#notices, notice]
@@ -213,18 +213,18 @@ class ConversationViewModel implements ConversationView {
     await awaitIgnoringAbort(this.#marking)
   }
 
-  #inOrder(): readonly Message[] {
+  #messagesByPosition(): readonly Message[] {
     return [...this.#messages.values()].sort((a, b) => a.place - b.place)
   }
 
-  #whenGone(key: string): AbortSignal {
+  #removalSignalFor(key: string): AbortSignal {
     const watch = this.#removalSignals.get(key) ?? new AbortController()
     this.#removalSignals.set(key, watch)
     return watch.signal
   }
 
   /** Removes the notices and pictures that show the content of a message. */
-  #dropContent(key: string): void {
+  #removeViewsOfMessageContent(key: string): void {
     this.#removalSignals.get(key)?.abort()
     this.#removalSignals.delete(key)
   }
@@ -249,12 +249,12 @@ class ConversationViewModel implements ConversationView {
     if (kind === 'profile-changed') this.#readDisplayName().catch(() => {})
     if (kind === 'file-progress') this.#tools?.hear(data)
     if (kind === 'message-removed') {
-      this.#dropContent(data.key)
+      this.#removeViewsOfMessageContent(data.key)
       this.#messages.delete(data.key)
       this.#emitChange()
     }
     if (kind === 'conversation-deleted' && data.conversation === this.#conversation) {
-      for (const key of this.#removalSignals.keys()) this.#dropContent(key)
+      for (const key of this.#removalSignals.keys()) this.#removeViewsOfMessageContent(key)
       this.#messages.clear()
       this.#emitChange()
     }
@@ -269,7 +269,7 @@ class ConversationViewModel implements ConversationView {
       if (kind === 'message') this.#announceOtherConversation(message)
       return
     }
-    if (message.note === 'deleted') this.#dropContent(message.key)
+    if (message.note === 'deleted') this.#removeViewsOfMessageContent(message.key)
     // Ignore a change to a message older than the loaded ones. Its page will have the current state when it is loaded.
     const isLoaded = this.#messages.has(message.key) || message.place > this.#oldestPosition
     if (kind !== 'message' && !isLoaded) return
@@ -289,7 +289,7 @@ class ConversationViewModel implements ConversationView {
     const isDirect = group === undefined || group.kind === 'pair'
     const [one, several] = isDirect
       ? [`${sender} sent you a message.`, `${sender} sent you ${texts} messages.`]
-      : [`${sender} wrote in ${titleOf(group)}.`, `${texts} new messages in ${titleOf(group)}.`]
+      : [`${sender} wrote in ${displayTitleOf(group)}.`, `${texts} new messages in ${displayTitleOf(group)}.`]
     const noticeText = texts === 1 ? one : several
     this.#otherConversationNotices.set(conversation, { notice: this.notice(noticeText), texts })
   }
@@ -313,10 +313,10 @@ class ConversationViewModel implements ConversationView {
   #allItems(): readonly ChatItem[] {
     if (this.#cachedItems !== undefined) return this.#cachedItems
     const isAdmin = isAdminOf(this.#conversations.get(this.#conversation), this.#calls.name)
-    const items = this.#inOrder().map((message) => {
+    const items = this.#messagesByPosition().map((message) => {
       const item =
         this.#items.get(message) ??
-        itemOf(message, this.#tools?.progressOf(message.key), { isAdmin })
+        messageToChatItem(message, this.#tools?.progressOf(message.key), { isAdmin })
       this.#items.set(message, item)
       return item
     })
@@ -333,7 +333,7 @@ class ConversationViewModel implements ConversationView {
   }
 
   /** Returns the latest timestamp of all items. */
-  #lastMs(): number {
+  #latestItemTimeMs(): number {
     return this.#allItems().reduce((last, { atMs }) => Math.max(last, atMs), 0)
   }
 
@@ -350,10 +350,10 @@ class ConversationViewModel implements ConversationView {
     }
     const who = kind === 'pair' ? displayNameSuffix : ` (${members.join(', ')})`
     const ends = lifetimeMs > 0 ? ` (messages disappear after ${formatLifetime(lifetimeMs)})` : ''
-    return titleOf(conversation) + who + standings[standing] + ends
+    return displayTitleOf(conversation) + who + standings[standing] + ends
   }
 
-  #status(): string {
+  #connectionStatusText(): string {
     if (!this.#calls.isOnline) return 'offline: messages will be sent later'
     const homes = this.#homes
     const live = homes.filter(({ state }) => state === 'live').length
@@ -362,7 +362,7 @@ class ConversationViewModel implements ConversationView {
     return homes.some(({ state }) => state === 'connecting') ? 'connecting' : 'no home node answers'
   }
 
-  async #submit(typed: string, target: SubmissionTarget = {}): Promise<SubmitResult> {
+  async #handleSubmittedInput(typed: string, target: SubmissionTarget = {}): Promise<SubmitResult> {
     if (target.edited !== undefined) {
       await this.#tools?.edit(target.edited, typed.trimEnd())
       return 'stay'
@@ -392,13 +392,13 @@ class ConversationViewModel implements ConversationView {
       case '/quit':
         return 'quit'
       case '/safety':
-        await this.#showSafetyNumber(this.#targetName(argument))
+        await this.#showSafetyNumber(this.#nameArgumentOrPeer(argument))
         return 'stay'
       case '/accept':
-        await this.#accept(argument)
+        await this.#acceptRequestOrContactKey(argument)
         return 'stay'
       case '/dismiss':
-        return this.#dismiss()
+        return this.#dismissMessageRequest()
       case '/contacts':
         await this.#showContacts()
         return 'stay'
@@ -406,10 +406,10 @@ class ConversationViewModel implements ConversationView {
         await this.#showMembers()
         return 'stay'
       case '/lifetime':
-        await this.#setLifetime(argument)
+        await this.#setMessageLifetime(argument)
         return 'stay'
       case '/retry':
-        await this.#retry()
+        await this.#retryFailedMessagesAndFiles()
         return 'stay'
       default:
         throw new UsageError(
@@ -422,7 +422,7 @@ class ConversationViewModel implements ConversationView {
    * Returns the name in a command's argument, or else the peer of a direct conversation.
    * @throws UsageError in a group if no name is given
    */
-  #targetName(argument: string | undefined): string {
+  #nameArgumentOrPeer(argument: string | undefined): string {
     if (argument !== undefined) return normaliseName(argument)
     if (this.#conversation.startsWith('@')) return this.#conversation.slice(1)
     throw new UsageError('Add a name, for example: /safety bob')
@@ -434,14 +434,14 @@ class ConversationViewModel implements ConversationView {
     this.notice([noticeText, ...splitSafetyNumber(safetyNumber)].join('\n'))
   }
 
-  async #accept(argument: string | undefined): Promise<void> {
+  async #acceptRequestOrContactKey(argument: string | undefined): Promise<void> {
     const { ask } = this.#calls
-    if (argument === undefined && (await this.#isRequest())) {
+    if (argument === undefined && (await this.#isMessageRequest())) {
       await this.#answerMessageRequest('accept')
       this.notice('Message request accepted.')
       return
     }
-    const name = this.#targetName(argument)
+    const name = this.#nameArgumentOrPeer(argument)
     const { contacts } = await ask('contacts.list', {})
     const contact = contacts.find((one) => one.name === name)
     if (contact?.state !== 'changed') {
@@ -452,15 +452,15 @@ class ConversationViewModel implements ConversationView {
     this.notice(`You now trust the new key of '${name}'.`)
   }
 
-  async #dismiss(): Promise<'quit'> {
-    if (!(await this.#isRequest())) {
+  async #dismissMessageRequest(): Promise<'quit'> {
+    if (!(await this.#isMessageRequest())) {
       throw new UsageError('This is not a message request. To close the chat, type /quit.')
     }
     await this.#answerMessageRequest('dismiss')
     return 'quit'
   }
 
-  async #isRequest(): Promise<boolean> {
+  async #isMessageRequest(): Promise<boolean> {
     return (await this.#reloadConversation())?.standing === 'request'
   }
 
@@ -487,7 +487,7 @@ class ConversationViewModel implements ConversationView {
   /**
    * Sets the timer for disappearing messages. It needs no confirming notice, because a system message shows the change.
    */
-  async #setLifetime(argument = ''): Promise<void> {
+  async #setMessageLifetime(argument = ''): Promise<void> {
     const lifetimeMs = parseLifetimeMs(argument)
     await this.#calls.ask('setLifetime', { conversation: this.#conversation, lifetimeMs })
     if (lifetimeMs > 0) {
@@ -495,7 +495,7 @@ class ConversationViewModel implements ConversationView {
     }
   }
 
-  async #retry(): Promise<void> {
+  async #retryFailedMessagesAndFiles(): Promise<void> {
     const failed = [...this.#messages.values()].filter(
       ({ state }) => state === 'failed' || state === 'expired',
     )
@@ -511,7 +511,7 @@ class ConversationViewModel implements ConversationView {
  * Converts a message to an item for the screen.
  * @param progress The progress of its file transfer, or undefined if none is running.
  */
-function itemOf(
+function messageToChatItem(
   message: Message,
   progress: string | undefined,
   role: { readonly isAdmin: boolean },
@@ -521,9 +521,9 @@ function itemOf(
   const transferText = progress && `file: ${progress}`
   const remarks = [
     transferText,
-    formatRemarks(transferText === undefined ? message : { ...message, upload: undefined }),
+    formatStatusRemarks(transferText === undefined ? message : { ...message, upload: undefined }),
     formatReactions(reactions),
-    pollHintOf(message),
+    voteHintIfPollLink(message),
   ]
   const shownState = remarks.filter(Boolean).join('  ')
   const hasFailed = state === 'failed' || state === 'expired' || upload?.state === 'failed'
@@ -535,7 +535,7 @@ function itemOf(
     isOwn: direction === 'out',
     atMs: shownAtMs({ place: message.place, arrivedAtMs: Date.parse(message.arrivedAt) }),
     ...(shownState !== '' && { state: shownState }),
-    ...(kind === 'text' && { actions: actionsOf(message, role) }),
+    ...(kind === 'text' && { actions: availableCommandsHint(message, role) }),
     isAlarming:
       isDoubtful ||
       message.isAfterRemoval === true ||

@@ -4,16 +4,16 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { historyPageMax } from '../library/helpers.js'
 import type { FileProgress } from '../library/index.js'
 import { withTemporaryFile } from '../platform/files/piped-file.js'
-import { failureOf, UsageError } from '../rpc/failures.js'
+import { toReportableFailure, UsageError } from '../rpc/failures.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
 import type { ResultOf } from '../rpc/server/methods.js'
 import { createVoteHandler } from './chat-vote.js'
 import type { SubmissionTarget, SubmitResult } from './terminal/chat-port.js'
 import type { ChatInput } from './terminal/parse-input.js'
 import { expandEmojiShortcode } from './text/emoji-shortcodes.js'
-import { formatFileLabel, formatFileProgress, pollHintOf } from './text/format-message-parts.js'
+import { formatFileLabel, formatFileProgress, voteHintIfPollLink } from './text/format-message-parts.js'
 import { parsePathWithCaption } from './text/parse-path.js'
-import { type NewestFileOptions, resolveFile } from './text/resolve-file.js'
+import { type NewestFileOptions, findMessageWithFile } from './text/resolve-file.js'
 
 export const messageCommandsHelp = `/file PATH  send a file, with an optional caption
 /save  save the newest file, /show  show the newest picture, /vote  the newest secret vote
@@ -63,7 +63,7 @@ export interface MessageCommands {
 }
 
 /** Returns the commands that apply to a message, which the screen shows while it is selected. */
-export function actionsOf(
+export function availableCommandsHint(
   { direction, file }: Pick<Message, 'direction' | 'file'>,
   { isAdmin = false } = {},
 ): string {
@@ -99,7 +99,7 @@ export function createMessageCommands(
   function runInBackground(key: string, work: () => Promise<string>): void {
     const task = work()
       .catch((error: unknown) => {
-        const failure = failureOf(error)
+        const failure = toReportableFailure(error)
         if (failure === undefined) throw error
         if (!signal.aborted) host.warn(failure.message)
       })
@@ -110,7 +110,7 @@ export function createMessageCommands(
     downloads.set(key, task)
   }
 
-  async function send(typed: string): Promise<SubmitResult> {
+  async function sendFileWithCaption(typed: string): Promise<SubmitResult> {
     if (typed === '') throw new UsageError('Missing file. Use: /file tea.jpg')
     const { path, text } = parsePathWithCaption(typed, folder)
     // Do not wait for the upload: it continues in the background after the message is saved.
@@ -137,10 +137,10 @@ export function createMessageCommands(
     }
     const read = async (before: number) =>
       (await ask('history', { conversation, before, limit: historyPageMax })).messages
-    return resolveFile(read, input === '' ? undefined : input, { ...newest, includesOwn: true })
+    return findMessageWithFile(read, input === '' ? undefined : input, { ...newest, includesOwn: true })
   }
 
-  async function save({ key }: Message): Promise<SubmitResult> {
+  async function saveAttachmentInBackground({ key }: Message): Promise<SubmitResult> {
     runInBackground(key, async () => {
       const { path } = await ask('saveFile', { key, path: folder })
       return `Saved as ${path}`
@@ -148,17 +148,17 @@ export function createMessageCommands(
     return 'stay'
   }
 
-  function contentOf({ key }: Message): Promise<Uint8Array> {
+  function downloadAttachmentBytes({ key }: Message): Promise<Uint8Array> {
     return withTemporaryFile(async (path) => readFile((await ask('saveFile', { key, path })).path))
   }
 
-  async function show(message: Message): Promise<SubmitResult> {
+  async function showAttachedPicture(message: Message): Promise<SubmitResult> {
     const { file, key } = message
     if (!file?.type.startsWith('image/')) {
       throw new UsageError('This file is not a picture. Save it with /save.')
     }
     const gone = host.whenGone(key)
-    const content = contentOf(message)
+    const content = downloadAttachmentBytes(message)
     const picture = await Promise.race([
       content,
       pause(pictureWaitMsMax, undefined, { signal, ref: false }),
@@ -172,7 +172,7 @@ export function createMessageCommands(
   }
 
   /** Returns the selected message, or else the newest one that satisfies `fits`. */
-  function resolveMessage(
+  function selectedOrNewestMessage(
     { chosen }: SubmissionTarget,
     fits: (message: Message) => boolean,
     none = 'There is no message yet.',
@@ -185,8 +185,8 @@ export function createMessageCommands(
   }
   const isOwn = ({ direction }: Message) => direction === 'out'
 
-  async function react(typed: string, target: SubmissionTarget): Promise<SubmitResult> {
-    const { key, reactions = [] } = resolveMessage(target, (message) => !isOwn(message))
+  async function setOrRemoveReaction(typed: string, target: SubmissionTarget): Promise<SubmitResult> {
+    const { key, reactions = [] } = selectedOrNewestMessage(target, (message) => !isOwn(message))
     if (typed === '' && !reactions.some((one) => one.name === name)) {
       throw new UsageError('Missing emoji. Use: /react 👍, or /react +1')
     }
@@ -194,15 +194,15 @@ export function createMessageCommands(
     return 'stay'
   }
 
-  async function edit(typed: string, target: SubmissionTarget): Promise<SubmitResult> {
-    const { key, text } = resolveMessage(target, isOwn)
+  async function editOwnMessage(typed: string, target: SubmissionTarget): Promise<SubmitResult> {
+    const { key, text } = selectedOrNewestMessage(target, isOwn)
     if (typed === '') return { edit: key, text }
     await ask('edit', { key, text: typed })
     return 'stay'
   }
 
-  async function versions(target: SubmissionTarget): Promise<SubmitResult> {
-    const { key, edited } = resolveMessage(
+  async function showEditHistory(target: SubmissionTarget): Promise<SubmitResult> {
+    const { key, edited } = selectedOrNewestMessage(
       target,
       (one) => one.edited !== undefined,
       'No message here was edited.',
@@ -215,15 +215,15 @@ export function createMessageCommands(
   }
 
   const voting = createVoteHandler(ask)
-  async function vote(typed: string, target: SubmissionTarget): Promise<SubmitResult> {
-    const isVote = (message: Message) => pollHintOf(message) !== undefined
-    const { key, text } = resolveMessage(target, isVote, 'There is no secret vote in this chat.')
+  async function voteInLinkedPoll(typed: string, target: SubmissionTarget): Promise<SubmitResult> {
+    const isVote = (message: Message) => voteHintIfPollLink(message) !== undefined
+    const { key, text } = selectedOrNewestMessage(target, isVote, 'There is no secret vote in this chat.')
     host.notice(await voting(text, typed), key)
     return 'stay'
   }
 
-  async function remove(target: SubmissionTarget): Promise<SubmitResult> {
-    const { key } = resolveMessage(target, isOwn)
+  async function deleteMessageForEveryone(target: SubmissionTarget): Promise<SubmitResult> {
+    const { key } = selectedOrNewestMessage(target, isOwn)
     if (target.chosen === undefined) {
       const noticeText =
         'This deletes the selected message for everybody. To confirm, type /delete again. Others may have read it already, and older versions of Rookery still show it.'
@@ -246,22 +246,22 @@ export function createMessageCommands(
       switch (word) {
         case '/file':
         case '/attach':
-          return send(rest)
+          return sendFileWithCaption(rest)
         case '/save':
-          return findFileMessage(rest, target).then(save)
+          return findFileMessage(rest, target).then(saveAttachmentInBackground)
         case '/show':
         case '/open':
-          return findFileMessage(rest, target, { isPicture: true }).then(show)
+          return findFileMessage(rest, target, { isPicture: true }).then(showAttachedPicture)
         case '/react':
-          return react(rest, target)
+          return setOrRemoveReaction(rest, target)
         case '/edit':
-          return edit(rest, target)
+          return editOwnMessage(rest, target)
         case '/vote':
-          return vote(rest, target)
+          return voteInLinkedPoll(rest, target)
         case '/versions':
-          return versions(target)
+          return showEditHistory(target)
         case '/delete':
-          return remove(target)
+          return deleteMessageForEveryone(target)
         default:
           return undefined
       }

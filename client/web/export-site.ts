@@ -19,7 +19,7 @@ export function exportSite(files: SiteFiles, folder: string): void {
   const written = new Map<string, Uint8Array | string>([
     // The hash file is written first, because a later export recognises the folder by it, even after an interrupted
     // export.
-    [hashesFile, formatHashes(files)],
+    [hashesFile, formatSha256sumList(files)],
     ['_headers', formatHeadersFile(files)],
     ['nginx.conf', formatNginxConfig(files)],
     ...[...files].map(([path, { content }]) => [path, content] as const),
@@ -41,7 +41,7 @@ function assertHoldsOnlySite(folder: string, files: ReadonlyMap<string, unknown>
 }
 
 /** Returns the hashes of the files in the format of `sha256sum --check`. */
-function formatHashes(files: SiteFiles): string {
+function formatSha256sumList(files: SiteFiles): string {
   return [...files]
     .map(([path, { sha256 }]) => `${sha256}  ${path}\n`)
     .sort((a, b) => (a.slice(64) < b.slice(64) ? -1 : 1))
@@ -66,20 +66,20 @@ function formatNginxConfig(files: SiteFiles): string {
   const locations = [...files].map(([path, { policy, type }]) => {
     const lines = [
       // In nginx, a location that sets any header inherits none, so all of them are repeated.
-      ...(policy === pagePolicy ? [] : nginxHeaders(policy)),
+      ...(policy === pagePolicy ? [] : nginxAddHeaderLines(policy)),
       ...['types { }', `default_type "${type}";`, 'gzip on;', 'gzip_types *;'],
     ]
     return `location = /${path} {\n${lines.map((line) => `  ${line}\n`).join('')}}`
   })
   return [
     '# For nginx, inside of the server { … } whose root is this folder: include /srv/chat/nginx.conf;',
-    ...nginxHeaders(pagePolicy),
+    ...nginxAddHeaderLines(pagePolicy),
     ...locations,
     '',
   ].join('\n')
 }
 
-function nginxHeaders(policy: string): string[] {
+function nginxAddHeaderLines(policy: string): string[] {
   const headers = { ...commonHeaders, 'content-security-policy': policy }
   return Object.entries(headers).map(([name, value]) => `add_header ${name} "${value}" always;`)
 }

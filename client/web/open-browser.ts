@@ -10,7 +10,7 @@ const openers: Readonly<Partial<Record<NodeJS.Platform, readonly [string, ...str
  * Starts the system's URL opener, without waiting for it.
  * @param onFailure Called if the opener is missing or exits with an error.
  */
-export function openBrowser(url: string, onFailure: () => void): void {
+export function openUrlInBrowser(url: string, onFailure: () => void): void {
   const [program, ...args] = openers[process.platform] ?? ['xdg-open']
   const child = spawn(program, [...args, url], {
     stdio: 'ignore',

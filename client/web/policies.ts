@@ -34,7 +34,7 @@ export const commonHeaders: Readonly<Record<string, string>> = {
 }
 
 /** The content security policies of the page and its workers. */
-export interface Policies {
+export interface ContentSecurityPolicies {
   /** The page's policy for its meta tag, without the directives that only work in a header. */
   readonly page: string
   readonly pageHeader: string
@@ -43,9 +43,9 @@ export interface Policies {
   readonly serviceWorker: string
 }
 
-export function policiesFor({ kind, apiUrl = nymApiUrls }: SiteMixnet): Policies {
+export function contentSecurityPoliciesFor({ kind, apiUrl = nymApiUrls }: SiteMixnet): ContentSecurityPolicies {
   const apis = new Set([apiUrl].flat().map((url) => new URL(url).origin))
-  const page = formatPolicy({
+  const page = formatCspDirectives({
     'default-src': "'none'",
     'script-src': "'self'",
     'style-src': "'self'",
@@ -62,16 +62,16 @@ export function policiesFor({ kind, apiUrl = nymApiUrls }: SiteMixnet): Policies
   return {
     page,
     pageHeader: `${page}; frame-ancestors 'none'`,
-    mixnetWorker: formatPolicy({
+    mixnetWorker: formatCspDirectives({
       'default-src': "'none'",
       'script-src': "'self' 'wasm-unsafe-eval'",
       'connect-src': ["'self'", gateways, ...apis].join(' '),
     }),
-    serviceWorker: formatPolicy({ 'default-src': "'none'", 'connect-src': "'self'" }),
+    serviceWorker: formatCspDirectives({ 'default-src': "'none'", 'connect-src': "'self'" }),
   }
 }
 
-function formatPolicy(directives: Readonly<Record<string, string>>): string {
+function formatCspDirectives(directives: Readonly<Record<string, string>>): string {
   return Object.entries(directives)
     .map(([name, sources]) => `${name} ${sources}`)
     .join('; ')

@@ -50,7 +50,7 @@ export async function serveSite(
     server.listen(port, host)
     await once(server, 'listening')
   } catch (cause) {
-    throw portError(cause, { port, host })
+    throw explainListenError(cause, { port, host })
   }
   const { port: found } = server.address() as AddressInfo
   return {
@@ -64,7 +64,7 @@ export async function serveSite(
   }
 }
 
-function portError(cause: unknown, address: ListenAddress): unknown {
+function explainListenError(cause: unknown, address: ListenAddress): unknown {
   if (!(cause instanceof Error && 'code' in cause)) return cause
   const code = String(cause.code)
   const errorMessage = describePortError(code, address) ?? `Nobody can be served: ${cause.message}.`
@@ -89,7 +89,7 @@ function handleRequest(files: SiteFiles, request: IncomingMessage, response: Ser
 }
 
 function sendFile(file: SiteFile, { method, headers }: IncomingMessage, response: ServerResponse) {
-  const responseHeaders = headersOf(file)
+  const responseHeaders = responseHeadersOf(file)
   const tag = etagOf(file, responseHeaders)
   for (const [name, value] of Object.entries(responseHeaders)) response.setHeader(name, value)
   response.setHeader('etag', tag)
@@ -103,7 +103,7 @@ function sendFile(file: SiteFile, { method, headers }: IncomingMessage, response
 
 type Headers = Readonly<Record<string, string>>
 
-function headersOf({ type, policy }: SiteFile): Headers {
+function responseHeadersOf({ type, policy }: SiteFile): Headers {
   return { ...commonHeaders, 'content-security-policy': policy, 'content-type': type }
 }
 

@@ -8,7 +8,7 @@ import { createRequire } from 'node:module'
 import { dirname, extname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { sdkWorkerDefault } from '../mixnet/browser-messages.js'
-import { commonHeaders, type Policies, policiesFor, type SiteMixnet } from './policies.js'
+import { commonHeaders, type ContentSecurityPolicies, contentSecurityPoliciesFor, type SiteMixnet } from './policies.js'
 
 /** The content of `configuration.json`, which the page fetches from its server. */
 export interface SiteConfiguration {
@@ -45,8 +45,8 @@ const types: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
 }
 
-export function readSite(configuration: SiteConfiguration): SiteFiles {
-  const policies = policiesFor(configuration.mixnet)
+export function loadSiteFiles(configuration: SiteConfiguration): SiteFiles {
+  const policies = contentSecurityPoliciesFor(configuration.mixnet)
   const folder = fileURLToPath(new URL('site/', import.meta.url))
   const sdk = dirname(createRequire(import.meta.url).resolve('@nymproject/sdk/package.json'))
   const built = readdirSync(folder).map((name) => [name, readFileSync(join(folder, name))] as const)
@@ -57,24 +57,24 @@ export function readSite(configuration: SiteConfiguration): SiteFiles {
   ]
   return new Map(
     contents.map(([path, found]) => {
-      const content = withPolicies(path, found, policies)
+      const content = embedPoliciesInFile(path, found, policies)
       const type = types[extname(path)] ?? 'application/octet-stream'
-      return [path, { content, type, policy: policyOf(path, policies), sha256: sha256(content) }]
+      return [path, { content, type, policy: cspForPath(path, policies), sha256: sha256Hex(content) }]
     }),
   )
 }
 
-function policyOf(path: string, policies: Policies): string {
+function cspForPath(path: string, policies: ContentSecurityPolicies): string {
   if (path === 'worker.js' || path === sdkWorkerDefault) return policies.mixnetWorker
   return path === serviceWorkerFile ? policies.serviceWorker : policies.pageHeader
 }
 
-function withPolicies(path: string, content: Buffer, policies: Policies): Buffer {
+function embedPoliciesInFile(path: string, content: Buffer, policies: ContentSecurityPolicies): Buffer {
   if (path === pageFile) return Buffer.from(withPolicyMetaTag(content.toString(), policies.page))
   if (path !== serviceWorkerFile) return content
   // The service worker caches files with their headers. Prepending a hash of the headers makes browsers fetch
   // everything again when they change.
-  const headers = sha256(JSON.stringify([commonHeaders, policies])).slice(0, 16)
+  const headers = sha256Hex(JSON.stringify([commonHeaders, policies])).slice(0, 16)
   return Buffer.concat([Buffer.from(`self.siteHeaders = '${headers}'\n`), content])
 }
 
@@ -86,6 +86,6 @@ function withPolicyMetaTag(page: string, policy: string): string {
   return page.replace(charset, `${charset}\n    ${meta}`)
 }
 
-function sha256(content: Uint8Array | string): string {
+function sha256Hex(content: Uint8Array | string): string {
   return createHash('sha256').update(content).digest('hex')
 }

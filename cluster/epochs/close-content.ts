@@ -9,7 +9,7 @@ import {
   type CertifiedSlot,
   CertifiedSlotHasher,
   type CloseContent,
-  type Lock,
+  type SlotLock,
 } from '../../proto/decisions/epoch-close.js'
 import { partCertifiedMax } from '../../proto/limits.js'
 import type { DriverSettings, MemberStore } from '../ports.js'
@@ -40,7 +40,7 @@ export interface OwnCoverDeps {
    * the content either by its lock or by its certificate. With neither, the epoch close would hide this member's
    * precommit; with both, other members would reject it.
    */
-  readonly locked: readonly Lock[]
+  readonly locked: readonly SlotLock[]
   readonly onNames: (count: number) => void
 }
 
@@ -117,7 +117,7 @@ export function createReadAheadLookup(
   return (slot) => {
     const last = page.at(-1)
     if (last === undefined || compareBytes(last.slot, slot) < 0) {
-      page = store.certifiedAfter(previousSlot(slot), readAheadNames)
+      page = store.certifiedAfter(decrementSlotId(slot), readAheadNames)
       next = 0
     }
     for (; next < page.length; next++) {
@@ -130,7 +130,7 @@ export function createReadAheadLookup(
 }
 
 /** Returns the slot immediately below the given one, or undefined if that is all zeros. */
-function previousSlot(slot: Uint8Array): Uint8Array | undefined {
+function decrementSlotId(slot: Uint8Array): Uint8Array | undefined {
   const at = slot.findLastIndex((byte) => byte > 0)
   if (at === -1) return undefined
   return slot.map((byte, i) => (i < at ? byte : i === at ? byte - 1 : 0xff))

@@ -5,18 +5,18 @@
 import {
   type CloseContent,
   type EpochClose,
-  type Lock,
+  type SlotLock,
   signEpochClose,
   summariseCloseContent,
   summariseHashedContent,
   type UnsignedEpochClose,
 } from '../../proto/decisions/epoch-close.js'
 
-import { type CertifiedManifest, type Manifest, manifestOf } from '../../proto/members/manifest.js'
-import { verified } from '../../proto/signatures/signatures.js'
+import { type CertifiedManifest, type Manifest, manifestAtEpoch } from '../../proto/members/manifest.js'
+import { markAsVerified } from '../../proto/signatures/signatures.js'
 import { servedToNonMembersMax } from '../limits.js'
 import type { CloseWithContent, DriverDeps, EpochWork, NodeId } from '../ports.js'
-import { closeContentOf, highestLocks, settleSlots } from '../rules/close-and-settle.js'
+import { closeContentOf, highestRoundLockBySlot, restartUndecidedSlots } from '../rules/close-and-settle.js'
 import type { Slot } from '../rules/slot.js'
 import type { ClaimTiming } from '../slots/claim-timing.js'
 import type { OpenSlots } from '../slots/open-slots.js'
@@ -33,7 +33,7 @@ import {
 } from './close-content.js'
 import { type IncrementalTask, IncrementalTaskQueue } from './incremental-tasks.js'
 import { PeerCloses } from './peer-closes.js'
-import { Settling } from './settling.js'
+import { EpochCloseCollector } from './settling.js'
 
 export interface EpochChangeDeps {
   readonly driver: DriverDeps
@@ -48,7 +48,7 @@ export interface EpochChangeDeps {
 
 export class EpochChange {
   readonly #deps: EpochChangeDeps
-  readonly #settling = new Settling()
+  readonly #settling = new EpochCloseCollector()
   readonly #tasks = new IncrementalTaskQueue()
   readonly #sliceSizes: SliceSizes
   readonly #peerCloses: PeerCloses
@@ -71,14 +71,14 @@ export class EpochChange {
       work: this.#tasks,
       portions: this.#sliceSizes,
       ours: () => (this.#epochBeingClosed === undefined ? this.#ownClose : 'writing'),
-      onChecked: (covered, isHere, turn) => this.#onChecked(covered, isHere, turn),
+      onChecked: (covered, isHere, turn) => this.#storeCloseAndFindMissing(covered, isHere, turn),
     })
     const before = membership.current.epoch - 1
     for (const covered of driver.store.closings(before)) {
       const { closing } = covered
-      const isOurs = closing.member === membership.self(manifestOf(membership.chain, before))
+      const isOurs = closing.member === membership.self(manifestAtEpoch(membership.chain, before))
       if (isOurs) membership.onClosed(before)
-      this.#peerCloses.addTrusted(closing)
+      this.#peerCloses.addWithoutVerifying(closing)
       this.#settling.add(covered, isOurs)
     }
     this.#eraseClosedKeys()
@@ -86,8 +86,8 @@ export class EpochChange {
 
   /** Runs after a start, and begins again any settling work that a crash interrupted. */
   start(turn: Turn): void {
-    if (!this.#deps.membership.settled) this.#tasks.start(this.#compare(), turn)
-    this.trySettle(turn)
+    if (!this.#deps.membership.settled) this.#tasks.start(this.#findMissingFromNextTurn(), turn)
+    this.settleIfQuorumOfCloses(turn)
   }
 
   get hasWork(): boolean {
@@ -102,11 +102,11 @@ export class EpochChange {
    * Runs the next slice of the work that spans several turns.
    * @throws RefusedError
    */
-  resumeWork(turn: Turn): void {
+  runNextTaskSlice(turn: Turn): void {
     try {
-      this.#tasks.runSlice(turn)
+      this.#tasks.runSliceOfOldestTask(turn)
     } finally {
-      this.#resumeComparison()
+      this.#resumeFindingMissingNames()
     }
   }
 
@@ -123,31 +123,31 @@ export class EpochChange {
     this.#served.clear()
     this.#servedToNonMembers = 0
     const { epochToClose: unclosed } = membership
-    if (unclosed !== undefined) this.#abandonClose(unclosed, turn)
+    if (unclosed !== undefined) this.#abandonCloseAndEraseKey(unclosed, turn)
     membership.enter(next)
     turn.manifests.push(next)
     turn.send({ kind: 'manifest', manifest: next })
     const { chain } = membership
     turn.afterDurable.push(() => driver.onManifest?.(chain))
-    if (membership.isRestoredCopy(closed.epoch)) this.#abandonClose(closed, turn)
-    this.trySettle(turn)
+    if (membership.isRestoredCopy(closed.epoch)) this.#abandonCloseAndEraseKey(closed, turn)
+    this.settleIfQuorumOfCloses(turn)
   }
 
   /**
    * Gives up closing an epoch, and erases its voting key. This happens if the member's disk lacks some of its own
    * votes, or if its close is no longer needed.
    */
-  #abandonClose({ epoch }: Manifest, turn: Turn): void {
+  #abandonCloseAndEraseKey({ epoch }: Manifest, turn: Turn): void {
     const { driver, membership } = this.#deps
     membership.onClosed(epoch)
-    if (!keepsKeys(driver.planted)) turn.afterDurable.push(() => driver.keys.erase(epoch))
+    if (!isKeyKeepingBugPlanted(driver.planted)) turn.afterDurable.push(() => driver.keys.erase(epoch))
   }
 
   /**
    * Signs the close of an epoch in which this member votes no more. With many names, it only starts the task that does
    * so.
    */
-  #close(closed: Manifest, turn: Turn): void {
+  #startEpochClose(closed: Manifest, turn: Turn): void {
     const { driver, membership, openSlots, certified } = this.#deps
     const member = membership.self(closed)
     if (member === undefined || this.#epochBeingClosed === closed.epoch) return
@@ -159,7 +159,7 @@ export class EpochChange {
     const names = certified.slots(turn, this.#sliceSizes.perTurn)
     const cover = closeContentOf(names ?? [], openSlots.all)
     if (names !== undefined) {
-      this.#sign(
+      this.#signAndBroadcastClose(
         closed,
         { epoch: closed.epoch, member, ...summariseCloseContent(cover) },
         cover,
@@ -180,7 +180,7 @@ export class EpochChange {
   *#buildAndSignClose(
     closed: Manifest,
     member: number,
-    locked: readonly Lock[],
+    locked: readonly SlotLock[],
     startTurn: Turn,
   ): IncrementalTask {
     const { store } = this.#deps.driver
@@ -201,12 +201,12 @@ export class EpochChange {
       const isLate = this.#deps.driver.planted === 'closes-with-late-locks'
       const { locks } = isLate ? closeContentOf([], this.#deps.openSlots.all) : cover
       const content = { epoch, member, ...summariseHashedContent(names, locks) }
-      this.#sign(closed, content, { ...cover, locks }, turn)
+      this.#signAndBroadcastClose(closed, content, { ...cover, locks }, turn)
     }
-    this.trySettle(turn)
+    this.settleIfQuorumOfCloses(turn)
   }
 
-  #sign(
+  #signAndBroadcastClose(
     closed: Manifest,
     content: Omit<UnsignedEpochClose, 'federationId'>,
     cover: CloseContent,
@@ -217,12 +217,12 @@ export class EpochChange {
     const signer = membership.signer(closed)
     if (signer === undefined) return
     const { federationId } = membership
-    const closing = verified(signEpochClose({ federationId, ...content }, signer))
-    this.#peerCloses.addTrusted(closing)
-    this.#storeClose({ closing, cover: verified(cover) }, { isHere: true }, turn)
+    const closing = markAsVerified(signEpochClose({ federationId, ...content }, signer))
+    this.#peerCloses.addWithoutVerifying(closing)
+    this.#storeVerifiedClose({ closing, cover: markAsVerified(cover) }, { isHere: true }, turn)
     membership.onClosed(closed.epoch)
     turn.send({ kind: 'closing', closing })
-    if (!keepsKeys(planted)) turn.afterDurable.push(() => keys.erase(closed.epoch))
+    if (!isKeyKeepingBugPlanted(planted)) turn.afterDurable.push(() => keys.erase(closed.epoch))
     this.#peerCloses.onOwnCloseSigned(turn)
   }
 
@@ -231,7 +231,7 @@ export class EpochChange {
    */
   #eraseClosedKeys(): void {
     const { driver, membership } = this.#deps
-    if (keepsKeys(driver.planted)) return
+    if (isKeyKeepingBugPlanted(driver.planted)) return
     for (let epoch = 0; epoch < membership.current.epoch; epoch++) {
       const isStillToClose = membership.epochToClose?.epoch === epoch
       if (!isStillToClose && driver.keys.signer(epoch) !== undefined) driver.keys.erase(epoch)
@@ -250,7 +250,7 @@ export class EpochChange {
    * Stores a verified epoch close and counts it towards settling.
    * @param isHere Whether all its names are known to be certified on this node.
    */
-  #storeClose(
+  #storeVerifiedClose(
     covered: CloseWithContent,
     { isHere }: { readonly isHere: boolean },
     turn: Turn,
@@ -277,17 +277,17 @@ export class EpochChange {
     this.#peerCloses.onCloseContent(closing, cover, from, turn)
   }
 
-  *#onChecked(covered: CloseWithContent, isHere: boolean, turn: Turn): IncrementalTask {
-    this.#storeClose(covered, { isHere }, turn)
-    yield* this.#compareFrom(turn, { asks: true })
+  *#storeCloseAndFindMissing(covered: CloseWithContent, isHere: boolean, turn: Turn): IncrementalTask {
+    this.#storeVerifiedClose(covered, { isHere }, turn)
+    yield* this.#findMissingAndTrySettle(turn, { asks: true })
   }
 
   /** Finds the names in the collected epoch closes that are not certified on this node, then settles if possible. */
-  *#compare(): IncrementalTask {
-    yield* this.#compareFrom(yield, { asks: false })
+  *#findMissingFromNextTurn(): IncrementalTask {
+    yield* this.#findMissingAndTrySettle(yield, { asks: false })
   }
 
-  *#compareFrom(first: Turn, { asks }: { readonly asks: boolean }): IncrementalTask {
+  *#findMissingAndTrySettle(first: Turn, { asks }: { readonly asks: boolean }): IncrementalTask {
     const { certified, membership, driver } = this.#deps
     let turn = first
     while (!membership.settled) {
@@ -301,7 +301,7 @@ export class EpochChange {
     }
     if (membership.settled) return
     if (asks) this.#askForMissing(turn, undefined)
-    this.trySettle(turn)
+    this.settleIfQuorumOfCloses(turn)
   }
 
   onContentRequest(epoch: number, member: number, from: NodeId, turn: Turn): void {
@@ -321,18 +321,18 @@ export class EpochChange {
   }
 
   onCertificate(key: string, id: Uint8Array, turn: Turn): void {
-    this.#settling.onCertificate(key, id)
-    this.#resumeComparison()
-    this.trySettle(turn)
+    this.#settling.removeFromMissing(key, id)
+    this.#resumeFindingMissingNames()
+    this.settleIfQuorumOfCloses(turn)
   }
 
   /**
    * Resumes the search for missing names. Only a limited number are awaited at a time, and some may have arrived while
    * another task was running.
    */
-  #resumeComparison(): void {
+  #resumeFindingMissingNames(): void {
     if (this.#deps.membership.settled || this.hasWork || !this.#settling.isComparable) return
-    this.#tasks.add(this.#compare())
+    this.#tasks.add(this.#findMissingFromNextTurn())
   }
 
   /**
@@ -341,30 +341,30 @@ export class EpochChange {
    * The member first writes its own close, or learns that it never will. Once it votes in the new epoch, it has locks
    * that no close of the old epoch may show, and other members may need its close to settle.
    */
-  trySettle(turn: Turn): void {
+  settleIfQuorumOfCloses(turn: Turn): void {
     const { membership, driver, certified, openSlots, claimTiming } = this.#deps
     if (membership.settled) return
     const { epochToClose: unclosed } = membership
     if (unclosed !== undefined) {
-      if (membership.isRestoredCopy(unclosed.epoch)) this.#abandonClose(unclosed, turn)
+      if (membership.isRestoredCopy(unclosed.epoch)) this.#abandonCloseAndEraseKey(unclosed, turn)
       else {
         if (!membership.isSureOfOwnVotes(unclosed.epoch)) return
-        this.#close(unclosed, turn)
+        this.#startEpochClose(unclosed, turn)
         if (this.#epochBeingClosed !== undefined) return
       }
     }
     const { epoch } = membership.current
-    const { quorum } = manifestOf(membership.chain, epoch - 1)
+    const { quorum } = manifestAtEpoch(membership.chain, epoch - 1)
     const needed = driver.planted === 'settles-with-too-few' ? Math.max(1, quorum - 1) : quorum
     if (this.#settling.complete.length < needed) return
     const complete = this.#settling.complete.filter((one) => this.#hasValidLocks(one, turn))
     if (complete.length < needed) return
-    const { restarted, dropped } = settleSlots(
+    const { restarted, dropped } = restartUndecidedSlots(
       openSlots.byKey,
-      highestLocks(complete.map(({ cover }) => cover)),
+      highestRoundLockBySlot(complete.map(({ cover }) => cover)),
       epoch,
       (slot) => certified.of(slot, turn) !== undefined,
-      (claim) => claimTiming.isTimely(claim, turn),
+      (claim) => claimTiming.mayPrevoteNow(claim, turn),
     )
     for (const slot of dropped) {
       openSlots.drop(slot.key, turn)
@@ -402,13 +402,13 @@ export class EpochChange {
    * Until this member has settled, requests what it lacks and resends the epoch closes that it has.
    * @param to One peer, or undefined for all peers at the tick.
    */
-  resend(turn: Turn, to: NodeId | undefined): void {
+  resendUntilSettled(turn: Turn, to: NodeId | undefined): void {
     const { membership } = this.#deps
     if (to === undefined) {
       this.#served.clear()
       this.#servedToNonMembers = 0
       // The member may have learned in the meantime that it will never be sure of its votes.
-      this.trySettle(turn)
+      this.settleIfQuorumOfCloses(turn)
     }
     if (membership.settled) return
     turn.send(membership.standing, to)
@@ -420,7 +420,7 @@ export class EpochChange {
   #askForMissing(turn: Turn, to: NodeId | undefined): void {
     const { membership } = this.#deps
     for (const { slots, member } of this.#settling.missing()) {
-      const holder = to ?? membership.nodeOf(member, membership.current.epoch - 1)
+      const holder = to ?? membership.nodeIdOfMember(member, membership.current.epoch - 1)
       if (holder === undefined) continue
       for (const slot of slots) {
         turn.send({ kind: 'want-certificate', slot }, holder)
@@ -429,6 +429,6 @@ export class EpochChange {
   }
 }
 
-function keepsKeys(planted: DriverDeps['planted']): boolean {
+function isKeyKeepingBugPlanted(planted: DriverDeps['planted']): boolean {
   return planted === 'keeps-closed-key' || planted === 'votes-after-close'
 }

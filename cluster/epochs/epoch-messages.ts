@@ -3,7 +3,7 @@
  * docs/protocol/epochs.md.
  */
 import { type CertifiedManifest, extendChain } from '../../proto/members/manifest.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import type { EpochStatusMessage, MessageOf } from '../messages.js'
 import type { NodeId } from '../ports.js'
 import type { OwnMembership } from '../state/own-membership.js'
@@ -13,7 +13,7 @@ import type { EpochChange } from './epoch-change.js'
 export interface EpochMessagesDeps {
   readonly membership: OwnMembership
   readonly epochChange: EpochChange
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
 }
 
 export class EpochMessages {
@@ -32,7 +32,7 @@ export class EpochMessages {
    * Allows manifests and epoch closes to be sent again: to all nodes at the resend tick, or to one that has just
    * connected.
    */
-  forgetAnswered(to?: NodeId): void {
+  allowAnsweringAgain(to?: NodeId): void {
     if (to === undefined) this.#answered.clear()
     else this.#answered.delete(to)
   }
@@ -40,7 +40,7 @@ export class EpochMessages {
   /** Sends a node the manifests that it lacks, and the epoch closes that it may need to settle. */
   onEpochStatus({ epoch, settled }: EpochStatusMessage, from: NodeId, turn: Turn): void {
     const { membership, epochChange } = this.#deps
-    if (!membership.knowsEpoch(epoch, from, turn)) return
+    if (!membership.hasManifestElseAskPeer(epoch, from, turn)) return
     if (epoch <= (this.#answered.get(from) ?? -1)) return
     this.#answered.set(from, epoch)
     const { chain, current } = membership
@@ -57,7 +57,7 @@ export class EpochMessages {
     const { membership, signatures } = this.#deps
     const { epoch } = next.manifest
     if (epoch <= membership.current.epoch || turn.manifest !== undefined) return
-    if (!membership.knowsEpoch(epoch - 1, from, turn)) return
+    if (!membership.hasManifestElseAskPeer(epoch - 1, from, turn)) return
     extendChain(membership.chain, next, signatures)
     turn.manifest = next
   }
@@ -68,7 +68,7 @@ export class EpochMessages {
    */
   onEpochClose({ closing, cover }: MessageOf<'closing'>, from: NodeId, turn: Turn): void {
     const { membership, epochChange } = this.#deps
-    if (!membership.knowsEpoch(closing.epoch + 1, from, turn)) return
+    if (!membership.hasManifestElseAskPeer(closing.epoch + 1, from, turn)) return
     if (cover === undefined) epochChange.onEpochClose(closing, from, turn)
     else epochChange.onCloseContent(closing, cover, from, turn)
   }

@@ -41,14 +41,14 @@ export class IncrementalTaskQueue {
   start(task: IncrementalTask, turn: Turn): void {
     const isFirst = !this.isRunning
     this.add(task)
-    if (isFirst) this.runSlice(turn)
+    if (isFirst) this.runSliceOfOldestTask(turn)
   }
 
   /**
    * Runs one slice of the oldest task.
    * @throws Any error that the task throws, which also ends the task.
    */
-  runSlice(turn: Turn): void {
+  runSliceOfOldestTask(turn: Turn): void {
     const [task] = this.#tasks
     if (task === undefined) return
     let isDone = true

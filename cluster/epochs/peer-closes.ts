@@ -14,8 +14,8 @@ import {
   verifyEpochClose,
 } from '../../proto/decisions/epoch-close.js'
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
-import { manifestOf } from '../../proto/members/manifest.js'
-import { type Verified, verified } from '../../proto/signatures/signatures.js'
+import { manifestAtEpoch } from '../../proto/members/manifest.js'
+import { type Verified, markAsVerified } from '../../proto/signatures/signatures.js'
 import { searchedCertificatesMax } from '../limits.js'
 import type { CloseWithContent, DriverDeps, NodeId } from '../ports.js'
 import type { OpenSlots } from '../slots/open-slots.js'
@@ -78,7 +78,7 @@ export class PeerCloses {
   }
 
   /** Records an epoch close that needs no verification: our own, or one loaded from our disk. */
-  addTrusted(closing: Verified<EpochClose>): void {
+  addWithoutVerifying(closing: Verified<EpochClose>): void {
     this.#seen.set(closing.member, closing)
     this.#verifiedMembers.add(closing.member)
   }
@@ -93,11 +93,11 @@ export class PeerCloses {
     if (!this.#verifyAndRecord(closing, turn)) return
     const { membership } = this.#deps
     const { epoch, member } = closing
-    if (this.#hasContent(member) || this.#tryAvoidDownload(closing, turn)) return
+    if (this.#hasCloseContentOf(member) || this.#tryAvoidDownload(closing, turn)) return
     const asked = this.#contentRequests.get(member) ?? newContentRequest(closing)
     if (asked.nodes.has(from)) return
     // Ask more members than can be faulty in either epoch, so that at least one that has the content is asked.
-    const members = [...membership.current.members, ...manifestOf(membership.chain, epoch).members]
+    const members = [...membership.current.members, ...manifestAtEpoch(membership.chain, epoch).members]
     const isMember = members.some(({ nodeKey }) => bytesToHex(nodeKey) === from)
     if (!isMember || asked.nodes.size > 2 * faultsTolerated(members.length)) return
     asked.nodes.add(from)
@@ -120,14 +120,14 @@ export class PeerCloses {
   /** Called when our own epoch close is complete. Requests the content of the large closes that differ from ours. */
   onOwnCloseSigned(turn: Turn): void {
     for (const closing of this.#seen.values()) {
-      if (this.#isLarge(closing)) this.#requestFromSigner(closing, turn)
+      if (this.#exceedsOnePage(closing)) this.#requestFromSigner(closing, turn)
     }
   }
 
   #requestFromSigner(closing: EpochClose, turn: Turn): void {
     const { epoch, member } = closing
-    const signer = this.#deps.membership.nodeOf(member, epoch)
-    if (signer === undefined || this.#hasContent(member) || this.#contentRequests.has(member))
+    const signer = this.#deps.membership.nodeIdOfMember(member, epoch)
+    if (signer === undefined || this.#hasCloseContentOf(member) || this.#contentRequests.has(member))
       return
     if (this.#tryAvoidDownload(closing, turn)) return
     turn.send({ kind: 'want-cover', epoch, member }, signer)
@@ -136,11 +136,11 @@ export class PeerCloses {
   }
 
   /** Whether this node has the content of the member's epoch close, verified or awaiting verification. */
-  #hasContent(member: number): boolean {
+  #hasCloseContentOf(member: number): boolean {
     return this.#verifiedMembers.has(member) || [...this.#checking.values()].includes(member)
   }
 
-  #isLarge({ certifiedCount }: EpochClose): boolean {
+  #exceedsOnePage({ certifiedCount }: EpochClose): boolean {
     return certifiedCount > this.#deps.portions.perPage
   }
 
@@ -150,7 +150,7 @@ export class PeerCloses {
    * @returns Whether the content must not be requested.
    */
   #tryAvoidDownload(closing: EpochClose, turn: Turn): boolean {
-    if (!this.#isLarge(closing)) return false
+    if (!this.#exceedsOnePage(closing)) return false
     if (this.#deps.ours() === 'writing') return true
     const checked = this.#seen.get(closing.member)
     const certified = this.#sameAsOurs(closing)
@@ -219,14 +219,14 @@ export class PeerCloses {
   ): void {
     const copyKey = `${from}/${closing.member}`
     this.#checking.set(copyKey, closing.member)
-    this.#deps.work.start(this.#processContent(closing, cover, copyKey), turn)
+    this.#deps.work.start(this.#verifyAndStoreContent(closing, cover, copyKey), turn)
   }
 
   /**
    * Verifies the content, searches it for hidden locks, and stores it if this member still needs it to settle.
    * @throws RefusedError if the content does not match the epoch close.
    */
-  *#processContent(
+  *#verifyAndStoreContent(
     closing: Verified<EpochClose>,
     cover: CloseContent,
     copyKey: string,
@@ -242,7 +242,7 @@ export class PeerCloses {
       this.#checking.delete(copyKey)
     }
     this.#verifiedMembers.add(member)
-    const content = verified(cover)
+    const content = markAsVerified(cover)
     turn = yield* this.#findHiddenLocks(closing, content, isOurs, turn)
     if (membership.settled) return
     let { certified } = content
@@ -258,7 +258,7 @@ export class PeerCloses {
       turn = kept.turn
     }
     if (membership.settled) return
-    const held = { closing, cover: verified({ certified, locks: content.locks }) }
+    const held = { closing, cover: markAsVerified({ certified, locks: content.locks }) }
     yield* this.#deps.onChecked(held, isOurs, turn)
   }
 

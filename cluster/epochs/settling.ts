@@ -21,7 +21,7 @@ interface CollectedClose {
 /** Returns the id that is certified for a slot on this node, or undefined if there is none. */
 export type CertifiedIdLookup = (slot: Uint8Array) => Uint8Array | undefined
 
-export class Settling {
+export class EpochCloseCollector {
   readonly #closes = new Map<number, CollectedClose>()
 
   /** All collected epoch closes, complete or not. */
@@ -83,7 +83,7 @@ export class Settling {
     }
   }
 
-  onCertificate(key: Hex, id: Uint8Array): void {
+  removeFromMissing(key: Hex, id: Uint8Array): void {
     for (const { missing } of this.#closes.values()) {
       const named = missing.get(key)
       if (named !== undefined && equalBytes(named.id, id)) missing.delete(key)

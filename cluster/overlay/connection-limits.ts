@@ -10,16 +10,16 @@ export const connectionsMax =
 
 export interface ConnectionLimitsDeps {
   /** Whether the node is a member, or one that this node dials itself. */
-  readonly isExpected: (node: NodeId) => boolean
+  readonly isMemberOrDialTarget: (node: NodeId) => boolean
   /** Whether the node is blocked, or banned for misbehaviour. */
-  readonly isRefused: (node: NodeId) => boolean
+  readonly isBlockedOrBanned: (node: NodeId) => boolean
   readonly connections: () => readonly Connection[]
 }
 
 export function createConnectionLimits(deps: ConnectionLimitsDeps): ConnectionGater {
-  function isRefused(peer: PeerId): boolean {
+  function isBlockedOrBanned(peer: PeerId): boolean {
     const node = nodeIdOf(peer)
-    return node === undefined || deps.isRefused(node)
+    return node === undefined || deps.isBlockedOrBanned(node)
   }
 
   function isWithinLimits(peer: PeerId): boolean {
@@ -29,18 +29,18 @@ export function createConnectionLimits(deps: ConnectionLimitsDeps): ConnectionGa
     if (open.filter(({ remotePeer }) => remotePeer.equals(peer)).length >= connectionsPerNodeMax) {
       return false
     }
-    if (deps.isExpected(node)) return true
+    if (deps.isMemberOrDialTarget(node)) return true
     const strangers = open.filter(({ remotePeer }) => {
       const other = nodeIdOf(remotePeer)
-      return other === undefined || !deps.isExpected(other)
+      return other === undefined || !deps.isMemberOrDialTarget(other)
     })
     return strangers.length < strangerConnectionsMax
   }
 
   return {
-    denyDialPeer: isRefused,
-    denyOutboundEncryptedConnection: isRefused,
-    denyInboundEncryptedConnection: (peer) => isRefused(peer) || !isWithinLimits(peer),
+    denyDialPeer: isBlockedOrBanned,
+    denyOutboundEncryptedConnection: isBlockedOrBanned,
+    denyInboundEncryptedConnection: (peer) => isBlockedOrBanned(peer) || !isWithinLimits(peer),
     // Check the limit again, because many handshakes may have passed the first check at the same time.
     denyInboundUpgradedConnection: (peer) => !isWithinLimits(peer),
   }

@@ -20,7 +20,7 @@ export interface DialerDeps {
   readonly isDialled: boolean
   readonly known: () => readonly KnownNode[]
   readonly isConnected: (node: NodeId) => boolean
-  readonly isRefused: (node: NodeId) => boolean
+  readonly isBlockedOrBanned: (node: NodeId) => boolean
   /**
    * Resolves when the connection is established.
    * @throws The error that prevented the connection.
@@ -67,11 +67,11 @@ export class Dialer {
       if (target === undefined) {
         const fresh = { multiaddrs, attempts: 0, timer: undefined, isDialling: false }
         this.#targets.set(node, fresh)
-        this.#schedule(node, fresh)
+        this.#scheduleDial(node, fresh)
       } else if (target.multiaddrs.join() !== multiaddrs.join()) {
         target.multiaddrs = multiaddrs
         target.attempts = 0
-        this.#schedule(node, target)
+        this.#scheduleDial(node, target)
       }
     }
   }
@@ -84,7 +84,7 @@ export class Dialer {
     const target = this.#targets.get(node)
     if (target === undefined) return
     if (wasOfUse) target.attempts = 0
-    this.#schedule(node, target)
+    this.#scheduleDial(node, target)
   }
 
   close(): void {
@@ -93,7 +93,7 @@ export class Dialer {
     this.#targets.clear()
   }
 
-  #schedule(node: NodeId, target: DialTarget): void {
+  #scheduleDial(node: NodeId, target: DialTarget): void {
     clearTimeout(target.timer)
     if (this.#closed || this.#targets.get(node) !== target) return
     const waitsToBeDialled = this.#deps.isDialled && this.#deps.self > node
@@ -104,10 +104,10 @@ export class Dialer {
   }
 
   async #dial(node: NodeId, target: DialTarget): Promise<void> {
-    const { isConnected, isRefused, dial, log } = this.#deps
+    const { isConnected, isBlockedOrBanned, dial, log } = this.#deps
     if (target.isDialling || isConnected(node)) return
     target.attempts += 1
-    if (target.multiaddrs.length > 0 && !isRefused(node)) {
+    if (target.multiaddrs.length > 0 && !isBlockedOrBanned(node)) {
       target.isDialling = true
       try {
         await dial(node, target.multiaddrs)
@@ -118,6 +118,6 @@ export class Dialer {
         target.isDialling = false
       }
     }
-    if (!isConnected(node)) this.#schedule(node, target)
+    if (!isConnected(node)) this.#scheduleDial(node, target)
   }
 }

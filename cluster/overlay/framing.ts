@@ -31,7 +31,7 @@ export function createFrameReader(bytesMax: number): (bytes: Uint8Array) => Uint
   /** The length of the prefix, and of prefix and frame together. Undefined until the whole prefix has arrived. */
   let lengths: { readonly prefix: number; readonly total: number } | undefined
 
-  function append(bytes: Uint8Array): void {
+  function appendToPendingBytes(bytes: Uint8Array): void {
     if (pending.length === 0) {
       pending = bytes
       buffer = undefined
@@ -48,9 +48,9 @@ export function createFrameReader(bytesMax: number): (bytes: Uint8Array) => Uint
 
   return (bytes) => {
     const frames: Uint8Array[] = []
-    append(bytes)
+    appendToPendingBytes(bytes)
     for (;;) {
-      lengths ??= readPrefix(pending, bytesMax)
+      lengths ??= readLengthPrefix(pending, bytesMax)
       if (lengths === undefined || pending.length < lengths.total) return frames
       frames.push(pending.subarray(lengths.prefix, lengths.total))
       pending = pending.subarray(lengths.total)
@@ -63,7 +63,7 @@ export function createFrameReader(bytesMax: number): (bytes: Uint8Array) => Uint
 
 const prefixBytesMax = 4
 
-function readPrefix(bytes: Uint8Array, bytesMax: number) {
+function readLengthPrefix(bytes: Uint8Array, bytesMax: number) {
   let length = 0
   for (let i = 0; i < prefixBytesMax; i++) {
     const byte = bytes[i]

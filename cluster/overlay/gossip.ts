@@ -27,7 +27,7 @@ export function topicName(federationId: Uint8Array, topic: Topic): string {
   return `/rookery/${bytesToHex(federationId)}/${topic}/1`
 }
 
-function messageId(frame: Uint8Array): Uint8Array {
+function gossipMessageIdOf(frame: Uint8Array): Uint8Array {
   return createHash('sha256').update(frame).digest()
 }
 
@@ -35,11 +35,11 @@ function messageId(frame: Uint8Array): Uint8Array {
  * Configures the gossipsub service of a federation.
  * @param appScore Returns this node's own score for a peer id.
  */
-export function gossipService(federationId: Uint8Array, appScore: (peer: string) => number) {
+export function configureGossipsub(federationId: Uint8Array, appScore: (peer: string) => number) {
   const names = topics.map((topic) => topicName(federationId, topic))
   return gossipsub({
     globalSignaturePolicy: StrictNoSign,
-    msgIdFn: ({ data }) => messageId(data),
+    msgIdFn: ({ data }) => gossipMessageIdOf(data),
     allowedTopics: names,
     fallbackToFloodsub: false,
     emitSelf: false,
@@ -179,7 +179,7 @@ function removeFromSeenCache(gossip: GossipSub, frame: Uint8Array): void {
     readonly seenCache?: { readonly entries?: Map<string, unknown> }
     readonly msgIdToStrFn?: (id: Uint8Array) => string
   }
-  const id = msgIdToStrFn?.(messageId(frame))
+  const id = msgIdToStrFn?.(gossipMessageIdOf(frame))
   if (id !== undefined) seenCache?.entries?.delete(id)
 }
 
@@ -190,7 +190,7 @@ export interface PublisherCounts {
 }
 
 /** Broadcasts the messages of one turn in as few frames as possible. */
-export interface Publisher {
+export interface BatchingPublisher {
   publish(topic: Topic, message: Uint8Array): void
   readonly counts: PublisherCounts
 }
@@ -204,17 +204,17 @@ interface PendingBatch {
  * Creates a publisher that batches messages by topic.
  * @param firstNumber The start of the frame numbering. Two runs of a node should never produce the same frame.
  */
-export function createPublisher(
+export function createBatchingPublisher(
   federationId: Uint8Array,
   firstNumber: number,
   send: (topic: string, frame: Uint8Array) => void,
-): Publisher {
+): BatchingPublisher {
   const waiting = new Map<Topic, PendingBatch>()
   const counts = { framesSent: 0, messagesSent: 0, bytesSent: 0 }
   let number = firstNumber
   let isScheduled = false
 
-  function flush(topic: Topic, batch: PendingBatch): void {
+  function publishBatchAsFrame(topic: Topic, batch: PendingBatch): void {
     const { messages } = batch
     if (messages.length === 0) return
     batch.messages = []
@@ -227,9 +227,9 @@ export function createPublisher(
     send(topicName(federationId, topic), frame)
   }
 
-  function flushAll(): void {
+  function publishAllBatches(): void {
     isScheduled = false
-    for (const [topic, batch] of waiting) flush(topic, batch)
+    for (const [topic, batch] of waiting) publishBatchAsFrame(topic, batch)
   }
 
   return {
@@ -240,11 +240,11 @@ export function createPublisher(
       batch.messages.push(message)
       batch.bytes += message.length
       if (batch.bytes >= frameBytesTarget || batch.messages.length >= frameMessagesMax) {
-        flush(topic, batch)
+        publishBatchAsFrame(topic, batch)
       } else if (!isScheduled) {
         // The driver sends all messages of a turn synchronously, so one microtask later the batch is complete.
         isScheduled = true
-        queueMicrotask(flushAll)
+        queueMicrotask(publishAllBatches)
       }
     },
   }

@@ -11,7 +11,7 @@ import type { NodeId } from '../ports.js'
  * Derives the node's libp2p private key.
  * @param seed The 32-byte seed of the node key.
  */
-export function privateKeyOf(seed: Uint8Array): Promise<Ed25519PrivateKey> {
+export function deriveLibp2pPrivateKey(seed: Uint8Array): Promise<Ed25519PrivateKey> {
   return generateKeyPairFromSeed('Ed25519', seed)
 }
 

@@ -8,7 +8,7 @@ import { decodePushFrame } from '../../proto/requests/push.js'
 import { decodeRelayFrame, type RelayFrame } from '../../proto/requests/relay.js'
 import { decodePeerFrame } from '../wire/peer-frame.js'
 import type { WireMessage } from '../wire/peer-message.js'
-import { type Topic, topicOf } from '../wire/topics.js'
+import { type Topic, gossipTopicOf } from '../wire/topics.js'
 import type { Verdict } from './gossip.js'
 import type { OverlayOptions } from './options.js'
 import type { PeerScores } from './peer-scores.js'
@@ -26,7 +26,7 @@ export interface InboundFramesDeps
   /** Returns the time in milliseconds, from any monotonic clock. */
   readonly now: () => number
   /** Whether the node is a member, or one that this node dials itself. Such nodes are not rate-limited. */
-  readonly isExpected: (node: string) => boolean
+  readonly isMemberOrDialTarget: (node: string) => boolean
   /** Called when a peer has committed too many faults, and its connections must be closed. */
   readonly cutOff: (peer: Peer) => void
 }
@@ -81,9 +81,9 @@ class CheckedFrames implements InboundFrames {
       this.fault(peer)
       return 'reject'
     }
-    if (topic === undefined) this.#charge(peer, messageCostBytes * messages.length)
-    countReceived(peer, messages.length, frame)
-    const verdicts = messages.map((message) => this.#deliver(topic, peer, message))
+    if (topic === undefined) this.#chargeRateLimit(peer, messageCostBytes * messages.length)
+    addToReceivedCounters(peer, messages.length, frame)
+    const verdicts = messages.map((message) => this.#reassembleAndDeliver(topic, peer, message))
     if (verdicts.includes('reject')) {
       log.debug({ node: peer.node, topic }, 'rejected')
       this.fault(peer)
@@ -99,13 +99,13 @@ class CheckedFrames implements InboundFrames {
     peer: Peer,
     frame: Uint8Array,
   ): Extract<RelayFrame, { kind: Kind }> | undefined {
-    if (kind === 'message') this.#charge(peer, frame.length + messageCostBytes)
+    if (kind === 'message') this.#chargeRateLimit(peer, frame.length + messageCostBytes)
     const decode = () => this.#decodeRelayOfKind(frame, kind) as Extract<RelayFrame, { kind: Kind }>
     return this.#decodeAndScore(peer, frame, decode)
   }
 
   rung(peer: Peer, frame: Uint8Array): Uint8Array | undefined {
-    this.#charge(peer, frame.length + messageCostBytes)
+    this.#chargeRateLimit(peer, frame.length + messageCostBytes)
     return this.#decodeAndScore(peer, frame, () => decodePushFrame(frame))
   }
 
@@ -118,7 +118,7 @@ class CheckedFrames implements InboundFrames {
     if (scores.isBanned(peer.node)) return undefined
     try {
       const decoded = decode()
-      countReceived(peer, 1, frame)
+      addToReceivedCounters(peer, 1, frame)
       scores.good(peer.node)
       return decoded
     } catch (error) {
@@ -130,7 +130,7 @@ class CheckedFrames implements InboundFrames {
   }
 
   waitMs(peer: Peer): number {
-    if (this.#deps.isExpected(peer.node)) return 0
+    if (this.#deps.isMemberOrDialTarget(peer.node)) return 0
     return Math.max(peer.allowance.waitMs, this.#sharedLimit.waitMs)
   }
 
@@ -146,7 +146,7 @@ class CheckedFrames implements InboundFrames {
    * allowance.
    */
   #isWithinAllowance(topic: Topic | undefined, peer: Peer, bytes: number): boolean {
-    if (this.#deps.isExpected(peer.node)) return true
+    if (this.#deps.isMemberOrDialTarget(peer.node)) return true
     const isOwnEnough = peer.allowance.take(bytes)
     const isSharedEnough = this.#sharedLimit.take(bytes)
     if (topic === undefined || (isOwnEnough && isSharedEnough)) return true
@@ -154,8 +154,8 @@ class CheckedFrames implements InboundFrames {
     return false
   }
 
-  #charge(peer: Peer, bytes: number): void {
-    if (this.#deps.isExpected(peer.node)) return
+  #chargeRateLimit(peer: Peer, bytes: number): void {
+    if (this.#deps.isMemberOrDialTarget(peer.node)) return
     peer.allowance.take(bytes)
     this.#sharedLimit.take(bytes)
   }
@@ -175,7 +175,7 @@ class CheckedFrames implements InboundFrames {
     const bytesMax = topic === undefined ? streamFrameBytesMax : gossipFrameBytesMax
     try {
       const messages = decodePeerFrame(frame, federationId, bytesMax)
-      if (topic !== undefined) for (const message of messages) expectTopic(message, topic)
+      if (topic !== undefined) for (const message of messages) expectMessageOnItsTopic(message, topic)
       return messages
     } catch (error) {
       if (!(error instanceof RefusedError)) throw error
@@ -194,7 +194,7 @@ class CheckedFrames implements InboundFrames {
     throw new RefusedError('malformed', `No ${decoded.kind} belongs here.`)
   }
 
-  #deliver(topic: Topic | undefined, peer: Peer, message: WireMessage): Verdict {
+  #reassembleAndDeliver(topic: Topic | undefined, peer: Peer, message: WireMessage): Verdict {
     const whole = message.kind === 'cover-part' ? peer.joiner.take(message) : message
     if (whole === undefined) return 'ignore'
     const isDirect = (whole.kind === 'claim' || whole.kind === 'polka') && topic === undefined
@@ -202,7 +202,7 @@ class CheckedFrames implements InboundFrames {
   }
 }
 
-function countReceived({ received }: Peer, messages: number, frame: Uint8Array): void {
+function addToReceivedCounters({ received }: Peer, messages: number, frame: Uint8Array): void {
   received.frames += 1
   received.messages += messages
   received.bytes += frame.length
@@ -212,8 +212,8 @@ function countReceived({ received }: Peer, messages: number, frame: Uint8Array):
  * Throws unless the message belongs on this topic. Each kind of message has one topic, and gossip must not carry
  * statements that hold only for their sender, such as the time at which a certificate was stored.
  */
-function expectTopic(message: WireMessage, topic: Topic): void {
+function expectMessageOnItsTopic(message: WireMessage, topic: Topic): void {
   const isTimed = message.kind === 'certificate' && message.storedAtMs !== undefined
-  if (message.kind !== 'cover-part' && !isTimed && topicOf(message) === topic) return
+  if (message.kind !== 'cover-part' && !isTimed && gossipTopicOf(message) === topic) return
   throw new RefusedError('malformed', `A message of kind ${message.kind} among ${topic}.`)
 }

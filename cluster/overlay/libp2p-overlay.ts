@@ -8,11 +8,11 @@ import { multiaddr } from '@multiformats/multiaddr'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
 import type { PeerMessage } from '../messages.js'
 import type { NodeId } from '../ports.js'
-import { type Topic, topicOf } from '../wire/topics.js'
+import { type Topic, gossipTopicOf } from '../wire/topics.js'
 import { Dialer } from './dialer.js'
 import {
-  createPublisher,
-  type Publisher,
+  createBatchingPublisher,
+  type BatchingPublisher,
   subscribeToTopics,
   topicName,
   updateCertificateSubscription,
@@ -28,12 +28,12 @@ import {
   strangerWaitingBytesMax,
 } from './limits.js'
 import type { OpenOverlay, OverlayOptions, OverlayStats, PeerStats } from './options.js'
-import { type OutboundMessage, outboundMessagesOf } from './outbound-messages.js'
+import { type OutboundMessage, splitIntoOutboundMessages } from './outbound-messages.js'
 import type { PeerScores } from './peer-scores.js'
 import { createPeerTable, type Peer } from './peer-table.js'
 import { PushStreams } from './push-streams.js'
 import { RelayStreams } from './relay-streams.js'
-import { SyncStreams, syncProtocol } from './sync-streams.js'
+import { SyncStreams, syncProtocolId } from './sync-streams.js'
 
 export type LibP2P = Libp2p<{ gossip: GossipSub }>
 
@@ -54,7 +54,7 @@ export class Libp2pOverlay implements OpenOverlay {
   readonly #inboundFrames: InboundFrames
   readonly #table = createPeerTable(() => performance.now())
   #libp2p: LibP2P | undefined
-  #publisher: Publisher | undefined
+  #publisher: BatchingPublisher | undefined
   #blocked: ReadonlySet<NodeId> = new Set()
   readonly #wrongIdentity = new Set<NodeId>()
   #housekeeping: NodeJS.Timeout | undefined
@@ -72,14 +72,14 @@ export class Libp2pOverlay implements OpenOverlay {
       random: Math.random,
       isDialled: options.listen.length > 0 || (options.announce ?? []).length > 0,
       isConnected: (node) => this.#openConnectionsOf(this.#table.get(node)).length > 0,
-      isRefused: (node) => this.isRefused(node),
+      isBlockedOrBanned: (node) => this.isBlockedOrBanned(node),
       dial: (node, multiaddrs) => this.#dial(node, multiaddrs),
     })
     this.#inboundFrames = createInboundFrames({
       ...options,
       scores,
       now: () => performance.now(),
-      isExpected: (node) => this.isExpected(node),
+      isMemberOrDialTarget: (node) => this.isMemberOrDialTarget(node),
       cutOff: (peer) => {
         log.warn({ node: peer.node }, 'disconnected a node that sent invalid messages')
         this.#disconnect(peer, 'Cut off')
@@ -92,7 +92,7 @@ export class Libp2pOverlay implements OpenOverlay {
       take: (peer, frame) => {
         if (this.#isClosed) return undefined
         this.#inboundFrames.take(undefined, peer, frame)
-        return this.isRefused(peer.node) ? undefined : this.#inboundFrames.waitMs(peer)
+        return this.isBlockedOrBanned(peer.node) ? undefined : this.#inboundFrames.waitMs(peer)
       },
       broken: (peer, error) => {
         log.info({ node: peer.node, error }, 'a stream was interrupted')
@@ -107,7 +107,7 @@ export class Libp2pOverlay implements OpenOverlay {
       peerOf: ({ remotePeer }) => this.#table.named(remotePeer.toString()),
       take: options.ring,
       open: (peer, frame) => this.#inboundFrames.rung(peer, frame),
-      waitMs: (peer) => this.#waitMs(peer),
+      waitMs: (peer) => this.#readPauseMs(peer),
       fault: (peer, error) => {
         log.info({ node: peer.node, error }, 'a ring stream was misused')
         this.#inboundFrames.fault(peer)
@@ -125,7 +125,7 @@ export class Libp2pOverlay implements OpenOverlay {
       silenceMs: relay?.silenceMs,
       openMessage: (peer, frame) => this.#inboundFrames.relayed('message', peer, frame)?.message,
       openOutcome: (peer, frame) => this.#inboundFrames.relayed('outcome', peer, frame)?.outcome,
-      waitMs: (peer) => this.#waitMs(peer),
+      waitMs: (peer) => this.#readPauseMs(peer),
       fault: (peer, error) => {
         log.info({ node: peer.node, error }, 'a relay stream was misused')
         this.#inboundFrames.fault(peer)
@@ -137,8 +137,8 @@ export class Libp2pOverlay implements OpenOverlay {
   /**
    * Returns how long to wait before reading more from a peer, or undefined if it is refused or the overlay is closed.
    */
-  #waitMs(peer: Peer): number | undefined {
-    if (this.#isClosed || this.isRefused(peer.node)) return undefined
+  #readPauseMs(peer: Peer): number | undefined {
+    if (this.#isClosed || this.isBlockedOrBanned(peer.node)) return undefined
     return this.#inboundFrames.waitMs(peer)
   }
 
@@ -150,17 +150,17 @@ export class Libp2pOverlay implements OpenOverlay {
     this.#libp2p = libp2p
     const { gossip } = libp2p.services
     const { federationId, log } = this.#options
-    this.#publisher = createPublisher(federationId, firstFrameNumber, (topic, frame) => {
+    this.#publisher = createBatchingPublisher(federationId, firstFrameNumber, (topic, frame) => {
       gossip.publish(topic, frame).catch((error: unknown) => {
         if (!this.#isClosed) log.warn({ topic, error }, 'could not publish to gossip')
       })
     })
-    libp2p.addEventListener('connection:open', ({ detail }) => this.#onOpened(detail))
-    libp2p.addEventListener('connection:close', ({ detail }) => this.#onClosed(detail))
-    libp2p.addEventListener('peer:identify', ({ detail }) => this.#onIdentified(detail))
+    libp2p.addEventListener('connection:open', ({ detail }) => this.#onConnectionOpened(detail))
+    libp2p.addEventListener('connection:close', ({ detail }) => this.#onConnectionClosed(detail))
+    libp2p.addEventListener('peer:identify', ({ detail }) => this.#rejectPeerWithoutSyncProtocol(detail))
     gossip.addEventListener('subscription-change', ({ detail }) => {
       const peer = this.#table.named(detail.peerId.toString())
-      if (peer !== undefined && !peer.isAwaited) this.#awaitUsable(peer, 0)
+      if (peer !== undefined && !peer.isAwaited) this.#pollUntilGossipReady(peer, 0)
     })
     await this.#streams.listen(libp2p)
     await this.#relays.listen(libp2p)
@@ -172,9 +172,9 @@ export class Libp2pOverlay implements OpenOverlay {
       const verdict = this.#inboundFrames.take(topic, peer, frame)
       // Do not mark a stranger's ignored frame as seen. Otherwise a stranger could suppress members' frames by
       // delivering them first.
-      return verdict === 'ignore' && !this.isExpected(peer.node) ? 'undecided' : verdict
+      return verdict === 'ignore' && !this.isMemberOrDialTarget(peer.node) ? 'undecided' : verdict
     })
-    this.#updateSubscription()
+    this.#updateCertificateSubscription()
     this.#dialer.update()
     this.#housekeeping = setInterval(() => this.#dropUnusablePeers(), housekeepingMs)
   }
@@ -186,9 +186,9 @@ export class Libp2pOverlay implements OpenOverlay {
   // ---------------------------------------------------------------- sending
 
   broadcast(message: PeerMessage): void {
-    const topic = topicOf(message)
+    const topic = gossipTopicOf(message)
     if (topic === undefined) {
-      for (const outbound of this.#outboundMessages(message)) {
+      for (const outbound of this.#splitIntoOutboundMessages(message)) {
         for (const node of this.peers()) this.#streams.send(node, outbound)
       }
       return
@@ -198,7 +198,7 @@ export class Libp2pOverlay implements OpenOverlay {
       message.kind === 'certificate'
         ? { kind: message.kind, certificate: message.certificate }
         : message
-    for (const { encode } of this.#outboundMessages(withoutStoredTime))
+    for (const { encode } of this.#splitIntoOutboundMessages(withoutStoredTime))
       this.#publisher?.publish(topic, encode())
   }
 
@@ -207,7 +207,7 @@ export class Libp2pOverlay implements OpenOverlay {
     if (message.kind === 'want-cover') {
       this.#table.get(to)?.joiner.ask(message.epoch, message.member)
     }
-    for (const outbound of this.#outboundMessages(message)) this.#streams.send(to, outbound)
+    for (const outbound of this.#splitIntoOutboundMessages(message)) this.#streams.send(to, outbound)
   }
 
   /**
@@ -229,9 +229,9 @@ export class Libp2pOverlay implements OpenOverlay {
     return this.#pushStreams.ring(to, pushToken)
   }
 
-  #outboundMessages(message: PeerMessage): readonly OutboundMessage[] {
+  #splitIntoOutboundMessages(message: PeerMessage): readonly OutboundMessage[] {
     try {
-      return outboundMessagesOf(message)
+      return splitIntoOutboundMessages(message)
     } catch (error) {
       if (!(error instanceof RangeError)) throw error
       this.#options.log.warn({ kind: message.kind }, `could not publish: ${error.message}`)
@@ -247,11 +247,11 @@ export class Libp2pOverlay implements OpenOverlay {
     )
   }
 
-  isExpected(node: NodeId): boolean {
+  isMemberOrDialTarget(node: NodeId): boolean {
     return this.#options.isMember(node) || this.#dialer.isTarget(node)
   }
 
-  isRefused(node: NodeId): boolean {
+  isBlockedOrBanned(node: NodeId): boolean {
     return this.#blocked.has(node) || this.#scores.isBanned(node)
   }
 
@@ -260,17 +260,17 @@ export class Libp2pOverlay implements OpenOverlay {
   }
 
   /** Returns the application score that gossipsub requests for a peer id. */
-  appScore(peerId: string): number {
+  gossipAppScoreOf(peerId: string): number {
     const peer = this.#table.named(peerId)
     return peer !== undefined && this.#options.isMember(peer.node) ? memberScore : 0
   }
 
-  knownChanged(): void {
+  onKnownNodesChanged(): void {
     this.#dialer.update()
-    this.#updateSubscription()
+    this.#updateCertificateSubscription()
   }
 
-  #updateSubscription(): void {
+  #updateCertificateSubscription(): void {
     const { federationId, isMember } = this.#options
     const gossip = this.#libp2p?.services.gossip
     if (gossip !== undefined)
@@ -313,7 +313,7 @@ export class Libp2pOverlay implements OpenOverlay {
     }
   }
 
-  #onOpened(connection: Connection): void {
+  #onConnectionOpened(connection: Connection): void {
     const peer = this.#table.opened(connection)
     if (peer === undefined) {
       connection.abort(new Error('Not a node'))
@@ -324,22 +324,22 @@ export class Libp2pOverlay implements OpenOverlay {
     )
     if (stale.length === 0) return
     // The peer has restarted or lost its connection to us, so messages sent to it may not have arrived.
-    this.#resetPeer(peer)
+    this.#clearPeerConnectionState(peer)
     for (const old of stale) old.abort(new Error('A newer connection has come'))
   }
 
-  #onClosed(connection: Connection): void {
+  #onConnectionClosed(connection: Connection): void {
     const peer = this.#table.closed(connection)
     if (peer === undefined) return
     const { usableSinceMs } = peer
-    this.#resetPeer(peer)
+    this.#clearPeerConnectionState(peer)
     if (this.#isClosed) return
     const wasOfUse =
       usableSinceMs !== undefined && Date.now() - usableSinceMs >= connectionStableAfterMs
     this.#dialer.lost(peer.node, { wasOfUse })
   }
 
-  #resetPeer(peer: Peer): void {
+  #clearPeerConnectionState(peer: Peer): void {
     if (peer.usableSinceMs !== undefined) {
       this.#options.log.info({ node: peer.node }, 'disconnected')
     }
@@ -349,10 +349,10 @@ export class Libp2pOverlay implements OpenOverlay {
     this.#pushStreams.forget(peer.node)
   }
 
-  #onIdentified({ peerId, protocols }: IdentifyResult): void {
+  #rejectPeerWithoutSyncProtocol({ peerId, protocols }: IdentifyResult): void {
     const peer = this.#table.named(peerId.toString())
     const { federationId, log } = this.#options
-    if (peer === undefined || protocols.includes(syncProtocol(federationId))) return
+    if (peer === undefined || protocols.includes(syncProtocolId(federationId))) return
     log.info({ node: peer.node }, 'not a node of this federation')
     this.#scores.cutOff(peer.node, foreignBanMs)
     this.#disconnect(peer, 'Not of this federation')
@@ -362,27 +362,27 @@ export class Libp2pOverlay implements OpenOverlay {
    * Polls a peer whose gossip subscriptions have arrived. It becomes usable once our own gossip stream to it is open
    * too.
    */
-  #awaitUsable(peer: Peer, polls: number): void {
+  #pollUntilGossipReady(peer: Peer, polls: number): void {
     peer.isAwaited = false
     const isGone =
-      this.#isClosed || this.#openConnectionsOf(peer).length === 0 || this.isRefused(peer.node)
+      this.#isClosed || this.#openConnectionsOf(peer).length === 0 || this.isBlockedOrBanned(peer.node)
     if (isGone || peer.usableSinceMs !== undefined) return
-    if (this.#isUsable(peer)) {
+    if (this.#isGossipReady(peer)) {
       peer.usableSinceMs = Date.now()
       this.#options.log.info({ node: peer.node }, 'connected')
       this.#options.connected(peer.node)
     } else if (polls < readyPollsMax) {
       peer.isAwaited = true
-      setTimeout(() => this.#awaitUsable(peer, polls + 1), readyPollMs).unref()
+      setTimeout(() => this.#pollUntilGossipReady(peer, polls + 1), readyPollMs).unref()
     }
   }
 
-  #isUsable(peer: Peer): boolean {
+  #isGossipReady(peer: Peer): boolean {
     const name = topicName(this.#options.federationId, 'votes')
     const subscribers = this.#libp2p?.services.gossip.getSubscribers(name) ?? []
     return (
       subscribers.some((one) => one.equals(peer.peerId)) &&
-      this.#openConnectionsOf(peer).some((connection) => gossipStreamOf(connection) !== undefined)
+      this.#openConnectionsOf(peer).some((connection) => outboundGossipStreamOf(connection) !== undefined)
     )
   }
 
@@ -393,12 +393,12 @@ export class Libp2pOverlay implements OpenOverlay {
   #dropUnusablePeers(): void {
     for (const peer of [...this.#table.all]) {
       const connections = this.#openConnectionsOf(peer)
-      const waiting = connections.map((one) => gossipStreamOf(one)?.writeBufferLength ?? 0)
+      const waiting = connections.map((one) => outboundGossipStreamOf(one)?.writeBufferLength ?? 0)
       const age = Date.now() - Math.max(0, ...connections.map(({ timeline }) => timeline.open))
       if (peer.usableSinceMs === undefined) {
         if (age > connectionUnusableTimeoutMs) this.#disconnect(peer, 'Of no use')
-        else if (!peer.isAwaited) this.#awaitUsable(peer, readyPollsMax)
-      } else if (!this.#isUsable(peer)) {
+        else if (!peer.isAwaited) this.#pollUntilGossipReady(peer, readyPollsMax)
+      } else if (!this.#isGossipReady(peer)) {
         this.#disconnect(peer, 'Its gossip has ended')
       } else if (
         Math.max(...waiting) > strangerWaitingBytesMax &&
@@ -459,7 +459,7 @@ export class Libp2pOverlay implements OpenOverlay {
 }
 
 /** Returns our outbound gossip stream on a connection. The peer's own stream is evident from its subscriptions. */
-function gossipStreamOf({ streams }: Connection) {
+function outboundGossipStreamOf({ streams }: Connection) {
   return streams.find(
     ({ protocol, direction, status }) =>
       protocol.startsWith('/meshsub/') && direction === 'outbound' && status === 'open',

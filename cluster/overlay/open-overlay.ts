@@ -11,8 +11,8 @@ import { yamux } from '@libp2p/yamux'
 import { createLibp2p } from 'libp2p'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { connectionsMax, createConnectionLimits } from './connection-limits.js'
-import { gossipService } from './gossip.js'
-import { privateKeyOf } from './identity.js'
+import { configureGossipsub } from './gossip.js'
+import { deriveLibp2pPrivateKey } from './identity.js'
 import { type LibP2P, Libp2pOverlay } from './libp2p-overlay.js'
 import { patchYamuxWindowUpdates, withNoisePatches } from './libp2p-patches.js'
 import {
@@ -41,7 +41,7 @@ patchYamuxWindowUpdates()
  * @throws Error if an address cannot be listened on.
  */
 export async function openOverlay(options: OverlayOptions): Promise<OpenOverlay> {
-  const privateKey = await privateKeyOf(options.nodeSeed)
+  const privateKey = await deriveLibp2pPrivateKey(options.nodeSeed)
   const self = bytesToHex(privateKey.publicKey.raw)
   const scores = createPeerScores(
     () => performance.now(),
@@ -79,7 +79,7 @@ export async function openOverlay(options: OverlayOptions): Promise<OpenOverlay>
     services: {
       identify: identify(),
       ping: ping(),
-      gossip: gossipService(options.federationId, (peer) => overlay.appScore(peer)),
+      gossip: configureGossipsub(options.federationId, (peer) => overlay.gossipAppScoreOf(peer)),
     },
   })
   try {

@@ -110,7 +110,7 @@ export interface OpenOverlay extends Overlay {
   readonly multiaddrs: readonly string[]
   readonly stats: () => OverlayStats
   /** Notifies the overlay that `known` may return different nodes or addresses. They are dialled soon. */
-  knownChanged(): void
+  onKnownNodesChanged(): void
   /**
    * Replaces the set of blocked nodes, whose connections are closed and refused.
    * @throws Error unless `faultInjection` is enabled.

@@ -25,16 +25,16 @@ const pageBytesTarget = 262_144
  * Splits a message into as many outbound messages as its size requires.
  * @throws RangeError if it is too large to be sent.
  */
-export function outboundMessagesOf(message: PeerMessage): readonly OutboundMessage[] {
-  if (message.kind === 'votes') return splitVotes(message).map(outboundMessageOf)
-  if (message.kind === 'certificates') return splitCertificates(message).map(outboundMessageOf)
-  if (message.kind !== 'closing' || message.cover === undefined) return [outboundMessageOf(message)]
+export function splitIntoOutboundMessages(message: PeerMessage): readonly OutboundMessage[] {
+  if (message.kind === 'votes') return splitVotes(message).map(encodeAsOutboundMessage)
+  if (message.kind === 'certificates') return splitCertificates(message).map(encodeAsOutboundMessage)
+  if (message.kind !== 'closing' || message.cover === undefined) return [encodeAsOutboundMessage(message)]
   const parts = splitCloseContent(message.closing, message.cover)
-  if (parts.length === 1) return parts.map(outboundMessageOf)
+  if (parts.length === 1) return parts.map(encodeAsOutboundMessage)
   return parts.map((part) => ({ bytes: partWaitingBytes, encode: () => encodePeerMessage(part) }))
 }
 
-function outboundMessageOf(message: WireMessage): OutboundMessage {
+function encodeAsOutboundMessage(message: WireMessage): OutboundMessage {
   const bytes = encodePeerMessage(message)
   return { bytes: bytes.length, encode: () => bytes }
 }

@@ -37,7 +37,7 @@ export interface PeerScores {
 export function createPeerScores(now: () => number, banMs: (node: NodeId) => number): PeerScores {
   const records = new Map<NodeId, PeerRecord>()
 
-  function recordOf(node: NodeId): PeerRecord {
+  function getOrCreatePeerRecord(node: NodeId): PeerRecord {
     const record = records.get(node) ?? { good: 0, faults: 0, bannedUntilMs: undefined }
     records.delete(node)
     records.set(node, record)
@@ -49,7 +49,7 @@ export function createPeerScores(now: () => number, banMs: (node: NodeId) => num
   }
 
   function ban(node: NodeId, ms: number): void {
-    const record = recordOf(node)
+    const record = getOrCreatePeerRecord(node)
     record.bannedUntilMs = now() + ms
     record.good = 0
     record.faults = 0
@@ -58,14 +58,14 @@ export function createPeerScores(now: () => number, banMs: (node: NodeId) => num
   return {
     cutOff: ban,
     good(node) {
-      const record = recordOf(node)
+      const record = getOrCreatePeerRecord(node)
       record.good += 1
       if (record.good < goodFramesPerFault || record.faults === 0) return
       record.good = 0
       record.faults -= 1
     },
     fault(node) {
-      const record = recordOf(node)
+      const record = getOrCreatePeerRecord(node)
       record.faults += 1
       if (record.faults <= toleratedFaultsMax) return false
       ban(node, banMs(node))

@@ -8,7 +8,7 @@ import { streamOpenTimeoutMs } from './limits.js'
 import type { Peer } from './peer-table.js'
 
 /** Accepts the streams that other nodes open for a protocol. Streams from unknown peers are aborted. */
-export async function acceptStreams(
+export async function acceptStreamsFromKnownPeers(
   libp2p: Pick<Libp2p, 'handle'>,
   protocol: string,
   peerOf: (connection: Connection) => Peer | undefined,
@@ -57,7 +57,7 @@ export function readFrames(
 }
 
 /** Stops reading a stream for `ms` milliseconds. The sender's window fills up, which makes it wait. */
-export function pauseStream(stream: Stream, ms: number): void {
+export function pauseReadingStream(stream: Stream, ms: number): void {
   stream.pause()
   setTimeout(() => {
     if (stream.status === 'open') stream.resume()

@@ -9,9 +9,9 @@ import { encodePushFrame } from '../../proto/requests/push.js'
 import type { NodeId } from '../ports.js'
 import { withLengthPrefix } from './framing.js'
 import type { Peer } from './peer-table.js'
-import { acceptStreams, openStream, pauseStream, readFrames } from './protocol-streams.js'
+import { acceptStreamsFromKnownPeers, openStream, pauseReadingStream, readFrames } from './protocol-streams.js'
 
-export function pushProtocol(federationId: Uint8Array): string {
+export function pushProtocolId(federationId: Uint8Array): string {
   return `/rookery/${bytesToHex(federationId)}/ring/1`
 }
 
@@ -39,20 +39,20 @@ export class PushStreams {
 
   constructor(deps: RingStreamDeps) {
     this.#deps = deps
-    this.#protocol = pushProtocol(deps.federationId)
+    this.#protocol = pushProtocolId(deps.federationId)
   }
 
   /** Accepts the push streams that other nodes open. */
   async listen(libp2p: Pick<Libp2p, 'handle'>): Promise<void> {
     const { take, peerOf, open, waitMs, fault } = this.#deps
     if (take === undefined) return
-    await acceptStreams(libp2p, this.#protocol, peerOf, (stream, from) => {
+    await acceptStreamsFromKnownPeers(libp2p, this.#protocol, peerOf, (stream, from) => {
       const handleFrame = (frame: Uint8Array) => {
         const pushToken = open(from, frame)
         if (pushToken !== undefined) take(from.node, pushToken)
         const pauseMs = waitMs(from)
         if (pauseMs === undefined) stream.abort(new Error('Cut off'))
-        else if (pauseMs > 0) pauseStream(stream, pauseMs)
+        else if (pauseMs > 0) pauseReadingStream(stream, pauseMs)
         return pauseMs !== undefined
       }
       readFrames(stream, pushFrameBytes, handleFrame, (error) => fault(from, error))
@@ -68,7 +68,7 @@ export class PushStreams {
    */
   async ring(to: NodeId, pushToken: Uint8Array): Promise<boolean> {
     try {
-      const stream = await this.#streamTo(to)
+      const stream = await this.#getOrOpenStreamTo(to)
       if (stream.status !== 'open' || stream.writableNeedsDrain) return false
       stream.send(withLengthPrefix(encodePushFrame(pushToken)))
       return true
@@ -82,7 +82,7 @@ export class PushStreams {
     this.#outgoing.delete(node)
   }
 
-  async #streamTo(to: NodeId): Promise<Stream> {
+  async #getOrOpenStreamTo(to: NodeId): Promise<Stream> {
     const known = this.#outgoing.get(to)
     if (known !== undefined) return known
     const connection = this.#deps.connectionTo(to)

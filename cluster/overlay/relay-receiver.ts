@@ -59,33 +59,33 @@ class RelayReceiver {
       const bytes = data.subarray()
       this.#unsplitBytes =
         this.#unsplitBytes.length === 0 ? bytes : concatBytes(this.#unsplitBytes, bytes)
-      this.#pump()
+      this.#handleFramesWithinLimits()
     })
-    stream.addEventListener('drain', () => this.#pump())
+    stream.addEventListener('drain', () => this.#handleFramesWithinLimits())
     stream.addEventListener('close', () => clearTimeout(this.#timer))
     stream.addEventListener('remoteCloseWrite', () => {
       this.#hasEnded = true
-      this.#pump()
+      this.#handleFramesWithinLimits()
     })
   }
 
   /** Handles as many received frames as the limits allow, and resumes reading once none are left. */
-  #pump(): void {
+  #handleFramesWithinLimits(): void {
     const stream = this.#stream
     if (stream.status !== 'open') return
     try {
-      while (this.#fillFrames() && this.#isReady()) {
+      while (this.#splitMoreFramesIfNeeded() && this.#mayHandleFrameOrScheduleRetry()) {
         void this.#handleFrame(this.#frames[this.#nextFrame++] as Uint8Array)
       }
     } catch (error) {
-      this.#end(error)
+      this.#abortStream(error)
       this.#deps.broken(error)
     }
     if (stream.status !== 'open') return
     const isDone = this.#nextFrame === this.#frames.length
     if (this.#hasEnded) {
       if (isDone && this.#inProgress === 0) stream.close().catch(() => undefined)
-    } else if (isDone && this.#isReady()) stream.resume()
+    } else if (isDone && this.#mayHandleFrameOrScheduleRetry()) stream.resume()
     else stream.pause()
   }
 
@@ -93,7 +93,7 @@ class RelayReceiver {
    * Splits more of the received bytes into frames if necessary.
    * @returns Whether there is a next frame to handle.
    */
-  #fillFrames(): boolean {
+  #splitMoreFramesIfNeeded(): boolean {
     while (this.#nextFrame === this.#frames.length && this.#unsplitBytes.length > 0) {
       this.#frames = this.#splitFrames(this.#unsplitBytes.subarray(0, splitBytesMax))
       this.#nextFrame = 0
@@ -103,7 +103,7 @@ class RelayReceiver {
   }
 
   /** Whether another frame may be handled now. If the peer is rate-limited, this also schedules the next attempt. */
-  #isReady(): boolean {
+  #mayHandleFrameOrScheduleRetry(): boolean {
     if (
       this.#timer !== undefined ||
       this.#inProgress >= relayConcurrentMessagesMax ||
@@ -113,13 +113,13 @@ class RelayReceiver {
     }
     const waitMs = this.#deps.waitMs()
     if (waitMs === undefined) {
-      this.#end(new Error('Cut off'))
+      this.#abortStream(new Error('Cut off'))
       return false
     }
     if (waitMs === 0) return true
     this.#timer = setTimeout(() => {
       this.#timer = undefined
-      this.#pump()
+      this.#handleFramesWithinLimits()
     }, waitMs)
     this.#timer.unref()
     return false
@@ -135,14 +135,14 @@ class RelayReceiver {
         this.#stream.send(withLengthPrefix(this.#deps.encode(outcome)))
     } catch (error) {
       this.#deps.failed(error)
-      this.#end(error)
+      this.#abortStream(error)
     } finally {
       this.#inProgress -= 1
     }
-    this.#pump()
+    this.#handleFramesWithinLimits()
   }
 
-  #end(error: unknown): void {
+  #abortStream(error: unknown): void {
     clearTimeout(this.#timer)
     abortStream(this.#stream, error)
   }

@@ -14,10 +14,10 @@ import type { NodeId } from '../ports.js'
 import { withLengthPrefix } from './framing.js'
 import { relayInFlightBytesMax, relayInFlightMax, relayResponseTimeoutDefaultMs } from './limits.js'
 import type { Peer } from './peer-table.js'
-import { acceptStreams, openStream, readFrames } from './protocol-streams.js'
+import { acceptStreamsFromKnownPeers, openStream, readFrames } from './protocol-streams.js'
 import { receiveRelayStream } from './relay-receiver.js'
 
-export function relayProtocol(federationId: Uint8Array): string {
+export function relayProtocolId(federationId: Uint8Array): string {
   return `/rookery/${bytesToHex(federationId)}/relay/1`
 }
 
@@ -47,7 +47,7 @@ interface InFlightMessage {
   }[]
 }
 
-interface Outgoing {
+interface OutgoingRelayState {
   readonly to: NodeId
   stream: Stream | undefined
   /** The messages that await an outcome, by recipient and message id. */
@@ -79,19 +79,19 @@ export interface RelayStreamDeps {
 
 export class RelayStreams {
   readonly #deps: RelayStreamDeps
-  readonly #outgoing = new Map<NodeId, Outgoing>()
+  readonly #outgoing = new Map<NodeId, OutgoingRelayState>()
   readonly #protocol: string
 
   constructor(deps: RelayStreamDeps) {
     this.#deps = deps
-    this.#protocol = relayProtocol(deps.federationId)
+    this.#protocol = relayProtocolId(deps.federationId)
   }
 
   /** Accepts the relay streams that other nodes open. */
   async listen(libp2p: Pick<Libp2p, 'handle'>): Promise<void> {
     const { take, peerOf } = this.#deps
     if (take === undefined) return
-    await acceptStreams(libp2p, this.#protocol, peerOf, (stream, from) => {
+    await acceptStreamsFromKnownPeers(libp2p, this.#protocol, peerOf, (stream, from) => {
       this.#receiveFrom(stream, from, take)
     })
   }
@@ -114,9 +114,9 @@ export class RelayStreams {
    * @throws RelayError
    */
   async relay(to: NodeId, message: RelayedMessage): Promise<RelayOutcome> {
-    const key = keyOf(message)
-    const out = this.#outgoing.get(to) ?? this.#createOutgoing(to)
-    const pending = out.onTheWay.get(key) ?? this.#enqueue(out, key, message)
+    const key = inFlightKeyOf(message)
+    const out = this.#outgoing.get(to) ?? this.#createStateAndOpenStream(to)
+    const pending = out.onTheWay.get(key) ?? this.#addInFlightAndSend(out, key, message)
     return new Promise((resolve, reject) => pending.waiting.push({ resolve, reject }))
   }
 
@@ -124,7 +124,7 @@ export class RelayStreams {
    * Adds a message to those in flight, and sends it if the stream is open.
    * @throws RelayError `busy`
    */
-  #enqueue(out: Outgoing, key: string, message: RelayedMessage): InFlightMessage {
+  #addInFlightAndSend(out: OutgoingRelayState, key: string, message: RelayedMessage): InFlightMessage {
     const { federationId } = this.#deps
     const frame = withLengthPrefix(encodeRelayFrame(federationId, { kind: 'message', message }))
     if (out.onTheWay.size >= relayInFlightMax || out.bytes + frame.length > relayInFlightBytesMax) {
@@ -142,25 +142,25 @@ export class RelayStreams {
   /** Fails all messages in flight to a peer that has disconnected. */
   forget(node: NodeId): void {
     const out = this.#outgoing.get(node)
-    if (out !== undefined) this.#failAll(out, new RelayError('cut', 'The connection has ended.'))
+    if (out !== undefined) this.#failInFlightAndAbort(out, new RelayError('cut', 'The connection has ended.'))
   }
 
   /**
    * Creates the outgoing state for a peer, and starts opening its stream.
    * @throws RelayError `not-connected`
    */
-  #createOutgoing(to: NodeId): Outgoing {
+  #createStateAndOpenStream(to: NodeId): OutgoingRelayState {
     const connection = this.#deps.connectionTo(to)
     if (connection === undefined) {
       throw new RelayError('not-connected', 'There is no connection to this node.')
     }
     const out = { to, stream: undefined, onTheWay: new Map(), bytes: 0, silence: undefined }
     this.#outgoing.set(to, out)
-    void this.#open(out, connection)
+    void this.#openOutgoingStream(out, connection)
     return out
   }
 
-  async #open(out: Outgoing, connection: Connection): Promise<void> {
+  async #openOutgoingStream(out: OutgoingRelayState, connection: Connection): Promise<void> {
     try {
       const stream = await openStream(connection, this.#protocol)
       const peer = this.#deps.peerOf(connection)
@@ -176,25 +176,25 @@ export class RelayStreams {
       const error = isUnsupported
         ? new RelayError('not-supported', 'This node does not relay messages.', { cause })
         : new RelayError('cut', 'No stream to this node could be opened.', { cause })
-      this.#failAll(out, error)
+      this.#failInFlightAndAbort(out, error)
     }
   }
 
-  #readOutcomes(out: Outgoing, stream: Stream, peer: Peer): void {
+  #readOutcomes(out: OutgoingRelayState, stream: Stream, peer: Peer): void {
     const settle = (frame: Uint8Array) => {
       this.#handleOutcome(out, peer, frame)
       return true
     }
     readFrames(stream, relayFrameBytesMax, settle, (error) => this.#deps.fault(peer, error))
-    const end = () => this.#failAll(out, new RelayError('cut', 'The stream has ended.'))
+    const end = () => this.#failInFlightAndAbort(out, new RelayError('cut', 'The stream has ended.'))
     stream.addEventListener('close', end)
     stream.addEventListener('remoteCloseWrite', end)
   }
 
-  #handleOutcome(out: Outgoing, peer: Peer, frame: Uint8Array): void {
+  #handleOutcome(out: OutgoingRelayState, peer: Peer, frame: Uint8Array): void {
     const outcome = this.#deps.openOutcome(peer, frame)
     if (outcome === undefined) return
-    const key = keyOf(outcome)
+    const key = inFlightKeyOf(outcome)
     const pending = out.onTheWay.get(key)
     if (pending === undefined) {
       this.#deps.fault(peer, new Error('An outcome that nobody waits for.'))
@@ -207,15 +207,15 @@ export class RelayStreams {
     for (const { resolve } of pending.waiting) resolve(outcome)
   }
 
-  #startResponseTimer(out: Outgoing): void {
+  #startResponseTimer(out: OutgoingRelayState): void {
     clearTimeout(out.silence)
     out.silence = setTimeout(() => {
-      this.#failAll(out, new RelayError('silent', 'This node does not answer.'))
+      this.#failInFlightAndAbort(out, new RelayError('silent', 'This node does not answer.'))
     }, this.#deps.silenceMs ?? relayResponseTimeoutDefaultMs)
     out.silence.unref()
   }
 
-  #failAll(out: Outgoing, error: RelayError): void {
+  #failInFlightAndAbort(out: OutgoingRelayState, error: RelayError): void {
     if (this.#outgoing.get(out.to) !== out) return
     this.#outgoing.delete(out.to)
     clearTimeout(out.silence)
@@ -226,6 +226,6 @@ export class RelayStreams {
   }
 }
 
-function keyOf({ recipient, messageId }: Pick<RelayOutcome, 'recipient' | 'messageId'>): string {
+function inFlightKeyOf({ recipient, messageId }: Pick<RelayOutcome, 'recipient' | 'messageId'>): string {
   return `${recipient} ${bytesToHex(messageId)}`
 }

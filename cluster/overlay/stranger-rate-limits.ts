@@ -35,19 +35,19 @@ export function createTokenBucket(now: () => number, rate: ByteRate): TokenBucke
   const { bytesPerSecond, burstBytes } = rate
   let left = burstBytes
   let filledAtMs = now()
-  function fill(): void {
+  function refillTokenBucket(): void {
     const elapsedMs = now() - filledAtMs
     filledAtMs += elapsedMs
     left = Math.min(burstBytes, left + (elapsedMs / 1_000) * bytesPerSecond)
   }
   return {
     take(bytes) {
-      fill()
+      refillTokenBucket()
       left = Math.max(-burstBytes, left - bytes)
       return left >= 0
     },
     get waitMs() {
-      fill()
+      refillTokenBucket()
       return left >= 0 ? 0 : (-left / bytesPerSecond) * 1_000
     },
   }

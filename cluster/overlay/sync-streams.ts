@@ -14,13 +14,13 @@ import type { OutboundMessage } from './outbound-messages.js'
 import type { Peer } from './peer-table.js'
 import {
   abortStream,
-  acceptStreams,
+  acceptStreamsFromKnownPeers,
   openStream,
-  pauseStream,
+  pauseReadingStream,
   readFrames,
 } from './protocol-streams.js'
 
-export function syncProtocol(federationId: Uint8Array): string {
+export function syncProtocolId(federationId: Uint8Array): string {
   return `/rookery/${bytesToHex(federationId)}/sync/1`
 }
 
@@ -30,7 +30,7 @@ export interface StreamCounts {
   readonly bytesWaiting: number
 }
 
-interface Outgoing {
+interface PeerSendQueue {
   waiting: OutboundMessage[]
   bytes: number
   stream: Stream | undefined
@@ -56,27 +56,27 @@ export interface StreamDeps {
 
 export class SyncStreams {
   readonly #deps: StreamDeps
-  readonly #outgoing = new Map<NodeId, Outgoing>()
+  readonly #outgoing = new Map<NodeId, PeerSendQueue>()
   readonly #protocol: string
 
   constructor(deps: StreamDeps) {
     this.#deps = deps
-    this.#protocol = syncProtocol(deps.federationId)
+    this.#protocol = syncProtocolId(deps.federationId)
   }
 
   /** Accepts the sync streams that other nodes open. */
   async listen(libp2p: Pick<Libp2p, 'handle'>): Promise<void> {
     const { peerOf } = this.#deps
-    await acceptStreams(libp2p, this.#protocol, peerOf, (stream, from) => this.#read(stream, from))
+    await acceptStreamsFromKnownPeers(libp2p, this.#protocol, peerOf, (stream, from) => this.#readIncomingFrames(stream, from))
   }
 
   counts(node: NodeId): StreamCounts {
-    const { sent, dropped, bytes } = this.#outgoing.get(node) ?? newOutgoing()
+    const { sent, dropped, bytes } = this.#outgoing.get(node) ?? emptySendQueue()
     return { sent, dropped, bytesWaiting: bytes }
   }
 
   send(to: NodeId, outbound: OutboundMessage): void {
-    const out = this.#outgoing.get(to) ?? newOutgoing()
+    const out = this.#outgoing.get(to) ?? emptySendQueue()
     this.#outgoing.set(to, out)
     const isFull =
       out.bytes + outbound.bytes > syncWaitingBytesMax ||
@@ -103,16 +103,16 @@ export class SyncStreams {
     if (out !== undefined) dropQueued(out)
   }
 
-  #flush(to: NodeId, out: Outgoing): void {
+  #flush(to: NodeId, out: PeerSendQueue): void {
     if (out.stream === undefined) {
-      if (!out.isOpening && out.waiting.length > 0) void this.#open(to, out)
+      if (!out.isOpening && out.waiting.length > 0) void this.#openOutgoingStream(to, out)
       return
     }
     try {
       while (out.waiting.length > 0 && !out.stream.writableNeedsDrain) {
-        const messages = takeFrame(out)
+        const messages = dequeueMessagesForOneFrame(out)
         out.sent += messages.length
-        out.stream.send(withLengthPrefix(this.#frame(messages)))
+        out.stream.send(withLengthPrefix(this.#encodeFrame(messages)))
       }
     } catch (error) {
       // The stream is closing concurrently. Its `close` event has fired already, or will follow.
@@ -122,11 +122,11 @@ export class SyncStreams {
     }
   }
 
-  #frame(messages: readonly Uint8Array[]): Uint8Array {
+  #encodeFrame(messages: readonly Uint8Array[]): Uint8Array {
     return encodePeerFrame({ federationId: this.#deps.federationId, number: 0, messages })
   }
 
-  async #open(to: NodeId, out: Outgoing): Promise<void> {
+  async #openOutgoingStream(to: NodeId, out: PeerSendQueue): Promise<void> {
     const connection = this.#deps.connectionTo(to)
     if (connection === undefined) return dropQueued(out)
     out.isOpening = true
@@ -148,14 +148,14 @@ export class SyncStreams {
     this.#flush(to, out)
   }
 
-  #read(stream: Stream, from: Peer): void {
+  #readIncomingFrames(stream: Stream, from: Peer): void {
     const handleFrame = (frame: Uint8Array): boolean => {
       const pauseMs = this.#deps.take(from, frame)
       if (pauseMs === undefined) {
         stream.abort(new Error('Cut off'))
         return false
       }
-      if (pauseMs > 0) pauseStream(stream, pauseMs)
+      if (pauseMs > 0) pauseReadingStream(stream, pauseMs)
       return true
     }
     readFrames(stream, streamFrameBytesMax, handleFrame, (error) => this.#deps.broken(from, error))
@@ -165,7 +165,7 @@ export class SyncStreams {
   }
 }
 
-function newOutgoing(): Outgoing {
+function emptySendQueue(): PeerSendQueue {
   return {
     waiting: [],
     bytes: 0,
@@ -177,14 +177,14 @@ function newOutgoing(): Outgoing {
   }
 }
 
-function dropQueued(out: Outgoing): void {
+function dropQueued(out: PeerSendQueue): void {
   out.dropped += out.waiting.length
   out.waiting = []
   out.bytes = 0
 }
 
 /** Dequeues and encodes as many messages as fill one frame, and at least one. */
-function takeFrame(out: Outgoing): readonly Uint8Array[] {
+function dequeueMessagesForOneFrame(out: PeerSendQueue): readonly Uint8Array[] {
   const messages: Uint8Array[] = []
   let bytes = 0
   for (const outbound of out.waiting) {

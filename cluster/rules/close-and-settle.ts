@@ -1,13 +1,13 @@
 /** The rules for closing an epoch and settling in the next. See docs/protocol/epochs.md. */
 import { assert } from '../../proto/basics/assert.js'
 import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
-import type { CertifiedSlot, CloseContentPart, Lock } from '../../proto/decisions/epoch-close.js'
+import type { CertifiedSlot, CloseContentPart, SlotLock } from '../../proto/decisions/epoch-close.js'
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
 import { isSortedBySlot } from '../../proto/decisions/sorted-tree.js'
 import type { Manifest } from '../../proto/members/manifest.js'
-import { verified } from '../../proto/signatures/signatures.js'
-import { assertSlot } from './invariants.js'
+import { markAsVerified } from '../../proto/signatures/signatures.js'
+import { assertSlotInvariants } from './invariants.js'
 import {
   type EpochInfo,
   type Hex,
@@ -16,13 +16,13 @@ import {
   type ValidClaim,
   valueOfClaim,
 } from './slot.js'
-import { openSlot, restartSlot } from './slot-opening.js'
+import { openSlot, restartSlotInNewEpoch } from './slot-opening.js'
 
 /**
  * Summarises a manifest for the consensus rules.
  * @param self This node's index among the members, or undefined for a mirror.
  */
-export function epochOf(manifest: Manifest, self: number | undefined, votes: boolean): EpochInfo {
+export function epochInfoOf(manifest: Manifest, self: number | undefined, votes: boolean): EpochInfo {
   const members = manifest.members.length
   return {
     number: manifest.epoch,
@@ -43,14 +43,14 @@ export function closeContentOf(
   certified: readonly CertifiedSlot[],
   undecided: Iterable<Slot>,
 ): CloseContentPart {
-  const locks = [...undecided].flatMap(lockOf)
+  const locks = [...undecided].flatMap(nameLockAsList)
   locks.sort((a, b) => compareBytes(a.registration.slot, b.registration.slot))
   const isSorted = isSortedBySlot(locks.map(({ registration }) => registration))
   assert(isSorted, 'a CLOSE never shows two locks of one slot, which would expose its member')
   return { certified, locks }
 }
 
-function lockOf({ locked, claims }: Slot): Lock[] {
+function nameLockAsList({ locked, claims }: Slot): SlotLock[] {
   if (locked === undefined) return []
   const claim = claims.get(locked.value)
   assert(claim !== undefined, 'the claim of the locked value is known')
@@ -68,7 +68,7 @@ export interface LockWithClaim {
  * Returns, for each slot, the lock of the highest round in these epoch closes. Their contents must be verified. The
  * claims count as valid, because their q prevotes show that an honest member found them valid.
  */
-export function highestLocks(
+export function highestRoundLockBySlot(
   covers: Iterable<Pick<CloseContentPart, 'locks'>>,
 ): Map<Hex, LockWithClaim> {
   const highest = new Map<Hex, LockWithClaim>()
@@ -84,8 +84,8 @@ export function highestLocks(
   return highest
 }
 
-function toLockWithClaim({ registration, epoch, round, prevotes }: Lock): LockWithClaim {
-  const claim = verified({ kind: 'registration', registration } as const)
+function toLockWithClaim({ registration, epoch, round, prevotes }: SlotLock): LockWithClaim {
+  const claim = markAsVerified({ kind: 'registration', registration } as const)
   return { polka: { value: valueOfClaim(claim), epoch, round, prevotes }, claim }
 }
 
@@ -94,7 +94,7 @@ function toLockWithClaim({ registration, epoch, round, prevotes }: Lock): LockWi
  * `locks` and the member's own. Slots with nothing left to decide are dropped.
  * @param isDecided Whether this node has a certificate for the slot, in which case no lock is needed.
  */
-export function settleSlots(
+export function restartUndecidedSlots(
   slots: ReadonlyMap<Hex, Slot>,
   locks: ReadonlyMap<Hex, LockWithClaim>,
   epoch: number,
@@ -104,7 +104,7 @@ export function settleSlots(
   const restarted: Slot[] = []
   const dropped: Slot[] = []
   for (const slot of slots.values()) {
-    const next = restartSlot(slot, lockIfHigher(slot, locks.get(slot.key)), epoch, isTimely)
+    const next = restartSlotInNewEpoch(slot, lockIfHigher(slot, locks.get(slot.key)), epoch, isTimely)
     if (next === undefined) dropped.push(slot)
     else restarted.push(next)
   }
@@ -112,10 +112,10 @@ export function settleSlots(
     if (slots.has(key) || lock.claim.kind !== 'registration') continue
     const { slot } = lock.claim.registration
     if (isDecided(slot)) continue
-    const next = restartSlot(openSlot(lock.claim, epoch), lock, epoch, isTimely)
+    const next = restartSlotInNewEpoch(openSlot(lock.claim, epoch), lock, epoch, isTimely)
     if (next !== undefined) restarted.push(next)
   }
-  for (const slot of restarted) assertSlot(slot)
+  for (const slot of restarted) assertSlotInvariants(slot)
   return { restarted, dropped }
 }
 

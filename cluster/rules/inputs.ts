@@ -1,7 +1,7 @@
 /** The inputs to a slot, and how each is recorded. rounds.ts derives their consequences. */
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { keptProposals, type MutableSlot } from './mutable-slot.js'
-import { adoptPolka, castVote, enterRound } from './rounds.js'
+import { selectProposalsToKeep, type MutableSlot } from './mutable-slot.js'
+import { adoptPolkaAsValidIfNewer, castVote, enterRound } from './rounds.js'
 import {
   type KnownProposal,
   type KnownVote,
@@ -12,7 +12,7 @@ import {
 } from './slot.js'
 
 export type SlotInput =
-  /** A claim for which `acceptsClaim` returned true. */
+  /** A claim for which `isClaimWorthVerifying` returned true. */
   | { readonly kind: 'claim'; readonly claim: ValidClaim }
   /** Verified votes of the slot's epoch. */
   | { readonly kind: 'votes'; readonly votes: readonly KnownVote[] }
@@ -27,7 +27,7 @@ export type SlotInput =
   | { readonly kind: 'wake' }
 
 /** Records one input in the slot's state. */
-export function applyInput(state: MutableSlot, input: SlotInput): void {
+export function recordInputInSlot(state: MutableSlot, input: SlotInput): void {
   switch (input.kind) {
     case 'claim':
       addClaim(state, input.claim)
@@ -91,7 +91,7 @@ function addPolka(state: MutableSlot, polka: Polka): void {
   }
   const [first] = polka.prevotes
   if (first !== undefined) state.want(polka.value, first.member)
-  adoptPolka(state, polka)
+  adoptPolkaAsValidIfNewer(state, polka)
 }
 
 function addProposal(state: MutableSlot, one: KnownProposal): void {
@@ -103,7 +103,7 @@ function addProposal(state: MutableSlot, one: KnownProposal): void {
   }
   if (one.round < state.round) return
   const all = [...state.proposals, one]
-  state.proposals = keptProposals(all, state.round)
+  state.proposals = selectProposalsToKeep(all, state.round)
   state.proposalsDropped ||= state.proposals.length < all.length
   if (one.proposal.member === state.context.epoch.self) state.durable = true
   state.want(one.value, one.proposal.member)

@@ -20,7 +20,7 @@ const stepOrder: Record<Step, number> = { propose: 0, prevote: 1, precommit: 2 }
 const votesPerMemberMax = 14
 
 /** Asserts the invariants of a slot that is written to disk, reported in an epoch close, or stepped again. */
-export function assertSlot({ locked, valid, claims }: Slot): void {
+export function assertSlotInvariants({ locked, valid, claims }: Slot): void {
   assert(claims.size > 0, 'a slot has a claim')
   assert(valid === undefined || claims.has(valid.value), 'the claim of the valid value is known')
   if (locked === undefined) return
@@ -31,21 +31,21 @@ export function assertSlot({ locked, valid, claims }: Slot): void {
   assert(above > 0 || valid.value === locked.value, 'no round has two locks')
 }
 
-export function assertStep(before: Slot, output: StepOutput, epoch: EpochInfo): void {
+export function assertStepInvariants(before: Slot, output: StepOutput, epoch: EpochInfo): void {
   const { slot, casts, proposes, decided } = output
-  assertSlot(slot)
-  assertMonotonic(before, slot)
+  assertSlotInvariants(slot)
+  assertSlotOnlyMovesForward(before, slot)
   assert(slot.votes.length <= votesPerMemberMax * epoch.members, 'votes of a slot are bounded')
   assert(slot.proposals.length <= epoch.members + 1, 'proposals of a slot are bounded')
   if (casts.length > 0 || proposes.length > 0) {
     assert(epoch.votes, 'a member that does not vote says nothing')
     assert(output.durable, 'no vote or proposal is sent that is not on disk')
   }
-  if (decided !== undefined) assertDecision(decided, epoch.quorum)
+  if (decided !== undefined) assertDecisionHasQuorum(decided, epoch.quorum)
 }
 
 /** Asserts that the round, step and lock only move forward. A member that went back would vote twice in one step. */
-function assertMonotonic(before: Slot, after: Slot): void {
+function assertSlotOnlyMovesForward(before: Slot, after: Slot): void {
   const rounds = after.round - before.round
   assert(
     rounds > 0 || (rounds === 0 && stepOrder[after.step] >= stepOrder[before.step]),
@@ -58,7 +58,7 @@ function assertMonotonic(before: Slot, after: Slot): void {
   )
 }
 
-function assertDecision({ precommits }: SlotDecision, quorum: number): void {
+function assertDecisionHasQuorum({ precommits }: SlotDecision, quorum: number): void {
   assert(precommits.length === quorum, 'q precommits decide')
   let last = -1
   for (const { member } of precommits) {
@@ -68,7 +68,7 @@ function assertDecision({ precommits }: SlotDecision, quorum: number): void {
 }
 
 /** Asserts that a vote may be cast. Call it before `state` advances to the step of that vote. */
-export function assertCast(state: MutableSlot, phase: Phase, value: Hex | undefined): void {
+export function assertMayCastVote(state: MutableSlot, phase: Phase, value: Hex | undefined): void {
   const { locked, step } = state
   const isFirst = step === (phase === 'prevote' ? 'propose' : 'prevote')
   assert(isFirst, 'a member casts each vote of a round once, and the prevote first')

@@ -15,8 +15,8 @@ import type {
   UnsignedVote,
   ValidClaim,
 } from './slot.js'
-import { hasNoViableClaim, isReferenced } from './slot-opening.js'
-import { keptVotes } from './tally.js'
+import { hasNoViableClaim, isClaimReferencedBySlot } from './slot-opening.js'
+import { selectVotesToKeep } from './tally.js'
 
 /** An equivocation: two statements by one member that no honest member would both make. */
 export type Equivocation =
@@ -98,7 +98,7 @@ export class MutableSlot {
 
   output(): StepOutput {
     const votes =
-      this.votesChanged || this.#hasMoved ? keptVotes(this.votes, this.round) : this.votes
+      this.votesChanged || this.#hasMoved ? selectVotesToKeep(this.votes, this.round) : this.votes
     // Copy property by property, because spreading an object costs as much as the whole rest of a step.
     const next: Slot = {
       slot: this.before.slot,
@@ -115,7 +115,7 @@ export class MutableSlot {
     }
     const mayForget = this.#hasMoved || votes !== this.votes || this.proposalsDropped
     return {
-      slot: mayForget ? { ...next, claims: this.#pruneClaims(next) } : next,
+      slot: mayForget ? { ...next, claims: this.#withoutUnreferencedClaims(next) } : next,
       casts: this.casts,
       proposes: this.proposes,
       timers: this.started,
@@ -134,12 +134,12 @@ export class MutableSlot {
    * Drops the claims that nothing references any more. The first claim, for which this member voted, is always kept. If
    * none of the remaining claims can win, one that can is kept too.
    */
-  #pruneClaims(slot: Slot): ReadonlyMap<Hex, ValidClaim> {
+  #withoutUnreferencedClaims(slot: Slot): ReadonlyMap<Hex, ValidClaim> {
     const { isTimely } = this.context
     // Keep the claims just proposed: the signed proposal that references them comes back only in a later step.
     const proposed = new Set(this.proposes.map(({ value }) => value))
     const kept = [...slot.claims].filter(
-      ([value], i) => i === 0 || proposed.has(value) || isReferenced(slot, value),
+      ([value], i) => i === 0 || proposed.has(value) || isClaimReferencedBySlot(slot, value),
     )
     if (kept.length === slot.claims.size) return slot.claims
     const claims = new Map(kept)
@@ -154,7 +154,7 @@ export class MutableSlot {
  * Returns the proposals to keep: that of the current round, and each proposer's newest of a later round
  * (docs/protocol/deciding.md, "Bounds").
  */
-export function keptProposals(proposals: readonly KnownProposal[], round: number): KnownProposal[] {
+export function selectProposalsToKeep(proposals: readonly KnownProposal[], round: number): KnownProposal[] {
   const newest = new Map<number, number>()
   for (const { proposal, round: proposalRound } of proposals) {
     newest.set(proposal.member, Math.max(proposalRound, newest.get(proposal.member) ?? 0))

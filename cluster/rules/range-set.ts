@@ -2,7 +2,7 @@
  * Sets of certified (slot, id) pairs, and digests over ranges of them. Digests are hashes over sorted content, never an
  * XOR or sum of ids, because owners choose their ids. See docs/protocol/peer-wire.md, "Digest of a range".
  */
-import { type CertifiedSlot, certifiedLeaf } from '../../proto/decisions/epoch-close.js'
+import { type CertifiedSlot, certifiedSlotLeafHash } from '../../proto/decisions/epoch-close.js'
 import { merkleRoot } from '../../proto/decisions/merkle.js'
 import { hashBytes } from '../../proto/limits.js'
 import type { Hex } from './slot.js'
@@ -56,21 +56,21 @@ export interface InMemoryRangeSet extends RangeSet {
  */
 export function rangeSetOf(pairs: Iterable<CertifiedSlot>): InMemoryRangeSet {
   let tree: Tree | undefined
-  for (const pair of pairs) tree = withPair(tree, pair)
-  return setOf(tree)
+  for (const pair of pairs) tree = treeWithPairAdded(tree, pair)
+  return rangeSetOfTree(tree)
 }
 
-function setOf(tree: Tree | undefined): InMemoryRangeSet {
+function rangeSetOfTree(tree: Tree | undefined): InMemoryRangeSet {
   return {
     count: tree?.count ?? 0,
-    with: (pair) => setOf(withPair(tree, pair)),
+    with: (pair) => rangeSetOfTree(treeWithPairAdded(tree, pair)),
     summary(prefix) {
-      const below = subtreeOf(tree, prefix)
+      const below = subtreeUnderPrefix(tree, prefix)
       return below === undefined ? emptySummary : { count: below.count, digest: digestOf(below) }
     },
     pairs(prefix) {
       const found: CertifiedSlot[] = []
-      collect(subtreeOf(tree, prefix), found)
+      collectAllPairsInto(subtreeUnderPrefix(tree, prefix), found)
       return found
     },
   }
@@ -97,67 +97,67 @@ interface Fork {
 function digestOf(tree: Tree): Uint8Array {
   tree.digest ??=
     'pair' in tree
-      ? certifiedLeaf(tree.pair)
+      ? certifiedSlotLeafHash(tree.pair)
       : merkleRoot([digestOf(tree.left), digestOf(tree.right)])
   return tree.digest
 }
 
-function withPair(tree: Tree | undefined, pair: CertifiedSlot): Tree {
+function treeWithPairAdded(tree: Tree | undefined, pair: CertifiedSlot): Tree {
   const leaf: Leaf = { count: 1, pair, digest: undefined }
   if (tree === undefined) return leaf
-  const bit = firstDifference(
-    nearestSlot(tree, (at) => bitOf(pair.slot, at)),
+  const bit = firstDifferingBitIndex(
+    slotAtEndOfBitPath(tree, (at) => bitOf(pair.slot, at)),
     pair.slot,
   )
   if (bit === undefined) throw new RangeError('A slot is decided once')
-  return insertLeaf(tree, leaf, bit)
+  return treeWithLeafInserted(tree, leaf, bit)
 }
 
 /**
  * Returns a copy of the tree with the leaf inserted.
  * @param bit The first bit in which the leaf's slot differs from the nearest slot in the tree.
  */
-function insertLeaf(tree: Tree, leaf: Leaf, bit: number): Tree {
+function treeWithLeafInserted(tree: Tree, leaf: Leaf, bit: number): Tree {
   const isRight = bitOf(leaf.pair.slot, 'pair' in tree ? bit : Math.min(bit, tree.bit)) === 1
-  if ('pair' in tree || tree.bit > bit) return fork(bit, isRight ? [tree, leaf] : [leaf, tree])
+  if ('pair' in tree || tree.bit > bit) return createFork(bit, isRight ? [tree, leaf] : [leaf, tree])
   const { left, right } = tree
-  return fork(
+  return createFork(
     tree.bit,
-    isRight ? [left, insertLeaf(right, leaf, bit)] : [insertLeaf(left, leaf, bit), right],
+    isRight ? [left, treeWithLeafInserted(right, leaf, bit)] : [treeWithLeafInserted(left, leaf, bit), right],
   )
 }
 
-function fork(bit: number, [left, right]: readonly [Tree, Tree]): Fork {
+function createFork(bit: number, [left, right]: readonly [Tree, Tree]): Fork {
   return { count: left.count + right.count, bit, left, right, digest: undefined }
 }
 
 /** Follows the given bits down the tree, and returns the slot at the leaf. Only the bits at forks are read. */
-function nearestSlot(tree: Tree, bitAt: (bit: number) => number): Uint8Array {
+function slotAtEndOfBitPath(tree: Tree, bitAt: (bit: number) => number): Uint8Array {
   let node = tree
   while (!('pair' in node)) node = bitAt(node.bit) === 1 ? node.right : node.left
   return node.pair.slot
 }
 
-function subtreeOf(tree: Tree | undefined, prefix: RangePrefix): Tree | undefined {
+function subtreeUnderPrefix(tree: Tree | undefined, prefix: RangePrefix): Tree | undefined {
   let node = tree
   while (node !== undefined && !('pair' in node) && node.bit < 4 * prefix.length) {
     node = prefixBit(prefix, node.bit) === 1 ? node.right : node.left
   }
   if (node === undefined) return undefined
   return isInRange(
-    nearestSlot(node, () => 0),
+    slotAtEndOfBitPath(node, () => 0),
     prefix,
   )
     ? node
     : undefined
 }
 
-function collect(tree: Tree | undefined, found: CertifiedSlot[]): void {
+function collectAllPairsInto(tree: Tree | undefined, found: CertifiedSlot[]): void {
   if (tree === undefined) return
   if ('pair' in tree) found.push(tree.pair)
   else {
-    collect(tree.left, found)
-    collect(tree.right, found)
+    collectAllPairsInto(tree.left, found)
+    collectAllPairsInto(tree.right, found)
   }
 }
 
@@ -171,7 +171,7 @@ function prefixBit(prefix: RangePrefix, bit: number): number {
   return (Number.parseInt(prefix.charAt(bit >> 2), fanOut) >> (3 - (bit & 3))) & 1
 }
 
-function firstDifference(a: Uint8Array, b: Uint8Array): number | undefined {
+function firstDifferingBitIndex(a: Uint8Array, b: Uint8Array): number | undefined {
   const at = a.findIndex((byte, i) => byte !== b[i])
   if (at === -1) return undefined
   return 8 * at + Math.clz32((a[at] ?? 0) ^ (b[at] ?? 0)) - 24

@@ -24,7 +24,7 @@ import {
   messageRangesMax,
   rangePairsMax,
 } from '../../proto/limits.js'
-import { type Verified, verified } from '../../proto/signatures/signatures.js'
+import { type Verified, markAsVerified } from '../../proto/signatures/signatures.js'
 import {
   emptySummary,
   fanOut,
@@ -51,7 +51,7 @@ export interface RangeMessage {
 }
 
 /** Two different certified ids for one slot. This violates the agreement guarantee, and syncing cannot repair it. */
-export interface Contradiction {
+export interface ConflictingCertifiedIds {
   readonly slot: Uint8Array
   readonly here: Uint8Array
   readonly there: Uint8Array
@@ -66,7 +66,7 @@ export interface RangeFindings {
   readonly missingThere: readonly CertifiedSlot[]
   /** Whether the peer lacks more pairs than `missingThere` lists. */
   readonly muchMissingThere: boolean
-  readonly contradictions: readonly Contradiction[]
+  readonly contradictions: readonly ConflictingCertifiedIds[]
 }
 
 // ---------------------------------------------------------------- requests and answers
@@ -76,26 +76,26 @@ export interface RangeFindings {
  * @param prefixes Up to `askedRangesMax` prefixes in ascending order.
  */
 export function buildRangeRequest(set: RangeSet, prefixes: readonly RangePrefix[]): RangeMessage {
-  return { ranges: prefixes.map((prefix) => summaryRange(set, prefix)) }
+  return { ranges: prefixes.map((prefix) => summariseRange(set, prefix)) }
 }
 
 /** Answers a range request from this set. The answer always fits one message, whatever the peer claims to have. */
 export function answerRangeRequest(set: RangeSet, asked: Verified<RangeMessage>): RangeMessage {
-  const ranges = asked.ranges.flatMap((range) => answerRange(set, range))
+  const ranges = asked.ranges.flatMap((range) => answerPeerRange(set, range))
   assert(ranges.length <= messageRangesMax, 'an answer always fits one message')
   return { ranges }
 }
 
 /** Answers for one range. A range with all 64 digits is never split, because it holds at most one pair. */
-function answerRange(set: RangeSet, theirs: SlotRange): SlotRange[] {
+function answerPeerRange(set: RangeSet, theirs: SlotRange): SlotRange[] {
   const { prefix } = theirs
-  const mine = summaryRange(set, prefix)
-  if (theirs.kind === 'summary' && isSame(mine, theirs)) return [mine]
+  const mine = summariseRange(set, prefix)
+  if (theirs.kind === 'summary' && isSameSummary(mine, theirs)) return [mine]
   const requesterCount = theirs.kind === 'pairs' ? theirs.pairs.length : theirs.count
   if (mine.count <= (requesterCount === 0 ? rangePairsMax : listedPairsMax)) {
     return [{ kind: 'pairs', prefix, pairs: set.pairs(prefix) }]
   }
-  return childrenOf(prefix).map((child) => summaryRange(set, child))
+  return childPrefixesOf(prefix).map((child) => summariseRange(set, child))
 }
 
 /**
@@ -108,20 +108,20 @@ export function compareRangeAnswer(
   asked: RangeMessage,
   answer: Verified<RangeMessage>,
 ): RangeFindings {
-  const echoed = expectAnswer(asked, answer)
+  const echoed = checkAnswerAndGetEchoes(asked, answer)
   const found = {
     differing: [] as RangePrefix[],
     missingHere: [] as CertifiedSlot[],
     missingThere: [] as CertifiedSlot[],
     muchMissingThere: false,
-    contradictions: [] as Contradiction[],
+    contradictions: [] as ConflictingCertifiedIds[],
   }
   for (const range of answer.ranges) {
     if (echoed.has(range)) continue
     const { prefix } = range
     const mine = set.summary(prefix)
     if (range.kind === 'summary') {
-      if (isSame(mine, range)) continue
+      if (isSameSummary(mine, range)) continue
       if (range.count > 0) {
         found.differing.push(prefix)
         continue
@@ -131,8 +131,8 @@ export function compareRangeAnswer(
     if (mine.count > comparedPairsMax) {
       found.muchMissingThere = true
       const ours = theirs.flatMap(({ slot }) => set.pairs(bytesToHex(slot)))
-      comparePairs(ours, theirs, found)
-    } else comparePairs(mine.count === 0 ? [] : set.pairs(prefix), theirs, found)
+      collectPairDifferences(ours, theirs, found)
+    } else collectPairDifferences(mine.count === 0 ? [] : set.pairs(prefix), theirs, found)
   }
   return found
 }
@@ -140,11 +140,11 @@ export function compareRangeAnswer(
 interface FoundPairs {
   readonly missingHere: CertifiedSlot[]
   readonly missingThere: CertifiedSlot[]
-  readonly contradictions: Contradiction[]
+  readonly contradictions: ConflictingCertifiedIds[]
 }
 
 /** Adds the differences between two lists to `found`. Both lists must be in ascending slot order. */
-function comparePairs(
+function collectPairDifferences(
   ours: readonly CertifiedSlot[],
   theirs: readonly CertifiedSlot[],
   found: FoundPairs,
@@ -172,7 +172,7 @@ function comparePairs(
  * subranges.
  * @returns The echoed summaries.
  */
-function expectAnswer(
+function checkAnswerAndGetEchoes(
   asked: RangeMessage,
   { ranges }: Verified<RangeMessage>,
 ): ReadonlySet<SlotRange> {
@@ -183,33 +183,33 @@ function expectAnswer(
     if (range?.prefix === question.prefix) {
       at += 1
       if (range.kind === 'pairs') continue
-      if (question.kind !== 'summary' || !isSame(range, question)) {
-        throw malformed('a range that differs is answered by what is in it.')
+      if (question.kind !== 'summary' || !isSameSummary(range, question)) {
+        throw malformedRangesError('a range that differs is answered by what is in it.')
       }
       echoed.add(range)
       continue
     }
-    for (const child of childrenOf(question.prefix)) {
+    for (const child of childPrefixesOf(question.prefix)) {
       const part = ranges[at++]
       if (part?.prefix !== child || part.kind !== 'summary') {
-        throw malformed('no answer to what was asked.')
+        throw malformedRangesError('no answer to what was asked.')
       }
     }
   }
-  if (at < ranges.length) throw malformed('more than was asked.')
+  if (at < ranges.length) throw malformedRangesError('more than was asked.')
   return echoed
 }
 
-function isSame(one: RangeSummary, other: RangeSummary): boolean {
+function isSameSummary(one: RangeSummary, other: RangeSummary): boolean {
   return one.count === other.count && equalBytes(one.digest, other.digest)
 }
 
-function summaryRange(set: RangeSet, prefix: RangePrefix): SlotRange & { kind: 'summary' } {
+function summariseRange(set: RangeSet, prefix: RangePrefix): SlotRange & { kind: 'summary' } {
   const { count, digest } = set.summary(prefix)
   return { kind: 'summary', prefix, count, digest }
 }
 
-function childrenOf(prefix: RangePrefix): RangePrefix[] {
+function childPrefixesOf(prefix: RangePrefix): RangePrefix[] {
   return Array.from({ length: fanOut }, (_, digit) => prefix + digit.toString(16))
 }
 
@@ -221,9 +221,9 @@ function childrenOf(prefix: RangePrefix): RangePrefix[] {
  */
 export function readRangeRequest(message: RangeMessage): Verified<RangeMessage> {
   if (message.ranges.length > askedRangesMax)
-    throw malformed(`${message.ranges.length} asked about.`)
+    throw malformedRangesError(`${message.ranges.length} asked about.`)
   if (message.ranges.some(({ kind }) => kind !== 'summary'))
-    throw malformed('a list is no question.')
+    throw malformedRangesError('a list is no question.')
   return readRangeMessage(message)
 }
 
@@ -235,36 +235,36 @@ export function readRangeRequest(message: RangeMessage): Verified<RangeMessage> 
 export function readRangeMessage(message: RangeMessage): Verified<RangeMessage> {
   const { ranges } = message
   if (ranges.length < 1 || ranges.length > messageRangesMax) {
-    throw malformed(`${ranges.length} ranges.`)
+    throw malformedRangesError(`${ranges.length} ranges.`)
   }
   let pairs = 0
   let before: RangePrefix | undefined
   for (const range of ranges) {
     const { prefix } = range
     if (prefix.length > prefixDigitsMax || !/^[0-9a-f]*$/.test(prefix)) {
-      throw malformed('a prefix is not of up to 64 lower-case hex digits.')
+      throw malformedRangesError('a prefix is not of up to 64 lower-case hex digits.')
     }
     if (before !== undefined && (prefix <= before || prefix.startsWith(before))) {
-      throw malformed('the ranges do not rise, or overlap.')
+      throw malformedRangesError('the ranges do not rise, or overlap.')
     }
     before = prefix
-    if (range.kind === 'summary') expectSummary(range, prefix)
+    if (range.kind === 'summary') expectPlausibleSummary(range, prefix)
     else {
-      expectPairs(range.pairs, prefix)
+      expectValidPairsInRange(range.pairs, prefix)
       pairs += range.pairs.length
     }
   }
-  if (pairs > messagePairsMax) throw malformed(`${pairs} pairs, at most ${messagePairsMax}.`)
-  return verified(message)
+  if (pairs > messagePairsMax) throw malformedRangesError(`${pairs} pairs, at most ${messagePairsMax}.`)
+  return markAsVerified(message)
 }
 
-function expectSummary({ count, digest }: RangeSummary, prefix: RangePrefix): void {
+function expectPlausibleSummary({ count, digest }: RangeSummary, prefix: RangePrefix): void {
   if (!Number.isSafeInteger(count) || count < 0 || count > slotCapacityOf(prefix)) {
-    throw malformed('a count that no range can have.')
+    throw malformedRangesError('a count that no range can have.')
   }
-  if (digest.length !== hashBytes) throw malformed('a digest is not of 32 bytes.')
+  if (digest.length !== hashBytes) throw malformedRangesError('a digest is not of 32 bytes.')
   if ((count === 0) !== equalBytes(digest, emptySummary.digest)) {
-    throw malformed('a digest does not fit its count.')
+    throw malformedRangesError('a digest does not fit its count.')
   }
 }
 
@@ -272,20 +272,20 @@ function slotCapacityOf(prefix: RangePrefix): number {
   return fanOut ** (prefixDigitsMax - prefix.length)
 }
 
-function expectPairs(pairs: readonly CertifiedSlot[], prefix: RangePrefix): void {
-  if (pairs.length > rangePairsMax) throw malformed(`${pairs.length} pairs in one range.`)
+function expectValidPairsInRange(pairs: readonly CertifiedSlot[], prefix: RangePrefix): void {
+  if (pairs.length > rangePairsMax) throw malformedRangesError(`${pairs.length} pairs in one range.`)
   for (const [i, { slot, id }] of pairs.entries()) {
     if (slot.length !== hashBytes || id.length !== hashBytes) {
-      throw malformed('a slot or id is not of 32 bytes.')
+      throw malformedRangesError('a slot or id is not of 32 bytes.')
     }
     const last = pairs[i - 1]
     if (last !== undefined && compareBytes(last.slot, slot) >= 0) {
-      throw malformed('pairs do not rise.')
+      throw malformedRangesError('pairs do not rise.')
     }
-    if (!isInRange(slot, prefix)) throw malformed('a pair lies outside its range.')
+    if (!isInRange(slot, prefix)) throw malformedRangesError('a pair lies outside its range.')
   }
 }
 
-function malformed(reason: string): RefusedError {
+function malformedRangesError(reason: string): RefusedError {
   return new RefusedError('malformed', `Ranges: ${reason}`)
 }

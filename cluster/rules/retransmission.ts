@@ -43,18 +43,18 @@ export function messagesToResend(slot: Slot, { epoch, planted }: StepContext): R
   if (planted === 'resends-own-latest-only') {
     const own = slot.votes.filter((vote) => vote.member === epoch.self)
     const votes = own.slice(-1)
-    return { votes, claims: claimsOf(slot, votes), polka: undefined, proposal: undefined }
+    return { votes, claims: claimsToResendWithVotes(slot, votes), polka: undefined, proposal: undefined }
   }
   const votes = slot.votes.filter(({ round }) => round === slot.round || round === slot.round - 1)
   return {
     votes,
-    claims: claimsOf(slot, votes),
+    claims: claimsToResendWithVotes(slot, votes),
     polka: slot.valid,
     proposal: slot.proposals.find(({ round }) => round === slot.round),
   }
 }
 
-function claimsOf(slot: Slot, votes: readonly KnownVote[]): ValidClaim[] {
+function claimsToResendWithVotes(slot: Slot, votes: readonly KnownVote[]): ValidClaim[] {
   const referenced = new Set(votes.map(({ value }) => value))
   if (slot.valid !== undefined) referenced.add(slot.valid.value)
   const claims = [...slot.claims].filter(([value]) => referenced.has(value))

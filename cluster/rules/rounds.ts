@@ -5,33 +5,33 @@
 import { assert } from '../../proto/basics/assert.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
 import type { Phase } from '../../proto/decisions/votes.js'
-import { assertCast } from './invariants.js'
-import { keptProposals, type MutableSlot } from './mutable-slot.js'
-import { proposerOf } from './proposer.js'
+import { assertMayCastVote } from './invariants.js'
+import { selectProposalsToKeep, type MutableSlot } from './mutable-slot.js'
+import { proposerIndexOf } from './proposer.js'
 import type { Hex, KnownVote, Polka, UnsignedVote } from './slot.js'
-import { countVoters, countVotesFor, precommitQuorum, prevoteQuorum } from './tally.js'
+import { countDistinctVoters, countVotesFor, highestPrecommitQuorum, highestRoundPolka } from './tally.js'
 
 /**
  * Applies the rules until none fires. The loop ends because each iteration advances the round, the step or the valid
  * value.
  */
-export function advance(state: MutableSlot): void {
-  decide(state)
+export function applyRulesUntilStable(state: MutableSlot): void {
+  decideIfPrecommitQuorum(state)
   if (state.decided !== undefined || !state.context.epoch.votes) return
   let moved = true
   while (moved) {
     adoptTalliedPolka(state)
-    moved = skipRounds(state) || prevote(state) || precommit(state) || leaveFailedRound(state)
+    moved = trySkipToLaterRound(state) || tryPrevote(state) || tryPrecommit(state) || leaveFailedRound(state)
   }
-  startTimers(state)
+  startTimeoutsOnAnyQuorum(state)
 }
 
 /**
  * Rule 4, Decide: q precommits of one round decide their value, whatever round this member is in. If only its own round
  * counted, a member that has moved on would never learn from late votes that the name is taken.
  */
-function decide(state: MutableSlot): void {
-  const quorum = precommitQuorum(state.votes, state.context.epoch.quorum)
+function decideIfPrecommitQuorum(state: MutableSlot): void {
+  const quorum = highestPrecommitQuorum(state.votes, state.context.epoch.quorum)
   if (quorum === undefined) return
   const claim = state.known.get(quorum.value)
   if (claim === undefined) return
@@ -45,11 +45,11 @@ function decide(state: MutableSlot): void {
  */
 function adoptTalliedPolka(state: MutableSlot): void {
   const { quorum } = state.context.epoch
-  const polka = prevoteQuorum(state.votes, quorum, state.before.epoch)
-  if (polka !== undefined) adoptPolka(state, polka)
+  const polka = highestRoundPolka(state.votes, quorum, state.before.epoch)
+  if (polka !== undefined) adoptPolkaAsValidIfNewer(state, polka)
 }
 
-export function adoptPolka(state: MutableSlot, polka: Polka): void {
+export function adoptPolkaAsValidIfNewer(state: MutableSlot, polka: Polka): void {
   if (!state.known.has(polka.value)) return
   if (state.valid === undefined || compareRounds(polka, state.valid) > 0) {
     state.valid = polka
@@ -79,7 +79,7 @@ function plantLatePrecommit(state: MutableSlot, polka: Polka): void {
  * vote in rounds that the others have left, and no round would get q votes. With fewer than f+1, faulty members alone
  * could drive all others ahead.
  */
-function skipRounds(state: MutableSlot): boolean {
+function trySkipToLaterRound(state: MutableSlot): boolean {
   const { faults, members } = state.context.epoch
   const newest = new Array<number>(members).fill(0)
   let ahead = false
@@ -102,8 +102,8 @@ export function enterRound(state: MutableSlot, round: number): void {
   state.round = round
   state.step = 'propose'
   state.timers = { prevote: false, precommit: false }
-  state.proposals = keptProposals(state.proposals, round)
-  propose(state)
+  state.proposals = selectProposalsToKeep(state.proposals, round)
+  proposeIfProposer(state)
   state.start('propose')
 }
 
@@ -112,9 +112,9 @@ export function enterRound(state: MutableSlot, round: number): void {
  * 0, with ties going to the lowest id. If it proposed only claims that have a prevote, a slot whose claims all arrived
  * too late for one would never get a proposal, and would hang.
  */
-function propose(state: MutableSlot): void {
+function proposeIfProposer(state: MutableSlot): void {
   const { epoch } = state.context
-  if (proposerOf(state.before.slot, state.round, epoch.members) !== epoch.self) return
+  if (proposerIndexOf(state.before.slot, state.round, epoch.members) !== epoch.self) return
   if (state.proposals.some(({ round }) => round === state.round)) return
   // A quorum of prevotes in this round shows that the round already had a proposal.
   if (state.valid !== undefined && compareRounds(state.valid, state.now) >= 0) return
@@ -143,9 +143,9 @@ function mostPrevotedClaim(state: MutableSlot): Hex | undefined {
  * Casts a prevote by rule 1 or 5, at most once per round.
  * @returns Whether a prevote was cast.
  */
-function prevote(state: MutableSlot): boolean {
+function tryPrevote(state: MutableSlot): boolean {
   if (state.step !== 'propose') return false
-  const prevote = state.round === 0 ? openingPrevote(state) : answerToProposal(state)
+  const prevote = state.round === 0 ? firstPrevoteValue(state) : answerToProposal(state)
   if (prevote === undefined) return false
   castVote(state, 'prevote', prevote === 'nil' ? undefined : prevote)
   return true
@@ -156,7 +156,7 @@ function prevote(state: MutableSlot): boolean {
  * policy checks. After an epoch change all slots begin again in round 0. Without the lock, members that had decided `a`
  * would prevote a rival `b`, and `b` would get a second certificate.
  */
-function openingPrevote(state: MutableSlot): Hex | undefined {
+function firstPrevoteValue(state: MutableSlot): Hex | undefined {
   const ignoresLock = state.context.planted === 'round-zero-ignores-lock' && state.before.epoch > 0
   const bound = state.locked ?? state.valid
   if (bound !== undefined && !ignoresLock) return bound.value
@@ -195,7 +195,7 @@ function answerToProposal(state: MutableSlot): Hex | 'nil' | undefined {
  * between rivals would wait for ever for a quorum that cannot come.
  * @returns Whether a precommit was cast.
  */
-function precommit(state: MutableSlot): boolean {
+function tryPrecommit(state: MutableSlot): boolean {
   if (state.step !== 'prevote') return false
   if (state.valid !== undefined && compareRounds(state.valid, state.now) === 0) {
     state.locked = state.valid
@@ -204,8 +204,8 @@ function precommit(state: MutableSlot): boolean {
   }
   const { quorum, members } = state.context.epoch
   const isSplit = () =>
-    countVoters(state.votes, state.round, 'prevote', members) === members &&
-    !hasQuorum(state, 'prevote')
+    countDistinctVoters(state.votes, state.round, 'prevote', members) === members &&
+    !hasQuorumInCurrentRound(state, 'prevote')
   if (countVotesFor(state.votes, state.round, 'prevote', undefined) >= quorum || isSplit()) {
     castVote(state, 'precommit', undefined)
     return true
@@ -220,13 +220,13 @@ function precommit(state: MutableSlot): boolean {
  */
 function leaveFailedRound(state: MutableSlot): boolean {
   const { members } = state.context.epoch
-  if (countVoters(state.votes, state.round, 'precommit', members) < members) return false
-  if (hasQuorum(state, 'precommit', (value) => value !== undefined)) return false
+  if (countDistinctVoters(state.votes, state.round, 'precommit', members) < members) return false
+  if (hasQuorumInCurrentRound(state, 'precommit', (value) => value !== undefined)) return false
   enterRound(state, state.round + 1)
   return true
 }
 
-function hasQuorum(
+function hasQuorumInCurrentRound(
   state: MutableSlot,
   phase: Phase,
   matches: (value: Hex | undefined) => boolean = () => true,
@@ -242,7 +242,7 @@ function hasQuorum(
 }
 
 export function castVote(state: MutableSlot, phase: Phase, value: Hex | undefined): void {
-  if (state.context.planted === undefined) assertCast(state, phase, value)
+  if (state.context.planted === undefined) assertMayCastVote(state, phase, value)
   if (value !== undefined && phase === 'prevote') moveClaimToFront(state, value)
   state.casts.push({ round: state.round, phase, value })
   state.step = phase
@@ -261,16 +261,16 @@ function moveClaimToFront(state: MutableSlot, value: Hex): void {
 }
 
 /** Rules 3 and 4: q votes for any values start the timeout for the remaining votes, which might still form a quorum. */
-function startTimers(state: MutableSlot): void {
+function startTimeoutsOnAnyQuorum(state: MutableSlot): void {
   const { quorum, members } = state.context.epoch
   if (!state.timers.prevote && state.step === 'prevote') {
-    if (countVoters(state.votes, state.round, 'prevote', members) >= quorum) {
+    if (countDistinctVoters(state.votes, state.round, 'prevote', members) >= quorum) {
       state.timers = { ...state.timers, prevote: true }
       state.start('prevote')
     }
   }
   if (!state.timers.precommit) {
-    if (countVoters(state.votes, state.round, 'precommit', members) >= quorum) {
+    if (countDistinctVoters(state.votes, state.round, 'precommit', members) >= quorum) {
       state.timers = { ...state.timers, precommit: true }
       state.start('precommit')
     }

@@ -4,7 +4,7 @@
  */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
-import { claimSlot } from '../../proto/names/claim.js'
+import { slotIdOfClaim } from '../../proto/names/claim.js'
 import { type Hex, type Polka, type Slot, type ValidClaim, valueOfClaim } from './slot.js'
 
 /** The maximum number of claims that a member keeps for a slot in which it has not voted yet. */
@@ -12,7 +12,7 @@ const unvotedClaimsMax = 4
 
 /** Creates a slot in round 0 of an epoch, with `claim` as its first claim. */
 export function openSlot(claim: ValidClaim, epoch: number): Slot {
-  const slot = claimSlot(claim)
+  const slot = slotIdOfClaim(claim)
   const value = valueOfClaim(claim)
   return {
     slot,
@@ -33,13 +33,13 @@ export function openSlot(claim: ValidClaim, epoch: number): Slot {
  * Whether an unknown claim is worth verifying: a vote, proposal, lock or valid value references it, or this member has
  * not voted yet and has space for it (docs/protocol/deciding.md, "Bounds").
  */
-export function acceptsClaim(slot: Slot, value: Hex): boolean {
+export function isClaimWorthVerifying(slot: Slot, value: Hex): boolean {
   if (slot.claims.has(value)) return false
-  if (isReferenced(slot, value)) return true
-  return isUnvoted(slot) && slot.claims.size < unvotedClaimsMax
+  if (isClaimReferencedBySlot(slot, value)) return true
+  return isBeforeOwnFirstVote(slot) && slot.claims.size < unvotedClaimsMax
 }
 
-function isUnvoted(slot: Slot): boolean {
+function isBeforeOwnFirstVote(slot: Slot): boolean {
   return slot.round === 0 && slot.step === 'propose'
 }
 
@@ -55,7 +55,7 @@ export function hasNoViableClaim(
 }
 
 /** Whether the slot needs a claim because its lock, its valid value, a vote or a proposal references it. */
-export function isReferenced(slot: Slot, value: Hex): boolean {
+export function isClaimReferencedBySlot(slot: Slot, value: Hex): boolean {
   return (
     slot.locked?.value === value ||
     slot.valid?.value === value ||
@@ -70,7 +70,7 @@ export function isReferenced(slot: Slot, value: Hex): boolean {
  * @param lock The highest lock from the epoch closes, or undefined to keep the slot's own.
  * @returns Undefined if the slot has no lock, no valid value, and no claim that passes the time and policy checks.
  */
-export function restartSlot(
+export function restartSlotInNewEpoch(
   slot: Slot,
   lock: { readonly polka: Polka; readonly claim: ValidClaim } | undefined,
   epoch: number,

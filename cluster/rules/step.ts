@@ -4,21 +4,21 @@
  * inputs. See docs/protocol/deciding.md, "The rules".
  */
 
-import { applyInput, type SlotInput } from './inputs.js'
-import { assertStep } from './invariants.js'
+import { recordInputInSlot, type SlotInput } from './inputs.js'
+import { assertStepInvariants } from './invariants.js'
 import { MutableSlot, type StepOutput } from './mutable-slot.js'
-import { advance } from './rounds.js'
+import { applyRulesUntilStable } from './rounds.js'
 import type { Slot, StepContext } from './slot.js'
 
 /**
  * Applies one input to a slot, and then every rule that fires as a result.
  * @throws AssertionError if an invariant is violated, which stops the node.
  */
-export function step(slot: Slot, input: SlotInput, context: StepContext): StepOutput {
+export function applyInputAndRules(slot: Slot, input: SlotInput, context: StepContext): StepOutput {
   const state = new MutableSlot(slot, context)
-  applyInput(state, input)
-  advance(state)
+  recordInputInSlot(state, input)
+  applyRulesUntilStable(state)
   const output = state.output()
-  if (context.planted === undefined) assertStep(slot, output, context.epoch)
+  if (context.planted === undefined) assertStepInvariants(slot, output, context.epoch)
   return output
 }

@@ -23,7 +23,7 @@ export function countVotesFor(
  * Counts the members that voted for any value in a round and phase. A member that votes for two values counts once
  * (rule 8).
  */
-export function countVoters(
+export function countDistinctVoters(
   votes: readonly KnownVote[],
   round: number,
   phase: Phase,
@@ -42,7 +42,7 @@ export function countVoters(
 /**
  * Returns the proofs of the first q matching votes in ascending member order, as a certificate or a lock carries them.
  */
-export function proofsOf(
+export function quorumProofsFor(
   votes: readonly KnownVote[],
   round: number,
   phase: Phase,
@@ -57,29 +57,29 @@ export function proofsOf(
 }
 
 /** Returns the polka of the highest round in which q members prevoted one value, if any. */
-export function prevoteQuorum(
+export function highestRoundPolka(
   votes: readonly KnownVote[],
   quorum: number,
   epoch: number,
 ): Polka | undefined {
-  const found = highestQuorum(votes, 'prevote', quorum)
+  const found = highestRoundWithQuorum(votes, 'prevote', quorum)
   if (found === undefined) return undefined
   const { value, round } = found
-  return { value, epoch, round, prevotes: proofsOf(votes, round, 'prevote', value, quorum) }
+  return { value, epoch, round, prevotes: quorumProofsFor(votes, round, 'prevote', value, quorum) }
 }
 
 /** Returns the value and precommits of the highest round in which q members precommitted one value, if any. */
-export function precommitQuorum(
+export function highestPrecommitQuorum(
   votes: readonly KnownVote[],
   quorum: number,
 ): { value: Hex; round: number; precommits: readonly VoteProof[] } | undefined {
-  const found = highestQuorum(votes, 'precommit', quorum)
+  const found = highestRoundWithQuorum(votes, 'precommit', quorum)
   if (found === undefined) return undefined
   const { value, round } = found
-  return { value, round, precommits: proofsOf(votes, round, 'precommit', value, quorum) }
+  return { value, round, precommits: quorumProofsFor(votes, round, 'precommit', value, quorum) }
 }
 
-function highestQuorum(
+function highestRoundWithQuorum(
   votes: readonly KnownVote[],
   phase: Phase,
   quorum: number,
@@ -98,7 +98,7 @@ function highestQuorum(
  * round. The prevotes of round 0 are kept too, because proposers choose by them. See docs/protocol/deciding.md,
  * "Bounds".
  */
-export function keptVotes(votes: readonly KnownVote[], round: number): readonly KnownVote[] {
+export function selectVotesToKeep(votes: readonly KnownVote[], round: number): readonly KnownVote[] {
   const newest = new Map<number, number>()
   let tooMany = false
   for (const vote of votes) {

@@ -8,14 +8,14 @@
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Manifest } from '../../proto/members/manifest.js'
-import { expectName } from '../../proto/names/names.js'
-import { workBits } from '../../proto/names/proof-of-work.js'
+import { expectNameFitsGrammar } from '../../proto/names/names.js'
+import { leadingZeroBitsOfWork } from '../../proto/names/proof-of-work.js'
 import {
   isRotationBy,
   type Registration,
-  verifyRegistration,
+  verifyOwnerSignature,
 } from '../../proto/names/registration.js'
-import type { Signatures, Verified } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier, Verified } from '../../proto/signatures/signatures.js'
 
 /** The retry delay when a predecessor is missing. One that exists is fetched in less time. */
 const missingRetryMs = 2_000
@@ -36,13 +36,13 @@ export function expectValidRegistration(
   claim: Registration,
   manifest: NamedEpoch,
   superseded: Registration | undefined,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): Verified<Registration> {
   expectNamedEpoch(claim, manifest)
   expectProofOfWork(claim, manifest)
   expectNameGrammar(claim, manifest)
-  expectSuccession(claim, superseded)
-  const verified = verifyRegistration(claim, signatures)
+  expectValidSuccessor(claim, superseded)
+  const verified = verifyOwnerSignature(claim, signatures)
   expectOldOwnerSignature(claim, superseded, signatures)
   return verified
 }
@@ -65,7 +65,7 @@ function expectNamedEpoch(claim: Registration, manifest: NamedEpoch): void {
  * @throws RefusedError `insufficient-work`
  */
 export function expectProofOfWork(claim: Registration, { policy }: NamedEpoch): void {
-  const bits = workBits(claim, claim.admissionCounter)
+  const bits = leadingZeroBitsOfWork(claim, claim.admissionCounter)
   if (bits >= policy.admissionBits) return
   throw new RefusedError(
     'insufficient-work',
@@ -75,14 +75,14 @@ export function expectProofOfWork(claim: Registration, { policy }: NamedEpoch): 
 
 /** Checks the name grammar for a name's first claim only, so that a later policy cannot take a name from its owner. */
 function expectNameGrammar(claim: Registration, { policy }: NamedEpoch): void {
-  if (claim.sequence === 0) expectName(claim.name, policy.names)
+  if (claim.sequence === 0) expectNameFitsGrammar(claim.name, policy.names)
 }
 
 /**
  * Checks that a claim may follow the registration that it supersedes.
  * @throws RefusedError `not-ready`, `invalid-registration` or `not-owner`
  */
-export function expectSuccession(claim: Registration, superseded: Registration | undefined): void {
+export function expectValidSuccessor(claim: Registration, superseded: Registration | undefined): void {
   if (claim.sequence === 0) {
     if (superseded !== undefined) throw new RangeError('Sequence 0 supersedes nothing')
     return
@@ -95,17 +95,17 @@ export function expectSuccession(claim: Registration, superseded: Registration |
     )
   }
   if (!isPredecessor(superseded, claim)) {
-    throw invalid('A later registration supersedes the one right before it, of the same name.')
+    throw invalidRegistrationError('A later registration supersedes the one right before it, of the same name.')
   }
   if (superseded.action === 'retire') {
     if (claim.action !== 'claim')
-      throw invalid('The name is retired. It can only be registered again.')
+      throw invalidRegistrationError('The name is retired. It can only be registered again.')
     return
   }
-  if (claim.action === 'claim') throw invalid('The name is taken. Only its owner can change it.')
+  if (claim.action === 'claim') throw invalidRegistrationError('The name is taken. Only its owner can change it.')
   const sameOwner = equalBytes(claim.ownerKey, superseded.ownerKey)
   if (claim.action === 'rotate') {
-    if (sameOwner) throw invalid('A rotation must use a new owner key.')
+    if (sameOwner) throw invalidRegistrationError('A rotation must use a new owner key.')
     return
   }
   if (!sameOwner) {
@@ -125,14 +125,14 @@ function isPredecessor(superseded: Registration, claim: Registration): boolean {
 function expectOldOwnerSignature(
   claim: Registration,
   superseded: Registration | undefined,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): void {
   if (claim.action !== 'rotate' || superseded === undefined) return
   if (isRotationBy(claim, superseded.ownerKey, signatures)) return
   throw new RefusedError('bad-signature', 'The rotation is not signed by the old owner key.')
 }
 
-function invalid(reason: string): RefusedError {
+function invalidRegistrationError(reason: string): RefusedError {
   return new RefusedError('invalid-registration', reason)
 }
 

@@ -6,7 +6,7 @@
  */
 
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { dayOf } from '../../proto/basics/days.js'
+import { utcDayNumberOf } from '../../proto/basics/days.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Manifest } from '../../proto/members/manifest.js'
 import type { Voucher } from '../../proto/members/voucher.js'
@@ -23,7 +23,7 @@ const missingRetryMs = 2_000
  * @param voucher The claim's voucher, or undefined if none has arrived.
  * @throws RefusedError `not-ready` while there is no voucher, or `not-invited`.
  */
-export function expectVoucher(
+export function expectCurrentMemberVoucher(
   manifest: Pick<Manifest, 'members' | 'epoch'>,
   voucher: Pick<Voucher, 'day' | 'nodeKey'> | undefined,
   nowMs: number,
@@ -34,7 +34,7 @@ export function expectVoucher(
   }
   expectVoucherDay(voucher, nowMs, voucherDays)
   if (manifest.members.some(({ nodeKey }) => equalBytes(nodeKey, voucher.nodeKey))) return
-  throw notInvited(
+  throw notInvitedError(
     `The invitation was confirmed by a node that is not a member in epoch ${manifest.epoch}. Try again.`,
   )
 }
@@ -46,11 +46,11 @@ export function expectVoucher(
  * @throws RefusedError `not-invited`
  */
 export function expectVoucherDay({ day }: Pick<Voucher, 'day'>, nowMs: number, days: number): void {
-  const today = dayOf(nowMs)
+  const today = utcDayNumberOf(nowMs)
   if (day <= today + daysAhead && day >= today - days) return
-  throw notInvited('The confirmation of the invitation has expired. Try again.')
+  throw notInvitedError('The confirmation of the invitation has expired. Try again.')
 }
 
-export function notInvited(reason: string): RefusedError {
+export function notInvitedError(reason: string): RefusedError {
   return new RefusedError('not-invited', reason)
 }

@@ -26,7 +26,7 @@ export class AdaptiveTimeout {
     this.#length = Math.min(this.#max, 2 * this.#length)
   }
 
-  wasEnough(elapsed: number): void {
+  shortenIfFarTooLong(elapsed: number): void {
     if (4 * elapsed < this.#length) this.#length = Math.max(this.#min, this.#length - 1)
   }
 }

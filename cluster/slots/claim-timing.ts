@@ -42,7 +42,7 @@ export class ClaimTiming {
       throw new RefusedError('old-epoch', `Epoch ${epoch} decides about the next manifest only.`)
     }
     expectLiveEpoch(claim.registration, epoch)
-    const retired = this.#retirementBefore(claim, turn)
+    const retired = this.#precedingRetirementOf(claim, turn)
     if (retired !== undefined && !this.#isReclaimByFormerOwner(claim, retired)) {
       expectQuarantineOver(retired.storedAtMs, policy.quarantineMs, turn.nowMs)
     }
@@ -50,7 +50,7 @@ export class ClaimTiming {
   }
 
   /** Whether a claim needs a voucher that has not arrived yet. Vouchers travel between nodes as separate messages. */
-  lacksVoucher(claim: Claim, turn: Turn): boolean {
+  isRequiredVoucherMissing(claim: Claim, turn: Turn): boolean {
     if (claim.kind === 'manifest' || !this.#needsVoucher(claim, turn)) return false
     return this.#vouchers.of(bytesToHex(claim.registration.id)) === undefined
   }
@@ -63,7 +63,7 @@ export class ClaimTiming {
     if (claim.kind === 'manifest' || claim.registration.action !== 'claim') return false
     if (this.#membership.current.policy.isByInvitation !== true) return false
     if (this.#deps.planted === 'nobody-asks-for-vouchers') return false
-    const retired = this.#retirementBefore(claim, turn)
+    const retired = this.#precedingRetirementOf(claim, turn)
     return retired === undefined || !this.#isReclaimByFormerOwner(claim, retired)
   }
 
@@ -72,7 +72,7 @@ export class ClaimTiming {
    * versions would not accept such a claim yet.
    */
   isDuringQuarantine(claim: Claim, turn: Turn): boolean {
-    const retired = this.#retirementBefore(claim, turn)
+    const retired = this.#precedingRetirementOf(claim, turn)
     if (retired === undefined) return false
     const { quarantineMs } = this.#membership.current.policy
     const refusal = catchRefusal(() => {
@@ -81,7 +81,7 @@ export class ClaimTiming {
     return refusal !== undefined
   }
 
-  #retirementBefore(claim: Claim, turn: Turn): StoredCertificate | undefined {
+  #precedingRetirementOf(claim: Claim, turn: Turn): StoredCertificate | undefined {
     if (claim.kind === 'manifest') return undefined
     const { name, sequence, action } = claim.registration
     if (sequence === 0 || action !== 'claim') return undefined
@@ -96,7 +96,7 @@ export class ClaimTiming {
     return isFormerOwner(claim.registration, certificate.registration)
   }
 
-  isTimely(claim: Claim, turn: Turn): boolean {
+  mayPrevoteNow(claim: Claim, turn: Turn): boolean {
     return catchRefusal(() => this.expect(claim, turn)) === undefined
   }
 }

@@ -8,7 +8,7 @@
  */
 
 import type { NodeId, Overlay } from '../ports.js'
-import { proposerOf } from '../rules/proposer.js'
+import { proposerIndexOf } from '../rules/proposer.js'
 import type { EvidencePool } from '../state/evidence-pool.js'
 import type { OwnMembership } from '../state/own-membership.js'
 
@@ -22,7 +22,7 @@ export interface FirstQuorumDeps {
  * Returns the first quorum of a slot, beginning with its coordinator.
  * @returns Undefined if one of these members is unreachable, or the coordinator does not vote.
  */
-export function firstQuorum(
+export function selectFirstQuorumNodes(
   slot: Uint8Array,
   coordinator: NodeId,
   deps: FirstQuorumDeps,
@@ -60,10 +60,10 @@ function votersInSlotOrder(
 ): readonly NodeId[] {
   const { epoch, members } = membership.current
   const { exposed } = evidencePool
-  const first = proposerOf(slot, 0, members.length)
+  const first = proposerIndexOf(slot, 0, members.length)
   return members.flatMap((_, i) => {
     const index = (first + i) % members.length
-    const node = membership.nodeOf(index, epoch)
+    const node = membership.nodeIdOfMember(index, epoch)
     const mayVote = members[index]?.votingKey !== undefined && !exposed.includes(index)
     return node !== undefined && mayVote ? [node] : []
   })

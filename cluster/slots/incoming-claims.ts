@@ -2,7 +2,7 @@
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { catchRefusal } from '../../proto/errors.js'
 import type { Voucher } from '../../proto/members/voucher.js'
-import { claimSlot } from '../../proto/names/claim.js'
+import { slotIdOfClaim } from '../../proto/names/claim.js'
 import type { MessageOf } from '../messages.js'
 import type { ClaimOutcome, NodeId } from '../ports.js'
 import { type Hex, type ValidClaim, valueOfClaim } from '../rules/slot.js'
@@ -40,7 +40,7 @@ export class IncomingClaims {
     turn: Turn,
   ): void {
     const { membership, openSlots, voteRecipients, waitingOwners, vouchers } = this.#deps
-    const slot = claimSlot(claim)
+    const slot = slotIdOfClaim(claim)
     const key = bytesToHex(slot)
     const value = valueOfClaim(claim)
     const decided = this.#outcomeIfDecided(slot, value, turn)
@@ -66,7 +66,7 @@ export class IncomingClaims {
         this.#broadcastIfCoordinatorDiffers(key, membership.nodeId, turn)
         return
       }
-      openSlots.addClaim(claim, turn)
+      openSlots.openSlotOrAddClaim(claim, turn)
       const isFirst = open === undefined && claim.kind === 'registration'
       const recipients = isFirst ? voteRecipients.begin(slot) : undefined
       turn.sendToEach({ kind: 'claim', claim, isDirect: recipients !== undefined }, recipients)
@@ -80,7 +80,7 @@ export class IncomingClaims {
    */
   #broadcastIfCoordinatorDiffers(key: Hex, asked: NodeId, turn: Turn): void {
     const { openSlots, voteRecipients } = this.#deps
-    if (voteRecipients.forgetIfCoordinatorDiffers(key, asked)) openSlots.broadcastSlot(key, turn)
+    if (voteRecipients.forgetIfCoordinatorDiffers(key, asked)) openSlots.rebroadcastSlotNow(key, turn)
   }
 
   #outcomeIfDecided(slot: Uint8Array, value: Hex, turn: Turn): ClaimOutcome | undefined {
@@ -99,18 +99,18 @@ export class IncomingClaims {
    * Handles a claim from a peer.
    * @throws RefusedError
    */
-  onClaim({ claim, isDirect = false }: MessageOf<'claim'>, from: NodeId, turn: Turn): void {
+  onPeerClaim({ claim, isDirect = false }: MessageOf<'claim'>, from: NodeId, turn: Turn): void {
     const { openSlots, slotMessages, voteRecipients } = this.#deps
-    const slot = claimSlot(claim)
+    const slot = slotIdOfClaim(claim)
     const key = bytesToHex(slot)
     const open = openSlots.get(key)
     const [first] = open?.claims.keys() ?? []
     if (first !== undefined && first !== valueOfClaim(claim) && voteRecipients.forget(key)) {
-      openSlots.broadcastSlot(key, turn)
+      openSlots.rebroadcastSlotNow(key, turn)
     }
     if (isDirect) this.#broadcastIfCoordinatorDiffers(key, from, turn)
     // If a vote has already referenced the claim, it may have been sent to any node, not only to the first quorum.
-    const isFirst = open === undefined && !openSlots.hasOrphans(key)
+    const isFirst = open === undefined && !openSlots.hasBufferedVotes(key)
     slotMessages.onClaim(claim, from, turn)
     const isNew = isFirst && openSlots.get(key) !== undefined
     if (isNew && isDirect && claim.kind === 'registration') voteRecipients.follow(slot, from)

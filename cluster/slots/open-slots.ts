@@ -9,9 +9,9 @@ import { compareRounds } from '../../proto/decisions/rounds.js'
 import { signBatch, type Vote } from '../../proto/decisions/votes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { batchVotesMax } from '../../proto/limits.js'
-import { manifestOf } from '../../proto/members/manifest.js'
-import { type Claim, claimSlot } from '../../proto/names/claim.js'
-import { verified } from '../../proto/signatures/signatures.js'
+import { manifestAtEpoch } from '../../proto/members/manifest.js'
+import { type Claim, slotIdOfClaim } from '../../proto/names/claim.js'
+import { markAsVerified } from '../../proto/signatures/signatures.js'
 import { reclaimsMax } from '../limits.js'
 import type { DriverDeps, NameContest, NodeId } from '../ports.js'
 import type { SlotInput } from '../rules/inputs.js'
@@ -28,8 +28,8 @@ import {
   type ValidClaim,
   valueOfClaim,
 } from '../rules/slot.js'
-import { acceptsClaim, hasNoViableClaim, openSlot } from '../rules/slot-opening.js'
-import { step } from '../rules/step.js'
+import { isClaimWorthVerifying, hasNoViableClaim, openSlot } from '../rules/slot-opening.js'
+import { applyInputAndRules } from '../rules/step.js'
 import type { BatchNumbers } from '../state/batch-numbers.js'
 import type { EvidencePool } from '../state/evidence-pool.js'
 import type { OwnMembership } from '../state/own-membership.js'
@@ -124,31 +124,31 @@ export class OpenSlots {
 
   // ---------------------------------------------------------------- stepping
 
-  #context(epoch: number, turn: Turn): StepContext {
+  #buildStepContext(epoch: number, turn: Turn): StepContext {
     const { driver, membership, claimTiming } = this.#deps
     return {
       epoch: membership.epoch(epoch),
       timeouts: driver.settings.timeouts,
-      isTimely: (claim) => claimTiming.isTimely(claim, turn),
+      isTimely: (claim) => claimTiming.mayPrevoteNow(claim, turn),
       planted: driver.planted,
     }
   }
 
   /** Applies an input to a slot, and records the output in the turn. Does nothing if the slot is no longer open. */
-  feed(key: Hex, input: SlotInput, turn: Turn): void {
+  applyInputToSlot(key: Hex, input: SlotInput, turn: Turn): void {
     const slot = this.#slots.get(key)
     if (slot === undefined) return
     const { epoch } = slot
-    const output = step(slot, input, this.#context(epoch, turn))
+    const output = applyInputAndRules(slot, input, this.#buildStepContext(epoch, turn))
     this.#slots.set(key, output.slot)
     if (output.durable || turn.slots.has(key)) turn.keep(output.slot)
     for (const statement of output.casts) turn.casts.push({ key, epoch, statement })
     for (const statement of output.proposes) turn.proposes.push({ key, epoch, statement })
     for (const statement of output.timers) turn.timers.push({ key, epoch, statement })
     for (const conflict of output.conflicts)
-      this.#deps.evidencePool.onConflict(slot, conflict, turn)
+      this.#deps.evidencePool.recordEquivocation(slot, conflict, turn)
     for (const { value, member } of output.wants) {
-      const to = this.#deps.membership.nodeOf(member, epoch)
+      const to = this.#deps.membership.nodeIdOfMember(member, epoch)
       if (to !== undefined) this.want(slot.slot, value, to, turn)
     }
     if (output.decided !== undefined) this.#deps.onDecided(output.slot, output.decided, turn)
@@ -160,14 +160,14 @@ export class OpenSlots {
   }
 
   /**
-   * Whether an open slot accepts a rival claim: `acceptsClaim` allows it, it has a quorum of prevotes, or it is the
+   * Whether an open slot accepts a rival claim: `isClaimWorthVerifying` allows it, it has a quorum of prevotes, or it is the
    * only claim that can win.
    */
   takes(slot: Slot, claim: Claim, turn: Turn): boolean {
     const value = valueOfClaim(claim)
-    if (acceptsClaim(slot, value)) return true
+    if (isClaimWorthVerifying(slot, value)) return true
     if (slot.claims.has(value)) return false
-    const isTimely = (one: Claim) => this.#deps.claimTiming.isTimely(one, turn)
+    const isTimely = (one: Claim) => this.#deps.claimTiming.mayPrevoteNow(one, turn)
     return this.hasPolka(claim) || (hasNoViableClaim(slot, isTimely) && isTimely(claim))
   }
 
@@ -177,19 +177,19 @@ export class OpenSlots {
    */
   expectMayOpen(claim: Claim, turn: Turn): void {
     const { driver, claimTiming } = this.#deps
-    const key = bytesToHex(claimSlot(claim))
+    const key = bytesToHex(slotIdOfClaim(claim))
     if (!this.hasPolka(claim)) {
       claimTiming.expect(claim, turn)
-      if (claimTiming.isDuringQuarantine(claim, turn)) this.#reserveReclaim(key)
+      if (claimTiming.isDuringQuarantine(claim, turn)) this.#countAgainstReclaimLimit(key)
     }
-    if (this.#slots.size >= driver.settings.slotsMax) this.#expectSponsor(key, claim)
+    if (this.#slots.size >= driver.settings.slotsMax) this.#expectVoterForOverLimitSlot(key, claim)
   }
 
   /**
    * Counts a slot against the limit on names that former owners reclaim.
    * @throws RefusedError `busy`
    */
-  #reserveReclaim(key: Hex): void {
+  #countAgainstReclaimLimit(key: Hex): void {
     const { epoch } = this.#deps.membership.current
     if (this.#reclaims.has(key) || this.#orphans.votersOf(key, epoch).length > 0) return
     if (this.#reclaims.size >= reclaimsMax) {
@@ -205,17 +205,17 @@ export class OpenSlots {
    * Opens a slot for a claim, or adds the claim to an open slot that accepts it.
    * @throws RefusedError if the claim may not open a slot.
    */
-  addClaim(claim: ValidClaim, turn: Turn): void {
-    const key = bytesToHex(claimSlot(claim))
+  openSlotOrAddClaim(claim: ValidClaim, turn: Turn): void {
+    const key = bytesToHex(slotIdOfClaim(claim))
     if (this.#slots.has(key)) {
-      this.feed(key, { kind: 'claim', claim }, turn)
+      this.applyInputToSlot(key, { kind: 'claim', claim }, turn)
       const polka = this.#orphans.takePolka(key)
-      if (polka !== undefined) this.feed(key, { kind: 'polka', polka }, turn)
+      if (polka !== undefined) this.applyInputToSlot(key, { kind: 'polka', polka }, turn)
       return
     }
     this.expectMayOpen(claim, turn)
     this.put(openSlot(claim, this.#deps.membership.current.epoch), turn)
-    this.#wakeSlot(key, turn)
+    this.#resumeSlotWithBufferedVotes(key, turn)
   }
 
   /**
@@ -224,7 +224,7 @@ export class OpenSlots {
    * is always allowed.
    * @throws RefusedError `busy`
    */
-  #expectSponsor(key: Hex, claim: Claim): void {
+  #expectVoterForOverLimitSlot(key: Hex, claim: Claim): void {
     if (claim.kind === 'manifest' || this.#orphans.hasPolka(key, valueOfClaim(claim))) return
     const { epoch } = this.#deps.membership.current
     if (epoch !== this.#sponsoredEpoch) this.#sponsored.clear()
@@ -251,19 +251,19 @@ export class OpenSlots {
   wake(turn: Turn): void {
     if (this.#deps.membership.voting !== true) return
     for (const { key, epoch } of this.all) {
-      if (epoch === this.#deps.membership.current.epoch) this.#wakeSlot(key, turn)
+      if (epoch === this.#deps.membership.current.epoch) this.#resumeSlotWithBufferedVotes(key, turn)
     }
   }
 
-  #wakeSlot(key: Hex, turn: Turn): void {
-    this.feed(key, { kind: 'wake' }, turn)
+  #resumeSlotWithBufferedVotes(key: Hex, turn: Turn): void {
+    this.applyInputToSlot(key, { kind: 'wake' }, turn)
     const { votes, polka } = this.#orphans.take(key, this.#deps.membership.current.epoch)
-    if (polka !== undefined) this.feed(key, { kind: 'polka', polka }, turn)
-    if (votes.length > 0) this.feed(key, { kind: 'votes', votes }, turn)
+    if (polka !== undefined) this.applyInputToSlot(key, { kind: 'polka', polka }, turn)
+    if (votes.length > 0) this.applyInputToSlot(key, { kind: 'votes', votes }, turn)
   }
 
   /** Buffers votes for a slot that no claim has opened on this node, and requests the claims that they reference. */
-  bufferVotes(from: NodeId, slot: Uint8Array, votes: readonly KnownVote[], turn: Turn): void {
+  bufferVotesForUnopenedSlot(from: NodeId, slot: Uint8Array, votes: readonly KnownVote[], turn: Turn): void {
     this.#orphans.addVotes(bytesToHex(slot), this.#deps.membership.current.epoch, votes)
     for (const value of new Set(votes.map((vote) => vote.value))) {
       if (value !== undefined) this.want(slot, value, from, turn)
@@ -271,7 +271,7 @@ export class OpenSlots {
   }
 
   /** Whether votes are buffered for a slot that is not open yet. */
-  hasOrphans(key: Hex): boolean {
+  hasBufferedVotes(key: Hex): boolean {
     return this.#orphans.votersOf(key, this.#deps.membership.current.epoch).length > 0
   }
 
@@ -279,14 +279,14 @@ export class OpenSlots {
    * Whether a quorum of prevotes for this claim is buffered. Such a claim is exempt from the time and policy checks.
    */
   hasPolka(claim: Claim): boolean {
-    return this.#orphans.hasPolka(bytesToHex(claimSlot(claim)), valueOfClaim(claim))
+    return this.#orphans.hasPolka(bytesToHex(slotIdOfClaim(claim)), valueOfClaim(claim))
   }
 
   /** Runs the rules again for the slots that hold this claim, because it may pass checks that it failed before. */
   reevaluateClaim(value: Hex, turn: Turn): void {
     for (const { key, claims } of this.all) {
       const claim = claims.get(value)
-      if (claim !== undefined) this.feed(key, { kind: 'claim', claim }, turn)
+      if (claim !== undefined) this.applyInputToSlot(key, { kind: 'claim', claim }, turn)
     }
   }
 
@@ -303,7 +303,7 @@ export class OpenSlots {
   // ---------------------------------------------------------------- signing
 
   /** Signs the votes and proposals that the rules have made, and feeds them back, until the rules make no more. */
-  signAll(turn: Turn): void {
+  signPendingVotesAndProposals(turn: Turn): void {
     while (turn.casts.length > 0 || turn.proposes.length > 0) {
       // An input in this turn may have shown that this member must not vote.
       const mayVote = ({ epoch }: { epoch: number }) => this.#deps.membership.epoch(epoch).votes
@@ -327,7 +327,7 @@ export class OpenSlots {
       .slice(0, batchVotesMax)
     const taken = new Set(batch)
     turn.casts = turn.casts.filter((one) => !taken.has(one))
-    const { self, signer } = this.#voter(epoch)
+    const { self, signer } = this.#ownIndexAndSigner(epoch)
     const { federationId } = this.#deps.membership
     const votes = batch.map(({ key, statement }) =>
       toVoteContent(statement, hexToBytes(key), epoch, federationId),
@@ -341,7 +341,7 @@ export class OpenSlots {
       const key = batch[i]?.key
       assert(proof !== undefined && key !== undefined, 'a batch proves all its votes')
       this.#sendPolka(key, this.#deps.polkaRecipientsOf(vote), turn)
-      this.feed(key, { kind: 'votes', votes: [toKnownVote({ vote, proof })] }, turn)
+      this.applyInputToSlot(key, { kind: 'votes', votes: [toKnownVote({ vote, proof })] }, turn)
     }
   }
 
@@ -365,20 +365,20 @@ export class OpenSlots {
   #signProposals(turn: Turn): void {
     const { federationId } = this.#deps.membership
     for (const { key, epoch, statement } of turn.proposes.splice(0)) {
-      const { self, signer } = this.#voter(epoch)
+      const { self, signer } = this.#ownIndexAndSigner(epoch)
       const { round, value, claim, polka } = statement
       const validRound = polka && { epoch: polka.epoch, round: polka.round }
       const signed = { federationId, epoch, slot: hexToBytes(key), round, validRound }
       const content = { ...signed, value: hexToBytes(value) }
-      const proposal = verified(signProposal(content, self, signer))
+      const proposal = markAsVerified(signProposal(content, self, signer))
       const prevotes = polka?.prevotes ?? []
       turn.send({ kind: 'proposal', offer: { proposal, prevotes, claim } })
-      this.feed(key, { kind: 'proposal', proposal: { round, value, validRound, proposal } }, turn)
+      this.applyInputToSlot(key, { kind: 'proposal', proposal: { round, value, validRound, proposal } }, turn)
     }
   }
 
-  #voter(epoch: number) {
-    const manifest = manifestOf(this.#deps.membership.chain, epoch)
+  #ownIndexAndSigner(epoch: number) {
+    const manifest = manifestAtEpoch(this.#deps.membership.chain, epoch)
     const self = this.#deps.membership.self(manifest)
     const signer = this.#deps.membership.signer(manifest)
     assert(
@@ -408,7 +408,7 @@ export class OpenSlots {
   }
 
   /** Rule 7, Send again: broadcasts one slot without waiting for the next tick. */
-  broadcastSlot(key: Hex, turn: Turn): void {
+  rebroadcastSlotNow(key: Hex, turn: Turn): void {
     const slot = this.#slots.get(key)
     if (slot !== undefined) this.#resendSlot(slot, turn, undefined)
   }
@@ -416,12 +416,12 @@ export class OpenSlots {
   #resendSlot(slot: Slot, turn: Turn, to: NodeId | undefined): void {
     const { federationId } = this.#deps.membership
     for (const { value, member } of missingClaimRequests(slot)) {
-      const voter = this.#deps.membership.nodeOf(member, slot.epoch)
+      const voter = this.#deps.membership.nodeIdOfMember(member, slot.epoch)
       if (voter !== undefined && member !== this.#deps.membership.epoch(slot.epoch).self) {
         this.want(slot.slot, value, voter, turn)
       }
     }
-    const toResend = messagesToResend(slot, this.#context(slot.epoch, turn))
+    const toResend = messagesToResend(slot, this.#buildStepContext(slot.epoch, turn))
     const votes = toResend.votes.map((vote) =>
       toProvenVote(vote, slot.slot, slot.epoch, federationId),
     )

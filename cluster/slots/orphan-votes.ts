@@ -13,17 +13,17 @@ export class OrphanVotes {
   readonly #polkas = new Map<Hex, Polka>()
 
   addVotes(key: Hex, epoch: number, votes: readonly KnownVote[]): void {
-    this.#switchEpoch(epoch)
+    this.#clearVotesIfEpochChanged(epoch)
     for (const vote of votes) {
       const slots = this.#votes.get(vote.member) ?? new Map<Hex, KnownVote[]>()
       this.#votes.set(vote.member, slots)
       const known = slots.get(key) ?? []
-      if (known.some((one) => isSame(one, vote))) continue
+      if (known.some((one) => isSameRoundPhaseAndValue(one, vote))) continue
       // Keep the newest rounds, so that resent votes of old rounds cannot evict them.
       const kept = [...known, vote]
         .sort((a, b) => b.round - a.round)
         .slice(0, orphanVotesPerSlotMax)
-      putBounded(slots, key, kept, orphanSlotsPerVoterMax)
+      setAndEvictOldest(slots, key, kept, orphanSlotsPerVoterMax)
     }
   }
 
@@ -31,10 +31,10 @@ export class OrphanVotes {
   addPolka(key: Hex, polka: Polka): void {
     const known = this.#polkas.get(key)
     if (known !== undefined && compareRounds(known, polka) >= 0) return
-    putBounded(this.#polkas, key, polka, orphanPolkasMax)
+    setAndEvictOldest(this.#polkas, key, polka, orphanPolkasMax)
   }
 
-  #switchEpoch(epoch: number): void {
+  #clearVotesIfEpochChanged(epoch: number): void {
     if (epoch !== this.#epoch) this.#votes.clear()
     this.#epoch = epoch
   }
@@ -46,7 +46,7 @@ export class OrphanVotes {
 
   /** Returns the members that have buffered votes for a slot. */
   votersOf(key: Hex, epoch: number): number[] {
-    this.#switchEpoch(epoch)
+    this.#clearVotesIfEpochChanged(epoch)
     return [...this.#votes].flatMap(([member, slots]) => (slots.has(key) ? [member] : []))
   }
 
@@ -58,7 +58,7 @@ export class OrphanVotes {
 
   /** Removes and returns everything that was buffered for a slot that has just opened. */
   take(key: Hex, epoch: number): { votes: readonly KnownVote[]; polka: Polka | undefined } {
-    this.#switchEpoch(epoch)
+    this.#clearVotesIfEpochChanged(epoch)
     const votes = [...this.#votes.values()].flatMap((slots) => slots.get(key) ?? [])
     const polka = this.#polkas.get(key)
     this.forget(key)
@@ -71,11 +71,11 @@ export class OrphanVotes {
   }
 }
 
-function isSame(one: KnownVote, other: KnownVote): boolean {
+function isSameRoundPhaseAndValue(one: KnownVote, other: KnownVote): boolean {
   return one.round === other.round && one.phase === other.phase && one.value === other.value
 }
 
-function putBounded<Value>(map: Map<Hex, Value>, key: Hex, value: Value, sizeMax: number): void {
+function setAndEvictOldest<Value>(map: Map<Hex, Value>, key: Hex, value: Value, sizeMax: number): void {
   map.delete(key)
   map.set(key, value)
   if (map.size <= sizeMax) return

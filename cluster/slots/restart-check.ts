@@ -4,7 +4,7 @@
  * may have voted before. See docs/protocol/deciding.md, "After a restart".
  */
 import type { Manifest } from '../../proto/members/manifest.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import type { MessageOf } from '../messages.js'
 import type { NodeId } from '../ports.js'
 import type { BatchNumbers } from '../state/batch-numbers.js'
@@ -15,7 +15,7 @@ import { verifyPeerVote } from './signature-checks.js'
 export interface LastVotesDeps {
   readonly membership: OwnMembership
   readonly numbers: BatchNumbers
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
   /** Called when q members have answered for this epoch and none has shown a later vote. */
   readonly onSure: (asked: Manifest, turn: Turn) => void
 }
@@ -50,7 +50,7 @@ export class RestartCheck {
    * Compares the vote in a peer's answer with the last batch number on this member's disk.
    * @throws RefusedError if the vote is invalid.
    */
-  onAnswer({ epoch, member, vote }: MessageOf<'batch-number'>, from: NodeId, turn: Turn): void {
+  compareAnswerWithDisk({ epoch, member, vote }: MessageOf<'batch-number'>, from: NodeId, turn: Turn): void {
     const { membership, numbers, signatures, onSure } = this.#deps
     const asked = membership.asking.find((manifest) => manifest.epoch === epoch)
     if (asked === undefined || member !== membership.self(asked)) return
@@ -63,7 +63,7 @@ export class RestartCheck {
         return
       }
     }
-    membership.onAnswered(epoch, from)
+    membership.recordRestartCheckAnswer(epoch, from)
     if (membership.isSureOfOwnVotes(epoch)) onSure(asked, turn)
   }
 }

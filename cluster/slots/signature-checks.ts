@@ -4,33 +4,33 @@
  * docs/protocol/deciding.md.
  */
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { type ProposalOffer, verifyProposal } from '../../proto/decisions/proposal.js'
+import { type ProposalOffer, verifyProposalSignature } from '../../proto/decisions/proposal.js'
 import {
-  isProven,
-  openBatch as openVotes,
+  isValidVoteProof,
+  verifyBatchAndExtractVotes as openVotes,
   type ProvenVote,
   type VoteBatch,
 } from '../../proto/decisions/votes.js'
 import { catchRefusal, RefusedError } from '../../proto/errors.js'
 import {
-  expectFederation,
-  expectQuorum,
+  expectSameFederation,
+  expectQuorumOfVoteProofs,
   type ManifestChain,
-  manifestOf,
+  manifestAtEpoch,
   verifyApprovedManifest,
   votingKeyOf,
 } from '../../proto/members/manifest.js'
 import type { Claim } from '../../proto/names/claim.js'
 import type { Registration } from '../../proto/names/registration.js'
-import { type Signatures, verified } from '../../proto/signatures/signatures.js'
+import { type SignatureVerifier, markAsVerified } from '../../proto/signatures/signatures.js'
 import type { PolkaMessage } from '../messages.js'
-import { proposerOf } from '../rules/proposer.js'
+import { proposerIndexOf } from '../rules/proposer.js'
 import type { KnownProposal, KnownVote, Polka, ValidClaim } from '../rules/slot.js'
 import { expectValidRegistration } from '../rules/validity.js'
 
 export interface CheckDeps {
   readonly chain: ManifestChain
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
 }
 
 /**
@@ -38,8 +38,8 @@ export interface CheckDeps {
  * @throws RefusedError `wrong-federation`, `unknown-epoch` or `bad-signature`
  */
 export function verifyPeerBatch(batch: VoteBatch, { chain, signatures }: CheckDeps): ProvenVote[] {
-  expectFederation(batch.federationId, chain, 'vote batch')
-  const key = votingKeyOf(manifestOf(chain, batch.epoch), batch.member)
+  expectSameFederation(batch.federationId, chain, 'vote batch')
+  const key = votingKeyOf(manifestAtEpoch(chain, batch.epoch), batch.member)
   if (key === undefined) throw noVotingKeyError(batch.member, batch.epoch)
   return openVotes(batch, key, signatures)
 }
@@ -52,10 +52,10 @@ export function verifyPeerVote(
   { vote, proof }: ProvenVote,
   { chain, signatures }: CheckDeps,
 ): void {
-  expectFederation(vote.federationId, chain, 'vote')
-  const key = votingKeyOf(manifestOf(chain, vote.epoch), proof.member)
+  expectSameFederation(vote.federationId, chain, 'vote')
+  const key = votingKeyOf(manifestAtEpoch(chain, vote.epoch), proof.member)
   if (key === undefined) throw noVotingKeyError(proof.member, vote.epoch)
-  if (isProven(vote, proof, key, signatures)) return
+  if (isValidVoteProof(vote, proof, key, signatures)) return
   throw new RefusedError('bad-signature', `The vote of member ${proof.member} is not valid.`)
 }
 
@@ -74,10 +74,10 @@ export function toKnownVote({ vote, proof }: ProvenVote): KnownVote {
  */
 export function verifyPeerPolka(message: PolkaMessage, { chain, signatures }: CheckDeps): Polka {
   const { slot, value, epoch, round, prevotes } = message
-  const manifest = manifestOf(chain, epoch)
+  const manifest = manifestAtEpoch(chain, epoch)
   const { federationId } = manifest
   const vote = { federationId, epoch, slot, round, phase: 'prevote', value } as const
-  expectQuorum(vote, prevotes, manifest, signatures)
+  expectQuorumOfVoteProofs(vote, prevotes, manifest, signatures)
   return { value: bytesToHex(value), epoch, round, prevotes }
 }
 
@@ -94,11 +94,11 @@ export interface VerifiedProposal {
 export function verifyPeerProposal(offer: ProposalOffer, deps: CheckDeps): VerifiedProposal {
   const { proposal, prevotes } = offer
   const { slot, round, value, validRound, epoch, member } = proposal
-  const { members } = manifestOf(deps.chain, epoch)
-  if (proposerOf(slot, round, members.length) !== member) {
+  const { members } = manifestAtEpoch(deps.chain, epoch)
+  if (proposerIndexOf(slot, round, members.length) !== member) {
     throw new RefusedError('malformed', `Member ${member} does not propose in round ${round}.`)
   }
-  const checked = verifyProposal(proposal, deps.chain, deps.signatures)
+  const checked = verifyProposalSignature(proposal, deps.chain, deps.signatures)
   const polka =
     validRound && verifyPeerPolka({ kind: 'polka', slot, value, ...validRound, prevotes }, deps)
   return { known: { round, value: bytesToHex(value), validRound, proposal: checked }, polka }
@@ -118,15 +118,15 @@ export function validateClaim(
   if (claim.kind === 'manifest') verifyApprovedManifest(claim, chain, signatures)
   else {
     const { registration } = claim
-    expectFederation(registration.federationId, chain, 'registration')
+    expectSameFederation(registration.federationId, chain, 'registration')
     expectValidRegistration(
       registration,
-      manifestOf(chain, registration.epoch),
+      manifestAtEpoch(chain, registration.epoch),
       superseded,
       signatures,
     )
   }
-  return verified(claim)
+  return markAsVerified(claim)
 }
 
 /**

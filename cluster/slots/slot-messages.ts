@@ -6,11 +6,11 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
 import type { ProvenVote, VoteProof } from '../../proto/decisions/votes.js'
 import { catchRefusal } from '../../proto/errors.js'
-import { expectFederation, manifestOf } from '../../proto/members/manifest.js'
-import { type Certificate, certifiedVote } from '../../proto/names/certificate.js'
-import { type Claim, claimSlot } from '../../proto/names/claim.js'
-import { nameSlot, type Registration } from '../../proto/names/registration.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
+import { expectSameFederation, manifestAtEpoch } from '../../proto/members/manifest.js'
+import { type Certificate, precommitVoteOf } from '../../proto/names/certificate.js'
+import { type Claim, slotIdOfClaim } from '../../proto/names/claim.js'
+import { nameSlotId, type Registration } from '../../proto/names/registration.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import type { MessageOf, PolkaMessage } from '../messages.js'
 import type { NodeId } from '../ports.js'
 import type { PlantedFault } from '../rules/planted-faults.js'
@@ -40,7 +40,7 @@ export interface SlotMessagesDeps {
   readonly vouchers: Vouchers
   readonly openSlots: OpenSlots
   readonly numbers: BatchNumbers
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
   readonly planted: PlantedFault | undefined
 }
 
@@ -59,7 +59,7 @@ export class SlotMessages {
   /** Retries the claims that were waiting for this slot's certificate as their predecessor. */
   onCertified(key: Hex, turn: Turn): void {
     for (const registration of this.#waitingClaims.take(key)) {
-      this.#tryClaim({ kind: 'registration', registration }, undefined, turn)
+      this.#handleClaimIgnoringRefusal({ kind: 'registration', registration }, undefined, turn)
     }
   }
 
@@ -68,29 +68,29 @@ export class SlotMessages {
    * @throws RefusedError
    */
   onClaim(claim: Claim, from: NodeId | undefined, turn: Turn): void {
-    const slot = claimSlot(claim)
+    const slot = slotIdOfClaim(claim)
     const open = this.#deps.openSlots.get(bytesToHex(slot))
     if (open === undefined) {
-      if (this.sendDecision(slot, from, turn)) return
+      if (this.sendDecisionIfDecided(slot, from, turn)) return
     } else if (!this.#deps.openSlots.takes(open, claim, turn)) return
     const superseded =
-      claim.kind === 'manifest' ? undefined : this.#superseded(claim.registration, turn)
+      claim.kind === 'manifest' ? undefined : this.#findSupersededRegistration(claim.registration, turn)
     if (superseded === 'missing') {
-      this.#awaitPredecessor(claim, from, turn)
+      this.#bufferAndRequestPredecessor(claim, from, turn)
       return
     }
-    if (open === undefined && this.#awaitVoucher(claim, from, turn)) return
+    if (open === undefined && this.#bufferIfVoucherMissing(claim, from, turn)) return
     // Verify the signature last, because it is the most expensive check.
     if (open === undefined) this.#deps.openSlots.expectMayOpen(claim, turn)
-    this.#deps.openSlots.addClaim(validateClaim(claim, superseded, this.#verifier), turn)
+    this.#deps.openSlots.openSlotOrAddClaim(validateClaim(claim, superseded, this.#verifier), turn)
   }
 
   /** Handles a claim and ignores a refusal, so that the rest of the message or list that it came with still counts. */
-  #tryClaim(claim: Claim, from: NodeId | undefined, turn: Turn): void {
+  #handleClaimIgnoringRefusal(claim: Claim, from: NodeId | undefined, turn: Turn): void {
     catchRefusal(() => this.onClaim(claim, from, turn))
   }
 
-  #superseded({ name, sequence }: Registration, turn: Turn): Registration | 'missing' | undefined {
+  #findSupersededRegistration({ name, sequence }: Registration, turn: Turn): Registration | 'missing' | undefined {
     if (sequence === 0) return undefined
     return this.#deps.certified.at(name, sequence - 1, turn)?.certificate.registration ?? 'missing'
   }
@@ -99,12 +99,12 @@ export class SlotMessages {
    * Buffers a claim and requests its missing predecessor. The proof of work is checked before anything is kept.
    * @throws RefusedError
    */
-  #awaitPredecessor(claim: Claim, from: NodeId | undefined, turn: Turn): void {
+  #bufferAndRequestPredecessor(claim: Claim, from: NodeId | undefined, turn: Turn): void {
     if (claim.kind === 'manifest' || from === undefined) return
     const { registration } = claim
     const { name, sequence } = registration
     this.#expectProofOfWork(registration)
-    const slot = nameSlot(this.#deps.membership.federationId, name, sequence - 1)
+    const slot = nameSlotId(this.#deps.membership.federationId, name, sequence - 1)
     this.#waitingClaims.add(from, bytesToHex(slot), registration)
     turn.send({ kind: 'want-certificate', slot }, from)
   }
@@ -114,10 +114,10 @@ export class SlotMessages {
    * @returns Whether the claim has to wait.
    * @throws RefusedError
    */
-  #awaitVoucher(claim: Claim, from: NodeId | undefined, turn: Turn): boolean {
+  #bufferIfVoucherMissing(claim: Claim, from: NodeId | undefined, turn: Turn): boolean {
     const { claimTiming, openSlots } = this.#deps
     if (claim.kind === 'manifest' || from === undefined) return false
-    if (!claimTiming.lacksVoucher(claim, turn) || openSlots.hasPolka(claim)) return false
+    if (!claimTiming.isRequiredVoucherMissing(claim, turn) || openSlots.hasPolka(claim)) return false
     const { registration } = claim
     this.#expectProofOfWork(registration)
     this.#waitingClaims.add(from, bytesToHex(registration.id), registration)
@@ -126,8 +126,8 @@ export class SlotMessages {
 
   #expectProofOfWork(registration: Registration): void {
     const { chain } = this.#deps.membership
-    expectFederation(registration.federationId, chain, 'registration')
-    expectProofOfWork(registration, manifestOf(chain, registration.epoch))
+    expectSameFederation(registration.federationId, chain, 'registration')
+    expectProofOfWork(registration, manifestAtEpoch(chain, registration.epoch))
   }
 
   /**
@@ -137,7 +137,7 @@ export class SlotMessages {
     if (!this.#deps.vouchers.take(voucher, turn)) return
     const value = bytesToHex(voucher.registrationId)
     for (const registration of this.#waitingClaims.take(value)) {
-      this.#tryClaim({ kind: 'registration', registration }, undefined, turn)
+      this.#handleClaimIgnoringRefusal({ kind: 'registration', registration }, undefined, turn)
     }
     this.#deps.openSlots.reevaluateClaim(value, turn)
   }
@@ -146,7 +146,7 @@ export class SlotMessages {
    * Sends a peer the certificate or manifest of a slot, if there is one.
    * @returns Whether the slot is decided.
    */
-  sendDecision(slot: Uint8Array, to: NodeId | undefined, turn: Turn): boolean {
+  sendDecisionIfDecided(slot: Uint8Array, to: NodeId | undefined, turn: Turn): boolean {
     const decision = this.#deps.certified.decision(slot, turn)
     if (decision === undefined) return false
     if (to !== undefined) turn.send(decision, to)
@@ -158,16 +158,16 @@ export class SlotMessages {
     return { chain: membership.chain, signatures }
   }
 
-  onBatch({ batch }: MessageOf<'batch'>, from: NodeId, turn: Turn): void {
-    if (!this.#deps.membership.knowsEpoch(batch.epoch, from, turn)) return
+  onVoteBatch({ batch }: MessageOf<'batch'>, from: NodeId, turn: Turn): void {
+    if (!this.#deps.membership.hasManifestElseAskPeer(batch.epoch, from, turn)) return
     this.#onVotes(verifyPeerBatch(batch, this.#verifier), from, { again: false }, turn)
   }
 
   onResentVotes(votes: readonly ProvenVote[], from: NodeId, turn: Turn): void {
     const fresh: ProvenVote[] = []
     for (const one of votes) {
-      if (!this.#deps.membership.knowsEpoch(one.vote.epoch, from, turn)) return
-      if (this.#isKnown(one)) continue
+      if (!this.#deps.membership.hasManifestElseAskPeer(one.vote.epoch, from, turn)) return
+      if (this.#isVoteAlreadyInSlot(one)) continue
       verifyPeerVote(one, this.#verifier)
       fresh.push(one)
     }
@@ -175,7 +175,7 @@ export class SlotMessages {
   }
 
   /** Whether a vote is in its slot already, so that it need not be verified again. */
-  #isKnown({ vote, proof }: ProvenVote): boolean {
+  #isVoteAlreadyInSlot({ vote, proof }: ProvenVote): boolean {
     const slot = this.#deps.openSlots.get(bytesToHex(vote.slot))
     if (slot === undefined || slot.epoch !== vote.epoch) return false
     const value = vote.value && bytesToHex(vote.value)
@@ -213,8 +213,8 @@ export class SlotMessages {
     const { membership, numbers } = this.#deps
     const { epoch } = one.vote
     const { member } = one.proof
-    if (member !== membership.self(manifestOf(membership.chain, epoch))) {
-      numbers.onVote(one)
+    if (member !== membership.self(manifestAtEpoch(membership.chain, epoch))) {
+      numbers.raiseFromVote(one)
       return
     }
     this.checkOwnProofs(epoch, [one.proof])
@@ -223,7 +223,7 @@ export class SlotMessages {
   /** Searches verified vote proofs for one by this member that is later than any on its disk. */
   checkOwnProofs(epoch: number, proofs: readonly VoteProof[]): void {
     const { membership, numbers } = this.#deps
-    const self = membership.self(manifestOf(membership.chain, epoch))
+    const self = membership.self(manifestAtEpoch(membership.chain, epoch))
     for (const { member, batchNumber } of proofs) {
       if (member !== self) continue
       const ours = numbers.of(epoch, member)?.number ?? 0
@@ -235,8 +235,8 @@ export class SlotMessages {
    * Records the batch numbers of the precommits in a verified certificate, which may be the latest known from their
    * voters.
    */
-  onCertificate(certificate: Certificate): void {
-    const vote = certifiedVote(certificate)
+  recordPrecommitBatchNumbers(certificate: Certificate): void {
+    const vote = precommitVoteOf(certificate)
     for (const proof of certificate.precommits) this.#recordBatchNumber({ vote, proof })
   }
 
@@ -253,33 +253,33 @@ export class SlotMessages {
     const open = this.#deps.openSlots.get(key)
     if (open === undefined && this.#deps.certified.isDecided(slot, turn)) {
       // Only a member that has missed the decision resends votes, so reply with the decision.
-      if (isResent) this.sendDecision(slot, from, turn)
+      if (isResent) this.sendDecisionIfDecided(slot, from, turn)
       return
     }
     const epoch = open?.epoch ?? this.#deps.membership.current.epoch
     const addedUp = this.#deps.planted === 'epochs-added-up'
     const live = votes.filter(({ vote }) => vote.epoch === epoch || addedUp).map(toKnownVote)
     if (live.length === 0) return
-    if (open === undefined) this.#deps.openSlots.bufferVotes(from, slot, live, turn)
-    else this.#deps.openSlots.feed(key, { kind: 'votes', votes: live }, turn)
+    if (open === undefined) this.#deps.openSlots.bufferVotesForUnopenedSlot(from, slot, live, turn)
+    else this.#deps.openSlots.applyInputToSlot(key, { kind: 'votes', votes: live }, turn)
   }
 
   onPolka(message: PolkaMessage, from: NodeId, turn: Turn): void {
-    if (!this.#deps.membership.knowsEpoch(message.epoch, from, turn)) return
+    if (!this.#deps.membership.hasManifestElseAskPeer(message.epoch, from, turn)) return
     const { slot } = message
     const key = bytesToHex(slot)
     const open = this.#deps.openSlots.get(key)
     // A slot that is still in the old epoch ignores a polka of a later one. The polka will be resent.
     if (open !== undefined && message.epoch > open.epoch) return
     if (open?.valid !== undefined && compareRounds(open.valid, message) >= 0) return
-    if (open === undefined && this.sendDecision(slot, from, turn)) return
+    if (open === undefined && this.sendDecisionIfDecided(slot, from, turn)) return
     const polka =
       this.#deps.planted === 'unchecked-prevotes'
         ? { ...message, value: bytesToHex(message.value) }
         : verifyPeerPolka(message, this.#verifier)
     this.#recordPolkaBatchNumbers(message)
     if (open?.claims.has(polka.value)) {
-      this.#deps.openSlots.feed(key, { kind: 'polka', polka }, turn)
+      this.#deps.openSlots.applyInputToSlot(key, { kind: 'polka', polka }, turn)
       return
     }
     this.#deps.openSlots.bufferPolka(slot, polka)
@@ -299,28 +299,28 @@ export class SlotMessages {
   onProposal({ offer }: MessageOf<'proposal'>, from: NodeId, turn: Turn): void {
     const { slot, epoch, round, value } = offer.proposal
     if (
-      !this.#deps.membership.knowsEpoch(epoch, from, turn) ||
+      !this.#deps.membership.hasManifestElseAskPeer(epoch, from, turn) ||
       epoch < this.#deps.membership.current.epoch
     )
       return
     const key = bytesToHex(slot)
     const open = this.#deps.openSlots.get(key)
     if (open !== undefined && (open.epoch !== epoch || round < open.round)) return
-    if (open === undefined && this.sendDecision(slot, from, turn)) return
+    if (open === undefined && this.sendDecisionIfDecided(slot, from, turn)) return
     const { known, polka } = verifyPeerProposal(offer, this.#verifier)
     if (polka !== undefined) this.checkOwnProofs(polka.epoch, polka.prevotes)
     if (open === undefined && polka !== undefined) this.#deps.openSlots.bufferPolka(slot, polka)
-    if (open === undefined && offer.claim !== undefined) this.#tryClaim(offer.claim, from, turn)
-    this.#deps.openSlots.feed(key, { kind: 'proposal', proposal: known }, turn)
+    if (open === undefined && offer.claim !== undefined) this.#handleClaimIgnoringRefusal(offer.claim, from, turn)
+    this.#deps.openSlots.applyInputToSlot(key, { kind: 'proposal', proposal: known }, turn)
     // Now that the proposal references the claim, the slot accepts it regardless of earlier votes.
-    if (offer.claim !== undefined) this.#tryClaim(offer.claim, from, turn)
+    if (offer.claim !== undefined) this.#handleClaimIgnoringRefusal(offer.claim, from, turn)
     else if (open === undefined) this.#deps.openSlots.want(slot, bytesToHex(value), from, turn)
-    if (polka !== undefined) this.#deps.openSlots.feed(key, { kind: 'polka', polka }, turn)
+    if (polka !== undefined) this.#deps.openSlots.applyInputToSlot(key, { kind: 'polka', polka }, turn)
   }
 
   onWantClaim(slot: Uint8Array, value: Hex, from: NodeId, turn: Turn): void {
     const claim = this.#deps.openSlots.get(bytesToHex(slot))?.claims.get(value)
     if (claim !== undefined) turn.send({ kind: 'claim', claim }, from)
-    else this.sendDecision(slot, from, turn)
+    else this.sendDecisionIfDecided(slot, from, turn)
   }
 }

@@ -19,7 +19,7 @@ import type { PolkaMessage } from '../messages.js'
 import type { NodeId } from '../ports.js'
 import type { Hex, Slot, UnsignedVote } from '../rules/slot.js'
 import { AdaptiveTimeout, SilentMembers } from './adaptive-timeout.js'
-import { type FirstQuorumDeps, firstQuorum, selectVotersToAsk } from './first-quorum.js'
+import { type FirstQuorumDeps, selectFirstQuorumNodes, selectVotersToAsk } from './first-quorum.js'
 import type { OpenSlots } from './open-slots.js'
 
 /** With more open slots than this, everything is broadcast, because the votes for many slots then share a frame. */
@@ -112,26 +112,26 @@ export class VoteRecipients {
    * @returns The initial recipients of the claim, or undefined to broadcast it.
    */
   begin(slot: Uint8Array): ReadonlySet<NodeId> | undefined {
-    if (this.#gathersVotes) return this.#gather(slot)
+    if (this.#gathersVotes) return this.#startGatheringAndPickVoters(slot)
     if (this.#isBusy) this.#fallbackSlotsLeft = fallbackSlots
     if (this.#fallbackSlotsLeft > 0) {
       this.#fallbackSlotsLeft -= 1
       return undefined
     }
     const { nodeId } = this.#deps.membership
-    const recipients = this.#subsetOrBroadcast(firstQuorum(slot, nodeId, this.#deps))
-    if (recipients !== undefined) this.#add(slot, nodeId, { isGathered: false })
+    const recipients = this.#subsetOrBroadcast(selectFirstQuorumNodes(slot, nodeId, this.#deps))
+    if (recipients !== undefined) this.#trackSlot(slot, nodeId, { isGathered: false })
     return recipients
   }
 
-  #gather(slot: Uint8Array): ReadonlySet<NodeId> | undefined {
+  #startGatheringAndPickVoters(slot: Uint8Array): ReadonlySet<NodeId> | undefined {
     const { membership } = this.#deps
     // A member distributes the polka when it precommits, so one that does not vote cannot gather.
     if (this.#isBusy || membership.voting !== true) return undefined
     this.#silent.count()
     const asked = selectVotersToAsk(slot, (node) => this.#silent.has(node), this.#deps)
     if (asked === undefined) return undefined
-    this.#add(slot, membership.nodeId, { isGathered: true }, asked)
+    this.#trackSlot(slot, membership.nodeId, { isGathered: true }, asked)
     return new Set(asked)
   }
 
@@ -144,14 +144,14 @@ export class VoteRecipients {
       membership.isMember(coordinator) &&
       !this.#withoutPolka.has(coordinator)
     ) {
-      this.#add(slot, coordinator, { isGathered: true })
+      this.#trackSlot(slot, coordinator, { isGathered: true })
       return
     }
-    const first = firstQuorum(slot, coordinator, this.#deps)
-    if (first?.includes(membership.nodeId)) this.#add(slot, coordinator, { isGathered: false })
+    const first = selectFirstQuorumNodes(slot, coordinator, this.#deps)
+    if (first?.includes(membership.nodeId)) this.#trackSlot(slot, coordinator, { isGathered: false })
   }
 
-  #add(
+  #trackSlot(
     slot: Uint8Array,
     coordinator: NodeId,
     { isGathered }: { readonly isGathered: boolean },
@@ -163,26 +163,26 @@ export class VoteRecipients {
   }
 
   /** Returns the initial recipients of our own votes, or undefined to broadcast them. */
-  recipientsOf(votes: readonly Vote[]): ReadonlySet<NodeId> | undefined {
+  initialRecipientsOfVotes(votes: readonly Vote[]): ReadonlySet<NodeId> | undefined {
     const recipients = new Set<NodeId>()
     for (const vote of votes) {
-      const ofVote = this.#recipientsOf(vote)
+      const ofVote = this.#initialRecipientsOfVote(vote)
       if (ofVote === undefined) return undefined
       for (const node of ofVote) recipients.add(node)
     }
     return this.#subsetOrBroadcast(recipients)
   }
 
-  #recipientsOf({ slot, round, phase, value }: Vote): readonly NodeId[] | undefined {
+  #initialRecipientsOfVote({ slot, round, phase, value }: Vote): readonly NodeId[] | undefined {
     const unannounced = this.#slots.get(bytesToHex(slot))
     if (unannounced === undefined || round > 0 || value === undefined) return undefined
     const { coordinator, isGathered } = unannounced
     if (isGathered || phase === 'precommit') return [coordinator]
-    return firstQuorum(slot, coordinator, this.#deps)
+    return selectFirstQuorumNodes(slot, coordinator, this.#deps)
   }
 
   /** Returns the coordinator that gathers this vote and is its only recipient, if there is one. */
-  gathererOf(key: Hex, { round, value }: UnsignedVote): NodeId | undefined {
+  gatheringCoordinatorOf(key: Hex, { round, value }: UnsignedVote): NodeId | undefined {
     const slot = this.#slots.get(key)
     return slot?.isGathered && round === 0 && value !== undefined ? slot.coordinator : undefined
   }
@@ -230,11 +230,11 @@ export class VoteRecipients {
    * Handles votes that a peer has resent, which makes their slots known to all nodes.
    * @returns The slots for which our votes must therefore be broadcast too. They are no longer tracked.
    */
-  takeAnnounced(votes: readonly ProvenVote[]): readonly Hex[] {
+  takeSlotsResentByPeer(votes: readonly ProvenVote[]): readonly Hex[] {
     // This is not needed in small federations, where all members time out at the same moment.
     if (this.#slots.size === 0 || !this.#gathersVotes) return []
     const keys = new Set(votes.map(({ vote }) => bytesToHex(vote.slot)))
-    return this.#removeWhere((key, slot) => {
+    return this.#takeSlotsWhere((key, slot) => {
       if (!keys.has(key)) return false
       this.#noteWithoutPolka(slot)
       return true
@@ -261,17 +261,17 @@ export class VoteRecipients {
     if (slot === undefined) return false
     this.#slots.delete(key)
     const isOwn = slot.coordinator === this.#deps.membership.nodeId
-    this.#broadcastTimeout.wasEnough(slot.quiet)
+    this.#broadcastTimeout.shortenIfFarTooLong(slot.quiet)
     if (!isOwn) return false
     this.heard(slot.coordinator)
-    this.#askMoreTimeout.wasEnough(slot.age)
+    this.#askMoreTimeout.shortenIfFarTooLong(slot.age)
     this.#lateInRow = 0
     return true
   }
 
   /** Returns the contested slots, which must now be broadcast, and stops tracking them. */
-  takeContested(): readonly Hex[] {
-    return this.#removeWhere((key) => {
+  takeContestedSlots(): readonly Hex[] {
+    return this.#takeSlotsWhere((key) => {
       const slot = this.#deps.openSlots.get(key)
       return slot === undefined || isContested(slot)
     })
@@ -281,9 +281,9 @@ export class VoteRecipients {
    * Advances the time by half an interval.
    * @returns The slots that have timed out and must be broadcast. They are no longer tracked.
    */
-  takeLate(): readonly Hex[] {
+  tickAndTakeTimedOutSlots(): readonly Hex[] {
     const timeout = this.#gathersVotes ? this.#broadcastTimeout.length : smallFederationTimeout
-    const late = this.#removeWhere((_, slot) => {
+    const late = this.#takeSlotsWhere((_, slot) => {
       slot.age += 1
       slot.quiet += 1
       if (slot.quiet < timeout) return false
@@ -323,7 +323,7 @@ export class VoteRecipients {
     if (slot === undefined) return []
     const { epoch, step, votes } = slot
     const voters = votes.flatMap(({ member, phase }) =>
-      phase === step ? [this.#deps.membership.nodeOf(member, epoch)] : [],
+      phase === step ? [this.#deps.membership.nodeIdOfMember(member, epoch)] : [],
     )
     return asked.filter((node) => !voters.includes(node))
   }
@@ -354,7 +354,7 @@ export class VoteRecipients {
     if (this.#lateInRow >= lateInRowMax) this.#fallbackSlotsLeft = fallbackSlots
   }
 
-  #removeWhere(matches: (key: Hex, slot: UnannouncedSlot) => boolean): readonly Hex[] {
+  #takeSlotsWhere(matches: (key: Hex, slot: UnannouncedSlot) => boolean): readonly Hex[] {
     const taken: Hex[] = []
     for (const [key, slot] of this.#slots) if (matches(key, slot)) taken.push(key)
     for (const key of taken) this.#slots.delete(key)

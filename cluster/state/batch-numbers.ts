@@ -24,18 +24,18 @@ export class BatchNumbers {
   /** Allocates the number of this member's next batch in the epoch. */
   next(epoch: number, self: number): number {
     const number = (this.of(epoch, self)?.number ?? 0) + 1
-    this.#raise({ epoch, member: self, number, vote: undefined })
+    this.#setHighestAndMarkUnsaved({ epoch, member: self, number, vote: undefined })
     return number
   }
 
-  onVote({ vote, proof }: ProvenVote): void {
+  raiseFromVote({ vote, proof }: ProvenVote): void {
     const { epoch } = vote
     const { member, batchNumber: number } = proof
     if (number <= (this.of(epoch, member)?.number ?? 0)) return
-    this.#raise({ epoch, member, number, vote: { vote, proof } })
+    this.#setHighestAndMarkUnsaved({ epoch, member, number, vote: { vote, proof } })
   }
 
-  #raise(entry: BatchNumber): void {
+  #setHighestAndMarkUnsaved(entry: BatchNumber): void {
     const key = `${entry.epoch}/${entry.member}`
     const before = this.#known.get(key)
     if (before !== undefined) this.#unsaved.delete(before)

@@ -1,7 +1,7 @@
 /** A view of the certified slots within a turn: it consults the turn's own decisions first, and then the store. */
 import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
 import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
-import { type CertifiedManifest, manifestSlot } from '../../proto/members/manifest.js'
+import { type CertifiedManifest, manifestSlotId } from '../../proto/members/manifest.js'
 import type { EncodedCertificate, PeerMessage } from '../messages.js'
 import type { MemberStore, StoredCertificate } from '../ports.js'
 import type { Hex } from '../rules/slot.js'
@@ -66,7 +66,7 @@ export class CertifiedNames {
   manifestAt(slot: Uint8Array): CertifiedManifest | undefined {
     const { chain, federationId } = this.#membership
     for (const one of chain.slice(1 + this.#manifests.size)) {
-      this.#manifests.set(bytesToHex(manifestSlot(federationId, one.manifest.epoch)), one)
+      this.#manifests.set(bytesToHex(manifestSlotId(federationId, one.manifest.epoch)), one)
     }
     return this.#manifests.get(bytesToHex(slot))
   }

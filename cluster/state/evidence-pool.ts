@@ -12,8 +12,8 @@ import {
 } from '../../proto/decisions/evidence.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
 import { catchRefusal } from '../../proto/errors.js'
-import { type Certificate, certifiedVote } from '../../proto/names/certificate.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
+import { type Certificate, precommitVoteOf } from '../../proto/names/certificate.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import type { MemberStore, NodeId } from '../ports.js'
 import type { Equivocation } from '../rules/mutable-slot.js'
 import type { Hex, Slot } from '../rules/slot.js'
@@ -23,7 +23,7 @@ import type { Turn } from './turn.js'
 
 export class EvidencePool {
   readonly #membership: OwnMembership
-  readonly #signatures: Signatures
+  readonly #signatures: SignatureVerifier
   /** The kept evidence by `epoch/member`. */
   readonly #kept = new Map<string, Evidence>()
   /** The hex node keys of the members against which there is evidence. They stay exposed in later epochs. */
@@ -31,7 +31,7 @@ export class EvidencePool {
 
   constructor(
     membership: OwnMembership,
-    signatures: Signatures,
+    signatures: SignatureVerifier,
     store: Pick<MemberStore, 'evidence'>,
   ) {
     this.#membership = membership
@@ -83,7 +83,7 @@ export class EvidencePool {
     catchRefusal(() => this.take(evidence, turn))
   }
 
-  onConflict({ slot, epoch }: Slot, conflict: Equivocation, turn: Turn): void {
+  recordEquivocation({ slot, epoch }: Slot, conflict: Equivocation, turn: Turn): void {
     if (conflict.kind === 'proposals') {
       const { first, second } = conflict
       this.#addOwnFinding(
@@ -110,7 +110,7 @@ export class EvidencePool {
     certificates: Iterable<Certificate>,
     turn: Turn,
   ): void {
-    const covered = coveredBy(cover)
+    const covered = createCertifiedOrLockedTest(cover)
     const isExposed = () => this.#kept.has(`${closing.epoch}/${closing.member}`)
     for (const certificate of certificates) {
       const { registration, epoch, round, precommits } = certificate
@@ -118,7 +118,7 @@ export class EvidencePool {
       if (epoch !== closing.epoch || proof === undefined) continue
       if (isExposed()) return
       if (covered(registration.slot, epoch, round)) continue
-      const precommit = { vote: certifiedVote(certificate), proof }
+      const precommit = { vote: precommitVoteOf(certificate), proof }
       this.#addOwnFinding(buildHiddenLockEvidence(closing, cover, precommit), turn)
     }
     for (const { slot, epoch, votes } of undecided) {
@@ -135,7 +135,7 @@ export class EvidencePool {
 }
 
 /** Returns a test for whether an epoch close lists a certificate for a slot, or a lock of at least the given round. */
-function coveredBy(cover: CloseContent) {
+function createCertifiedOrLockedTest(cover: CloseContent) {
   const locks = new Map(cover.locks.map((lock) => [bytesToHex(lock.registration.slot), lock]))
   return (slot: Uint8Array, epoch: number, round: number): boolean => {
     const lock = locks.get(bytesToHex(slot))

@@ -6,13 +6,13 @@ import {
   type CertifiedManifest,
   type Manifest,
   type ManifestChain,
-  manifestOf,
+  manifestAtEpoch,
   newestManifestOf,
 } from '../../proto/members/manifest.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import type { EpochStatusMessage } from '../messages.js'
 import type { DriverDeps, NodeId, NotVoting } from '../ports.js'
-import { epochOf } from '../rules/close-and-settle.js'
+import { epochInfoOf } from '../rules/close-and-settle.js'
 import type { EpochInfo } from '../rules/slot.js'
 import { RestartCheckState } from './batch-numbers.js'
 import type { Turn } from './turn.js'
@@ -43,7 +43,7 @@ export class OwnMembership {
     this.#chain = chain
     this.#settledEpoch = deps.store.settled()
     const { epoch } = this.current
-    for (const one of epoch === 0 ? [0] : [epoch - 1, epoch]) this.onAnswered(one, this.nodeId)
+    for (const one of epoch === 0 ? [0] : [epoch - 1, epoch]) this.recordRestartCheckAnswer(one, this.nodeId)
   }
 
   get chain(): ManifestChain {
@@ -63,7 +63,7 @@ export class OwnMembership {
     const { epoch, members } = next.manifest
     this.#checks.delete(epoch - 2)
     const answered = isSure ? members.map((one) => bytesToHex(one.nodeKey)) : []
-    for (const nodeId of [this.nodeId, ...answered]) this.onAnswered(epoch, nodeId)
+    for (const nodeId of [this.nodeId, ...answered]) this.recordRestartCheckAnswer(epoch, nodeId)
   }
 
   settle(): void {
@@ -72,8 +72,8 @@ export class OwnMembership {
   }
 
   /** Records that a member of this epoch knows of no vote by this member that is later than those on our disk. */
-  onAnswered(epoch: number, nodeId: NodeId): void {
-    const { members } = manifestOf(this.#chain, epoch)
+  recordRestartCheckAnswer(epoch: number, nodeId: NodeId): void {
+    const { members } = manifestAtEpoch(this.#chain, epoch)
     const index = members.findIndex(({ nodeKey }) => bytesToHex(nodeKey) === nodeId)
     if (index !== -1) this.#restartCheckOf(epoch).answered(index)
     this.#epochs.clear()
@@ -104,7 +104,7 @@ export class OwnMembership {
 
   /** Whether this member knows that its disk holds all its votes of an epoch. */
   isSureOfOwnVotes(epoch: number): boolean {
-    return this.#restartCheckOf(epoch).isPassed(manifestOf(this.#chain, epoch).quorum)
+    return this.#restartCheckOf(epoch).isPassed(manifestAtEpoch(this.#chain, epoch).quorum)
   }
 
   isRestoredCopy(epoch: number): boolean {
@@ -163,7 +163,7 @@ export class OwnMembership {
    * Whether this node has the manifest of an epoch. If not, it sends its epoch status to the peer, which replies with
    * the missing manifests. A message of a later epoch never makes this node enter that epoch (rule 6).
    */
-  knowsEpoch(epoch: number, from: NodeId, turn: Turn): boolean {
+  hasManifestElseAskPeer(epoch: number, from: NodeId, turn: Turn): boolean {
     if (epoch <= this.current.epoch) return true
     turn.send(this.standing, from)
     return false
@@ -203,7 +203,7 @@ export class OwnMembership {
     return this.#members
   }
 
-  nodeOf(member: number, epoch: number): NodeId | undefined {
+  nodeIdOfMember(member: number, epoch: number): NodeId | undefined {
     const key = this.#chain[epoch]?.manifest.members[member]?.nodeKey
     return key && bytesToHex(key)
   }
@@ -247,12 +247,12 @@ export class OwnMembership {
   }
 
   #computeEpochInfo(number: number): EpochInfo {
-    const manifest = manifestOf(this.#chain, number)
+    const manifest = manifestAtEpoch(this.#chain, number)
     const { planted } = this.#deps
     const isCurrent = number === this.current.epoch
     const afterClose = planted === 'votes-after-close' && number === this.current.epoch - 1
     const votes = isCurrent ? this.voting === true : afterClose && !this.settled
-    const epoch = epochOf(manifest, this.self(manifest), votes)
+    const epoch = epochInfoOf(manifest, this.self(manifest), votes)
     if (planted !== 'quorum-too-small') return epoch
     return { ...epoch, quorum: Math.max(1, epoch.quorum - 1) }
   }

@@ -19,9 +19,9 @@ export function toVoteContent(
   epoch: number,
   federationId: Uint8Array,
 ): ProvenVote['vote'] {
-  return { federationId, epoch, slot, round, phase, value: bytesOf(value) }
+  return { federationId, epoch, slot, round, phase, value: optionalHexToBytes(value) }
 }
 
-function bytesOf(value: Hex | undefined): Uint8Array | undefined {
+function optionalHexToBytes(value: Hex | undefined): Uint8Array | undefined {
   return value === undefined ? undefined : hexToBytes(value)
 }

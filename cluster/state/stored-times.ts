@@ -10,7 +10,7 @@ import type { Hex } from '../rules/slot.js'
 const askedMax = 1_024
 
 /** The members whose times count, and how many of them may lie. */
-export interface Witnesses {
+export interface StoredTimeWitnesses {
   readonly nodes: readonly NodeId[]
   readonly faults: number
 }
@@ -33,7 +33,7 @@ export class StoredTimes {
   }
 
   /** Returns the time that counts, in ms since 1970, or infinity while too few witnesses have answered. */
-  agreed(key: Hex, { nodes, faults }: Witnesses): number {
+  agreedStoredAtMs(key: Hex, { nodes, faults }: StoredTimeWitnesses): number {
     const times = nodes.flatMap((node) => this.#times.get(key)?.get(node) ?? [])
     return times.sort((a, b) => a - b)[faults] ?? Number.POSITIVE_INFINITY
   }

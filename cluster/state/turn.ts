@@ -13,7 +13,7 @@ import type {
   CloseWithContent,
   NodeId,
   StoredCertificate,
-  Writes,
+  TurnWrites,
   WrittenCertificate,
 } from '../ports.js'
 import type { Hex, RoundTimer, Slot, UnsignedProposal, UnsignedVote } from '../rules/slot.js'
@@ -117,7 +117,7 @@ export class Turn {
    * close, and for vouchers whose claims have no votes yet.
    * @param takeUnsaved Returns the batch numbers that have increased since the last commit. It is called at most once.
    */
-  writes(takeUnsaved: () => readonly BatchNumber[]): Writes | undefined {
+  writes(takeUnsaved: () => readonly BatchNumber[]): TurnWrites | undefined {
     const mustBeDurable =
       this.hasVoted ||
       this.slots.size > 0 ||

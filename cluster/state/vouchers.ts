@@ -7,19 +7,19 @@
  */
 
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
-import { dayOf } from '../../proto/basics/days.js'
+import { utcDayNumberOf } from '../../proto/basics/days.js'
 import type { RefusedError } from '../../proto/errors.js'
-import { expectFederation } from '../../proto/members/manifest.js'
-import { type Voucher, verifyVoucher } from '../../proto/members/voucher.js'
+import { expectSameFederation } from '../../proto/members/manifest.js'
+import { type Voucher, verifyVoucherSignature } from '../../proto/members/voucher.js'
 import type { Registration } from '../../proto/names/registration.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import type { MemberStore, NodeId, VouchersOfMember } from '../ports.js'
 import type { PlantedFault } from '../rules/planted-faults.js'
 import type { Hex } from '../rules/slot.js'
 import {
-  expectVoucher,
+  expectCurrentMemberVoucher,
   expectVoucherDay,
-  notInvited,
+  notInvitedError,
   voucherDays,
 } from '../rules/voucher-validity.js'
 import type { OwnMembership } from './own-membership.js'
@@ -28,7 +28,7 @@ import type { Turn } from './turn.js'
 export interface VouchersDeps {
   readonly store: Pick<MemberStore, 'vouchers'>
   readonly membership: OwnMembership
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
   readonly planted: PlantedFault | undefined
 }
 
@@ -44,7 +44,7 @@ export class Vouchers {
 
   constructor(deps: VouchersDeps) {
     this.#deps = deps
-    for (const one of deps.store.vouchers()) this.#keep(one)
+    for (const one of deps.store.vouchers()) this.#addToIndexes(one)
   }
 
   get isEmpty(): boolean {
@@ -89,18 +89,18 @@ export class Vouchers {
     const known = this.#byNumber.get(voucherKeyOf(voucher)) ?? []
     if (known.length > 1) throw usedTwiceError()
     if (known.some((one) => equalBytes(one.registrationId, voucher.registrationId))) return false
-    expectFederation(voucher.federationId, membership.chain, 'voucher')
+    expectSameFederation(voucher.federationId, membership.chain, 'voucher')
     if (planted !== 'vouchers-never-expire') expectVoucherDay(voucher, turn.nowMs, voucherDays)
     if (!membership.wasMemberLately(bytesToHex(voucher.nodeKey))) {
-      throw notInvited('The invitation was confirmed by a node that is not a member.')
+      throw notInvitedError('The invitation was confirmed by a node that is not a member.')
     }
     if (known.length > 0 && planted === 'number-stays-good') throw usedTwiceError()
-    if (planted === 'vouchers-are-counted' && this.#hasVouched(voucher)) {
-      throw notInvited('The member that confirmed the invitation has confirmed too many.')
+    if (planted === 'vouchers-are-counted' && this.#hasAnyVoucherFromSameNode(voucher)) {
+      throw notInvitedError('The member that confirmed the invitation has confirmed too many.')
     }
-    verifyVoucher(voucher, signatures)
-    this.#forgetBefore(dayOf(turn.nowMs) - voucherDays - 1)
-    this.#keep(voucher)
+    verifyVoucherSignature(voucher, signatures)
+    this.#forgetVouchersBeforeDay(utcDayNumberOf(turn.nowMs) - voucherDays - 1)
+    this.#addToIndexes(voucher)
     turn.vouchers.push(voucher)
     turn.firstVoucherDay = this.#firstDay
     // Broadcast both vouchers: a member that knows only one of them would propose its claim and waste a round.
@@ -117,7 +117,7 @@ export class Vouchers {
     const manifest = this.#deps.membership.chain[epoch]?.manifest
     const voucher = this.of(bytesToHex(id))
     if (manifest !== undefined && !this.#isCheckSkipped(voucher, nowMs)) {
-      expectVoucher(manifest, voucher, nowMs)
+      expectCurrentMemberVoucher(manifest, voucher, nowMs)
     }
     if (voucher !== undefined) this.expectNumberUsedOnce(voucher)
   }
@@ -136,14 +136,14 @@ export class Vouchers {
     const { planted } = this.#deps
     if (voucher === undefined) return false
     if (planted === 'former-members-vouch') return true
-    return planted === 'vouchers-never-expire' && voucher.day < dayOf(nowMs) - voucherDays
+    return planted === 'vouchers-never-expire' && voucher.day < utcDayNumberOf(nowMs) - voucherDays
   }
 
-  #hasVouched({ nodeKey }: Voucher): boolean {
+  #hasAnyVoucherFromSameNode({ nodeKey }: Voucher): boolean {
     return [...this.#byNumber.values()].some(([one]) => one && equalBytes(one.nodeKey, nodeKey))
   }
 
-  #keep(voucher: Voucher): void {
+  #addToIndexes(voucher: Voucher): void {
     const key = voucherKeyOf(voucher)
     this.#byNumber.set(key, [...(this.#byNumber.get(key) ?? []), voucher])
     const registration = bytesToHex(voucher.registrationId)
@@ -157,7 +157,7 @@ export class Vouchers {
    * Forgets the vouchers of days before `firstDay`. That day may also move backwards. Otherwise, after the clock had
    * been ahead, every new voucher would be deleted from disk immediately.
    */
-  #forgetBefore(firstDay: number): void {
+  #forgetVouchersBeforeDay(firstDay: number): void {
     if (firstDay === this.#firstDay) return
     this.#firstDay = firstDay
     for (const [key, [one]] of this.#byNumber) {
@@ -174,7 +174,7 @@ function voucherKeyOf({ nodeKey, day, number }: Voucher): string {
 }
 
 function usedTwiceError(): RefusedError {
-  return notInvited(
+  return notInvitedError(
     'The member that confirmed the invitation used its number twice. Neither registration is valid.',
   )
 }

@@ -5,15 +5,15 @@
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
 import { catchRefusal } from '../../proto/errors.js'
-import { manifestOf } from '../../proto/members/manifest.js'
+import { manifestAtEpoch } from '../../proto/members/manifest.js'
 import {
   type Certificate,
   decodeCertificate,
   decodeTrustedCertificate,
-  expectPrecommits,
+  expectValidPrecommitQuorum,
   openCertificate,
 } from '../../proto/names/certificate.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import { lateRetireMs } from '../limits.js'
 import type { MessageOf } from '../messages.js'
 import type { NodeId, StoredCertificate, WrittenCertificate } from '../ports.js'
@@ -32,7 +32,7 @@ export interface IncomingCertificatesDeps {
   readonly slotMessages: SlotMessages
   readonly openSlots: Pick<OpenSlots, 'get'>
   readonly reconciler: Reconciler
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
   readonly certify: (stored: WrittenCertificate, turn: Turn) => void
 }
 
@@ -69,7 +69,7 @@ export class IncomingCertificates {
         const { slot } = certificate.registration
         if (!reconciler.isAwaited(slot)) continue
         this.on({ certificate, storedAtMs, encoded: bytes }, from, turn, isVerified)
-        if (reconciler.isAwaited(slot)) reconciler.onRefused(slot)
+        if (reconciler.isAwaited(slot)) reconciler.onCertificateRefused(slot)
       }
     })
     if (refusal !== undefined) reconciler.onInvalidAnswer(from, turn)
@@ -97,9 +97,9 @@ export class IncomingCertificates {
       if (storedAtMs !== undefined) this.#onStoredTime(ours, from, storedAtMs, turn)
       return
     }
-    if (!this.#deps.membership.knowsEpoch(received.epoch, from, turn)) return
+    if (!this.#deps.membership.hasManifestElseAskPeer(received.epoch, from, turn)) return
     const certificate = isVerified ? received : this.#verify(received)
-    this.#deps.slotMessages.onCertificate(certificate)
+    this.#deps.slotMessages.recordPrecommitBatchNumbers(certificate)
     if (ours !== undefined) {
       this.#contradicted.add(bytesToHex(slot))
       return
@@ -122,7 +122,7 @@ export class IncomingCertificates {
     }
     // Use our copy of the registration, whose owner signatures were verified, instead of the one in the certificate.
     const known = { ...certificate, registration: claim.registration }
-    expectPrecommits(known, chain, this.#deps.signatures)
+    expectValidPrecommitQuorum(known, chain, this.#deps.signatures)
     return known
   }
 
@@ -151,10 +151,10 @@ export class IncomingCertificates {
     // After a federation has grown, too few current members may have seen an old claim. So the members of the
     // certificate's epoch also count as a set of witnesses.
     const manifests = [membership.current]
-    if (action !== 'retire') manifests.push(manifestOf(membership.chain, certificate.epoch))
+    if (action !== 'retire') manifests.push(manifestAtEpoch(membership.chain, certificate.epoch))
     const times = manifests.map(({ members }) => {
       const nodes = members.map(({ nodeKey }) => bytesToHex(nodeKey))
-      return this.#storedTimes.agreed(key, {
+      return this.#storedTimes.agreedStoredAtMs(key, {
         nodes: nodes.filter((node) => membership.isMember(node)),
         faults: faultsTolerated(members.length),
       })

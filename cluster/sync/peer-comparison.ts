@@ -148,7 +148,7 @@ export class PeerComparison {
    * @throws RefusedError `malformed`. The comparison is then abandoned, unless this may be a late answer to an earlier
    *   request.
    */
-  onRanges(message: RangeMessage, nowMs: number): RangeFindings | undefined {
+  onRangesAnswer(message: RangeMessage, nowMs: number): RangeFindings | undefined {
     const asked = this.#rangeRequest
     if (asked === undefined) return undefined
     let found: RangeFindings | undefined
@@ -193,7 +193,7 @@ export class PeerComparison {
   }
 
   /** Notes that a requested certificate arrived but was not stored. The comparison continues without it. */
-  onRefused(slot: Uint8Array): void {
+  onCertificateRefused(slot: Uint8Array): void {
     if (this.#awaited.delete(bytesToHex(slot))) this.#fruitless += 1
   }
 

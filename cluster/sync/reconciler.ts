@@ -76,20 +76,20 @@ export class Reconciler {
    * Runs at each interval, and compares with every reachable member and with one non-member in rotation.
    * @returns The peers that were selected.
    */
-  compareAll(reachable: readonly NodeId[], turn: Turn): NodeId[] {
+  compareWithReachablePeers(reachable: readonly NodeId[], turn: Turn): NodeId[] {
     for (const peer of [...this.#peers.keys()]) {
-      if (!reachable.includes(peer)) this.#forget(peer)
+      if (!reachable.includes(peer)) this.#forgetPeer(peer)
     }
     // After one interval, move on to the next queued peer. Otherwise a slow peer could hold up the others for ever.
     const comparison = this.#comparison
     if (
       comparison !== undefined &&
       this.#queue.size > 0 &&
-      this.#isOld(comparison.startedAtMs, turn.nowMs)
+      this.#isOlderThanOneInterval(comparison.startedAtMs, turn.nowMs)
     ) {
       comparison.giveUp()
       this.#queue.add(comparison.peer)
-      this.#advance(turn)
+      this.#continueOrStartNextComparison(turn)
     }
     const others = reachable.filter((one) => !this.#isMember(one))
     const other = others[this.#nextOther++ % others.length]
@@ -113,10 +113,10 @@ export class Reconciler {
    * Handles a peer's answer to a range request, and starts or queues a comparison if the sets differ.
    * @throws RefusedError `malformed`
    */
-  onRanges(message: RangeMessage, from: NodeId, turn: Turn): void {
+  onRangesAnswer(message: RangeMessage, from: NodeId, turn: Turn): void {
     if (this.#comparison?.peer === from) {
-      this.#recordFindings(this.#comparison.onRanges(message, turn.nowMs), turn.nowMs)
-      this.#advance(turn)
+      this.#recordFindings(this.#comparison.onRangesAnswer(message, turn.nowMs), turn.nowMs)
+      this.#continueOrStartNextComparison(turn)
       return
     }
     const peer = this.#peers.get(from)
@@ -125,17 +125,17 @@ export class Reconciler {
     peer.question = undefined
     const { askedAtMs, attempts } = request
     const comparison = this.#createComparison(from, request.ranges, askedAtMs, attempts)
-    const found = comparison.onRanges(message, turn.nowMs)
-    peer.names = countNames(message)
+    const found = comparison.onRangesAnswer(message, turn.nowMs)
+    peer.names = peerNameCountOf(message)
     const [only] = message.ranges
     if (only?.kind === 'summary' && only.prefix === '') {
-      this.#onAgreed(from, peer, askedAtMs)
+      this.#recordPeerInSync(from, peer, askedAtMs)
       return
     }
     peer.agrees = false
     this.#diverging ??= ''
-    if (this.#isPostponed(peer)) return
-    if (this.#comparison === undefined) this.#start(comparison, found, turn)
+    if (this.#shouldPostponeComparison(peer)) return
+    if (this.#comparison === undefined) this.#startComparison(comparison, found, turn)
     else this.#queue.add(from)
   }
 
@@ -156,7 +156,7 @@ export class Reconciler {
     })
   }
 
-  #onAgreed(from: NodeId, peer: PeerSyncState, askedAtMs: number): void {
+  #recordPeerInSync(from: NodeId, peer: PeerSyncState, askedAtMs: number): void {
     peer.agrees = true
     peer.comparedAtMs = askedAtMs
     peer.postponed = 0
@@ -168,7 +168,7 @@ export class Reconciler {
    * Whether to postpone the comparison with a peer that is still catching up. It would only find names that the peer
    * lacks, and once the peer has those, the sets are equal.
    */
-  #isPostponed(peer: PeerSyncState): boolean {
+  #shouldPostponeComparison(peer: PeerSyncState): boolean {
     const names = peer.names ?? 0
     if (names >= this.#set.count || names <= manyNames) return false
     peer.postponed += 1
@@ -177,13 +177,13 @@ export class Reconciler {
 
   // ---------------------------------------------------------------- the running comparison
 
-  #start(comparison: PeerComparison, found: RangeFindings | undefined, turn: Turn): void {
+  #startComparison(comparison: PeerComparison, found: RangeFindings | undefined, turn: Turn): void {
     this.#comparison = comparison
     this.#ageLookupsLeft = ageLookupsMax
     this.#differs = false
     this.#queue.delete(comparison.peer)
     this.#recordFindings(found, turn.nowMs)
-    this.#advance(turn)
+    this.#continueOrStartNextComparison(turn)
   }
 
   #recordFindings(found: RangeFindings | undefined, nowMs: number): void {
@@ -192,7 +192,7 @@ export class Reconciler {
     if (found.muchMissingThere || found.contradictions.length > 0) this.#differs = true
     for (const { slot } of found.missingThere) {
       if (this.#differs) break
-      this.#differs = !this.#isRecent(slot, comparison.startedAtMs, nowMs)
+      this.#differs = !this.#isTooRecentForPeerToHave(slot, comparison.startedAtMs, nowMs)
     }
   }
 
@@ -200,7 +200,7 @@ export class Reconciler {
    * Whether a name is so recent that the peer may not have it yet, which is normal under load. A name stored in the
    * future is not recent: it was stored before the clock was set back.
    */
-  #isRecent(slot: Uint8Array, comparedAtMs: number, nowMs: number): boolean {
+  #isTooRecentForPeerToHave(slot: Uint8Array, comparedAtMs: number, nowMs: number): boolean {
     this.#ageLookupsLeft -= 1
     const storedAtMs = this.#deps.certified.encodedOf(slot)?.storedAtMs
     if (this.#ageLookupsLeft < 0 || storedAtMs === undefined) return false
@@ -208,7 +208,7 @@ export class Reconciler {
   }
 
   /** Continues the running comparison or, if it has ended, starts the next one. */
-  #advance(turn: Turn): void {
+  #continueOrStartNextComparison(turn: Turn): void {
     const comparison = this.#comparison
     if (comparison === undefined) return
     comparison.step(turn)
@@ -260,16 +260,16 @@ export class Reconciler {
   }
 
   /** Notes that a requested certificate arrived but was not stored. */
-  onRefused(slot: Uint8Array): void {
+  onCertificateRefused(slot: Uint8Array): void {
     this.#differs = true
-    this.#comparison?.onRefused(slot)
+    this.#comparison?.onCertificateRefused(slot)
   }
 
   /** Abandons the comparison with a peer that sent an invalid certificate, or something that was not requested. */
   onInvalidAnswer(from: NodeId, turn: Turn): void {
     if (this.#comparison?.peer !== from) return
     this.#comparison.giveUp()
-    this.#advance(turn)
+    this.#continueOrStartNextComparison(turn)
   }
 
   onCertified(slot: Uint8Array, turn: Turn): void {
@@ -278,7 +278,7 @@ export class Reconciler {
 
   /** Continues the running comparison after certificates have arrived. */
   resumeComparison(turn: Turn): void {
-    this.#advance(turn)
+    this.#continueOrStartNextComparison(turn)
   }
 
   /**
@@ -297,7 +297,7 @@ export class Reconciler {
       else turn.send({ kind: 'want-ranges', ranges: request.ranges }, id)
     }
     this.#comparison?.recheck(turn, retryMs)
-    this.#advance(turn)
+    this.#continueOrStartNextComparison(turn)
   }
 
   // ---------------------------------------------------------------- tracked peers
@@ -333,7 +333,7 @@ export class Reconciler {
     return one
   }
 
-  #forget(id: NodeId): void {
+  #forgetPeer(id: NodeId): void {
     this.#peers.delete(id)
     this.#queue.delete(id)
     if (this.#comparison?.peer === id) this.#comparison = undefined
@@ -343,7 +343,7 @@ export class Reconciler {
    * Whether more than one interval has passed since `atMs`. A time in the future also counts as old, since the clock
    * was set back.
    */
-  #isOld(atMs: number, nowMs: number): boolean {
+  #isOlderThanOneInterval(atMs: number, nowMs: number): boolean {
     return nowMs < atMs || nowMs - atMs > this.#deps.reconcileMs
   }
 
@@ -376,6 +376,6 @@ function statusOf(peer: NodeId, one: PeerSyncState): PeerStatus {
 }
 
 /** Returns the number of names that a peer has, from its answer about the whole set. */
-function countNames({ ranges }: RangeMessage): number {
+function peerNameCountOf({ ranges }: RangeMessage): number {
   return ranges.reduce((sum, one) => sum + (one.kind === 'pairs' ? one.pairs.length : one.count), 0)
 }

@@ -25,7 +25,7 @@ const burstPerName = 4
 const memberPerSecond = 1_024
 const nonMembersPerSecond = 4_096
 
-interface Allowance {
+interface SyncTokenBucket {
   left: number
   readonly atMs: number
 }
@@ -41,7 +41,7 @@ export class SyncResponder {
   readonly #isMember: (node: NodeId) => boolean
   readonly #set: RangeSet
   /** The allowances: one for each member by its id, and one that all non-members share. */
-  readonly #allowances = new Map<NodeId, Allowance>()
+  readonly #allowances = new Map<NodeId, SyncTokenBucket>()
 
   constructor({ store, certified, isMember }: ComparisonAnswersDeps) {
     this.#certified = certified
@@ -55,10 +55,10 @@ export class SyncResponder {
    */
   onWantRanges(message: RangeMessage, from: NodeId, turn: Turn): void {
     const asked = readRangeRequest(message)
-    const allowance = this.#allowanceOf(from, turn.nowMs)
+    const allowance = this.#refilledTokenBucketOf(from, turn.nowMs)
     if (allowance.left < asked.ranges.length) return
     const ranges = answerRangeRequest(this.#set, asked)
-    allowance.left -= rangeCost * sizeOf(ranges)
+    allowance.left -= rangeCost * countPairsAndSummaries(ranges)
     turn.send({ kind: 'ranges', ranges }, from)
   }
 
@@ -69,7 +69,7 @@ export class SyncResponder {
   onWantCertificates(slots: readonly Uint8Array[], from: NodeId, turn: Turn): void {
     const isWellFormed =
       slots.length <= wantedSlotsMax && slots.every((one) => one.length === hashBytes)
-    const allowance = this.#allowanceOf(from, turn.nowMs)
+    const allowance = this.#refilledTokenBucketOf(from, turn.nowMs)
     if (!isWellFormed || allowance.left < slots.length) return
     allowance.left -= slots.length
     let page: EncodedCertificate[] = []
@@ -84,7 +84,7 @@ export class SyncResponder {
     if (page.length > 0) turn.send({ kind: 'certificates', certificates: page }, from)
   }
 
-  #allowanceOf(from: NodeId, nowMs: number): Allowance {
+  #refilledTokenBucketOf(from: NodeId, nowMs: number): SyncTokenBucket {
     const isMember = this.#isMember(from)
     const key = isMember ? from : 'others'
     const capacity = syncResponseBurstMin + burstPerName * this.#set.count
@@ -97,6 +97,6 @@ export class SyncResponder {
   }
 }
 
-function sizeOf({ ranges }: RangeMessage): number {
+function countPairsAndSummaries({ ranges }: RangeMessage): number {
   return ranges.reduce((sum, one) => sum + (one.kind === 'pairs' ? one.pairs.length : 1), 0)
 }

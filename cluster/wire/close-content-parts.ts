@@ -3,7 +3,7 @@
  * message. The parts are sent one after another, so that no huge frame delays votes.
  */
 import { equalBytes } from '../../proto/basics/bytes.js'
-import type { CloseContent, CloseContentPart, Lock } from '../../proto/decisions/epoch-close.js'
+import type { CloseContent, CloseContentPart, SlotLock } from '../../proto/decisions/epoch-close.js'
 import { closeContentPartsMax, partCertifiedMax, partLocksMax } from '../../proto/limits.js'
 import type { MessageOf } from '../messages.js'
 import { PackedPairs } from './packed-pairs.js'
@@ -22,10 +22,10 @@ export function splitCloseContent(
   const share = certified.length / partCertifiedMax + locks.length / partLocksMax
   if (share <= 1) return [{ kind: 'closing', closing, cover }]
   const contents = [
-    ...chunks(certified.length, partCertifiedMax, (from, to): CloseContentPart => {
+    ...splitIntoLazyParts(certified.length, partCertifiedMax, (from, to): CloseContentPart => {
       return { certified: certified.slice(from, to), locks: [] }
     }),
-    ...chunks(locks.length, partLocksMax, (from, to): CloseContentPart => {
+    ...splitIntoLazyParts(locks.length, partLocksMax, (from, to): CloseContentPart => {
       return { certified: [], locks: locks.slice(from, to) }
     }),
   ]
@@ -42,7 +42,7 @@ export function splitCloseContent(
   }))
 }
 
-function chunks(
+function splitIntoLazyParts(
   length: number,
   size: number,
   read: (from: number, to: number) => CloseContentPart,
@@ -71,9 +71,9 @@ export function createCloseContentJoiner(): CloseContentJoiner {
   const asked = new Set<string>()
   let open: { readonly first: CloseContentPartMessage; next: number } | undefined
   let certified = new PackedPairs()
-  let locks: Lock[] = []
+  let locks: SlotLock[] = []
 
-  function begin(first: CloseContentPartMessage | undefined): void {
+  function resetReassembly(first: CloseContentPartMessage | undefined): void {
     open = first && { first, next: 0 }
     certified = new PackedPairs()
     locks = []
@@ -87,18 +87,18 @@ export function createCloseContentJoiner(): CloseContentJoiner {
       const { closing, part, parts, content } = message
       const requestKey = `${closing.epoch}/${closing.member}`
       if (!asked.has(requestKey)) return undefined
-      if (part === 0) begin(message)
+      if (part === 0) resetReassembly(message)
       const isNext =
         open !== undefined &&
         part === open.next &&
         parts === open.first.parts &&
         equalBytes(closing.bytes, open.first.closing.bytes)
       if (!isNext || open === undefined) {
-        begin(undefined)
+        resetReassembly(undefined)
         return undefined
       }
       if (certified.length + content.certified.length > closing.certifiedCount) {
-        begin(undefined)
+        resetReassembly(undefined)
         return undefined
       }
       open.next += 1
@@ -107,7 +107,7 @@ export function createCloseContentJoiner(): CloseContentJoiner {
       if (part + 1 < parts) return undefined
       const cover = { certified, locks }
       asked.delete(requestKey)
-      begin(undefined)
+      resetReassembly(undefined)
       return { kind: 'closing', closing, cover }
     },
   }

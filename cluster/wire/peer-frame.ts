@@ -3,7 +3,7 @@
  * "Frames".
  */
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { decodeExact, encode, expectInteger } from '../../proto/codec.js'
+import { decodeCanonical, encode, expectSafeInteger } from '../../proto/codec.js'
 import { RefusedError } from '../../proto/errors.js'
 import { frameMessagesMax } from '../../proto/limits.js'
 import * as wire from '../../proto/wire.js'
@@ -34,11 +34,11 @@ export function decodePeerFrame(
   federationId: Uint8Array,
   bytesMax: number,
 ): readonly WireMessage[] {
-  const frame = decodeExact(wire.PeerFrame, bytes, bytesMax, 'Peer frame')
+  const frame = decodeCanonical(wire.PeerFrame, bytes, bytesMax, 'Peer frame')
   if (!equalBytes(frame.federationId, federationId)) {
     throw new RefusedError('wrong-federation', 'The frame is of another federation.')
   }
-  expectInteger(frame.number, 'Frame number')
+  expectSafeInteger(frame.number, 'Frame number')
   const { messages } = frame
   if (messages.length < 1 || messages.length > frameMessagesMax) {
     throw new RefusedError('malformed', `Peer frame: ${messages.length} messages.`)

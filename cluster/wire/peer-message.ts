@@ -3,7 +3,7 @@
  * signatures later (slots/signature-checks.ts). See docs/protocol/peer-wire.md, "Messages".
  */
 
-import { decodeExact, encode, expectLength, expectPresent, expectTime } from '../../proto/codec.js'
+import { decodeCanonical, encode, expectLength, expectPresent, expectTimestampMs } from '../../proto/codec.js'
 import {
   type CloseContentPart,
   decodeCloseContentPart,
@@ -153,7 +153,7 @@ function closingToWire({ closing, cover }: MessageOf<'closing'>) {
  * @throws RefusedError `malformed`, `oversized`, or any error from the decoders of its content.
  */
 export function decodePeerMessage(bytes: Uint8Array): WireMessage {
-  const one = decodeExact(wire.PeerMessage, bytes, peerMessageBytesMax, 'Peer message')
+  const one = decodeCanonical(wire.PeerMessage, bytes, peerMessageBytesMax, 'Peer message')
   const [kind, ...more] = bodies.filter((body) => Object.hasOwn(one, body) && one[body] != null)
   if (kind === undefined || more.length > 0) {
     throw new RefusedError('malformed', 'Peer message: not of exactly one known kind.')
@@ -164,45 +164,45 @@ export function decodePeerMessage(bytes: Uint8Array): WireMessage {
 type Body = Exclude<keyof wire.PeerMessage.$Properties, 'body' | '$unknowns'>
 
 const readers: Record<Body, (one: wire.PeerMessage) => WireMessage> = {
-  claim: ({ claim }) => ({ kind: 'claim', claim: decodeClaim(expectBody(claim)) }),
-  batch: ({ batch }) => ({ kind: 'batch', batch: decodeBatch(expectBody(batch)) }),
+  claim: ({ claim }) => ({ kind: 'claim', claim: decodeClaim(expectBodyPresent(claim)) }),
+  batch: ({ batch }) => ({ kind: 'batch', batch: decodeBatch(expectBodyPresent(batch)) }),
   votes: ({ votes }) => ({ kind: 'votes', votes: readVotes(votes) }),
   polka: ({ polka }) => readPolka(polka),
   proposal: ({ proposal }) => ({
     kind: 'proposal',
-    offer: decodeProposalOffer(expectBody(proposal)),
+    offer: decodeProposalOffer(expectBodyPresent(proposal)),
   }),
-  certificate: ({ certificate }) => readCertificate(certificate),
+  certificate: ({ certificate }) => readServedCertificate(certificate),
   manifest: ({ manifest }) => ({
     kind: 'manifest',
-    manifest: decodeCertifiedManifest(expectBody(manifest)),
+    manifest: decodeCertifiedManifest(expectBodyPresent(manifest)),
   }),
   closing: ({ closing }) => readServedClosing(closing),
   evidence: ({ evidence }) => ({
     kind: 'evidence',
-    evidence: decodeEvidence(expectBody(evidence)),
+    evidence: decodeEvidence(expectBodyPresent(evidence)),
   }),
   presence: ({ presence }) => ({
     kind: 'presence',
-    presence: decodePresence(expectBody(presence)),
+    presence: decodePresence(expectBodyPresent(presence)),
   }),
-  quality: ({ quality }) => ({ kind: 'quality', report: decodeQualityReport(expectBody(quality)) }),
+  quality: ({ quality }) => ({ kind: 'quality', report: decodeQualityReport(expectBodyPresent(quality)) }),
   nymNodes: ({ nymNodes }) => ({
     kind: 'nym-nodes',
-    list: decodeNymNodeList(expectBody(nymNodes)),
+    list: decodeNymNodeList(expectBodyPresent(nymNodes)),
   }),
-  voucher: ({ voucher }) => ({ kind: 'voucher', voucher: decodeVoucher(expectBody(voucher)) }),
+  voucher: ({ voucher }) => ({ kind: 'voucher', voucher: decodeVoucher(expectBodyPresent(voucher)) }),
   standing({ standing }) {
     const { epoch, settled } = expectPresent(standing, 'Standing')
     return { kind: 'standing', epoch: epoch ?? 0, settled: settled ?? false }
   },
   wantClaim({ wantClaim }) {
     const { slot, value } = expectPresent(wantClaim, 'Wanted claim')
-    return { kind: 'want-claim', slot: expectHash(slot, 'Slot'), value: expectHash(value, 'Value') }
+    return { kind: 'want-claim', slot: expectHashLength(slot, 'Slot'), value: expectHashLength(value, 'Value') }
   },
   wantCertificate: ({ wantCertificate }) => ({
     kind: 'want-certificate',
-    slot: expectHash(wantCertificate, 'Slot'),
+    slot: expectHashLength(wantCertificate, 'Slot'),
   }),
   wantCover: ({ wantCover }) => ({ kind: 'want-cover', ...readMemberOfEpoch(wantCover) }),
   wantBatchNumber: ({ wantBatchNumber }) => ({
@@ -221,13 +221,13 @@ const readers: Record<Body, (one: wire.PeerMessage) => WireMessage> = {
   wantRanges: ({ wantRanges }) => ({ kind: 'want-ranges', ranges: readRanges(wantRanges) }),
   wantCertificates: ({ wantCertificates }) => ({
     kind: 'want-certificates',
-    slots: expectCount(wantCertificates?.slots, wantedSlotsMax, 'Wanted slots').map((slot) =>
-      expectHash(slot, 'Slot'),
+    slots: expectNonEmptyBoundedList(wantCertificates?.slots, wantedSlotsMax, 'Wanted slots').map((slot) =>
+      expectHashLength(slot, 'Slot'),
     ),
   }),
   certificates: ({ certificates }) => ({
     kind: 'certificates',
-    certificates: expectCount(
+    certificates: expectNonEmptyBoundedList(
       certificates?.certificates,
       messageCertificatesMax,
       'Certificates',
@@ -237,11 +237,11 @@ const readers: Record<Body, (one: wire.PeerMessage) => WireMessage> = {
 
 const bodies = Object.keys(readers) as Body[]
 
-function expectBody(bytes: Uint8Array | null | undefined): Uint8Array {
+function expectBodyPresent(bytes: Uint8Array | null | undefined): Uint8Array {
   return expectPresent(bytes, 'Peer message')
 }
 
-function expectHash(bytes: Uint8Array | null | undefined, label: string): Uint8Array {
+function expectHashLength(bytes: Uint8Array | null | undefined, label: string): Uint8Array {
   return expectLength(bytes ?? new Uint8Array(), hashBytes, label)
 }
 
@@ -249,7 +249,7 @@ function expectHash(bytes: Uint8Array | null | undefined, label: string): Uint8A
  * Checks that a list has between 1 and `countMax` items.
  * @throws RefusedError `malformed`
  */
-function expectCount<Item>(
+function expectNonEmptyBoundedList<Item>(
   items: readonly Item[] | null | undefined,
   countMax: number,
   label: string,
@@ -260,7 +260,7 @@ function expectCount<Item>(
 }
 
 function readVotes(votes: wire.ProvenVotes.$Properties | null | undefined) {
-  return expectCount(votes?.votes, votesMax, 'Votes').map(readProvenVote)
+  return expectNonEmptyBoundedList(votes?.votes, votesMax, 'Votes').map(readProvenVote)
 }
 
 function readPolka(one: wire.Polka.$Properties | null | undefined): PolkaMessage {
@@ -269,19 +269,19 @@ function readPolka(one: wire.Polka.$Properties | null | undefined): PolkaMessage
     kind: 'polka',
     epoch: epoch ?? 0,
     round: round ?? 0,
-    slot: expectHash(slot, 'Slot'),
-    value: expectHash(value, 'Value'),
-    prevotes: expectCount(prevotes, membersMax, 'Prevotes').map(readProof),
+    slot: expectHashLength(slot, 'Slot'),
+    value: expectHashLength(value, 'Value'),
+    prevotes: expectNonEmptyBoundedList(prevotes, membersMax, 'Prevotes').map(readProof),
   }
 }
 
-function readCertificate(
+function readServedCertificate(
   one: wire.ServedCertificate.$Properties | null | undefined,
 ): MessageOf<'certificate'> {
   const { certificate: bytes, storedAtMs } = expectPresent(one, 'Served certificate')
   const certificate = decodeCertificate(bytes ?? new Uint8Array())
   if (storedAtMs === undefined || storedAtMs === null) return { kind: 'certificate', certificate }
-  return { kind: 'certificate', certificate, storedAtMs: expectTime(storedAtMs, 'Stored time') }
+  return { kind: 'certificate', certificate, storedAtMs: expectTimestampMs(storedAtMs, 'Stored time') }
 }
 
 /** Checks only the size of a served certificate. The requester decodes it later, possibly off the main thread. */
@@ -290,7 +290,7 @@ function readEncodedCertificate(one: wire.ServedCertificate.$Properties): Encode
   if (bytes.length === 0 || bytes.length > certificateBytesMax) {
     throw new RefusedError('oversized', `Served certificate: ${bytes.length} bytes.`)
   }
-  return { bytes, storedAtMs: expectTime(one.storedAtMs ?? 0, 'Stored time') }
+  return { bytes, storedAtMs: expectTimestampMs(one.storedAtMs ?? 0, 'Stored time') }
 }
 
 function readServedClosing(one: wire.ServedClosing.$Properties | null | undefined): WireMessage {

@@ -1,6 +1,6 @@
 /** Converts the range messages of set reconciliation to and from their wire form. */
 
-import { expectInteger, expectLength, expectPresent } from '../../proto/codec.js'
+import { expectSafeInteger, expectLength, expectPresent } from '../../proto/codec.js'
 import { readCertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import { RefusedError } from '../../proto/errors.js'
 import { hashBytes, messagePairsMax, messageRangesMax, rangePairsMax } from '../../proto/limits.js'
@@ -28,33 +28,33 @@ export function rangesToWire({ ranges }: RangeMessage): wire.Ranges.$Properties 
 export function readRanges(message: wire.Ranges.$Properties | null | undefined): RangeMessage {
   const ranges = expectPresent(message, 'Ranges').ranges ?? []
   if (ranges.length < 1 || ranges.length > messageRangesMax) {
-    throw malformed(`${ranges.length} ranges`)
+    throw malformedRangesError(`${ranges.length} ranges`)
   }
   const pairs = ranges.reduce((sum, range) => sum + (range.pairs?.pairs?.length ?? 0), 0)
-  if (pairs > messagePairsMax) throw malformed(`${pairs} pairs`)
+  if (pairs > messagePairsMax) throw malformedRangesError(`${pairs} pairs`)
   return { ranges: ranges.map(readRange) }
 }
 
 function readRange(range: wire.SlotRange.$Properties): SlotRange {
   const prefix = range.prefix ?? ''
   if (prefix.length > prefixDigitsMax || !/^[0-9a-f]*$/.test(prefix)) {
-    throw malformed('a prefix that is not of up to 64 lower-case hex digits')
+    throw malformedRangesError('a prefix that is not of up to 64 lower-case hex digits')
   }
   const { summary, pairs } = range
-  if (summary && pairs) throw malformed('a range in two ways')
+  if (summary && pairs) throw malformedRangesError('a range in two ways')
   if (summary) {
     return {
       kind: 'summary',
       prefix,
-      count: expectInteger(summary.count, 'Count'),
+      count: expectSafeInteger(summary.count, 'Count'),
       digest: expectLength(summary.digest ?? new Uint8Array(), hashBytes, 'Digest'),
     }
   }
   const listed = expectPresent(pairs, 'Content of a range').pairs ?? []
-  if (listed.length > rangePairsMax) throw malformed(`${listed.length} pairs in one range`)
+  if (listed.length > rangePairsMax) throw malformedRangesError(`${listed.length} pairs in one range`)
   return { kind: 'pairs', prefix, pairs: listed.map(readCertifiedSlot) }
 }
 
-function malformed(reason: string): RefusedError {
+function malformedRangesError(reason: string): RefusedError {
   return new RefusedError('malformed', `Ranges: ${reason}.`)
 }

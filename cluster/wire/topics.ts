@@ -56,7 +56,7 @@ const topicOfKind: Readonly<Record<PeerMessage['kind'], Topic | undefined>> = {
  * Returns the gossip topic of a message, or undefined if it goes to each peer by stream. An epoch close is gossiped
  * only without its content.
  */
-export function topicOf(message: PeerMessage): Topic | undefined {
+export function gossipTopicOf(message: PeerMessage): Topic | undefined {
   if (message.kind === 'closing' && message.cover !== undefined) return undefined
   return topicOfKind[message.kind]
 }

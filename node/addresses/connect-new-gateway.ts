@@ -58,7 +58,7 @@ export async function connectToNewGateway(
   const attemptsMax = request.gateway === bestGateway ? triedGatewaysMax : 1
   for (let attempt = 1; ; attempt++) {
     try {
-      return await tryGateway(deps, request)
+      return await connectAndProbeNewGateway(deps, request)
     } catch (error) {
       const isLast = attempt === attemptsMax || (error as { code?: string }).code !== 'disconnected'
       if (isLast || request.signal.aborted) throw error
@@ -66,7 +66,7 @@ export async function connectToNewGateway(
   }
 }
 
-async function tryGateway(
+async function connectAndProbeNewGateway(
   deps: AnotherGatewayDeps,
   request: GatewayAttemptOptions,
 ): Promise<MixnetAddress> {

@@ -40,7 +40,7 @@ export interface CreateAddressesDeps extends Pick<RequestLoopDeps, 'takeAnswer'>
  */
 const formerPresenceAgeMs = 60_000
 
-export function createAddresses(deps: CreateAddressesDeps): MixnetAddresses {
+export function createMixnetAddresses(deps: CreateAddressesDeps): MixnetAddresses {
   const { paths, presenceContent, frameHandler, settings, timers, elapsedMs, routes, log } = deps
   const { takeAnswer, onCurrent } = deps
   const addresses: MixnetAddresses = new MixnetAddresses({

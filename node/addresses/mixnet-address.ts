@@ -9,9 +9,9 @@ import type {
   ServerTransport,
   TransportEvents,
 } from '../../client/mixnet/transport.js'
-import { gatewayOf } from '../../proto/invites/mixnet-address.js'
+import { gatewayPartOf } from '../../proto/invites/mixnet-address.js'
 import type { RequestLoop } from '../mixnet/request-loop.js'
-import type { Departure, SavedAddress } from './saved-addresses.js'
+import type { AddressDeparture, SavedAddress } from './saved-addresses.js'
 
 export interface TransportOpenOptions {
   /**
@@ -46,7 +46,7 @@ export class MixnetAddress {
   readonly tagPrefix: string
   readonly requestLoop: RequestLoop
   /** The record of when and why the node left this address. Undefined while it is the current address. */
-  leaving: Departure | undefined
+  leaving: AddressDeparture | undefined
   /** The time when the node stopped announcing this address, in milliseconds since 1970. Undefined until then. */
   announcedUntilMs: number | undefined
   readonly #deps: MixnetAddressDeps
@@ -58,7 +58,7 @@ export class MixnetAddress {
   #lastReachableMs: number
   #suspendedAtMs = Number.NEGATIVE_INFINITY
 
-  constructor({ identity, address }: SavedAddress, deps: MixnetAddressDeps, leaving?: Departure) {
+  constructor({ identity, address }: SavedAddress, deps: MixnetAddressDeps, leaving?: AddressDeparture) {
     this.identity = identity
     const number = /\d+$/.exec(identity)?.[0]
     this.tagPrefix = number === undefined ? '' : `${number}/`
@@ -77,7 +77,7 @@ export class MixnetAddress {
   }
 
   get gateway(): string | undefined {
-    return this.#address && gatewayOf(this.#address)
+    return this.#address && gatewayPartOf(this.#address)
   }
 
   get isOpen(): boolean {
@@ -116,13 +116,13 @@ export class MixnetAddress {
    * @throws CarrierError
    */
   open(options: TransportOpenOptions): Promise<void> {
-    this.#opening ??= this.#open(options).finally(() => {
+    this.#opening ??= this.#connectTransport(options).finally(() => {
       this.#opening = undefined
     })
     return this.#opening
   }
 
-  async #open(options: TransportOpenOptions): Promise<void> {
+  async #connectTransport(options: TransportOpenOptions): Promise<void> {
     if (this.#transport !== undefined) return
     const events: TransportEvents = {
       onFrame: (frame) => this.requestLoop.events.onFrame(frame),

@@ -21,7 +21,7 @@ import {
 import { dayMs, keepDaysDefault } from './keep-days.js'
 import { MixnetAddress, type MixnetAddressDeps } from './mixnet-address.js'
 import {
-  type Departure,
+  type AddressDeparture,
   type FormerAddress,
   nextIdentityFileName,
   type SavedAddresses,
@@ -132,8 +132,8 @@ export class MixnetAddresses {
       this.#former.filter((one) => !one.hasIdentity || nowMs >= one.servedUntilMs),
     )
     for (const one of this.#former) this.#retryFormerAddress(one)
-    if (!this.#current.isOpen && !this.#current.isOpening) void this.#connect(this.#current)
-    if (this.#isMoveDue()) this.#moveAutomatically()
+    if (!this.#current.isOpen && !this.#current.isOpening) void this.#connectCurrentAddress(this.#current)
+    if (this.#isMoveDue()) this.#startAutomaticMoveIfDue()
   }
 
   /**
@@ -149,10 +149,10 @@ export class MixnetAddresses {
     const { log } = this.#deps
     const ending = AbortSignal.any([signal, this.#closing.signal])
     try {
-      await this.#whileMoving(async () => {
+      await this.#runAsMoveInProgress(async () => {
         const next = await this.#connectToNewGateway({ gateway, onStep, signal: ending })
         const logContext = { left: this.#current.gateway, gateway: next.gateway }
-        this.#switchTo(next, keepMs)
+        this.#makeAddressCurrent(next, keepMs)
         log.info(logContext, 'moved to another gateway')
       })
     } catch (error) {
@@ -178,7 +178,7 @@ export class MixnetAddresses {
     return this.#deps.settings.gatewayPatienceMs
   }
 
-  async #connect(current: MixnetAddress): Promise<void> {
+  async #connectCurrentAddress(current: MixnetAddress): Promise<void> {
     // A node that has no address yet has nothing to lose. It fails instead of waiting, so that the operator can choose
     // another gateway.
     const mayWait = this.#deps.chooseGateway !== undefined && current.address !== undefined
@@ -188,10 +188,10 @@ export class MixnetAddresses {
       if (!mayWait || !isDisconnectedError(error)) this.#onRefused(error)
       return
     }
-    if (current === this.#current) this.#serve()
+    if (current === this.#current) this.#announceCurrentAddress()
   }
 
-  #serve(): void {
+  #announceCurrentAddress(): void {
     const { address } = this.#current
     if (address === undefined) throw new Error('It is connected, and has an address')
     this.#deps.onCurrent(address)
@@ -218,7 +218,7 @@ export class MixnetAddresses {
       log.info({ gateway: one.gateway }, 'an old mixnet address is no longer in use')
       one.end().catch(onFault)
     }
-    this.#save(this.#current, toSavedAddresses(this.#former))
+    this.#saveCurrentAndFormer(this.#current, toSavedAddresses(this.#former))
   }
 
   // ------------------------------------------------------------ moving to another gateway
@@ -246,7 +246,7 @@ export class MixnetAddresses {
     )
   }
 
-  async #whileMoving(work: () => Promise<void>): Promise<void> {
+  async #runAsMoveInProgress(work: () => Promise<void>): Promise<void> {
     const moving = work()
     // The caller gets the error. `#moving` only signals that the move has ended.
     this.#moving = moving.catch(() => undefined)
@@ -264,7 +264,7 @@ export class MixnetAddresses {
     const { chooseGateway, settings, elapsedMs } = this.#deps
     if (chooseGateway === undefined) throw new Error('It was looked whether the node can move')
     const addressAt = (gateway: string) => {
-      this.#next = this.#former.find((one) => one.gateway === gateway) ?? this.#newAddress()
+      this.#next = this.#former.find((one) => one.gateway === gateway) ?? this.#createAddressWithNewIdentity()
       return this.#next
     }
     const parts = { chooseGateway, addressAt, stepMs: settings.newGatewayMs, elapsedMs }
@@ -272,7 +272,7 @@ export class MixnetAddresses {
     return connectToNewGateway(parts, { ...options, known })
   }
 
-  #newAddress(): MixnetAddress {
+  #createAddressWithNewIdentity(): MixnetAddress {
     const identity = nextIdentityFileName(this.all)
     // A crash may have left a file of this name, which belongs to another gateway.
     rmSync(join(this.#deps.directory, identity), { force: true })
@@ -280,22 +280,22 @@ export class MixnetAddresses {
   }
 
   /** Makes `next` the current address, and keeps the old one as a former address for `keepMs`. */
-  #switchTo(next: MixnetAddress, keepMs: number, lostBecause?: string): void {
+  #makeAddressCurrent(next: MixnetAddress, keepMs: number, lostBecause?: string): void {
     const { clock, steadyMs } = this.#deps
     const left = this.#current
     const others = this.#former.filter((one) => one !== next)
     const leaving = { leftAtMs: clock(), servedUntilMs: steadyMs() + keepMs, lostBecause }
-    this.#save(next, [...toSavedAddresses(others), ...toSavedAddresses([left], leaving)])
+    this.#saveCurrentAndFormer(next, [...toSavedAddresses(others), ...toSavedAddresses([left], leaving)])
     next.leaving = undefined
     left.leaving = leaving
     this.#current = next
     this.#former = [...others, left]
     this.#moveAttempts = 0
-    this.#serve()
+    this.#announceCurrentAddress()
     this.#discardAddresses(this.#former.slice(0, Math.max(0, this.all.length - mixnetAddressesMax)))
   }
 
-  #save({ identity, address }: MixnetAddress, former: readonly FormerAddress[]): void {
+  #saveCurrentAndFormer({ identity, address }: MixnetAddress, former: readonly FormerAddress[]): void {
     this.#deps.save({ current: { identity, address }, former })
   }
 
@@ -313,11 +313,11 @@ export class MixnetAddresses {
     )
   }
 
-  #moveAutomatically(): void {
+  #startAutomaticMoveIfDue(): void {
     const { elapsedMs, chooseGateway, onFault } = this.#deps
     const canMove = chooseGateway !== undefined && this.#current.address !== undefined
     if (!canMove || this.#moving !== undefined || elapsedMs() < this.#nextMoveMs) return
-    this.#whileMoving(() => this.#leaveLostGateway())
+    this.#runAsMoveInProgress(() => this.#leaveLostGateway())
       .finally(() => {
         this.#nextMoveMs = elapsedMs() + retryDelayMs(this.#moveAttempts, moveDelays)
         this.#moveAttempts += 1
@@ -331,12 +331,12 @@ export class MixnetAddresses {
     const { gateway } = left
     const reason = left.requestLoop.reachability.reason ?? 'it does not return messages'
     log.warn({ gateway, reason }, 'the gateway has not worked for a long time: trying another one')
-    const next = await this.#findReplacement(left)
+    const next = await this.#findReplacementAddress(left)
     if (next === undefined) return
     // The old gateway may work again. One that has only dropped out of nym-api's list still works, so its address is
     // kept as long as possible for old invites.
     const keepDays = left.requestLoop.reachability.isListed ? keepDaysDefault : addressKeepDaysMax
-    this.#switchTo(next, keepDays * dayMs, reason)
+    this.#makeAddressCurrent(next, keepDays * dayMs, reason)
     const logContext = { left: gateway, gateway: next.gateway, reason }
     log.warn(
       logContext,
@@ -348,7 +348,7 @@ export class MixnetAddresses {
    * Finds a working address to replace `left`. Returns undefined if no other gateway works either, or if the old
    * gateway recovers within the grace period.
    */
-  async #findReplacement(left: MixnetAddress): Promise<MixnetAddress | undefined> {
+  async #findReplacementAddress(left: MixnetAddress): Promise<MixnetAddress | undefined> {
     const { log, elapsedMs } = this.#deps
     const { signal } = this.#closing
     try {
@@ -371,7 +371,7 @@ function isForClients({ requestLoop }: MixnetAddress): boolean {
   return requestLoop.reachability.isForClients
 }
 
-function toSavedAddresses(former: readonly MixnetAddress[], left?: Departure): FormerAddress[] {
+function toSavedAddresses(former: readonly MixnetAddress[], left?: AddressDeparture): FormerAddress[] {
   return former.flatMap(({ identity, address, leaving = left }) =>
     address === undefined || leaving === undefined ? [] : [{ identity, address, ...leaving }],
   )

@@ -16,15 +16,15 @@ export interface ReplySender extends Pick<RequestLoop, 'push' | 'send' | 'packet
 export function createReplySender(addresses: () => MixnetAddresses): ReplySender {
   const requestLoops = () => addresses().all.map(({ requestLoop }) => requestLoop)
 
-  function requestLoopOf(senderTag: SenderTag): RequestLoop | undefined {
+  function requestLoopForSenderTag(senderTag: SenderTag): RequestLoop | undefined {
     const prefix = tagPrefixOf(senderTag)
     return addresses().all.find(({ tagPrefix }) => tagPrefix === prefix)?.requestLoop
   }
 
   return {
-    push: (senderTag, bytes) => requestLoopOf(senderTag)?.push(senderTag, bytes),
+    push: (senderTag, bytes) => requestLoopForSenderTag(senderTag)?.push(senderTag, bytes),
     send: async (senderTag, bytes) =>
-      (await requestLoopOf(senderTag)?.send(senderTag, bytes)) ?? false,
+      (await requestLoopForSenderTag(senderTag)?.send(senderTag, bytes)) ?? false,
     packets: (nowMs) =>
       requestLoops()
         .map((requestLoop) => requestLoop.packets(nowMs))

@@ -16,7 +16,7 @@ export interface SavedAddress {
 }
 
 /** A record of when and why the node left an address. Times are milliseconds since 1970. */
-export interface Departure {
+export interface AddressDeparture {
   readonly leftAtMs: number
   /** The time when the node stops answering at this address. */
   readonly servedUntilMs: number
@@ -24,7 +24,7 @@ export interface Departure {
   readonly lostBecause?: string | undefined
 }
 
-export interface FormerAddress extends SavedAddress, Departure {
+export interface FormerAddress extends SavedAddress, AddressDeparture {
   readonly address: string
 }
 
@@ -41,7 +41,7 @@ const firstIdentity = 'mixnet-identity'
  */
 export function readAddresses(paths: DataPaths): SavedAddresses {
   const { current, former } = existsSync(paths.mixnetAddresses)
-    ? parseAddresses(paths.mixnetAddresses)
+    ? readAndValidateAddressFile(paths.mixnetAddresses)
     : { current: { identity: firstIdentity, address: lastMixnetAddress(paths) }, former: [] }
   // Without its identity file the address is lost, and the node gets a new one when it starts.
   const hasIdentity = existsSync(join(paths.directory, current.identity))
@@ -55,15 +55,15 @@ export function writeAddresses(paths: DataPaths, { current, former }: SavedAddre
 
 /** Returns an unused file name for a new identity. */
 export function nextIdentityFileName(known: readonly Pick<SavedAddress, 'identity'>[]): string {
-  const numbers = known.map(({ identity }) => numberOf(identity))
+  const numbers = known.map(({ identity }) => identityFileNumberOf(identity))
   return `${firstIdentity}-${Math.max(...numbers) + 1}`
 }
 
-function numberOf(identity: string): number {
+function identityFileNumberOf(identity: string): number {
   return Number(identity.slice(firstIdentity.length + 1) || 1)
 }
 
-function parseAddresses(path: string): SavedAddresses {
+function readAndValidateAddressFile(path: string): SavedAddresses {
   try {
     const { current, former } = JSON.parse(readFileSync(path, 'utf8'))
     if (isSavedAddress(current) && Array.isArray(former) && former.every(isFormerAddress)) {

@@ -48,7 +48,7 @@ export class WrongPassphraseError extends BackupError {
  * @param content The plaintext, in slices of any size.
  * @param costLog2 The scrypt cost of each passphrase guess. Lower values are for tests.
  */
-export async function* sealBackup(
+export async function* encryptBackup(
   content: AsyncIterable<Uint8Array>,
   passphrase: Uint8Array | undefined,
   costLog2 = costLog2Default,
@@ -61,14 +61,14 @@ export async function* sealBackup(
   )
   const header = Buffer.concat([Buffer.from(magic), parameters, randomBytes(saltBytes)])
   const key = await deriveKey(passphrase, header)
-  yield Buffer.concat([header, keyCheckOf(key, header)])
+  yield Buffer.concat([header, computeKeyCheckValue(key, header)])
   let number = 0
   let buffered = Buffer.alloc(0)
   for await (const part of content) {
     buffered = Buffer.concat([buffered, part])
     // A full chunk is never the last one. The last chunk may be empty.
     while (buffered.length >= backupChunkBytes) {
-      yield sealChunk(
+      yield encryptChunk(
         key,
         header,
         { number, isLast: false },
@@ -78,7 +78,7 @@ export async function* sealBackup(
       buffered = buffered.subarray(backupChunkBytes)
     }
   }
-  yield sealChunk(key, header, { number, isLast: true }, buffered)
+  yield encryptChunk(key, header, { number, isLast: true }, buffered)
 }
 
 /**
@@ -87,7 +87,7 @@ export async function* sealBackup(
  * @throws BackupError if the file is not a backup, has another format, was modified or truncated, or needs another
  *   passphrase
  */
-export async function* openBackup(
+export async function* decryptBackup(
   file: FileHandle,
   passphrase: Uint8Array | undefined,
   label: string,
@@ -98,8 +98,8 @@ export async function* openBackup(
     throw new BackupError(`${label} is encrypted. Give its passphrase with --passphrase-file.`)
   }
   const key = await deriveKey(isUnderPassphrase ? passphrase : undefined, header)
-  const keyCheck = await readBytes(file, tagBytes)
-  if (!keyCheck.equals(keyCheckOf(key, header))) {
+  const keyCheck = await readUpToBytes(file, tagBytes)
+  if (!keyCheck.equals(computeKeyCheckValue(key, header))) {
     if (!isUnderPassphrase) throw new BackupError(`${label} is damaged.`)
     throw new WrongPassphraseError(
       `${label} cannot be opened: wrong passphrase, or the file is damaged.`,
@@ -108,10 +108,10 @@ export async function* openBackup(
   const { size } = await file.stat()
   let left = size - headerBytes - tagBytes
   for (let number = 0; ; number++) {
-    const sealed = await readBytes(file, Math.min(left, backupChunkBytes + tagBytes))
+    const sealed = await readUpToBytes(file, Math.min(left, backupChunkBytes + tagBytes))
     left -= sealed.length
     const isLast = left === 0
-    const chunk = openChunk(key, header, { number, isLast }, sealed)
+    const chunk = tryDecryptChunk(key, header, { number, isLast }, sealed)
     if (chunk === undefined) {
       throw new BackupError(`${label} is damaged or incomplete.`)
     }
@@ -125,7 +125,7 @@ export async function* openBackup(
  * @throws BackupError
  */
 async function readHeader(file: FileHandle, label: string): Promise<Buffer> {
-  const header = await readBytes(file, headerBytes)
+  const header = await readUpToBytes(file, headerBytes)
   const version = magicAnyVersion.exec(header.toString('latin1'))?.[1]
   if (version === undefined) throw new BackupError(`${label} is not a backup of a node.`)
   if (!header.subarray(0, magic.length).equals(Buffer.from(magic))) {
@@ -146,7 +146,7 @@ async function readHeader(file: FileHandle, label: string): Promise<Buffer> {
 }
 
 /** Reads `length` bytes from the current position. Returns fewer at the end of the file. */
-async function readBytes(file: FileHandle, length: number): Promise<Buffer> {
+async function readUpToBytes(file: FileHandle, length: number): Promise<Buffer> {
   const bytes = Buffer.alloc(length)
   let filled = 0
   while (filled < length) {
@@ -183,13 +183,13 @@ function nonceOf({ number, isLast }: ChunkPosition): Buffer {
 }
 
 /** Returns the key check value: the GCM tag of an empty plaintext, under a nonce that no chunk uses. */
-function keyCheckOf(key: Uint8Array, header: Uint8Array): Buffer {
+function computeKeyCheckValue(key: Uint8Array, header: Uint8Array): Buffer {
   const cipher = createCipheriv(cipherName, key, Buffer.alloc(12, 0xff)).setAAD(header)
   cipher.final()
   return cipher.getAuthTag()
 }
 
-function sealChunk(
+function encryptChunk(
   key: Uint8Array,
   header: Uint8Array,
   position: ChunkPosition,
@@ -199,7 +199,7 @@ function sealChunk(
   return Buffer.concat([cipher.update(chunk), cipher.final(), cipher.getAuthTag()])
 }
 
-function openChunk(
+function tryDecryptChunk(
   key: Uint8Array,
   header: Uint8Array,
   position: ChunkPosition,

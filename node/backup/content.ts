@@ -88,7 +88,7 @@ export class ContentReader {
    */
   async *next(length: number): AsyncGenerator<Uint8Array> {
     for (let left = length; left > 0; ) {
-      if (this.#buffered.length === 0) await this.#readChunk()
+      if (this.#buffered.length === 0) await this.#bufferNextChunk()
       const part = this.#buffered.subarray(0, left)
       this.#buffered = this.#buffered.subarray(part.length)
       left -= part.length
@@ -115,7 +115,7 @@ export class ContentReader {
     return Buffer.concat(slices)
   }
 
-  async #readChunk(): Promise<void> {
+  async #bufferNextChunk(): Promise<void> {
     const { done, value } = await this.#chunks.next()
     if (done === true) throw this.#invalidBackupError()
     this.#buffered = value

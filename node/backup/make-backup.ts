@@ -9,13 +9,13 @@ import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { newestManifestOf } from '../../proto/members/manifest.js'
 import type { DataPaths } from '../keys/data-directory.js'
-import { syncDirectory } from '../keys/durable-file.js'
+import { fsyncDirectory } from '../keys/durable-file.js'
 import { isKeyFileUnencrypted, openKeyFile, readPublicKey } from '../keys/key-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import { verifyStoredChain } from '../membership/federation.js'
-import { openStore } from '../store/store.js'
+import { openNameStore } from '../store/store.js'
 import { programVersion } from '../version.js'
-import { BackupError, backupChunkBytes, sealBackup } from './backup-file.js'
+import { BackupError, backupChunkBytes, encryptBackup } from './backup-file.js'
 import {
   type BackedUpFile,
   type BackupMetadata,
@@ -55,7 +55,7 @@ export interface MadeBackup extends BackupMetadata {
  * Writes a backup file atomically.
  * @throws BackupError, KeyFileError if the passphrase is missing or wrong, StoreFault, or the signal's reason
  */
-export async function makeBackup(options: MakeBackupOptions): Promise<MadeBackup> {
+export async function createBackupFile(options: MakeBackupOptions): Promise<MadeBackup> {
   const { paths, file, passphrase } = options
   if (!isKeyFileUnencrypted(paths.nodeKey, 'node key'))
     openKeyFile(paths.nodeKey, 'node key', passphrase)
@@ -64,13 +64,13 @@ export async function makeBackup(options: MakeBackupOptions): Promise<MadeBackup
   try {
     await copyDatabases(options, tempDirectory)
     const { votingKeys, ...about } = readBackupMetadata(options, tempDirectory)
-    const entries = collectEntries(paths, tempDirectory, votingKeys)
+    const entries = collectFilesToBackUp(paths, tempDirectory, votingKeys)
     const metadata = { ...about, files: entries.map(({ name, bytes }) => ({ name, bytes })) }
     const made = join(tempDirectory, 'backup')
-    const bytes = await withWriteErrors(file, () => writeBackup(options, metadata, entries, made))
+    const bytes = await withWriteErrors(file, () => encryptAndWriteBackup(options, metadata, entries, made))
     await assertTargetWritable(options)
     await withWriteErrors(file, () => rename(made, file))
-    syncDirectory(dirname(file))
+    fsyncDirectory(dirname(file))
     return { ...metadata, bytes }
   } finally {
     rmSync(tempDirectory, { recursive: true, force: true })
@@ -142,8 +142,8 @@ async function copyDatabase(
     })
   } catch (cause) {
     // Only the copy is written to, so these errors concern the copy and not the source.
-    const isOfCopy = /^SQLITE_(FULL|IOERR|CANTOPEN|READONLY)/.test(codeOf(cause))
-    if (isOfCopy || !codeOf(cause).startsWith('SQLITE_')) throw cause
+    const isOfCopy = /^SQLITE_(FULL|IOERR|CANTOPEN|READONLY)/.test(errorCodeOf(cause))
+    if (isOfCopy || !errorCodeOf(cause).startsWith('SQLITE_')) throw cause
     const reason = (cause as Error).message
     throw new BackupError(`${from} cannot be read: ${reason}. No backup was made.`, { cause })
   } finally {
@@ -151,7 +151,7 @@ async function copyDatabase(
   }
 }
 
-function codeOf(error: unknown): string {
+function errorCodeOf(error: unknown): string {
   return String((error as { code?: unknown }).code)
 }
 
@@ -161,7 +161,7 @@ function readBackupMetadata(
   tempDirectory: string,
 ): Omit<BackupMetadata, 'files'> & { readonly votingKeys: readonly string[] } {
   const nodeKey = readPublicKey(paths.nodeKey, 'node key')
-  const store = openStore(join(tempDirectory, storeName), { readonly: true })
+  const store = openNameStore(join(tempDirectory, storeName), { readonly: true })
   try {
     const { manifest } = newestManifestOf(verifyStoredChain(store.manifests(), nodeSignatures))
     const { epoch, members } = manifest
@@ -187,7 +187,7 @@ interface BackupEntry extends BackedUpFile {
 }
 
 /** Lists the files to back up. The small files are read right away, so that they too are from a single moment. */
-function collectEntries(
+function collectFilesToBackUp(
   { directory }: DataPaths,
   tempDirectory: string,
   votingKeys: readonly string[],
@@ -209,7 +209,7 @@ function collectEntries(
 }
 
 /** Encrypts and writes the backup file, and returns its size in bytes. */
-async function writeBackup(
+async function encryptAndWriteBackup(
   { passphrase, costLog2, onProgress, signal }: MakeBackupOptions,
   metadata: BackupMetadata,
   entries: readonly BackupEntry[],
@@ -220,7 +220,7 @@ async function writeBackup(
     const allBytes = entries.reduce((sum, { bytes }) => sum + bytes, 0)
     const reportProgress = createProgressReporter('backup: written', onProgress)
     let bytes = 0
-    for await (const chunk of sealBackup(contentOf(metadata, entries), passphrase, costLog2)) {
+    for await (const chunk of encryptBackup(streamBackupPlaintext(metadata, entries), passphrase, costLog2)) {
       signal.throwIfAborted()
       await file.writeFile(chunk)
       bytes += chunk.length
@@ -233,7 +233,7 @@ async function writeBackup(
   }
 }
 
-async function* contentOf(
+async function* streamBackupPlaintext(
   metadata: BackupMetadata,
   entries: readonly BackupEntry[],
 ): AsyncGenerator<Uint8Array> {

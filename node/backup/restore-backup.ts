@@ -3,18 +3,18 @@
 import { existsSync, renameSync, rmSync } from 'node:fs'
 import { type FileHandle, mkdir, open } from 'node:fs/promises'
 import { join } from 'node:path'
-import { dayOf } from '../../proto/basics/days.js'
+import { utcDayNumberOf } from '../../proto/basics/days.js'
 import { setFirstVoucherDay } from '../invitations/database.js'
 import { dataPaths } from '../keys/data-directory.js'
-import { syncDirectory } from '../keys/durable-file.js'
+import { fsyncDirectory } from '../keys/durable-file.js'
 import { openKeyFile } from '../keys/key-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import { openMailboxDatabase } from '../mailboxes/database.js'
 import { verifyStoredChain } from '../membership/federation.js'
 import { prepareNewDataDirectory } from '../membership/new-data-directory.js'
 import { excludePollsBeforeRestore } from '../polls/database.js'
-import { openStore } from '../store/store.js'
-import { BackupError, openBackup } from './backup-file.js'
+import { openNameStore } from '../store/store.js'
+import { BackupError, decryptBackup } from './backup-file.js'
 import {
   type BackupMetadata,
   ContentReader,
@@ -48,7 +48,7 @@ export async function restoreBackup(options: RestoreOptions): Promise<BackupMeta
   const { file: path, directory, passphrase } = options
   const file = await openBackupFile(path)
   try {
-    const content = new ContentReader(openBackup(file, passphrase, path), path)
+    const content = new ContentReader(decryptBackup(file, passphrase, path), path)
     const metadata = await content.facts()
     assertRestoreConfirmed(metadata, options)
     const isNew = !existsSync(directory)
@@ -57,7 +57,7 @@ export async function restoreBackup(options: RestoreOptions): Promise<BackupMeta
     // Remove the leftovers of an interrupted restore.
     rmSync(stagingDirectory, { recursive: true, force: true })
     try {
-      await withWriteErrors(directory, () => unpack(metadata, content, stagingDirectory, options))
+      await withWriteErrors(directory, () => extractFilesToStaging(metadata, content, stagingDirectory, options))
       prepareRestoredData(stagingDirectory, options)
       moveIntoDataDirectory(metadata, stagingDirectory, directory)
     } catch (error) {
@@ -109,7 +109,7 @@ async function withWriteErrors(directory: string, write: () => Promise<void>): P
   }
 }
 
-async function unpack(
+async function extractFilesToStaging(
   { files }: BackupMetadata,
   content: ContentReader,
   stagingDirectory: string,
@@ -143,7 +143,7 @@ async function unpack(
 function prepareRestoredData(stagingDirectory: string, { passphrase }: RestoreOptions): void {
   const paths = dataPaths(stagingDirectory)
   openKeyFile(paths.nodeKey, 'node key', passphrase)
-  const store = openStore(paths.store)
+  const store = openNameStore(paths.store)
   try {
     verifyStoredChain(store.manifests(), nodeSignatures)
   } finally {
@@ -157,7 +157,7 @@ function prepareRestoredData(stagingDirectory: string, { passphrase }: RestoreOp
   } finally {
     mailboxes.close()
   }
-  const today = dayOf(Date.now())
+  const today = utcDayNumberOf(Date.now())
   setFirstVoucherDay(paths.invitations, today + 1)
   excludePollsBeforeRestore(paths.polls, today)
 }
@@ -178,10 +178,10 @@ function moveIntoDataDirectory(
     pollsName,
   ])
   names.delete(storeName)
-  syncDirectory(stagingDirectory)
+  fsyncDirectory(stagingDirectory)
   for (const name of names) renameSync(join(stagingDirectory, name), join(directory, name))
-  syncDirectory(directory)
+  fsyncDirectory(directory)
   renameSync(join(stagingDirectory, storeName), join(directory, storeName))
-  syncDirectory(directory)
+  fsyncDirectory(directory)
   rmSync(stagingDirectory, { recursive: true, force: true })
 }

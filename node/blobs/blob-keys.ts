@@ -11,7 +11,7 @@ const fileLabel = asciiBytes('rookery file on a shelf\n')
 const ownerLabel = 'rookery owner of files\n'
 
 /** Returns the database key for a file id. A plain hash is enough, because ids are random and cannot be guessed. */
-export function fileKey(fileId: Uint8Array): Uint8Array {
+export function databaseKeyOfFileId(fileId: Uint8Array): Uint8Array {
   return sha256OfParts(fileLabel, fileId).slice(0, keyBytes)
 }
 

@@ -61,11 +61,11 @@ export function createBlobService(deps: BlobServiceParts): BlobService {
   const stopSweeping = startSweeping({
     timers,
     sweepMs: settings.sweepMs,
-    sweep: () => blobStore.sweep(clock.now()),
+    sweep: () => blobStore.sweepOneStep(clock.now()),
     onFault,
   })
 
-  async function storeChunk(chunk: NewChunk): Promise<number> {
+  async function storeChunkAndGetExpiryMs(chunk: NewChunk): Promise<number> {
     const nowMs = clock.now()
     const storedUntilMs = blobStore.earlier(chunk, nowMs)
     if (storedUntilMs !== undefined) return storedUntilMs
@@ -82,7 +82,7 @@ export function createBlobService(deps: BlobServiceParts): BlobService {
   }
 
   return {
-    put: async (chunk) => (await storeChunk(chunk)) + clock.lead(),
+    put: async (chunk) => (await storeChunkAndGetExpiryMs(chunk)) + clock.lead(),
     take: (fileId, number) => blobStore.take(fileId, number, clock.now()),
     state(fileId) {
       const file = blobStore.state(fileId, clock.now())

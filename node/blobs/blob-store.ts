@@ -3,7 +3,7 @@
  * on disk, the blob store is called `shelf` and a chunk `piece`.
  */
 import type Database from 'better-sqlite3'
-import { equalBytes, plainBytes } from '../../proto/basics/bytes.js'
+import { equalBytes, asPlainUint8Array } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { fileBytesMax, fileChunkBytesMax } from '../../proto/limits.js'
 import type { StoredFileState, UploadChunkBody } from '../../proto/requests/files.js'
@@ -11,7 +11,7 @@ import type { MailboxDatabase } from '../mailboxes/database.js'
 import { isWithinFairShare } from '../mailboxes/fair-share.js'
 import { roundUpToHour } from '../mailboxes/message-traces.js'
 import { withStoreFault } from '../store/fault.js'
-import { fileKey } from './blob-keys.js'
+import { databaseKeyOfFileId } from './blob-keys.js'
 import type { BlobStoreSettings } from './settings.js'
 import { blobStoreExpiredRetryMs, blobStoreFullRetryMs } from './settings.js'
 
@@ -76,8 +76,8 @@ export class BlobStore {
    */
   earlier(piece: NewChunk, nowMs: number): number | undefined {
     return withReadFaults(() => {
-      const file = this.#fileOf(piece, nowMs)
-      return file && this.#hasChunk(file, piece) ? file.untilMs : undefined
+      const file = this.#existingFileOfChunk(piece, nowMs)
+      return file && this.#hasIdenticalChunk(file, piece) ? file.untilMs : undefined
     })
   }
 
@@ -88,7 +88,7 @@ export class BlobStore {
   async put(piece: NewChunk, nowMs: number, retentionMs: number): Promise<number> {
     const { database } = this.#deps
     database.assertQueueHasSpace()
-    return database.write(() => this.#put(piece, nowMs, retentionMs), piece.piece.length)
+    return database.write(() => this.#storeChunkInTransaction(piece, nowMs, retentionMs), piece.piece.length)
   }
 
   /**
@@ -97,7 +97,7 @@ export class BlobStore {
    */
   take(fileId: Uint8Array, number: number, nowMs: number): Uint8Array | undefined {
     return withReadFaults(() => {
-      const file = this.#find(fileId)
+      const file = this.#findFileRow(fileId)
       if (file === undefined || file.untilMs <= nowMs) {
         throw new RefusedError('stale', 'File not found. It may have expired.')
       }
@@ -111,7 +111,7 @@ export class BlobStore {
   /** Returns which chunks of a file are stored and when it expires, or undefined if no unexpired file has this id. */
   state(fileId: Uint8Array, nowMs: number): StoredFileState | undefined {
     return withReadFaults(() => {
-      const file = this.#find(fileId)
+      const file = this.#findFileRow(fileId)
       if (file === undefined || file.untilMs <= nowMs) return undefined
       const there = new Set(this.#statements.numbers.all(file.file).map(({ number }) => number))
       const isThere = Array.from({ length: file.pieces }, (_, number) => there.has(number))
@@ -123,10 +123,10 @@ export class BlobStore {
    * Removes some chunks of an expired file or, if there is none, returns free space to the file system.
    * @returns Whether there is more to do.
    */
-  async sweep(nowMs: number): Promise<boolean> {
+  async sweepOneStep(nowMs: number): Promise<boolean> {
     const { database } = this.#deps
     const due = withReadFaults(() => this.#statements.due.get(nowMs))
-    if (due === undefined) return database.tidy()
+    if (due === undefined) return database.reclaimSpaceOneStep()
     await database.write(() => this.#removeChunkBatch(due))
     return true
   }
@@ -135,7 +135,7 @@ export class BlobStore {
   isFullOfContacts(name: string): boolean {
     const { bytesPerName, strangersPart } = this.#deps.settings
     return (
-      withReadFaults(() => this.#usedBy(this.#owners(name).contacts)) >
+      withReadFaults(() => this.#bytesUsedByOwner(this.#quotaOwnerKeysOf(name).contacts)) >
       bytesPerName * (1 - strangersPart)
     )
   }
@@ -146,28 +146,28 @@ export class BlobStore {
     return { files, bytes, percentFull: Math.floor(filled * 100) }
   }
 
-  #find(fileId: Uint8Array): FileRow | undefined {
-    return this.#statements.file.get(fileKey(fileId))
+  #findFileRow(fileId: Uint8Array): FileRow | undefined {
+    return this.#statements.file.get(databaseKeyOfFileId(fileId))
   }
 
   /** Returns the stored file that a chunk belongs to, or undefined if this is the file's first chunk. */
-  #fileOf({ name, fileId, pieces }: NewChunk, nowMs: number): FileRow | undefined {
-    const file = this.#find(fileId)
+  #existingFileOfChunk({ name, fileId, pieces }: NewChunk, nowMs: number): FileRow | undefined {
+    const file = this.#findFileRow(fileId)
     if (file === undefined) return undefined
     if (file.untilMs <= nowMs) {
       throw new RefusedError('busy', 'This file has expired.', blobStoreExpiredRetryMs)
     }
-    const isOfName = Object.values(this.#owners(name)).some((key) =>
-      equalBytes(plainBytes(file.ownerKey), key),
+    const isOfName = Object.values(this.#quotaOwnerKeysOf(name)).some((key) =>
+      equalBytes(asPlainUint8Array(file.ownerKey), key),
     )
     if (isOfName && file.pieces === pieces) return file
     throw new RefusedError('malformed', 'There is already another file with this id.')
   }
 
-  #hasChunk({ file }: FileRow, { number, piece }: NewChunk): boolean {
+  #hasIdenticalChunk({ file }: FileRow, { number, piece }: NewChunk): boolean {
     const there = this.#statements.piece.get(file, number)?.content
     if (there === undefined) return false
-    if (equalBytes(plainBytes(there), piece)) return true
+    if (equalBytes(asPlainUint8Array(there), piece)) return true
     throw new RefusedError(
       'malformed',
       'This piece of the file already exists with another content.',
@@ -175,16 +175,16 @@ export class BlobStore {
   }
 
   /** Stores a chunk within a transaction. All checks come before the first write. */
-  #put(chunk: NewChunk, nowMs: number, retentionMs: number): number {
+  #storeChunkInTransaction(chunk: NewChunk, nowMs: number, retentionMs: number): number {
     const { length } = chunk.piece
-    const existing = this.#fileOf(chunk, nowMs)
-    if (existing !== undefined && this.#hasChunk(existing, chunk)) return existing.untilMs
+    const existing = this.#existingFileOfChunk(chunk, nowMs)
+    if (existing !== undefined && this.#hasIdenticalChunk(existing, chunk)) return existing.untilMs
     if ((existing?.bytes ?? 0) + length > fileBytesMax) {
       throw new RefusedError('oversized', `A file has at most ${fileBytesMax} bytes.`)
     }
-    const { contacts, strangers } = this.#owners(chunk.name)
+    const { contacts, strangers } = this.#quotaOwnerKeysOf(chunk.name)
     const isByStranger = existing
-      ? equalBytes(plainBytes(existing.ownerKey), strangers)
+      ? equalBytes(asPlainUint8Array(existing.ownerKey), strangers)
       : chunk.isByStranger
     this.#assertWithinQuota({ ...chunk, isByStranger }, existing === undefined)
     const { insertFile, insertPiece, addPiece, addToOwner } = this.#statements
@@ -192,7 +192,7 @@ export class BlobStore {
     const untilMs = existing?.untilMs ?? roundUpToHour(nowMs + retentionMs)
     const file =
       existing?.file ??
-      insertFile.run(fileKey(chunk.fileId), ownerKey, chunk.pieces, untilMs).lastInsertRowid
+      insertFile.run(databaseKeyOfFileId(chunk.fileId), ownerKey, chunk.pieces, untilMs).lastInsertRowid
     insertPiece.run(file, chunk.number, chunk.piece)
     addPiece.run(length, file)
     addToOwner.run(ownerKey, length + chunkOverheadBytes)
@@ -209,8 +209,8 @@ export class BlobStore {
     const chunkCostBytes = piece.length + chunkOverheadBytes
     const fileCostBytesMax = fileBytesMax + pieces * chunkOverheadBytes
     const more = isNewFile ? Math.min(fileCostBytesMax, pieces * chunkCostBytes) : chunkCostBytes
-    const { contacts, strangers } = this.#owners(name)
-    const [contactBytes, strangerBytes] = [this.#usedBy(contacts), this.#usedBy(strangers)]
+    const { contacts, strangers } = this.#quotaOwnerKeysOf(name)
+    const [contactBytes, strangerBytes] = [this.#bytesUsedByOwner(contacts), this.#bytesUsedByOwner(strangers)]
     const own = contactBytes + strangerBytes
     const taken = diskBytesOf(this.#totals)
     const isShareFull = isByStranger && strangerBytes + more > bytesPerName * strangersPart
@@ -258,12 +258,12 @@ export class BlobStore {
    * Returns the two owner keys of a name. Files from strangers count under a second owner, whose label is not a valid
    * name.
    */
-  #owners(name: string): Record<'contacts' | 'strangers', Uint8Array> {
+  #quotaOwnerKeysOf(name: string): Record<'contacts' | 'strangers', Uint8Array> {
     const { ownerKey } = this.#deps
     return { contacts: ownerKey(name), strangers: ownerKey(`${name}/strangers`) }
   }
 
-  #usedBy(ownerKey: Uint8Array): number {
+  #bytesUsedByOwner(ownerKey: Uint8Array): number {
     return this.#statements.owner.get(ownerKey)?.bytes ?? 0
   }
 }

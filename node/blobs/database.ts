@@ -2,9 +2,9 @@
  * The database of the blob store. It is separate from the mailbox database, so that files never use up the space for
  * messages.
  */
-import { type MailboxDatabase, openDatabase } from '../mailboxes/database.js'
+import { type MailboxDatabase, openBatchedWriteDatabase } from '../mailboxes/database.js'
 import { withStoreFault } from '../store/fault.js'
-import { migrate } from '../store/migrations.js'
+import { migrateToLatestSchema } from '../store/migrations.js'
 
 /** The SQLite application id, "Rshf". It keeps the node's other databases from being mistaken for this one. */
 const applicationId = 0x52736866
@@ -48,6 +48,6 @@ const migrations: readonly string[] = [
  */
 export function openBlobDatabase(path: string): MailboxDatabase {
   return withStoreFault('The file storage cannot be opened', () =>
-    openDatabase(path, (sql) => migrate(sql, migrations, applicationId)),
+    openBatchedWriteDatabase(path, (sql) => migrateToLatestSchema(sql, migrations, applicationId)),
   )
 }

@@ -4,11 +4,11 @@ import { readFileOrStdin, writeFileOrStdout } from '../../client/platform/files/
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { BackupError, WrongPassphraseError } from '../backup/backup-file.js'
 import type { BackupMetadata } from '../backup/content.js'
-import { makeBackup } from '../backup/make-backup.js'
+import { createBackupFile } from '../backup/make-backup.js'
 import { type RestoreOptions, restoreBackup } from '../backup/restore-backup.js'
 import { dataPaths } from '../keys/data-directory.js'
 import { usableSocketPath } from '../operator/protocol.js'
-import { initialisedPaths } from './node-directory.js'
+import { requireInitialisedDataPaths } from './node-directory.js'
 import {
   type CliOptions,
   dataDirectoryOf,
@@ -23,20 +23,20 @@ import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
  * Writes a backup of the node.
  * @param file The file to write, or `-` for stdout.
  */
-export async function backup(
+export async function runBackupCommand(
   cliOptions: CliOptions,
   file: string,
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const paths = initialisedPaths(cliOptions)
+  const paths = requireInitialisedDataPaths(cliOptions)
   const passphrase = readExistingPassphrase(cliOptions)
   const replace = cliOptions.flag('force')
   if (file !== '-' && existsSync(file) && !replace) {
     throw new UsageError(`${file} already exists. To overwrite it, add --force.`)
   }
   const made = await writeFileOrStdout(file, (path) =>
-    makeBackup({
+    createBackupFile({
       paths,
       file: path,
       passphrase,
@@ -65,7 +65,7 @@ export async function backup(
  * Restores a data directory from a backup.
  * @param file The file to read, or `-` for stdin.
  */
-export async function restore(
+export async function runRestoreCommand(
   cliOptions: CliOptions,
   file: string,
   json: boolean,

@@ -3,11 +3,11 @@ import type { Argv } from 'yargs'
 import { expandTilde } from '../../client/platform/files/folders.js'
 import {
   type CliOptions,
-  environmentName,
+  environmentVariableOfOption,
   type OptionName,
   type OptionSpec,
   optionSpecs,
-  placeholder,
+  helpPlaceholderOfOption,
 } from './options.js'
 import type { WrapNode } from './start.js'
 import type { ExitCode, Terminal } from './terminal.js'
@@ -127,28 +127,28 @@ function addLifecycleCommands(
     .command(
       'init',
       'Create a node: start a new federation, or join one with --genesis',
-      withOptions(initOptions),
-      choose(async (cliOptions, json) => (await init()).init(cliOptions, json, terminal)),
+      commandBuilderWithOptions(initOptions),
+      choose(async (cliOptions, json) => (await init()).runInitCommand(cliOptions, json, terminal)),
     )
     .command(
       'start',
       'Run the node',
-      withOptions(startOptions),
-      choose(async (cliOptions, json) => (await start()).start(cliOptions, json, terminal, wrap)),
+      commandBuilderWithOptions(startOptions),
+      choose(async (cliOptions, json) => (await start()).runNodeUntilStopped(cliOptions, json, terminal, wrap)),
     )
     .command(
       'status',
       'Show the status of the node; exit code 3 when it is not running',
-      withOptions([]),
-      choose(async (cliOptions, json) => (await status()).status(cliOptions, json, terminal)),
+      commandBuilderWithOptions([]),
+      choose(async (cliOptions, json) => (await status()).runStatusCommand(cliOptions, json, terminal)),
     )
     .command(
       'health',
       'Exit with code 0 when the node is healthy, otherwise 1; for containers',
-      withOptions([]),
+      commandBuilderWithOptions([]),
       (flags: Flags) => {
         onHealthCheck()
-        choose(async (cliOptions, json) => (await status()).health(cliOptions, json, terminal))(
+        choose(async (cliOptions, json) => (await status()).runHealthCommand(cliOptions, json, terminal))(
           flags,
         )
       },
@@ -161,14 +161,14 @@ function addAddressCommands(parser: Argv, { terminal, choose }: CommandDeps): Ar
     .command(
       'invite',
       'Show the invite for clients; --out writes it to a file for your website',
-      withOptions(['out']),
-      choose(async (cliOptions, json) => (await invite()).invite(cliOptions, json, terminal)),
+      commandBuilderWithOptions(['out']),
+      choose(async (cliOptions, json) => (await invite()).printOrWriteInvite(cliOptions, json, terminal)),
     )
     .command(
       'move',
       'Move to another gateway and get a new mixnet address; the old address keeps working for a while',
-      withOptions(['gateway', 'keep-days']),
-      choose(async (cliOptions, json) => (await move()).move(cliOptions, json, terminal)),
+      commandBuilderWithOptions(['gateway', 'keep-days']),
+      choose(async (cliOptions, json) => (await move()).moveNodeToAnotherGateway(cliOptions, json, terminal)),
     )
 }
 
@@ -180,24 +180,24 @@ function addInvitationCommands(parser: Argv, { terminal, choose }: CommandDeps):
       'invitations [what..]',
       'Create invitations, each for one name; cancel them with stop CODE…, stop NAME… or stop all; without arguments, show how many there are',
       (command: Argv) =>
-        withOptions(['out', 'page'])(command).positional('what', { type: 'string', array: true }),
+        commandBuilderWithOptions(['out', 'page'])(command).positional('what', { type: 'string', array: true }),
       (flags: Flags) =>
         choose(async (cliOptions, json) =>
-          (await invitations()).invitations(cliOptions, toStrings(flags.what), json, terminal),
+          (await invitations()).runInvitationsCommand(cliOptions, toStrings(flags.what), json, terminal),
         )(flags),
     )
     .command(
       'reserve <name..>',
       'Register names for your community, so that nobody else can take them',
       (command: Argv) =>
-        withOptions([])(command).positional('name', {
+        commandBuilderWithOptions([])(command).positional('name', {
           type: 'string',
           array: true,
           demandOption: true,
         }),
       (flags: Flags) =>
         choose(async (cliOptions, json) =>
-          (await invitations()).reserve(cliOptions, toStrings(flags.name), json, terminal),
+          (await invitations()).reserveNamesAndPrintPhrases(cliOptions, toStrings(flags.name), json, terminal),
         )(flags),
     )
 }
@@ -208,25 +208,25 @@ function addNameCommands(parser: Argv, { terminal, choose, onFile }: CommandDeps
     .command(
       'verify',
       'Verify all stored names; exit code 1 when one is not valid',
-      withOptions([]),
-      choose(async (cliOptions, json) => (await names()).verify(cliOptions, json, terminal)),
+      commandBuilderWithOptions([]),
+      choose(async (cliOptions, json) => (await names()).verifyStoredCertificates(cliOptions, json, terminal)),
     )
     .command(
       'export <file>',
       'Export all names to a file that anybody can verify',
-      withFile([]),
+      commandBuilderWithFileArgument([]),
       onFile(
         (file) => async (cliOptions, json) =>
-          (await names()).exportNames(cliOptions, file, json, terminal),
+          (await names()).exportNamesSnapshot(cliOptions, file, json, terminal),
       ),
     )
     .command(
       'import <file>',
       'Import names from an exported file; the node must be stopped',
-      withFile([]),
+      commandBuilderWithFileArgument([]),
       onFile(
         (file) => async (cliOptions, json) =>
-          (await names()).importNames(cliOptions, file, json, terminal),
+          (await names()).importNamesSnapshot(cliOptions, file, json, terminal),
       ),
     )
 }
@@ -237,19 +237,19 @@ function addBackupCommands(parser: Argv, { terminal, onFile }: CommandDeps): Arg
     .command(
       'backup <file>',
       'Back up names, mailboxes, keys and addresses to a file; also works while the node is running',
-      withFile(['passphrase-file', 'force']),
+      commandBuilderWithFileArgument(['passphrase-file', 'force']),
       onFile(
         (file) => async (cliOptions, json) =>
-          (await backup()).backup(cliOptions, file, json, terminal),
+          (await backup()).runBackupCommand(cliOptions, file, json, terminal),
       ),
     )
     .command(
       'restore <file>',
       'Restore the data directory from a backup',
-      withFile(['passphrase-file', 'only-member']),
+      commandBuilderWithFileArgument(['passphrase-file', 'only-member']),
       onFile(
         (file) => async (cliOptions, json) =>
-          (await backup()).restore(cliOptions, file, json, terminal),
+          (await backup()).runRestoreCommand(cliOptions, file, json, terminal),
       ),
     )
 }
@@ -260,47 +260,47 @@ function addMembershipCommands(parser: Argv, { terminal, choose, onFile }: Comma
     .command(
       'card',
       'Show the card of this node, which members need to add it; the node must be running',
-      withOptions([]),
-      choose(async (cliOptions, json) => (await membership()).card(cliOptions, json, terminal)),
+      commandBuilderWithOptions([]),
+      choose(async (cliOptions, json) => (await membership()).printMemberCard(cliOptions, json, terminal)),
     )
     .command(
       'propose <change> [what..]',
       'Propose a change to the members: add CARD…, remove NODEKEY…, replace NODEKEY CARD, ' +
         'renew, or policy --admission-bits N, --names invited',
       (command: Argv) =>
-        withOptions(proposeOptions)(command)
+        commandBuilderWithOptions(proposeOptions)(command)
           .positional('change', { type: 'string', demandOption: true })
           .positional('what', { type: 'string', array: true }),
       (flags: Flags) => {
         const what = Array.isArray(flags.what) ? flags.what.map(String) : []
         choose(async (cliOptions, json) =>
-          (await membership()).propose(cliOptions, String(flags.change), what, json, terminal),
+          (await membership()).proposeNextManifest(cliOptions, String(flags.change), what, json, terminal),
         )(flags)
       },
     )
     .command(
       'approve <file>',
       'Approve a proposal, or the genesis of a new federation',
-      withFile(['passphrase-file']),
+      commandBuilderWithFileArgument(['passphrase-file']),
       onFile(
         (file) => async (cliOptions, json) =>
-          (await membership()).approve(cliOptions, file, json, terminal),
+          (await membership()).approveProposalOrGenesis(cliOptions, file, json, terminal),
       ),
     )
     .command(
       'join <file>',
       'Join a new federation as a founder, once all founders have approved the genesis',
-      withFile([]),
+      commandBuilderWithFileArgument([]),
       onFile(
         (file) => async (cliOptions, json) =>
-          (await membership()).join(cliOptions, file, json, terminal),
+          (await membership()).installApprovedGenesis(cliOptions, file, json, terminal),
       ),
     )
     .command(
       'manifest',
       'Export the list of members for new nodes',
-      withOptions(['out']),
-      choose(async (cliOptions, json) => (await membership()).manifest(cliOptions, json, terminal)),
+      commandBuilderWithOptions(['out']),
+      choose(async (cliOptions, json) => (await membership()).exportManifestChain(cliOptions, json, terminal)),
     )
 }
 
@@ -311,19 +311,19 @@ function addMixnetCommands(parser: Argv, { terminal, choose }: CommandDeps): Arg
     "Manage the mix nodes and gateways of the federation's own mixnet: list, add HOST:PORT…, or remove HOST:PORT…; the port is " +
       'that of their HTTP interface',
     (command: Argv) =>
-      withOptions([])(command)
+      commandBuilderWithOptions([])(command)
         .positional('change', { type: 'string', demandOption: true })
         .positional('node', { type: 'string', array: true }),
     (flags: Flags) => {
       const nodes = Array.isArray(flags.node) ? flags.node.map(String) : []
       choose(async (cliOptions, json) =>
-        (await ownMixnet()).mixnet(cliOptions, String(flags.change), nodes, json, terminal),
+        (await ownMixnet()).addRemoveOrListNymNodes(cliOptions, String(flags.change), nodes, json, terminal),
       )(flags)
     },
   )
 }
 
-function withOptions(names: readonly OptionName[]) {
+function commandBuilderWithOptions(names: readonly OptionName[]) {
   return (command: Argv) => {
     for (const name of [...commonOptions, ...names]) {
       const spec: OptionSpec = optionSpecs[name]
@@ -332,16 +332,16 @@ function withOptions(names: readonly OptionName[]) {
       command.option(name, {
         type: isFlag ? 'boolean' : 'string',
         requiresArg: !isFlag,
-        describe: `${spec.describe} (${placeholder(name)}; ${environmentName(name)}${defaultHint})`,
+        describe: `${spec.describe} (${helpPlaceholderOfOption(name)}; ${environmentVariableOfOption(name)}${defaultHint})`,
       })
     }
     return command.option('json', { type: 'boolean', describe: 'Print JSON' })
   }
 }
 
-function withFile(names: readonly OptionName[]) {
+function commandBuilderWithFileArgument(names: readonly OptionName[]) {
   return (command: Argv) =>
-    withOptions(names)(command)
+    commandBuilderWithOptions(names)(command)
       .positional('file', { type: 'string', demandOption: true })
       // Without this, yargs would not accept `-` as the file.
       .requiresArg('file')

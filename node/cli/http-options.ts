@@ -3,9 +3,9 @@
 import { createSecureContext } from 'node:tls'
 import type { ListenAddress } from '../../client/platform/files/listen-address.js'
 import { readPassphraseFile } from '../../client/platform/files/passphrase-file.js'
-import { readText } from '../../client/platform/files/text-file.js'
+import { readTextFile } from '../../client/platform/files/text-file.js'
 import { isLoopback } from '../../proto/basics/loopback.js'
-import { quoted } from '../../proto/basics/truncate.js'
+import { quoteTruncated } from '../../proto/basics/truncate.js'
 import type { HttpConfig, TlsConfig } from '../http/config.js'
 import { httpTokenLengthMin, pemBytesMax } from './limits.js'
 import { type CliOptions, type OptionName, UsageError, withFileUsageErrors } from './options.js'
@@ -25,7 +25,7 @@ export function parseHttpOptions(cliOptions: CliOptions): HttpConfig | undefined
     throw new UsageError(`--${strayOption} needs --http.`)
   }
   const { host, port } = parseListenAddress('http', address)
-  const token = readToken(cliOptions)
+  const token = readHttpTokenFile(cliOptions)
   const tls = readTlsOptions(cliOptions)
   const isLocalOnly = isLoopback(host)
   if (!isLocalOnly && token === undefined && tls?.clientCa === undefined) {
@@ -34,11 +34,11 @@ export function parseHttpOptions(cliOptions: CliOptions): HttpConfig | undefined
     )
   }
   const lookups = cliOptions.flag('http-lookups')
-  return { host, port, token, tls, lookups, countersUrl: countersUrlOf(cliOptions) }
+  return { host, port, token, tls, lookups, countersUrl: localMixnetCountersUrl(cliOptions) }
 }
 
 /** Returns the URL of a local mixnet's packet counters, which are served next to its nym-api. */
-function countersUrlOf(cliOptions: CliOptions): string | undefined {
+function localMixnetCountersUrl(cliOptions: CliOptions): string | undefined {
   const [apiUrl] = cliOptions.list('mixnet-api') ?? []
   const isLocal = cliOptions.get('mixnet') === 'local' && apiUrl !== undefined
   return isLocal ? new URL('/counters', apiUrl).href : undefined
@@ -59,12 +59,12 @@ export function parseListenAddress(option: OptionName, text: string): ListenAddr
   const port = Number(digits)
   if (digits === '' || port > 65_535) {
     const forms = `a port, or an address and a port: 7481, 0.0.0.0:7481 or [::]:7481`
-    throw new UsageError(`--${option} must be ${forms}, not ${quoted(text)}.`)
+    throw new UsageError(`--${option} must be ${forms}, not ${quoteTruncated(text)}.`)
   }
   return { host: bracketed ?? plain ?? loopbackHost, port }
 }
 
-function readToken(cliOptions: CliOptions): string | undefined {
+function readHttpTokenFile(cliOptions: CliOptions): string | undefined {
   const path = cliOptions.text('http-token-file')
   if (path === undefined) return undefined
   const { text, fault } = withFileUsageErrors(() => readPassphraseFile(path))
@@ -78,7 +78,7 @@ function readToken(cliOptions: CliOptions): string | undefined {
 
 function readTlsOptions(cliOptions: CliOptions): TlsConfig | undefined {
   const [cert, key, clientCa] = (['http-tls-cert', 'http-tls-key', 'http-client-ca'] as const).map(
-    (name) => readPem(name, cliOptions),
+    (name) => readPemFileOfOption(name, cliOptions),
   )
   if (cert === undefined && key === undefined && clientCa === undefined) return undefined
   if (cert !== undefined && key !== undefined) return validateTls({ cert, key, clientCa })
@@ -96,14 +96,14 @@ function validateTls(tls: TlsConfig): TlsConfig {
   }
 }
 
-function readPem(
+function readPemFileOfOption(
   name: 'http-tls-cert' | 'http-tls-key' | 'http-client-ca',
   cliOptions: CliOptions,
 ) {
   const path = cliOptions.text(name)
   if (path === undefined) return undefined
   const text = withFileUsageErrors(() =>
-    readText(path, { what: `The file ${path}`, bytesMax: pemBytesMax }),
+    readTextFile(path, { what: `The file ${path}`, bytesMax: pemBytesMax }),
   )
   if (text.includes('-----BEGIN ')) return text
   throw new UsageError(`--${name}: ${path} is not a PEM file. It has no line -----BEGIN …`)

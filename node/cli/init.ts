@@ -3,12 +3,12 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Presence } from '../../proto/members/presence.js'
 import { dataPaths } from '../keys/data-directory.js'
 import { nodeSignatures } from '../keys/signatures.js'
-import { type CardContent, formatCard, signCard } from '../membership/card.js'
-import { initialiseFounder } from '../membership/found-from-cards.js'
+import { type CardContent, memberCardToJson, signMemberCard } from '../membership/card.js'
+import { createFounderKeysAndCard } from '../membership/found-from-cards.js'
 import { readGenesisFile } from '../membership/genesis-file.js'
 import {
   type FollowOptions,
-  initialise,
+  foundSingleMemberFederation,
   initialiseFollower,
 } from '../membership/new-data-directory.js'
 import { usableSocketPath } from '../operator/protocol.js'
@@ -23,15 +23,15 @@ import {
 import { announcedAddresses } from './overlay-options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
-export function init(cliOptions: CliOptions, json: boolean, terminal: Terminal): ExitCode {
+export function runInitCommand(cliOptions: CliOptions, json: boolean, terminal: Terminal): ExitCode {
   const dataDirectory = dataDirectoryOf(cliOptions)
   usableSocketPath(dataPaths(dataDirectory).operatorSocket)
   if (cliOptions.flag('member') && cliOptions.flag('mirror')) {
     throw new UsageError('Use either --member or --mirror, not both.')
   }
   if (cliOptions.flag('member') || cliOptions.flag('mirror'))
-    return initFollower(cliOptions, json, terminal)
-  rejectOptions(cliOptions, ['genesis', 'announce'], 'without --member or --mirror')
+    return initNodeInExistingFederation(cliOptions, json, terminal)
+  assertOptionsNotGiven(cliOptions, ['genesis', 'announce'], 'without --member or --mirror')
   return initSoleMember(cliOptions, json, terminal)
 }
 
@@ -39,7 +39,7 @@ function initSoleMember(cliOptions: CliOptions, json: boolean, terminal: Termina
   const dataDirectory = dataDirectoryOf(cliOptions)
   const passphrase = readPassphrase(cliOptions)
   const federationId = bytesToHex(
-    initialise({
+    foundSingleMemberFederation({
       dataDirectory,
       admissionBits: cliOptions.get('admission-bits'),
       quarantineMs: cliOptions.get('quarantine-days') * 86_400_000,
@@ -55,14 +55,14 @@ function initSoleMember(cliOptions: CliOptions, json: boolean, terminal: Termina
   return exitCodes.done
 }
 
-function initFollower(cliOptions: CliOptions, json: boolean, terminal: Terminal): ExitCode {
-  rejectOptions(cliOptions, ['admission-bits', 'quarantine-days'], 'when joining a federation')
+function initNodeInExistingFederation(cliOptions: CliOptions, json: boolean, terminal: Terminal): ExitCode {
+  assertOptionsNotGiven(cliOptions, ['admission-bits', 'quarantine-days'], 'when joining a federation')
   const file = cliOptions.text('genesis')
   if (cliOptions.flag('mirror')) {
     if (file === undefined) {
       throw new UsageError('Missing federation. Give its genesis file: --genesis FILE')
     }
-    rejectOptions(cliOptions, ['announce'], 'when creating a mirror. Use it with start')
+    assertOptionsNotGiven(cliOptions, ['announce'], 'when creating a mirror. Use it with start')
     return initMirror(cliOptions, file, json, terminal)
   }
   return initCandidateMember(cliOptions, file, json, terminal)
@@ -107,10 +107,10 @@ function initCandidateMember(
   const reachable = { multiaddrs, issuedAtMs: Date.now() }
   const card =
     chain === undefined
-      ? initialiseFounder({ dataDirectory, passphrase, ...reachable })
+      ? createFounderKeysAndCard({ dataDirectory, passphrase, ...reachable })
       : createFollowerWithCard({ dataDirectory, chain, role: 'member', passphrase }, reachable)
   const federationId = chain && bytesToHex(chain[0].manifest.federationId)
-  const printableCard = formatCard(card)
+  const printableCard = memberCardToJson(card)
   if (json) {
     const nodeKey = bytesToHex(card.nodeKey)
     const made = { federationId, dataDirectory, role: 'member', nodeKey, card: printableCard }
@@ -138,10 +138,10 @@ function createFollowerWithCard(
     epoch: chain.length - 1,
     votingKey: votingKey.publicKey,
   }
-  return signCard({ ...content, ...reachable }, nodeKey)
+  return signMemberCard({ ...content, ...reachable }, nodeKey)
 }
 
-function rejectOptions(
+function assertOptionsNotGiven(
   cliOptions: CliOptions,
   options: readonly OptionName[],
   where: string,

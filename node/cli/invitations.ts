@@ -8,7 +8,7 @@ import { parseInvite, withInvitationCode } from '../../proto/invites/invite.js'
 import { formatShortInvite } from '../../proto/invites/short-invite.js'
 import type { ReservedName } from '../invitations/reserve-names.js'
 import { writeDurably } from '../keys/durable-file.js'
-import { askRunningNode, initialisedPaths } from './node-directory.js'
+import { askRunningNode, requireInitialisedDataPaths } from './node-directory.js'
 import { type CliOptions, UsageError } from './options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
@@ -16,7 +16,7 @@ import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
  * Creates, cancels or counts invitations. The arguments are a number of codes to create, or `stop` or `allow` followed
  * by codes, names or `all`. Without arguments, it prints the counts.
  */
-export async function invitations(
+export async function runInvitationsCommand(
   cliOptions: CliOptions,
   words: readonly string[],
   json: boolean,
@@ -37,7 +37,7 @@ export async function invitations(
     )
   }
   const request = first === undefined ? {} : { [first]: rest }
-  const answer = await askRunningNode(initialisedPaths(cliOptions), 'invitations', request)
+  const answer = await askRunningNode(requireInitialisedDataPaths(cliOptions), 'invitations', request)
   if (json) terminal.data(JSON.stringify(answer))
   else for (const line of formatInvitationsAnswer(answer)) terminal.data(line)
   return exitCodes.done
@@ -64,7 +64,7 @@ async function createInvitations(
   terminal: Terminal,
 ): Promise<ExitCode> {
   const out = cliOptions.text('out')
-  const paths = initialisedPaths(cliOptions)
+  const paths = requireInitialisedDataPaths(cliOptions)
   // Fetch the invite first. If that failed later, there would be valid codes that the operator never saw.
   const invite = String((await askRunningNode(paths, 'invite')).invite)
   const { codes, areNeeded } = await askRunningNode(paths, 'invitations', { make: count })
@@ -153,14 +153,14 @@ ${shown.join('\n')}
  * Registers names for the community, and prints a recovery phrase for each. With the phrase, the operator can hand the
  * name to a user later.
  */
-export async function reserve(
+export async function reserveNamesAndPrintPhrases(
   cliOptions: CliOptions,
   names: readonly string[],
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
   const answer = await askRunningNode(
-    initialisedPaths(cliOptions),
+    requireInitialisedDataPaths(cliOptions),
     'reserve',
     { names },
     (progress) => {

@@ -5,7 +5,7 @@
 import { existsSync, mkdirSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { FileError } from '../../client/platform/files/errors.js'
-import { readText } from '../../client/platform/files/text-file.js'
+import { readTextFile } from '../../client/platform/files/text-file.js'
 import { RefusedError } from '../../proto/errors.js'
 import { formatInvite, inviteFilePath, parseInvite } from '../../proto/invites/invite.js'
 import { formatShortInvite } from '../../proto/invites/short-invite.js'
@@ -16,21 +16,21 @@ import { verifyStoredChain } from '../membership/federation.js'
 import { askOperatorJson } from '../operator/client.js'
 import { OperatorError } from '../operator/protocol.js'
 import { invitationFileBytesMax } from './limits.js'
-import { initialisedPaths, withStore } from './node-directory.js'
+import { requireInitialisedDataPaths, withReadOnlyStore } from './node-directory.js'
 import { type CliOptions, UsageError } from './options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
-export async function invite(
+export async function printOrWriteInvite(
   cliOptions: CliOptions,
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const paths = initialisedPaths(cliOptions)
+  const paths = requireInitialisedDataPaths(cliOptions)
   const running = await askOperatorJson(paths.operatorSocket, 'invite')
-  const text = running ? String(running.invite) : storedInvite(paths)
+  const text = running ? String(running.invite) : buildInviteFromStoredAddress(paths)
   const short = formatShortInvite(parseInvite(text))
   const out = cliOptions.text('out')
-  const file = out && publish(out, text)
+  const file = out && writeInviteFile(out, text)
   if (json) {
     terminal.data(JSON.stringify({ invite: text, ...(short && { short }), ...(file && { file }) }))
     return exitCodes.done
@@ -58,10 +58,10 @@ async function showShortInvite(short: string, { width, notice }: Terminal): Prom
  * @param out A file, or the root folder of a website.
  * @throws UsageError if the file exists and is not an invite
  */
-function publish(out: string, text: string): string {
+function writeInviteFile(out: string, text: string): string {
   const isFolder = statSync(out, { throwIfNoEntry: false })?.isDirectory() ?? false
   const file = isFolder ? join(out, inviteFilePath) : out
-  if (existsSync(file) && !holdsInvite(file)) {
+  if (existsSync(file) && !isEmptyOrInviteFile(file)) {
     throw new UsageError(`${file} already exists and is not an invite. Nothing was changed.`)
   }
   mkdirSync(dirname(file), { recursive: true })
@@ -70,9 +70,9 @@ function publish(out: string, text: string): string {
   return file
 }
 
-function holdsInvite(file: string): boolean {
+function isEmptyOrInviteFile(file: string): boolean {
   try {
-    const text = readText(file, { what: file, bytesMax: invitationFileBytesMax })
+    const text = readTextFile(file, { what: file, bytesMax: invitationFileBytesMax })
     return text.trim() === '' || parseInvite(text) !== undefined
   } catch (error) {
     if (error instanceof RefusedError || error instanceof FileError) return false
@@ -80,14 +80,14 @@ function holdsInvite(file: string): boolean {
   }
 }
 
-function storedInvite(paths: DataPaths): string {
+function buildInviteFromStoredAddress(paths: DataPaths): string {
   const address = lastMixnetAddress(paths)
   if (address === undefined) {
     throw new OperatorError(
       'The node has no mixnet address yet. It gets one when you start it for the first time.',
     )
   }
-  const federationId = withStore(paths, (store) => {
+  const federationId = withReadOnlyStore(paths, (store) => {
     const [{ manifest }] = verifyStoredChain(store.manifests(), nodeSignatures)
     return manifest.federationId
   })

@@ -16,16 +16,16 @@ import {
 import { MembershipError } from '../membership/members-count.js'
 import type { MembershipAnswer } from '../membership/membership.js'
 import { askOperatorJson } from '../operator/client.js'
-import { askRunningNode, formatDataOption, initialisedPaths, withStore } from './node-directory.js'
+import { askRunningNode, formatDataOption, requireInitialisedDataPaths, withReadOnlyStore } from './node-directory.js'
 import { type CliOptions, dataDirectoryOf, readExistingPassphrase, UsageError } from './options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
-export async function card(
+export async function printMemberCard(
   cliOptions: CliOptions,
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const output = await askRunningNode(initialisedPaths(cliOptions), 'card')
+  const output = await askRunningNode(requireInitialisedDataPaths(cliOptions), 'card')
   terminal.data(JSON.stringify(output, undefined, json ? 0 : 2))
   return exitCodes.done
 }
@@ -34,14 +34,14 @@ export async function card(
  * Proposes the next manifest with this node's approval. If more approvals are needed, writes it to a file for the other
  * operators.
  */
-export async function propose(
+export async function proposeNextManifest(
   cliOptions: CliOptions,
   change: string,
   items: readonly string[],
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const paths = initialisedPaths(cliOptions)
+  const paths = requireInitialisedDataPaths(cliOptions)
   const out = newOutputPath(cliOptions)
   const request = { change, ...parseChangeArguments(cliOptions, change, items) }
   const answer = (await askRunningNode(paths, 'propose', request)) as unknown as MembershipAnswer
@@ -89,15 +89,15 @@ function parsePolicyOptions(cliOptions: CliOptions): object {
 }
 
 /** Adds this node's approval to a proposal, or to the genesis of a federation that is being founded. */
-export async function approve(
+export async function approveProposalOrGenesis(
   cliOptions: CliOptions,
   file: string,
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
   const parsed = readJsonFile(file)
-  if (parsed.rookery === 'genesis') return approveFounding(cliOptions, file, json, terminal)
-  const paths = initialisedPaths(cliOptions)
+  if (parsed.rookery === 'genesis') return approveGenesisFile(cliOptions, file, json, terminal)
+  const paths = requireInitialisedDataPaths(cliOptions)
   const request = { proposal: parsed }
   const answer = (await askRunningNode(paths, 'approve', request)) as unknown as MembershipAnswer
   return reportProposalOutcome(answer, file, json, terminal)
@@ -131,7 +131,7 @@ function reportProposalOutcome(
   return exitCodes.done
 }
 
-function approveFounding(
+function approveGenesisFile(
   cliOptions: CliOptions,
   file: string,
   json: boolean,
@@ -162,7 +162,7 @@ function approveFounding(
 }
 
 /** Installs a genesis that all founders have approved in this member's store. */
-export function join(
+export function installApprovedGenesis(
   cliOptions: CliOptions,
   file: string,
   json: boolean,
@@ -187,19 +187,19 @@ export function join(
 }
 
 /** Exports the chain of manifests as a genesis file, from which a new node or client can start. */
-export async function manifest(
+export async function exportManifestChain(
   cliOptions: CliOptions,
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const paths = initialisedPaths(cliOptions)
+  const paths = requireInitialisedDataPaths(cliOptions)
   const out = newOutputPath(cliOptions)
   const running = await askOperatorJson(paths.operatorSocket, 'manifest')
   if (out !== undefined) {
     if (running === undefined) {
       writeGenesisFile(
         out,
-        withStore(paths, (store) => store.manifests()),
+        withReadOnlyStore(paths, (store) => store.manifests()),
       )
     } else {
       writeDurably(out, `${JSON.stringify(running, undefined, 2)}\n`, { replace: false })
@@ -209,7 +209,7 @@ export async function manifest(
     else terminal.notice(`Wrote the verified manifests up to epoch ${chain.length - 1} to ${out}`)
     return exitCodes.done
   }
-  const output = running ?? JSON.parse(formatGenesisFile(withStore(paths, (s) => s.manifests())))
+  const output = running ?? JSON.parse(formatGenesisFile(withReadOnlyStore(paths, (s) => s.manifests())))
   terminal.data(JSON.stringify(output, undefined, json ? 0 : 2))
   return exitCodes.done
 }

@@ -1,6 +1,6 @@
 /** Turns the mixnet options into a transport configuration, and chooses gateways accordingly. */
 
-import { awaitGateway, bestGateway } from '../../client/mixnet/gateway-choice.js'
+import { pollForSuitableGateway, bestGateway } from '../../client/mixnet/gateway-choice.js'
 import { NetworkDirectory } from '../../client/mixnet/network-directory.js'
 import {
   type CarrierConfiguration,
@@ -9,13 +9,13 @@ import {
   openCarrier,
 } from '../../client/mixnet/open-carrier.js'
 import { type ListenAddress, localServerUrl } from '../../client/platform/files/listen-address.js'
-import { quoted } from '../../proto/basics/truncate.js'
+import { quoteTruncated } from '../../proto/basics/truncate.js'
 import type { NodeOptions } from '../start-node.js'
 import { parseListenAddress } from './http-options.js'
 import { gatewayPicksMax } from './limits.js'
 import { type CliOptions, type OptionName, UsageError } from './options.js'
 
-/** An attempt count high enough that `awaitGateway` gives up the node's current gateway and picks another. */
+/** An attempt count high enough that `pollForSuitableGateway` gives up the node's current gateway and picks another. */
 const attemptsExhausted = Number.POSITIVE_INFINITY
 
 /** Returns the functions with which a node connects to the configured mixnet and chooses its gateways. */
@@ -41,7 +41,7 @@ export function createMixnetAccess(
       }
       try {
         for (let pick = 1; ; pick++) {
-          const chosen = await awaitGateway(
+          const chosen = await pollForSuitableGateway(
             directory,
             criteria,
             attemptsExhausted,
@@ -73,10 +73,10 @@ export function parseTransportOptions(chosen: CliOptions): CarrierConfiguration 
   }
   switch (kind) {
     case 'nym':
-      rejectOptions(chosen, kind, ['nym-client', 'mixnet-hop-delay-ms'])
+      assertOptionsNotGiven(chosen, kind, ['nym-client', 'mixnet-hop-delay-ms'])
       return { kind, ...toGateway, ...(apiUrl !== undefined && { apiUrl }) }
     case 'local': {
-      rejectOptions(chosen, kind, ['nym-client'])
+      assertOptionsNotGiven(chosen, kind, ['nym-client'])
       if (apiUrl === undefined) {
         throw new UsageError(
           '--mixnet local needs the nym-api of your network: --mixnet-api http://127.0.0.1:PORT/api',
@@ -91,7 +91,7 @@ export function parseTransportOptions(chosen: CliOptions): CarrierConfiguration 
       }
     }
     case 'nym-client': {
-      rejectOptions(chosen, kind, ['mixnet-api', 'gateway', 'tls', 'mixnet-hop-delay-ms'])
+      assertOptionsNotGiven(chosen, kind, ['mixnet-api', 'gateway', 'tls', 'mixnet-hop-delay-ms'])
       const url = chosen.text('nym-client')
       return { kind, ...(url !== undefined && { url }) }
     }
@@ -125,11 +125,11 @@ export function parseGatewayOption(chosen: CliOptions): string {
   const gateway = chosen.get('gateway')
   if (isGatewayName(gateway)) return gateway
   throw new UsageError(
-    `--gateway must be ${bestGateway} or the key of a gateway (the part after @ in an address), not ${quoted(gateway)}.`,
+    `--gateway must be ${bestGateway} or the key of a gateway (the part after @ in an address), not ${quoteTruncated(gateway)}.`,
   )
 }
 
-function rejectOptions(chosen: CliOptions, kind: string, options: readonly OptionName[]): void {
+function assertOptionsNotGiven(chosen: CliOptions, kind: string, options: readonly OptionName[]): void {
   const wrong = options.find((name) => chosen.has(name))
   if (wrong === undefined) return
   throw new UsageError(`--${wrong} does not work with --mixnet ${kind}.`)

@@ -2,19 +2,19 @@
 import type { MoveProgress } from '../addresses/connect-new-gateway.js'
 import type { FormerAddressStatus } from '../addresses/former-address-status.js'
 import { parseGatewayOption } from './mixnet-options.js'
-import { askRunningNode, initialisedPaths } from './node-directory.js'
+import { askRunningNode, requireInitialisedDataPaths } from './node-directory.js'
 import type { CliOptions } from './options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
 /** Moves the running node, and returns when its new address works. */
-export async function move(
+export async function moveNodeToAnotherGateway(
   cliOptions: CliOptions,
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
   const request = { gateway: parseGatewayOption(cliOptions), keepDays: cliOptions.get('keep-days') }
   const moved = await askRunningNode(
-    initialisedPaths(cliOptions),
+    requireInitialisedDataPaths(cliOptions),
     'move',
     request,
     createProgressPrinter(terminal),

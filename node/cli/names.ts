@@ -13,12 +13,12 @@ import { readPublicKey } from '../keys/key-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import { verifyStoredChain } from '../membership/federation.js'
 import { importSnapshot } from '../names/import-snapshot.js'
-import { verifySnapshot, writeSnapshot } from '../names/snapshot.js'
+import { verifySnapshot, encodeSnapshotWithHash } from '../names/snapshot.js'
 import { verifyStore } from '../names/verify-store.js'
-import { askOperator } from '../operator/client.js'
-import { takeLock } from '../store/lock.js'
-import { openStore, type Store } from '../store/store.js'
-import { initialisedPaths, withStore } from './node-directory.js'
+import { requestOverOperatorSocket } from '../operator/client.js'
+import { acquireExclusiveFileLock } from '../store/lock.js'
+import { openNameStore, type NameStore } from '../store/store.js'
+import { requireInitialisedDataPaths, withReadOnlyStore } from './node-directory.js'
 import { type CliOptions, UsageError } from './options.js'
 import { reportWrittenFile } from './report-written-file.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
@@ -27,17 +27,17 @@ import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
  * Exports all names as a snapshot. The file appears only once it is complete and verified, including its hash.
  * @param file The file to write, or `-` for stdout.
  */
-export async function exportNames(
+export async function exportNamesSnapshot(
   cliOptions: CliOptions,
   file: string,
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const paths = initialisedPaths(cliOptions)
+  const paths = requireInitialisedDataPaths(cliOptions)
   if (file !== '-' && existsSync(file)) {
     throw new UsageError(`${file} already exists. Nothing was changed.`)
   }
-  const written = await writeFileOrStdout(file, (path) => writeVerified(paths, path))
+  const written = await writeFileOrStdout(file, (path) => writeAndVerifySnapshot(paths, path))
   const { certificates, epoch, federationId } = written
   reportWrittenFile(terminal, file, {
     json,
@@ -48,12 +48,12 @@ export async function exportNames(
   return exitCodes.done
 }
 
-async function writeVerified(paths: DataPaths, file: string) {
-  const running = await askOperator(paths.operatorSocket, 'export')
+async function writeAndVerifySnapshot(paths: DataPaths, file: string) {
+  const running = await requestOverOperatorSocket(paths.operatorSocket, 'export')
   const temporary = `${file}.${process.pid}.new`
   try {
-    if (running !== undefined) await writeChunks(temporary, running)
-    else await withStoppedStore(paths, (store) => writeChunks(temporary, writeSnapshot(store)))
+    if (running !== undefined) await writeChunksToNewFile(temporary, running)
+    else await withStoppedStore(paths, (store) => writeChunksToNewFile(temporary, encodeSnapshotWithHash(store)))
     const summary = await verifySnapshot(createReadStream(temporary), nodeSignatures)
     await rename(temporary, file)
     return summary
@@ -62,7 +62,7 @@ async function writeVerified(paths: DataPaths, file: string) {
   }
 }
 
-async function writeChunks(
+async function writeChunksToNewFile(
   path: string,
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
 ): Promise<void> {
@@ -81,13 +81,13 @@ async function writeChunks(
  * Verifies a whole snapshot, and then imports it into the store of a stopped node.
  * @param file The file to read, or `-` for stdin.
  */
-export async function importNames(
+export async function importNamesSnapshot(
   cliOptions: CliOptions,
   file: string,
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const paths = initialisedPaths(cliOptions)
+  const paths = requireInitialisedDataPaths(cliOptions)
   if (file !== '-' && !existsSync(file)) throw new UsageError(`${file} does not exist.`)
   const nodeKey = readPublicKey(paths.nodeKey, 'node key')
   const read = (path: string) =>
@@ -123,11 +123,11 @@ export async function importNames(
  */
 async function withStoppedStore<Result>(
   paths: DataPaths,
-  use: (store: Store) => Promise<Result>,
+  use: (store: NameStore) => Promise<Result>,
 ): Promise<Result> {
-  const lock = takeLock(paths.lock)
+  const lock = acquireExclusiveFileLock(paths.lock)
   try {
-    const store = openStore(paths.store)
+    const store = openNameStore(paths.store)
     try {
       return await use(store)
     } finally {
@@ -139,9 +139,9 @@ async function withStoppedStore<Result>(
 }
 
 /** Verifies all stored certificates. It uses a separate read-only connection, so the node may be running. */
-export function verify(cliOptions: CliOptions, json: boolean, terminal: Terminal): ExitCode {
-  const paths = initialisedPaths(cliOptions)
-  const findings = withStore(paths, (store) =>
+export function verifyStoredCertificates(cliOptions: CliOptions, json: boolean, terminal: Terminal): ExitCode {
+  const paths = requireInitialisedDataPaths(cliOptions)
+  const findings = withReadOnlyStore(paths, (store) =>
     verifyStore(store, nodeSignatures, (checked, of) => {
       if (checked % 10_000 === 0) terminal.notice(`${checked} of ${of} certificates checked`)
     }),

@@ -6,7 +6,7 @@ import { type DataPaths, dataPaths } from '../keys/data-directory.js'
 import { missingNodeMessage } from '../membership/new-data-directory.js'
 import { askOperatorJson } from '../operator/client.js'
 import { OperatorError } from '../operator/protocol.js'
-import { openStore, type Store } from '../store/store.js'
+import { openNameStore, type NameStore } from '../store/store.js'
 import { type CliOptions, dataDirectoryOf, UsageError } from './options.js'
 
 /**
@@ -23,15 +23,15 @@ export function formatDataOption(cliOptions: CliOptions): string {
  * Returns the paths in the selected data directory.
  * @throws UsageError if the directory holds no node
  */
-export function initialisedPaths(cliOptions: CliOptions): DataPaths {
+export function requireInitialisedDataPaths(cliOptions: CliOptions): DataPaths {
   const paths = dataPaths(dataDirectoryOf(cliOptions))
   if (pathExists(paths.store, '--data')) return paths
   throw new UsageError(missingNodeMessage(paths))
 }
 
 /** Runs `read` on a read-only connection to the node's store. The node may be running. */
-export function withStore<Result>(paths: DataPaths, read: (store: Store) => Result): Result {
-  const store = openStore(paths.store, { readonly: true })
+export function withReadOnlyStore<Result>(paths: DataPaths, read: (store: NameStore) => Result): Result {
+  const store = openNameStore(paths.store, { readonly: true })
   try {
     return read(store)
   } finally {

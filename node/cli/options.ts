@@ -14,7 +14,7 @@ import { FileError } from '../../client/platform/files/errors.js'
 import { expandTilde } from '../../client/platform/files/folders.js'
 import { readPassphraseFile } from '../../client/platform/files/passphrase-file.js'
 import { readJson } from '../../client/platform/files/text-file.js'
-import { quoted, truncateErrorMessage } from '../../proto/basics/truncate.js'
+import { quoteTruncated, truncateErrorMessage } from '../../proto/basics/truncate.js'
 import { admissionBitsMax, durationMsMax } from '../../proto/limits.js'
 import { keepDaysDefault } from '../addresses/keep-days.js'
 import { dataPaths } from '../keys/data-directory.js'
@@ -285,12 +285,12 @@ type ValueOf<Name extends OptionName> = (typeof optionSpecs)[Name] extends {
 
 const environmentPrefix = 'ROOKERY_NODE_'
 
-export function environmentName(name: OptionName): string {
+export function environmentVariableOfOption(name: OptionName): string {
   return environmentPrefix + name.replaceAll('-', '_').toUpperCase()
 }
 
 /** Returns the placeholder for an option's value in the help text. */
-export function placeholder(name: OptionName): string {
+export function helpPlaceholderOfOption(name: OptionName): string {
   const { value } = specOf(name)
   if (value.kind === 'choice') return value.of.join('|')
   if (value.kind === 'flag') return 'true'
@@ -322,7 +322,7 @@ export function parseCliOptions(
 ): CliOptions {
   const values = new Map<OptionName, OptionValue>()
   const setIfAbsent = (name: OptionName, value: unknown, where: string) => {
-    if (!values.has(name)) values.set(name, parseValue(value, specOf(name).value, where))
+    if (!values.has(name)) values.set(name, parseOptionValue(value, specOf(name).value, where))
   }
   for (const name of optionNames) {
     if (flags[name] !== undefined) setIfAbsent(name, flags[name], `--${name}`)
@@ -330,7 +330,7 @@ export function parseCliOptions(
   for (const [variable, value] of Object.entries(
     readPrefixedVariables(environment, environmentPrefix),
   )) {
-    const name = optionNames.find((candidate) => environmentName(candidate) === variable)
+    const name = optionNames.find((candidate) => environmentVariableOfOption(candidate) === variable)
     if (name === undefined && isServiceDiscoveryVariable(variable)) continue
     if (name === undefined) throw new UsageError(`Unknown option: ${variable}`)
     setIfAbsent(name, value, variable)
@@ -381,12 +381,12 @@ export function withFileUsageErrors<Content>(read: () => Content): Content {
   }
 }
 
-function parseValue(value: unknown, kind: ValueKind, where: string): OptionValue {
+function parseOptionValue(value: unknown, kind: ValueKind, where: string): OptionValue {
   const printedValue = JSON.stringify(value)
-  if (kind.kind === 'list') return parseList(value, where)
+  if (kind.kind === 'list') return parseCommaSeparatedList(value, where)
   if (kind.kind === 'urls') {
     const { protocols } = kind
-    return parseList(value, where).map((one) => parseUrl(one, protocols, where))
+    return parseCommaSeparatedList(value, where).map((one) => parseUrl(one, protocols, where))
   }
   if (Array.isArray(value)) throw new UsageError(`${where} can only be given once.`)
   if (kind.kind === 'whole') {
@@ -417,14 +417,14 @@ function parseUrl(value: string, protocols: readonly string[], where: string): s
   const { protocol } = URL.canParse(value) ? new URL(value) : { protocol: '' }
   if (protocols.includes(protocol)) return value
   const forms = protocols.map((one) => `${one}//…`).join(' or ')
-  throw new UsageError(`${where} must be a URL ${forms}, not ${quoted(value)}.`)
+  throw new UsageError(`${where} must be a URL ${forms}, not ${quoteTruncated(value)}.`)
 }
 
-function parseList(value: unknown, where: string): readonly string[] {
+function parseCommaSeparatedList(value: unknown, where: string): readonly string[] {
   const values: readonly unknown[] = Array.isArray(value) ? value : [value]
   return values.flatMap((one) => {
     if (typeof one === 'string') return one.split(',').flatMap((part) => part.trim() || [])
-    throw new UsageError(`${where} must be text, not ${quoted(one)}.`)
+    throw new UsageError(`${where} must be text, not ${quoteTruncated(one)}.`)
   })
 }
 
@@ -435,7 +435,7 @@ function parseList(value: unknown, where: string): readonly string[] {
 export function dataDirectoryOf(cliOptions: CliOptions): string {
   const directory = cliOptions.text('data')
   if (directory !== undefined) return directory
-  throw new UsageError(`Missing data directory. Use --data DIR or ${environmentName('data')}.`)
+  throw new UsageError(`Missing data directory. Use --data DIR or ${environmentVariableOfOption('data')}.`)
 }
 
 /**
@@ -450,7 +450,7 @@ export function readPassphrase(cliOptions: CliOptions): Uint8Array | undefined {
   if (text === '') {
     throw new UsageError(`${path}: the first line is empty. It must contain the passphrase.`)
   }
-  return passphraseBytes(text)
+  return encodePassphraseAsNfc(text)
 }
 
 /**
@@ -479,7 +479,7 @@ export function readPassphraseCandidates(cliOptions: CliOptions): readonly Uint8
   const { text, earlier } = withFileUsageErrors(() => readPassphraseFile(path))
   // Called only for its error, which explains what is wrong with the file.
   if (earlier.length === 0) readPassphrase(cliOptions)
-  return [text ?? '', ...earlier].map(passphraseBytes)
+  return [text ?? '', ...earlier].map(encodePassphraseAsNfc)
 }
 
 function isOpenedBy(nodeKey: string, passphrase: Uint8Array): boolean {
@@ -493,6 +493,6 @@ function isOpenedBy(nodeKey: string, passphrase: Uint8Array): boolean {
 }
 
 /** Encodes a passphrase in Unicode NFC, so that it gives the same bytes whichever keyboard it was typed on. */
-function passphraseBytes(text: string): Uint8Array {
+function encodePassphraseAsNfc(text: string): Uint8Array {
   return Buffer.from(text.normalize('NFC'))
 }

@@ -1,13 +1,13 @@
 /** The `mixnet` command. It lists, adds and removes the mix nodes and gateways of the federation's own mixnet. */
 import type { MixnetAnswer, NymNodeLine } from '../nym-api/mixnet-command.js'
-import { askRunningNode, initialisedPaths } from './node-directory.js'
+import { askRunningNode, requireInitialisedDataPaths } from './node-directory.js'
 import { type CliOptions, UsageError } from './options.js'
 import { formatTable } from './table.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
 const changes = ['add', 'remove', 'list']
 
-export async function mixnet(
+export async function addRemoveOrListNymNodes(
   cliOptions: CliOptions,
   change: string,
   what: readonly string[],
@@ -25,7 +25,7 @@ export async function mixnet(
   }
   const request = { change, what }
   const mixnet = (await askRunningNode(
-    initialisedPaths(cliOptions),
+    requireInitialisedDataPaths(cliOptions),
     'mixnet',
     request,
   )) as unknown as MixnetAnswer

@@ -7,11 +7,11 @@ export const processTerminal: Terminal = {
   notice: (line) => process.stderr.write(`${line}\n`),
   width: process.stderr.isTTY ? process.stderr.columns : undefined,
   environment: process.env,
-  stopRequested,
+  stopRequested: waitForStopSignal,
   abandon: process.exit,
 }
 
-function stopRequested(): Promise<string> {
+function waitForStopSignal(): Promise<string> {
   ignoreOutputErrors()
   return new Promise((resolve) => {
     // Listen only once, so that a second signal ends the process immediately.

@@ -1,6 +1,6 @@
 /** The command line of rookery-node. */
 import yargs, { type Argv } from 'yargs'
-import { completionCommand, completionHint } from '../../client/platform/command-line/completion.js'
+import { createCompletionCommand, completionHelpHint } from '../../client/platform/command-line/completion.js'
 import { rewriteHelpAndVersion } from '../../client/platform/command-line/help-and-version.js'
 import { explainUsageError } from '../../client/platform/command-line/suggestions.js'
 import { disableHelpCache } from '../../client/platform/command-line/yargs.js'
@@ -21,7 +21,7 @@ const name = 'rookery-node'
  * @param args The arguments, without the program's name.
  * @param wrap Adjusts the options with which the node starts, for a program that observes the node.
  */
-export async function run(
+export async function runCommandLine(
   args: readonly string[],
   terminal: Terminal,
   wrap?: WrapNode,
@@ -36,7 +36,7 @@ export async function run(
     .alias('version', 'v')
   const parser = addCommands(described, selection, { terminal, wrap })
     .command(
-      completionCommand(
+      createCompletionCommand(
         name,
         (text) => {
           script = text.trimEnd()
@@ -55,10 +55,10 @@ export async function run(
     .parserConfiguration({ 'camel-case-expansion': false, 'duplicate-arguments-array': true })
     .epilogue(
       `You can also set each option in the environment as ROOKERY_NODE_…, or in the --config file.
-${completionHint(name)}`,
+${completionHelpHint(name)}`,
     )
   const code = await withErrorReporting(terminal, async () => {
-    const answer = await parse(parser, rewriteHelpAndVersion(args))
+    const answer = await parseAndCaptureHelpText(parser, rewriteHelpAndVersion(args))
     const outputText = script ?? answer
     if (selection.command === undefined) {
       if (outputText !== '') terminal.data(outputText)
@@ -83,7 +83,7 @@ ${completionHint(name)}`,
  * Parses the arguments, and returns the help or version text if that was requested.
  * @throws UsageError
  */
-function parse(parser: Argv, args: readonly string[]): Promise<string> {
+function parseAndCaptureHelpText(parser: Argv, args: readonly string[]): Promise<string> {
   return new Promise((resolve, reject) => {
     parser.fail((message, error, command) => {
       let help = ''
@@ -110,13 +110,13 @@ async function withErrorReporting(
     return await run()
   } catch (error) {
     if (!(error instanceof Error)) throw error
-    terminal.notice(`rookery-node: ${isBug(error) ? error.stack : error.message}`)
+    terminal.notice(`rookery-node: ${isProgrammingError(error) ? error.stack : error.message}`)
     if (error instanceof NotRunningError) return exitCodes.notRunning
     const misused = error instanceof UsageError || error instanceof SocketPathError
     return misused ? exitCodes.usage : exitCodes.failed
   }
 }
 
-function isBug(error: Error): boolean {
+function isProgrammingError(error: Error): boolean {
   return error instanceof TypeError || error instanceof RangeError
 }

@@ -16,7 +16,7 @@ export type WrapNode = (options: NodeOptions) => NodeOptions
  * Runs a node until it gets a stop signal or hits a fatal error. The process then exits immediately, because a mixnet
  * client that is still starting would keep it alive for minutes.
  */
-export async function start(
+export async function runNodeUntilStopped(
   cliOptions: CliOptions,
   json: boolean,
   terminal: Terminal,
@@ -33,7 +33,7 @@ export async function start(
     wrap({
       dataDirectory: dataDirectoryOf(cliOptions),
       passphrase: readExistingPassphrase(cliOptions),
-      settings: settingsOf(cliOptions),
+      settings: nodeSettingsFromOptions(cliOptions),
       loggers,
       clock: Date.now,
       ...createMixnetAccess(configuration),
@@ -82,7 +82,7 @@ function readyReportOf(node: RunningNode) {
   }
 }
 
-function settingsOf(cliOptions: CliOptions): NodeSettings {
+function nodeSettingsFromOptions(cliOptions: CliOptions): NodeSettings {
   const requestsPerMinute = cliOptions.get('requests-per-minute')
   const nodeRequestsPerSecond = cliOptions.get('node-requests-per-second')
   const { requestBurst, nodeRequestBurst } = defaultSettings

@@ -9,24 +9,24 @@ import type { Health } from '../status/health.js'
 import type { PeerStatus } from '../status/peer-status.js'
 import type { NodeStatus } from '../status/status.js'
 import { isLockHeld } from '../store/lock.js'
-import type { Store } from '../store/store.js'
+import type { NameStore } from '../store/store.js'
 import { healthTimeoutMs } from './limits.js'
-import { initialisedPaths, withStore } from './node-directory.js'
+import { requireInitialisedDataPaths, withReadOnlyStore } from './node-directory.js'
 import type { CliOptions } from './options.js'
 import { formatTable } from './table.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
-export async function status(
+export async function runStatusCommand(
   cliOptions: CliOptions,
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const paths = initialisedPaths(cliOptions)
+  const paths = requireInitialisedDataPaths(cliOptions)
   const running = await askOperatorJson(paths.operatorSocket, 'status')
   const inUse = running === undefined && isLockHeld(paths.lock)
   const fields = running
     ? { running: true, ...running }
-    : { running: false, ...(inUse && { inUse }), ...withStore(paths, readStoredStatus) }
+    : { running: false, ...(inUse && { inUse }), ...withReadOnlyStore(paths, readStoredStatus) }
   if (json) terminal.data(JSON.stringify(fields))
   else printStatus(fields, terminal)
   if (inUse) terminal.notice(`rookery-node: ${inUseMessage}`)
@@ -41,7 +41,7 @@ const inUseMessage =
   'Another process uses this data directory and does not answer yet: a node that is just starting or stopping, or ' +
   'an import.'
 
-function readStoredStatus(store: Store) {
+function readStoredStatus(store: NameStore) {
   const [genesis, ...later] = verifyStoredChain(store.manifests(), nodeSignatures)
   const federationId = bytesToHex(genesis.manifest.federationId)
   store.advanceNamesRoot(Number.POSITIVE_INFINITY)
@@ -108,12 +108,12 @@ const peerColumns: readonly (readonly [string, (peer: PeerStatus) => string | nu
   ['last heard', ({ lagMs }) => (lagMs === null ? null : `${Math.round(lagMs / 1_000)} s ago`)],
 ]
 
-export async function health(
+export async function runHealthCommand(
   cliOptions: CliOptions,
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const paths = initialisedPaths(cliOptions)
+  const paths = requireInitialisedDataPaths(cliOptions)
   const { healthy, reasons } = await queryHealth(paths)
   if (json) terminal.data(JSON.stringify({ healthy, reasons }))
   else terminal.data(healthy ? 'healthy' : `unhealthy: ${reasons.join(' ')}`)

@@ -4,13 +4,13 @@
  */
 import { createHash, randomBytes } from 'node:crypto'
 import type { ClaimOutcome, Driver } from '../../cluster/ports.js'
-import { findWork } from '../../proto/names/proof-of-work.js'
+import { searchProofOfWorkCounter } from '../../proto/names/proof-of-work.js'
 import {
   type Registration,
   type RegistrationContent,
   signRegistration,
 } from '../../proto/names/registration.js'
-import { type Signer, verified } from '../../proto/signatures/signatures.js'
+import { type Signer, markAsVerified } from '../../proto/signatures/signatures.js'
 import { nodeP256Signer } from '../keys/signatures.js'
 import type { Federation } from '../membership/federation.js'
 import { OperatorError } from '../operator/protocol.js'
@@ -66,7 +66,7 @@ function parseSeed(value: unknown): string {
 }
 
 /** Latency percentiles in milliseconds, rounded to a tenth. */
-interface Latency {
+interface LatencyPercentiles {
   readonly p50: number
   readonly p99: number
   readonly max: number
@@ -95,7 +95,7 @@ export async function* generateLoad(deps: LoadDeps, options: LoadOptions): Async
   }
   const counts: LoadCounts = { submitted: 0, certified: 0, taken: 0, refused: 0, unanswered: 0 }
   const latencies: number[] = []
-  const owners = Array.from({ length: ownersCount }, (_, i) => ownerOf(`${seed} ${i}`))
+  const owners = Array.from({ length: ownersCount }, (_, i) => deriveOwnerSigner(`${seed} ${i}`))
   const total = Math.max(1, Math.floor(rate * seconds))
   const startedMs = performance.now()
   let reportedAtMs = startedMs
@@ -104,9 +104,9 @@ export async function* generateLoad(deps: LoadDeps, options: LoadOptions): Async
     // Submit at most 50 ms' worth at once, so that the node can answer other requests in between.
     const upTo = Math.min(due, counts.submitted + Math.ceil(rate / 20) + 1)
     while (counts.submitted < upTo) {
-      submit(deps, nameOf(seed, counts.submitted), owners, counts, latencies)
+      submitClaimAndRecordOutcome(deps, generatedLoadName(seed, counts.submitted), owners, counts, latencies)
     }
-    await pause(tickMs)
+    await sleep(tickMs)
     if (performance.now() - reportedAtMs < progressMs) continue
     reportedAtMs = performance.now()
     yield { progress: { ...counts, seconds: secondsSince(startedMs) } }
@@ -114,7 +114,7 @@ export async function* generateLoad(deps: LoadDeps, options: LoadOptions): Async
   const madeIn = secondsSince(startedMs)
   const endMs = performance.now() + drainTimeoutMs
   while (countUnanswered(counts) > 0 && performance.now() < endMs) {
-    await pause(tickMs)
+    await sleep(tickMs)
     if (performance.now() - reportedAtMs < progressMs) continue
     reportedAtMs = performance.now()
     // Keep sending progress. Otherwise the operator's connection would time out exactly when nothing is being decided.
@@ -132,7 +132,7 @@ export async function* generateLoad(deps: LoadDeps, options: LoadOptions): Async
   }
 }
 
-function submit(
+function submitClaimAndRecordOutcome(
   { driver, federation, clock }: LoadDeps,
   name: string,
   owners: readonly Signer[],
@@ -142,7 +142,7 @@ function submit(
   const owner = owners[counts.submitted % owners.length]
   if (owner === undefined) throw new RangeError('There are owners')
   counts.submitted += 1
-  const registration = claimOf(name, owner, federation, clock())
+  const registration = buildSignedClaim(name, owner, federation, clock())
   const submittedMs = performance.now()
   const onAnswer = (answer: ClaimOutcome) => {
     latencies.push(performance.now() - submittedMs)
@@ -150,10 +150,10 @@ function submit(
     else counts.refused += 1
   }
   // The claim needs no verification: this function has just signed it and computed its proof of work.
-  driver.submit(verified({ kind: 'registration', registration } as const), onAnswer)
+  driver.submit(markAsVerified({ kind: 'registration', registration } as const), onAnswer)
 }
 
-function claimOf(name: string, owner: Signer, federation: Federation, nowMs: number): Registration {
+function buildSignedClaim(name: string, owner: Signer, federation: Federation, nowMs: number): Registration {
   const { id: federationId, current, nodeKey } = federation
   const content: RegistrationContent = {
     federationId,
@@ -172,19 +172,19 @@ function claimOf(name: string, owner: Signer, federation: Federation, nowMs: num
 }
 
 function solveProofOfWork(content: RegistrationContent, bits: number): number {
-  const search = findWork(content, bits)
+  const search = searchProofOfWorkCounter(content, bits)
   for (;;) {
     const { done, value } = search.next()
     if (done) return value
   }
 }
 
-function nameOf(seed: string, index: number): string {
+function generatedLoadName(seed: string, index: number): string {
   return `load-${seed}-${index}`
 }
 
 /** Derives an owner's key from a label, so that a repeated load comes from the same owners. */
-function ownerOf(label: string): Signer {
+function deriveOwnerSigner(label: string): Signer {
   for (let attempt = 0; ; attempt++) {
     try {
       return nodeP256Signer(createHash('sha256').update(`${label} ${attempt}`).digest())
@@ -202,7 +202,7 @@ function secondsSince(startedMs: number): number {
   return Math.round(performance.now() - startedMs) / 1_000
 }
 
-function summariseLatencies(latencies: readonly number[]): Latency {
+function summariseLatencies(latencies: readonly number[]): LatencyPercentiles {
   const sorted = [...latencies].sort((a, b) => a - b)
   const at = (share: number) => {
     const one = sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0
@@ -211,6 +211,6 @@ function summariseLatencies(latencies: readonly number[]): Latency {
   return { p50: at(0.5), p99: at(0.99), max: at(1) }
 }
 
-function pause(ms: number): Promise<void> {
+function sleep(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms))
 }

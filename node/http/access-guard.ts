@@ -4,7 +4,7 @@ import type { IncomingHttpHeaders } from 'node:http'
 import { isLoopback } from '../../proto/basics/loopback.js'
 import type { HttpConfig } from './config.js'
 
-export interface Rejection {
+export interface HttpRejection {
   readonly status: 401 | 403 | 405 | 421
   readonly sentence: string
   readonly headers?: Readonly<Record<string, string>>
@@ -13,7 +13,7 @@ export interface Rejection {
 export type AccessGuard = (request: {
   readonly method: string
   readonly headers: IncomingHttpHeaders
-}) => Rejection | undefined
+}) => HttpRejection | undefined
 
 export function createAccessGuard({ token, tls }: Pick<HttpConfig, 'token' | 'tls'>): AccessGuard {
   return ({ method, headers }) => {

@@ -1,5 +1,5 @@
 /** Caches the result of `compute` for `ttlMs`, so that many simultaneous requests cause only one call. */
-export function cachedFor<Value>(ttlMs: number, compute: () => Value): () => Value {
+export function memoiseWithTtl<Value>(ttlMs: number, compute: () => Value): () => Value {
   let last: { readonly value: Value; readonly atMs: number } | undefined
   return () => {
     const nowMs = performance.now()

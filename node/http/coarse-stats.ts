@@ -7,7 +7,7 @@ import type { NodeStatus } from '../status/status.js'
 import { coarseStatsSampleIntervalMs, exactStatsDevicesMin } from './limits.js'
 import type { HttpDataSource } from './responses.js'
 
-type Read = (status: NodeStatus) => number
+type Read = (publishableCoarseStatus: NodeStatus) => number
 
 /** The counters that only grow, from 0 at startup, each with the step to which it is rounded. */
 const counters = {
@@ -48,7 +48,7 @@ export function withCoarseStats(
   let packets = source.packets()
   let packetsAtMs = elapsedMs()
 
-  function status(): NodeStatus {
+  function publishableCoarseStatus(): NodeStatus {
     const now = source.status()
     const atMs = elapsedMs()
     if (latestSample === undefined || atMs - latestSample.atMs >= coarseStatsSampleIntervalMs) {
@@ -74,7 +74,7 @@ export function withCoarseStats(
 
   return {
     ...source,
-    status,
+    status: publishableCoarseStatus,
     packets() {
       const now = source.packets()
       const atMs = elapsedMs()

@@ -17,7 +17,7 @@ export interface FiguresRecorder {
   stop(): void
 }
 
-export function recordFigures(source: HttpDataSource, clock: () => number): FiguresRecorder {
+export function startSamplingFigures(source: HttpDataSource, clock: () => number): FiguresRecorder {
   /**
    * Returns the current figures, or undefined if the store has failed. The node already knows of that failure and is
    * stopping.
@@ -41,7 +41,7 @@ export function recordFigures(source: HttpDataSource, clock: () => number): Figu
   recordTimer.unref()
   let liveTimer: NodeJS.Timeout | undefined
 
-  function tick(): void {
+  function sendSampleToWatchers(): void {
     const now = trySample()
     if (now !== undefined) for (const watcher of watchers) watcher(now)
   }
@@ -50,7 +50,7 @@ export function recordFigures(source: HttpDataSource, clock: () => number): Figu
     history: () => ({ everySeconds, figures }),
     watch(watcher) {
       watchers.add(watcher)
-      liveTimer ??= setInterval(tick, 1_000).unref()
+      liveTimer ??= setInterval(sendSampleToWatchers, 1_000).unref()
       return () => {
         watchers.delete(watcher)
         if (watchers.size > 0) return

@@ -8,7 +8,7 @@ import type { HttpDataSource } from './responses.js'
 /** A metric's value: a single number, or one number per label value. */
 type MetricValue = number | Readonly<Record<string, number>> | undefined
 
-interface Metric {
+interface MetricDefinition {
   readonly help: string
   readonly label?: string
   /** Set for a counter, which only grows from 0 at startup. Other metrics are gauges. */
@@ -26,7 +26,7 @@ type MetricInput = ReturnType<HttpDataSource['status']> & { readonly healthy: bo
 /** Returns the first eight digits of a node key, which is how `status` shows it. */
 const shortKey = (nodeKey: string) => nodeKey.slice(0, 8)
 
-const metrics: Readonly<Record<string, Metric>> = {
+const metrics: Readonly<Record<string, MetricDefinition>> = {
   rookery_healthy: {
     help: 'Whether the node is healthy',
     measure: ({ healthy }) => Number(healthy),
@@ -211,16 +211,16 @@ const metrics: Readonly<Record<string, Metric>> = {
   },
 }
 
-export interface Metrics {
+export interface PrometheusExporter {
   readonly contentType: string
   text(): Promise<string>
 }
 
-export function createMetrics(source: Pick<HttpDataSource, 'status' | 'health'>): Metrics {
+export function createPrometheusExporter(source: Pick<HttpDataSource, 'status' | 'health'>): PrometheusExporter {
   const registry = new Registry()
   collectDefaultMetrics({ register: registry })
   const updates = Object.entries(metrics).map(([name, metric]) =>
-    registerMetric(registry, name, metric),
+    registerMetricAndGetUpdater(registry, name, metric),
   )
   return {
     contentType: registry.contentType,
@@ -232,10 +232,10 @@ export function createMetrics(source: Pick<HttpDataSource, 'status' | 'health'>)
   }
 }
 
-function registerMetric(
+function registerMetricAndGetUpdater(
   registry: Registry,
   name: string,
-  metric: Metric,
+  metric: MetricDefinition,
 ): (now: MetricInput) => void {
   const { label, measure, isCounter, isUserActivity } = metric
   const help = isUserActivity

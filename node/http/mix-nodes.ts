@@ -3,13 +3,13 @@
  * other local network has a counters endpoint. The public network does not publish these figures.
  */
 import type { NymNodeLine } from '../nym-api/mixnet-command.js'
-import { cachedFor } from './cached-for.js'
+import { memoiseWithTtl } from './cached-for.js'
 import { mixNodesCacheMs, mixNodesFetchTimeoutMs } from './limits.js'
 import type { HttpDataSource } from './responses.js'
 import type { MixNodes, ResponseOf } from './schemas.js'
 
 /** The counters of one node, as `GET /counters` returns them. See docs/protocol/nym.md, "Counters". */
-interface Counters {
+interface MixNodePacketCounters {
   readonly identity: string
   readonly role: 'mix' | 'gateway'
   readonly layer?: number
@@ -27,7 +27,7 @@ export function createMixNodesHandler(
   const counted =
     countersUrl === undefined
       ? async () => ({ nodes: [] })
-      : cachedFor(mixNodesCacheMs, () => fetchCounters(countersUrl))
+      : memoiseWithTtl(mixNodesCacheMs, () => fetchMixNodeCounters(countersUrl))
   return async () => {
     const own = ownMixnet()
     return own === undefined ? counted() : { nodes: own.nodes.flatMap(fromOwnMixnetNode) }
@@ -47,17 +47,17 @@ function fromOwnMixnetNode(node: NymNodeLine): MixNodesAnswer['nodes'] {
   return [{ key: identity, role, layer, answersPercent, ...packets }]
 }
 
-async function fetchCounters(url: string): Promise<MixNodesAnswer> {
+async function fetchMixNodeCounters(url: string): Promise<MixNodesAnswer> {
   try {
     const response = await fetch(url, { signal: AbortSignal.timeout(mixNodesFetchTimeoutMs) })
-    const { nodes } = (await response.json()) as { readonly nodes: readonly Counters[] }
-    return { nodes: nodes.map(fromCounters) }
+    const { nodes } = (await response.json()) as { readonly nodes: readonly MixNodePacketCounters[] }
+    return { nodes: nodes.map(mixNodeEntryFromCounters) }
   } catch {
     return { nodes: [] }
   }
 }
 
-function fromCounters(node: Counters): MixNodesAnswer['nodes'][number] {
+function mixNodeEntryFromCounters(node: MixNodePacketCounters): MixNodesAnswer['nodes'][number] {
   const { identity, role, layer = null, receivedLastSecond, sentLastSecond, droppedTotal } = node
   return {
     key: identity,

@@ -1,7 +1,7 @@
 /** Connects a running node to its HTTP server, if the operator has enabled one. */
 
 import type { NodeDeps, ServiceOptions } from '../build-services.js'
-import { mixnetAnswer } from '../nym-api/mixnet-command.js'
+import { buildMixnetListAnswer } from '../nym-api/mixnet-command.js'
 import { checkNodeHealth, type NodeStatus, type StatusDeps } from '../status/status.js'
 import type { HttpConfig } from './config.js'
 import type { HttpDataSource } from './responses.js'
@@ -20,7 +20,7 @@ interface StatusSources {
  * Starts the HTTP server. Returns undefined if none is configured.
  * @throws HttpPortError
  */
-export async function openHttp(
+export async function startHttpServerIfConfigured(
   { http: choice, loggers, clock }: HttpOptions,
   { driver, federation, wayBack, quality, ownMixnet }: NodeDeps,
   { looked, status }: StatusSources,
@@ -36,7 +36,7 @@ export async function openHttp(
     packets: () => wayBack.packets(clock()),
     ways: () => quality.table.ways,
     look: (name) => driver.look(name),
-    ownMixnet: () => (ownMixnet.isWatching ? mixnetAnswer(ownMixnet) : undefined),
+    ownMixnet: () => (ownMixnet.isWatching ? buildMixnetListAnswer(ownMixnet) : undefined),
   }
   return serveHttp({ choice, facts, clock, log: loggers.operator })
 }

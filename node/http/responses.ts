@@ -56,7 +56,7 @@ export function statusResponse({
   }
 }
 
-export function mixnetResponse({ status }: NodeSnapshot): ResponseOf<typeof schemas.MixnetWay> {
+export function mixnetConnectionResponse({ status }: NodeSnapshot): ResponseOf<typeof schemas.MixnetWay> {
   const { gateway, reachableSince, roundTripMs, probesSent, probesLost } = status.reachability
   return {
     state: status.mixnet,
@@ -104,7 +104,7 @@ export function presenceResponse({
   return { nodes: nodes.map((node) => ({ ...node, vouched: vouchersGivenBy(node.nodeKey) })) }
 }
 
-export function keysResponse({ status, manifest }: NodeSnapshot): ResponseOf<typeof schemas.Keys> {
+export function publicKeysResponse({ status, manifest }: NodeSnapshot): ResponseOf<typeof schemas.Keys> {
   const { federationId, nodeKey, epoch } = status
   const members = manifest.members.map((member) => ({
     nodeKey: bytesToHex(member.nodeKey),
@@ -180,7 +180,7 @@ export function outboxResponse({ status }: NodeSnapshot): ResponseOf<typeof sche
   }
 }
 
-export function qualityResponse(ways: readonly MeasuredPath[]): ResponseOf<typeof schemas.Quality> {
+export function pathQualityResponse(ways: readonly MeasuredPath[]): ResponseOf<typeof schemas.Quality> {
   const percent = (part: number) => Math.round(part * 1_000) / 10
   const formatMeasurement = <Measured extends Pick<MeasuredPath, 'lost' | 'roundTripMs'>>(
     one: Measured,
@@ -195,7 +195,7 @@ export function qualityResponse(ways: readonly MeasuredPath[]): ResponseOf<typeo
  * Builds the response to a name lookup.
  * @param name The name in normal form.
  */
-export function nameResponse(
+export function nameLookupResponse(
   name: string,
   known: NameLookupResult,
 ): ResponseOf<typeof schemas.Name> {

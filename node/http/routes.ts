@@ -2,11 +2,11 @@
 import type { FastifyInstance, FastifyReply } from 'fastify'
 import type { Static, TSchema } from 'typebox'
 import { parseTypedName } from '../../proto/names/names.js'
-import { cachedFor } from './cached-for.js'
+import { memoiseWithTtl } from './cached-for.js'
 import type { HttpConfig } from './config.js'
 import type { FiguresRecorder } from './figures.js'
 import { listedContestsMax, routeCacheMs, watcherBufferedBytesMax, watchersMax } from './limits.js'
-import { createMetrics } from './metrics.js'
+import { createPrometheusExporter } from './metrics.js'
 import { createMixNodesHandler } from './mix-nodes.js'
 import * as answers from './responses.js'
 import type { NamedSchema, ResponseOf } from './schemas.js'
@@ -19,7 +19,7 @@ export interface RoutesDeps {
 }
 
 export function addRoutes(app: FastifyInstance, { facts, figures, choice }: RoutesDeps): void {
-  const cachedSnapshot = cachedFor(routeCacheMs, () => {
+  const cachedSnapshot = memoiseWithTtl(routeCacheMs, () => {
     return { status: facts.status(), health: facts.health(), manifest: facts.manifest() }
   })
 
@@ -27,7 +27,7 @@ export function addRoutes(app: FastifyInstance, { facts, figures, choice }: Rout
    * Adds a GET route with its response schema.
    * @param answer Returns the body. It receives the reply so that it can set the status code.
    */
-  function get<Schema extends TSchema & NamedSchema>(
+  function addGetRoute<Schema extends TSchema & NamedSchema>(
     path: string,
     schema: Schema,
     answer: (reply: FastifyReply) => ResponseOf<Schema> | Promise<ResponseOf<Schema>>,
@@ -43,7 +43,7 @@ export function addRoutes(app: FastifyInstance, { facts, figures, choice }: Rout
     app.get(path, { schema: routeSchema }, async (_, reply) => answer(reply))
   }
 
-  get(
+  addGetRoute(
     '/health',
     schemas.Health,
     (reply) => {
@@ -53,7 +53,7 @@ export function addRoutes(app: FastifyInstance, { facts, figures, choice }: Rout
     },
     [200, 503],
   )
-  get(
+  addGetRoute(
     '/ready',
     schemas.Readiness,
     (reply) => {
@@ -63,26 +63,26 @@ export function addRoutes(app: FastifyInstance, { facts, figures, choice }: Rout
     },
     [200, 503],
   )
-  get('/api/status', schemas.Status, () => answers.statusResponse(cachedSnapshot()))
-  get('/api/mixnet', schemas.MixnetWay, () => answers.mixnetResponse(cachedSnapshot()))
-  get('/api/presence', schemas.Presence, () => answers.presenceResponse(cachedSnapshot()))
-  get('/api/keys', schemas.Keys, () => answers.keysResponse(cachedSnapshot()))
-  get('/api/counts', schemas.Counts, () => answers.countsResponse(cachedSnapshot()))
-  get('/api/sync', schemas.Sync, () => answers.syncResponse(cachedSnapshot()))
-  get('/api/evidence', schemas.EvidenceReport, () => answers.evidenceResponse(cachedSnapshot()))
-  get('/api/mailboxes', schemas.Mailboxes, () => answers.mailboxesResponse(cachedSnapshot()))
-  get('/api/outbox', schemas.Outbox, () => answers.outboxResponse(cachedSnapshot()))
-  get('/api/quality', schemas.Quality, () => answers.qualityResponse(facts.ways()))
-  get(
+  addGetRoute('/api/status', schemas.Status, () => answers.statusResponse(cachedSnapshot()))
+  addGetRoute('/api/mixnet', schemas.MixnetWay, () => answers.mixnetConnectionResponse(cachedSnapshot()))
+  addGetRoute('/api/presence', schemas.Presence, () => answers.presenceResponse(cachedSnapshot()))
+  addGetRoute('/api/keys', schemas.Keys, () => answers.publicKeysResponse(cachedSnapshot()))
+  addGetRoute('/api/counts', schemas.Counts, () => answers.countsResponse(cachedSnapshot()))
+  addGetRoute('/api/sync', schemas.Sync, () => answers.syncResponse(cachedSnapshot()))
+  addGetRoute('/api/evidence', schemas.EvidenceReport, () => answers.evidenceResponse(cachedSnapshot()))
+  addGetRoute('/api/mailboxes', schemas.Mailboxes, () => answers.mailboxesResponse(cachedSnapshot()))
+  addGetRoute('/api/outbox', schemas.Outbox, () => answers.outboxResponse(cachedSnapshot()))
+  addGetRoute('/api/quality', schemas.Quality, () => answers.pathQualityResponse(facts.ways()))
+  addGetRoute(
     '/api/mix-nodes',
     schemas.MixNodes,
     createMixNodesHandler(facts.ownMixnet, choice.countersUrl),
   )
-  get('/api/contests', schemas.Contests, () => ({ contests: facts.contests(listedContestsMax) }))
-  get('/api/history', schemas.History, figures.history)
-  addMetrics(app, facts)
+  addGetRoute('/api/contests', schemas.Contests, () => ({ contests: facts.contests(listedContestsMax) }))
+  addGetRoute('/api/history', schemas.History, figures.history)
+  addMetricsRoute(app, facts)
   addLiveFigures(app, figures)
-  if (choice.lookups) addLookup(app, facts)
+  if (choice.lookups) addNameLookupRoute(app, facts)
   const schema = { hide: true }
   app.get('/api/openapi.json', { schema }, async () => app.swagger())
   app.get('/api/', { schema }, (_, reply) => reply.sendFile('api.html'))
@@ -92,7 +92,7 @@ export function addRoutes(app: FastifyInstance, { facts, figures, choice }: Rout
 const reference = ({ $id }: NamedSchema) => ({ $ref: `${$id}#` })
 const errorResponses = { '4xx': reference(schemas.Refusal) }
 
-function addLookup(app: FastifyInstance, facts: answers.HttpDataSource): void {
+function addNameLookupRoute(app: FastifyInstance, facts: answers.HttpDataSource): void {
   const { $id, description } = schemas.Name
   const response = { 200: reference(schemas.Name), ...errorResponses }
   const schema = { summary: description, operationId: $id, params: schemas.NameParams, response }
@@ -102,13 +102,13 @@ function addLookup(app: FastifyInstance, facts: answers.HttpDataSource): void {
     { schema, attachValidation: true },
     async (request) => {
       const name = parseTypedName(request.params.name)
-      return answers.nameResponse(name, facts.look(name))
+      return answers.nameLookupResponse(name, facts.look(name))
     },
   )
 }
 
-function addMetrics(app: FastifyInstance, facts: answers.HttpDataSource): void {
-  const metrics = createMetrics(facts)
+function addMetricsRoute(app: FastifyInstance, facts: answers.HttpDataSource): void {
+  const metrics = createPrometheusExporter(facts)
   const response = {
     200: { description: 'Metrics', content: { 'text/plain': { schema: { type: 'string' } } } },
     ...errorResponses,

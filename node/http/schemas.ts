@@ -24,7 +24,7 @@ const shared: (TSchema & NamedSchema)[] = []
 /** All named schemas, which the server registers so that routes can refer to them. */
 export const sharedSchemas: readonly (TSchema & NamedSchema)[] = shared
 
-function named<Properties extends TProperties>(
+function registerNamedObjectSchema<Properties extends TProperties>(
   $id: string,
   description: string,
   properties: Properties,
@@ -35,21 +35,21 @@ function named<Properties extends TProperties>(
   return schema
 }
 
-export const Refusal = named('Refusal', 'An error', { error: text('What went wrong') })
+export const Refusal = registerNamedObjectSchema('Refusal', 'An error', { error: text('What went wrong') })
 
-export const Health = named('Health', 'Whether the node is healthy', {
+export const Health = registerNamedObjectSchema('Health', 'Whether the node is healthy', {
   healthy: bool('Whether it runs normally and can be reached by clients and other members'),
   reasons: Type.Array(Type.String(), { description: 'Problems, if there are any' }),
 })
 
-export const Readiness = named('Readiness', 'Whether the node is ready', {
+export const Readiness = registerNamedObjectSchema('Readiness', 'Whether the node is ready', {
   ready: bool('Whether it has all names and answers clients'),
   state: text('One of starting, synchronising, serving, stopping'),
 })
 
 const state = Type.Enum(['starting', 'synchronising', 'serving', 'stopping'])
 
-export const Status = named('Status', 'Status of the node', {
+export const Status = registerNamedObjectSchema('Status', 'Status of the node', {
   summary: text('The status in one sentence'),
   healthy: bool('As in /health'),
   state,
@@ -63,7 +63,7 @@ export const Status = named('Status', 'Status of the node', {
   warnings: Type.Array(Type.String(), { description: 'Problems that the operator should fix' }),
 })
 
-export const MixnetWay = named('MixnetWay', 'Connection to the mixnet', {
+export const MixnetWay = registerNamedObjectSchema('MixnetWay', 'Connection to the mixnet', {
   state: Type.Enum(['connecting', 'connected', 'reconnecting', 'failed', 'closed']),
   reason: Type.Optional(text('Why clients cannot reach the node')),
   address: orNull(text('Mixnet address')),
@@ -93,11 +93,11 @@ const PresentNode = Type.Object({
   ),
 })
 
-export const Presence = named('Presence', 'All known nodes, members first', {
+export const Presence = registerNamedObjectSchema('Presence', 'All known nodes, members first', {
   nodes: Type.Array(PresentNode),
 })
 
-export const Keys = named('Keys', 'Members and their keys', {
+export const Keys = registerNamedObjectSchema('Keys', 'Members and their keys', {
   federationId: key('Hash of the first manifest'),
   nodeKey: key('Key of this node'),
   epoch: count('Number of the manifest'),
@@ -109,7 +109,7 @@ export const Keys = named('Keys', 'Members and their keys', {
   ),
 })
 
-export const Counts = named('Counts', 'Counts of names and requests', {
+export const Counts = registerNamedObjectSchema('Counts', 'Counts of names and requests', {
   names: count('Names that were ever registered, including retired ones'),
   certificates: count('Decided registrations'),
   undecided: count('Registrations that are being decided'),
@@ -124,7 +124,7 @@ export const Counts = named('Counts', 'Counts of names and requests', {
   unanswered: count('Answers that could not be sent'),
 })
 
-export const Sync = named('Sync', 'Whether the node is in sync with the others', {
+export const Sync = registerNamedObjectSchema('Sync', 'Whether the node is in sync with the others', {
   synced: bool('Whether a quorum, including this node, has the same names'),
   settled: bool('Whether the change to this epoch is finished'),
   change: Type.Optional(text('Progress of the change')),
@@ -134,7 +134,7 @@ export const Sync = named('Sync', 'Whether the node is in sync with the others',
   others: count('Other members'),
 })
 
-export const EvidenceReport = named('Evidence', 'Evidence against dishonest members', {
+export const EvidenceReport = registerNamedObjectSchema('Evidence', 'Evidence against dishonest members', {
   exposed: Type.Array(key('Key of a member'), { description: 'Dishonest members of this epoch' }),
   contradicted: count(
     'Names with two certificates; above 0, more members are dishonest than the federation tolerates',
@@ -142,7 +142,7 @@ export const EvidenceReport = named('Evidence', 'Evidence against dishonest memb
   pieces: count('Stored proofs of all epochs'),
 })
 
-export const Mailboxes = named('Mailboxes', 'Stored messages for recipients', {
+export const Mailboxes = registerNamedObjectSchema('Mailboxes', 'Stored messages for recipients', {
   names: count('Names with stored messages'),
   waiting: count('Stored messages'),
   bytes: count('Size of the stored messages'),
@@ -155,7 +155,7 @@ export const Mailboxes = named('Mailboxes', 'Stored messages for recipients', {
   shelfPercentFull: percent('Share of the space used for files'),
 })
 
-export const Outbox = named('Outbox', 'Messages to other nodes', {
+export const Outbox = registerNamedObjectSchema('Outbox', 'Messages to other nodes', {
   waiting: count('Messages that wait to be sent'),
   bytes: count('Size of these messages'),
   percentFull: percent('Share of the space used for them'),
@@ -169,7 +169,7 @@ const measured = {
   roundTripMs: orNull(count('Median in milliseconds; null if there was no answer')),
 }
 
-export const Quality = named('Quality', 'Quality of the connections to members', {
+export const Quality = registerNamedObjectSchema('Quality', 'Quality of the connections to members', {
   nodes: Type.Array(
     Type.Object({
       nodeKey: key('Key of a member'),
@@ -183,7 +183,7 @@ export const Quality = named('Quality', 'Quality of the connections to members',
   ),
 })
 
-export const MixNodes = named('MixNodes', 'Known mix nodes and gateways', {
+export const MixNodes = registerNamedObjectSchema('MixNodes', 'Known mix nodes and gateways', {
   nodes: Type.Array(
     Type.Object({
       key: text('Key of the node'),
@@ -206,7 +206,7 @@ const Contest = Type.Object({
   voters: count('Members that have voted in this round'),
 })
 
-export const Contests = named(
+export const Contests = registerNamedObjectSchema(
   'Contests',
   'Names with several competing registrations or more than one voting round, oldest first',
   {
@@ -230,14 +230,14 @@ const figures = {
   memoryBytes: count('Memory of the process'),
 }
 
-export const Figures = named('Figures', 'Counts at one moment', figures)
+export const Figures = registerNamedObjectSchema('Figures', 'Counts at one moment', figures)
 
-export const History = named('History', 'Counts of the last hour', {
+export const History = registerNamedObjectSchema('History', 'Counts of the last hour', {
   everySeconds: count('Interval in seconds'),
   figures: Type.Array(Type.Object(figures)),
 })
 
-export const Name = named('Name', 'A name and its owner', {
+export const Name = registerNamedObjectSchema('Name', 'A name and its owner', {
   name: text('The name in lower case'),
   status: Type.Enum(['found', 'retired', 'pending', 'absent', 'unknown']),
   sequence: Type.Optional(count('Number of changes')),

@@ -15,7 +15,7 @@ import { programVersion } from '../version.js'
 import { createAccessGuard } from './access-guard.js'
 import { withCoarseStats } from './coarse-stats.js'
 import type { HttpConfig } from './config.js'
-import { recordFigures } from './figures.js'
+import { startSamplingFigures } from './figures.js'
 import { toHttpPortError } from './port-error.js'
 import type { HttpDataSource } from './responses.js'
 import { addRoutes } from './routes.js'
@@ -60,7 +60,7 @@ export async function serveHttp(deps: HttpServerDeps): Promise<HttpServer> {
     requestTimeout: 30_000,
     forceCloseConnections: true,
     ajv: { customOptions: { removeAdditional: false, coerceTypes: false } },
-    ...(tls && { https: httpsOf(tls) }),
+    ...(tls && { https: httpsServerOptionsOf(tls) }),
   }) as FastifyInstance
   // Register this plugin first, so that it also closes websocket connections that the access guard rejects.
   await app.register(websocket, { options: { maxPayload: 1_024 } })
@@ -72,7 +72,7 @@ export async function serveHttp(deps: HttpServerDeps): Promise<HttpServer> {
     root: fileURLToPath(new URL('site/', import.meta.url)),
     cacheControl: false,
   })
-  const figures = recordFigures(facts, clock)
+  const figures = startSamplingFigures(facts, clock)
   await app.register(async (inner) => addRoutes(inner, { facts, choice, figures }))
   try {
     await app.listen({ host, port })
@@ -114,7 +114,7 @@ const swaggerOptions = {
   },
 }
 
-function httpsOf({ cert, key, clientCa }: NonNullable<HttpConfig['tls']>) {
+function httpsServerOptionsOf({ cert, key, clientCa }: NonNullable<HttpConfig['tls']>) {
   const clients = { ca: clientCa, requestCert: true, rejectUnauthorized: true }
   return { cert, key, ...(clientCa !== undefined && clients) }
 }

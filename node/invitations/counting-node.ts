@@ -2,10 +2,10 @@
  * Decides which member counts a name's invitations. Members do not exchange their counts, so only one of them may count
  * in a given month.
  */
-import { notInvited } from '../../cluster/rules/voucher-validity.js'
+import { notInvitedError } from '../../cluster/rules/voucher-validity.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { monthStartMs } from '../limits/months.js'
-import { type CertifiedNames, registrationsSince } from '../names/name-ages.js'
+import { type CertifiedNames, registrationsInForceSince } from '../names/name-ages.js'
 
 export interface CountingContext {
   readonly names: CertifiedNames
@@ -25,14 +25,14 @@ export function assertIsCountingNode(
   nowMs: number,
 ): void {
   const isMember = (key: Uint8Array) => members.some((one) => equalBytes(one.nodeKey, key))
-  const firstHomes = registrationsSince(names, name, monthStartMs(nowMs)).flatMap(
+  const firstHomes = registrationsInForceSince(names, name, monthStartMs(nowMs)).flatMap(
     ({ certificate }) => certificate.registration.homeNodes.find(isMember) ?? [],
   )
   const [current = nodeKey] = firstHomes
   if (firstHomes.some((key) => !equalBytes(key, current))) {
-    throw notInvited('Your first home node has changed. You can invite friends again next month.')
+    throw notInvitedError('Your first home node has changed. You can invite friends again next month.')
   }
   if (!equalBytes(current, nodeKey)) {
-    throw notInvited('Only your first home node creates invitations. Try again when it answers.')
+    throw notInvitedError('Only your first home node creates invitations. Try again when it answers.')
   }
 }

@@ -4,18 +4,18 @@
  */
 
 import { randomBytes } from 'node:crypto'
-import { notInvited } from '../../cluster/rules/voucher-validity.js'
+import { notInvitedError } from '../../cluster/rules/voucher-validity.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
-import { dayOf } from '../../proto/basics/days.js'
+import { utcDayNumberOf } from '../../proto/basics/days.js'
 import type { RefusedError } from '../../proto/errors.js'
-import { formatInvitationCode, invitationHash } from '../../proto/invites/invitation-code.js'
+import { formatInvitationCode, hashInvitationSecret } from '../../proto/invites/invitation-code.js'
 import { invitationSecretBytes, invitationsPerMonthMax } from '../../proto/limits.js'
 import type { Voucher } from '../../proto/members/voucher.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import type { Registration } from '../../proto/names/registration.js'
 import { describeReason, type Reason } from '../../proto/reasons.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import { monthOf } from '../limits/months.js'
+import { utcMonthIndexOf } from '../limits/months.js'
 import { registrationsPerCodeMax } from '../settings.js'
 import { LazyDatabase } from '../store/lazy-database.js'
 import { invitationSchema } from './database.js'
@@ -67,7 +67,7 @@ export interface PresentedCode {
   readonly replaced?: Registration | undefined
 }
 
-export class Invitations {
+export class InvitationCodeStore {
   readonly #deps: InvitationsDeps
   readonly #tables: LazyDatabase
   readonly #numbers: VoucherNumbers
@@ -100,12 +100,12 @@ export class Invitations {
       { length: count },
       () => new Uint8Array(randomBytes(invitationSecretBytes)),
     )
-    const add = (secret: Uint8Array) => this.#add(invitationHash(secret), { isOfMembers: false })
+    const add = (secret: Uint8Array) => this.#insertOpenCode(hashInvitationSecret(secret), { isOfMembers: false })
     this.#tables.together(() => secrets.forEach(add))
     return secrets.map((secret) => formatInvitationCode(secret, this.#deps.nodeKey.publicKey))
   }
 
-  #add(hash: Uint8Array, { isOfMembers }: { readonly isOfMembers: boolean }): void {
+  #insertOpenCode(hash: Uint8Array, { isOfMembers }: { readonly isOfMembers: boolean }): void {
     this.#tables.run(
       `INSERT OR IGNORE INTO codes VALUES (?, ?, 'open', 0, NULL, NULL)`,
       hash,
@@ -120,7 +120,7 @@ export class Invitations {
    * @throws RefusedError `not-invited` if that limit would be exceeded
    */
   leave(name: string, hashes: readonly Uint8Array[], nowMs: number): number {
-    const month = monthOf(nowMs)
+    const month = utcMonthIndexOf(nowMs)
     const isStopped = this.#tables.count(
       `SELECT count(*) AS count FROM stopped WHERE name IN (?, '')`,
       name,
@@ -140,11 +140,11 @@ export class Invitations {
         remaining === 0
           ? { code: 'invitations-used-up' }
           : { code: 'invitations-limited', count: String(remaining) }
-      throw notInvited(describeReason(reason))
+      throw notInvitedError(describeReason(reason))
     }
     if (fresh.length === 0) return remaining
     this.#tables.together(() => {
-      for (const hash of fresh) this.#add(hash, { isOfMembers: true })
+      for (const hash of fresh) this.#insertOpenCode(hash, { isOfMembers: true })
       this.#tables.run('DELETE FROM inviters WHERE month < ?', month)
       this.#tables.run(
         `INSERT INTO inviters VALUES (?, ?, ?)
@@ -155,24 +155,24 @@ export class Invitations {
       )
     })
     // Empty the write-ahead log, which would show an attacker with the disk which codes arrived with which name.
-    this.#tables.emptyLog()
+    this.#tables.tryEmptyWriteAheadLog()
     return remaining - fresh.length
   }
 
   /** Cancels these codes, and returns how many of them were still open. */
-  stopCodes(secrets: readonly Uint8Array[]): number {
+  cancelCodes(secrets: readonly Uint8Array[]): number {
     const stop = `UPDATE codes SET state = 'stopped' WHERE hash = ? AND state = 'open'`
-    return secrets.reduce((sum, secret) => sum + this.#tables.run(stop, invitationHash(secret)), 0)
+    return secrets.reduce((sum, secret) => sum + this.#tables.run(stop, hashInvitationSecret(secret)), 0)
   }
 
   /** Stops these names from creating codes. Their existing codes stay valid, because codes are not linked to names. */
-  stopNames(names: readonly string[]): void {
+  barNamesFromInviting(names: readonly string[]): void {
     for (const name of names) this.#tables.run('INSERT OR IGNORE INTO stopped VALUES (?)', name)
   }
 
   /** Cancels all open codes, and stops all names from creating new ones. Returns how many codes were open. */
-  stopAll(): number {
-    this.stopNames([''])
+  cancelAllCodesAndBarAllNames(): number {
+    this.barNamesFromInviting([''])
     return this.#tables.run(`UPDATE codes SET state = 'stopped' WHERE state = 'open'`)
   }
 
@@ -190,21 +190,21 @@ export class Invitations {
    * @throws RefusedError `not-invited`, `busy`
    */
   vouch({ code, registrationId, replaced }: PresentedCode, nowMs: number): Voucher {
-    const hash = invitationHash(code)
-    const row = this.#row(hash)
+    const hash = hashInvitationSecret(code)
+    const row = this.#findCodeRow(hash)
     if (row === undefined) {
-      throw notInvited(describeReason({ code: 'invitation-invalid' }))
+      throw notInvitedError(describeReason({ code: 'invitation-invalid' }))
     }
-    if (row.state === 'stopped') throw notInvited(describeReason({ code: 'invitation-cancelled' }))
+    if (row.state === 'stopped') throw notInvitedError(describeReason({ code: 'invitation-cancelled' }))
     const last = row.last_registration
     const isSame = last !== null && equalBytes(last, registrationId)
     if (row.state === 'open' && last !== null && !isSame)
       this.#assertPreviousAttemptEnded(row, last, replaced, nowMs)
     if (row.state === 'used' && !isSame) throw alreadyUsedError()
     if (!isSame && row.registrations >= registrationsPerCodeMax) {
-      throw notInvited(describeReason({ code: 'invitation-tried-too-often' }))
+      throw notInvitedError(describeReason({ code: 'invitation-tried-too-often' }))
     }
-    return this.#numbers.vouchFor(
+    return this.#numbers.signOrReuseVoucher(
       registrationId,
       { nowMs, isOfMembers: row.of_members === 1 },
       () => {
@@ -225,10 +225,10 @@ export class Invitations {
    * @throws RefusedError `busy`
    */
   vouchForOperator(registrationId: Uint8Array, nowMs: number): Voucher {
-    return this.#numbers.vouchFor(registrationId, { nowMs, isOfMembers: false }, () => undefined)
+    return this.#numbers.signOrReuseVoucher(registrationId, { nowMs, isOfMembers: false }, () => undefined)
   }
 
-  #row(hash: Uint8Array): CodeRow | undefined {
+  #findCodeRow(hash: Uint8Array): CodeRow | undefined {
     if (!this.#tables.exists) return undefined
     return this.#tables.all<CodeRow>('SELECT * FROM codes WHERE hash = ?', hash)[0]
   }
@@ -258,7 +258,7 @@ export class Invitations {
       const winner = names.certificateAt(replaced.name, replaced.sequence)?.certificate.registration
       if (winner !== undefined && !equalBytes(winner.id, last)) return
     }
-    throw notInvited(describeReason({ code: 'invitation-in-use' }))
+    throw notInvitedError(describeReason({ code: 'invitation-in-use' }))
   }
 
   /** Marks a code as used when the registration that it was redeemed for is certified. */
@@ -289,7 +289,7 @@ export class Invitations {
       used: inState('used', 0) + inState('used', 1),
       vouchedToday: this.#tables.count(
         'SELECT count(*) AS count FROM numbers WHERE day = ?',
-        dayOf(nowMs),
+        utcDayNumberOf(nowMs),
       ),
       stopped: stopped.map(({ name }) => name || 'all'),
     }
@@ -301,5 +301,5 @@ export class Invitations {
 }
 
 function alreadyUsedError(): RefusedError {
-  return notInvited(describeReason({ code: 'invitation-used' }))
+  return notInvitedError(describeReason({ code: 'invitation-used' }))
 }

@@ -1,15 +1,15 @@
 /** Handles the operator's `invitations` requests to a running node. */
-import { quoted } from '../../proto/basics/truncate.js'
+import { quoteTruncated } from '../../proto/basics/truncate.js'
 import { type InvitationCode, parseInvitationCode } from '../../proto/invites/invitation-code.js'
 import { cleanTypedName } from '../../proto/names/names.js'
 import type { Federation } from '../membership/federation.js'
 import { OperatorError } from '../operator/protocol.js'
 import type { OperatorArguments } from '../operator/server.js'
 import { codesPerRequestMax } from '../settings.js'
-import type { Invitations } from './invitations.js'
+import type { InvitationCodeStore } from './invitations.js'
 
 export interface InvitationAnswersDeps {
-  readonly invitations: Invitations
+  readonly invitations: InvitationCodeStore
   readonly federation: Federation
   readonly clock: () => number
   readonly names: { newest(name: string): object | undefined }
@@ -31,7 +31,7 @@ export function handleInvitationsRequest(
     }
     return { codes: invitations.make(Number(make)), areNeeded: isByInvitation(federation) }
   }
-  if (stop !== undefined) return { stopped: stopInvitations(deps, parseStringList(stop)) }
+  if (stop !== undefined) return { stopped: cancelCodesAndBarNames(deps, parseStringList(stop)) }
   if (allow !== undefined) {
     const names = parseStringList(allow).map(cleanTypedName)
     invitations.allow(names.includes('all') ? 'all' : names)
@@ -48,19 +48,19 @@ export function isByInvitation({ current }: Pick<Federation, 'current'>): boolea
  * @param targets Codes, names, or `all`.
  * @throws OperatorError for anything else, such as a mistyped code. Nothing has changed in that case.
  */
-function stopInvitations(
+function cancelCodesAndBarNames(
   { invitations, names }: InvitationAnswersDeps,
   targets: readonly string[],
 ): number {
-  if (targets.includes('all')) return invitations.stopAll()
+  if (targets.includes('all')) return invitations.cancelAllCodesAndBarAllNames()
   const others = targets.filter((one) => parseCodeOrLink(one) === undefined)
   const unknown = others.find((one) => names.newest(cleanTypedName(one)) === undefined)
   if (unknown !== undefined) {
-    const message = `${quoted(unknown)} is neither an invitation nor a registered name. Nothing was changed.`
+    const message = `${quoteTruncated(unknown)} is neither an invitation nor a registered name. Nothing was changed.`
     throw new OperatorError(message)
   }
-  invitations.stopNames(others.map(cleanTypedName))
-  return invitations.stopCodes(targets.flatMap((one) => parseCodeOrLink(one)?.secret ?? []))
+  invitations.barNamesFromInviting(others.map(cleanTypedName))
+  return invitations.cancelCodes(targets.flatMap((one) => parseCodeOrLink(one)?.secret ?? []))
 }
 
 /** Parses an invitation code that is given alone or at the end of a link. */

@@ -17,19 +17,19 @@ import {
   signRegistration,
 } from '../../proto/names/registration.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
-import { verified } from '../../proto/signatures/signatures.js'
+import { markAsVerified } from '../../proto/signatures/signatures.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import type { Federation } from '../membership/federation.js'
 import { createProofOfWorkSolver } from '../nymchat/proof-of-work.js'
 import { OperatorError } from '../operator/protocol.js'
-import type { Invitations } from './invitations.js'
+import type { InvitationCodeStore } from './invitations.js'
 import { isByInvitation } from './operator-requests.js'
 
 export interface ReservingDeps {
   readonly federation: Federation
   readonly driver: Pick<Driver, 'submit'>
   readonly names: { newest(name: string): { readonly certificate: Certificate } | undefined }
-  readonly invitations: Pick<Invitations, 'vouchForOperator'>
+  readonly invitations: Pick<InvitationCodeStore, 'vouchForOperator'>
   /** The secret seed of the node key. */
   readonly nodeSeed: Uint8Array
   readonly clock: () => number
@@ -53,7 +53,7 @@ export async function* reserveNames(
   const work = createProofOfWorkSolver()
   try {
     for (const name of names) {
-      reserved.push(await reserve(deps, name.toLowerCase(), work))
+      reserved.push(await reserveOneName(deps, name.toLowerCase(), work))
       yield { progress: { name, outcome: reserved.at(-1)?.outcome } }
     }
   } finally {
@@ -62,7 +62,7 @@ export async function* reserveNames(
   yield { reserved }
 }
 
-async function reserve(
+async function reserveOneName(
   deps: ReservingDeps,
   name: string,
   work: ReturnType<typeof createProofOfWorkSolver>,
@@ -80,7 +80,7 @@ async function reserve(
   const newest = names.newest(name)?.certificate.registration
   if (newest !== undefined) return outcomeOf(newest)
   try {
-    const answer = await register(deps, name, key, work)
+    const answer = await signAndSubmitClaim(deps, name, key, work)
     // The certified claim may be this node's own, from an earlier command that was interrupted while it was being
     // decided.
     if ('certificate' in answer) return outcomeOf(answer.certificate.registration)
@@ -92,7 +92,7 @@ async function reserve(
   }
 }
 
-async function register(
+async function signAndSubmitClaim(
   { federation, driver, invitations, clock }: ReservingDeps,
   name: string,
   privateKey: Uint8Array,
@@ -122,7 +122,7 @@ async function register(
   const voucher = isByInvitation(federation)
     ? invitations.vouchForOperator(registration.id, clock())
     : undefined
-  const claim = verified({ kind: 'registration', registration } as const)
+  const claim = markAsVerified({ kind: 'registration', registration } as const)
   return new Promise((resolve) => driver.submit(claim, resolve, voucher))
 }
 

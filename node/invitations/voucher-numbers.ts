@@ -2,7 +2,7 @@
  * Allocates the numbers of this member's vouchers. Each number is for one registration, and is on disk before the
  * voucher is sent.
  */
-import { dayMs, dayOf } from '../../proto/basics/days.js'
+import { dayMs, utcDayNumberOf } from '../../proto/basics/days.js'
 import { RefusedError } from '../../proto/errors.js'
 import { vouchersPerDayMax } from '../../proto/limits.js'
 import { signVoucher, type Voucher } from '../../proto/members/voucher.js'
@@ -42,25 +42,25 @@ export class VoucherNumbers {
    * @param alsoWrite Runs in the same transaction that records the number.
    * @throws RefusedError `busy` if the day's numbers are used up
    */
-  vouchFor(registrationId: Uint8Array, request: VoucherRequest, alsoWrite: () => void): Voucher {
+  signOrReuseVoucher(registrationId: Uint8Array, request: VoucherRequest, alsoWrite: () => void): Voucher {
     const { tables, federationId, nodeKey } = this.#deps
     const number = tables.together(() => {
-      const next = this.#numberFor(registrationId, request)
+      const next = this.#allocateVoucherNumber(registrationId, request)
       if (next !== undefined) alsoWrite()
       return next
     })
     if (number === undefined) {
       const message = 'This node has reached its limit of new names for today. Try again tomorrow.'
-      const leftMs = (dayOf(request.nowMs) + 1) * dayMs - request.nowMs
+      const leftMs = (utcDayNumberOf(request.nowMs) + 1) * dayMs - request.nowMs
       throw new RefusedError('busy', message, leftMs)
     }
     const content = { federationId, nodeKey: nodeKey.publicKey, registrationId, ...number }
     return signVoucher(content, nodeKey)
   }
 
-  #numberFor(registrationId: Uint8Array, { nowMs, isOfMembers }: VoucherRequest) {
+  #allocateVoucherNumber(registrationId: Uint8Array, { nowMs, isOfMembers }: VoucherRequest) {
     const { tables } = this.#deps
-    const today = dayOf(nowMs)
+    const today = utcDayNumberOf(nowMs)
     // Use the first day after a restore only if it is tomorrow. A later day comes from a wrong clock, and members would
     // reject its vouchers.
     const day = this.#firstDay === today + 1 ? this.#firstDay : today

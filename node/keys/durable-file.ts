@@ -35,7 +35,7 @@ export function writeDurably(
   closeSync(file)
   if (replace) renameSync(temporary, path)
   else moveWithoutReplacing(temporary, path)
-  syncDirectory(dirname(path))
+  fsyncDirectory(dirname(path))
 }
 
 /** Moves a file to a path that must not exist yet. A hard link fails if it does, whereas a rename would replace it. */
@@ -47,7 +47,7 @@ function moveWithoutReplacing(temporary: string, path: string): void {
   }
 }
 
-export function syncDirectory(path: string): void {
+export function fsyncDirectory(path: string): void {
   const directory = openSync(path, 'r')
   try {
     fsyncSync(directory)

@@ -41,7 +41,7 @@ const scryptCost = { cost: 32_768, blockSize: 8, parallelization: 1 } as const
 const scryptMemoryMax = 64 * 1024 * 1024
 const parallelizationMax = 4
 
-interface Encrypted {
+interface EncryptedSeed {
   readonly cost: number
   readonly blockSize: number
   readonly parallelization: number
@@ -55,7 +55,7 @@ interface KeyFile {
   readonly version: 1
   readonly publicKey: string
   readonly seed?: string
-  readonly encrypted?: Encrypted
+  readonly encrypted?: EncryptedSeed
 }
 
 /**
@@ -68,7 +68,7 @@ export function createKeyFile(path: string, kind: KeyKind, passphrase?: Uint8Arr
   const secret =
     passphrase === undefined
       ? { seed: seed.toString('base64') }
-      : { encrypted: seal(seed, passphrase, associatedData(kind, publicKey)) }
+      : { encrypted: encryptSeed(seed, passphrase, associatedData(kind, publicKey)) }
   const file: KeyFile = { rookery: kind, version: 1, publicKey, ...secret }
   writeDurably(path, `${JSON.stringify(file, null, 2)}\n`, { replace: false })
   seed.fill(0)
@@ -108,9 +108,9 @@ export function openKeyFileWithSeed(
   passphrase?: Uint8Array,
 ): { readonly signer: Signer; readonly seed: Uint8Array } {
   const file = readKeyFile(path, kind)
-  const seed = openSeed(path, file, passphrase)
+  const seed = readOrDecryptSeed(path, file, passphrase)
   if (seed.length !== 32) throw new KeyFileError(`${path} is damaged: its seed is not 32 bytes.`)
-  const signer = signerOf(path, kind, seed)
+  const signer = signerFromSeed(path, kind, seed)
   if (!equalBytes(signer.publicKey, Buffer.from(file.publicKey, 'hex'))) {
     seed.fill(0)
     throw new KeyFileError(`${path} is damaged: its private and public key do not match.`)
@@ -118,7 +118,7 @@ export function openKeyFileWithSeed(
   return { signer, seed }
 }
 
-function signerOf(path: string, kind: KeyKind, seed: Uint8Array): Signer {
+function signerFromSeed(path: string, kind: KeyKind, seed: Uint8Array): Signer {
   try {
     return algorithms[kind].signer(seed)
   } catch (cause) {
@@ -171,7 +171,7 @@ function readKeyFile(path: string, kind: KeyKind): KeyFile {
   return parsed as KeyFile
 }
 
-function openSeed(path: string, file: KeyFile, passphrase: Uint8Array | undefined): Buffer {
+function readOrDecryptSeed(path: string, file: KeyFile, passphrase: Uint8Array | undefined): Buffer {
   if (file.encrypted === undefined) {
     if (typeof file.seed === 'string') return Buffer.from(file.seed, 'base64')
     throw new KeyFileError(`${path} is damaged: it has no seed.`)
@@ -180,7 +180,7 @@ function openSeed(path: string, file: KeyFile, passphrase: Uint8Array | undefine
     throw new KeyFileError(`${path} is encrypted. Give its passphrase with --passphrase-file.`)
   }
   try {
-    return unseal(file.encrypted, passphrase, associatedData(file.rookery, file.publicKey))
+    return decryptSeed(file.encrypted, passphrase, associatedData(file.rookery, file.publicKey))
   } catch (cause) {
     throw new KeyFileError(`${path}: wrong passphrase, or the file is damaged.`, { cause })
   }
@@ -193,7 +193,7 @@ function associatedData(kind: KeyKind, publicKey: string): Buffer {
 const cipherName = 'aes-256-gcm'
 const tagBytes = 16
 
-function seal(seed: Uint8Array, passphrase: Uint8Array, associated: Buffer): Encrypted {
+function encryptSeed(seed: Uint8Array, passphrase: Uint8Array, associated: Buffer): EncryptedSeed {
   const salt = randomBytes(16)
   const nonce = randomBytes(12)
   const key = scryptSync(passphrase, salt, 32, { ...scryptCost, maxmem: scryptMemoryMax })
@@ -207,7 +207,7 @@ function seal(seed: Uint8Array, passphrase: Uint8Array, associated: Buffer): Enc
   }
 }
 
-function unseal(encrypted: Encrypted, passphrase: Uint8Array, associated: Buffer): Buffer {
+function decryptSeed(encrypted: EncryptedSeed, passphrase: Uint8Array, associated: Buffer): Buffer {
   const { cost, blockSize, parallelization } = encrypted
   const salt = Buffer.from(encrypted.salt, 'base64')
   const sealed = Buffer.from(encrypted.sealed, 'base64')

@@ -36,9 +36,9 @@ export function createNextVotingKey(deps: NextVotingKeyDeps): NextVotingKey {
    * Returns the epoch's key from disk, or creates one. A key that any manifest already lists must never be listed
    * again, so it is replaced.
    */
-  function freshKey(epoch: number, chain: ManifestChain): Uint8Array {
+  function loadOrCreateUnlistedKey(epoch: number, chain: ManifestChain): Uint8Array {
     const onDisk = keys.signer(epoch)
-    if (onDisk !== undefined && !listedKeys(chain).has(bytesToHex(onDisk.publicKey))) {
+    if (onDisk !== undefined && !votingKeysInManifests(chain).has(bytesToHex(onDisk.publicKey))) {
       return onDisk.publicKey
     }
     if (onDisk !== undefined) keys.erase(epoch)
@@ -46,7 +46,7 @@ export function createNextVotingKey(deps: NextVotingKeyDeps): NextVotingKey {
   }
 
   /** Deletes keys that were announced for an epoch whose manifest does not list them: they can never sign. */
-  function eraseUnlisted(chain: ManifestChain): void {
+  function deleteKeysOmittedByManifests(chain: ManifestChain): void {
     for (const epoch of keys.epochs()) {
       const members = chain[epoch]?.manifest.members
       if (members === undefined || epoch === chain.length - 1) continue
@@ -63,13 +63,13 @@ export function createNextVotingKey(deps: NextVotingKeyDeps): NextVotingKey {
       const { members } = newestManifestOf(chain).manifest
       const isListed = members.some((one) => equalBytes(one.nodeKey, nodeKey))
       const epoch = chain.length
-      next = isMirror && !isListed ? undefined : { epoch, publicKey: freshKey(epoch, chain) }
-      eraseUnlisted(chain)
+      next = isMirror && !isListed ? undefined : { epoch, publicKey: loadOrCreateUnlistedKey(epoch, chain) }
+      deleteKeysOmittedByManifests(chain)
     },
   }
 }
 
-function listedKeys(chain: ManifestChain): Set<string> {
+function votingKeysInManifests(chain: ManifestChain): Set<string> {
   return new Set(
     chain.flatMap(({ manifest }) =>
       manifest.members.flatMap(({ votingKey }) => (votingKey ? [bytesToHex(votingKey)] : [])),

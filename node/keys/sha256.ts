@@ -4,9 +4,9 @@
  */
 import { hash } from 'node:crypto'
 import { hashBytes } from '../../proto/limits.js'
-import { useSha256 } from '../../proto/signatures/sha256.js'
+import { installSha256Implementation } from '../../proto/signatures/sha256.js'
 
-useSha256((bytes) => {
+installSha256Implementation((bytes) => {
   const text = hash('sha256', bytes, 'binary')
   const digest = new Uint8Array(hashBytes)
   for (let i = 0; i < hashBytes; i++) digest[i] = text.charCodeAt(i)

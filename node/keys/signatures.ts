@@ -17,10 +17,10 @@ import {
   webcrypto,
 } from 'node:crypto'
 import './sha256.js'
-import { plainBytes } from '../../proto/basics/bytes.js'
+import { asPlainUint8Array } from '../../proto/basics/bytes.js'
 import { nodeKeyBytes, ownerKeyBytes, signatureBytes } from '../../proto/limits.js'
-import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
-import { byteKey } from '../limits/byte-key.js'
+import type { SignatureVerifier, Signer } from '../../proto/signatures/signatures.js'
+import { bytesToMapKey } from '../limits/byte-key.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 
 /**
@@ -28,7 +28,7 @@ import { RecentEntries } from '../limits/recent-entries.js'
  */
 const importedKeysMax = 1_024
 
-export const nodeSignatures: Signatures = { verifyEd25519, verifyP256 }
+export const nodeSignatures: SignatureVerifier = { verifyEd25519, verifyP256 }
 
 const ed25519Keys = createKeyCache(importEd25519)
 const p256Keys = createKeyCache(importP256)
@@ -56,7 +56,7 @@ const dsaEncoding = 'ieee-p1363'
  */
 export function cacheP256Point(point: Uint8Array): Uint8Array | undefined {
   if (point.length !== pointBytes || point[0] !== 4) return undefined
-  const key = importPoint(bufferOf(point))
+  const key = importUncompressedP256Point(asBufferView(point))
   if (key === undefined) return undefined
   const isOdd = ((point[pointBytes - 1] ?? 0) & 1) === 1
   const publicKey = Uint8Array.of(isOdd ? 3 : 2, ...point.subarray(1, ownerKeyBytes))
@@ -75,7 +75,7 @@ export async function preloadP256Keys(publicKeys: readonly Uint8Array[]): Promis
 }
 
 async function preloadP256Key(publicKey: Uint8Array): Promise<void> {
-  if (!isCompressed(publicKey) || p256Keys.has(publicKey)) return
+  if (!isCompressedP256Key(publicKey) || p256Keys.has(publicKey)) return
   try {
     const key = await webcrypto.subtle.importKey('raw', publicKey, ecdsa, true, ['verify'])
     p256Keys.keep(publicKey, KeyObject.from(key))
@@ -86,7 +86,7 @@ async function preloadP256Key(publicKey: Uint8Array): Promise<void> {
 
 const ecdsa = { name: 'ECDSA', namedCurve: 'P-256' }
 
-function isCompressed(publicKey: Uint8Array): boolean {
+function isCompressedP256Key(publicKey: Uint8Array): boolean {
   return publicKey.length === ownerKeyBytes && (publicKey[0] === 2 || publicKey[0] === 3)
 }
 
@@ -101,10 +101,10 @@ interface KeyCache {
 /** Wraps a key import in a bounded cache. Invalid keys are not cached. */
 function createKeyCache(importKey: ImportKey): KeyCache {
   const imported = new RecentEntries<string, KeyObject>(importedKeysMax)
-  const has = (publicKey: Uint8Array) => imported.get(byteKey(publicKey)) !== undefined
-  const keep = (publicKey: Uint8Array, key: KeyObject) => imported.set(byteKey(publicKey), key)
+  const has = (publicKey: Uint8Array) => imported.get(bytesToMapKey(publicKey)) !== undefined
+  const keep = (publicKey: Uint8Array, key: KeyObject) => imported.set(bytesToMapKey(publicKey), key)
   const keyOf = (publicKey: Uint8Array) => {
-    const known = imported.get(byteKey(publicKey))
+    const known = imported.get(bytesToMapKey(publicKey))
     if (known !== undefined) return known
     const key = importKey(publicKey)
     if (key !== undefined) keep(publicKey, key)
@@ -113,14 +113,14 @@ function createKeyCache(importKey: ImportKey): KeyCache {
   return Object.assign(keyOf, { has, keep })
 }
 
-function bufferOf(bytes: Uint8Array): Buffer {
+function asBufferView(bytes: Uint8Array): Buffer {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
 }
 
 /** Imports an Ed25519 key as JWK, which skips OpenSSL's DER decoders: 7 µs instead of 78. */
 function importEd25519(publicKey: Uint8Array): KeyObject | undefined {
   if (!isStrictEd25519Point(publicKey)) return undefined
-  const x = bufferOf(publicKey).toString('base64url')
+  const x = asBufferView(publicKey).toString('base64url')
   return createPublicKey({ key: { kty: 'OKP', crv: 'Ed25519', x }, format: 'jwk' })
 }
 
@@ -129,22 +129,22 @@ function importEd25519(publicKey: Uint8Array): KeyObject | undefined {
  * SubjectPublicKeyInfo takes 120. Both calls check that the point is on the curve.
  */
 function importP256(publicKey: Uint8Array): KeyObject | undefined {
-  if (!isCompressed(publicKey)) return undefined
+  if (!isCompressedP256Key(publicKey)) return undefined
   let point: Buffer
   try {
-    point = bufferOf(
+    point = asBufferView(
       ECDH.convertKey(publicKey, p256Curve, undefined, undefined, 'uncompressed') as Buffer,
     )
   } catch {
     return undefined
   }
-  return importPoint(point)
+  return importUncompressedP256Point(point)
 }
 
 /**
  * Imports an uncompressed P-256 point. Returns undefined if it is malformed or not on the curve; OpenSSL checks both.
  */
-function importPoint(point: Buffer): KeyObject | undefined {
+function importUncompressedP256Point(point: Buffer): KeyObject | undefined {
   const x = point.toString('base64url', 1, 33)
   const y = point.toString('base64url', 33)
   try {
@@ -197,7 +197,7 @@ export function nodeEd25519Signer(seed: Uint8Array): Signer {
   const spki = createPublicKey(key).export({ format: 'der', type: 'spki' })
   return {
     publicKey: Uint8Array.from(spki.subarray(-nodeKeyBytes)),
-    sign: (message) => plainBytes(sign(null, message, key)),
+    sign: (message) => asPlainUint8Array(sign(null, message, key)),
   }
 }
 
@@ -220,7 +220,7 @@ export function nodeP256Signer(privateKey: Uint8Array): Signer {
   const key = createPrivateKey({ key: der, format: 'der', type: 'sec1' })
   der.fill(0)
   return {
-    publicKey: plainBytes(pair.getPublicKey(null, 'compressed')),
-    sign: (message) => plainBytes(sign('sha256', message, { key, dsaEncoding })),
+    publicKey: asPlainUint8Array(pair.getPublicKey(null, 'compressed')),
+    sign: (message) => asPlainUint8Array(sign('sha256', message, { key, dsaEncoding })),
   }
 }

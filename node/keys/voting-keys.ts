@@ -12,7 +12,7 @@ import { existsSync, readdirSync, rmSync } from 'node:fs'
 import type { VotingKeys } from '../../cluster/ports.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import type { DataPaths } from './data-directory.js'
-import { syncDirectory } from './durable-file.js'
+import { fsyncDirectory } from './durable-file.js'
 import { createKeyFile, openKeyFile, readPublicKey } from './key-file.js'
 
 export interface VotingKeyFiles extends VotingKeys {
@@ -56,7 +56,7 @@ export function openVotingKeyFiles(paths: DataPaths, passphrase?: Uint8Array): V
       opened.delete(epoch)
       rmSync(paths.votingKey(epoch), { force: true })
       // Sync even if there was no file: an earlier erasure that was interrupted may not be durable yet.
-      syncDirectory(paths.directory)
+      fsyncDirectory(paths.directory)
     },
     epochs: () =>
       readdirSync(paths.directory)

@@ -1,7 +1,7 @@
 /** Calendar months in UTC, for monthly limits per name. */
 
 /** Returns the UTC month of a time as a number: year * 12 + month. */
-export function monthOf(timeMs: number): number {
+export function utcMonthIndexOf(timeMs: number): number {
   const date = new Date(timeMs)
   return date.getUTCFullYear() * 12 + date.getUTCMonth()
 }

@@ -1,13 +1,13 @@
 /** Token buckets for rate limiting. */
 
-export interface Rate {
+export interface TokenBucketRate {
   /** The number of tokens added per second. */
   readonly perSecond: number
   /** The capacity of the bucket. */
   readonly burst: number
 }
 
-interface Bucket {
+interface TokenBucketState {
   tokens: number
   atMs: number
 }
@@ -24,12 +24,12 @@ export interface TokenBucket {
   refund(): void
 }
 
-export function createTokenBucket(rate: Rate): TokenBucket {
-  let bucket: Bucket | undefined
+export function createTokenBucket(rate: TokenBucketRate): TokenBucket {
+  let bucket: TokenBucketState | undefined
   return {
     take(nowMs, tokens = 1) {
       bucket ??= { tokens: rate.burst, atMs: nowMs }
-      return takeFrom(bucket, rate, nowMs, tokens)
+      return takeTokensOrGetWaitMs(bucket, rate, nowMs, tokens)
     },
     charge(nowMs, tokens) {
       bucket ??= { tokens: rate.burst, atMs: nowMs }
@@ -42,13 +42,13 @@ export function createTokenBucket(rate: Rate): TokenBucket {
   }
 }
 
-function refill(bucket: Bucket, { perSecond, burst }: Rate, nowMs: number): void {
+function refill(bucket: TokenBucketState, { perSecond, burst }: TokenBucketRate, nowMs: number): void {
   const passedMs = Math.max(0, nowMs - bucket.atMs)
   bucket.tokens = Math.min(burst, bucket.tokens + (passedMs * perSecond) / 1_000)
   bucket.atMs = nowMs
 }
 
-function takeFrom(bucket: Bucket, rate: Rate, nowMs: number, wanted: number): number {
+function takeTokensOrGetWaitMs(bucket: TokenBucketState, rate: TokenBucketRate, nowMs: number, wanted: number): number {
   const { perSecond, burst } = rate
   const tokens = Math.min(wanted, Math.max(1, burst))
   refill(bucket, rate, nowMs)
@@ -72,11 +72,11 @@ export interface KeyedTokenBuckets<Key> {
  * earlier, which is lenient to each key, so callers also use a global bucket.
  * @param keysMax The maximum number of buckets.
  */
-export function createKeyedTokenBuckets<Key>(rate: Rate, keysMax: number): KeyedTokenBuckets<Key> {
+export function createKeyedTokenBuckets<Key>(rate: TokenBucketRate, keysMax: number): KeyedTokenBuckets<Key> {
   const generationMs = Math.max(1_000, (rate.burst / rate.perSecond) * 1_000)
   const generationMax = Math.max(1, Math.floor(keysMax / 2))
-  let young = new Map<Key, Bucket>()
-  let old = new Map<Key, Bucket>()
+  let young = new Map<Key, TokenBucketState>()
+  let old = new Map<Key, TokenBucketState>()
   let youngSinceMs: number | undefined
 
   function rotateGenerations(nowMs: number): void {
@@ -88,7 +88,7 @@ export function createKeyedTokenBuckets<Key>(rate: Rate, keysMax: number): Keyed
     youngSinceMs = nowMs
   }
 
-  function bucketOf(key: Key, nowMs: number): Bucket {
+  function getOrCreateBucket(key: Key, nowMs: number): TokenBucketState {
     rotateGenerations(nowMs)
     let bucket = young.get(key)
     if (bucket === undefined) {
@@ -103,9 +103,9 @@ export function createKeyedTokenBuckets<Key>(rate: Rate, keysMax: number): Keyed
     get size() {
       return young.size + old.size
     },
-    take: (key, nowMs, tokens = 1) => takeFrom(bucketOf(key, nowMs), rate, nowMs, tokens),
+    take: (key, nowMs, tokens = 1) => takeTokensOrGetWaitMs(getOrCreateBucket(key, nowMs), rate, nowMs, tokens),
     charge(key, nowMs, tokens) {
-      const bucket = bucketOf(key, nowMs)
+      const bucket = getOrCreateBucket(key, nowMs)
       refill(bucket, rate, nowMs)
       bucket.tokens -= tokens
     },

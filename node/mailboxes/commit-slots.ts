@@ -41,7 +41,7 @@ interface KeptCommitRow {
 
 export class CommitSlots {
   readonly #deps: CommitSlotsParts
-  readonly #statements: ReturnType<typeof prepare>
+  readonly #statements: ReturnType<typeof prepareStatements>
   /** The number and size of the kept commits, in total and by owner. */
   readonly #commitUsage: UsageByOwner
   /** The number of slots that each owner has taken since the node started. */
@@ -50,7 +50,7 @@ export class CommitSlots {
 
   constructor(deps: CommitSlotsParts) {
     this.#deps = deps
-    this.#statements = prepare(deps.database.sql)
+    this.#statements = prepareStatements(deps.database.sql)
     this.#commitUsage = new UsageByOwner(this.#statements.kept.get())
     this.#count = this.#statements.count.get() ?? 0
   }
@@ -97,7 +97,7 @@ export class CommitSlots {
     this.#commitUsage.add(owner, { count: 1, bytes })
     this.#enforceOwnerQuota(owner)
     this.evictToFit()
-    if (this.#count > placesMax) this.#forget(1, Number.MAX_SAFE_INTEGER)
+    if (this.#count > placesMax) this.#deleteSlotsDueByMonth(1, Number.MAX_SAFE_INTEGER)
   }
 
   /**
@@ -113,7 +113,7 @@ export class CommitSlots {
 
   /** Forgets up to `rowsMax` slots whose retention has ended, and returns how many it forgot. */
   forgetDue(nowMs: number, rowsMax: number): number {
-    return this.#forget(rowsMax, Math.floor(nowMs / monthMs))
+    return this.#deleteSlotsDueByMonth(rowsMax, Math.floor(nowMs / monthMs))
   }
 
   #enforceOwnerQuota(owner: number): void {
@@ -123,7 +123,7 @@ export class CommitSlots {
     }
   }
 
-  #forget(rowsMax: number, month: number): number {
+  #deleteSlotsDueByMonth(rowsMax: number, month: number): number {
     const keys = this.#statements.due.all(month, rowsMax)
     for (const key of keys) {
       this.#evictCommit(this.#statements.keptAt.get(key))
@@ -140,7 +140,7 @@ export class CommitSlots {
   }
 }
 
-function prepare(sql: Database.Database) {
+function prepareStatements(sql: Database.Database) {
   const kept = 'SELECT number, owner, bytes FROM kept_commits'
   return {
     count: sql.prepare<[], number>('SELECT count(*) FROM places').pluck(),

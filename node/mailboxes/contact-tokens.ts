@@ -4,7 +4,7 @@
  * that write must run inside a transaction.
  */
 import type Database from 'better-sqlite3'
-import { equalBytes, plainBytes } from '../../proto/basics/bytes.js'
+import { equalBytes, asPlainUint8Array } from '../../proto/basics/bytes.js'
 import {
   type ContactToken,
   contactMessageId,
@@ -20,10 +20,10 @@ interface TokensRow {
 }
 
 export class ContactTokenStore {
-  readonly #statements: ReturnType<typeof prepare>
+  readonly #statements: ReturnType<typeof prepareStatements>
 
   constructor(sql: Database.Database) {
-    this.#statements = prepare(sql)
+    this.#statements = prepareStatements(sql)
   }
 
   /** Returns a name's valid tokens, newest first. Without any, the node cannot tell contacts from strangers. */
@@ -31,9 +31,9 @@ export class ContactTokenStore {
     const row = this.#statements.find.get(name)
     if (row === undefined) return []
     const { number, word, numberBefore, wordBefore } = row
-    const current = { number, word: plainBytes(word) }
+    const current = { number, word: asPlainUint8Array(word) }
     if (numberBefore === null || wordBefore === null) return [current]
-    return [current, { number: numberBefore, word: plainBytes(wordBefore) }]
+    return [current, { number: numberBefore, word: asPlainUint8Array(wordBefore) }]
   }
 
   /** Merges the tokens that a device uploads with the stored ones, and returns those that are valid afterwards. */
@@ -62,14 +62,14 @@ export class ContactTokenStore {
 
   /** Returns the device that last uploaded the name's tokens, as a list of at most one. */
   devicesOf(name: string): readonly Uint8Array[] {
-    return this.#statements.device.all(name).map(plainBytes)
+    return this.#statements.device.all(name).map(asPlainUint8Array)
   }
 
   /**
    * Assigns a name's tokens to another of its devices. Tokens are kept only while the name lists a device that this
    * node knew alongside the uploader. Otherwise the name may have a new owner.
    */
-  reassign(name: string, device: Uint8Array): void {
+  reassignTokensToDevice(name: string, device: Uint8Array): void {
     this.#statements.setDevice.run(device, name)
   }
 
@@ -78,7 +78,7 @@ export class ContactTokenStore {
   }
 }
 
-function prepare(sql: Database.Database) {
+function prepareStatements(sql: Database.Database) {
   return {
     find: sql.prepare<[string], TokensRow>(
       `SELECT number, word, number_before AS numberBefore, word_before AS wordBefore

@@ -49,16 +49,16 @@ export function openMailboxDatabase(
   onMigrate: (messages: number) => void = () => {},
 ): MailboxDatabase {
   return withStoreFault('The mailboxes cannot be opened', () =>
-    openDatabase(path, (sql) => migrateMailboxes(sql, onMigrate)),
+    openBatchedWriteDatabase(path, (sql) => migrateMailboxes(sql, onMigrate)),
   )
 }
 
 /** Opens a database with batched writes. Other stores that write in the same way use this for their own files. */
-export function openDatabase(
+export function openBatchedWriteDatabase(
   path: string,
   migrate: (sql: Database.Database) => void,
 ): MailboxDatabase {
-  return new MailboxDatabase(open(path, migrate))
+  return new MailboxDatabase(openAndMigrateSqlite(path, migrate))
 }
 
 export class MailboxDatabase {
@@ -118,7 +118,7 @@ export class MailboxDatabase {
       }
       this.#queued.push({ work, bytes, resolve, reject })
       this.#queuedBytes += bytes
-      this.#schedule()
+      this.#scheduleFlush()
     })
   }
 
@@ -140,7 +140,7 @@ export class MailboxDatabase {
    * file.
    * @returns Whether there is more to do.
    */
-  tidy(): boolean {
+  reclaimSpaceOneStep(): boolean {
     if (!this.sql.open || !(this.#logMayHaveData || this.#scrubber.hasWork)) return false
     if (this.isBusy && ++this.#busyTidies < busyTidiesMax) return false
     return withStoreFault('The mailboxes cannot be tidied', () => {
@@ -151,27 +151,27 @@ export class MailboxDatabase {
       }
       this.#busyTidies = 0
       this.#logMayHaveData = !(
-        this.#log.empty() && this.#log.whileEmpty(() => this.#scrubber.step())
+        this.#log.empty() && this.#log.runLockedIfEmpty(() => this.#scrubber.step())
       )
       return false
     })
   }
 
   close(): void {
-    this.#rejectAll(new StoreFault('The mailboxes are closed.'))
+    this.#rejectQueuedWrites(new StoreFault('The mailboxes are closed.'))
     this.#log.close()
     this.sql.close()
     this.#scrubber.close()
   }
 
-  #schedule(): void {
+  #scheduleFlush(): void {
     if (this.#isScheduled) return
     this.#isScheduled = true
     // Run after all frames that have arrived so far, so that their writes share the transaction.
-    setImmediate(() => this.#flush())
+    setImmediate(() => this.#commitQueuedWrites())
   }
 
-  #flush(): void {
+  #commitQueuedWrites(): void {
     this.#isScheduled = false
     this.#logMayHaveData = true
     const all = this.#queued
@@ -186,9 +186,9 @@ export class MailboxDatabase {
         else resolve(outcome.result as never)
       }
     } catch (fault) {
-      this.#rejectAll(fault)
+      this.#rejectQueuedWrites(fault)
     }
-    if (this.isBusy) this.#schedule()
+    if (this.isBusy) this.#scheduleFlush()
     else for (const notify of this.#onIdle.splice(0)) notify()
   }
 
@@ -200,7 +200,7 @@ export class MailboxDatabase {
     for (const { work, bytes } of waiting) {
       this.#bytesOfBatch += bytes
       if (outcomes.length > 0 && this.#bytesOfBatch > writeBatchBytesMax) break
-      outcomes.push(runWrite(work))
+      outcomes.push(runWriteCatchingRefusal(work))
       const isFull =
         outcomes.length === writeBatchMax ||
         this.#bytesOfBatch >= writeBatchBytesMax ||
@@ -210,7 +210,7 @@ export class MailboxDatabase {
     return outcomes
   }
 
-  #rejectAll(fault: unknown): void {
+  #rejectQueuedWrites(fault: unknown): void {
     const left = this.#queued
     this.#queued = []
     this.#queuedBytes = 0
@@ -219,7 +219,7 @@ export class MailboxDatabase {
 }
 
 /** Runs one write and catches its refusal. Any other error fails the whole transaction. */
-function runWrite(work: () => unknown): WriteOutcome {
+function runWriteCatchingRefusal(work: () => unknown): WriteOutcome {
   try {
     return { result: work() }
   } catch (error) {
@@ -228,7 +228,7 @@ function runWrite(work: () => unknown): WriteOutcome {
   }
 }
 
-function open(path: string, migrate: (sql: Database.Database) => void): Database.Database {
+function openAndMigrateSqlite(path: string, migrate: (sql: Database.Database) => void): Database.Database {
   // SQLite would create a world-readable file. The write-ahead log inherits the mode of the database.
   closeSync(openSync(path, 'a', 0o600))
   const sql = openSqlite(path)

@@ -1,6 +1,6 @@
 /** The message queue of each device: fetching, acknowledging, and dropping a queue. */
 import type Database from 'better-sqlite3'
-import { plainBytes } from '../../proto/basics/bytes.js'
+import { asPlainUint8Array } from '../../proto/basics/bytes.js'
 import type { WaitingMessage } from '../../proto/requests/messages.js'
 import { type FinishedMessages, type MessageRow, messageColumns } from './finished-messages.js'
 import { roundUpToDay } from './message-traces.js'
@@ -36,11 +36,11 @@ export const fetchStatement = `SELECT place, message_id AS messageId, stored_at_
 
 /** The queues of all devices. Methods that write must run inside a transaction. */
 export class DeviceQueues {
-  readonly #statements: ReturnType<typeof prepare>
+  readonly #statements: ReturnType<typeof prepareStatements>
   readonly #finished: FinishedMessages
 
   constructor(sql: Database.Database, finished: FinishedMessages) {
-    this.#statements = prepare(sql)
+    this.#statements = prepareStatements(sql)
     this.#finished = finished
   }
 
@@ -73,8 +73,8 @@ export class DeviceQueues {
       // Downtime only ever increases the lead. If the lead was larger when the message was stored, the clock was wrong
       // then.
       const storedAtMs = row.storedAtMs + Math.min(row.leadMs, leadMs)
-      const envelope = plainBytes(row.envelope)
-      messages.push({ place, messageId: plainBytes(row.messageId), envelope, storedAtMs })
+      const envelope = asPlainUint8Array(row.envelope)
+      messages.push({ place, messageId: asPlainUint8Array(row.messageId), envelope, storedAtMs })
     }
     return { messages, waiting: found.waiting, more }
   }
@@ -108,7 +108,7 @@ export class DeviceQueues {
 
   /** Returns the devices of a name that have a queue. */
   devicesOf(name: string): readonly Uint8Array[] {
-    return this.#statements.devices.all(name).map(({ device }) => plainBytes(device))
+    return this.#statements.devices.all(name).map(({ device }) => asPlainUint8Array(device))
   }
 
   /**
@@ -141,7 +141,7 @@ export class DeviceQueues {
   }
 }
 
-function prepare(sql: Database.Database) {
+function prepareStatements(sql: Database.Database) {
   return {
     queue: sql.prepare<[string, Uint8Array], QueueRow>(
       'SELECT queue, waiting, seen_at_ms AS seenAtMs FROM queues WHERE name = ? AND device = ?',

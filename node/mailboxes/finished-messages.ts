@@ -7,10 +7,10 @@
 import type Database from 'better-sqlite3'
 import type { CommitSlots } from './commit-slots.js'
 import type { MailboxDatabase } from './database.js'
-import { messageKey, roundUpToHour } from './message-traces.js'
+import { messageTraceKey, roundUpToHour } from './message-traces.js'
 import { OwnerPseudonyms, UsageByOwner } from './owner-usage.js'
 import type { MailboxSettings } from './settings.js'
-import { noTotals, subtractTotals, type Totals, totalsOfMessage } from './totals.js'
+import { noTotals, subtractTotals, type MailboxTotalsStore, totalsOfMessage } from './totals.js'
 
 /** A message that at least one device still waits for, without its envelope. */
 export interface MessageRow {
@@ -52,20 +52,20 @@ type Limits = Pick<MailboxSettings, 'atRestPerName' | 'atRestMax' | 'finishedKno
 
 export interface FinishedMessagesDeps {
   readonly database: Pick<MailboxDatabase, 'sql' | 'countWrittenOver'>
-  readonly totals: Totals
+  readonly totals: MailboxTotalsStore
   readonly places: Pick<CommitSlots, 'take'>
   readonly limits: Limits
 }
 
 export class FinishedMessages {
   readonly #deps: FinishedMessagesDeps
-  readonly #statements: ReturnType<typeof prepare>
+  readonly #statements: ReturnType<typeof prepareStatements>
   readonly #usage: UsageByOwner
   readonly #owners = new OwnerPseudonyms()
 
   constructor(deps: FinishedMessagesDeps) {
     this.#deps = deps
-    this.#statements = prepare(deps.database.sql)
+    this.#statements = prepareStatements(deps.database.sql)
     this.#usage = new UsageByOwner({ count: this.#statements.count.get() ?? 0, bytes: 0 })
   }
 
@@ -74,12 +74,12 @@ export class FinishedMessages {
   }
 
   find(recipient: string, messageId: Uint8Array): FinishedMessage | undefined {
-    return this.#statements.find.get(messageKey(recipient, messageId))
+    return this.#statements.find.get(messageTraceKey(recipient, messageId))
   }
 
   /** Deletes the trace of a message, because the message was sent again and is queued anew. */
   forget(recipient: string, messageId: Uint8Array): void {
-    this.#forget(this.#statements.at.get(messageKey(recipient, messageId)))
+    this.#deleteTraceRow(this.#statements.at.get(messageTraceKey(recipient, messageId)))
   }
 
   /**
@@ -90,34 +90,34 @@ export class FinishedMessages {
   release(row: MessageRow, state: FinishedState): void {
     const { setWaiting } = this.#statements
     if (row.waiting > 1) setWaiting.run(state === 'fetched' ? state : row.state, row.message)
-    else this.#finish(row, state)
+    else this.#replaceMessageWithTrace(row, state)
   }
 
   /**
    * Removes a message from every queue although some devices still wait for it. Another device has already fetched it.
    */
-  evict(row: MessageRow): void {
+  evictFromAllQueues(row: MessageRow): void {
     this.#removeFromQueues(row.message)
-    this.#finish(row, 'fetched')
+    this.#replaceMessageWithTrace(row, 'fetched')
   }
 
   /** Removes a message whose retention has ended from every queue, and leaves a trace. */
   expire(row: MessageRow): void {
     this.#removeFromQueues(row.message)
-    this.#finish(row, 'expired')
+    this.#replaceMessageWithTrace(row, 'expired')
   }
 
   /** Removes a message that is forwarded to another node. It leaves no trace here, because its delivery is not over. */
   handOn(row: MessageRow): void {
     this.#removeFromQueues(row.message)
     this.#keepCommitSlot(row, this.#owners.of(row.recipient))
-    this.#remove(row)
+    this.#deleteMessageAndEnvelope(row)
   }
 
   /** Deletes up to `rowsMax` traces whose retention has ended, and returns how many it deleted. */
   forgetDue(nowMs: number, rowsMax: number): number {
     const rows = this.#statements.due.all(nowMs, rowsMax)
-    for (const row of rows) this.#forget(row)
+    for (const row of rows) this.#deleteTraceRow(row)
     return rows.length
   }
 
@@ -125,25 +125,25 @@ export class FinishedMessages {
    * Replaces a message by its trace.
    * @param state The final state, unless a device has already fetched the message.
    */
-  #finish(row: MessageRow, state: FinishedState): void {
+  #replaceMessageWithTrace(row: MessageRow, state: FinishedState): void {
     const { recipient, messageId, receiptHash, expiresAtMs } = row
     const { limits } = this.#deps
     const owner = this.#owners.of(recipient)
     this.#keepCommitSlot(row, owner)
     this.#statements.insert.run({
-      key: messageKey(recipient, messageId),
+      key: messageTraceKey(recipient, messageId),
       receiptHash,
       owner,
       untilMs: roundUpToHour(expiresAtMs),
       forgetAtMs: roundUpToHour(expiresAtMs + limits.finishedKnownMs),
       state: row.state === 'fetched' ? 'fetched' : state,
     })
-    this.#remove(row)
+    this.#deleteMessageAndEnvelope(row)
     this.#usage.add(owner, { count: 1, bytes: 0 })
-    this.#enforceLimits(owner)
+    this.#deleteTracesOverLimit(owner)
   }
 
-  #remove({ message, recipient, bytes, byStranger }: MessageRow): void {
+  #deleteMessageAndEnvelope({ message, recipient, bytes, byStranger }: MessageRow): void {
     const { database, totals } = this.#deps
     this.#statements.deleteEnvelope.run(message)
     this.#statements.removeMessage.run(message)
@@ -161,14 +161,14 @@ export class FinishedMessages {
   }
 
   /** Deletes the owner's oldest trace, and the one that is due first overall, if the respective limit is exceeded. */
-  #enforceLimits(owner: number): void {
+  #deleteTracesOverLimit(owner: number): void {
     const { oldestOfOwner, due } = this.#statements
     const { atRestPerName, atRestMax } = this.#deps.limits
-    if (this.#usage.of(owner).count > atRestPerName) this.#forget(oldestOfOwner.get(owner))
-    if (this.messages > atRestMax) this.#forget(due.get(Number.MAX_SAFE_INTEGER, 1))
+    if (this.#usage.of(owner).count > atRestPerName) this.#deleteTraceRow(oldestOfOwner.get(owner))
+    if (this.messages > atRestMax) this.#deleteTraceRow(due.get(Number.MAX_SAFE_INTEGER, 1))
   }
 
-  #forget(row: FinishedRow | undefined): void {
+  #deleteTraceRow(row: FinishedRow | undefined): void {
     if (row === undefined) return
     this.#statements.remove.run(row.number)
     this.#usage.add(row.owner, { count: -1, bytes: 0 })
@@ -181,12 +181,12 @@ export class FinishedMessages {
   }
 }
 
-function prepare(sql: Database.Database) {
-  return { ...prepareWaiting(sql), ...prepareFinished(sql) }
+function prepareStatements(sql: Database.Database) {
+  return { ...prepareWaitingMessageStatements(sql), ...prepareTraceStatements(sql) }
 }
 
 /** Prepares the statements for messages that devices still wait for. */
-function prepareWaiting(sql: Database.Database) {
+function prepareWaitingMessageStatements(sql: Database.Database) {
   return {
     setWaiting: sql.prepare<[string, number]>(
       'UPDATE messages SET waiting = waiting - 1, state = ? WHERE message = ?',
@@ -205,7 +205,7 @@ function prepareWaiting(sql: Database.Database) {
 }
 
 /** Prepares the statements for traces of finished messages. */
-function prepareFinished(sql: Database.Database) {
+function prepareTraceStatements(sql: Database.Database) {
   return {
     count: sql.prepare<[], number>('SELECT count(*) FROM at_rest').pluck(),
     insert: sql.prepare(

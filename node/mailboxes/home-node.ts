@@ -3,12 +3,12 @@
 import type { NameLookupResult } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
-import { loginKeys, type Registration } from '../../proto/names/registration.js'
+import { keysAllowedToLogIn, type Registration } from '../../proto/names/registration.js'
 import { describeReason } from '../../proto/reasons.js'
 import type { ContactToken, ContactTokensAnswer } from '../../proto/requests/contact-tokens.js'
 import type { CommitOrder, SendOutcome } from '../../proto/requests/messages.js'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
-import { refusalOf } from '../../proto/requests/responses.js'
+import { toSendableRefusal } from '../../proto/requests/responses.js'
 import type { Federation } from '../membership/federation.js'
 import type { ArrivalHints } from '../messages/arrival-hints.js'
 import { countedEnvelopeBytes } from '../messages/envelope-size.js'
@@ -16,7 +16,7 @@ import { enforceRateLimit, type MessageRates } from '../messages/message-rates.j
 import type { Mailboxes } from './mailboxes.js'
 import { floodedNamesMax, undecidedRetryMs } from './settings.js'
 import type { SteadyClock } from './steady-clock.js'
-import type { Arrival } from './store-message.js'
+import type { QueuedMessageArrival } from './store-message.js'
 
 export interface HomeNodeDeps {
   readonly federation: Federation
@@ -28,7 +28,7 @@ export interface HomeNodeDeps {
   readonly rates: Pick<MessageRates, 'ofRecipient' | 'ofStrangers'>
   readonly arrivals: ArrivalHints
   readonly clock: Pick<SteadyClock, 'now' | 'lead'>
-  readonly onStored: (name: string, arrivals: readonly Arrival[]) => void
+  readonly onStored: (name: string, arrivals: readonly QueuedMessageArrival[]) => void
   readonly onFault: (fault: unknown) => void
 }
 
@@ -91,14 +91,14 @@ export function createHomeNode(deps: HomeNodeDeps): HomeNode {
   function recordIfFlood(name: string, { code }: RefusedError): void {
     const isFlood =
       code === 'rate-limited' || (code === 'mailbox-full' && mailboxes.isFullOfContacts(name))
-    if (isFlood) markFlooded(name)
+    if (isFlood) markNameAsFlooded(name)
   }
 
-  function markFlooded(name: string): void {
+  function markNameAsFlooded(name: string): void {
     if (!flooded.has(name) && flooded.size < floodedNamesMax) flooded.set(name, 0)
   }
 
-  function isHomeOf({ homeNodes }: Registration): boolean {
+  function listsThisNodeAsHomeNode({ homeNodes }: Registration): boolean {
     return homeNodes.some((one) => equalBytes(one, federation.nodeKey.publicKey))
   }
 
@@ -115,7 +115,7 @@ export function createHomeNode(deps: HomeNodeDeps): HomeNode {
       if (isByStranger) enforceRateLimit(rates.ofStrangers, name, nowMs, reason)
       enforceRateLimit(rates.ofRecipient, name, nowMs, reason)
       const { outcome, arrivals: queued } = await mailboxes.store(message, {
-        devices: loginKeys(registration),
+        devices: keysAllowedToLogIn(registration),
         bytes: countedEnvelopeBytes(message.envelope),
         order,
         isByStranger,
@@ -140,12 +140,12 @@ export function createHomeNode(deps: HomeNodeDeps): HomeNode {
 
   return {
     counts,
-    registration: (name) => registrationOf(name, look(name)),
-    isHomeOf,
+    registration: (name) => requireActiveRegistration(name, look(name)),
+    isHomeOf: listsThisNodeAsHomeNode,
     keep: storeMessage,
     placed: (message, order) => mailboxes.placed(message, order),
     wordsOf: (name) => mailboxes.wordsOf(name),
-    markFlooded,
+    markFlooded: markNameAsFlooded,
     async leaveWords(name, device, uploaded) {
       const words = await mailboxes.leaveWords(name, device, uploaded)
       const number = words[0]?.number ?? 0
@@ -157,14 +157,14 @@ export function createHomeNode(deps: HomeNodeDeps): HomeNode {
     async handleRelayed(message) {
       const { recipient, messageId } = message
       try {
-        const registration = registrationOf(recipient, look(recipient))
-        if (!isHomeOf(registration))
+        const registration = requireActiveRegistration(recipient, look(recipient))
+        if (!listsThisNodeAsHomeNode(registration))
           throw notHomeError('This node is not a home node of this name.')
         await storeMessage(registration, message, clock.now())
         return { recipient, messageId }
       } catch (error) {
         if (error instanceof RefusedError)
-          return { recipient, messageId, refusal: refusalOf(error) }
+          return { recipient, messageId, refusal: toSendableRefusal(error) }
         onFault(error)
         throw error
       }
@@ -176,7 +176,7 @@ export function createHomeNode(deps: HomeNodeDeps): HomeNode {
  * Returns the registration of a name in use. While this node may not know the name yet, it refuses with `not-ready`, so
  * that the sender tries again.
  */
-function registrationOf(name: string, known: NameLookupResult): Registration {
+function requireActiveRegistration(name: string, known: NameLookupResult): Registration {
   switch (known.kind) {
     case 'certificate': {
       const { registration } = known.certificate

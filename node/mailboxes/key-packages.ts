@@ -4,7 +4,7 @@
  * reachable however long it is offline.
  */
 import type Database from 'better-sqlite3'
-import { bytesToHex, equalBytes, plainBytes } from '../../proto/basics/bytes.js'
+import { bytesToHex, equalBytes, asPlainUint8Array } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { DeviceKeyPackage, PublishKeyPackagesBody } from '../../proto/requests/messages.js'
 import { randomFirstPosition, roundDownToDay, roundUpToDay } from './message-traces.js'
@@ -26,12 +26,12 @@ export interface KeyPackageLimits {
 
 /** The key packages of all devices. Methods that write must run inside a transaction. */
 export class KeyPackages {
-  readonly #statements: ReturnType<typeof prepare>
+  readonly #statements: ReturnType<typeof prepareStatements>
   readonly #limits: KeyPackageLimits
   #bytes: number
 
   constructor(sql: Database.Database, limits: KeyPackageLimits) {
-    this.#statements = prepare(sql)
+    this.#statements = prepareStatements(sql)
     this.#limits = limits
     this.#bytes = this.#statements.sum.get()?.bytes ?? 0
   }
@@ -88,16 +88,16 @@ export class KeyPackages {
       const row = isLastResortOnly ? undefined : oldest.get(name, device, nowMs)
       if (row !== undefined) {
         this.#remove(name, device, row.position)
-        return [{ device, package: plainBytes(row.package), isLastResort: false }]
+        return [{ device, package: asPlainUint8Array(row.package), isLastResort: false }]
       }
       const last = at.get(name, device, lastResortPosition)
       if (last === undefined) return []
-      return [{ device, package: plainBytes(last.package), isLastResort: true }]
+      return [{ device, package: asPlainUint8Array(last.package), isLastResort: true }]
     })
   }
 
   devicesOf(name: string): readonly Uint8Array[] {
-    return this.#statements.devices.all(name).map(({ device }) => plainBytes(device))
+    return this.#statements.devices.all(name).map(({ device }) => asPlainUint8Array(device))
   }
 
   drop(name: string, device: Uint8Array): void {
@@ -141,7 +141,7 @@ export function includesDevice(devices: readonly Uint8Array[], device: Uint8Arra
   return devices.some((one) => equalBytes(one, device))
 }
 
-function prepare(sql: Database.Database) {
+function prepareStatements(sql: Database.Database) {
   return {
     ofDevice: sql.prepare<[string, Uint8Array], PackageRow>(
       'SELECT position, package FROM key_packages WHERE name = ? AND device = ? ORDER BY position',

@@ -22,7 +22,7 @@ import type { MailboxSettings } from './settings.js'
 import { acknowledgeBatchMax } from './settings.js'
 import { MessageStorage, type StoreOptions, type StoreResult } from './store-message.js'
 import { createSweeper, type Sweeper } from './sweeper.js'
-import { openTotals, type Totals } from './totals.js'
+import { openMailboxTotalsStore, type MailboxTotalsStore } from './totals.js'
 
 export interface MailboxCounts {
   /** The number of names that have messages waiting. */
@@ -59,7 +59,7 @@ export class Mailboxes {
   readonly #database: MailboxDatabase
   readonly #settings: MailboxSettings
   readonly #devicesOf: MailboxesDeps['devicesOf']
-  readonly #totals: Totals
+  readonly #totals: MailboxTotalsStore
   readonly #commitSlots: CommitSlots
   readonly #finished: FinishedMessages
   readonly #queues: DeviceQueues
@@ -73,7 +73,7 @@ export class Mailboxes {
   constructor({ database, settings, devicesOf }: MailboxesDeps) {
     const { sql } = database
     const { keyPackagesPerDevice, bytesMax } = settings
-    const totals = openTotals(sql)
+    const totals = openMailboxTotalsStore(sql)
     const bytesTaken = () => this.#bytesTaken
     const places = new CommitSlots({ database, bytesTaken, limits: settings })
     const finished = new FinishedMessages({ database, totals, places, limits: settings })
@@ -226,7 +226,7 @@ export class Mailboxes {
    * Handles a newly certified registration that lists `devices`. If data is stored for any other device, drops the data
    * of all devices that the name's newest registration does not list.
    */
-  async retainDevices(name: string, devices: readonly Uint8Array[]): Promise<void> {
+  async dropDataOfUnlistedDevices(name: string, devices: readonly Uint8Array[]): Promise<void> {
     // Fast path: almost every certificate is for a name that has nothing stored here, or keeps all its devices.
     if (!this.#database.isBusy && !readOrFault(() => this.#hasUnlistedDevices(name, devices)))
       return
@@ -292,7 +292,7 @@ export class Mailboxes {
    * @param dateMs The calendar time. Key packages expire by it, because their creators have fixed their lifetimes.
    * @returns Whether there is more to do.
    */
-  sweep(nowMs: number, dateMs = nowMs): Promise<boolean> {
+  sweepOneStep(nowMs: number, dateMs = nowMs): Promise<boolean> {
     return this.#sweeper.step(nowMs, dateMs)
   }
 
@@ -319,7 +319,7 @@ export class Mailboxes {
       const known = [...this.#packages.devicesOf(name), ...this.#queues.devicesOf(name)]
       const successor = known.find((one) => includesDevice(devices, one))
       if (successor === undefined) this.#contactTokens.drop(name)
-      else this.#contactTokens.reassign(name, successor)
+      else this.#contactTokens.reassignTokensToDevice(name, successor)
     }
     for (const kept of [this.#queues, this.#packages]) {
       for (const one of kept.devicesOf(name))

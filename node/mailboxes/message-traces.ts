@@ -4,7 +4,7 @@
  * no name, time, size or group.
  */
 import { createCipheriv, createDecipheriv, randomBytes, randomInt } from 'node:crypto'
-import { asciiBytes, plainBytes, uint64Bytes } from '../../proto/basics/bytes.js'
+import { asciiBytes, asPlainUint8Array, uint64BigEndianBytes } from '../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../proto/limits.js'
 import type { CommitOrder } from '../../proto/requests/messages.js'
 import { sha256OfParts } from '../../proto/signatures/sha256.js'
@@ -23,7 +23,7 @@ export const monthMs = 30 * dayMs
 /**
  * Returns the 16-byte key of a message's trace. Message ids are random, so trying names does not reveal the recipient.
  */
-export function messageKey(recipient: string, messageId: Uint8Array): Uint8Array {
+export function messageTraceKey(recipient: string, messageId: Uint8Array): Uint8Array {
   return sha256OfParts(messageLabel, messageId, asciiBytes(recipient)).slice(0, keyBytes)
 }
 
@@ -35,7 +35,7 @@ export interface CommitSlotKeys {
 }
 
 export function commitSlotKeysOf(recipient: string, { group, epoch }: CommitOrder): CommitSlotKeys {
-  const hash = sha256OfParts(orderLabel, group, uint64Bytes(epoch), asciiBytes(recipient))
+  const hash = sha256OfParts(orderLabel, group, uint64BigEndianBytes(epoch), asciiBytes(recipient))
   return { key: hash.slice(0, keyBytes), secret: hash.slice(keyBytes) }
 }
 
@@ -61,8 +61,8 @@ export function openWinningCommit(secret: Uint8Array, sealed: Uint8Array): Winni
   const opened = decipher.update(sealed.subarray(nonceBytes, -tagBytes))
   decipher.final()
   return {
-    messageId: plainBytes(opened.subarray(0, messageIdBytes)),
-    envelope: plainBytes(opened.subarray(messageIdBytes)),
+    messageId: asPlainUint8Array(opened.subarray(0, messageIdBytes)),
+    envelope: asPlainUint8Array(opened.subarray(messageIdBytes)),
   }
 }
 

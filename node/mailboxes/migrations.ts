@@ -1,9 +1,9 @@
 /** The schema of the database of messages, as numbered migrations (store/migrations.ts). */
 import type Database from 'better-sqlite3'
-import { hasTable, migrate } from '../store/migrations.js'
+import { hasTable, migrateToLatestSchema } from '../store/migrations.js'
 import {
   commitSlotKeysOf,
-  messageKey,
+  messageTraceKey,
   monthMs,
   randomPositionShift,
   roundDownToDay,
@@ -215,7 +215,7 @@ const migrations: readonly string[] = [
 ]
 
 /** Returns a function that gives a fixed random shift for each queue number, and for each device's key packages. */
-function randomShifts(): (of: number | string) => number {
+function createStableRandomOffsets(): (of: number | string) => number {
   const shifts = new Map<number | string, number>()
   return (of) => {
     const shift = shifts.get(of) ?? randomPositionShift()
@@ -235,7 +235,7 @@ export function migrateMailboxes(
 ): void {
   const functions: Readonly<Record<string, (...values: never[]) => unknown>> = {
     message_key: (recipient: string, messageId: Uint8Array) =>
-      Buffer.from(messageKey(recipient, messageId)),
+      Buffer.from(messageTraceKey(recipient, messageId)),
     order_key: (recipient: string, group: Uint8Array | null, epoch: number) =>
       group && Buffer.from(commitSlotKeysOf(recipient, { group, epoch }).key),
     order_secret: (recipient: string, group: Uint8Array, epoch: number) =>
@@ -243,14 +243,14 @@ export function migrateMailboxes(
     sealed_winner: (secret: Uint8Array, messageId: Uint8Array, envelope: Uint8Array) =>
       sealWinningCommit(secret, { messageId, envelope }),
     whole_hours: roundUpToHour,
-    shift_of: randomShifts(),
+    shift_of: createStableRandomOffsets(),
     whole_days: roundUpToDay,
     begun_day: roundDownToDay,
     month_to_forget: (untilMs: number) =>
       Math.ceil((untilMs + defaultMailboxSettings.placesKnownMs) / monthMs),
   }
   for (const [name, run] of Object.entries(functions)) database.function(name, run)
-  migrate(database, migrations, applicationId, () => {
+  migrateToLatestSchema(database, migrations, applicationId, () => {
     const tables = ['messages', 'at_rest'].filter((table) => hasTable(database, table))
     const counts = tables.map((table) =>
       Number(database.prepare(`SELECT count(*) FROM ${table}`).pluck().get()),

@@ -3,7 +3,7 @@
  * which forwards them to the new home nodes.
  */
 import type Database from 'better-sqlite3'
-import { plainBytes } from '../../proto/basics/bytes.js'
+import { asPlainUint8Array } from '../../proto/basics/bytes.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
 import { type FinishedMessages, type MessageRow, messageColumns } from './finished-messages.js'
 import { forwardBatchMax } from './settings.js'
@@ -31,11 +31,11 @@ export type ForwardProgress = 'all' | 'some' | 'full'
 type Finished = Pick<FinishedMessages, 'handOn' | 'expire'>
 
 export class MovedMailboxes {
-  readonly #statements: ReturnType<typeof prepare>
+  readonly #statements: ReturnType<typeof prepareStatements>
   readonly #finished: Finished
 
   constructor(sql: Database.Database, finished: Finished) {
-    this.#statements = prepare(sql)
+    this.#statements = prepareStatements(sql)
     this.#finished = finished
   }
 
@@ -48,8 +48,8 @@ export class MovedMailboxes {
     if (rows.length === 0) return 'all'
     for (const row of rows) {
       const { recipient, expiresAtMs, state } = row
-      const [messageId, receiptHash] = [plainBytes(row.messageId), plainBytes(row.receiptHash)]
-      const message = { recipient, messageId, receiptHash, envelope: plainBytes(row.envelope) }
+      const [messageId, receiptHash] = [asPlainUint8Array(row.messageId), asPlainUint8Array(row.receiptHash)]
+      const message = { recipient, messageId, receiptHash, envelope: asPlainUint8Array(row.envelope) }
       const result = offer({ message, expiresAtMs, state })
       if (result === 'full') return result
       if (result === 'taken') this.#finished.handOn(row)
@@ -59,7 +59,7 @@ export class MovedMailboxes {
   }
 }
 
-function prepare(sql: Database.Database) {
+function prepareStatements(sql: Database.Database) {
   return {
     // Queues without a device were dropped. No device waits on them, and the sweeper empties them.
     longestQueue: sql

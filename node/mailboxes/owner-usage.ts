@@ -6,12 +6,12 @@ import { randomBytes } from 'node:crypto'
 import { asciiBytes } from '../../proto/basics/bytes.js'
 import { sha256OfParts } from '../../proto/signatures/sha256.js'
 
-export interface Usage {
+export interface StorageUsage {
   readonly count: number
   readonly bytes: number
 }
 
-const noUsage: Usage = { count: 0, bytes: 0 }
+const noUsage: StorageUsage = { count: 0, bytes: 0 }
 
 /** Maps names to pseudonymous owner numbers with a random secret, so the mapping lasts only while this process runs. */
 export class OwnerPseudonyms {
@@ -24,32 +24,32 @@ export class OwnerPseudonyms {
 }
 
 export class UsageByOwner {
-  #all: Usage
-  readonly #ofOwner = new Map<number, Usage>()
+  #all: StorageUsage
+  readonly #ofOwner = new Map<number, StorageUsage>()
 
-  constructor(all: Usage = noUsage) {
+  constructor(all: StorageUsage = noUsage) {
     this.#all = all
   }
 
-  get all(): Usage {
+  get all(): StorageUsage {
     return this.#all
   }
 
-  of(owner: number): Usage {
+  of(owner: number): StorageUsage {
     return this.#ofOwner.get(owner) ?? noUsage
   }
 
-  add(owner: number, change: Usage): void {
-    this.#all = sum(this.#all, change)
+  add(owner: number, change: StorageUsage): void {
+    this.#all = addUsage(this.#all, change)
     const before = this.#ofOwner.get(owner)
     // The removed row was stored before the node started, so it counts against no owner.
     if (before === undefined && change.count <= 0) return
-    const usage = sum(before ?? noUsage, change)
+    const usage = addUsage(before ?? noUsage, change)
     if (usage.count === 0) this.#ofOwner.delete(owner)
     else this.#ofOwner.set(owner, usage)
   }
 }
 
-function sum(one: Usage, other: Usage): Usage {
+function addUsage(one: StorageUsage, other: StorageUsage): StorageUsage {
   return { count: one.count + other.count, bytes: one.bytes + other.bytes }
 }

@@ -1,6 +1,6 @@
 /** Stores a message in the queues of a name's devices, after checking for repeats, commit conflicts and quotas. */
 import type Database from 'better-sqlite3'
-import { equalBytes, plainBytes } from '../../proto/basics/bytes.js'
+import { equalBytes, asPlainUint8Array } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { CommitOrder, SendOutcome } from '../../proto/requests/messages.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
@@ -19,7 +19,7 @@ import {
   type MailboxTotals,
   messageOverheadBytes,
   subtractTotals,
-  type Totals,
+  type MailboxTotalsStore,
   totalsOfMessage,
 } from './totals.js'
 
@@ -39,7 +39,7 @@ export interface StoreOptions {
 }
 
 /** Describes a message that was just added to a device's queue. */
-export interface Arrival {
+export interface QueuedMessageArrival {
   readonly device: Uint8Array
   readonly place: number
   /** The number of messages in the queue, including this one. */
@@ -49,7 +49,7 @@ export interface Arrival {
 export interface StoreResult {
   readonly outcome: SendOutcome
   /** One entry for each device. Empty if nothing new was stored, as for a repeat. */
-  readonly arrivals: readonly Arrival[]
+  readonly arrivals: readonly QueuedMessageArrival[]
 }
 
 interface EarlierRow {
@@ -64,7 +64,7 @@ interface WinnerRow {
 
 export interface StorageDeps {
   readonly sql: Database.Database
-  readonly totals: Totals
+  readonly totals: MailboxTotalsStore
   readonly finished: FinishedMessages
   readonly places: Pick<CommitSlots, 'winner'>
   readonly settings: MailboxSettings
@@ -75,11 +75,11 @@ export interface StorageDeps {
 /** Stores messages. Each device of a name has a queue, and a message is added to all of them or to none. */
 export class MessageStorage {
   readonly #deps: StorageDeps
-  readonly #statements: ReturnType<typeof prepare>
+  readonly #statements: ReturnType<typeof prepareStatements>
 
   constructor(deps: StorageDeps) {
     this.#deps = deps
-    this.#statements = prepare(deps.sql)
+    this.#statements = prepareStatements(deps.sql)
   }
 
   /**
@@ -97,7 +97,7 @@ export class MessageStorage {
     const trace = waiting ? undefined : finished.find(recipient, messageId)
     const row = waiting ?? trace
     if (row === undefined) return undefined
-    if (!equalBytes(plainBytes(row.receiptHash), receiptHash)) {
+    if (!equalBytes(asPlainUint8Array(row.receiptHash), receiptHash)) {
       throw new RefusedError('malformed', 'There is already another message with this id.')
     }
     if (trace?.state === 'expired' && order === undefined) return undefined
@@ -110,7 +110,7 @@ export class MessageStorage {
    */
   placed(message: RelayedMessage, order: CommitOrder): SendOutcome | undefined {
     return (
-      this.earlier(message, order) ?? this.#findConflict(commitSlotKeysOf(message.recipient, order))
+      this.earlier(message, order) ?? this.#findCommitSlotConflict(commitSlotKeysOf(message.recipient, order))
     )
   }
 
@@ -122,7 +122,7 @@ export class MessageStorage {
     const { recipient, envelope, sentAtMs } = message
     const { order, nowMs, retentionMs } = options
     const keys = order && commitSlotKeysOf(recipient, order)
-    const known = this.earlier(message, order) ?? (keys && this.#findConflict(keys))
+    const known = this.earlier(message, order) ?? (keys && this.#findCommitSlotConflict(keys))
     if (known !== undefined) return { outcome: known, arrivals: [] }
     // A relaying node's clock may be ahead. That must not extend the retention of the message.
     const untilMs = Math.min(sentAtMs, nowMs) + retentionMs
@@ -133,7 +133,7 @@ export class MessageStorage {
     this.#deps.finished.forget(recipient, message.messageId)
     return {
       outcome: { outcome: 'stored', untilMs },
-      arrivals: this.#enqueue(message, options, untilMs, keys),
+      arrivals: this.#enqueueForEachDevice(message, options, untilMs, keys),
     }
   }
 
@@ -141,7 +141,7 @@ export class MessageStorage {
    * Returns a `conflict` with the commit that won a slot, or undefined if the slot is free.
    * @throws RefusedError `superseded` if the winning commit is no longer kept
    */
-  #findConflict(keys: CommitSlotKeys): SendOutcome | undefined {
+  #findCommitSlotConflict(keys: CommitSlotKeys): SendOutcome | undefined {
     const row = this.#statements.inOrder.get(keys.key) ?? this.#deps.places.winner(keys)
     if (row === undefined) return undefined
     if (row === 'taken') {
@@ -151,8 +151,8 @@ export class MessageStorage {
     const { messageId, envelope } = row
     return {
       outcome: 'conflict',
-      messageId: plainBytes(messageId),
-      envelope: plainBytes(envelope),
+      messageId: asPlainUint8Array(messageId),
+      envelope: asPlainUint8Array(envelope),
     }
   }
 
@@ -167,7 +167,7 @@ export class MessageStorage {
   }
 
   /** Returns whether a mailbox with the totals `current` has no space for the message `added`. */
-  #isFull(current: MailboxTotals, added: MailboxTotals): boolean {
+  #wouldExceedMailboxQuota(current: MailboxTotals, added: MailboxTotals): boolean {
     const { settings, bytesTaken } = this.#deps
     const { messagesPerName, bytesPerName, strangersPart, bytesMax } = settings
     const { messages, bytes, strangerMessages, strangerBytes } = current
@@ -198,7 +198,7 @@ export class MessageStorage {
   #evictIfFull(recipient: string, added: MailboxTotals, nowMs: number): void {
     const { totals, settings, finished } = this.#deps
     let remaining = totals.of(recipient)
-    if (!this.#isFull(remaining, added)) return
+    if (!this.#wouldExceedMailboxQuota(remaining, added)) return
     const isByStranger = added.strangerMessages > 0
     const evicted = new Map<number, MessageRow>()
     for (const row of this.#evictableMessages(recipient, isByStranger, nowMs - settings.awayMs)) {
@@ -207,8 +207,8 @@ export class MessageStorage {
       if (evicted.has(row.message) || isProtected) continue
       evicted.set(row.message, row)
       remaining = subtractTotals(remaining, totalsOfMessage(row.bytes, row.byStranger === 1))
-      if (this.#isFull(remaining, added)) continue
-      for (const each of evicted.values()) finished.evict(each)
+      if (this.#wouldExceedMailboxQuota(remaining, added)) continue
+      for (const each of evicted.values()) finished.evictFromAllQueues(each)
       return
     }
     const reason =
@@ -240,12 +240,12 @@ export class MessageStorage {
     return areMany || bytes - strangerBytes > bytesPerName * part
   }
 
-  #enqueue(
+  #enqueueForEachDevice(
     message: RelayedMessage,
     options: StoreOptions,
     expiresAtMs: number,
     keys: CommitSlotKeys | undefined,
-  ): Arrival[] {
+  ): QueuedMessageArrival[] {
     const { recipient, messageId, receiptHash, envelope } = message
     const { devices, nowMs, leadMs = 0, bytes = envelope.length, isByStranger = false } = options
     const { insert, insertEnvelope, enqueue, wait } = this.#statements
@@ -284,14 +284,14 @@ interface QueuedRow {
  * Builds the query that selects messages to evict, among the first rows of the subquery `messages`: one device has
  * fetched them, and only inactive devices still wait for them.
  */
-function evictableQuery(messages: string): string {
+function buildEvictableMessagesSql(messages: string): string {
   return `SELECT ${messageColumns} FROM messages CROSS JOIN (${messages} LIMIT ${evictionCandidatesMax}) ON message = held
     WHERE state = 'fetched' AND NOT EXISTS (
       SELECT 1 FROM waiting AS other JOIN queues USING (queue)
       WHERE other.message = held AND device IS NOT NULL AND seen_at_ms >= ?)`
 }
 
-function prepare(sql: Database.Database) {
+function prepareStatements(sql: Database.Database) {
   return {
     byId: sql.prepare<[string, Uint8Array], EarlierRow>(
       `SELECT receipt_hash AS receiptHash, expires_at_ms AS untilMs FROM messages
@@ -324,10 +324,10 @@ function prepare(sql: Database.Database) {
          AND seen_at_ms < ? ORDER BY seen_at_ms LIMIT 8`,
     ),
     heldUp: sql.prepare<[number, number], MessageRow>(
-      evictableQuery('SELECT message AS held FROM waiting WHERE queue = ? ORDER BY place'),
+      buildEvictableMessagesSql('SELECT message AS held FROM waiting WHERE queue = ? ORDER BY place'),
     ),
     heldUpOfStrangers: sql.prepare<[string, number], MessageRow>(
-      evictableQuery(
+      buildEvictableMessagesSql(
         'SELECT message AS held FROM messages WHERE recipient = ? AND by_stranger = 1 ORDER BY message',
       ),
     ),

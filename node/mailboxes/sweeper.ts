@@ -47,7 +47,7 @@ export function createSweeper(deps: SweeperDeps): Sweeper {
    */
   let reconciledUpTo: string | undefined = ''
 
-  function sweep(nowMs: number, dateMs: number): boolean {
+  function deleteExpiredBatch(nowMs: number, dateMs: number): boolean {
     const expired = due.all(nowMs, sweepExpiredMax)
     for (const row of expired) finished.expire(row)
     const forgotten = Math.max(
@@ -64,7 +64,7 @@ export function createSweeper(deps: SweeperDeps): Sweeper {
    * Drops the data of unlisted devices for a batch of names. This covers registrations that were certified while the
    * node was down, or just before a crash. Returns the last name of the batch, or undefined at the end.
    */
-  function reconcileDevices(after: string): string | undefined {
+  function dropUnlistedDevicesBatch(after: string): string | undefined {
     const names = namesAfter.all(after, after, after, sweepNamesMax).map(({ name }) => name)
     for (const name of names) {
       const devices = devicesOf(name)
@@ -77,13 +77,13 @@ export function createSweeper(deps: SweeperDeps): Sweeper {
     async step(nowMs, dateMs) {
       const after = reconciledUpTo
       if (after !== undefined) {
-        reconciledUpTo = await database.write(() => reconcileDevices(after))
+        reconciledUpTo = await database.write(() => dropUnlistedDevicesBatch(after))
         return true
       }
       const month = Math.floor(nowMs / monthMs)
       const found = isDue.get(nowMs, nowMs, month, dateMs)?.due === 1
-      if (found && (await database.write(() => sweep(nowMs, dateMs)))) return true
-      return database.tidy()
+      if (found && (await database.write(() => deleteExpiredBatch(nowMs, dateMs)))) return true
+      return database.reclaimSpaceOneStep()
     },
   }
 }

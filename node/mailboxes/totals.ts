@@ -23,7 +23,7 @@ export interface NodeTotals extends NameTotals {
  */
 export const messageOverheadBytes = 512
 
-export interface Totals {
+export interface MailboxTotalsStore {
   readonly all: NodeTotals
   /** The approximate disk space that all waiting messages use. */
   readonly bytesTaken: number
@@ -56,7 +56,7 @@ export function subtractTotals(all: MailboxTotals, one: MailboxTotals): MailboxT
   }
 }
 
-export function openTotals(sql: Database.Database): Totals {
+export function openMailboxTotalsStore(sql: Database.Database): MailboxTotalsStore {
   const columns = `messages, bytes, stranger_messages AS strangerMessages,
     stranger_bytes AS strangerBytes`
   const select = sql.prepare<[string], MailboxTotals>(

@@ -11,9 +11,9 @@ import {
   type Presence,
   type PresenceContent,
   signPresence,
-  verifyPresence,
+  verifyPresenceSignature,
 } from '../../proto/members/presence.js'
-import type { Signatures, Signer, Verified } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier, Signer, Verified } from '../../proto/signatures/signatures.js'
 import { programVersion } from '../version.js'
 import { MembershipError } from './members-count.js'
 
@@ -34,7 +34,7 @@ export interface CardContent {
 
 export type Card = Verified<Presence>
 
-export function signCard(content: CardContent, nodeKey: Signer): Presence {
+export function signMemberCard(content: CardContent, nodeKey: Signer): Presence {
   const { federationId = noFederation, epoch, votingKey, multiaddrs, issuedAtMs } = content
   const unknown = { namesCount: 0, packetsSentLastSecond: 0, packetsReceivedLastSecond: 0 }
   const presence: PresenceContent = {
@@ -60,7 +60,7 @@ export function isFounderCard({ federationId }: Presence): boolean {
 }
 
 /** Returns the card as the JSON object that is printed and passed to other operators. */
-export function formatCard(card: Presence): object {
+export function memberCardToJson(card: Presence): object {
   return {
     rookery: 'member card',
     version: 1,
@@ -78,7 +78,7 @@ export function formatCard(card: Presence): object {
  * @param label The name of the card in error messages.
  * @throws MembershipError
  */
-export function parseCard(parsed: unknown, signatures: Signatures, label: string): Card {
+export function parseAndVerifyMemberCard(parsed: unknown, signatures: SignatureVerifier, label: string): Card {
   const { rookery, version, presence, ...readableFields } = (parsed ?? {}) as Record<
     string,
     unknown
@@ -89,12 +89,12 @@ export function parseCard(parsed: unknown, signatures: Signatures, label: string
   let card: Card
   try {
     const bytes = new Uint8Array(Buffer.from(presence, 'base64'))
-    card = verifyPresence(decodePresence(bytes), signatures)
+    card = verifyPresenceSignature(decodePresence(bytes), signatures)
   } catch (cause) {
     if (!(cause instanceof RefusedError)) throw cause
     throw new MembershipError(`${label} is not valid: ${cause.message}`, { cause })
   }
-  const signed = formatCard(card) as Record<string, unknown>
+  const signed = memberCardToJson(card) as Record<string, unknown>
   for (const [key, value] of Object.entries(readableFields)) {
     if (JSON.stringify(signed[key]) === JSON.stringify(value)) continue
     throw new MembershipError(`${label} was changed: its ${key} is not the one that was signed.`)

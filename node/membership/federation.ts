@@ -8,9 +8,9 @@ import {
   type ManifestChain,
   type Member,
   newestManifestOf,
-  openGenesis,
+  verifyGenesisAndStartChain,
 } from '../../proto/members/manifest.js'
-import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier, Signer } from '../../proto/signatures/signatures.js'
 
 export interface Federation {
   readonly id: Uint8Array
@@ -29,10 +29,10 @@ export class FederationError extends Error {
  * Verifies the stored manifests, starting at the genesis, and returns the federation.
  * @throws FederationError, or RefusedError if the chain is invalid
  */
-export function openFederation(
+export function federationFromVerifiedManifests(
   manifests: readonly CertifiedManifest[],
   nodeKey: Signer,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): Federation {
   const chain = verifyStoredChain(manifests, signatures)
   const { manifest } = newestManifestOf(chain)
@@ -45,11 +45,11 @@ export function openFederation(
  */
 export function verifyStoredChain(
   manifests: readonly CertifiedManifest[],
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): ManifestChain {
   const [genesis, ...later] = manifests
   if (genesis === undefined) throw new FederationError('The database has no genesis.')
-  const first = openGenesis(genesis, genesis.manifest.federationId, signatures)
+  const first = verifyGenesisAndStartChain(genesis, genesis.manifest.federationId, signatures)
   return later.reduce<ManifestChain>((chain, next) => extendChain(chain, next, signatures), first)
 }
 

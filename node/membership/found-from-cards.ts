@@ -7,21 +7,21 @@ import { existsSync } from 'node:fs'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import {
-  approve,
+  signManifestApproval,
   type CertifiedManifest,
   decodeManifest,
   encodeManifest,
   type Manifest,
-  type Policy,
+  type FederationPolicy,
 } from '../../proto/members/manifest.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { type DataPaths, dataPaths } from '../keys/data-directory.js'
 import { createKeyFile, openKeyFile, readPublicKey } from '../keys/key-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
-import { type Card, isFounderCard, signCard } from './card.js'
+import { type Card, isFounderCard, signMemberCard } from './card.js'
 import { verifyStoredChain } from './federation.js'
 import { assertMembersCount, MembershipError } from './members-count.js'
-import { InitialiseError, installStore, prepareNewDataDirectory } from './new-data-directory.js'
+import { InitialiseError, createStoreAtomically, prepareNewDataDirectory } from './new-data-directory.js'
 import { shortNodeKey } from './next-manifest.js'
 import { withApproval } from './proposal-file.js'
 
@@ -36,20 +36,20 @@ export interface FounderOptions {
  * Creates the keys of a founder of a new federation, and returns its card.
  * @throws InitialiseError if the directory already holds a node or keys
  */
-export function initialiseFounder(options: FounderOptions) {
+export function createFounderKeysAndCard(options: FounderOptions) {
   const { dataDirectory, multiaddrs, issuedAtMs, passphrase } = options
   const paths = prepareNewDataDirectory(dataDirectory, 0)
   const nodeKey = createKeyFile(paths.nodeKey, 'node key', passphrase)
   const votingKey = createKeyFile(paths.votingKey(0), 'voting key', passphrase).publicKey
   const content = { federationId: undefined, epoch: 0, votingKey, multiaddrs, issuedAtMs }
-  return signCard(content, nodeKey)
+  return signMemberCard(content, nodeKey)
 }
 
 /**
  * Builds a genesis from the founders' cards, without any approvals yet.
  * @throws MembershipError, or RefusedError for content that is invalid in a manifest
  */
-export function genesisOfCards(cards: readonly Card[], policy: Policy): CertifiedManifest {
+export function genesisOfCards(cards: readonly Card[], policy: FederationPolicy): CertifiedManifest {
   assertMembersCount(cards.length)
   const wrong = cards.find((card) => !isFounderCard(card) || card.nextVotingKey === undefined)
   if (wrong !== undefined) {
@@ -77,7 +77,7 @@ export function approveGenesis(
   const nodeKey = openKeyFile(paths.nodeKey, 'node key', passphrase)
   const { manifest, approvals } = genesis
   const member = requireFounderIndex(paths, manifest, nodeKey)
-  const own = approve(manifest.federationId, manifest.bytes, member, nodeKey)
+  const own = signManifestApproval(manifest.federationId, manifest.bytes, member, nodeKey)
   return { ...genesis, approvals: withApproval(approvals, own) }
 }
 
@@ -127,6 +127,6 @@ export function joinAsFounder(directory: string, genesis: CertifiedManifest): st
       cause,
     })
   }
-  installStore(paths, [genesis])
+  createStoreAtomically(paths, [genesis])
   return bytesToHex(genesis.manifest.federationId)
 }

@@ -3,31 +3,31 @@ import { randomBytes } from 'node:crypto'
 import { existsSync, mkdirSync } from 'node:fs'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import {
-  type Approval,
-  approve,
+  type ManifestApproval,
+  signManifestApproval,
   type CertifiedManifest,
   decodeManifest,
   encodeManifest,
-  type Policy,
+  type FederationPolicy,
 } from '../../proto/members/manifest.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { type DataPaths, dataPaths } from '../keys/data-directory.js'
 import { createKeyFile, type KeyKind, openKeyFile, readPublicKey } from '../keys/key-file.js'
-import { openStore } from '../store/store.js'
+import { openNameStore } from '../store/store.js'
 import { assertMembersCount } from './members-count.js'
-import { InitialiseError, installStore } from './new-data-directory.js'
+import { InitialiseError, createStoreAtomically } from './new-data-directory.js'
 
 export interface FoundOptions {
   /** The data directory of each member, in the order in which the genesis lists them. */
   readonly directories: readonly string[]
   /** The multiaddrs at which each member can be dialled, in the order of `directories`. */
   readonly addresses: readonly (readonly string[])[]
-  readonly policy: Policy
+  readonly policy: FederationPolicy
   /** The passphrase that encrypts all private keys. */
   readonly passphrase?: Uint8Array | undefined
 }
 
-export interface Founded {
+export interface FoundingResult {
   /** Whether anything was created. False if the federation already existed in full. */
   readonly made: boolean
   readonly genesis: CertifiedManifest
@@ -39,7 +39,7 @@ export interface Founded {
  * @throws InitialiseError if the directories do not belong together, KeyFileError, or RefusedError for addresses that
  *   are invalid in a manifest
  */
-export function foundFederation(options: FoundOptions): Founded {
+export function foundFederationIfMissing(options: FoundOptions): FoundingResult {
   const { directories, addresses } = options
   assertMembersCount(directories.length)
   if (addresses.length !== directories.length) {
@@ -47,10 +47,10 @@ export function foundFederation(options: FoundOptions): Founded {
   }
   const members = directories.map(dataPaths)
   const genesis = findExistingGenesis(members)
-  if (genesis === undefined) return { made: true, genesis: createFederation(members, options) }
+  if (genesis === undefined) return { made: true, genesis: createKeysAndSignedGenesis(members, options) }
   const unfinished = members.filter(({ store }) => !existsSync(store))
   for (const paths of members) assertListedInGenesis(paths, members.indexOf(paths), genesis)
-  for (const paths of unfinished) installStore(paths, [genesis])
+  for (const paths of unfinished) createStoreAtomically(paths, [genesis])
   return { made: unfinished.length > 0, genesis }
 }
 
@@ -59,7 +59,7 @@ function findExistingGenesis(members: readonly DataPaths[]): CertifiedManifest |
   let found: CertifiedManifest | undefined
   for (const { directory, store: path } of members) {
     if (!existsSync(path)) continue
-    const store = openStore(path, { readonly: true })
+    const store = openNameStore(path, { readonly: true })
     const [genesis] = store.manifests()
     store.close()
     if (genesis === undefined)
@@ -95,7 +95,7 @@ function assertListedInGenesis(
   )
 }
 
-function createFederation(
+function createKeysAndSignedGenesis(
   members: readonly DataPaths[],
   { addresses, policy, passphrase }: FoundOptions,
 ): CertifiedManifest {
@@ -117,11 +117,11 @@ function createFederation(
     random: randomBytes(32),
   })
   const manifest = decodeManifest(bytes)
-  const approvals: Approval[] = keys.map(({ node }, i) => {
-    return approve(manifest.federationId, bytes, i, node)
+  const approvals: ManifestApproval[] = keys.map(({ node }, i) => {
+    return signManifestApproval(manifest.federationId, bytes, i, node)
   })
   const genesis = { manifest, approvals, round: 0, precommits: [] }
-  for (const paths of members) installStore(paths, [genesis])
+  for (const paths of members) createStoreAtomically(paths, [genesis])
   return genesis
 }
 

@@ -14,7 +14,7 @@ import {
   encodeCertifiedManifest,
   type ManifestChain,
 } from '../../proto/members/manifest.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import { writeDurably } from '../keys/durable-file.js'
 import { cardFileBytesMax, chainFileBytesMax } from '../settings.js'
 import { FederationError, verifyStoredChain } from './federation.js'
@@ -62,7 +62,7 @@ export function readUnverifiedManifests(path: string): readonly CertifiedManifes
   if (rookery !== 'genesis' || version !== 1 || !Array.isArray(manifests)) {
     throw new GenesisFileError(`${path} is not a genesis file of this version.`)
   }
-  const read = manifests.map((text, epoch) => readManifest(path, text, epoch))
+  const read = manifests.map((text, epoch) => decodeBase64Manifest(path, text, epoch))
   const [genesis] = read
   if (genesis === undefined) throw new GenesisFileError(`${path} has no genesis.`)
   if (federationId !== bytesToHex(genesis.manifest.federationId)) {
@@ -75,7 +75,7 @@ export function readUnverifiedManifests(path: string): readonly CertifiedManifes
  * Reads a genesis file and verifies its whole chain.
  * @throws GenesisFileError
  */
-export function readGenesisFile(path: string, signatures: Signatures): ManifestChain {
+export function readGenesisFile(path: string, signatures: SignatureVerifier): ManifestChain {
   const manifests = readUnverifiedManifests(path)
   try {
     return verifyStoredChain(manifests, signatures)
@@ -90,7 +90,7 @@ export function readGenesisFile(path: string, signatures: Signatures): ManifestC
  * @throws GenesisFileError if the file is missing or not a JSON object
  */
 export function readJsonFile(path: string): Record<string, unknown> {
-  return readObject(path, chainFileBytesMax)
+  return readJsonObjectFile(path, chainFileBytesMax)
 }
 
 /**
@@ -98,10 +98,10 @@ export function readJsonFile(path: string): Record<string, unknown> {
  * @throws GenesisFileError if the file is missing or not a JSON object
  */
 export function readCardFile(path: string): Record<string, unknown> {
-  return readObject(path, cardFileBytesMax)
+  return readJsonObjectFile(path, cardFileBytesMax)
 }
 
-function readObject(path: string, bytesMax: number): Record<string, unknown> {
+function readJsonObjectFile(path: string, bytesMax: number): Record<string, unknown> {
   if (!existsSync(path)) throw new GenesisFileError(`${path} does not exist.`)
   let parsed: unknown
   try {
@@ -116,7 +116,7 @@ function readObject(path: string, bytesMax: number): Record<string, unknown> {
   return parsed as Record<string, unknown>
 }
 
-function readManifest(path: string, text: unknown, epoch: number): CertifiedManifest {
+function decodeBase64Manifest(path: string, text: unknown, epoch: number): CertifiedManifest {
   try {
     if (typeof text !== 'string') throw new RefusedError('malformed', 'It is not base64.')
     return decodeCertifiedManifest(new Uint8Array(Buffer.from(text, 'base64')))

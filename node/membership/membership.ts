@@ -4,11 +4,11 @@
  */
 import type { ClaimOutcome, Driver, Timers } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { approve, decodeManifest } from '../../proto/members/manifest.js'
-import { verifyClaim } from '../../proto/names/claim.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
+import { signManifestApproval, decodeManifest } from '../../proto/members/manifest.js'
+import { verifyClaimSignatures } from '../../proto/names/claim.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import { membershipDecisionTimeoutMs } from '../settings.js'
-import { formatCard } from './card.js'
+import { memberCardToJson } from './card.js'
 import { MembershipError } from './members-count.js'
 import { buildNextManifest } from './next-manifest.js'
 import {
@@ -20,10 +20,10 @@ import {
 } from './proposal-checks.js'
 import {
   epochOfProposal,
-  formatProposal,
+  proposalToJson,
   isSameManifest,
-  type Proposal,
-  parseProposal,
+  type ManifestProposal,
+  parseAndVerifyProposal,
   withApproval,
 } from './proposal-file.js'
 import { parseMembershipChange } from './requested-change.js'
@@ -31,7 +31,7 @@ import { parseMembershipChange } from './requested-change.js'
 export interface MembershipDeps extends CheckDeps {
   readonly driver: Pick<Driver, 'submit' | 'chain'>
   readonly timers: Pick<Timers, 'after'>
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
   /** Returns the node keys that the operator may abbreviate by a prefix. */
   readonly nodeKeys: () => readonly Uint8Array[]
 }
@@ -52,7 +52,7 @@ export interface MembershipAnswer {
 
 type RequestArguments = Readonly<Record<string, unknown>>
 
-export class Membership {
+export class MembershipChangeService {
   readonly #deps: MembershipDeps
 
   constructor(deps: MembershipDeps) {
@@ -61,7 +61,7 @@ export class Membership {
 
   /** Returns this node's member card, with which others can add it to a manifest. */
   card(): object {
-    return formatCard(this.#deps.presence())
+    return memberCardToJson(this.#deps.presence())
   }
 
   /**
@@ -99,7 +99,7 @@ export class Membership {
         `The proposal is for epoch ${epoch}, but this node is still in epoch ${current.epoch}. Try again when it has caught up.`,
       )
     }
-    const proposal = parseProposal(args.proposal, before, this.#deps.signatures)
+    const proposal = parseAndVerifyProposal(args.proposal, before, this.#deps.signatures)
     if (epoch <= current.epoch) {
       if (!isSameManifest(proposal.manifest, chain[epoch]?.manifest)) throw supersededError(epoch)
       const approvals = proposal.approvals.length
@@ -127,9 +127,9 @@ export class Membership {
     throw new MembershipError('This node is not a member and cannot approve changes.')
   }
 
-  #withOwnApproval({ manifest, approvals }: Proposal, member: number): Proposal {
+  #withOwnApproval({ manifest, approvals }: ManifestProposal, member: number): ManifestProposal {
     const { id, nodeKey } = this.#deps.federation
-    const own = approve(id, manifest.bytes, member, nodeKey)
+    const own = signManifestApproval(id, manifest.bytes, member, nodeKey)
     return { manifest, approvals: withApproval(approvals, own) }
   }
 
@@ -137,28 +137,28 @@ export class Membership {
    * Submits the proposal for consensus, like any other claim, if a quorum has approved it. Otherwise returns it for the
    * next operator.
    */
-  async #submitIfApproved(proposal: Proposal, notes: readonly string[]): Promise<MembershipAnswer> {
+  async #submitIfApproved(proposal: ManifestProposal, notes: readonly string[]): Promise<MembershipAnswer> {
     const { current } = this.#deps.federation
     const { epoch } = proposal.manifest
     const approvals = proposal.approvals.length
     const summary = { epoch, approvals, needed: current.quorum, notes }
     if (approvals < current.quorum) {
-      return { ...summary, proposal: formatProposal(proposal, current), outcome: 'incomplete' }
+      return { ...summary, proposal: proposalToJson(proposal, current), outcome: 'incomplete' }
     }
-    const answer = await this.#submit(proposal)
+    const answer = await this.#submitAndAwaitDecision(proposal)
     if (answer?.outcome === 'decided' && answer.won) {
       return { ...summary, proposal: undefined, outcome: 'decided' }
     }
     if (answer?.outcome === 'decided') throw supersededError(epoch)
     if (answer?.outcome === 'refused') throw new MembershipError(answer.refusal.message)
     if (answer !== undefined) throw new MembershipError('The node has failed. See its log.')
-    return { ...summary, proposal: formatProposal(proposal, current), outcome: 'undecided' }
+    return { ...summary, proposal: proposalToJson(proposal, current), outcome: 'undecided' }
   }
 
   /** Submits the proposal and waits for the decision. Resolves with undefined on timeout, while consensus continues. */
-  #submit(proposal: Proposal): Promise<ClaimOutcome | undefined> {
+  #submitAndAwaitDecision(proposal: ManifestProposal): Promise<ClaimOutcome | undefined> {
     const { driver, signatures, timers } = this.#deps
-    const claim = verifyClaim({ kind: 'manifest', ...proposal }, driver.chain, signatures)
+    const claim = verifyClaimSignatures({ kind: 'manifest', ...proposal }, driver.chain, signatures)
     return new Promise((resolve) => {
       const cancel = timers.after(membershipDecisionTimeoutMs, () => resolve(undefined))
       driver.submit(claim, (answer) => {

@@ -8,19 +8,19 @@ import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
 import { quoteForShell } from '../../client/platform/command-line/shell-commands.js'
 import { pathExists } from '../../client/platform/files/folders.js'
 import {
-  approve,
+  signManifestApproval,
   type CertifiedManifest,
   decodeManifest,
   describePolicyProblem,
   encodeManifest,
   type ManifestChain,
-  type Policy,
+  type FederationPolicy,
 } from '../../proto/members/manifest.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { type DataPaths, dataPaths } from '../keys/data-directory.js'
-import { syncDirectory, writeDurably } from '../keys/durable-file.js'
+import { fsyncDirectory, writeDurably } from '../keys/durable-file.js'
 import { createKeyFile } from '../keys/key-file.js'
-import { openStore } from '../store/store.js'
+import { openNameStore } from '../store/store.js'
 import { defaultPolicy } from './default-policy.js'
 
 export interface InitialiseOptions {
@@ -41,7 +41,7 @@ export class InitialiseError extends Error {
  */
 export function buildInitialPolicy(
   overrides: Pick<InitialiseOptions, 'admissionBits' | 'quarantineMs'>,
-): Policy {
+): FederationPolicy {
   const { admissionBits, quarantineMs } = overrides
   const policy = { ...defaultPolicy, admissionBits, quarantineMs }
   const fault = describePolicyProblem(policy)
@@ -53,7 +53,7 @@ export function buildInitialPolicy(
  * Founds a federation of one, and returns its id.
  * @throws InitialiseError if the directory already holds a node or keys, or if the policy is invalid
  */
-export function initialise(options: InitialiseOptions): Uint8Array {
+export function foundSingleMemberFederation(options: InitialiseOptions): Uint8Array {
   const { dataDirectory, passphrase } = options
   const policy = buildInitialPolicy(options)
   const paths = prepareNewDataDirectory(dataDirectory, 0)
@@ -64,8 +64,8 @@ export function initialise(options: InitialiseOptions): Uint8Array {
   ]
   const bytes = encodeManifest({ epoch: 0, members, policy, random: randomBytes(32) })
   const manifest = decodeManifest(bytes)
-  const approvals = [approve(manifest.federationId, bytes, 0, nodeKey)]
-  installStore(paths, [{ manifest, approvals, round: 0, precommits: [] }])
+  const approvals = [signManifestApproval(manifest.federationId, bytes, 0, nodeKey)]
+  createStoreAtomically(paths, [{ manifest, approvals, round: 0, precommits: [] }])
   return manifest.federationId
 }
 
@@ -95,7 +95,7 @@ export function initialiseFollower(options: FollowOptions): {
       ? undefined
       : createKeyFile(paths.votingKey(chain.length), 'voting key', passphrase)
   if (role === 'mirror') writeDurably(paths.mirror, mirrorNote, { replace: false })
-  installStore(paths, chain)
+  createStoreAtomically(paths, chain)
   return { nodeKey, votingKey }
 }
 
@@ -136,16 +136,16 @@ export function missingNodeMessage({ directory, nodeKey }: DataPaths): string {
  * Creates the store with these manifests, and renames it into place atomically. Call this last, because a directory
  * counts as a node's once it has a store.
  */
-export function installStore(paths: DataPaths, manifests: readonly CertifiedManifest[]): void {
+export function createStoreAtomically(paths: DataPaths, manifests: readonly CertifiedManifest[]): void {
   const temporary = `${paths.store}.new`
   // Remove the leftovers of an interrupted attempt.
   for (const suffix of ['', '-wal', '-shm']) rmSync(`${temporary}${suffix}`, { force: true })
-  const store = openStore(temporary)
+  const store = openNameStore(temporary)
   try {
     for (const one of manifests) store.addManifest(one)
   } finally {
     store.close()
   }
   renameSync(temporary, paths.store)
-  syncDirectory(paths.directory)
+  fsyncDirectory(paths.directory)
 }

@@ -1,7 +1,7 @@
 /** Builds the next manifest from a requested change. See docs/protocol/epochs.md. */
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
-import { faultsTolerated, quorumOf } from '../../proto/decisions/quorum.js'
+import { faultsTolerated, quorumSizeOf } from '../../proto/decisions/quorum.js'
 import {
   describePolicyProblem,
   encodeManifest,
@@ -9,7 +9,7 @@ import {
   type ManifestChain,
   type Member,
   newestManifestOf,
-  type Policy,
+  type FederationPolicy,
 } from '../../proto/members/manifest.js'
 import type { Presence } from '../../proto/members/presence.js'
 import { type Card, isFounderCard } from './card.js'
@@ -20,7 +20,7 @@ export type MembershipChange =
   | { readonly kind: 'add'; readonly cards: readonly Card[] }
   | { readonly kind: 'remove'; readonly nodeKeys: readonly Uint8Array[] }
   | { readonly kind: 'replace'; readonly nodeKey: Uint8Array; readonly card: Card }
-  | { readonly kind: 'policy'; readonly policy: Partial<Policy> }
+  | { readonly kind: 'policy'; readonly policy: Partial<FederationPolicy> }
   /** Changes nothing but the voting keys. */
   | { readonly kind: 'renew' }
 
@@ -50,15 +50,15 @@ interface NextMember {
 export function buildNextManifest(deps: NextManifestDeps, change: MembershipChange): NextManifest {
   const { manifest: current } = newestManifestOf(deps.chain)
   const epoch = current.epoch + 1
-  const listed = changedMembers(deps.chain, current, change)
+  const listed = membersAfterChange(deps.chain, current, change)
   if (listed.length !== current.members.length) assertMembersCount(listed.length)
-  const policy = change.kind === 'policy' ? changedPolicy(current, change.policy) : current.policy
+  const policy = change.kind === 'policy' ? policyAfterChanges(current, change.policy) : current.policy
   if (policy.isByInvitation) assertVoucherSupport(deps, listed, change)
   const notes: string[] = []
   const members = listed.map((member): Member => {
     const votingKey = announcedVotingKey(deps, member, epoch)
     if (votingKey === undefined) notes.push(missingVotingKeyNote(member, epoch))
-    return { nodeKey: member.nodeKey, votingKey, multiaddrs: addressesOf(deps, member) }
+    return { nodeKey: member.nodeKey, votingKey, multiaddrs: multiaddrsOfMember(deps, member) }
   })
   assertEnoughVoters(members, epoch)
   notes.push(...faultToleranceNotes(current.members.length, members.length))
@@ -72,7 +72,7 @@ export function buildNextManifest(deps: NextManifestDeps, change: MembershipChan
   return { bytes, notes }
 }
 
-function changedMembers(
+function membersAfterChange(
   chain: ManifestChain,
   current: Manifest,
   change: MembershipChange,
@@ -183,7 +183,7 @@ export function outdatedVersionMessage(nodeKey: Uint8Array, version: string): st
 }
 
 /** Returns a member's multiaddrs from its card or the current manifest, or else from its presence. */
-function addressesOf({ presenceOf }: NextManifestDeps, member: NextMember): readonly string[] {
+function multiaddrsOfMember({ presenceOf }: NextManifestDeps, member: NextMember): readonly string[] {
   if (member.multiaddrs.length > 0) return member.multiaddrs
   return presenceOf(member.nodeKey)?.multiaddrs ?? []
 }
@@ -191,7 +191,7 @@ function addressesOf({ presenceOf }: NextManifestDeps, member: NextMember): read
 /** Refuses a manifest with fewer voting members than its quorum: nothing could be decided after it. */
 function assertEnoughVoters(members: readonly Member[], epoch: number): void {
   const without = members.filter(({ votingKey }) => votingKey === undefined)
-  const quorum = quorumOf(members.length)
+  const quorum = quorumSizeOf(members.length)
   if (members.length - without.length >= quorum) return
   throw new MembershipError(
     `Only ${members.length - without.length} of ${members.length} members have announced a new voting key for ` +
@@ -209,7 +209,7 @@ function faultToleranceNotes(before: number, after: number): string[] {
   ]
 }
 
-function changedPolicy({ policy }: Manifest, changes: Partial<Policy>): Policy {
+function policyAfterChanges({ policy }: Manifest, changes: Partial<FederationPolicy>): FederationPolicy {
   const changed = { ...policy, ...changes }
   const fault = describePolicyProblem(changed)
   if (fault !== undefined) throw new MembershipError(`The policy is not valid: ${fault}`)

@@ -6,25 +6,25 @@ import { bytesToHex, equalBytes, hexToBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { signatureBytes } from '../../proto/limits.js'
 import {
-  type Approval,
+  type ManifestApproval,
   approvalSigningBytes,
   decodeManifest,
   type Manifest,
 } from '../../proto/members/manifest.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import { MembershipError } from './members-count.js'
 
-export interface Proposal {
+export interface ManifestProposal {
   readonly manifest: Manifest
   /** The approvals, sorted by the member's index in the previous epoch. */
-  readonly approvals: readonly Approval[]
+  readonly approvals: readonly ManifestApproval[]
 }
 
 /**
  * Returns the JSON object of a proposal file.
  * @param before The previous manifest, whose members approve.
  */
-export function formatProposal({ manifest, approvals }: Proposal, before: Manifest): object {
+export function proposalToJson({ manifest, approvals }: ManifestProposal, before: Manifest): object {
   return {
     rookery: 'proposal',
     version: 1,
@@ -51,8 +51,8 @@ export function formatProposal({ manifest, approvals }: Proposal, before: Manife
  * @param before The previous manifest, whose members approve.
  * @throws MembershipError
  */
-export function parseProposal(parsed: unknown, before: Manifest, signatures: Signatures): Proposal {
-  const { approvals, ...fields } = proposalFields(parsed)
+export function parseAndVerifyProposal(parsed: unknown, before: Manifest, signatures: SignatureVerifier): ManifestProposal {
+  const { approvals, ...fields } = requireProposalFileFields(parsed)
   const manifest = decodeProposedManifest(fields.manifest)
   assertReadableFieldsMatch(fields, manifest)
   const message = approvalSigningBytes(before.federationId, manifest.bytes)
@@ -80,10 +80,10 @@ export function parseProposal(parsed: unknown, before: Manifest, signatures: Sig
  * @throws MembershipError
  */
 export function epochOfProposal(parsed: unknown): number {
-  return decodeProposedManifest(proposalFields(parsed).manifest).epoch
+  return decodeProposedManifest(requireProposalFileFields(parsed).manifest).epoch
 }
 
-function proposalFields(parsed: unknown) {
+function requireProposalFileFields(parsed: unknown) {
   const fields = (parsed ?? {}) as Record<string, unknown>
   const { rookery, version, approvals } = fields
   if (rookery !== 'proposal' || version !== 1 || !Array.isArray(approvals)) {
@@ -106,7 +106,7 @@ function assertReadableFieldsMatch(
   fields: Readonly<Record<string, unknown>>,
   manifest: Manifest,
 ): void {
-  const expected = formatProposal({ manifest, approvals: [] }, manifest) as Record<string, unknown>
+  const expected = proposalToJson({ manifest, approvals: [] }, manifest) as Record<string, unknown>
   for (const key of ['federationId', 'epoch', 'members', 'policy']) {
     if (key in fields && JSON.stringify(fields[key]) !== JSON.stringify(expected[key])) {
       throw new MembershipError(
@@ -124,7 +124,7 @@ function parseSignatureHex(text: unknown, length: number): Uint8Array {
 }
 
 /** Returns the approvals with this one added. It replaces an earlier approval by the same member. */
-export function withApproval(approvals: readonly Approval[], one: Approval): readonly Approval[] {
+export function withApproval(approvals: readonly ManifestApproval[], one: ManifestApproval): readonly ManifestApproval[] {
   const others = approvals.filter(({ member }) => member !== one.member)
   return [...others, one].sort((a, b) => a.member - b.member)
 }

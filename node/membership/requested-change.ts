@@ -1,15 +1,15 @@
 /** Parses the change of membership that an operator requests on the command line. */
 
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
-import { quoted } from '../../proto/basics/truncate.js'
-import type { Policy } from '../../proto/members/manifest.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
-import { parseCard } from './card.js'
+import { quoteTruncated } from '../../proto/basics/truncate.js'
+import type { FederationPolicy } from '../../proto/members/manifest.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
+import { parseAndVerifyMemberCard } from './card.js'
 import { MembershipError } from './members-count.js'
 import type { MembershipChange } from './next-manifest.js'
 
 interface ChangeDeps {
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
   /** Returns the node keys that the operator may abbreviate by a prefix. */
   readonly nodeKeys: () => readonly Uint8Array[]
 }
@@ -23,8 +23,8 @@ export function parseMembershipChange(
   deps: ChangeDeps,
 ): MembershipChange {
   const { change, nodeKeys, cards, policy } = args
-  const keys = listOf(nodeKeys).map((one) => resolveNodeKey(String(one), deps.nodeKeys()))
-  const opened = listOf(cards).map((one, i) => parseCard(one, deps.signatures, `Card ${i + 1}`))
+  const keys = arrayOrEmpty(nodeKeys).map((one) => resolveNodeKey(String(one), deps.nodeKeys()))
+  const opened = arrayOrEmpty(cards).map((one, i) => parseAndVerifyMemberCard(one, deps.signatures, `Card ${i + 1}`))
   const [nodeKey, ...moreKeys] = keys
   const [card, ...moreCards] = opened
   if (change === 'add' && card !== undefined && nodeKey === undefined) {
@@ -46,16 +46,16 @@ export function parseMembershipChange(
   )
 }
 
-function listOf(value: unknown): readonly unknown[] {
+function arrayOrEmpty(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : []
 }
 
 const policyNumbers = ['admissionBits', 'quarantineMs', 'retentionMs'] as const
 
-function parsePolicyChanges(args: Readonly<Record<string, unknown>>): Partial<Policy> {
+function parsePolicyChanges(args: Readonly<Record<string, unknown>>): Partial<FederationPolicy> {
   const { names, ...numbers } = args
   if (names !== undefined && names !== 'open' && names !== 'invited') {
-    throw new MembershipError(`--names must be open or invited, not ${quoted(names)}.`)
+    throw new MembershipError(`--names must be open or invited, not ${quoteTruncated(names)}.`)
   }
   const changes: Partial<Record<(typeof policyNumbers)[number], number>> = {}
   for (const [key, value] of Object.entries(numbers)) {
@@ -66,7 +66,7 @@ function parsePolicyChanges(args: Readonly<Record<string, unknown>>): Partial<Po
       !Number.isSafeInteger(value) ||
       value < 0
     ) {
-      throw new MembershipError(`The policy cannot have ${quoted(value)} as ${key}.`)
+      throw new MembershipError(`The policy cannot have ${quoteTruncated(value)} as ${key}.`)
     }
     changes[name] = value
   }

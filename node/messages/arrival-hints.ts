@@ -7,7 +7,7 @@ import type { SenderTag } from '../../client/mixnet/transport.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
 import { countReplyPackets } from '../../proto/requests/reply-packets.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
-import type { Arrival } from '../mailboxes/store-message.js'
+import type { QueuedMessageArrival } from '../mailboxes/store-message.js'
 import type { ReplyRoutes } from '../mixnet/reply-routes.js'
 
 /** The number of reply blocks reserved for responses to the device's next requests. */
@@ -17,7 +17,7 @@ const overheadBytes = 64
 
 export interface ArrivalHints {
   /** Notifies the devices in `arrivals` that are logged in. Call this right after the message was stored. */
-  hint(message: RelayedMessage, arrivals: readonly Arrival[]): void
+  hint(message: RelayedMessage, arrivals: readonly QueuedMessageArrival[]): void
 }
 
 export interface ArrivalHintsDeps {
@@ -29,7 +29,7 @@ export interface ArrivalHintsDeps {
 }
 
 export function createArrivalHints({ routes, push, clock }: ArrivalHintsDeps): ArrivalHints {
-  function notifyDevice(message: RelayedMessage, arrival: Arrival): void {
+  function pushMessageOrFetchHint(message: RelayedMessage, arrival: QueuedMessageArrival): void {
     const { device, place, waiting } = arrival
     const nowMs = clock()
     const senderTag = routes.tagOf(message.recipient, device, nowMs)
@@ -48,7 +48,7 @@ export function createArrivalHints({ routes, push, clock }: ArrivalHintsDeps): A
 
   return {
     hint(message, arrivals) {
-      for (const arrival of arrivals) notifyDevice(message, arrival)
+      for (const arrival of arrivals) pushMessageOrFetchHint(message, arrival)
     },
   }
 }

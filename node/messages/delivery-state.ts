@@ -9,7 +9,7 @@ export interface DeliveryStateSources {
 }
 
 /** Returns the delivery state of a message. A wrong receipt key gives `unknown`, just as an unknown message does. */
-export function deliveryState(
+export function lookUpDeliveryState(
   { mailboxes, relay }: DeliveryStateSources,
   recipient: string,
   messageId: Uint8Array,

@@ -74,13 +74,13 @@ export function createMailboxForwarder(deps: MailboxForwarderParts): MailboxForw
     }
   }
 
-  function scanNames(after: string): string | undefined {
+  function scanBatchForMovedNames(after: string): string | undefined {
     const batch = mailboxes.namesAfter(after, namesMax)
     for (const name of batch) scheduleIfMoved(name)
     return batch.length < namesMax ? undefined : batch.at(-1)
   }
 
-  function nextDue(): string | undefined {
+  function nextNameDueForForwarding(): string | undefined {
     const nowMs = elapsedMs()
     for (const [name, atMs] of due) if (atMs <= nowMs) return name
     return undefined
@@ -95,10 +95,10 @@ export function createMailboxForwarder(deps: MailboxForwarderParts): MailboxForw
     },
     async step() {
       if (scannedUpTo !== undefined) {
-        scannedUpTo = scanNames(scannedUpTo)
+        scannedUpTo = scanBatchForMovedNames(scannedUpTo)
         return true
       }
-      const name = nextDue()
+      const name = nextNameDueForForwarding()
       if (name === undefined) return false
       due.delete(name)
       const progress = await database.write<ForwardProgress>(() =>

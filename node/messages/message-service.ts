@@ -8,7 +8,7 @@ import type { NameLookupResult, StoredCertificate, Timers } from '../../cluster/
 import { bytesToHex, equalBytes, hexToBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Certificate } from '../../proto/names/certificate.js'
-import { loginKeys, type Registration } from '../../proto/names/registration.js'
+import { keysAllowedToLogIn, type Registration } from '../../proto/names/registration.js'
 import type { CommitOrder, SendOutcome } from '../../proto/requests/messages.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
@@ -17,11 +17,11 @@ import { createHomeNode, type HomeNode, notHomeError } from '../mailboxes/home-n
 import { type MailboxCounts, type Mailboxes, openMailboxes } from '../mailboxes/mailboxes.js'
 import type { MailboxSettings } from '../mailboxes/settings.js'
 import { type ClockDoubt, openSteadyClock, type SteadyClock } from '../mailboxes/steady-clock.js'
-import type { Arrival } from '../mailboxes/store-message.js'
+import type { QueuedMessageArrival } from '../mailboxes/store-message.js'
 import type { Federation } from '../membership/federation.js'
 import type { ReplyRoutes } from '../mixnet/reply-routes.js'
 import type { DeferredOverlay } from '../peers/peering.js'
-import type { Presences } from '../peers/presences.js'
+import type { PresenceTable } from '../peers/presences.js'
 import { createRelay, type Relay } from '../relay/relay.js'
 import type { RelayCounts } from '../relay/relay-port.js'
 import { createSentTimes } from '../relay/sent-times.js'
@@ -42,7 +42,7 @@ export interface MessagesDeps {
   /** Returns monotonic milliseconds, which do not change when the system clock is set. */
   readonly elapsedMs: () => number
   readonly nodeKey: Uint8Array
-  readonly presences: Pick<Presences, 'of' | 'all'>
+  readonly presences: Pick<PresenceTable, 'of' | 'all'>
   readonly overlay: Pick<DeferredOverlay, 'peers' | 'relay'>
   readonly push: (senderTag: SenderTag, body: ResponseBody) => void
   readonly onFault: (fault: unknown) => void
@@ -82,7 +82,7 @@ export interface MessageService {
    */
   onStored(listener: (name: string) => void): void
   /** Sets a listener like that of `onStored`, which also gets the devices that the message was queued for. */
-  onArrived(listener: (name: string, arrivals: readonly Arrival[]) => void): void
+  onArrived(listener: (name: string, arrivals: readonly QueuedMessageArrival[]) => void): void
   /** Handles a newly certified registration: drops the data of unlisted devices, and follows changed home nodes. */
   onCertified(certificate: Certificate): void
   counts(): MessageCounts
@@ -100,13 +100,13 @@ export function createMessageService(given: MessagesDeps): MessageService {
     settings,
     devicesOf: (name) => {
       const newest = names.newest(name)
-      return newest && listedDevices(newest.certificate.registration)
+      return newest && devicesUnlessRetired(newest.certificate.registration)
     },
   })
   const rates = createMessageRates(settings)
   const arrivals = createArrivalHints({ routes, push, clock: () => given.timers.now() })
   let onStored: (name: string) => void = () => undefined
-  let onArrived: (name: string, arrivals: readonly Arrival[]) => void = () => undefined
+  let onArrived: (name: string, arrivals: readonly QueuedMessageArrival[]) => void = () => undefined
   const home = createHomeNode({
     federation,
     look,
@@ -138,7 +138,7 @@ export function createMessageService(given: MessagesDeps): MessageService {
       if (clock.doubt() !== undefined && isClockConfirmed(parts)) clock.trustSystemClock()
       await clock.saveIfDue()
       // Sweep first, so that expired and dropped messages are not forwarded.
-      return (await mailboxes.sweep(clock.now(), clock.date())) || forwarder.step()
+      return (await mailboxes.sweepOneStep(clock.now(), clock.date())) || forwarder.step()
     },
     onFault,
   })
@@ -153,7 +153,7 @@ export function createMessageService(given: MessagesDeps): MessageService {
     lead,
     clockDoubt: clock.doubt,
     async take(message, order) {
-      const outcome = await acceptMessage({ home, relay, rates, now: clock.now }, message, order)
+      const outcome = await storeOrRelayMessage({ home, relay, rates, now: clock.now }, message, order)
       return outcome.outcome === 'conflict'
         ? outcome
         : { ...outcome, untilMs: outcome.untilMs + lead() }
@@ -165,7 +165,7 @@ export function createMessageService(given: MessagesDeps): MessageService {
       onArrived = listener
     },
     onCertified({ registration }) {
-      mailboxes.retainDevices(registration.name, listedDevices(registration)).catch(onFault)
+      mailboxes.dropDataOfUnlistedDevices(registration.name, devicesUnlessRetired(registration)).catch(onFault)
       relay.registered(registration.name)
       forwarder.registered(registration.name).catch(onFault)
     },
@@ -186,7 +186,7 @@ function withSteadyClock({ after, defer }: Timers, { now }: SteadyClock): Timers
   return { now, after, defer }
 }
 
-async function acceptMessage(
+async function storeOrRelayMessage(
   { home, relay, rates, now }: Pick<MessageService, 'home' | 'relay' | 'rates' | 'now'>,
   message: RelayedMessage,
   order: CommitOrder | undefined,
@@ -224,8 +224,8 @@ async function acceptMessage(
 }
 
 /** Returns the devices for which this node stores data. A retired name has none. */
-function listedDevices(registration: Registration): readonly Uint8Array[] {
-  return registration.action === 'retire' ? [] : loginKeys(registration)
+function devicesUnlessRetired(registration: Registration): readonly Uint8Array[] {
+  return registration.action === 'retire' ? [] : keysAllowedToLogIn(registration)
 }
 
 function createNodeRelay(deps: MessagesDeps, home: HomeNode, clock: SteadyClock): Relay {

@@ -4,7 +4,7 @@
  */
 import type { ClientTransport, Frame } from '../../client/mixnet/transport.js'
 import type { Timers } from '../../cluster/ports.js'
-import { byteKey } from '../limits/byte-key.js'
+import { bytesToMapKey } from '../limits/byte-key.js'
 import { rememberedProbesMax } from './limits.js'
 
 /** The length of a probe. Its bytes are random, so that others cannot forge one. */
@@ -44,7 +44,7 @@ export interface LoopProbes {
   stop(): void
 }
 
-interface Probe {
+interface LoopProbe {
   readonly sentAtMs: number
   readonly cancelTimeout: () => void
   readonly onBack: () => void
@@ -54,9 +54,9 @@ interface Probe {
 export function createLoopProbes(deps: LoopProbesDeps): LoopProbes {
   const { timeoutMs, random, timers, elapsedMs, onReturned, onLost, onLate } = deps
   const counts = { sent: 0, returned: 0, lost: 0 }
-  const probes = new Map<string, Probe>()
+  const probes = new Map<string, LoopProbe>()
 
-  function remember(key: string, probe: Probe): void {
+  function trackProbeEvictingOldest(key: string, probe: LoopProbe): void {
     probes.set(key, probe)
     const [oldest] = probes.keys()
     if (oldest !== undefined && probes.size > rememberedProbesMax) probes.delete(oldest)
@@ -74,15 +74,15 @@ export function createLoopProbes(deps: LoopProbesDeps): LoopProbes {
     counts,
     send(transport, onBack = () => undefined) {
       const bytes = random(probeBytes)
-      const key = byteKey(bytes)
+      const key = bytesToMapKey(bytes)
       const cancelTimeout = timers.after(timeoutMs, () => markLost(key))
-      remember(key, { sentAtMs: elapsedMs(), cancelTimeout, onBack, state: 'underway' })
+      trackProbeEvictingOldest(key, { sentAtMs: elapsedMs(), cancelTimeout, onBack, state: 'underway' })
       counts.sent += 1
       // A probe that the transport does not accept counts as lost once it times out.
       transport.send(transport.address, bytes, 0).catch(() => undefined)
     },
     take({ bytes }) {
-      const probe = bytes.length === probeBytes ? probes.get(byteKey(bytes)) : undefined
+      const probe = bytes.length === probeBytes ? probes.get(bytesToMapKey(bytes)) : undefined
       if (probe === undefined) return false
       const { state, sentAtMs } = probe
       probe.state = 'returned'

@@ -6,7 +6,7 @@
 import type { Frame, ServerTransport, TransportState } from '../../client/mixnet/transport.js'
 import type { Timers } from '../../cluster/ports.js'
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
-import { gatewayOf } from '../../proto/invites/mixnet-address.js'
+import { gatewayPartOf } from '../../proto/invites/mixnet-address.js'
 import type { Loggers } from '../loggers.js'
 import type { ReachabilitySettings } from '../settings.js'
 import { lostProbesMax, mixnetSilentMsMax, outageGraceMs, probeFirstRepeatMs } from './limits.js'
@@ -30,7 +30,7 @@ export interface ReachabilityDeps {
   readonly log: Loggers['mixnet']
 }
 
-export class Reachability {
+export class ReachabilityMonitor {
   /** Resolves when the first probe has come back. */
   readonly reached: Promise<void>
   readonly #deps: ReachabilityDeps
@@ -137,8 +137,8 @@ export class Reachability {
   open(transport: ServerTransport): void {
     this.#transport = transport
     this.#transportState = transport.state
-    if (transport.state === 'connected') this.#startProbing()
-    this.#logChange()
+    if (transport.state === 'connected') this.#resetAndSendFirstProbe()
+    this.#logStateChangeOnce()
   }
 
   /** Handles a state that the transport reports, which may be the same as before. */
@@ -146,13 +146,13 @@ export class Reachability {
     const isNew = state !== this.#transportState
     this.#transportState = state
     if (state === 'connected') {
-      if (isNew) this.#startProbing()
+      if (isNew) this.#resetAndSendFirstProbe()
     } else {
       if (isNew || reason !== undefined) this.#transportReason = reason && sanitizeReason(reason)
       this.#cancelNextProbe()
       this.#markUnreachable(this.#deps.timers.now())
     }
-    this.#logChange()
+    this.#logStateChangeOnce()
   }
 
   /** Handles nym-api's information on whether it lists the gateway. */
@@ -160,7 +160,7 @@ export class Reachability {
     if (isListed === this.#isListed) return
     if (this.#isReachable) this.#sinceMs = this.#deps.timers.now()
     this.#isListed = isListed
-    this.#logChange()
+    this.#logStateChangeOnce()
   }
 
   /** Consumes a frame if it is a loop probe. Returns whether it was one, in which case it needs no further handling. */
@@ -172,7 +172,7 @@ export class Reachability {
    * Sends an extra probe outside the schedule.
    * @param onBack Called when the probe returns, if it does.
    */
-  probe(onBack: () => void): void {
+  sendExtraProbe(onBack: () => void): void {
     if (this.#transport !== undefined) this.#probes.send(this.#transport, onBack)
   }
 
@@ -182,7 +182,7 @@ export class Reachability {
     this.#probes.stop()
   }
 
-  #startProbing(): void {
+  #resetAndSendFirstProbe(): void {
     this.#probesCountFromMs = this.#deps.elapsedMs()
     this.#unanswered = 0
     this.#lost = 0
@@ -198,7 +198,7 @@ export class Reachability {
     const { loopProbeMs } = this.#deps.settings
     const repeatDelays = { firstMs: probeFirstRepeatMs, longestMs: loopProbeMs }
     this.#scheduleProbe(isHealthy ? loopProbeMs : retryDelayMs(this.#unanswered - 1, repeatDelays))
-    this.#logChange()
+    this.#logStateChangeOnce()
   }
 
   #scheduleProbe(delayMs: number): void {
@@ -226,7 +226,7 @@ export class Reachability {
     this.#wasReachable = true
     this.#scheduleProbe(this.#deps.settings.loopProbeMs)
     this.#onReached()
-    this.#logChange()
+    this.#logStateChangeOnce()
   }
 
   #handleProbeLost(sentAtMs: number): void {
@@ -239,7 +239,7 @@ export class Reachability {
       const { timers, elapsedMs } = this.#deps
       this.#markUnreachable(timers.now() - (elapsedMs() - this.#firstLostMs))
     }
-    this.#logChange()
+    this.#logStateChangeOnce()
     this.#restartIfStuck()
   }
 
@@ -267,14 +267,14 @@ export class Reachability {
   }
 
   /** Logs each change of state once, however often the transport retries. */
-  #logChange(): void {
+  #logStateChangeOnce(): void {
     const { state, reason } = this
     const summary = `${state} ${reason ?? ''}`
     const isStarting = state === 'connecting' && reason === undefined
     if (isStarting || summary === this.#logged) return
     this.#logged = summary
     const { log } = this.#deps
-    const fields = { state, reason, gateway: this.#transport && gatewayOf(this.#transport.address) }
+    const fields = { state, reason, gateway: this.#transport && gatewayPartOf(this.#transport.address) }
     const isTrouble = state === 'reconnecting' || state === 'failed'
     if (isTrouble) log.warn(fields, 'the mixnet cannot be reached')
     else log.info(fields, 'mixnet')

@@ -7,7 +7,7 @@
  * newest reply blocks expire. The device's next request brings new ones, and the session continues.
  */
 import type { SenderTag } from '../../client/mixnet/transport.js'
-import { byteKey } from '../limits/byte-key.js'
+import { bytesToMapKey } from '../limits/byte-key.js'
 import { replyBudgetMax } from './limits.js'
 import { type ReplyBlockExpiry, replyBlockExpiry } from './reply-block-expiry.js'
 
@@ -25,7 +25,7 @@ export interface RouteSettings {
 }
 
 /** The state of a device's session that may be shown to that device. */
-export interface Session {
+export interface DeviceSessionInfo {
   readonly name: string
   readonly device: Uint8Array
   readonly sessionSeconds: number
@@ -44,7 +44,7 @@ export interface SessionSweepResult {
  * An entry of the table. To save memory, it uses Latin-1 strings instead of byte arrays, and whole seconds, which V8
  * stores inline.
  */
-interface Route {
+interface SessionRouteEntry {
   readonly senderTag: SenderTag
   readonly name: string
   readonly device: string
@@ -60,8 +60,8 @@ interface Route {
 
 export class ReplyRoutes {
   readonly #settings: RouteSettings
-  readonly #byTag = new Map<SenderTag, Route>()
-  readonly #byDevice = new Map<string, Route>()
+  readonly #byTag = new Map<SenderTag, SessionRouteEntry>()
+  readonly #byDevice = new Map<string, SessionRouteEntry>()
   readonly #originMs: number
   #lastPruneSecond = -1
 
@@ -87,20 +87,20 @@ export class ReplyRoutes {
     replyBlocks: number,
     nowMs: number,
   ): boolean {
-    const key = deviceKey(name, device)
+    const key = mapKeyOfDevice(name, device)
     const before = this.#byDevice.get(key)
     const replaces = before !== undefined || this.#byTag.has(senderTag)
     if (!replaces && this.#byTag.size >= this.#settings.routesMax) {
       this.#pruneExpired(nowMs)
       if (this.#byTag.size >= this.#settings.routesMax) return false
     }
-    this.#end(before)
-    this.#end(this.#byTag.get(senderTag))
-    const second = this.#second(nowMs)
-    const route: Route = {
+    this.#deleteRoute(before)
+    this.#deleteRoute(this.#byTag.get(senderTag))
+    const second = this.#secondsSinceOrigin(nowMs)
+    const route: SessionRouteEntry = {
       senderTag,
       name,
-      device: byteKey(device),
+      device: bytesToMapKey(device),
       loginSecond: second,
       reachableUntilSecond: this.#replyBlocksEndSecond(nowMs),
       repliesSpent: 0,
@@ -118,7 +118,7 @@ export class ReplyRoutes {
    * @param replyBlocksKept The number of that sender's reply blocks that this node can assume to have at least.
    */
   recordRequest(senderTag: SenderTag, replyBlocksKept: number, nowMs: number): void {
-    const route = this.#liveRoute(senderTag, nowMs)
+    const route = this.#findUnexpiredRoute(senderTag, nowMs)
     if (route === undefined) return
     // Expired reply blocks are useless, although their sender may still count on them.
     const left = this.#hasValidReplyBlocks(route, nowMs)
@@ -138,16 +138,16 @@ export class ReplyRoutes {
 
   /** Returns whether a sender tag has a session. */
   has(senderTag: SenderTag, nowMs: number): boolean {
-    return this.#liveRoute(senderTag, nowMs) !== undefined
+    return this.#findUnexpiredRoute(senderTag, nowMs) !== undefined
   }
 
-  session(senderTag: SenderTag, nowMs: number): Session | undefined {
-    const route = this.#liveRoute(senderTag, nowMs)
+  session(senderTag: SenderTag, nowMs: number): DeviceSessionInfo | undefined {
+    const route = this.#findUnexpiredRoute(senderTag, nowMs)
     if (route === undefined) return undefined
     return {
       name: route.name,
       device: Buffer.from(route.device, 'latin1'),
-      sessionSeconds: this.#secondsLeft(route, nowMs),
+      sessionSeconds: this.#sessionSecondsLeft(route, nowMs),
       repliesSpent: route.repliesSpent,
       budget: route.budget,
     }
@@ -156,46 +156,46 @@ export class ReplyRoutes {
   /** Records that a session was sent a hint to fetch. */
   hint(senderTag: SenderTag, nowMs: number): void {
     const route = this.#byTag.get(senderTag)
-    if (route !== undefined) route.hintedSecond = this.#second(nowMs)
+    if (route !== undefined) route.hintedSecond = this.#secondsSinceOrigin(nowMs)
   }
 
   /** Returns whether a session was recently sent a hint to fetch, and has not fetched since. */
   isHinted(senderTag: SenderTag, nowMs: number): boolean {
     const { hintedSecond } = this.#byTag.get(senderTag) ?? { hintedSecond: -1 }
-    const passed = this.#second(nowMs) - hintedSecond
+    const passed = this.#secondsSinceOrigin(nowMs) - hintedSecond
     // A negative age means that the clock was set back. The device must not wait for a hint until the clock has caught
     // up.
     return hintedSecond >= 0 && passed >= 0 && passed < hintSecondsMax
   }
 
   /** Records that a session has fetched, so that it can be sent another hint. */
-  clearHint(senderTag: SenderTag): void {
+  clearFetchHint(senderTag: SenderTag): void {
     const route = this.#byTag.get(senderTag)
     if (route !== undefined) route.hintedSecond = -1
   }
 
   /** Returns the sender tag that reaches a device. Undefined if it has no session, or its reply blocks have expired. */
   tagOf(name: string, device: Uint8Array, nowMs: number): SenderTag | undefined {
-    const known = this.#byDevice.get(deviceKey(name, device))
-    const route = known && this.#liveRoute(known.senderTag, nowMs)
+    const known = this.#byDevice.get(mapKeyOfDevice(name, device))
+    const route = known && this.#findUnexpiredRoute(known.senderTag, nowMs)
     return route && this.#hasValidReplyBlocks(route, nowMs) ? route.senderTag : undefined
   }
 
   /** Ends a device's session, under whichever sender tag. Returns whether there was one. */
   end(name: string, device: Uint8Array): boolean {
-    const route = this.#byDevice.get(deviceKey(name, device))
-    this.#end(route)
+    const route = this.#byDevice.get(mapKeyOfDevice(name, device))
+    this.#deleteRoute(route)
     return route !== undefined
   }
 
   /** Removes expired sessions, and returns those that expire soon and have not been reported yet. */
-  sweep(nowMs: number): SessionSweepResult {
+  pruneAndListExpiringSessions(nowMs: number): SessionSweepResult {
     const before = this.#byTag.size
     const expiring: { senderTag: SenderTag; sessionSeconds: number }[] = []
     for (const route of this.#byTag.values()) {
-      const sessionSeconds = this.#secondsLeft(route, nowMs)
+      const sessionSeconds = this.#sessionSecondsLeft(route, nowMs)
       const needsNotice = !route.isExpiryNotified && sessionSeconds <= this.#settings.noticeSeconds
-      if (sessionSeconds <= 0) this.#end(route)
+      if (sessionSeconds <= 0) this.#deleteRoute(route)
       else if (needsNotice && this.#hasValidReplyBlocks(route, nowMs)) {
         route.isExpiryNotified = true
         expiring.push({ senderTag: route.senderTag, sessionSeconds })
@@ -206,46 +206,46 @@ export class ReplyRoutes {
 
   /** Removes expired sessions. It scans at most once a second, so that refusing a login stays cheap. */
   #pruneExpired(nowMs: number): void {
-    const second = this.#second(nowMs)
+    const second = this.#secondsSinceOrigin(nowMs)
     if (second === this.#lastPruneSecond) return
     this.#lastPruneSecond = second
     for (const route of this.#byTag.values()) {
-      if (this.#secondsLeft(route, nowMs) <= 0) this.#end(route)
+      if (this.#sessionSecondsLeft(route, nowMs) <= 0) this.#deleteRoute(route)
     }
   }
 
-  #liveRoute(senderTag: SenderTag, nowMs: number): Route | undefined {
+  #findUnexpiredRoute(senderTag: SenderTag, nowMs: number): SessionRouteEntry | undefined {
     const route = this.#byTag.get(senderTag)
-    if (route === undefined || this.#secondsLeft(route, nowMs) > 0) return route
-    this.#end(route)
+    if (route === undefined || this.#sessionSecondsLeft(route, nowMs) > 0) return route
+    this.#deleteRoute(route)
     return undefined
   }
 
-  #secondsLeft(route: Route, nowMs: number): number {
-    return route.loginSecond + this.#settings.sessionSeconds - this.#second(nowMs)
+  #sessionSecondsLeft(route: SessionRouteEntry, nowMs: number): number {
+    return route.loginSecond + this.#settings.sessionSeconds - this.#secondsSinceOrigin(nowMs)
   }
 
-  #hasValidReplyBlocks(route: Route, nowMs: number): boolean {
-    return this.#second(nowMs) < route.reachableUntilSecond
+  #hasValidReplyBlocks(route: SessionRouteEntry, nowMs: number): boolean {
+    return this.#secondsSinceOrigin(nowMs) < route.reachableUntilSecond
   }
 
   #replyBlocksEndSecond(receivedAtMs: number): number {
     const { replyBlocksEndMs = replyBlockExpiry } = this.#settings
-    return this.#second(replyBlocksEndMs(receivedAtMs))
+    return this.#secondsSinceOrigin(replyBlocksEndMs(receivedAtMs))
   }
 
-  #end(route: Route | undefined): void {
+  #deleteRoute(route: SessionRouteEntry | undefined): void {
     if (route === undefined) return
     this.#byTag.delete(route.senderTag)
     this.#byDevice.delete(route.name + route.device)
   }
 
-  #second(nowMs: number): number {
+  #secondsSinceOrigin(nowMs: number): number {
     return Math.floor((nowMs - this.#originMs) / 1_000)
   }
 }
 
 /** Returns the map key of a name's device. It is unambiguous, because device keys have a fixed length. */
-function deviceKey(name: string, device: Uint8Array): string {
-  return name + byteKey(device)
+function mapKeyOfDevice(name: string, device: Uint8Array): string {
+  return name + bytesToMapKey(device)
 }

@@ -18,7 +18,7 @@ import type { ReachabilitySettings } from '../settings.js'
 import { createDayTraffic } from '../status/day-traffic.js'
 import { createPerSecondCounter } from '../status/per-second-counter.js'
 import { earlyBytesMax, earlyFramesMax } from './limits.js'
-import { Reachability } from './reachability.js'
+import { ReachabilityMonitor } from './reachability.js'
 import { replyBlockExpiry } from './reply-block-expiry.js'
 import type { ReplyRoutes } from './reply-routes.js'
 import { ResponseBacklog } from './response-backlog.js'
@@ -48,14 +48,14 @@ export interface RequestLoopDeps {
 export class RequestLoop {
   readonly #deps: RequestLoopDeps
   /** Tracks whether messages get through, using loop probes that start once the node can answer. */
-  readonly reachability: Reachability
+  readonly reachability: ReachabilityMonitor
   readonly backlog: ResponseBacklog
   /** The view of this address that request handlers get. */
   readonly entrance: MixnetEndpoint
   /** The event handlers to open the transport with. Frames are buffered until `startAnswering` is called. */
   readonly events: TransportEvents = {
     onFrame: (frame) => this.#onFrame(frame),
-    onState: (state, reason) => this.#onState(state, reason),
+    onState: (state, reason) => this.#handleTransportState(state, reason),
   }
   readonly #early = new EarlyFrames()
   readonly #traffic: ReturnType<typeof createDayTraffic>
@@ -69,10 +69,10 @@ export class RequestLoop {
   constructor(deps: RequestLoopDeps) {
     const { settings, timers, elapsedMs, log, presence } = deps
     this.#deps = deps
-    this.reachability = new Reachability({ settings, timers, elapsedMs, log, random: randomBytes })
+    this.reachability = new ReachabilityMonitor({ settings, timers, elapsedMs, log, random: randomBytes })
     this.backlog = new ResponseBacklog({
       elapsedMs,
-      probe: (onBack) => this.reachability.probe(onBack),
+      probe: (onBack) => this.reachability.sendExtraProbe(onBack),
       roundTripMs: () => this.reachability.roundTripMs,
     })
     this.entrance = { backlog: this.backlog, presence }
@@ -99,13 +99,13 @@ export class RequestLoop {
     if (this.#transport === undefined) return
     // Count before sending, so that each of several pushes in a row knows how many reply blocks are left.
     this.#deps.routes.spent(senderTag, countReplyPackets(bytes.length))
-    void this.#track(this.#sendReply(this.#transport, senderTag, bytes))
+    void this.#trackInFlight(this.#sendReply(this.#transport, senderTag, bytes))
   }
 
   /** Sends bytes to a sender tag without counting reply blocks. Returns whether the transport accepted them. */
   async send(senderTag: SenderTag, bytes: Uint8Array): Promise<boolean> {
     if (this.#transport === undefined) return false
-    return this.#track(this.#sendReply(this.#transport, senderTag, bytes))
+    return this.#trackInFlight(this.#sendReply(this.#transport, senderTag, bytes))
   }
 
   /** Returns the packets sent and received in the last second, as estimated on this side of the transport. */
@@ -149,10 +149,10 @@ export class RequestLoop {
       return
     }
     this.#received.count(countReplyPackets(frame.bytes.length), this.#deps.timers.now())
-    void this.#track(this.#answer(this.#transport, frame))
+    void this.#trackInFlight(this.#handleFrameAndReply(this.#transport, frame))
   }
 
-  async #track<Result>(work: Promise<Result>): Promise<Result> {
+  async #trackInFlight<Result>(work: Promise<Result>): Promise<Result> {
     this.#inFlight.add(work)
     try {
       return await work
@@ -161,7 +161,7 @@ export class RequestLoop {
     }
   }
 
-  async #answer(transport: ServerTransport, { bytes, senderTag: tag }: Frame): Promise<void> {
+  async #handleFrameAndReply(transport: ServerTransport, { bytes, senderTag: tag }: Frame): Promise<void> {
     const { frameHandler, routes, tagPrefix } = this.#deps
     const senderTag = tag && (`${tagPrefix}${tag}` as SenderTag)
     let reply: Uint8Array | undefined
@@ -195,12 +195,12 @@ export class RequestLoop {
       return true
     } catch (error) {
       this.#unanswered += 1
-      log.debug({ reason: codeOf(error) }, 'an answer could not be sent')
+      log.debug({ reason: loggableErrorCodeOf(error) }, 'an answer could not be sent')
       return false
     }
   }
 
-  #onState(state: TransportState, reason?: string): void {
+  #handleTransportState(state: TransportState, reason?: string): void {
     this.reachability.handleTransportState(state, reason)
     if (state !== 'failed') return
     const why = this.reachability.reason === undefined ? '' : `: ${this.reachability.reason}`
@@ -232,7 +232,7 @@ class EarlyFrames {
 }
 
 /** Returns the code of a transport error. Its message is never used, because it may contain a sender tag. */
-function codeOf(error: unknown): string {
+function loggableErrorCodeOf(error: unknown): string {
   const { code } = error as { code?: unknown }
   return typeof code === 'string' ? code : 'unknown'
 }

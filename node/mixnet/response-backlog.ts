@@ -86,7 +86,7 @@ export class ResponseBacklog {
    */
   admits(isPreferred: boolean): boolean {
     const isAdmitted = this.#isInTime(isPreferred)
-    if (!isAdmitted) this.#recordDrop()
+    if (!isAdmitted) this.#recordDroppedRequest()
     return isAdmitted
   }
 
@@ -95,10 +95,10 @@ export class ResponseBacklog {
    * allowed backlog, so that messages still fit behind them. Refusing one does not count as overload.
    */
   admitsPiece(): boolean {
-    this.#forgetLost()
+    this.#discardTimedOutProbes()
     const isAdmitted =
       this.#packetsHandedOver - this.#packetsSent <
-      Math.min(backlogPacketsMax, this.#backlogLimit()) / 2
+      Math.min(backlogPacketsMax, this.#backlogLimitInPackets()) / 2
     if (!isAdmitted) this.#sendProbeIfIdle()
     return isAdmitted
   }
@@ -124,8 +124,8 @@ export class ResponseBacklog {
       this.#throughput.count(returned.before - this.#packetsSent)
       this.#packetsSent = returned.before
     }
-    if (!this.#wasQueued(returned)) return
-    this.#measured = { packets: this.#recentPackets(), atMs: this.#deps.elapsedMs() }
+    if (!this.#wasProbeDelayedByQueue(returned)) return
+    this.#measured = { packets: this.#packetsSentInWaitWindow(), atMs: this.#deps.elapsedMs() }
   }
 
   #baseRoundTripMs(): number {
@@ -138,7 +138,7 @@ export class ResponseBacklog {
       : this.#minRoundTripMs
   }
 
-  #forgetLost(): void {
+  #discardTimedOutProbes(): void {
     const [oldest] = this.#awaited
     if (oldest === undefined || this.#deps.elapsedMs() - oldest.sentMs < backlogProbeTimeoutMs)
       return
@@ -146,7 +146,7 @@ export class ResponseBacklog {
     this.#packetsSent = Math.max(this.#packetsSent, this.#lastProbe.before)
   }
 
-  #wasQueued({ sentMs }: BacklogProbe): boolean {
+  #wasProbeDelayedByQueue({ sentMs }: BacklogProbe): boolean {
     return this.#deps.elapsedMs() - sentMs - this.#baseRoundTripMs() > backlogQueueMsMin
   }
 
@@ -154,21 +154,21 @@ export class ResponseBacklog {
    * Returns the number of packets that left within the allowed waiting time plus one round trip. The round trip is
    * added because packets in transit are not waiting, although no probe behind them has returned yet.
    */
-  #recentPackets(): number {
+  #packetsSentInWaitWindow(): number {
     return this.#throughput.within(backlogWaitMsMax + this.#baseRoundTripMs())
   }
 
-  #backlogLimit(): number {
+  #backlogLimitInPackets(): number {
     const [oldest] = this.#awaited
     const { packets, atMs } = this.#measured
-    const isQueue = oldest !== undefined && this.#wasQueued(oldest)
+    const isQueue = oldest !== undefined && this.#wasProbeDelayedByQueue(oldest)
     if (isQueue || this.#deps.elapsedMs() - atMs < measurementLifetimeMs) {
-      return Math.max(backlogPacketsMin, packets, this.#recentPackets())
+      return Math.max(backlogPacketsMin, packets, this.#packetsSentInWaitWindow())
     }
     // Assume that the mixnet carries at least one packet per round trip.
     return Math.max(
       packetsUnmeasured,
-      this.#recentPackets(),
+      this.#packetsSentInWaitWindow(),
       backlogWaitMsMax / Math.max(1, this.#baseRoundTripMs()),
     )
   }
@@ -176,12 +176,12 @@ export class ResponseBacklog {
   #isInTime(isPreferred: boolean): boolean {
     const waiting = this.#packetsHandedOver - this.#packetsSent
     if (waiting < backlogPacketsMin) return true
-    this.#forgetLost()
-    const limit = Math.min(backlogPacketsMax, this.#backlogLimit())
+    this.#discardTimedOutProbes()
+    const limit = Math.min(backlogPacketsMax, this.#backlogLimitInPackets())
     return waiting < (isPreferred ? Math.max(limit, packetsUnmeasured) + packetsPreferred : limit)
   }
 
-  #recordDrop(): void {
+  #recordDroppedRequest(): void {
     const nowMs = this.#deps.elapsedMs()
     if (nowMs - this.#lastDropMs > dropGapMsMax) this.#firstDropMs = nowMs
     this.#lastDropMs = nowMs

@@ -3,16 +3,16 @@
 import { equalBytes } from '../../proto/basics/bytes.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import type { Certificate } from '../../proto/names/certificate.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
-import type { Store } from '../store/store.js'
-import { readSnapshot, SnapshotError, type SnapshotItem } from './snapshot.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
+import type { NameStore } from '../store/store.js'
+import { readAndVerifySnapshot, SnapshotError, type SnapshotItem } from './snapshot.js'
 
 /** The most certificates written in one transaction. */
 const batchMax = 500
 
 export interface ImportDeps {
-  readonly store: Store
-  readonly signatures: Signatures
+  readonly store: NameStore
+  readonly signatures: SignatureVerifier
   /** Opens the snapshot file. It is called twice, because the file is read twice. */
   readonly open: () => AsyncIterable<Uint8Array>
   /** The current time in milliseconds since 1970. Quarantines of names in the snapshot begin at this time. */
@@ -39,7 +39,7 @@ export interface ImportResult {
 export async function importSnapshot(deps: ImportDeps): Promise<ImportResult> {
   const { store, onProgress = () => undefined } = deps
   let seen = 0
-  for await (const item of readItems(deps)) {
+  for await (const item of readVerifiedSnapshotItems(deps)) {
     if (item.kind === 'chain') assertChainMatches(deps, item.chain)
     else {
       assertNoConflict(store, item.certificate)
@@ -51,25 +51,25 @@ export async function importSnapshot(deps: ImportDeps): Promise<ImportResult> {
   let manifestsAdded = 0
   let batch: Certificate[] = []
   let stored = 0
-  for await (const item of readItems(deps)) {
-    if (item.kind === 'chain') manifestsAdded = addManifests(store, item.chain)
+  for await (const item of readVerifiedSnapshotItems(deps)) {
+    if (item.kind === 'chain') manifestsAdded = storeMissingManifests(store, item.chain)
     else batch.push(item.certificate)
     if (batch.length < batchMax) continue
-    commitBatch(deps, batch)
+    storeCertificateBatch(deps, batch)
     stored += batch.length
     batch = []
     onProgress('stored', stored)
   }
-  commitBatch(deps, batch)
+  storeCertificateBatch(deps, batch)
   const certificatesAdded = store.counts().certificates - before
   return { manifestsAdded, certificatesAdded, certificates: seen }
 }
 
 /** Reads the snapshot. Both passes verify it, because the file may have changed in between. */
-function readItems({ store, signatures, open }: ImportDeps): AsyncIterable<SnapshotItem> {
+function readVerifiedSnapshotItems({ store, signatures, open }: ImportDeps): AsyncIterable<SnapshotItem> {
   const [genesis] = store.manifests()
   if (genesis === undefined) throw new RangeError('A store to import into has a genesis')
-  return readSnapshot(open(), signatures, genesis.manifest.federationId)
+  return readAndVerifySnapshot(open(), signatures, genesis.manifest.federationId)
 }
 
 function assertChainMatches(
@@ -92,7 +92,7 @@ function assertChainMatches(
   )
 }
 
-function assertNoConflict(store: Store, { registration }: Certificate): void {
+function assertNoConflict(store: NameStore, { registration }: Certificate): void {
   const { slot, id, name, sequence } = registration
   const stored = store.certificateOf(slot)?.certificate.registration
   if (stored === undefined || equalBytes(stored.id, id)) return
@@ -102,13 +102,13 @@ function assertNoConflict(store: Store, { registration }: Certificate): void {
   )
 }
 
-function addManifests(store: Store, chain: readonly CertifiedManifest[]): number {
+function storeMissingManifests(store: NameStore, chain: readonly CertifiedManifest[]): number {
   const added = chain.slice(store.manifests().length)
   for (const manifest of added) store.addManifest(manifest)
   return added.length
 }
 
-function commitBatch({ store, nowMs }: ImportDeps, batch: readonly Certificate[]): void {
+function storeCertificateBatch({ store, nowMs }: ImportDeps, batch: readonly Certificate[]): void {
   if (batch.length === 0) return
   store.commit(
     {

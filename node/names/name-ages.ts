@@ -5,7 +5,7 @@
 import type { StoredCertificate } from '../../cluster/ports.js'
 import { isFormerOwner } from '../../cluster/rules/validity.js'
 import { RefusedError } from '../../proto/errors.js'
-import { byteKey } from '../limits/byte-key.js'
+import { bytesToMapKey } from '../limits/byte-key.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 
 /** How long the other members have to answer before a name counts as too young. */
@@ -26,7 +26,7 @@ export interface CertifiedNames {
  * Returns the registrations that were in force at or after `sinceMs`, the newest first. The list ends early at the current owner's
  * claim. An owner who retires a name and takes it back has had it all the time, as for the quarantine.
  */
-export function registrationsSince(
+export function registrationsInForceSince(
   names: CertifiedNames,
   name: string,
   sinceMs: number,
@@ -73,15 +73,15 @@ export class NameAges {
    */
   isOwnedSince(name: string, sinceMs: number, nowMs: number): boolean {
     const { names, hasOtherMembers, askStoredTimes } = this.#dependencies
-    const oldest = registrationsSince(names, name, sinceMs).at(-1)
+    const oldest = registrationsInForceSince(names, name, sinceMs).at(-1)
     if (oldest === undefined) return false
     if (certifiedAtMs(oldest) <= sinceMs) return true
     const { issuedAtMs, slot } = oldest.certificate.registration
     if (issuedAtMs > sinceMs || !hasOtherMembers()) return false
-    const asked = this.#questions.get(byteKey(slot))
+    const asked = this.#questions.get(bytesToMapKey(slot))
     const firstMs = asked?.firstMs ?? nowMs
     if (asked === undefined || Math.abs(nowMs - asked.lastMs) >= askAgainMs) {
-      this.#questions.set(byteKey(slot), { firstMs, lastMs: nowMs })
+      this.#questions.set(bytesToMapKey(slot), { firstMs, lastMs: nowMs })
       askStoredTimes(slot)
     }
     if (Math.abs(nowMs - firstMs) >= answerMs) return false

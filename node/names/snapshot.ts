@@ -6,7 +6,7 @@
  * (four bytes, big-endian) and its bytes.
  */
 import { createHash } from 'node:crypto'
-import { uint32Bytes } from '../../proto/basics/bytes.js'
+import { uint32BigEndianBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { certifiedManifestBytesMax, hashBytes } from '../../proto/limits.js'
 import {
@@ -20,7 +20,7 @@ import {
   decodeCertificate,
   openCertificate,
 } from '../../proto/names/certificate.js'
-import type { Signatures, Verified } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier, Verified } from '../../proto/signatures/signatures.js'
 import { verifyStoredChain } from '../membership/federation.js'
 
 const firstLine = Buffer.from('rookery names 1\n')
@@ -37,16 +37,16 @@ export interface SnapshotSource {
 }
 
 /** Yields the bytes of a snapshot file in chunks. */
-export function* writeSnapshot(source: SnapshotSource): Generator<Uint8Array> {
+export function* encodeSnapshotWithHash(source: SnapshotSource): Generator<Uint8Array> {
   const hash = createHash('sha256')
-  for (const chunk of snapshotChunks(source)) {
+  for (const chunk of encodeSnapshotBody(source)) {
     hash.update(chunk)
     yield chunk
   }
   yield encodeRecord(recordKinds.end, hash.digest())
 }
 
-function* snapshotChunks(source: SnapshotSource): Generator<Uint8Array> {
+function* encodeSnapshotBody(source: SnapshotSource): Generator<Uint8Array> {
   yield firstLine
   for (const one of source.manifests()) {
     yield encodeRecord(recordKinds.manifest, encodeCertifiedManifest(one))
@@ -55,7 +55,7 @@ function* snapshotChunks(source: SnapshotSource): Generator<Uint8Array> {
 }
 
 function encodeRecord(kind: number, bytes: Uint8Array): Uint8Array {
-  return Buffer.concat([Uint8Array.of(kind), uint32Bytes(bytes.length), bytes])
+  return Buffer.concat([Uint8Array.of(kind), uint32BigEndianBytes(bytes.length), bytes])
 }
 
 export interface SnapshotInfo {
@@ -76,11 +76,11 @@ export type SnapshotItem =
  */
 export async function verifySnapshot(
   chunks: AsyncIterable<Uint8Array>,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
   federationId?: Uint8Array,
 ): Promise<SnapshotInfo> {
   let info: SnapshotInfo | undefined
-  for await (const item of readSnapshot(chunks, signatures, federationId)) {
+  for await (const item of readAndVerifySnapshot(chunks, signatures, federationId)) {
     if (item.kind === 'chain') {
       const [{ manifest }] = item.chain
       const epoch = item.chain.length - 1
@@ -97,15 +97,15 @@ export async function verifySnapshot(
  * @param federationId The expected federation. If it is omitted, the snapshot's own id is trusted.
  * @throws SnapshotError with a message that says what is invalid, and where
  */
-export async function* readSnapshot(
+export async function* readAndVerifySnapshot(
   chunks: AsyncIterable<Uint8Array>,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
   federationId?: Uint8Array,
 ): AsyncGenerator<SnapshotItem> {
   const manifests: CertifiedManifest[] = []
   let chain: ManifestChain | undefined
   let certificates = 0
-  for await (const { kind, bytes } of readRecords(chunks)) {
+  for await (const { kind, bytes } of readRecordsAndCheckHash(chunks)) {
     if (kind === recordKinds.manifest && chain === undefined) {
       manifests.push(orSnapshotError('A manifest', () => decodeCertifiedManifest(bytes)))
       continue
@@ -140,7 +140,7 @@ function orSnapshotError<Value>(what: string, open: () => Value): Value {
 function verifyChain(
   manifests: readonly CertifiedManifest[],
   federationId: Uint8Array | undefined,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): ManifestChain {
   if (manifests.length === 0) throw new SnapshotError('The file has no genesis.')
   const chain = openSnapshotChain(manifests, signatures)
@@ -153,7 +153,7 @@ function verifyChain(
 
 function openSnapshotChain(
   manifests: readonly CertifiedManifest[],
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): ManifestChain {
   try {
     return verifyStoredChain(manifests, signatures)
@@ -164,7 +164,7 @@ function openSnapshotChain(
 }
 
 /** Splits a stream of chunks into records, and checks the hash in the last record. */
-async function* readRecords(
+async function* readRecordsAndCheckHash(
   chunks: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<{ readonly kind: number; readonly bytes: Uint8Array }> {
   const hash = createHash('sha256')
@@ -180,7 +180,7 @@ async function* readRecords(
       state = 'inside'
     }
     while (state === 'inside') {
-      const one = parseRecord(rest)
+      const one = parseNextRecordIfComplete(rest)
       if (one === undefined) break
       const length = recordHeaderBytes + one.bytes.length
       if (one.kind === recordKinds.end) {
@@ -207,7 +207,7 @@ function assertHash(computed: Buffer, expected: Uint8Array): void {
   throw new SnapshotError('The file is damaged: its hash does not match.')
 }
 
-function parseRecord(
+function parseNextRecordIfComplete(
   rest: Buffer,
 ): { readonly kind: number; readonly bytes: Uint8Array } | undefined {
   if (rest.length < recordHeaderBytes) return undefined

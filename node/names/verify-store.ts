@@ -1,15 +1,15 @@
 /** Verifies every certificate in a store again, against the chain of manifests from the genesis on. */
 
-import { expectSuccession } from '../../cluster/rules/validity.js'
+import { expectValidSuccessor } from '../../cluster/rules/validity.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { ManifestChain } from '../../proto/members/manifest.js'
 import { decodeCertificate, openCertificate } from '../../proto/names/certificate.js'
 import type { Registration } from '../../proto/names/registration.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import { FederationError, verifyStoredChain } from '../membership/federation.js'
 import { StoreFault } from '../store/fault.js'
-import type { Store } from '../store/store.js'
+import type { NameStore } from '../store/store.js'
 
 /** The maximum number of faults that are described. Further ones are only counted. */
 const faultsListedMax = 20
@@ -31,8 +31,8 @@ export interface StoreFindings {
  * @param onProgress Called periodically with the number of certificates checked and their total number.
  */
 export function verifyStore(
-  store: Pick<Store, 'manifests' | 'certificates' | 'certificateOf' | 'counts'>,
-  signatures: Signatures,
+  store: Pick<NameStore, 'manifests' | 'certificates' | 'certificateOf' | 'counts'>,
+  signatures: SignatureVerifier,
   onProgress: (checked: number, total: number) => void = () => undefined,
 ): StoreFindings {
   const faults: string[] = []
@@ -59,7 +59,7 @@ export function verifyStore(
     certificates += 1
     if (certificates % 1_000 === 0) onProgress(certificates, total)
     const what = `Certificate ${certificates}`
-    const registration = checkCertificate(bytes, chain, store, signatures, (reason) => {
+    const registration = verifyCertificateAndIndex(bytes, chain, store, signatures, (reason) => {
       onFault(`${what}: ${reason}`)
     })
     if (registration === undefined) continue
@@ -68,8 +68,8 @@ export function verifyStore(
         before?.name === registration.name && before.sequence + 1 === registration.sequence
       if (!isNext) gaps += 1
       else
-        reportFindings(
-          () => expectSuccession(registration, before),
+        runAndReportIntegrityErrors(
+          () => expectValidSuccessor(registration, before),
           (reason) => onFault(`${what}: ${reason}`),
         )
     }
@@ -79,29 +79,29 @@ export function verifyStore(
 }
 
 function openStoredChain(
-  store: Pick<Store, 'manifests'>,
-  signatures: Signatures,
+  store: Pick<NameStore, 'manifests'>,
+  signatures: SignatureVerifier,
   onFault: (description: string) => void,
 ): ManifestChain | undefined {
   try {
     return verifyStoredChain(store.manifests(), signatures)
   } catch (error) {
-    if (!isFinding(error)) throw error
+    if (!isIntegrityError(error)) throw error
     onFault(`The chain of manifests is not valid: ${error.message}`)
     return undefined
   }
 }
 
 /** Verifies one certificate and its index entry. Returns its registration, or undefined if it cannot be decoded. */
-function checkCertificate(
+function verifyCertificateAndIndex(
   bytes: Uint8Array,
   chain: ManifestChain,
-  store: Pick<Store, 'certificateOf'>,
-  signatures: Signatures,
+  store: Pick<NameStore, 'certificateOf'>,
+  signatures: SignatureVerifier,
   onFault: (reason: string) => void,
 ): Registration | undefined {
   let registration: Registration | undefined
-  reportFindings(() => {
+  runAndReportIntegrityErrors(() => {
     const certificate = decodeCertificate(bytes)
     registration = certificate.registration
     openCertificate(certificate, chain, signatures)
@@ -114,16 +114,16 @@ function checkCertificate(
   return registration
 }
 
-function reportFindings(run: () => void, onFault: (reason: string) => void): void {
+function runAndReportIntegrityErrors(run: () => void, onFault: (reason: string) => void): void {
   try {
     run()
   } catch (error) {
-    if (!isFinding(error)) throw error
+    if (!isIntegrityError(error)) throw error
     onFault(error.message)
   }
 }
 
-function isFinding(error: unknown): error is Error {
+function isIntegrityError(error: unknown): error is Error {
   return (
     error instanceof RefusedError || error instanceof StoreFault || error instanceof FederationError
   )

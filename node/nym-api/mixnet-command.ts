@@ -2,7 +2,7 @@
 import { base58 } from '@scure/base'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { isLoopback } from '../../proto/basics/loopback.js'
-import { isHost } from '../../proto/members/nym-node-list.js'
+import { isHostNameOrIpAddress } from '../../proto/members/nym-node-list.js'
 import { OperatorError } from '../operator/protocol.js'
 import type { OperatorArguments } from '../operator/server.js'
 import type { MixnetService } from './mixnet-service.js'
@@ -10,9 +10,9 @@ import {
   assertPublicAddress,
   formatEndpoint,
   NymNodeError,
-  readDetails,
+  fetchRoleAndPorts,
   readHostInformation,
-  signedEndpointOf,
+  endpointFromSignedHostInfo,
 } from './nym-node-client.js'
 import type { KnownNymNode, NymNodeEndpoint } from './nym-node-lists.js'
 import { describeMissingNodes } from './topology.js'
@@ -58,16 +58,16 @@ export async function handleMixnetCommand(
   const items = Array.isArray(what) ? what.map(String) : []
   try {
     if (change === 'add') {
-      const results = await Promise.allSettled(items.map((item) => addNode(service, item)))
+      const results = await Promise.allSettled(items.map((item) => addNymNodeToOwnList(service, item)))
       assertAllAdded(results)
     }
-    if (change === 'remove') for (const item of items) removeNode(service, item)
+    if (change === 'remove') for (const item of items) removeNymNodesFromOwnList(service, item)
   } finally {
     // Publish even after an error, because other items may have been applied.
-    if (change !== 'list') service.publishOwn()
+    if (change !== 'list') service.broadcastOwnList()
   }
   if (change === 'add') await service.settled()
-  return mixnetAnswer(service)
+  return buildMixnetListAnswer(service)
 }
 
 /**
@@ -87,7 +87,7 @@ function assertAllAdded(results: readonly PromiseSettledResult<void>[]): void {
  * Adds a nym-node to this member's list. The node is queried first, so that an unusable one is never announced to
  * others.
  */
-async function addNode(service: MixnetService, text: string): Promise<void> {
+async function addNymNodeToOwnList(service: MixnetService, text: string): Promise<void> {
   const endpoint = parseEndpoint(text)
   if (isLoopback(endpoint.host) && !service.isLocal) {
     throw new OperatorError(
@@ -97,7 +97,7 @@ async function addNode(service: MixnetService, text: string): Promise<void> {
   try {
     const host = await readHostInformation(endpoint)
     if (!service.isLocal) assertPublicAddress(host)
-    const { isGateway } = await readDetails(signedEndpointOf(host, endpoint))
+    const { isGateway } = await fetchRoleAndPorts(endpointFromSignedHostInfo(host, endpoint))
     service.lists.name({ identity: host.identity, isGateway, ...endpoint })
   } catch (error) {
     throw error instanceof NymNodeError ? new OperatorError(error.message) : error
@@ -108,8 +108,8 @@ async function addNode(service: MixnetService, text: string): Promise<void> {
  * Removes the nym-nodes that match `text` from this member's list.
  * @throws OperatorError if none matches, or only other members list them
  */
-function removeNode(service: MixnetService, text: string): void {
-  const matching = service.lists.nodes.filter((one) => matchesNode(one, text))
+function removeNymNodesFromOwnList(service: MixnetService, text: string): void {
+  const matching = service.lists.nodes.filter((one) => matchesEndpointOrKeyPrefix(one, text))
   if (matching.length === 0) throw new OperatorError(`The mixnet has no node ${text}.`)
   const removed = matching.filter(({ identity }) => service.lists.remove(identity))
   if (removed.length > 0) return
@@ -123,7 +123,7 @@ function removeNode(service: MixnetService, text: string): void {
 const shownKeyLength = 8
 
 /** Returns whether `text` is one of the node's endpoints, its key, or a prefix of its key. */
-function matchesNode({ identity, places }: KnownNymNode, text: string): boolean {
+function matchesEndpointOrKeyPrefix({ identity, places }: KnownNymNode, text: string): boolean {
   const key = base58.encode(identity)
   if (text.length >= shownKeyLength && key.startsWith(text)) return true
   const matching = formatEndpoint(parseEndpoint(text))
@@ -141,13 +141,13 @@ function parseEndpoint(text: string): NymNodeEndpoint {
     /^(?:http:\/\/)?(?:\[([\da-f:.]+)\]|([^:[\]\s/]+))(?::(\d{1,5}))?\/?$/i.exec(text.trim()) ?? []
   const host = (bracketed ?? plain ?? '').toLowerCase()
   const httpPort = Number(port ?? defaultHttpPort)
-  if (host !== '' && isHost(host) && httpPort > 0 && httpPort < 65_536) return { host, httpPort }
+  if (host !== '' && isHostNameOrIpAddress(host) && httpPort > 0 && httpPort < 65_536) return { host, httpPort }
   throw new OperatorError(
     `Give the host and port of the nym-node's HTTP interface, such as 192.0.2.7:${defaultHttpPort} or [2001:db8::7]:${defaultHttpPort}, not ${JSON.stringify(text)}.`,
   )
 }
 
-export function mixnetAnswer(service: MixnetService): MixnetAnswer {
+export function buildMixnetListAnswer(service: MixnetService): MixnetAnswer {
   const view = service.view()
   const missing = describeMissingNodes(view)
   const listedNodes = new Map(view.nodes.map((one) => [bytesToHex(one.identity), one]))

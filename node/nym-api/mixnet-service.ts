@@ -10,7 +10,7 @@ import type { NetworkView } from '../../proto/nym-api/documents.js'
 import type { QualityService } from '../quality/quality-service.js'
 import type { Verdict } from '../quality/quality-table.js'
 import { NymNodeLists, type NymNodeListsDeps } from './nym-node-lists.js'
-import { isHealthy, type NymNodeHealth, NymNodeMonitor, unknownHealth } from './nym-node-monitor.js'
+import { answeredAtLeastHalfOfChecks, type NymNodeHealth, NymNodeMonitor, unknownHealth } from './nym-node-monitor.js'
 import { buildTopology, describeMissingNodes, epochOrigin, type MixnetNode } from './topology.js'
 
 /** The interval at which lists are broadcast again, for members that were offline and missed them. */
@@ -95,7 +95,7 @@ export class MixnetService {
     if (this.#monitor === undefined || nodes.length === 0) return undefined
     const failing = nodes.filter(({ key }) => {
       const { fault, ...seen } = this.seen(key)
-      return fault !== undefined && !isHealthy(seen)
+      return fault !== undefined && !answeredAtLeastHalfOfChecks(seen)
     })
     return {
       nodes: nodes.length,
@@ -135,8 +135,8 @@ export class MixnetService {
   }
 
   /** Broadcasts this member's own list. */
-  publishOwn(): void {
-    for (const list of this.lists.lists) if (this.#isOwn(list)) this.#broadcast(list)
+  broadcastOwnList(): void {
+    for (const list of this.lists.lists) if (this.#isOwnList(list)) this.#broadcast(list)
   }
 
   /** Handles a newly connected peer, which may have missed all lists, by broadcasting them shortly afterwards. */
@@ -155,8 +155,8 @@ export class MixnetService {
 
   readonly #republish = (): void => {
     this.#cancelRepublish = this.#deps.timers.after(republishMs, this.#republish)
-    this.publishOwn()
-    const others = this.lists.lists.filter((list) => !this.#isOwn(list))
+    this.broadcastOwnList()
+    const others = this.lists.lists.filter((list) => !this.#isOwnList(list))
     const other = others[this.#nextListIndex++ % Math.max(1, others.length)]
     if (other !== undefined) this.#broadcast(other)
   }
@@ -169,7 +169,7 @@ export class MixnetService {
     return bytesToHex(this.#deps.federation.nodeKey.publicKey)
   }
 
-  #isOwn({ nodeKey }: NymNodeList): boolean {
+  #isOwnList({ nodeKey }: NymNodeList): boolean {
     return bytesToHex(nodeKey) === this.#ownKey
   }
 }

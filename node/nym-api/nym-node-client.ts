@@ -5,7 +5,7 @@ import { describeFetchError } from '../../client/mixnet/fetch-errors.js'
 import { hostAndPort } from '../../client/platform/files/listen-address.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { isLoopback } from '../../proto/basics/loopback.js'
-import { isHost } from '../../proto/members/nym-node-list.js'
+import { isHostNameOrIpAddress } from '../../proto/members/nym-node-list.js'
 import type { GatewayEndpoint } from '../../proto/nym-api/documents.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import { nymNodeAddressesMax, nymNodeAnswerBytesMax, nymNodeAnswerMsMax } from './limits.js'
@@ -60,13 +60,13 @@ const defaultEntryPort = 9_000
  * @throws NymNodeError
  */
 export async function readHostInformation(endpoint: NymNodeEndpoint): Promise<HostInformation> {
-  const { data, signature } = fieldsOf(await fetchDocument(endpoint, 'host-information'))
-  const { ip_address: addresses, hostname, keys } = fieldsOf(data)
-  const { ed25519_identity, primary_x25519_sphinx_key, ...more } = fieldsOf(keys)
-  const identity = keyOf(ed25519_identity, endpoint)
+  const { data, signature } = objectOrEmpty(await fetchNymNodeApiJson(endpoint, 'host-information'))
+  const { ip_address: addresses, hostname, keys } = objectOrEmpty(data)
+  const { ed25519_identity, primary_x25519_sphinx_key, ...more } = objectOrEmpty(keys)
+  const identity = decodeBase58Key(ed25519_identity, endpoint)
   // The node signs the exact JSON text that it sends, and `JSON.stringify` reproduces that text.
   const signed = Buffer.from(JSON.stringify(data))
-  if (!nodeSignatures.verifyEd25519(identity, signed, bytesOf(signature))) {
+  if (!nodeSignatures.verifyEd25519(identity, signed, decodeBase58OrEmpty(signature))) {
     throw new NymNodeError(
       `The answer of the nym-node at ${formatEndpoint(endpoint)} is not signed with its key.`,
     )
@@ -86,12 +86,12 @@ export async function readHostInformation(endpoint: NymNodeEndpoint): Promise<Ho
   return {
     identity,
     ipAddresses: ipAddresses.slice(0, nymNodeAddressesMax),
-    hostname: typeof hostname === 'string' && isHost(hostname) ? hostname : null,
+    hostname: typeof hostname === 'string' && isHostNameOrIpAddress(hostname) ? hostname : null,
     sphinxKeys: [primary_x25519_sphinx_key, announced].flat().map((one) => {
-      const { rotation_id, public_key } = fieldsOf(one)
-      return { rotationId: countOf(rotation_id), key: keyOf(public_key, endpoint) }
+      const { rotation_id, public_key } = objectOrEmpty(one)
+      return { rotationId: positiveIntegerOrZero(rotation_id), key: decodeBase58Key(public_key, endpoint) }
     }),
-    noiseKey: noiseKeyOf(more.x25519_versioned_noise),
+    noiseKey: parseNoiseKey(more.x25519_versioned_noise),
   }
 }
 
@@ -102,10 +102,10 @@ export async function readHostInformation(endpoint: NymNodeEndpoint): Promise<Ho
 const isAddress = (value: unknown): value is string =>
   typeof value === 'string' && isIP(value) !== 0 && !value.includes('%')
 
-function noiseKeyOf(value: unknown): NoiseKey | null {
-  const { supported_version: version, x25519_pubkey: key } = fieldsOf(value)
+function parseNoiseKey(value: unknown): NoiseKey | null {
+  const { supported_version: version, x25519_pubkey: key } = objectOrEmpty(value)
   const isVersion = Number.isInteger(version) && Number(version) >= 0 && Number(version) < 256
-  if (!isVersion || bytesOf(key).length !== 32) return null
+  if (!isVersion || decodeBase58OrEmpty(key).length !== 32) return null
   return { supported_version: Number(version), x25519_pubkey: String(key) }
 }
 
@@ -113,18 +113,18 @@ function noiseKeyOf(value: unknown): NoiseKey | null {
  * Fetches a nym-node's role and ports.
  * @throws NymNodeError
  */
-export async function readDetails(endpoint: NymNodeEndpoint): Promise<NymNodeDetails> {
+export async function fetchRoleAndPorts(endpoint: NymNodeEndpoint): Promise<NymNodeDetails> {
   const [roles, auxiliary, websockets] = await Promise.all([
-    fetchDocument(endpoint, 'roles'),
-    fetchDocument(endpoint, 'auxiliary-details'),
-    fetchDocument(endpoint, 'gateway/client-interfaces/mixnet-websockets'),
+    fetchNymNodeApiJson(endpoint, 'roles'),
+    fetchNymNodeApiJson(endpoint, 'auxiliary-details'),
+    fetchNymNodeApiJson(endpoint, 'gateway/client-interfaces/mixnet-websockets'),
   ])
-  const { mix_port: mixPort } = fieldsOf(fieldsOf(auxiliary).announce_ports)
-  const { ws_port: port, wss_port: tlsPort } = fieldsOf(websockets)
+  const { mix_port: mixPort } = objectOrEmpty(objectOrEmpty(auxiliary).announce_ports)
+  const { ws_port: port, wss_port: tlsPort } = objectOrEmpty(websockets)
   return {
-    isGateway: fieldsOf(roles).gateway_enabled === true,
-    mixPort: portOf(mixPort) ?? defaultMixPort,
-    entry: { port: portOf(port) ?? defaultEntryPort, tlsPort: portOf(tlsPort) ?? null },
+    isGateway: objectOrEmpty(roles).gateway_enabled === true,
+    mixPort: validPortOrUndefined(mixPort) ?? defaultMixPort,
+    entry: { port: validPortOrUndefined(port) ?? defaultEntryPort, tlsPort: validPortOrUndefined(tlsPort) ?? null },
   }
 }
 
@@ -133,11 +133,11 @@ export async function readDetails(endpoint: NymNodeEndpoint): Promise<NymNodeDet
  * @throws NymNodeError
  */
 export async function readPacketCounts(endpoint: NymNodeEndpoint): Promise<PacketCounts> {
-  const { ingress_mixing, egress_mixing } = fieldsOf(
-    await fetchDocument(endpoint, 'metrics/packets-stats'),
+  const { ingress_mixing, egress_mixing } = objectOrEmpty(
+    await fetchNymNodeApiJson(endpoint, 'metrics/packets-stats'),
   )
-  const [into, out] = [fieldsOf(ingress_mixing), fieldsOf(egress_mixing)]
-  const sum = (...counts: unknown[]) => counts.reduce<number>((all, one) => all + countOf(one), 0)
+  const [into, out] = [objectOrEmpty(ingress_mixing), objectOrEmpty(egress_mixing)]
+  const sum = (...counts: unknown[]) => counts.reduce<number>((all, one) => all + positiveIntegerOrZero(one), 0)
   return {
     received: sum(into.forward_hop_packets_received, into.final_hop_packets_received),
     sent: sum(out.forward_hop_packets_sent, out.ack_packets_sent),
@@ -167,7 +167,7 @@ export function formatEndpoint({ host, httpPort }: NymNodeEndpoint): string {
   return hostAndPort(host, httpPort)
 }
 
-async function fetchDocument(endpoint: NymNodeEndpoint, path: string): Promise<unknown> {
+async function fetchNymNodeApiJson(endpoint: NymNodeEndpoint, path: string): Promise<unknown> {
   const url = `http://${formatEndpoint(endpoint)}/api/v1/${path}?output=json`
   let text: string
   try {
@@ -202,7 +202,7 @@ function notNymNodeError(endpoint: NymNodeEndpoint, options?: ErrorOptions): Nym
   return new NymNodeError(`The program at ${formatEndpoint(endpoint)} is not a nym-node.`, options)
 }
 
-function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
+function objectOrEmpty(value: unknown): Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {}
 }
 
@@ -210,13 +210,13 @@ function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
  * Decodes a 32-byte key from base58.
  * @throws NymNodeError
  */
-function keyOf(value: unknown, endpoint: NymNodeEndpoint): Uint8Array {
-  const key = bytesOf(value)
+function decodeBase58Key(value: unknown, endpoint: NymNodeEndpoint): Uint8Array {
+  const key = decodeBase58OrEmpty(value)
   if (key.length === 32) return key
   throw notNymNodeError(endpoint)
 }
 
-function bytesOf(value: unknown): Uint8Array {
+function decodeBase58OrEmpty(value: unknown): Uint8Array {
   // A longer string is neither a key nor a signature, and would be expensive to decode.
   if (typeof value !== 'string' || value.length > 100) return new Uint8Array()
   try {
@@ -226,13 +226,13 @@ function bytesOf(value: unknown): Uint8Array {
   }
 }
 
-function portOf(value: unknown): number | undefined {
-  const port = countOf(value)
+function validPortOrUndefined(value: unknown): number | undefined {
+  const port = positiveIntegerOrZero(value)
   return port > 0 && port < 65_536 ? port : undefined
 }
 
 /** Returns the value if it is a positive safe integer, and 0 otherwise. */
-function countOf(value: unknown): number {
+function positiveIntegerOrZero(value: unknown): number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value > 0 ? value : 0
 }
 
@@ -241,7 +241,7 @@ function countOf(value: unknown): number {
  * given a server that only replays the signed host information. The addresses inside that information are the node's
  * own.
  */
-export function signedEndpointOf(
+export function endpointFromSignedHostInfo(
   { ipAddresses, hostname }: HostInformation,
   endpoint: NymNodeEndpoint,
 ): NymNodeEndpoint {

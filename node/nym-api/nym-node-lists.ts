@@ -12,7 +12,7 @@ import {
   signNymNodeList,
   verifyNymNodeList,
 } from '../../proto/members/nym-node-list.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import { createTokenBucket, type TokenBucket } from '../limits/token-buckets.js'
 import type { Federation } from '../membership/federation.js'
 import { OperatorError } from '../operator/protocol.js'
@@ -39,7 +39,7 @@ const listRateLimit = { perSecond: 0.2, burst: 16 }
 
 export interface NymNodeListsDeps {
   readonly federation: Federation
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
   /** Returns the time in milliseconds since 1970. */
   readonly clock: () => number
   /** The lists as they were last saved. */
@@ -69,7 +69,7 @@ export class NymNodeLists {
     const key = bytesToHex(list.nodeKey)
     if (!this.#members.includes(key)) return 'ignore'
     const before = this.#lists.get(key)
-    if (before !== undefined && !isLater(list, before)) return 'ignore'
+    if (before !== undefined && !supersedesList(list, before)) return 'ignore'
     const bucket = this.#buckets.get(key) ?? createTokenBucket(listRateLimit)
     this.#buckets.set(key, bucket)
     // Ignoring the list is safe, because it is sent again within a minute.
@@ -78,7 +78,7 @@ export class NymNodeLists {
       bucket.refund()
       return 'reject'
     }
-    this.#set(key, list)
+    this.#storeListOfMember(key, list)
     return 'accept'
   }
 
@@ -111,7 +111,7 @@ export class NymNodeLists {
         `A member can add at most ${namedNymNodesMax} nodes. Remove one first.`,
       )
     }
-    this.#publish([...others, node])
+    this.#signAndStoreOwnList([...others, node])
     this.#deps.onNamed(bytesToHex(node.identity))
   }
 
@@ -123,7 +123,7 @@ export class NymNodeLists {
   remove(removedIdentity: Uint8Array): boolean {
     const remaining = this.#own.filter(({ identity }) => !equalBytes(identity, removedIdentity))
     if (remaining.length === this.#own.length) return false
-    this.#publish(remaining)
+    this.#signAndStoreOwnList(remaining)
     return true
   }
 
@@ -140,7 +140,7 @@ export class NymNodeLists {
     return members.map(({ nodeKey }) => bytesToHex(nodeKey)).sort()
   }
 
-  #publish(unsorted: readonly NamedNymNode[]): void {
+  #signAndStoreOwnList(unsorted: readonly NamedNymNode[]): void {
     const { federation, clock } = this.#deps
     const { id: federationId, nodeKey } = federation
     if (!this.#members.includes(this.#ownKey)) {
@@ -153,10 +153,10 @@ export class NymNodeLists {
     // lists.
     const number = Math.max(clock(), (this.#lists.get(this.#ownKey)?.number ?? 0) + 1)
     const content = { federationId, nodeKey: nodeKey.publicKey, number, nodes }
-    this.#set(this.#ownKey, signNymNodeList(content, nodeKey))
+    this.#storeListOfMember(this.#ownKey, signNymNodeList(content, nodeKey))
   }
 
-  #set(key: string, list: NymNodeList): void {
+  #storeListOfMember(key: string, list: NymNodeList): void {
     this.#lists.set(key, list)
     this.#known = undefined
     this.#deps.keep([...this.#lists.values()])
@@ -172,7 +172,7 @@ const isSameEndpoint = (one: NymNodeEndpoint, other: NymNodeEndpoint): boolean =
  * Returns whether `list` supersedes `before`. Only a dishonest member signs two lists with one number. Their bytes then
  * break the tie, so that all nodes choose the same one.
  */
-function isLater(list: NymNodeList, before: NymNodeList): boolean {
+function supersedesList(list: NymNodeList, before: NymNodeList): boolean {
   if (list.number !== before.number) return list.number > before.number
   return compareBytes(list.bytes, before.bytes) > 0
 }

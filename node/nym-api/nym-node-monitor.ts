@@ -18,10 +18,10 @@ import {
   type NymNodeDetails,
   NymNodeError,
   type PacketCounts,
-  readDetails,
+  fetchRoleAndPorts,
   readHostInformation,
   readPacketCounts,
-  signedEndpointOf,
+  endpointFromSignedHostInfo,
 } from './nym-node-client.js'
 import type { KnownNymNode, NymNodeEndpoint } from './nym-node-lists.js'
 
@@ -104,7 +104,7 @@ export class NymNodeMonitor {
 
   constructor(deps: NymNodeMonitorParts) {
     this.#deps = deps
-    this.#tick()
+    this.#startDueChecks()
   }
 
   of(key: string): NymNodeHealth {
@@ -136,9 +136,9 @@ export class NymNodeMonitor {
     this.#cancelTick()
   }
 
-  #tick(): void {
+  #startDueChecks(): void {
     const { timers, nodes, elapsedMs } = this.#deps
-    this.#cancelTick = timers.after(tickMs, () => this.#tick())
+    this.#cancelTick = timers.after(tickMs, () => this.#startDueChecks())
     const known = nodes()
     const keys = new Set(known.map(({ key }) => key))
     for (const key of this.#watched.keys()) if (!keys.has(key)) this.#watched.delete(key)
@@ -149,11 +149,11 @@ export class NymNodeMonitor {
   }
 
   #startCheck(node: KnownNymNode): void {
-    const asking: Promise<void> = this.#check(node).finally(() => this.#inFlight.delete(asking))
+    const asking: Promise<void> = this.#checkNodeAndUpdateHealth(node).finally(() => this.#inFlight.delete(asking))
     this.#inFlight.add(asking)
   }
 
-  async #check(node: KnownNymNode): Promise<void> {
+  async #checkNodeAndUpdateHealth(node: KnownNymNode): Promise<void> {
     const { elapsedMs, onChanged } = this.#deps
     const watched = this.#watched.get(node.key) ?? {
       seen: unknownHealth,
@@ -171,28 +171,28 @@ export class NymNodeMonitor {
     watched.dueMs = Number.POSITIVE_INFINITY
     const before = watched.seen
     try {
-      const now = await this.#fetchState(node, watched)
+      const now = await this.#queryNodeAndProbeMixPort(node, watched)
       const roundTripMs = Math.max(1, Math.round(elapsedMs() - startedMs))
-      watched.seen = { ...before, ...now, ...recordCheck(watched, roundTripMs) }
+      watched.seen = { ...before, ...now, ...recordCheckAndSummarise(watched, roundTripMs) }
       watched.dueMs = startedMs + nymNodeCheckIntervalMs
     } catch (error) {
       // Catch every error, so that a nym-node with a bad answer harms only its own rating.
       const fault = (error as Error).message
       const isNew = before.host === undefined
-      const rating = isNew ? {} : recordCheck(watched, undefined)
+      const rating = isNew ? {} : recordCheckAndSummarise(watched, undefined)
       watched.seen = { ...before, packets: undefined, fault, ...rating }
       watched.dueMs =
         startedMs +
         (isNew ? retryDelayMs(watched.misses++, startupRetryDelays) : nymNodeCheckIntervalMs)
     }
-    if (!this.#isStopped && isHealthy(watched.seen) !== isHealthy(before)) onChanged()
+    if (!this.#isStopped && answeredAtLeastHalfOfChecks(watched.seen) !== answeredAtLeastHalfOfChecks(before)) onChanged()
   }
 
   /**
    * Reads a node's host information, details and packet counts, and checks its mix port.
    * @throws NymNodeError
    */
-  async #fetchState({ identity, places }: KnownNymNode, watched: MonitoredNode) {
+  async #queryNodeAndProbeMixPort({ identity, places }: KnownNymNode, watched: MonitoredNode) {
     const { isLocal, elapsedMs } = this.#deps
     const asked = places.filter(({ host }) => isLocal() || !isLoopback(host))
     if (asked.length === 0) {
@@ -204,11 +204,11 @@ export class NymNodeMonitor {
     if (!isLocal()) assertPublicAddress(host)
     let { details } = watched.seen
     if (details === undefined || elapsedMs() - watched.detailsMs > nymNodeDetailsIntervalMs) {
-      details = await tryEndpoints(signedEndpointsOf(host, asked), readDetails)
+      details = await firstAnswerFromEndpoints(endpointsFromSignedHostInfo(host, asked), fetchRoleAndPorts)
       watched.detailsMs = elapsedMs()
     }
     const fault = await this.#checkMixPort(host, details, watched)
-    const packets = await this.#packetsOf(signedEndpointsOf(host, asked), watched)
+    const packets = await this.#fetchPacketRates(endpointsFromSignedHostInfo(host, asked), watched)
     return { host, details, fault, packets }
   }
 
@@ -238,11 +238,11 @@ export class NymNodeMonitor {
     return fault
   }
 
-  async #packetsOf(
+  async #fetchPacketRates(
     places: readonly NymNodeEndpoint[],
     watched: MonitoredNode,
   ): Promise<PacketRates | undefined> {
-    const reported = await tryEndpoints(places, readPacketCounts)
+    const reported = await firstAnswerFromEndpoints(places, readPacketCounts)
     const counts = { ...reported, atMs: this.#deps.elapsedMs() }
     const { counts: before } = watched
     watched.counts = counts
@@ -260,11 +260,11 @@ export class NymNodeMonitor {
 }
 
 /** Returns whether a node has answered at least half of the recent checks. */
-export function isHealthy({ asked, answered }: Pick<NymNodeHealth, 'asked' | 'answered'>): boolean {
+export function answeredAtLeastHalfOfChecks({ asked, answered }: Pick<NymNodeHealth, 'asked' | 'answered'>): boolean {
   return asked > 0 && answered * 2 >= asked
 }
 
-function recordCheck(watched: MonitoredNode, roundTripMs: number | undefined) {
+function recordCheckAndSummarise(watched: MonitoredNode, roundTripMs: number | undefined) {
   watched.answers = [...watched.answers, roundTripMs].slice(-checksCounted)
   const times = watched.answers.flatMap((time) => time ?? []).sort((a, b) => a - b)
   return {
@@ -275,11 +275,11 @@ function recordCheck(watched: MonitoredNode, roundTripMs: number | undefined) {
 }
 
 /** Returns the endpoints at which the nym-node itself answers, according to its signed addresses. */
-function signedEndpointsOf(
+function endpointsFromSignedHostInfo(
   host: HostInformation,
   places: readonly NymNodeEndpoint[],
 ): readonly NymNodeEndpoint[] {
-  return places.map((endpoint) => signedEndpointOf(host, endpoint))
+  return places.map((endpoint) => endpointFromSignedHostInfo(host, endpoint))
 }
 
 /**
@@ -290,7 +290,7 @@ function fetchHostInformation(
   places: readonly NymNodeEndpoint[],
   identity: Uint8Array,
 ): Promise<HostInformation> {
-  return tryEndpoints(places, async (endpoint) => {
+  return firstAnswerFromEndpoints(places, async (endpoint) => {
     const host = await readHostInformation(endpoint)
     assertIdentity(host, identity, endpoint)
     return host
@@ -301,7 +301,7 @@ function fetchHostInformation(
  * Tries the endpoints in order, and returns the first answer.
  * @throws The error of the last endpoint if all of them fail.
  */
-async function tryEndpoints<Answer>(
+async function firstAnswerFromEndpoints<Answer>(
   places: readonly NymNodeEndpoint[],
   ask: (endpoint: NymNodeEndpoint) => Promise<Answer>,
 ): Promise<Answer> {

@@ -10,9 +10,9 @@ import {
   type NetworkView,
   type NymApiDocument,
   nymApiDocuments,
-  pageNumber,
+  parsePageNumber,
 } from '../../proto/nym-api/documents.js'
-import { cachedFor } from '../http/cached-for.js'
+import { memoiseWithTtl } from '../http/cached-for.js'
 import { toHttpPortError } from '../http/port-error.js'
 
 export interface NymApiServer {
@@ -41,10 +41,10 @@ export async function serveNymApi(
     // Nym's programs send a double slash if the base URL ends with a slash.
     routerOptions: { ignoreDuplicateSlashes: true },
   })
-  const view = cachedFor(cacheMs, getTopology)
+  const view = memoiseWithTtl(cacheMs, getTopology)
   /** Caches the serialised documents of each topology, since most clients ask for the same ones. */
   const texts = new WeakMap<NetworkView, Map<string, string>>()
-  function textOf({ path, answer }: NymApiDocument, page: number): string {
+  function cachedDocumentJson({ path, answer }: NymApiDocument, page: number): string {
     const now = view()
     const known = texts.get(now) ?? new Map<string, string>()
     texts.set(now, known)
@@ -68,10 +68,10 @@ export async function serveNymApi(
       method,
       url: `/api/${path}`,
       handler: async ({ query, body }, reply) => {
-        const page = pageNumber(query.page)
+        const page = parsePageNumber(query.page)
         // Serialise here, because Fastify would not send a `null` body.
         const text =
-          method === 'GET' ? textOf(document, page) : JSON.stringify(answer(view(), { page, body }))
+          method === 'GET' ? cachedDocumentJson(document, page) : JSON.stringify(answer(view(), { page, body }))
         return reply.type('application/json').send(text)
       },
     })

@@ -4,7 +4,7 @@
  * docs/protocol/nym.md, "The federation's own mixnet".
  */
 import { createHash } from 'node:crypto'
-import { compareBytes, uint32Bytes } from '../../proto/basics/bytes.js'
+import { compareBytes, uint32BigEndianBytes } from '../../proto/basics/bytes.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import type { ListedNode, NetworkView, NodeRole } from '../../proto/nym-api/documents.js'
 import { type EpochOrigin, epochAt } from '../../proto/nym-api/epochs.js'
@@ -37,7 +37,7 @@ export function buildTopology(
 ): NetworkView {
   const epoch = epochAt(origin, nowMs)
   const ids = assignNodeIds(nodes)
-  const layerOf = assignLayers(nodes, epoch.id)
+  const layerOf = assignMixLayersForEpoch(nodes, epoch.id)
   const listed = nodes.flatMap((node): readonly ListedNode[] => {
     const { key, identity, host, details, performance } = node
     if (host === undefined || details === undefined) return []
@@ -83,12 +83,12 @@ function assignNodeIds(nodes: readonly MixnetNode[]): ReadonlyMap<string, number
  * disagree. Unhealthy mixes then stand by. Another mix moves only if that leaves a layer empty, so that the rest keep
  * their layers.
  */
-function assignLayers(
+function assignMixLayersForEpoch(
   nodes: readonly MixnetNode[],
   epochId: number,
 ): ReadonlyMap<string, { readonly mixLayer: number }> {
   const order = (identity: Uint8Array) =>
-    createHash('sha256').update(uint32Bytes(epochId)).update(identity).digest()
+    createHash('sha256').update(uint32BigEndianBytes(epochId)).update(identity).digest()
   const assigned = nodes
     .filter(({ isMix }) => isMix)
     .map((mix) => ({ ...mix, order: order(mix.identity) }))

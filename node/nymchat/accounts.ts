@@ -13,8 +13,8 @@ import {
   registrationErrors,
   success,
 } from '../../proto/nymchat/answers.js'
-import { foundText, nonceText, type Reply, type ReplyContext } from '../../proto/nymchat/frames.js'
-import { isFalsy, type JsonObject, type JsonValue } from '../../proto/nymchat/json.js'
+import { serialiseUserFoundResponse, serialiseChallengeContent, type UnsignedServerReply, type ReplyContext } from '../../proto/nymchat/frames.js'
+import { isFalsyInPython, type JsonObject, type JsonValue } from '../../proto/nymchat/json.js'
 import { pointOfPem } from '../../proto/nymchat/public-key.js'
 import { isSignedText, signatureOfHex } from '../../proto/nymchat/signature.js'
 import { type NameDirectory, ownerMayLogIn } from './name-directory.js'
@@ -24,7 +24,7 @@ import { createRegistrar, type RegistrationDraft } from './registrar.js'
 
 /** The result of handling a frame. */
 export interface NymchatResult {
-  readonly reply: Reply
+  readonly reply: UnsignedServerReply
   /**
    * Set after a successful registration or login: the name whose messages are delivered to this sender tag from then
    * on.
@@ -56,9 +56,9 @@ export function createAccountHandlers(deps: NymchatDeps, holders: NameDirectory)
    * Starts a registration. Only P-256 keys are accepted. The original server accepts others, but clients cannot write
    * to them.
    */
-  function register(fields: JsonObject, senderTag: SenderTag): NymchatResult {
+  function startRegistration(fields: JsonObject, senderTag: SenderTag): NymchatResult {
     const [name, pem] = [fields.get('usernym'), fields.get('publicKey')]
-    if (isFalsy(name) || isFalsy(pem)) return registrationReply(registrationErrors.missing)
+    if (isFalsyInPython(name) || isFalsyInPython(pem)) return registrationReply(registrationErrors.missing)
     if (typeof name !== 'string' || !registrar.isName(name)) {
       return registrationReply(registrationErrors.invalidName)
     }
@@ -66,7 +66,7 @@ export function createAccountHandlers(deps: NymchatDeps, holders: NameDirectory)
     // nymCHAT's clients cannot present an invitation code.
     if (deps.federation.current.policy.isByInvitation)
       return registrationReply(registrationErrors.uninvited)
-    const ownerKey = ownerKeyOf(pem, deps)
+    const ownerKey = tryParseOwnerKeyPem(pem, deps)
     if (ownerKey === undefined) return registrationReply(registrationErrors.badSignature)
     const draft = registrar.draft(name, ownerKey)
     drafts.set(senderTag, draft, timers.now())
@@ -77,7 +77,7 @@ export function createAccountHandlers(deps: NymchatDeps, holders: NameDirectory)
    * Completes a registration. Like the original server, it discards the draft after a bad signature, but keeps it after
    * a failure.
    */
-  async function registrationResponse(
+  async function completeRegistration(
     fields: JsonObject,
     senderTag: SenderTag,
   ): Promise<NymchatResult> {
@@ -95,9 +95,9 @@ export function createAccountHandlers(deps: NymchatDeps, holders: NameDirectory)
     return { ...registrationReply(success), reached: draft.content }
   }
 
-  function login(fields: JsonObject, senderTag: SenderTag): NymchatResult {
+  function startLogin(fields: JsonObject, senderTag: SenderTag): NymchatResult {
     const name = fields.get('usernym')
-    if (isFalsy(name)) return loginReply(loginErrors.missing)
+    if (isFalsyInPython(name)) return loginReply(loginErrors.missing)
     const registration = holders.of(name)
     if (registration === undefined || !ownerMayLogIn(registration))
       return loginReply(loginErrors.unknown)
@@ -109,7 +109,7 @@ export function createAccountHandlers(deps: NymchatDeps, holders: NameDirectory)
   /**
    * Completes a login, checking the signature against the name's current key. A nonce is valid for one response only.
    */
-  function loginResponse(fields: JsonObject, senderTag: SenderTag): NymchatResult {
+  function completeLogin(fields: JsonObject, senderTag: SenderTag): NymchatResult {
     const pendingLogin = logins.get(senderTag, timers.now())
     if (pendingLogin === undefined) return loginReply(loginErrors.nothingPending)
     logins.delete(senderTag)
@@ -124,18 +124,18 @@ export function createAccountHandlers(deps: NymchatDeps, holders: NameDirectory)
     return { ...loginReply(success), reached: registration }
   }
 
-  function query(fields: JsonObject): NymchatResult {
+  function answerUserKeyQuery(fields: JsonObject): NymchatResult {
     const name = fields.get('username')
-    if (isFalsy(name)) return queryReply(queryErrors.missing)
+    if (isFalsyInPython(name)) return queryReply(queryErrors.missing)
     const registration = holders.of(name)
     if (registration === undefined) return queryReply(noUserFound)
-    return queryReply(foundText(registration.name, holders.pemOf(registration)))
+    return queryReply(serialiseUserFoundResponse(registration.name, holders.pemOf(registration)))
   }
 
-  return { register, registrationResponse, login, loginResponse, query }
+  return { register: startRegistration, registrationResponse: completeRegistration, login: startLogin, loginResponse: completeLogin, query: answerUserKeyQuery }
 }
 
-function ownerKeyOf(
+function tryParseOwnerKeyPem(
   pem: JsonValue | undefined,
   { keyOfPoint }: Pick<NymchatDeps, 'keyOfPoint'>,
 ): Uint8Array | undefined {
@@ -149,7 +149,7 @@ function ownerKeyOf(
 }
 
 function challengeReply(context: ReplyContext, nonce: string): NymchatResult {
-  return { reply: { action: 'challenge', context, content: nonceText(nonce) } }
+  return { reply: { action: 'challenge', context, content: serialiseChallengeContent(nonce) } }
 }
 
 function registrationReply(content: string): NymchatResult {

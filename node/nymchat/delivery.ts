@@ -12,7 +12,7 @@ import { acknowledgedMax } from '../../proto/limits.js'
 import type { Registration } from '../../proto/names/registration.js'
 import {
   decodeStoredMessage,
-  forwardedText,
+  serialiseForwardedContent,
   isStoredMessage,
   storedMessageId,
 } from '../../proto/nymchat/message.js'
@@ -50,17 +50,17 @@ export class NymchatDelivery {
   }
 
   /** Records a frame from a sender tag. Messages pushed to that tag at least `confirmMs` ago count as delivered. */
-  async noteFrame(senderTag: SenderTag): Promise<void> {
+  async confirmDeliveriesOnFrame(senderTag: SenderTag): Promise<void> {
     const { timers, settings } = this.#deps
     const nowMs = timers.now()
-    for (const { route, isBack } of this.#routes.noteFrame(senderTag, nowMs)) {
+    for (const { route, isBack } of this.#routes.refreshRoutesOfSenderTag(senderTag, nowMs)) {
       const isArrived = ({ atMs }: { readonly atMs: number }) => nowMs - atMs >= settings.confirmMs
       const arrived = route.pushed.filter(isArrived)
       route.pushed = route.pushed.filter((one) => !isArrived(one))
       const ids = arrived.map(({ messageId }) => messageId)
-      await this.#acknowledge(route, ids)
+      await this.#acknowledgeInMailbox(route, ids)
       // Messages that arrived while the reply blocks were expired are still waiting, and nymCHAT's clients never fetch.
-      if (isBack) await this.deliver(route.name)
+      if (isBack) await this.pushWaitingMessages(route.name)
     }
   }
 
@@ -70,7 +70,7 @@ export class NymchatDelivery {
   }
 
   /** Pushes all messages that wait in a name's mailbox, if the name can be reached. */
-  deliver(name: string): Promise<void> {
+  pushWaitingMessages(name: string): Promise<void> {
     const known = this.#runs.get(name)
     if (known !== undefined) {
       known.again = true
@@ -78,7 +78,7 @@ export class NymchatDelivery {
     }
     const one: DeliveryRun = { again: false, done: Promise.resolve() }
     this.#runs.set(name, one)
-    one.done = this.#run(name, one)
+    one.done = this.#deliverWhileRequested(name, one)
     return one.done
   }
 
@@ -88,7 +88,7 @@ export class NymchatDelivery {
    * @returns Whether the transport has accepted the message, in this call or an earlier one.
    */
   async pass(name: string, messageId: Uint8Array, content: string): Promise<boolean> {
-    const route = this.#routeTo(name)
+    const route = this.#routeIfOwnerUnchanged(name)
     const key = bytesToHex(messageId)
     if (route === undefined) return false
     if (this.#pushedDirectly.get(key)) return true
@@ -109,7 +109,7 @@ export class NymchatDelivery {
   }
 
   /** Returns the route to a name, as long as the name still has the owner that set the route. */
-  #routeTo(name: string): NymchatRoute | undefined {
+  #routeIfOwnerUnchanged(name: string): NymchatRoute | undefined {
     const route = this.#routes.of(name, this.#deps.timers.now())
     if (route === undefined) return undefined
     const holder = this.#deps.holderOf(name)
@@ -118,54 +118,54 @@ export class NymchatDelivery {
     return undefined
   }
 
-  async #acknowledge(route: NymchatRoute, messageIds: readonly Uint8Array[]): Promise<void> {
+  async #acknowledgeInMailbox(route: NymchatRoute, messageIds: readonly Uint8Array[]): Promise<void> {
     for (let i = 0; i < messageIds.length; i += acknowledgedMax) {
       const batch = messageIds.slice(i, i + acknowledgedMax)
       await this.#deps.mailbox.acknowledge(route.name, route.ownerKey, batch)
     }
   }
 
-  async #run(name: string, one: DeliveryRun): Promise<void> {
+  async #deliverWhileRequested(name: string, one: DeliveryRun): Promise<void> {
     try {
       do {
         one.again = false
-        await this.#deliverAll(name)
+        await this.#pushMailboxPages(name)
       } while (one.again)
     } finally {
       this.#runs.delete(name)
     }
   }
 
-  async #deliverAll(name: string): Promise<void> {
+  async #pushMailboxPages(name: string): Promise<void> {
     const { mailbox, settings } = this.#deps
     while (!this.#isStopped) {
-      const route = this.#routeTo(name)
-      if (route === undefined || !this.#isHomeOf(name)) return
+      const route = this.#routeIfOwnerUnchanged(name)
+      if (route === undefined || !this.#isThisNodeHomeNodeOf(name)) return
       const { place } = route
       const found = await mailbox.waiting(name, route.ownerKey, place, settings.fetchBytesMax)
       for (const message of found.messages) {
         // A new login in the meantime restarts from the front of the queue, on its own route.
-        if (this.#isStopped || this.#routeTo(name) !== route) break
-        if (!(await this.#deliverOne(route, message))) return
+        if (this.#isStopped || this.#routeIfOwnerUnchanged(name) !== route) break
+        if (!(await this.#tryPushMessage(route, message))) return
       }
-      if (this.#routeTo(name) === route && !found.more) return
+      if (this.#routeIfOwnerUnchanged(name) === route && !found.more) return
     }
   }
 
-  #isHomeOf(name: string): boolean {
+  #isThisNodeHomeNodeOf(name: string): boolean {
     const { federation, holderOf } = this.#deps
     const own = federation.nodeKey.publicKey
     return holderOf(name)?.homeNodes.some((key) => equalBytes(key, own)) ?? false
   }
 
   /** Pushes one message. Returns false if the transport accepts no more for this route. */
-  async #deliverOne(route: NymchatRoute, message: WaitingMessage): Promise<boolean> {
+  async #tryPushMessage(route: NymchatRoute, message: WaitingMessage): Promise<boolean> {
     const { push, timers } = this.#deps
     const { place, messageId, envelope } = message
     // Envelopes in Rookery's own format are skipped: they wait for a Rookery client.
     if (isStoredMessage(envelope)) {
       const content = verifiedContentOf(this.#deps, route.name, message)
-      if (content === undefined) await this.#acknowledge(route, [messageId])
+      if (content === undefined) await this.#acknowledgeInMailbox(route, [messageId])
       else if (await push(route.senderTag, content)) {
         route.pushed.push({ messageId, atMs: timers.now() })
       } else return false
@@ -192,7 +192,7 @@ function verifiedContentOf(
     if (!isSignedText(signatures, sender.ownerKey, content, signature)) return undefined
     // Under any other id, the message is a replay by a third party that has seen it.
     const isOriginal = equalBytes(storedMessageId(content, signature), messageId)
-    return isOriginal ? forwardedText(fields) : undefined
+    return isOriginal ? serialiseForwardedContent(fields) : undefined
   } catch (error) {
     if (error instanceof RefusedError) return undefined
     throw error

@@ -3,10 +3,10 @@ import { ECDH } from 'node:crypto'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { catchRefusal } from '../../proto/errors.js'
 import { expectNormalName } from '../../proto/names/names.js'
-import { loginKeys, type Registration } from '../../proto/names/registration.js'
+import { keysAllowedToLogIn, type Registration } from '../../proto/names/registration.js'
 import type { JsonValue } from '../../proto/nymchat/json.js'
 import { pemOfPoint } from '../../proto/nymchat/public-key.js'
-import { byteKey } from '../limits/byte-key.js'
+import { bytesToMapKey } from '../limits/byte-key.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 import { cachedPemsMax } from './limits.js'
 import type { NymchatDeps } from './ports.js'
@@ -33,7 +33,7 @@ export function createNameDirectory(names: NymchatDeps['names']): NameDirectory 
     },
     isTaken: (name) => names.newest(name) !== undefined,
     pemOf({ ownerKey }) {
-      const key = byteKey(ownerKey)
+      const key = bytesToMapKey(ownerKey)
       const known = pems.get(key)
       if (known !== undefined) return known
       const pem = pemOfPoint(decompressKey(ownerKey))
@@ -48,7 +48,7 @@ export function createNameDirectory(names: NymchatDeps['names']): NameDirectory 
  * devices, its messages are queued for those devices, and the owner key would find none.
  */
 export function ownerMayLogIn(registration: Registration): boolean {
-  return loginKeys(registration).some((key) => equalBytes(key, registration.ownerKey))
+  return keysAllowedToLogIn(registration).some((key) => equalBytes(key, registration.ownerKey))
 }
 
 /**

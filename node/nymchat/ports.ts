@@ -3,7 +3,7 @@ import type { SenderTag } from '../../client/mixnet/transport.js'
 import type { Driver, StoredCertificate, Timers } from '../../cluster/ports.js'
 import { nymchatConfirmMs } from '../../proto/limits.js'
 import type { ProofOfWorkInput } from '../../proto/names/proof-of-work.js'
-import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier, Signer } from '../../proto/signatures/signatures.js'
 import type { Federation } from '../membership/federation.js'
 import type { ReplyBlockExpiry } from '../mixnet/reply-block-expiry.js'
 
@@ -98,7 +98,7 @@ export const defaultNymchatSettings: NymchatSettings = {
 
 export interface NymchatDeps {
   readonly federation: Pick<Federation, 'id' | 'chain' | 'current' | 'nodeKey'>
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
   /**
    * Validates and compresses a P-256 point.
    * @param point The uncompressed point, 65 bytes.

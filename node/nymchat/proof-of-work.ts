@@ -6,7 +6,7 @@
 import { Worker } from 'node:worker_threads'
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import { RefusedError } from '../../proto/errors.js'
-import { type ProofOfWorkInput, workBits } from '../../proto/names/proof-of-work.js'
+import { type ProofOfWorkInput, leadingZeroBitsOfWork } from '../../proto/names/proof-of-work.js'
 import { nodeWorkBitsMax, proofOfWorkJobsMax } from './limits.js'
 import type { ProofOfWorkSolver } from './ports.js'
 import type { ProofOfWorkRequest, ProofOfWorkResult } from './proof-of-work-messages.js'
@@ -22,7 +22,7 @@ export interface ClosableProofOfWorkSolver extends ProofOfWorkSolver {
   close(): Promise<void>
 }
 
-interface Job {
+interface ProofOfWorkJob {
   readonly senderTag: SenderTag
   resolve(counter: number): void
   reject(refusal: RefusedError): void
@@ -32,13 +32,13 @@ export function createProofOfWorkSolver(
   options: ProofOfWorkSolverOptions = {},
 ): ClosableProofOfWorkSolver {
   const program = options.program ?? new URL('./work-thread.js', import.meta.url)
-  const jobs = new Map<number, Job>()
+  const jobs = new Map<number, ProofOfWorkJob>()
   const sendersWithJob = new Set<SenderTag>()
   let thread: Worker | undefined
   let count = 0
   let closed = false
 
-  function start(): Worker {
+  function startWorkerThread(): Worker {
     const started = new Worker(program)
     started.unref()
     started.on('message', ({ job, counter }: ProofOfWorkResult) => {
@@ -68,7 +68,7 @@ export function createProofOfWorkSolver(
 
   return {
     find(worked: ProofOfWorkInput, bits: number, senderTag: SenderTag) {
-      if (workBits(worked, 0) >= bits) return Promise.resolve(0)
+      if (leadingZeroBitsOfWork(worked, 0) >= bits) return Promise.resolve(0)
       if (sendersWithJob.has(senderTag)) return Promise.reject(busyError())
       if (closed || bits > nodeWorkBitsMax || jobs.size >= proofOfWorkJobsMax)
         return Promise.reject(busyError())
@@ -76,7 +76,7 @@ export function createProofOfWorkSolver(
         const job = count++
         jobs.set(job, { senderTag, resolve, reject })
         sendersWithJob.add(senderTag)
-        thread ??= start()
+        thread ??= startWorkerThread()
         // The thread keeps the process alive only while a job is pending.
         thread.ref()
         const { federationId, name, sequence, ownerKey, nonce } = worked

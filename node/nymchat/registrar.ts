@@ -7,17 +7,17 @@ import { expectLiveEpoch, expectValidRegistration } from '../../cluster/rules/va
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { nonceBytes } from '../../proto/limits.js'
-import { manifestOf } from '../../proto/members/manifest.js'
+import { manifestAtEpoch } from '../../proto/members/manifest.js'
 import { describeNameFault } from '../../proto/names/names.js'
 import {
   encodeRegistration,
-  nymchatNonce,
+  nymchatNonceOfRegistration,
   type Registration,
   type RegistrationContent,
   readRegistration,
   registrationId,
 } from '../../proto/names/registration.js'
-import { type Verified, verified } from '../../proto/signatures/signatures.js'
+import { type Verified, markAsVerified } from '../../proto/signatures/signatures.js'
 import type { NymchatDeps } from './ports.js'
 
 /** A registration that its owner has not signed yet, or whose result the owner has not received yet. */
@@ -51,7 +51,7 @@ export interface Registrar {
    * @throws StoreFault
    */
   decide(
-    draft: RegistrationDraft,
+    draftClaim: RegistrationDraft,
     signature: Uint8Array,
     senderTag: SenderTag,
   ): Promise<RegistrationResult>
@@ -68,7 +68,7 @@ const nymchatName = /^[a-z0-9_-]+$/
 export function createRegistrar(deps: Parts): Registrar {
   const { federation, names, timers } = deps
 
-  function draft(name: string, ownerKey: Uint8Array): RegistrationDraft {
+  function draftClaim(name: string, ownerKey: Uint8Array): RegistrationDraft {
     const content: RegistrationContent = {
       federationId: federation.id,
       epoch: federation.current.epoch,
@@ -83,21 +83,21 @@ export function createRegistrar(deps: Parts): Registrar {
       nonce: deps.random(nonceBytes),
     }
     const bytes = encodeRegistration(content)
-    return { content, bytes, id: registrationId(bytes), nonce: nymchatNonce(bytes) }
+    return { content, bytes, id: registrationId(bytes), nonce: nymchatNonceOfRegistration(bytes) }
   }
 
   /**
    * Computes a draft's proof of work, and returns the complete, validated registration.
    * @throws RefusedError
    */
-  async function completeClaim(
+  async function addProofOfWorkAndValidate(
     pending: RegistrationDraft,
     signature: Uint8Array,
     senderTag: SenderTag,
   ): Promise<Verified<Registration>> {
     const { content, bytes } = pending
     expectLiveEpoch(content, federation.current.epoch)
-    const manifest = manifestOf(federation.chain, content.epoch)
+    const manifest = manifestAtEpoch(federation.chain, content.epoch)
     const { admissionBits } = manifest.policy
     const admissionCounter = await deps.work.find(content, admissionBits, senderTag)
     const signed = { registration: bytes, signature, admissionCounter }
@@ -108,8 +108,8 @@ export function createRegistrar(deps: Parts): Registrar {
    * Submits a registration to the consensus driver, and returns whether it was certified.
    * @throws RefusedError, StoreFault
    */
-  function submit(registration: Verified<Registration>): Promise<boolean> {
-    const claim = verified({ kind: 'registration', registration } as const)
+  function submitAndAwaitCertification(registration: Verified<Registration>): Promise<boolean> {
+    const claim = markAsVerified({ kind: 'registration', registration } as const)
     return new Promise((resolve, reject) => {
       deps.driver.submit(claim, (answer) => {
         if (answer.outcome === 'refused') reject(answer.refusal)
@@ -119,14 +119,14 @@ export function createRegistrar(deps: Parts): Registrar {
     })
   }
 
-  async function run(
+  async function completeAndSubmitClaim(
     pending: RegistrationDraft,
     signature: Uint8Array,
     senderTag: SenderTag,
   ): Promise<RegistrationResult> {
     try {
-      pending.claim ??= await completeClaim(pending, signature, senderTag)
-      return (await submit(pending.claim)) ? 'certified' : 'failed'
+      pending.claim ??= await addProofOfWorkAndValidate(pending, signature, senderTag)
+      return (await submitAndAwaitCertification(pending.claim)) ? 'certified' : 'failed'
     } catch (error) {
       if (error instanceof RefusedError) return error.code === 'busy' ? 'busy' : 'failed'
       throw error
@@ -139,18 +139,18 @@ export function createRegistrar(deps: Parts): Registrar {
     isName: (name) =>
       nymchatName.test(name) &&
       describeNameFault(name, federation.current.policy.names) === undefined,
-    draft,
+    draft: draftClaim,
     async decide(pending, signature, senderTag) {
       const newest = names.newest(pending.content.name)?.certificate.registration
       if (newest !== undefined) return equalBytes(newest.id, pending.id) ? 'certified' : 'failed'
-      pending.deciding ??= run(pending, signature, senderTag)
-      return withTimeout(pending.deciding, deps)
+      pending.deciding ??= completeAndSubmitClaim(pending, signature, senderTag)
+      return resultOrFailedOnTimeout(pending.deciding, deps)
     },
   }
 }
 
 /** Resolves with `failed` after `decideMs`. The work continues, and a repeated request gets its result. */
-function withTimeout(
+function resultOrFailedOnTimeout(
   work: Promise<RegistrationResult>,
   { timers, settings }: Parts,
 ): Promise<RegistrationResult> {

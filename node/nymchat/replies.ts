@@ -3,14 +3,14 @@
  * cached.
  */
 import type { SenderTag } from '../../client/mixnet/transport.js'
-import { type Reply, replyText } from '../../proto/nymchat/frames.js'
-import { signText } from '../../proto/nymchat/signature.js'
+import { type UnsignedServerReply, serialiseServerReply } from '../../proto/nymchat/frames.js'
+import { signTextAsDerHex } from '../../proto/nymchat/signature.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 import { cachedReplySignaturesMax } from './limits.js'
 import type { NymchatDeps } from './ports.js'
 
 /** Signs and sends a reply. Returns whether the transport accepted it. */
-export type SendReply = (senderTag: SenderTag, reply: Reply) => Promise<boolean>
+export type SendReply = (senderTag: SenderTag, reply: UnsignedServerReply) => Promise<boolean>
 
 export function createReplySender({
   replyKey,
@@ -18,14 +18,14 @@ export function createReplySender({
 }: Pick<NymchatDeps, 'replyKey' | 'reply'>): SendReply {
   const cache = new RecentEntries<string, string>(cachedReplySignaturesMax)
 
-  function signatureOf({ action, content }: Reply): string {
-    if (action === 'challenge' || action === 'incomingMessage') return signText(replyKey, content)
+  function signReplyWithCache({ action, content }: UnsignedServerReply): string {
+    if (action === 'challenge' || action === 'incomingMessage') return signTextAsDerHex(replyKey, content)
     const known = cache.get(content)
     if (known !== undefined) return known
-    const signature = signText(replyKey, content)
+    const signature = signTextAsDerHex(replyKey, content)
     cache.set(content, signature)
     return signature
   }
 
-  return (senderTag, one) => reply(senderTag, replyText(one, signatureOf(one)))
+  return (senderTag, one) => reply(senderTag, serialiseServerReply(one, signReplyWithCache(one)))
 }

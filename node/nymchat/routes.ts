@@ -74,7 +74,7 @@ export class NymchatRoutes {
    * Records a frame from a sender tag, which brings new reply blocks.
    * @returns The routes to that tag. `isBack` is true for those whose reply blocks had expired.
    */
-  noteFrame(
+  refreshRoutesOfSenderTag(
     senderTag: SenderTag,
     nowMs: number,
   ): { readonly route: NymchatRoute; readonly isBack: boolean }[] {

@@ -1,8 +1,8 @@
 /** Handles nymCHAT's action `send`. See docs/protocol/nymchat.md, "What clients send". */
 import { RefusedError } from '../../proto/errors.js'
 import { sendErrors, success } from '../../proto/nymchat/answers.js'
-import { isFalsy, isJsonObject, type JsonValue, parseJson } from '../../proto/nymchat/json.js'
-import { encodeStoredMessage, forwardedText, storedMessageId } from '../../proto/nymchat/message.js'
+import { isFalsyInPython, isJsonObject, type JsonValue, parseJson } from '../../proto/nymchat/json.js'
+import { encodeStoredMessage, serialiseForwardedContent, storedMessageId } from '../../proto/nymchat/message.js'
 import { hexOfSignature, isSignedText, signatureOfHex } from '../../proto/nymchat/signature.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
 import type { ActionHandler, NymchatResult } from './accounts.js'
@@ -35,13 +35,13 @@ export function createSendHandler(
   delivery: NymchatDelivery,
 ): ActionHandler {
   /** Validates a `send`. Returns the message, or the error text for the sender. */
-  function validateSend(content: JsonValue | undefined, signature: JsonValue | undefined) {
-    if (isFalsy(content) || isFalsy(signature)) return sendErrors.missing
+  function validateSendRequest(content: JsonValue | undefined, signature: JsonValue | undefined) {
+    if (isFalsyInPython(content) || isFalsyInPython(signature)) return sendErrors.missing
     const fields = tryParseJson(content)
     if (typeof content !== 'string' || fields === undefined) return sendErrors.invalidContent
     if (!isJsonObject(fields)) return sendErrors.missingNames
     const [sender, recipient] = [fields.get('sender'), fields.get('recipient')]
-    if (isFalsy(sender) || isFalsy(recipient)) return sendErrors.missingNames
+    if (isFalsyInPython(sender) || isFalsyInPython(recipient)) return sendErrors.missingNames
     const from = holders.of(sender)
     if (from === undefined) return sendErrors.unknownSender
     if (!isSignedText(deps.signatures, from.ownerKey, content, signature)) {
@@ -54,12 +54,12 @@ export function createSendHandler(
     }
     const hex = hexOfSignature(signatureOfHex(signature))
     const messageId = storedMessageId(content, hex)
-    const forwarded = forwardedText(fields)
+    const forwarded = serialiseForwardedContent(fields)
     return { recipient: to.name, content, signature: hex, messageId, forwarded }
   }
 
   /** Stores and delivers a message. Returns the text to answer the sender with. */
-  async function acceptMessage(message: VerifiedMessage): Promise<string> {
+  async function deliverAndGetReplyText(message: VerifiedMessage): Promise<string> {
     const { recipient, messageId, forwarded } = message
     let envelope: Uint8Array
     try {
@@ -73,8 +73,8 @@ export function createSendHandler(
     // The envelope's hash serves as receipt hash: no 32-byte receipt key is known for it, and a repeat gets the same
     // one.
     const receiptHash = sha256(envelope)
-    const result = await store({ recipient, messageId, envelope, receiptHash })
-    if (result === 'stored') await delivery.deliver(recipient)
+    const result = await storeOrReturnRefusal({ recipient, messageId, envelope, receiptHash })
+    if (result === 'stored') await delivery.pushWaitingMessages(recipient)
     // The recipient's home node is elsewhere. If it is logged in here, push the message, so that it need not fetch it
     // there.
     else if (result === 'queued') await delivery.pass(recipient, messageId, forwarded)
@@ -82,7 +82,7 @@ export function createSendHandler(
     return success
   }
 
-  async function store(message: NymchatEnvelope): Promise<'stored' | 'queued' | RefusedError> {
+  async function storeOrReturnRefusal(message: NymchatEnvelope): Promise<'stored' | 'queued' | RefusedError> {
     try {
       return await deps.mailbox.store(message)
     } catch (error) {
@@ -92,8 +92,8 @@ export function createSendHandler(
   }
 
   return async (fields) => {
-    const message = validateSend(fields.get('content'), fields.get('signature'))
-    return sendResponse(typeof message === 'string' ? message : await acceptMessage(message))
+    const message = validateSendRequest(fields.get('content'), fields.get('signature'))
+    return buildSendResponse(typeof message === 'string' ? message : await deliverAndGetReplyText(message))
   }
 }
 
@@ -107,6 +107,6 @@ function tryParseJson(content: JsonValue | undefined): JsonValue | undefined {
   }
 }
 
-function sendResponse(content: string): NymchatResult {
+function buildSendResponse(content: string): NymchatResult {
   return { reply: { action: 'sendResponse', context: 'chat', content } }
 }

@@ -5,7 +5,7 @@
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import type { NymchatSettings } from './ports.js'
 
-interface Queue {
+interface SenderFrameQueue {
   frames: number
   bytes: number
   last: Promise<void>
@@ -26,10 +26,10 @@ export interface SenderQueues {
 export function createSenderQueues(
   settings: Pick<NymchatSettings, 'queueFramesMax' | 'queueBytesMax' | 'queuesBytesMax'>,
 ): SenderQueues {
-  const queues = new Map<SenderTag, Queue>()
+  const queues = new Map<SenderTag, SenderFrameQueue>()
   let allBytes = 0
 
-  function hasSpace(queue: Queue, bytes: number): boolean {
+  function hasSpace(queue: SenderFrameQueue, bytes: number): boolean {
     if (allBytes + bytes > settings.queuesBytesMax) return false
     return queue.frames < settings.queueFramesMax && queue.bytes + bytes <= settings.queueBytesMax
   }

@@ -6,7 +6,7 @@ import type { SenderTag } from '../../client/mixnet/transport.js'
 import { RefusedError } from '../../proto/errors.js'
 import { nymchatFrameBytesMax } from '../../proto/limits.js'
 import { type JsonObject, parseJsonObject } from '../../proto/nymchat/json.js'
-import { textOf } from '../../proto/nymchat/text.js'
+import { tryDecodeUtf8 } from '../../proto/nymchat/text.js'
 import { type ActionHandler, createAccountHandlers } from './accounts.js'
 import { NymchatDelivery } from './delivery.js'
 import { createNameDirectory } from './name-directory.js'
@@ -65,10 +65,10 @@ export function createNymchatServer(given: NymchatDeps): NymchatServer {
   let stopping = false
 
   /** Answers one frame. An unreadable frame gets no answer, as with the original server. */
-  async function answer(frame: Uint8Array, senderTag: SenderTag): Promise<void> {
+  async function answerFrame(frame: Uint8Array, senderTag: SenderTag): Promise<void> {
     counts.frames += 1
-    await delivery.noteFrame(senderTag)
-    const fields = parseFrame(frame)
+    await delivery.confirmDeliveriesOnFrame(senderTag)
+    const fields = tryParseJsonFrame(frame)
     const handler = handlers.get(fields?.get('action'))
     if (fields === undefined || handler === undefined) {
       dropped.unreadable += 1
@@ -79,10 +79,10 @@ export function createNymchatServer(given: NymchatDeps): NymchatServer {
     await sendReply(senderTag, reply)
     if (reached === undefined) return
     delivery.reach(reached.name, reached.ownerKey, senderTag)
-    await delivery.deliver(reached.name)
+    await delivery.pushWaitingMessages(reached.name)
   }
 
-  async function reportFaults(work: () => Promise<void>): Promise<void> {
+  async function runAndReportFaults(work: () => Promise<void>): Promise<void> {
     try {
       await work()
     } catch (fault) {
@@ -96,13 +96,13 @@ export function createNymchatServer(given: NymchatDeps): NymchatServer {
       if (senderTag === undefined) dropped.anonymous += 1
       else if (frame.length > nymchatFrameBytesMax) dropped.oversized += 1
       else {
-        const work = () => reportFaults(() => answer(frame, senderTag))
+        const work = () => runAndReportFaults(() => answerFrame(frame, senderTag))
         const answered = stopping ? undefined : queues.enter(senderTag, frame.length, work)
         if (answered === undefined) dropped.flooding += 1
         await answered
       }
     },
-    arrived: (name) => reportFaults(() => delivery.deliver(name)),
+    arrived: (name) => runAndReportFaults(() => delivery.pushWaitingMessages(name)),
     stopTaking() {
       stopping = true
       delivery.stop()
@@ -114,8 +114,8 @@ export function createNymchatServer(given: NymchatDeps): NymchatServer {
   }
 }
 
-function parseFrame(frame: Uint8Array): JsonObject | undefined {
-  const text = textOf(frame)
+function tryParseJsonFrame(frame: Uint8Array): JsonObject | undefined {
+  const text = tryDecodeUtf8(frame)
   try {
     return text === undefined ? undefined : parseJsonObject(text)
   } catch (error) {

@@ -5,11 +5,11 @@
  */
 import { createHash } from 'node:crypto'
 import { ownerKeyBytes, signatureBytes } from '../../proto/limits.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 import { cachedVerificationsMax } from './limits.js'
 
-export function withVerificationCache(signatures: Signatures): Signatures {
+export function withVerificationCache(signatures: SignatureVerifier): SignatureVerifier {
   const verified = new RecentEntries<string, true>(cachedVerificationsMax)
   return {
     verifyEd25519: (...checked) => signatures.verifyEd25519(...checked),

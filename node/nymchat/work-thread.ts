@@ -1,13 +1,13 @@
 /** The worker thread that computes proofs of work, one after the other. */
 import { parentPort } from 'node:worker_threads'
-import { findWork } from '../../proto/names/proof-of-work.js'
+import { searchProofOfWorkCounter } from '../../proto/names/proof-of-work.js'
 import type { ProofOfWorkRequest, ProofOfWorkResult } from './proof-of-work-messages.js'
 
 const port = parentPort
 if (port === null) throw new Error('This is a worker')
 
 port.on('message', ({ job, worked, bits }: ProofOfWorkRequest) => {
-  const search = findWork(worked, bits)
+  const search = searchProofOfWorkCounter(worked, bits)
   for (;;) {
     const { done, value } = search.next()
     if (!done) continue

@@ -1,7 +1,7 @@
 /** The client side of the operator socket, through which commands send requests to a running node. */
 
 import { operatorSilenceMsMax } from '../settings.js'
-import { connectPrivately } from './private-socket.js'
+import { connectIfListening } from './private-socket.js'
 import { OperatorError } from './protocol.js'
 
 /** The node runs, but is too busy to answer. */
@@ -14,13 +14,13 @@ export class BusyNodeError extends OperatorError {
  * @param silenceMs The idle timeout: how long the node may send nothing.
  * @throws BusyNodeError, OperatorError, or a system error
  */
-export async function askOperator(
+export async function requestOverOperatorSocket(
   path: string,
   ask: string,
   args: object = {},
   silenceMs = operatorSilenceMsMax,
 ): Promise<AsyncIterable<Uint8Array> | undefined> {
-  const socket = await connectPrivately(path)
+  const socket = await connectIfListening(path)
   if (socket === undefined) return undefined
   socket.setTimeout(silenceMs, () => {
     const seconds = Math.round(silenceMs / 1_000)
@@ -43,7 +43,7 @@ export async function askOperatorJson(
   onProgress: (progress: unknown) => void = () => undefined,
   silenceMs = operatorSilenceMsMax,
 ): Promise<Record<string, unknown> | undefined> {
-  const answer = await askOperator(path, ask, args, silenceMs)
+  const answer = await requestOverOperatorSocket(path, ask, args, silenceMs)
   if (answer === undefined) return undefined
   let last: Record<string, unknown> | undefined
   for await (const line of splitLines(answer)) {

@@ -8,7 +8,7 @@ import { usableSocketPath } from './protocol.js'
  * Listens on a socket with mode 0600. The umask protects the socket between its creation and the chmod.
  * @throws A system error
  */
-export async function listenPrivately(server: Server, path: string): Promise<void> {
+export async function listenOnOwnerOnlySocket(server: Server, path: string): Promise<void> {
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject)
     const mask = process.umask(0o177)
@@ -25,7 +25,7 @@ export async function listenPrivately(server: Server, path: string): Promise<voi
  * Connects to the socket. Returns undefined if the file does not exist or no process listens on it.
  * @throws SocketPathError, or a system error
  */
-export async function connectPrivately(path: string): Promise<Socket | undefined> {
+export async function connectIfListening(path: string): Promise<Socket | undefined> {
   const socket = createConnection(usableSocketPath(path))
   try {
     await once(socket, 'connect')

@@ -10,7 +10,7 @@ import {
   operatorIdleTimeoutMs,
   operatorRequestLineBytesMax,
 } from '../settings.js'
-import { listenPrivately } from './private-socket.js'
+import { listenOnOwnerOnlySocket } from './private-socket.js'
 import { OperatorError, usableSocketPath } from './protocol.js'
 
 /** The arguments of an operator's request, parsed from JSON but not validated. */
@@ -44,7 +44,7 @@ export interface OperatorServerDeps {
  * Listens on the operator socket, and returns a function that closes it.
  * @throws SocketPathError, or a system error
  */
-export async function serveOperator(deps: OperatorServerDeps): Promise<() => Promise<void>> {
+export async function listenOnOperatorSocket(deps: OperatorServerDeps): Promise<() => Promise<void>> {
   const path = usableSocketPath(deps.path)
   rmSync(path, { force: true })
   const sockets = new Set<Socket>()
@@ -53,7 +53,7 @@ export async function serveOperator(deps: OperatorServerDeps): Promise<() => Pro
     socket.on('close', () => sockets.delete(socket))
     socket.on('error', (error) => deps.log.debug({ reason: error.message }, 'operator left'))
     socket.setTimeout(operatorIdleTimeoutMs, () => socket.destroy())
-    readLine(socket, (line) => {
+    readFirstLine(socket, (line) => {
       handleRequest(deps, socket, line).catch((error: Error) => {
         deps.log.warn({ reason: error.message }, 'the operator could not be answered')
         socket.destroy()
@@ -61,7 +61,7 @@ export async function serveOperator(deps: OperatorServerDeps): Promise<() => Pro
     })
   })
   server.maxConnections = operatorConnectionsMax
-  await listenPrivately(server, path)
+  await listenOnOwnerOnlySocket(server, path)
   return async () => {
     const closed = new Promise<void>((resolve) => server.close(() => resolve()))
     for (const socket of sockets) socket.destroy()
@@ -69,7 +69,7 @@ export async function serveOperator(deps: OperatorServerDeps): Promise<() => Pro
   }
 }
 
-function readLine(socket: Socket, onLine: (line: string) => void): void {
+function readFirstLine(socket: Socket, onLine: (line: string) => void): void {
   let text = ''
   const onData = (chunk: Buffer) => {
     text += chunk.toString('utf8')
@@ -87,7 +87,7 @@ async function handleRequest(
   socket: Socket,
   line: string,
 ): Promise<void> {
-  const args = parseRequest(line)
+  const args = parseRequestOrEmpty(line)
   const ask = typeof args.ask === 'string' ? args.ask : ''
   const handler = deps.answers.get(ask)
   deps.log.debug({ ask: handler === undefined ? 'unknown' : ask }, 'operator')
@@ -95,10 +95,10 @@ async function handleRequest(
     await pipeline(Readable.from(handler.answer(args), { objectMode: false }), socket)
     return
   }
-  await pipeline(Readable.from(responseLines(handler, args), { objectMode: false }), socket)
+  await pipeline(Readable.from(runHandlerAndYieldLines(handler, args), { objectMode: false }), socket)
 }
 
-async function* responseLines(
+async function* runHandlerAndYieldLines(
   handler: OperatorHandler | undefined,
   args: OperatorArguments,
 ): AsyncGenerator<string> {
@@ -116,7 +116,7 @@ async function* responseLines(
   }
 }
 
-function parseRequest(line: string): OperatorArguments {
+function parseRequestOrEmpty(line: string): OperatorArguments {
   try {
     const args: unknown = JSON.parse(line)
     return typeof args === 'object' && args !== null ? (args as OperatorArguments) : {}

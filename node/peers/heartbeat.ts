@@ -12,7 +12,7 @@ export interface HeartbeatDeps {
   readonly onFault: (fault: unknown) => void
 }
 
-export interface Heartbeat {
+export interface PresenceHeartbeat {
   /** Sends the presence to one newly connected peer. */
   greet(peer: NodeId): void
   /** Broadcasts the current presence at once, unless it was already broadcast. */
@@ -20,14 +20,14 @@ export interface Heartbeat {
   stop(): void
 }
 
-export function startHeartbeat({ presence, overlay, onFault }: HeartbeatDeps): Heartbeat {
+export function startHeartbeat({ presence, overlay, onFault }: HeartbeatDeps): PresenceHeartbeat {
   let published: Presence | undefined
 
   /**
    * Calls `send` with the current presence. Building it counts names in the store, which may fail. That fault goes to
    * `onFault`, not to the caller.
    */
-  function withPresence(send: (current: Presence) => void): void {
+  function withCurrentPresence(send: (current: Presence) => void): void {
     try {
       send(presence())
     } catch (fault) {
@@ -36,8 +36,8 @@ export function startHeartbeat({ presence, overlay, onFault }: HeartbeatDeps): H
     }
   }
 
-  function publish(): void {
-    withPresence((current) => {
+  function broadcastPresenceIfChanged(): void {
+    withCurrentPresence((current) => {
       if (current === published) return
       published = current
       overlay.broadcast({ kind: 'presence', presence: current })
@@ -48,13 +48,13 @@ export function startHeartbeat({ presence, overlay, onFault }: HeartbeatDeps): H
     clearInterval(timer)
   }
 
-  const timer = setInterval(publish, checkIntervalMs)
+  const timer = setInterval(broadcastPresenceIfChanged, checkIntervalMs)
   timer.unref()
   return {
-    publish,
+    publish: broadcastPresenceIfChanged,
     stop,
     greet(peer) {
-      withPresence((current) => overlay.send(peer, { kind: 'presence', presence: current }))
+      withCurrentPresence((current) => overlay.send(peer, { kind: 'presence', presence: current }))
     },
   }
 }

@@ -51,8 +51,8 @@ export function createOwnPresence(deps: OwnPresenceDeps): OwnPresence {
     const nowMs = deps.clock()
     const ageMs = last === undefined ? Number.POSITIVE_INFINITY : nowMs - last.issuedAtMs
     const isFresh = ageMs >= 0 && ageMs < presenceIntervalMs
-    if (last === undefined || !isFresh || !isSame(last, urgentFieldsOf(deps)))
-      last = sign(deps, nowMs)
+    if (last === undefined || !isFresh || !hasSameUrgentFields(last, urgentFieldsOf(deps)))
+      last = buildSignedPresence(deps, nowMs)
     return last
   }
 }
@@ -71,7 +71,7 @@ function urgentFieldsOf(deps: OwnPresenceDeps): UrgentFields {
   }
 }
 
-function isSame(last: Presence, current: UrgentFields): boolean {
+function hasSameUrgentFields(last: Presence, current: UrgentFields): boolean {
   return (
     last.role === current.role &&
     last.state === current.state &&
@@ -83,7 +83,7 @@ function isSame(last: Presence, current: UrgentFields): boolean {
   )
 }
 
-function sign(deps: OwnPresenceDeps, nowMs: number): Presence {
+function buildSignedPresence(deps: OwnPresenceDeps, nowMs: number): Presence {
   const { federation, names } = deps
   const { sent, received } = deps.packets(nowMs)
   const probes = deps.loopProbes()

@@ -19,9 +19,9 @@ import type { MixnetService } from '../nym-api/mixnet-service.js'
 import type { QualityTable, Verdict } from '../quality/quality-table.js'
 import type { Relay } from '../relay/relay.js'
 import { defaultListen } from '../settings.js'
-import type { Heartbeat } from './heartbeat.js'
+import type { PresenceHeartbeat } from './heartbeat.js'
 import { mergeKnownNodes } from './multiaddrs.js'
-import type { Presences } from './presences.js'
+import type { PresenceTable } from './presences.js'
 
 /** The operator's configuration of how this node connects to other nodes. */
 export interface OverlayConfig {
@@ -114,16 +114,16 @@ export class DeferredOverlay implements Overlay {
 
 export interface PeeringDeps {
   readonly choice: OverlayConfig
-  /** The placeholder overlay, into which `openPeering` puts the real one. */
+  /** The placeholder overlay, into which `openOverlayWithHandlers` puts the real one. */
   readonly late: DeferredOverlay
   readonly federationId: Uint8Array
   readonly nodeKey: Uint8Array
   readonly nodeSeed: Uint8Array
   readonly driver: Pick<Driver, 'chain' | 'receive' | 'connected'>
-  readonly presences: Presences
+  readonly presences: PresenceTable
   readonly quality: Pick<QualityTable, 'take'>
   readonly ownMixnet: Pick<MixnetService, 'take' | 'connected'>
-  readonly heartbeat: Pick<Heartbeat, 'greet'>
+  readonly heartbeat: Pick<PresenceHeartbeat, 'greet'>
   readonly relay: Pick<Relay, 'takeFromNode' | 'connected'>
   /** Handles other nodes' requests to send a push notification for a push token. */
   readonly rings: { readonly ring: NonNullable<OverlayOptions['ring']> }
@@ -139,7 +139,7 @@ export class ListenError extends Error {
  * Opens the overlay and connects it to the handlers.
  * @throws ListenError
  */
-export async function openPeering(deps: PeeringDeps): Promise<void> {
+export async function openOverlayWithHandlers(deps: PeeringDeps): Promise<void> {
   const { choice, late, federationId, nodeSeed, driver, heartbeat, relay } = deps
   const listen = choice.listen ?? [defaultListen]
   const opening = choice.open({
@@ -148,7 +148,7 @@ export async function openPeering(deps: PeeringDeps): Promise<void> {
     announce: choice.announce,
     log: deps.log,
     listen,
-    known: () => knownNodes(deps),
+    known: () => nodesToDial(deps),
     isMember: createMembershipTest(driver),
     receive: (from, message) => {
       if (message.kind === 'presence') return handlePresence(deps, from, message.presence)
@@ -156,19 +156,19 @@ export async function openPeering(deps: PeeringDeps): Promise<void> {
       if (message.kind === 'nym-nodes') return verdictOf(deps.ownMixnet.take(message.list))
       return driver.receive(from, message)
     },
-    connected: greet,
+    connected: handlePeerConnected,
     relay: { take: relay.takeFromNode },
     ring: deps.rings.ring,
     faultInjection: choice.faultInjection,
   })
   const overlay = await opening.catch((cause: Error) => {
-    throw listenErrorOf(cause, listen)
+    throw toConciseListenError(cause, listen)
   })
   late.open(overlay)
   // Nodes that connected while the overlay was opening have not been greeted yet.
-  for (const peer of overlay.peers()) greet(peer)
+  for (const peer of overlay.peers()) handlePeerConnected(peer)
 
-  function greet(peer: NodeId): void {
+  function handlePeerConnected(peer: NodeId): void {
     heartbeat.greet(peer)
     driver.connected(peer)
     relay.connected(peer)
@@ -177,7 +177,7 @@ export async function openPeering(deps: PeeringDeps): Promise<void> {
 }
 
 /** Extracts the operating system's one-line reason from libp2p's long error, which includes stack traces. */
-function listenErrorOf(cause: Error, listen: readonly string[]): Error {
+function toConciseListenError(cause: Error, listen: readonly string[]): Error {
   const reason = /\blisten E[A-Z]+: ([^\n]+)/.exec(cause.message)?.[1]
   if (reason === undefined) return cause
   const message = `Cannot listen on ${listen.join(', ')}: ${reason}. Choose another address with --listen.`
@@ -191,12 +191,12 @@ function handlePresence({ presences, late }: PeeringDeps, from: NodeId, presence
   const before = presences.of(presence.nodeKey)?.presence.multiaddrs
   const verdict = presences.take(presence, from)
   if (verdict !== 'accept') return verdict
-  if (before?.join() !== presence.multiaddrs.join()) late.opened?.knownChanged()
+  if (before?.join() !== presence.multiaddrs.join()) late.opened?.onKnownNodesChanged()
   return undefined
 }
 
 /** Returns the last two manifests. Members of the previous one keep serving until the newest epoch works. */
-function recentManifests(chain: ManifestChain): Manifest[] {
+function lastTwoManifests(chain: ManifestChain): Manifest[] {
   return chain.slice(-2).map(({ manifest }) => manifest)
 }
 
@@ -210,7 +210,7 @@ function createMembershipTest(driver: Pick<Driver, 'chain'>): (node: NodeId) => 
   return (node) => {
     if (chain !== driver.chain) {
       chain = driver.chain
-      const members = recentManifests(chain).flatMap((manifest) => manifest.members)
+      const members = lastTwoManifests(chain).flatMap((manifest) => manifest.members)
       ids = new Set(members.map(({ nodeKey }) => bytesToHex(nodeKey)))
     }
     return ids.has(node)
@@ -221,8 +221,8 @@ function createMembershipTest(driver: Pick<Driver, 'chain'>): (node: NodeId) => 
  * Returns the nodes to dial: the configured peers, and the members at the addresses in the manifest and in their
  * presence. Other nodes must dial in, because this node never dials an address that a non-member announces.
  */
-function knownNodes({ choice, driver, nodeKey, presences }: PeeringDeps): KnownNode[] {
-  const members = recentManifests(driver.chain).flatMap((manifest) => manifest.members)
+function nodesToDial({ choice, driver, nodeKey, presences }: PeeringDeps): KnownNode[] {
+  const members = lastTwoManifests(driver.chain).flatMap((manifest) => manifest.members)
   const present = members.flatMap((member) => presences.of(member.nodeKey)?.presence ?? [])
   const known = mergeKnownNodes([...present, ...members, ...(choice.peers ?? [])])
   return known.filter((one) => one.multiaddrs.length > 0 && !equalBytes(one.nodeKey, nodeKey))

@@ -7,8 +7,8 @@ import type { NodeId } from '../../cluster/ports.js'
 import { bytesToHex, compareBytes, equalBytes } from '../../proto/basics/bytes.js'
 import { catchRefusal } from '../../proto/errors.js'
 import type { ManifestChain } from '../../proto/members/manifest.js'
-import { type Presence, verifyPresence } from '../../proto/members/presence.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
+import { type Presence, verifyPresenceSignature } from '../../proto/members/presence.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import { createTokenBucket, type TokenBucket } from '../limits/token-buckets.js'
 import {
   nonMemberPresencesMax,
@@ -28,7 +28,7 @@ export interface PresencesDeps {
   /** This node's key. Its own presence is not kept here. */
   readonly nodeKey: Uint8Array
   readonly chain: () => ManifestChain
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
   readonly clock: () => number
 }
 
@@ -40,7 +40,7 @@ export interface ReceivedPresence {
 
 export type Verdict = 'accept' | 'ignore' | 'reject'
 
-export class Presences {
+export class PresenceTable {
   readonly #deps: PresencesDeps
   readonly #received = new Map<string, ReceivedPresence & { readonly bucket: TokenBucket }>()
   #memberHeardAtMs: number | undefined
@@ -71,14 +71,14 @@ export class Presences {
     if (before !== undefined && before.bucket.take(nowMs) > 0) return 'ignore'
     if (this.#isFalseMember(presence)) return 'ignore'
     if (before === undefined && !this.#hasSpaceFor(presence, nowMs)) return 'ignore'
-    if (catchRefusal(() => verifyPresence(presence, signatures)) !== undefined) {
+    if (catchRefusal(() => verifyPresenceSignature(presence, signatures)) !== undefined) {
       // A forged presence counts against the peer that sent it, not against the rate of the node that it names.
       before?.bucket.refund()
       return 'reject'
     }
     const bucket = before?.bucket ?? createTokenBucket(presenceRateLimit)
     this.#received.set(key, { presence, heardAtMs: nowMs, bucket })
-    if (this.#isMember(presence.nodeKey)) this.#memberHeardAtMs = nowMs
+    if (this.#isMemberInLastTwoEpochs(presence.nodeKey)) this.#memberHeardAtMs = nowMs
     return 'accept'
   }
 
@@ -94,13 +94,13 @@ export class Presences {
     const nowMs = this.#deps.clock()
     this.#pruneAbsent(nowMs)
     return [...this.#received.values()]
-      .filter((received) => isPresent(received, nowMs))
+      .filter((received) => wasHeardWithinTimeout(received, nowMs))
       .sort((a, b) => compareBytes(a.presence.nodeKey, b.presence.nodeKey))
   }
 
   of(nodeKey: Uint8Array): ReceivedPresence | undefined {
     const received = this.#received.get(bytesToHex(nodeKey))
-    return received !== undefined && isPresent(received, this.#deps.clock()) ? received : undefined
+    return received !== undefined && wasHeardWithinTimeout(received, this.#deps.clock()) ? received : undefined
   }
 
   /** Returns whether a node claims to be a member of an epoch whose manifest does not list it. */
@@ -110,7 +110,7 @@ export class Presences {
     return !manifest.members.some((member) => equalBytes(member.nodeKey, nodeKey))
   }
 
-  #isMember(nodeKey: Uint8Array): boolean {
+  #isMemberInLastTwoEpochs(nodeKey: Uint8Array): boolean {
     return this.#deps
       .chain()
       .slice(-2)
@@ -118,11 +118,11 @@ export class Presences {
   }
 
   #hasSpaceFor({ nodeKey }: Presence, nowMs: number): boolean {
-    if (this.#isMember(nodeKey)) return true
+    if (this.#isMemberInLastTwoEpochs(nodeKey)) return true
     this.#pruneAbsent(nowMs)
     let nonMembers = 0
     for (const { presence } of this.#received.values()) {
-      if (!this.#isMember(presence.nodeKey)) nonMembers += 1
+      if (!this.#isMemberInLastTwoEpochs(presence.nodeKey)) nonMembers += 1
     }
     return nonMembers < nonMemberPresencesMax
   }
@@ -131,8 +131,8 @@ export class Presences {
   #pruneAbsent(nowMs: number): void {
     for (const [key, received] of this.#received) {
       const { nodeKey, issuedAtMs } = received.presence
-      const isReplayable = this.#isMember(nodeKey) && issuedAtMs >= nowMs - presenceAgeMsMax
-      if (!isPresent(received, nowMs) && !isReplayable) this.#received.delete(key)
+      const isReplayable = this.#isMemberInLastTwoEpochs(nodeKey) && issuedAtMs >= nowMs - presenceAgeMsMax
+      if (!wasHeardWithinTimeout(received, nowMs) && !isReplayable) this.#received.delete(key)
     }
   }
 }
@@ -149,9 +149,9 @@ function isReplay(
   nowMs: number,
 ): boolean {
   if (presence.issuedAtMs > before.presence.issuedAtMs) return false
-  return isPresent(before, nowMs) || !isFirstHand
+  return wasHeardWithinTimeout(before, nowMs) || !isFirstHand
 }
 
-function isPresent({ heardAtMs }: ReceivedPresence, nowMs: number): boolean {
+function wasHeardWithinTimeout({ heardAtMs }: ReceivedPresence, nowMs: number): boolean {
   return Math.abs(nowMs - heardAtMs) < presenceTimeoutMs
 }

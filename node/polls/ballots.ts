@@ -3,8 +3,8 @@
  * docs/protocol/polls.md, "Ballots" and "Counting".
  */
 
-import { plainBytes } from '../../proto/basics/bytes.js'
-import { formatDay } from '../../proto/basics/days.js'
+import { asPlainUint8Array } from '../../proto/basics/bytes.js'
+import { formatDayAsIsoDate } from '../../proto/basics/days.js'
 import { RefusedError } from '../../proto/errors.js'
 import {
   type Ballot,
@@ -17,7 +17,7 @@ import {
 import { type CheckSigners, isValidBallot } from '../../proto/polls/poll-checks.js'
 import { type PollFile, pollEndMs } from '../../proto/polls/poll-file.js'
 import type { BallotPage, CastBallotBody, ReadBallotsBody } from '../../proto/requests/polls.js'
-import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier, Signer } from '../../proto/signatures/signatures.js'
 import type { LazyDatabase } from '../store/lazy-database.js'
 import { type KnownPolls, noBallotError, pollOverError } from './known-polls.js'
 import { ballotsPerKeyMax } from './limits.js'
@@ -26,12 +26,12 @@ export interface BallotsDeps {
   readonly tables: LazyDatabase
   readonly polls: KnownPolls
   readonly nodeKey: Signer
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
   readonly checkSigners: () => CheckSigners
   readonly quorumOf: (epoch: number) => number
 }
 
-export class Ballots {
+export class BallotStore {
   readonly #deps: BallotsDeps
 
   constructor(deps: BallotsDeps) {
@@ -101,7 +101,7 @@ export class Ballots {
       throw noBallotError('Passes are not counted: there are no votes here.')
     if (held === undefined && nowMs < pollEndMs(head)) {
       throw noBallotError(
-        `People can vote until the end of ${formatDay(head.lastDay)} (UTC). The votes can be counted after that.`,
+        `People can vote until the end of ${formatDayAsIsoDate(head.lastDay)} (UTC). The votes can be counted after that.`,
       )
     }
     const signature = held ?? this.#signBallotList(file)
@@ -113,7 +113,7 @@ export class Ballots {
       count,
     )
     return {
-      ids: rows.map(({ id }) => plainBytes(id)),
+      ids: rows.map(({ id }) => asPlainUint8Array(id)),
       ballots: rows.flatMap(({ ballot }) => {
         return ballot === null ? [] : [decodeBallot(ballot)]
       }),

@@ -1,7 +1,7 @@
 /** Reads and stores the polls in which this member takes part, and their poll files. */
 
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { dayOf, formatDay } from '../../proto/basics/days.js'
+import { utcDayNumberOf, formatDayAsIsoDate } from '../../proto/basics/days.js'
 import { RefusedError } from '../../proto/errors.js'
 import {
   decodePollFile,
@@ -11,11 +11,11 @@ import {
   type PollHead,
   type PollKey,
 } from '../../proto/polls/poll-file.js'
-import { byteKey } from '../limits/byte-key.js'
+import { bytesToMapKey } from '../limits/byte-key.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 import type { LazyDatabase } from '../store/lazy-database.js'
 import { cachedPollFilesMax } from './limits.js'
-import { splitKeys } from './poll-keys.js'
+import { decodePollKeys } from './poll-keys.js'
 
 export interface KnownPoll {
   readonly head: PollHead
@@ -55,7 +55,7 @@ export class KnownPolls {
     return (
       row && {
         head: decodePollHead(row.head),
-        keys: splitKeys(row.keys),
+        keys: decodePollKeys(row.keys),
         daysOver: row.days_over,
         fileHash: row.file_hash ?? undefined,
       }
@@ -76,23 +76,23 @@ export class KnownPolls {
     if (row === undefined) {
       throw noBallotError('This node does not have this poll.')
     }
-    return { file: this.#readFile(fileHash), held: row.held ?? undefined }
+    return { file: this.#loadPollFileCached(fileHash), held: row.held ?? undefined }
   }
 
-  #readFile(fileHash: Uint8Array): PollFile {
-    const known = this.#files.get(byteKey(fileHash))
+  #loadPollFileCached(fileHash: Uint8Array): PollFile {
+    const known = this.#files.get(bytesToMapKey(fileHash))
     if (known !== undefined) return known
     const [row] = this.#tables.all<{ file: Uint8Array }>(
       'SELECT file FROM polls WHERE file_hash = ?',
       fileHash,
     )
     const file = decodePollFile(row?.file ?? new Uint8Array())
-    this.#files.set(byteKey(fileHash), file)
+    this.#files.set(bytesToMapKey(fileHash), file)
     return file
   }
 
   /** Stores a poll's file unless it has one already. Returns whether the stored file is this one. */
-  storeFile({ head, hash, bytes }: PollFile): boolean {
+  storeFileIfFirst({ head, hash, bytes }: PollFile): boolean {
     this.#tables.run(
       'UPDATE polls SET file_hash = ?, file = ? WHERE id = ? AND file_hash IS NULL',
       hash,
@@ -109,15 +109,15 @@ export function noBallotError(reason: string): RefusedError {
 }
 
 export function pollOverError({ lastDay }: Pick<PollHead, 'lastDay'>): RefusedError {
-  return new RefusedError('poll-over', `This poll is over. Its last day was ${formatDay(lastDay)}.`)
+  return new RefusedError('poll-over', `This poll is over. Its last day was ${formatDayAsIsoDate(lastDay)}.`)
 }
 
 // ---------------------------------------------------------------- days
 
 /** Returns how many of a poll's keys belong to days that are over. */
-export function daysOver(head: PollHead, nowMs: number): number {
+export function countKeysOfElapsedDays(head: PollHead, nowMs: number): number {
   const keys = keysPerMember(head)
   // A vote has a single key, which is valid until its last day.
   const firstOver = head.lastDay - keys + 1
-  return Math.min(keys, Math.max(0, dayOf(nowMs) - firstOver))
+  return Math.min(keys, Math.max(0, utcDayNumberOf(nowMs) - firstOver))
 }

@@ -4,16 +4,16 @@
  */
 import { hkdfSync } from 'node:crypto'
 import { ed25519, x25519 } from '@noble/curves/ed25519.js'
-import { asciiBytes, concatBytes, equalBytes, uint32Bytes } from '../../proto/basics/bytes.js'
+import { asciiBytes, concatBytes, equalBytes, uint32BigEndianBytes } from '../../proto/basics/bytes.js'
 import { blsKeyBytes, keyProofBytes, membersMax, signatureBytes } from '../../proto/limits.js'
 import {
   type BlindSigner,
-  blindSigner,
-  proveKey,
+  blindSignerFromSeeds,
+  proveKeyPossession,
   scalarSeedBytes,
 } from '../../proto/polls/blind-signatures.js'
 import {
-  keyContext,
+  keyProofContext,
   type PollHead,
   type PollKey,
   pollKeySigningBytes,
@@ -21,7 +21,7 @@ import {
 import type { AcknowledgingMembers } from '../../proto/polls/ticket-request.js'
 import { sha256OfParts } from '../../proto/signatures/sha256.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import { byteKey } from '../limits/byte-key.js'
+import { bytesToMapKey } from '../limits/byte-key.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 import { cachedSignersMax } from './limits.js'
 
@@ -45,7 +45,7 @@ export class PollKeys {
 
   constructor(deps: PollKeysParts) {
     this.#deps = deps
-    this.#nameSecret = this.#derive(deps.nodeSeed, 'name', 32)
+    this.#nameSecret = this.#deriveKeyMaterial(deps.nodeSeed, 'name', 32)
   }
 
   /**
@@ -53,27 +53,27 @@ export class PollKeys {
    * @param day For a pass, the number of days since its first day. For a vote, 0.
    */
   signer(poll: PollIdentity, day: number, { key }: PollKey): BlindSigner {
-    const known = this.#signers.get(byteKey(key))
+    const known = this.#signers.get(bytesToMapKey(key))
     if (known !== undefined) return known
-    const shared = this.#newSigner(poll, day)
+    const shared = this.#deriveSignerFromShares(poll, day)
     // Older versions made keys without shares, and their polls may still be open.
-    const signer = equalBytes(shared.publicKey, key) ? shared : this.#unsharedSigner(poll, day)
-    this.#signers.set(byteKey(key), signer)
+    const signer = equalBytes(shared.publicKey, key) ? shared : this.#deriveSignerWithoutShares(poll, day)
+    this.#signers.set(bytesToMapKey(key), signer)
     return signer
   }
 
   /** Returns the signer of this member's share of another member's key. */
   share(poll: PollIdentity, day: number, owner: Uint8Array): BlindSigner {
-    return blindSigner(this.#shareSeed(poll, day, { owner, peer: owner }))
+    return blindSignerFromSeeds(this.#derivePairwiseShareSeed(poll, day, { owner, peer: owner }))
   }
 
   /** Returns this member's public key for a poll and day, with its proof and signature. The result is deterministic. */
   publicKey(poll: PollIdentity, day: number): PollKey {
     const { nodeSeed, nodeKey } = this.#deps
-    const signer = this.#newSigner(poll, day)
+    const signer = this.#deriveSignerFromShares(poll, day)
     const key = signer.publicKey
-    const seed = this.#derive(nodeSeed, 'proof', scalarSeedBytes, poll.id, uint32Bytes(day), key)
-    const proof = proveKey(signer, keyContext(poll, day), seed)
+    const seed = this.#deriveKeyMaterial(nodeSeed, 'proof', scalarSeedBytes, poll.id, uint32BigEndianBytes(day), key)
+    const proof = proveKeyPossession(signer, keyProofContext(poll, day), seed)
     const signature = nodeKey.sign(pollKeySigningBytes(poll, day, { key, proof }))
     return { key, proof, signature }
   }
@@ -82,45 +82,45 @@ export class PollKeys {
    * Derives a key whose secret is the sum of one share for each other member, so that together they can sign while this
    * member is offline.
    */
-  #newSigner(poll: PollIdentity, day: number): BlindSigner {
+  #deriveSignerFromShares(poll: PollIdentity, day: number): BlindSigner {
     const { members, quorum } = this.#deps.membersOf(poll.epoch)
     const owner = this.#deps.nodeKey.publicKey
     const [first, ...further] = members
       .filter(({ nodeKey }) => !equalBytes(nodeKey, owner))
-      .map(({ nodeKey: peer }) => this.#shareSeed(poll, day, { owner, peer }))
+      .map(({ nodeKey: peer }) => this.#derivePairwiseShareSeed(poll, day, { owner, peer }))
     // Fewer members than a quorum must never be able to sign for another one.
-    if (first === undefined || members.length - 1 < quorum) return this.#unsharedSigner(poll, day)
-    return blindSigner(first, ...further)
+    if (first === undefined || members.length - 1 < quorum) return this.#deriveSignerWithoutShares(poll, day)
+    return blindSignerFromSeeds(first, ...further)
   }
 
-  #unsharedSigner({ id }: PollIdentity, day: number): BlindSigner {
+  #deriveSignerWithoutShares({ id }: PollIdentity, day: number): BlindSigner {
     const { nodeSeed } = this.#deps
-    return blindSigner(this.#derive(nodeSeed, 'secret', scalarSeedBytes, id, uint32Bytes(day)))
+    return blindSignerFromSeeds(this.#deriveKeyMaterial(nodeSeed, 'secret', scalarSeedBytes, id, uint32BigEndianBytes(day)))
   }
 
   /**
    * Derives the seed of a share, which only this member and `peer` can compute. `owner` is the one of the two whose key
    * the share belongs to.
    */
-  #shareSeed(
+  #derivePairwiseShareSeed(
     { id }: PollIdentity,
     day: number,
     { owner, peer }: { readonly owner: Uint8Array; readonly peer: Uint8Array },
   ): Uint8Array {
-    const secret = this.#pairSecrets.get(byteKey(peer)) ?? pairSecret(this.#deps.nodeSeed, peer)
-    this.#pairSecrets.set(byteKey(peer), secret)
-    return this.#derive(secret, 'share', scalarSeedBytes, id, uint32Bytes(day), owner)
+    const secret = this.#pairSecrets.get(bytesToMapKey(peer)) ?? x25519SharedSecret(this.#deps.nodeSeed, peer)
+    this.#pairSecrets.set(bytesToMapKey(peer), secret)
+    return this.#deriveKeyMaterial(secret, 'share', scalarSeedBytes, id, uint32BigEndianBytes(day), owner)
   }
 
   /**
    * Returns the 32-byte hash that replaces a name on disk. It includes a secret, because names could otherwise be
    * guessed.
    */
-  nameKey({ id }: PollIdentity, name: string): Uint8Array {
+  secretHashOfName({ id }: PollIdentity, name: string): Uint8Array {
     return sha256OfParts(this.#nameSecret, id, asciiBytes(name))
   }
 
-  #derive(
+  #deriveKeyMaterial(
     secret: Uint8Array,
     use: string,
     length: number,
@@ -128,13 +128,13 @@ export class PollKeys {
   ): Uint8Array {
     const { federationId } = this.#deps
     const parts = [asciiBytes(`rookery poll ${use}`), federationId, ...about]
-    const info = concatBytes(...parts.flatMap((part) => [uint32Bytes(part.length), part]))
+    const info = concatBytes(...parts.flatMap((part) => [uint32BigEndianBytes(part.length), part]))
     return new Uint8Array(hkdfSync('sha256', secret, new Uint8Array(), info, length))
   }
 }
 
 /** Computes X25519 between two Ed25519 node keys. */
-function pairSecret(nodeSeed: Uint8Array, peer: Uint8Array): Uint8Array {
+function x25519SharedSecret(nodeSeed: Uint8Array, peer: Uint8Array): Uint8Array {
   const own = ed25519.utils.toMontgomerySecret(nodeSeed)
   try {
     return x25519.getSharedSecret(own, ed25519.utils.toMontgomery(peer))
@@ -146,11 +146,11 @@ function pairSecret(nodeSeed: Uint8Array, peer: Uint8Array): Uint8Array {
 
 // ---------------------------------------------------------------- on disk
 
-export function joinKeys(keys: readonly PollKey[]): Uint8Array {
+export function encodePollKeys(keys: readonly PollKey[]): Uint8Array {
   return concatBytes(...keys.flatMap(({ key, proof, signature }) => [key, proof, signature]))
 }
 
-export function splitKeys(joined: Uint8Array): readonly PollKey[] {
+export function decodePollKeys(joined: Uint8Array): readonly PollKey[] {
   return Array.from({ length: joined.length / keyBytes }, (_, i) => {
     const one = joined.slice(i * keyBytes, (i + 1) * keyBytes)
     return {
@@ -162,5 +162,5 @@ export function splitKeys(joined: Uint8Array): readonly PollKey[] {
 }
 
 export function areSameKeys(one: readonly PollKey[], other: readonly PollKey[]): boolean {
-  return equalBytes(joinKeys(one), joinKeys(other))
+  return equalBytes(encodePollKeys(one), encodePollKeys(other))
 }

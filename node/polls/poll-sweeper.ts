@@ -2,10 +2,10 @@
  * Erases what a member must not retain about polls: the order in which names and ballots arrived, which names obtained
  * a ticket, and finally the whole poll.
  */
-import { dayOf } from '../../proto/basics/days.js'
+import { utcDayNumberOf } from '../../proto/basics/days.js'
 import { decodePollHead } from '../../proto/polls/poll-file.js'
 import type { LazyDatabase } from '../store/lazy-database.js'
-import { daysOver } from './known-polls.js'
+import { countKeysOfElapsedDays } from './known-polls.js'
 import { pollRetentionDays } from './limits.js'
 
 /** The most rows deleted in one step. */
@@ -41,7 +41,7 @@ export class PollSweeper {
    * @param dateMs The time in milliseconds since 1970.
    * @returns Whether there is more to do.
    */
-  sweep(dateMs: number): boolean {
+  eraseOneStep(dateMs: number): boolean {
     if (!this.#tables.exists) return false
     if (this.#deletePastTickets(dateMs) || this.#deleteExpiredPolls(dateMs)) return true
     if (performance.now() >= this.#nextRewriteMs) this.eraseArrivalOrder()
@@ -62,7 +62,7 @@ export class PollSweeper {
       this.#isLogEmpty = false
     }
     // If another connection is reading the log, this fails, and the next call tries again.
-    if (!this.#isLogEmpty) this.#isLogEmpty = tables.emptyLog()
+    if (!this.#isLogEmpty) this.#isLogEmpty = tables.tryEmptyWriteAheadLog()
   }
 
   /** Deletes the records of which names obtained tickets for past days. Returns whether there may be more. */
@@ -70,7 +70,7 @@ export class PollSweeper {
     const tables = this.#tables
     const rows = tables.all<OpenRow>('SELECT id, head, days_over FROM polls')
     for (const { id, head, days_over: before } of rows) {
-      const over = daysOver(decodePollHead(head), dateMs)
+      const over = countKeysOfElapsedDays(decodePollHead(head), dateMs)
       // Mark the days as over first. Otherwise a deleted ticket could be issued again if the clock is set back.
       if (over > before) tables.run('UPDATE polls SET days_over = ? WHERE id = ?', over, id)
     }
@@ -87,7 +87,7 @@ export class PollSweeper {
     const [ended] = tables.all<{ id: Uint8Array }>(
       'SELECT id FROM polls WHERE last_day + ? < ? LIMIT 1',
       pollRetentionDays,
-      dayOf(dateMs),
+      utcDayNumberOf(dateMs),
     )
     if (ended === undefined) return false
     const removed = tables.run(

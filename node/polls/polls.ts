@@ -7,10 +7,10 @@ import { setImmediate as othersFirst } from 'node:timers/promises'
 import { loadBlsVerifier } from '../../client/platform/native/bls-verifier.js'
 import type { Timers } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { dayMs, dayOf, formatDay } from '../../proto/basics/days.js'
+import { dayMs, utcDayNumberOf, formatDayAsIsoDate } from '../../proto/basics/days.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Manifest } from '../../proto/members/manifest.js'
-import { loginKeys } from '../../proto/names/registration.js'
+import { keysAllowedToLogIn } from '../../proto/names/registration.js'
 import { type CheckSigners, verifyPollFileInSteps } from '../../proto/polls/poll-checks.js'
 import {
   keysPerMember,
@@ -27,20 +27,20 @@ import type {
   RequestTicketBody,
   SignTicketBody,
 } from '../../proto/requests/polls.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
-import { monthOf } from '../limits/months.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
+import { utcMonthIndexOf } from '../limits/months.js'
 import type { Loggers } from '../loggers.js'
 import type { Federation } from '../membership/federation.js'
 import type { CertifiedNames, NameAges } from '../names/name-ages.js'
 import { LazyDatabase } from '../store/lazy-database.js'
 import { startSweeping } from '../sweeping.js'
-import { Ballots } from './ballots.js'
+import { BallotStore } from './ballots.js'
 import { pollAheadDaysMax, pollSchema } from './database.js'
 import { KnownPolls, noBallotError, pollOverError } from './known-polls.js'
 import { pollRetentionDays, pollsMax, pollsPerMonthMax } from './limits.js'
-import { areSameKeys, joinKeys, PollKeys } from './poll-keys.js'
+import { areSameKeys, encodePollKeys, PollKeys } from './poll-keys.js'
 import { PollSweeper } from './poll-sweeper.js'
-import { firstAllowedPollDay, Tickets } from './tickets.js'
+import { firstAllowedPollDay, TicketIssuer } from './tickets.js'
 
 export interface PollsDeps {
   /** The path of the database, which is created with the first poll. */
@@ -50,7 +50,7 @@ export interface PollsDeps {
   readonly nodeSeed: Uint8Array
   readonly names: CertifiedNames
   readonly ages: NameAges
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
   readonly timers: Pick<Timers, 'after'>
   /**
    * Returns the time in milliseconds since 1970. Data is deleted by this time, so it must not follow a briefly wrong
@@ -69,13 +69,13 @@ export interface PollCounts {
   readonly ballots: number
 }
 
-export class Polls {
+export class PollService {
   readonly #deps: PollsDeps
   readonly #tables: LazyDatabase
   readonly #known: KnownPolls
   readonly #keys: PollKeys
-  readonly #tickets: Tickets
-  readonly #ballots: Ballots
+  readonly #tickets: TicketIssuer
+  readonly #ballots: BallotStore
   readonly #sweeper: PollSweeper
   readonly #stopSweeping: () => Promise<void>
   #checkSigners: CheckSigners | undefined
@@ -91,7 +91,7 @@ export class Polls {
     this.#tables = tables
     this.#known = polls
     this.#keys = keys
-    this.#tickets = new Tickets({
+    this.#tickets = new TicketIssuer({
       tables,
       polls,
       keys,
@@ -101,19 +101,19 @@ export class Polls {
       signatures,
       membersOf,
     })
-    this.#ballots = new Ballots({
+    this.#ballots = new BallotStore({
       tables,
       polls,
       nodeKey,
       signatures,
-      checkSigners: () => this.#signerCheck(),
+      checkSigners: () => this.#loadTicketSignerVerifier(),
       quorumOf: (epoch) => this.#manifestOf(epoch).quorum,
     })
     this.#sweeper = new PollSweeper(tables)
     this.#stopSweeping = startSweeping({
       timers,
       sweepMs,
-      sweep: async () => this.#sweeper.sweep(date()),
+      sweep: async () => this.#sweeper.eraseOneStep(date()),
       onFault,
     })
   }
@@ -149,7 +149,7 @@ export class Polls {
     // Check again: while the loop yielded, this request may have been repeated, or another poll opened.
     if (this.#known.byId(head.id) !== undefined) return keys.slice(day)
     this.#assertWithinPollLimits(head, nowMs)
-    this.#insert(head, keys, nowMs)
+    this.#insertPollRow(head, keys, nowMs)
     return keys.slice(day)
   }
 
@@ -178,7 +178,7 @@ export class Polls {
   #assertOrganiserListed({ organiser, device }: PollHead): void {
     const newest = this.#deps.names.newest(organiser)?.certificate.registration
     const isInUse = newest !== undefined && newest.action !== 'retire'
-    if (isInUse && loginKeys(newest).some((one) => equalBytes(one, device))) return
+    if (isInUse && keysAllowedToLogIn(newest).some((one) => equalBytes(one, device))) return
     throw noBallotError(
       'You need a name to take part in polls. Register one, or add this device to your name.',
     )
@@ -190,10 +190,10 @@ export class Polls {
    */
   #assertCanOpen(head: PollHead, nowMs: number): void {
     const { firstDay, lastDay } = head
-    const today = dayOf(nowMs)
+    const today = utcDayNumberOf(nowMs)
     if (Math.abs(firstDay - today) > pollAheadDaysMax || lastDay < today) {
       throw noBallotError(
-        `This poll starts on ${formatDay(firstDay)}, but today is ${formatDay(today)}. Check your clock.`,
+        `This poll starts on ${formatDayAsIsoDate(firstDay)}, but today is ${formatDayAsIsoDate(today)}. Check your clock.`,
       )
     }
     if (!this.#tables.exists) return
@@ -209,7 +209,7 @@ export class Polls {
     const first = firstAllowedPollDay(this.#tables)
     if (firstDay >= first) return
     throw noBallotError(
-      `This node was restored from a backup. It only supports polls that start on ${formatDay(first)} or later.`,
+      `This node was restored from a backup. It only supports polls that start on ${formatDayAsIsoDate(first)} or later.`,
     )
   }
 
@@ -221,7 +221,7 @@ export class Polls {
     const made = this.#tables.count(
       'SELECT count(*) AS count FROM polls WHERE organiser = ? AND month = ?',
       organiser,
-      monthOf(nowMs),
+      utcMonthIndexOf(nowMs),
     )
     if (made >= pollsPerMonthMax) {
       throw new RefusedError(
@@ -229,29 +229,29 @@ export class Polls {
         `You have reached the limit of ${pollsPerMonthMax} polls and passes a month. Wait for next month, or ask somebody else to create it.`,
       )
     }
-    this.#assertSpace()
+    this.#assertSpaceForPoll()
   }
 
   /**
    * Checks that the node has space for another poll.
    * @throws RefusedError `no-ballot`
    */
-  #assertSpace(): void {
+  #assertSpaceForPoll(): void {
     if (this.#tables.count('SELECT count(*) AS count FROM polls') < pollsMax) return
     throw noBallotError(
       'This node has no space for more polls. Try again when some of them are over.',
     )
   }
 
-  #insert(head: PollHead, keys: readonly PollKey[], createdAtMs: number): void {
+  #insertPollRow(head: PollHead, keys: readonly PollKey[], createdAtMs: number): void {
     this.#tables.run(
       'INSERT INTO polls VALUES (?, ?, ?, ?, ?, ?, 0, NULL, NULL, NULL)',
       head.id,
       head.bytes,
       head.organiser,
-      monthOf(createdAtMs),
+      utcMonthIndexOf(createdAtMs),
       head.lastDay,
-      joinKeys(keys),
+      encodePollKeys(keys),
     )
   }
 
@@ -267,7 +267,7 @@ export class Polls {
       if (equalBytes(poll.fileHash, file.hash)) return
       throw conflictingFileError()
     }
-    if (dayOf(nowMs) > head.lastDay + pollRetentionDays) throw pollOverError(head)
+    if (utcDayNumberOf(nowMs) > head.lastDay + pollRetentionDays) throw pollOverError(head)
     const memberIndex = this.#requireMemberIndex(head)
     const own = members.find(({ member }) => member === memberIndex)
     if (own !== undefined && !areSameKeys(own.keys, poll?.keys ?? [])) {
@@ -275,12 +275,12 @@ export class Polls {
     }
     if (poll === undefined && this.#tables.exists) {
       this.#assertNotBeforeRestore(head)
-      this.#assertSpace()
+      this.#assertSpaceForPoll()
     }
     const steps = verifyPollFileInSteps(file, this.#manifestOf(head.epoch), this.#deps.signatures)
     while (!steps.next().done) await othersFirst()
-    if (this.#known.byId(head.id) === undefined) this.#insert(head, [], head.firstDay * dayMs)
-    if (!this.#known.storeFile(file)) throw conflictingFileError()
+    if (this.#known.byId(head.id) === undefined) this.#insertPollRow(head, [], head.firstDay * dayMs)
+    if (!this.#known.storeFileIfFirst(file)) throw conflictingFileError()
   }
 
   /**
@@ -332,7 +332,7 @@ export class Polls {
     const tables = this.#tables
     if (!tables.exists) return undefined
     return {
-      open: tables.count('SELECT count(*) AS count FROM polls WHERE last_day >= ?', dayOf(nowMs)),
+      open: tables.count('SELECT count(*) AS count FROM polls WHERE last_day >= ?', utcDayNumberOf(nowMs)),
       ballots: tables.count('SELECT count(*) AS count FROM ballots'),
     }
   }
@@ -357,7 +357,7 @@ export class Polls {
   }
 
   /** Returns the function that verifies the signers of a ticket. It is loaded with the first ballot. */
-  #signerCheck(): CheckSigners {
+  #loadTicketSignerVerifier(): CheckSigners {
     if (this.#checkSigners !== undefined) return this.#checkSigners
     const { check, fault } = loadBlsVerifier()
     if (fault !== undefined) {

@@ -5,10 +5,10 @@
  */
 
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { formatDay } from '../../proto/basics/days.js'
+import { formatDayAsIsoDate } from '../../proto/basics/days.js'
 import { RefusedError } from '../../proto/errors.js'
-import { loginKeys, type Registration } from '../../proto/names/registration.js'
-import { type BlindSigner, expectBlinded, signBlinded } from '../../proto/polls/blind-signatures.js'
+import { keysAllowedToLogIn, type Registration } from '../../proto/names/registration.js'
+import { type BlindSigner, expectValidBlindedPoint, signBlinded } from '../../proto/polls/blind-signatures.js'
 import {
   keysPerMember,
   lastEligibleDay,
@@ -26,11 +26,11 @@ import {
   type SignTicketBody,
   ticketRequestSigningBytes,
 } from '../../proto/requests/polls.js'
-import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier, Signer } from '../../proto/signatures/signatures.js'
 import type { CertifiedNames, NameAges } from '../names/name-ages.js'
 import type { LazyDatabase } from '../store/lazy-database.js'
 import {
-  daysOver,
+  countKeysOfElapsedDays,
   type KnownPoll,
   type KnownPolls,
   noBallotError,
@@ -45,7 +45,7 @@ export interface TicketsDeps {
   readonly nodeKey: Signer
   readonly names: CertifiedNames
   readonly ages: NameAges
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
   readonly membersOf: (epoch: number) => AcknowledgingMembers
 }
 
@@ -53,7 +53,7 @@ interface TicketRow {
   readonly blinded: Uint8Array
 }
 
-export class Tickets {
+export class TicketIssuer {
   readonly #deps: TicketsDeps
 
   constructor(deps: TicketsDeps) {
@@ -75,7 +75,7 @@ export class Tickets {
       throw new RefusedError('bad-signature', 'The device has not signed this request.')
     }
     this.#assertOldEnough(head, body, nowMs)
-    const rowKey = [pollId, day, keys.nameKey(head, name)] as const
+    const rowKey = [pollId, day, keys.secretHashOfName(head, name)] as const
     const [earlier] = tables.all<TicketRow>(
       'SELECT blinded FROM tickets WHERE poll = ? AND day = ? AND name = ?',
       ...rowKey,
@@ -89,7 +89,7 @@ export class Tickets {
     }
     if (earlier === undefined) {
       this.#assertNotBeforeRestore(head)
-      expectBlinded(blinded)
+      expectValidBlindedPoint(blinded)
       tables.run('INSERT INTO tickets VALUES (?, ?, ?, ?)', ...rowKey, blinded)
     }
     return nodeKey.sign(ticketAckSigningBytes(body))
@@ -106,11 +106,11 @@ export class Tickets {
     if (!isAcknowledgedByQuorum(body, body.notes, membersOf(poll.head.epoch), signatures)) {
       throw new RefusedError('bad-signature', 'Too few members have noted this ballot.')
     }
-    return signBlinded(this.#signerFor(poll, body), body.blinded)
+    return signBlinded(this.#ownKeyOrShareSigner(poll, body), body.blinded)
   }
 
   /** Returns this member's key, or its share of an absent member's. @throws RefusedError `no-ballot`, `malformed` */
-  #signerFor({ head, keys: own }: KnownPoll, { day, absentMember }: SignTicketBody): BlindSigner {
+  #ownKeyOrShareSigner({ head, keys: own }: KnownPoll, { day, absentMember }: SignTicketBody): BlindSigner {
     const { keys, nodeKey, membersOf } = this.#deps
     if (absentMember === undefined) {
       const key = own[day]
@@ -135,9 +135,9 @@ export class Tickets {
     }
     const { head } = poll
     if (day >= keysPerMember(head)) throw new RefusedError('malformed', 'This date does not exist.')
-    if (day < Math.max(poll.daysOver, daysOver(head, nowMs))) {
+    if (day < Math.max(poll.daysOver, countKeysOfElapsedDays(head, nowMs))) {
       if (head.kind === 'vote') throw pollOverError(head)
-      const date = formatDay(head.firstDay + day)
+      const date = formatDayAsIsoDate(head.firstDay + day)
       throw new RefusedError('poll-over', `Passes for ${date} are no longer available.`)
     }
     return poll
@@ -175,7 +175,7 @@ export class Tickets {
     const [what, can] = head.kind === 'vote' ? ['poll', 'vote'] : ['pass', 'get it']
     throw new RefusedError(
       'too-young',
-      `This name is too new for this ${what}. Only names registered on ${formatDay(lastDay)} or earlier can ${can}.`,
+      `This name is too new for this ${what}. Only names registered on ${formatDayAsIsoDate(lastDay)} or earlier can ${can}.`,
     )
   }
 
@@ -199,6 +199,6 @@ export function firstAllowedPollDay(tables: LazyDatabase): number {
 }
 
 function isFirstDevice(registration: Registration, device: Uint8Array): boolean {
-  const [first] = loginKeys(registration)
+  const [first] = keysAllowedToLogIn(registration)
   return first !== undefined && equalBytes(first, device)
 }

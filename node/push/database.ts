@@ -2,9 +2,9 @@
  * The database for push notifications, separate from that of messages. It is not backed up, because clients register
  * again.
  */
-import { type MailboxDatabase, openDatabase } from '../mailboxes/database.js'
+import { type MailboxDatabase, openBatchedWriteDatabase } from '../mailboxes/database.js'
 import { withStoreFault } from '../store/fault.js'
-import { migrate } from '../store/migrations.js'
+import { migrateToLatestSchema } from '../store/migrations.js'
 
 /** "Rrng" in ASCII. It keeps the node's other databases from being mistaken for this one. */
 const applicationId = 0x52726e67
@@ -45,6 +45,6 @@ const migrations: readonly string[] = [
  */
 export function openPushDatabase(path: string): MailboxDatabase {
   return withStoreFault('The addresses for notifications cannot be opened', () =>
-    openDatabase(path, (sql) => migrate(sql, migrations, applicationId)),
+    openBatchedWriteDatabase(path, (sql) => migrateToLatestSchema(sql, migrations, applicationId)),
   )
 }

@@ -7,7 +7,7 @@ import { RefusedError } from '../../proto/errors.js'
 import type { MailboxDatabase } from '../mailboxes/database.js'
 import { roundUpToDay } from '../mailboxes/message-traces.js'
 import { withStoreFault } from '../store/fault.js'
-import { openAddress, sealAddress, tokenKey } from './sealed-addresses.js'
+import { tryDecryptPushAddress, encryptPushAddress, databaseKeyOfToken } from './sealed-addresses.js'
 import type { PushSettings } from './settings.js'
 import { pushAddressFullRetryMs } from './settings.js'
 
@@ -15,13 +15,13 @@ import { pushAddressFullRetryMs } from './settings.js'
 export class PushAddresses {
   readonly #database: MailboxDatabase
   readonly #settings: Pick<PushSettings, 'addressesMax' | 'keepMs'>
-  readonly #statements: ReturnType<typeof prepare>
+  readonly #statements: ReturnType<typeof prepareStatements>
   #count: number
 
   constructor(database: MailboxDatabase, settings: Pick<PushSettings, 'addressesMax' | 'keepMs'>) {
     this.#database = database
     this.#settings = settings
-    this.#statements = prepare(database.sql)
+    this.#statements = prepareStatements(database.sql)
     this.#count = this.#statements.count.get() ?? 0
   }
 
@@ -36,11 +36,11 @@ export class PushAddresses {
    */
   async keep(token: Uint8Array, address: string, nowMs: number): Promise<number> {
     this.#database.assertQueueHasSpace()
-    const key = tokenKey(token)
+    const key = databaseKeyOfToken(token)
     const untilMs = roundUpToDay(nowMs + this.#settings.keepMs)
     await this.#database.write(() => {
       const { find, replace, insert } = this.#statements
-      const sealed = sealAddress(token, address)
+      const sealed = encryptPushAddress(token, address)
       if (find.get(key) !== undefined) {
         replace.run(sealed, untilMs, key)
         return
@@ -55,14 +55,14 @@ export class PushAddresses {
   /** Returns the push address of a token, or undefined if the token is unknown or has expired. */
   find(token: Uint8Array, nowMs: number): string | undefined {
     return withStoreFault('Push addresses cannot be read', () => {
-      const row = this.#statements.find.get(tokenKey(token))
-      return row && row.untilMs > nowMs ? openAddress(token, row.sealed) : undefined
+      const row = this.#statements.find.get(databaseKeyOfToken(token))
+      return row && row.untilMs > nowMs ? tryDecryptPushAddress(token, row.sealed) : undefined
     })
   }
 
   /** Records that the push service has accepted a notification for this token's address. */
   async prove(token: Uint8Array): Promise<void> {
-    const key = tokenKey(token)
+    const key = databaseKeyOfToken(token)
     if (
       withStoreFault('Push addresses cannot be read', () => this.#statements.isProven.get(key)) !==
       0
@@ -73,7 +73,7 @@ export class PushAddresses {
 
   async forget(token: Uint8Array): Promise<void> {
     await this.#database.write(() => {
-      this.#count -= this.#statements.remove.run(tokenKey(token)).changes
+      this.#count -= this.#statements.remove.run(databaseKeyOfToken(token)).changes
     })
   }
 
@@ -110,7 +110,7 @@ interface AddressRow {
   readonly untilMs: number
 }
 
-function prepare(sql: Database.Database) {
+function prepareStatements(sql: Database.Database) {
   return {
     count: sql.prepare<[], number>('SELECT count(*) FROM push_addresses').pluck(),
     find: sql.prepare<[Uint8Array], AddressRow>(

@@ -5,10 +5,10 @@
 import type { NodeId, StoredCertificate, Timers } from '../../cluster/ports.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Certificate } from '../../proto/names/certificate.js'
-import { loginKeys } from '../../proto/names/registration.js'
+import { keysAllowedToLogIn } from '../../proto/names/registration.js'
 import type { RingPlace } from '../../proto/requests/push.js'
 import type { MailboxDatabase } from '../mailboxes/database.js'
-import type { Arrival } from '../mailboxes/store-message.js'
+import type { QueuedMessageArrival } from '../mailboxes/store-message.js'
 import type { MessageService } from '../messages/message-service.js'
 import { startSweeping } from '../sweeping.js'
 import { PushAddresses } from './push-addresses.js'
@@ -66,7 +66,7 @@ export interface PushNotificationService {
   keepNumber(device: PushDevice, target: RingPlace | undefined): Promise<void>
   /** Handles another node's request to send a notification for a push token. */
   ring(from: NodeId, token: Uint8Array): void
-  arrived(name: string, arrivals: readonly Arrival[]): void
+  arrived(name: string, arrivals: readonly QueuedMessageArrival[]): void
   /** Deletes the push tokens of devices that a name no longer lists, or all of them if the name has moved away. */
   onCertified(certificate: Certificate): void
   counts(): RingCounts
@@ -100,7 +100,7 @@ export function createPushNotificationService(
     async sweep() {
       const nowMs = now()
       const due = [addresses, tokens].filter((kept) => kept.hasExpired(nowMs))
-      if (due.length === 0) return database.tidy()
+      if (due.length === 0) return database.reclaimSpaceOneStep()
       await database.write(() => {
         for (const kept of due) kept.removeExpired(nowMs, removedMax)
       })
@@ -126,7 +126,7 @@ export function createPushNotificationService(
       const newest = names.newest(name)?.certificate.registration
       if (newest === undefined) return
       const isHere = newest.action !== 'retire' && home.isHomeOf(newest)
-      tokens.retainDevices(name, isHere ? loginKeys(newest) : []).catch(onFault)
+      tokens.deleteTokensOfOtherDevices(name, isHere ? keysAllowedToLogIn(newest) : []).catch(onFault)
     },
     counts: () => ({
       addresses: addresses.count,

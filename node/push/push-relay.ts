@@ -6,8 +6,8 @@ import { createKeyedTokenBuckets } from '../limits/token-buckets.js'
 import { classifyPushAddress } from './allowed-addresses.js'
 import type { PushAddresses } from './push-addresses.js'
 import type { PushKey } from './push-key.js'
-import { type PushConfig, type PushOutcome, sendPush } from './push-request.js'
-import { pushTokenOf } from './sealed-addresses.js'
+import { type PushConfig, type PushOutcome, sendEmptyPushNotification } from './push-request.js'
+import { derivePushToken } from './sealed-addresses.js'
 import type { PushSettings } from './settings.js'
 import { pushInFlightMax, pushRelayNodesMax, pushRelayTokensMax } from './settings.js'
 
@@ -54,10 +54,10 @@ export function createPushRelay(deps: PushRelayParts): PushRelay {
   const retries = new Set<() => void>()
   const closing = new AbortController()
 
-  async function notify(token: Uint8Array, attempt: number): Promise<void> {
+  async function sendPushAndHandleOutcome(token: Uint8Array, attempt: number): Promise<void> {
     const address = addresses.find(token, now())
     if (address === undefined) return
-    const outcome = await sendPush(address, key, choice, closing.signal)
+    const outcome = await sendEmptyPushNotification(address, key, choice, closing.signal)
     counts[outcome] += 1
     if (outcome === 'taken') await addresses.prove(token)
     else if (outcome === 'gone') await addresses.forget(token)
@@ -69,14 +69,14 @@ export function createPushRelay(deps: PushRelayParts): PushRelay {
     if (delayMs === undefined || closing.signal.aborted || retries.size >= pushInFlightMax) return
     const cancel = timers.after(delayMs, () => {
       retries.delete(cancel)
-      startAttempt(token, attempt + 1)
+      startPushUnlessAtLimit(token, attempt + 1)
     })
     retries.add(cancel)
   }
 
-  function startAttempt(token: Uint8Array, attempt: number): void {
+  function startPushUnlessAtLimit(token: Uint8Array, attempt: number): void {
     if (closing.signal.aborted || inFlight.size >= pushInFlightMax) return
-    const request = notify(token, attempt)
+    const request = sendPushAndHandleOutcome(token, attempt)
       .catch(onFault)
       .finally(() => inFlight.delete(request))
     inFlight.add(request)
@@ -86,7 +86,7 @@ export function createPushRelay(deps: PushRelayParts): PushRelay {
     publicKey: key.publicKey,
     counts,
     async keep(secret, address) {
-      const token = pushTokenOf(secret)
+      const token = derivePushToken(secret)
       if (address === undefined) {
         await addresses.forget(token)
         return undefined
@@ -100,7 +100,7 @@ export function createPushRelay(deps: PushRelayParts): PushRelay {
       const nowMs = now()
       if (nodeRateLimit.take(from, nowMs) > 0 || tokenRateLimit.take(bytesToHex(token), nowMs) > 0)
         return
-      startAttempt(token, 0)
+      startPushUnlessAtLimit(token, 0)
     },
     async close() {
       closing.abort()

@@ -31,7 +31,7 @@ const topic = 'news'
  * Sends an empty push notification to an address.
  * @param closing Aborts the request, which then counts as `failed`.
  */
-export async function sendPush(
+export async function sendEmptyPushNotification(
   address: string,
   key: PushKey,
   config: PushConfig,
@@ -63,7 +63,7 @@ export async function sendPush(
       ...(service === 'public' && { lookup: createPublicLookup() }),
     })
     request.on('response', ({ statusCode = 0 }) => {
-      resolve(outcomeOf(statusCode))
+      resolve(outcomeOfHttpStatus(statusCode))
       // The body of the response is not read.
       request.destroy()
     })
@@ -82,7 +82,7 @@ export async function sendPush(
   })
 }
 
-function outcomeOf(status: number): PushOutcome {
+function outcomeOfHttpStatus(status: number): PushOutcome {
   if (status === 404 || status === 410) return 'gone'
   return status >= 200 && status < 300 ? 'taken' : 'failed'
 }

@@ -6,7 +6,7 @@
 import type { NodeId, Timers } from '../../cluster/ports.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
-import type { Arrival } from '../mailboxes/store-message.js'
+import type { QueuedMessageArrival } from '../mailboxes/store-message.js'
 import type { PushDevice, PushTokens } from './push-tokens.js'
 import type { PushSettings } from './settings.js'
 import { scheduledDevicesMax } from './settings.js'
@@ -30,7 +30,7 @@ export interface PushSchedulerParts {
 
 export interface PushScheduler {
   /** Schedules notifications for the devices of a name for which a message has arrived. */
-  arrived(name: string, arrivals: readonly Arrival[]): void
+  arrived(name: string, arrivals: readonly QueuedMessageArrival[]): void
   /** Cancels all scheduled notifications. Those that were due are scheduled again after the next start. */
   close(): Promise<void>
 }
@@ -50,7 +50,7 @@ export function createPushScheduler(deps: PushSchedulerParts): PushScheduler {
   const inFlight = new Set<Promise<unknown>>()
   let isClosed = false
 
-  function stateOf({ name, device }: PushDevice): DevicePushState {
+  function getOrCreatePushState({ name, device }: PushDevice): DevicePushState {
     const key = `${name} ${bytesToHex(device)}`
     const state = known.get(key) ?? { lastMs: Number.NEGATIVE_INFINITY, cancel: undefined }
     // Reinsert the entry, so that the device that has gone longest without a message is evicted first.
@@ -66,12 +66,12 @@ export function createPushScheduler(deps: PushSchedulerParts): PushScheduler {
     return state
   }
 
-  function inBackground(work: Promise<unknown>): void {
+  function trackBackgroundWork(work: Promise<unknown>): void {
     const tracked = work.catch(onFault).finally(() => inFlight.delete(tracked))
     inFlight.add(tracked)
   }
 
-  function scheduleNotification(
+  function notifyAfterRandomDelay(
     device: PushDevice,
     state: DevicePushState,
     soonestMs: number,
@@ -89,7 +89,7 @@ export function createPushScheduler(deps: PushSchedulerParts): PushScheduler {
     if (isClosed) return
     state.cancel = timers.after(delayMs, () => {
       state.cancel = undefined
-      inBackground(notifyIfWaiting(device, state, attempt))
+      trackBackgroundWork(notifyIfWaiting(device, state, attempt))
     })
   }
 
@@ -113,19 +113,19 @@ export function createPushScheduler(deps: PushSchedulerParts): PushScheduler {
     await numbers.setDue(device, { isDue: false })
   }
 
-  for (const device of numbers.due()) scheduleNotification(device, stateOf(device), 0)
+  for (const device of numbers.due()) notifyAfterRandomDelay(device, getOrCreatePushState(device), 0)
 
   return {
     arrived(name, arrivals) {
       for (const { device: key, waiting: count } of arrivals) {
         const device = { name, device: key }
         if (isClosed || numbers.of(device) === undefined) continue
-        const state = stateOf(device)
+        const state = getOrCreatePushState(device)
         if (state.cancel !== undefined) continue
         // If only the new message is waiting, the device has fetched since the last notification.
         const hasFetched = count === 1
-        scheduleNotification(device, state, state.lastMs + (hasFetched ? pauseMs : unheardPauseMs))
-        inBackground(numbers.setDue(device, { isDue: true }))
+        notifyAfterRandomDelay(device, state, state.lastMs + (hasFetched ? pauseMs : unheardPauseMs))
+        trackBackgroundWork(numbers.setDue(device, { isDue: true }))
       }
     },
     async close() {

@@ -16,16 +16,16 @@ export interface PushDevice {
 export class PushTokens {
   readonly #database: MailboxDatabase
   readonly #keepMs: number
-  readonly #statements: ReturnType<typeof prepare>
+  readonly #statements: ReturnType<typeof prepareStatements>
 
   constructor(database: MailboxDatabase, keepMs: number) {
     this.#database = database
     this.#keepMs = keepMs
-    this.#statements = prepare(database.sql)
+    this.#statements = prepareStatements(database.sql)
   }
 
   get count(): number {
-    return this.#read(({ count }) => count.get() ?? 0)
+    return this.#readOrFault(({ count }) => count.get() ?? 0)
   }
 
   /**
@@ -47,12 +47,12 @@ export class PushTokens {
   }
 
   of({ name, device }: PushDevice): RingPlace | undefined {
-    return this.#read(({ find }) => find.get(name, device))
+    return this.#readOrFault(({ find }) => find.get(name, device))
   }
 
   /** Returns whether any device of a name has a push token. */
   has(name: string): boolean {
-    return this.#read(({ devicesOf }) => devicesOf.get(name) !== undefined)
+    return this.#readOrFault(({ devicesOf }) => devicesOf.get(name) !== undefined)
   }
 
   async setDue(
@@ -64,12 +64,12 @@ export class PushTokens {
 
   /** Returns the devices for which a notification is due, such as those left over when the node stopped. */
   due(): readonly PushDevice[] {
-    return this.#read(({ due }) => due.all())
+    return this.#readOrFault(({ due }) => due.all())
   }
 
   /** Deletes the push tokens of all of a name's devices except `devices`. */
-  async retainDevices(name: string, devices: readonly Uint8Array[]): Promise<void> {
-    const known = this.#read(({ devicesOf }) => devicesOf.all(name))
+  async deleteTokensOfOtherDevices(name: string, devices: readonly Uint8Array[]): Promise<void> {
+    const known = this.#readOrFault(({ devicesOf }) => devicesOf.all(name))
     const unlisted = known.filter((device) => !includesDevice(devices, device))
     if (unlisted.length === 0) return
     await this.#database.write(() => {
@@ -78,7 +78,7 @@ export class PushTokens {
   }
 
   hasExpired(nowMs: number): boolean {
-    return this.#read(({ expired }) => expired.get(nowMs) !== undefined)
+    return this.#readOrFault(({ expired }) => expired.get(nowMs) !== undefined)
   }
 
   /** Deletes up to `rowsMax` expired tokens. Must run inside a transaction. */
@@ -86,12 +86,12 @@ export class PushTokens {
     this.#statements.removeExpired.run(nowMs, rowsMax)
   }
 
-  #read<Result>(read: (statements: ReturnType<typeof prepare>) => Result): Result {
+  #readOrFault<Result>(read: (statements: ReturnType<typeof prepareStatements>) => Result): Result {
     return withStoreFault('Numbers of devices cannot be read', () => read(this.#statements))
   }
 }
 
-function prepare(sql: Database.Database) {
+function prepareStatements(sql: Database.Database) {
   const ofOne = 'WHERE name = ? AND device = ?'
   return {
     count: sql.prepare<[], number>('SELECT count(*) FROM ring_numbers').pluck(),

@@ -14,16 +14,16 @@ const tokenLabel = asciiBytes('rookery number of a push address\n')
 const addressLabel = asciiBytes('rookery push address\n')
 
 /** Derives the push token from the secret with which a browser has registered its address. */
-export function pushTokenOf(secret: Uint8Array): Uint8Array {
+export function derivePushToken(secret: Uint8Array): Uint8Array {
   return sha256OfParts(secret)
 }
 
 /** Returns the database key of a push token. Tokens are random, so they cannot be guessed from their keys. */
-export function tokenKey(token: Uint8Array): Uint8Array {
+export function databaseKeyOfToken(token: Uint8Array): Uint8Array {
   return sha256OfParts(tokenLabel, token).slice(0, keyBytes)
 }
 
-export function sealAddress(token: Uint8Array, address: string): Uint8Array {
+export function encryptPushAddress(token: Uint8Array, address: string): Uint8Array {
   const nonce = randomBytes(nonceBytes)
   const cipher = createCipheriv(cipherName, sha256OfParts(addressLabel, token), nonce)
   return Buffer.concat([nonce, cipher.update(address), cipher.final(), cipher.getAuthTag()])
@@ -33,7 +33,7 @@ export function sealAddress(token: Uint8Array, address: string): Uint8Array {
  * Decrypts a push address. Returns undefined if it is damaged: the browser registers again, and the node must not stop
  * for that.
  */
-export function openAddress(token: Uint8Array, sealed: Uint8Array): string | undefined {
+export function tryDecryptPushAddress(token: Uint8Array, sealed: Uint8Array): string | undefined {
   if (sealed.length < nonceBytes + tagBytes) return undefined
   const key = sha256OfParts(addressLabel, token)
   const options = { authTagLength: tagBytes }

@@ -1,5 +1,5 @@
 /** Limits and timings of push notifications, with the reason for each default. */
-import type { Rate } from '../limits/token-buckets.js'
+import type { TokenBucketRate } from '../limits/token-buckets.js'
 
 const minuteMs = 60_000
 
@@ -16,8 +16,8 @@ export interface PushSettings {
   /** The minimum interval between notifications to a device that has not fetched since the last one. */
   readonly unheardPauseMs: number
   /** The rate limits of a push relay: for one push token ("ring number"), and for one requesting node. */
-  readonly ofNumber: Rate
-  readonly ofNode: Rate
+  readonly ofNumber: TokenBucketRate
+  readonly ofNode: TokenBucketRate
   /** The interval between checks for expired addresses and tokens. They expire at whole days only. */
   readonly sweepMs: number
 }

@@ -8,7 +8,7 @@ import type { Timers } from '../../cluster/ports.js'
 import { requestIdBytes } from '../../proto/limits.js'
 import type { MeasuredNode } from '../../proto/members/quality-report.js'
 import { encodeRequest, requestIdOfResponse } from '../../proto/requests/requests.js'
-import { byteKey } from '../limits/byte-key.js'
+import { bytesToMapKey } from '../limits/byte-key.js'
 import { qualityProbeIntervalMs, qualityProbeTimeoutMs } from '../settings.js'
 
 /** At most one probe is sent per tick, so that many members are not probed at once. */
@@ -42,26 +42,26 @@ export interface MixnetProbes {
   stop(): void
 }
 
-interface Probe {
+interface RoundTripProbe {
   readonly askedMs: number
   /** The round-trip time, or `lost`. Undefined while the probe is pending. */
   roundTripMs: number | 'lost' | undefined
 }
 
-interface Member {
+interface MemberProbeHistory {
   readonly nodeKey: Uint8Array
-  questions: Probe[]
+  questions: RoundTripProbe[]
 }
 
 export function createMixnetProbes(deps: MixnetProbesDeps): MixnetProbes {
   const { timers, elapsedMs } = deps
-  const members = new Map<string, Member>()
-  const inFlight = new Map<string, Probe>()
+  const members = new Map<string, MemberProbeHistory>()
+  const inFlight = new Map<string, RoundTripProbe>()
   const startedMs = elapsedMs()
-  let cancelTick = timers.after(startDelayMs, tick)
+  let cancelTick = timers.after(startDelayMs, probeNextDueMember)
 
-  function tick(): void {
-    cancelTick = timers.after(tickMs, tick)
+  function probeNextDueMember(): void {
+    cancelTick = timers.after(tickMs, probeNextDueMember)
     const transport = deps.carrier()
     if (transport === undefined) return
     const dueMs = elapsedMs() - qualityProbeIntervalMs
@@ -71,7 +71,7 @@ export function createMixnetProbes(deps: MixnetProbesDeps): MixnetProbes {
 
   function lastProbeMs(nodeKey: Uint8Array): number {
     return (
-      members.get(byteKey(nodeKey))?.questions.at(-1)?.askedMs ?? startedMs - qualityProbeIntervalMs
+      members.get(bytesToMapKey(nodeKey))?.questions.at(-1)?.askedMs ?? startedMs - qualityProbeIntervalMs
     )
   }
 
@@ -80,14 +80,14 @@ export function createMixnetProbes(deps: MixnetProbesDeps): MixnetProbes {
     { nodeKey, mixnetAddress }: ProbedMember,
   ): void {
     const id = randomBytes(requestIdBytes)
-    const probe: Probe = { askedMs: elapsedMs(), roundTripMs: undefined }
-    const key = byteKey(nodeKey)
+    const probe: RoundTripProbe = { askedMs: elapsedMs(), roundTripMs: undefined }
+    const key = bytesToMapKey(nodeKey)
     const member = members.get(key) ?? { nodeKey, questions: [] }
     members.set(key, member)
     member.questions.push(probe)
-    inFlight.set(byteKey(id), probe)
+    inFlight.set(bytesToMapKey(id), probe)
     timers.after(qualityProbeTimeoutMs, () => {
-      inFlight.delete(byteKey(id))
+      inFlight.delete(bytesToMapKey(id))
       probe.roundTripMs ??= 'lost'
     })
     // One reply block is for the response. The first probe brings a spare one, with which a lost packet is
@@ -98,7 +98,7 @@ export function createMixnetProbes(deps: MixnetProbesDeps): MixnetProbes {
     transport.send(mixnetAddress, request, replyBlocks).catch(() => undefined)
   }
 
-  function forgetOld(): void {
+  function dropProbesOlderThanAnHour(): void {
     const fromMs = elapsedMs() - hourMs
     for (const [key, member] of members) {
       member.questions = member.questions.filter(({ askedMs }) => askedMs > fromMs)
@@ -108,7 +108,7 @@ export function createMixnetProbes(deps: MixnetProbesDeps): MixnetProbes {
 
   return {
     measured() {
-      forgetOld()
+      dropProbesOlderThanAnHour()
       return [...members.values()].flatMap(({ nodeKey, questions }) => {
         const completed = questions.flatMap(({ roundTripMs }) => roundTripMs ?? [])
         if (completed.length === 0) return []
@@ -120,7 +120,7 @@ export function createMixnetProbes(deps: MixnetProbesDeps): MixnetProbes {
     },
     take(response) {
       const id = inFlight.size === 0 ? undefined : requestIdOfResponse(response)
-      const probe = id && inFlight.get(byteKey(id))
+      const probe = id && inFlight.get(bytesToMapKey(id))
       if (probe === undefined) return false
       probe.roundTripMs ??= elapsedMs() - probe.askedMs
       return true

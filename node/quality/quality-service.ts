@@ -45,12 +45,12 @@ export function createQualityService(deps: QualityServiceDeps): QualityService {
     manifest: () => federation.current,
   })
   const probes = createMixnetProbes(deps)
-  let cancelReport = timers.after(firstReportMs, report)
+  let cancelReport = timers.after(firstReportMs, publishReportAndReschedule)
   let reportedMs = Number.NEGATIVE_INFINITY
 
-  function report(): void {
+  function publishReportAndReschedule(): void {
     cancelReport()
-    cancelReport = timers.after(qualityReportIntervalMs, report)
+    cancelReport = timers.after(qualityReportIntervalMs, publishReportAndReschedule)
     const nodes = [...probes.measured()].sort((a, b) => compareBytes(a.nodeKey, b.nodeKey))
     const nymNodes = deps.nymNodes()
     const isEmpty = nodes.length + nymNodes.length === 0
@@ -69,7 +69,7 @@ export function createQualityService(deps: QualityServiceDeps): QualityService {
     takeAnswer: (response) => probes.take(response),
     reportSoon() {
       cancelReport()
-      cancelReport = timers.after(Math.max(0, reportedMs + reportMsMin - deps.elapsedMs()), report)
+      cancelReport = timers.after(Math.max(0, reportedMs + reportMsMin - deps.elapsedMs()), publishReportAndReschedule)
     },
     stop() {
       cancelReport()

@@ -6,7 +6,7 @@ import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { catchRefusal } from '../../proto/errors.js'
 import type { Manifest } from '../../proto/members/manifest.js'
 import { type QualityReport, verifyQualityReport } from '../../proto/members/quality-report.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 
 /** The maximum age of a report. One from a node that has fallen silent says nothing about the present. */
 const ageMsMax = 10 * 60_000
@@ -18,7 +18,7 @@ const reportIntervalMsMin = 10_000
 export interface QualityTableDeps {
   readonly federationId: Uint8Array
   readonly manifest: () => Manifest
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
   /** Returns the time in milliseconds since 1970. */
   readonly clock: () => number
 }
@@ -99,7 +99,7 @@ export class QualityTable {
         if (asked > 0) losses.set(key, [...(losses.get(key) ?? []), 1 - answered / asked])
       }
     }
-    return new Map([...losses].map(([key, lost]) => [key, 1 - (median(lost) ?? 1)]))
+    return new Map([...losses].map(([key, lost]) => [key, 1 - (lowerMedian(lost) ?? 1)]))
   }
 
   get #members(): ReadonlySet<string> {
@@ -130,13 +130,13 @@ export function qualityOfNodes(paths: readonly MeasuredPath[]): readonly NodeQua
     return {
       nodeKey,
       reports: counted.length,
-      lost: median(counted.map(({ lost }) => lost)) ?? 1,
-      roundTripMs: median(counted.flatMap(({ roundTripMs }) => roundTripMs ?? [])),
+      lost: lowerMedian(counted.map(({ lost }) => lost)) ?? 1,
+      roundTripMs: lowerMedian(counted.flatMap(({ roundTripMs }) => roundTripMs ?? [])),
     }
   })
 }
 
 /** Returns the median, or the lower of the two middle values, so that one bad report out of two has no effect. */
-function median(values: readonly number[]): number | undefined {
+function lowerMedian(values: readonly number[]): number | undefined {
   return [...values].sort((a, b) => a - b)[(values.length - 1) >> 1]
 }

@@ -64,17 +64,17 @@ export function nextHopsTo(deps: NextHopDeps, homes: readonly NodeId[]): NextHop
   if (homes.includes(deps.self)) return [{ kind: 'here' }, ...direct]
   const peers = new Set(deps.peers())
   const home = homes.find((one) => !peers.has(one) && deps.isPresent(one))
-  if (home === undefined || proxiesTo(deps, homes).length === 0) return direct
+  if (home === undefined || connectedProxyMembers(deps, homes).length === 0) return direct
   return [...direct, { kind: 'carried', home }]
 }
 
 /** Returns a string that identifies a hop, for use as a map key. */
-export function hopKey(hop: NextHop): string {
+export function mapKeyOfHop(hop: NextHop): string {
   return hop.kind === 'here' ? hop.kind : `${hop.kind} ${hop.home}`
 }
 
 /** Returns the connected members that can proxy a message to one of `homes`. */
-export function proxiesTo(
+export function connectedProxyMembers(
   deps: Pick<NextHopDeps, 'peers' | 'members'>,
   homes: readonly NodeId[],
 ): readonly NodeId[] {

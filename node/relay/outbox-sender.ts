@@ -11,15 +11,15 @@ import { backoffMs } from './backoff.js'
 import { outboxBackoffMsMax, outboxInFlightMax, outboxScheduleBatchMax } from './limits.js'
 import {
   homeNodesOf,
-  hopKey,
+  mapKeyOfHop,
   isRetired,
   type NextHop,
   type NextHopDeps,
   nextHopsTo,
-  proxiesTo,
+  connectedProxyMembers,
 } from './next-hops.js'
 import type { Outbox, QueuedMessage } from './outbox.js'
-import { type RecipientQueue, RecipientQueues, stopWaiting } from './recipient-queues.js'
+import { type RecipientQueue, RecipientQueues, leaveWindowAndCancelSleep } from './recipient-queues.js'
 import {
   createSendWindow,
   homeWindow,
@@ -41,7 +41,7 @@ export interface OutboxSenderParts extends NextHopDeps {
 }
 
 /** The node that gets a message next, and the send window towards it. */
-interface Target {
+interface NextNodeAndWindow {
   /** The node's id, or undefined for this node itself. */
   readonly node: NodeId | undefined
   readonly window: SendWindow<RecipientQueue>
@@ -50,7 +50,7 @@ interface Target {
 export class OutboxSender {
   readonly #deps: OutboxSenderParts
   readonly #queues = new RecipientQueues()
-  /** The send window of each hop, by `hopKey`. */
+  /** The send window of each hop, by `mapKeyOfHop`. */
   readonly #windows = new Map<string, SendWindow<RecipientQueue>>()
   /** The send window of each member that acts as a proxy. */
   readonly #proxyWindows = new Map<NodeId, SendWindow<RecipientQueue>>()
@@ -64,25 +64,25 @@ export class OutboxSender {
 
   constructor(deps: OutboxSenderParts) {
     this.#deps = deps
-    for (const recipient of deps.outbox.recipients()) this.#scheduleSoon(this.#queues.of(recipient))
+    for (const recipient of deps.outbox.recipients()) this.#deferSchedulingOfQueue(this.#queues.of(recipient))
   }
 
   /** Reschedules a recipient's queue. Call this when a message was queued for it, or its home nodes have changed. */
   changed(recipient: string): void {
     const isWaiting = this.#deps.outbox.waiting(recipient) > 0
-    if (isWaiting) this.#scheduleSoon(this.#queues.of(recipient))
+    if (isWaiting) this.#deferSchedulingOfQueue(this.#queues.of(recipient))
   }
 
   /** Handles a newly connected node by trying it again at once, whatever it refused before. */
   connected(node: NodeId): void {
-    const key = hopKey({ kind: 'home', home: node })
+    const key = mapKeyOfHop({ kind: 'home', home: node })
     this.#windows.get(key)?.wake()
     this.#proxyWindows.get(node)?.wake()
     for (const queue of this.#queues.to(node)) {
       queue.refusals.delete(key)
-      this.#scheduleSoon(queue)
+      this.#deferSchedulingOfQueue(queue)
     }
-    if (this.#deps.members().includes(node)) this.#guarded(() => this.#retryThroughProxies())
+    if (this.#deps.members().includes(node)) this.#runAndHandleFault(() => this.#retryThroughProxies())
   }
 
   /**
@@ -92,11 +92,11 @@ export class OutboxSender {
     const peers = new Set(this.#deps.peers())
     for (const home of this.#deps.present()) {
       if (peers.has(home)) continue
-      const key = hopKey({ kind: 'carried', home })
+      const key = mapKeyOfHop({ kind: 'carried', home })
       for (const queue of this.#queues.to(home)) {
         if (queue.cancelSleep === undefined) continue
         queue.refusals.delete(key)
-        this.#scheduleSoon(queue)
+        this.#deferSchedulingOfQueue(queue)
       }
     }
     this.#drainWaitingForProxy()
@@ -108,23 +108,23 @@ export class OutboxSender {
     for (const queue of this.#queues.all()) queue.cancelSleep?.()
   }
 
-  #windowOf(hop: NextHop): SendWindow<RecipientQueue> {
-    const key = hopKey(hop)
+  #getOrCreateHopWindow(hop: NextHop): SendWindow<RecipientQueue> {
+    const key = mapKeyOfHop(hop)
     const known = this.#windows.get(key)
     if (known !== undefined) return known
     const bounds = hop.kind === 'carried' ? proxiedWindow : homeWindow
     const window: SendWindow<RecipientQueue> = createSendWindow(bounds, this.#deps, () =>
-      this.#guarded(() => this.#tryAgain(key, hop)),
+      this.#runAndHandleFault(() => this.#retryHopAfterPause(key, hop)),
     )
     this.#windows.set(key, window)
     return window
   }
 
-  #proxyWindowOf(node: NodeId): SendWindow<RecipientQueue> {
+  #getOrCreateProxyWindow(node: NodeId): SendWindow<RecipientQueue> {
     const known = this.#proxyWindows.get(node)
     if (known !== undefined) return known
     const window: SendWindow<RecipientQueue> = createSendWindow(proxyWindow, this.#deps, () =>
-      this.#guarded(() => this.#drainWaitingForProxy()),
+      this.#runAndHandleFault(() => this.#drainWaitingForProxy()),
     )
     this.#proxyWindows.set(node, window)
     return window
@@ -134,12 +134,12 @@ export class OutboxSender {
    * Ends the pause after a failure: tries one message if the node is still connected, and otherwise reroutes the
    * queues.
    */
-  #tryAgain(key: string, hop: NextHop): void {
+  #retryHopAfterPause(key: string, hop: NextHop): void {
     const window = this.#windows.get(key)
     if (window === undefined) return
     const isThere = hop.kind !== 'home' || this.#deps.peers().includes(hop.home)
     if (isThere) {
-      this.#drain(window)
+      this.#sendWhileWindowHasSpace(window)
       return
     }
     this.#rerouteQueues(window)
@@ -148,35 +148,35 @@ export class OutboxSender {
 
   /** Looks for another hop for every queue that waits at this window. */
   #rerouteQueues(window: SendWindow<RecipientQueue>): void {
-    for (const queue of window.waiting) this.#scheduleSoon(queue)
+    for (const queue of window.waiting) this.#deferSchedulingOfQueue(queue)
   }
 
   // ---------------------------------------------------------------- choosing the next hop
 
-  #scheduleSoon(queue: RecipientQueue): void {
+  #deferSchedulingOfQueue(queue: RecipientQueue): void {
     if (this.#isClosed) return
     this.#due.add(queue)
-    if (this.#due.size === 1) this.#deps.timers.defer(() => this.#scheduleDue())
+    if (this.#due.size === 1) this.#deps.timers.defer(() => this.#scheduleDueQueues())
   }
 
   /** Schedules the due queues in batches, because there may be a hundred thousand. */
-  #scheduleDue(): void {
+  #scheduleDueQueues(): void {
     let scheduled = 0
-    this.#guarded(() => {
+    this.#runAndHandleFault(() => {
       for (const queue of this.#due) {
         this.#due.delete(queue)
-        this.#schedule(queue)
+        this.#assignQueueToBestHop(queue)
         scheduled += 1
         if (scheduled >= outboxScheduleBatchMax) break
       }
     })
-    if (this.#due.size > 0 && !this.#isClosed) this.#deps.timers.defer(() => this.#scheduleDue())
+    if (this.#due.size > 0 && !this.#isClosed) this.#deps.timers.defer(() => this.#scheduleDueQueues())
   }
 
   /** Makes a queue wait at the best hop that is open to it, or sleep until one may be available. */
-  #schedule(queue: RecipientQueue): void {
+  #assignQueueToBestHop(queue: RecipientQueue): void {
     if (this.#isClosed) return
-    stopWaiting(queue)
+    leaveWindowAndCancelSleep(queue)
     const waiting = this.#deps.outbox.waiting(queue.recipient)
     if (waiting === 0 && queue.underWay.size === 0) {
       this.#queues.remove(queue)
@@ -186,39 +186,39 @@ export class OutboxSender {
     // `#send` schedules the queue again after each answer.
     if (queue.underWay.size >= Math.min(waiting, outboxInFlightMax)) return
     if (isRetired(this.#deps, queue.recipient)) {
-      this.#giveUp(queue)
+      this.#expireAllMessagesOfQueue(queue)
       return
     }
-    this.#queues.setHomes(queue, homeNodesOf(this.#deps, queue.recipient) ?? [])
+    this.#queues.setHomeNodes(queue, homeNodesOf(this.#deps, queue.recipient) ?? [])
     const nowMs = this.#deps.timers.now()
     const hops = nextHopsTo(this.#deps, queue.homes)
-    const open = hops.filter((hop) => !isSkipped(queue, hop, nowMs))
-    const hop = open.find((one) => !this.#windows.get(hopKey(one))?.isDown) ?? open[0]
+    const open = hops.filter((hop) => !wasRecentlyRefusedByHop(queue, hop, nowMs))
+    const hop = open.find((one) => !this.#windows.get(mapKeyOfHop(one))?.isDown) ?? open[0]
     if (hop === undefined) {
-      this.#sleep(queue, hops, nowMs)
+      this.#sleepUntilHopMayOpen(queue, hops, nowMs)
       return
     }
     queue.noHopCount = 0
-    const window = this.#windowOf(hop)
+    const window = this.#getOrCreateHopWindow(hop)
     queue.waitingAt = { window, hop }
     window.waiting.add(queue)
-    this.#drain(window)
+    this.#sendWhileWindowHasSpace(window)
   }
 
-  #sleep(queue: RecipientQueue, hops: readonly NextHop[], nowMs: number): void {
-    const untils = hops.flatMap((hop) => queue.refusals.get(hopKey(hop))?.untilMs ?? [])
+  #sleepUntilHopMayOpen(queue: RecipientQueue, hops: readonly NextHop[], nowMs: number): void {
+    const untils = hops.flatMap((hop) => queue.refusals.get(mapKeyOfHop(hop))?.untilMs ?? [])
     queue.noHopCount += untils.length === 0 ? 1 : 0
     const ms =
       untils.length === 0
         ? backoffMs(queue.noHopCount, this.#deps.random())
         : Math.min(...untils) - nowMs
-    queue.cancelSleep = this.#deps.timers.after(Math.max(1, ms), () => this.#scheduleSoon(queue))
+    queue.cancelSleep = this.#deps.timers.after(Math.max(1, ms), () => this.#deferSchedulingOfQueue(queue))
   }
 
-  #giveUp(queue: RecipientQueue): void {
+  #expireAllMessagesOfQueue(queue: RecipientQueue): void {
     const { outbox, timers } = this.#deps
-    outbox.giveUp(queue.recipient, timers.now()).then(
-      () => this.#scheduleSoon(queue),
+    outbox.expireAllForRecipient(queue.recipient, timers.now()).then(
+      () => this.#deferSchedulingOfQueue(queue),
       (fault: unknown) => this.#handleFault(fault),
     )
   }
@@ -226,31 +226,31 @@ export class OutboxSender {
   // ---------------------------------------------------------------- sending
 
   /** Sends one message of each queue that waits at a hop, round-robin, while the window has space. */
-  #drain(window: SendWindow<RecipientQueue>): void {
+  #sendWhileWindowHasSpace(window: SendWindow<RecipientQueue>): void {
     if (this.#draining.has(window)) return
     this.#draining.add(window)
     try {
       for (const queue of window.waiting) {
         if (this.#isClosed || !window.canSend) return
         const { hop } = queue.waitingAt ?? {}
-        const target = hop && this.#targetOf(queue, hop, window)
+        const target = hop && this.#chooseTargetNode(queue, hop, window)
         if (target === 'crowded') {
           this.#waitingForProxy.add(window)
           return
         }
-        stopWaiting(queue)
+        leaveWindowAndCancelSleep(queue)
         if (hop === undefined || target === undefined) {
-          this.#scheduleSoon(queue)
+          this.#deferSchedulingOfQueue(queue)
           continue
         }
-        const queued = this.#next(queue)
+        const queued = this.#nextMessageNotInFlight(queue)
         if (queued !== undefined) {
-          void this.#send(queue, hop, window, target, queued)
+          void this.#sendAndApplyOutcome(queue, hop, window, target, queued)
           // This moves the queue behind the others, and the loop reaches it again.
-          this.#schedule(queue)
+          this.#assignQueueToBestHop(queue)
         } else if (queue.underWay.size === 0) {
           // All its messages have expired and are about to be swept.
-          this.#sleep(queue, [], this.#deps.timers.now())
+          this.#sleepUntilHopMayOpen(queue, [], this.#deps.timers.now())
         }
       }
     } finally {
@@ -262,31 +262,31 @@ export class OutboxSender {
    * Chooses the node to send to for a hop. Returns `crowded` if all proxies are busy, and undefined if no proxy is
    * left.
    */
-  #targetOf(
+  #chooseTargetNode(
     queue: RecipientQueue,
     hop: NextHop,
     window: SendWindow<RecipientQueue>,
-  ): Target | 'crowded' | undefined {
+  ): NextNodeAndWindow | 'crowded' | undefined {
     if (hop.kind === 'here') return { node: undefined, window }
     if (hop.kind === 'home') return { node: hop.home, window }
-    const nodes = proxiesTo(this.#deps, queue.homes)
+    const nodes = connectedProxyMembers(this.#deps, queue.homes)
     if (nodes.length === 0) return undefined
     const free = nodes.filter((node) => this.#proxyWindows.get(node)?.canSend ?? true)
     const node = free[Math.floor(this.#deps.random() * free.length)]
-    return node === undefined ? 'crowded' : { node, window: this.#proxyWindowOf(node) }
+    return node === undefined ? 'crowded' : { node, window: this.#getOrCreateProxyWindow(node) }
   }
 
   /** Gives free proxies to the hops that wait for one, in order. */
   #drainWaitingForProxy(): void {
     for (const window of [...this.#waitingForProxy]) {
       this.#waitingForProxy.delete(window)
-      this.#drain(window)
+      this.#sendWhileWindowHasSpace(window)
       if (this.#waitingForProxy.has(window)) return
     }
   }
 
   /** Returns the next message that is not in flight: the first behind the one sent last, or else the first of all. */
-  #next(queue: RecipientQueue): QueuedMessage | undefined {
+  #nextMessageNotInFlight(queue: RecipientQueue): QueuedMessage | undefined {
     const { outbox, timers } = this.#deps
     const nowMs = timers.now()
     for (const from of [queue.cursor, 0]) {
@@ -302,11 +302,11 @@ export class OutboxSender {
     return undefined
   }
 
-  async #send(
+  async #sendAndApplyOutcome(
     queue: RecipientQueue,
     hop: NextHop,
     window: SendWindow<RecipientQueue>,
-    target: Target,
+    target: NextNodeAndWindow,
     { place: position, message }: QueuedMessage,
   ): Promise<void> {
     const { length } = message.envelope
@@ -314,7 +314,7 @@ export class OutboxSender {
     queue.underWay.add(position)
     for (const one of windows) one.left(length)
     try {
-      const outcome = await this.#deliver(target, message)
+      const outcome = await this.#relayToTarget(target, message)
       if (this.#isClosed) return
       if (outcome === undefined) {
         // For a proxied message, this blames the proxy and not the home node, because other proxies may work.
@@ -331,16 +331,16 @@ export class OutboxSender {
       queue.underWay.delete(position)
       for (const one of windows) one.release(length)
     }
-    this.#guarded(() => {
-      if (queue.waitingAt === undefined) this.#schedule(queue)
-      this.#drain(window)
+    this.#runAndHandleFault(() => {
+      if (queue.waitingAt === undefined) this.#assignQueueToBestHop(queue)
+      this.#sendWhileWindowHasSpace(window)
       if (target.window !== window) this.#drainWaitingForProxy()
     })
-    this.#forgetIdle(this.#windows, hopKey(hop), window)
-    if (target.node !== undefined) this.#forgetIdle(this.#proxyWindows, target.node, target.window)
+    this.#deleteWindowIfIdle(this.#windows, mapKeyOfHop(hop), window)
+    if (target.node !== undefined) this.#deleteWindowIfIdle(this.#proxyWindows, target.node, target.window)
   }
 
-  #forgetIdle(
+  #deleteWindowIfIdle(
     windows: Map<string, SendWindow<RecipientQueue>>,
     key: string,
     window: SendWindow<RecipientQueue>,
@@ -349,7 +349,7 @@ export class OutboxSender {
   }
 
   /** Sends a message to its target, and returns the outcome, or undefined if that is unknown. */
-  async #deliver({ node }: Target, message: RelayedMessage): Promise<RelayOutcome | undefined> {
+  async #relayToTarget({ node }: NextNodeAndWindow, message: RelayedMessage): Promise<RelayOutcome | undefined> {
     if (node === undefined) return this.#deps.deliverHere(message)
     try {
       const sentAtMs = this.#deps.sentTimes.toDate(message.sentAtMs)
@@ -372,7 +372,7 @@ export class OutboxSender {
   ): Promise<void> {
     const { outbox, timers } = this.#deps
     if (refusal === undefined) {
-      queue.refusals.delete(hopKey(hop))
+      queue.refusals.delete(mapKeyOfHop(hop))
       await outbox.stored(position)
     } else if (refusal.code === 'malformed') await outbox.giveUpOne(position, timers.now())
     else this.#recordRefusal(queue, hop, refusal)
@@ -381,14 +381,14 @@ export class OutboxSender {
   #recordRefusal(queue: RecipientQueue, hop: NextHop, { retryAfterMs }: Refusal): void {
     const nowMs = this.#deps.timers.now()
     // Messages that were sent together are refused together, which counts as one refusal.
-    if (isSkipped(queue, hop, nowMs)) return
-    const count = (queue.refusals.get(hopKey(hop))?.count ?? 0) + 1
+    if (wasRecentlyRefusedByHop(queue, hop, nowMs)) return
+    const count = (queue.refusals.get(mapKeyOfHop(hop))?.count ?? 0) + 1
     const ms = backoffMs(count, this.#deps.random())
     const untilMs = nowMs + Math.max(ms, Math.min(retryAfterMs, outboxBackoffMsMax))
-    queue.refusals.set(hopKey(hop), { count, untilMs })
+    queue.refusals.set(mapKeyOfHop(hop), { count, untilMs })
   }
 
-  #guarded(run: () => void): void {
+  #runAndHandleFault(run: () => void): void {
     try {
       run()
     } catch (fault) {
@@ -408,7 +408,7 @@ export class OutboxSender {
  * Returns whether a hop has recently refused a queue. A wait that is too long means that the clock was set back, and is
  * ignored.
  */
-function isSkipped(queue: RecipientQueue, hop: NextHop, nowMs: number): boolean {
-  const leftMs = (queue.refusals.get(hopKey(hop))?.untilMs ?? 0) - nowMs
+function wasRecentlyRefusedByHop(queue: RecipientQueue, hop: NextHop, nowMs: number): boolean {
+  const leftMs = (queue.refusals.get(mapKeyOfHop(hop))?.untilMs ?? 0) - nowMs
   return leftMs > 0 && leftMs <= outboxBackoffMsMax
 }

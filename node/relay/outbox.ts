@@ -2,14 +2,14 @@
  * Stores the messages that wait to be relayed to another home node, and a limited number of traces of finished ones. A
  * trace reveals neither the recipient nor the time to an attacker with the disk.
  */
-import { equalBytes, plainBytes } from '../../proto/basics/bytes.js'
+import { equalBytes, asPlainUint8Array } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { DeliveryState } from '../../proto/requests/messages.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
 import type { MailboxDatabase } from '../mailboxes/database.js'
 import { isWithinFairShare } from '../mailboxes/fair-share.js'
-import { messageKey, roundUpToHour } from '../mailboxes/message-traces.js'
+import { messageTraceKey, roundUpToHour } from '../mailboxes/message-traces.js'
 import { withStoreFault } from '../store/fault.js'
 import { outboxFullRetryMs, outboxSweptMax } from './limits.js'
 import type { RelayCounts } from './relay-port.js'
@@ -79,7 +79,7 @@ export function openOutbox(database: MailboxDatabase, limits: OutboxLimits): Out
 export class Outbox {
   readonly #database: MailboxDatabase
   readonly #limits: OutboxLimits
-  readonly #statements: ReturnType<typeof prepare>
+  readonly #statements: ReturnType<typeof prepareStatements>
   /** The number and size of the queued messages, by recipient. */
   readonly #usageByRecipient = new Map<string, RecipientUsage>()
   readonly #total = { messages: 0, bytes: 0, records: 0, delivered: 0, expired: 0 }
@@ -87,7 +87,7 @@ export class Outbox {
   constructor(database: MailboxDatabase, limits: OutboxLimits) {
     this.#database = database
     this.#limits = limits
-    this.#statements = prepare(database)
+    this.#statements = prepareStatements(database)
     for (const { recipient, ...usage } of this.#statements.shares.all()) {
       this.#usageByRecipient.set(recipient, usage)
       this.#total.messages += usage.messages
@@ -103,7 +103,7 @@ export class Outbox {
   async take(message: RelayedMessage, expiresAtMs: number): Promise<{ readonly untilMs: number }> {
     this.#database.assertQueueHasSpace()
     const untilMs = await this.#database.write(
-      () => this.#add(message, expiresAtMs),
+      () => this.#enqueueOnceAndGetExpiryMs(message, expiresAtMs),
       message.envelope.length,
     )
     return { untilMs }
@@ -117,7 +117,7 @@ export class Outbox {
   takeOver(message: RelayedMessage, expiresAtMs: number, state: 'stored' | 'fetched'): void {
     const { recipient, messageId, receiptHash, envelope } = message
     const { setWas, remove } = this.#statements
-    const before = this.#find(recipient, messageId)
+    const before = this.#findMessageOrTrace(recipient, messageId)
     if (before !== undefined) assertSameMessage(before, receiptHash)
     const was = before?.was === 'fetched' ? before.was : state
     if (before?.state === 'queued') {
@@ -133,7 +133,7 @@ export class Outbox {
   next(recipient: string, after: number, nowMs: number): QueuedMessage | undefined {
     return withStoreFault('The outbox cannot be read', () => {
       const row = this.#statements.next.get(recipient, after, nowMs)
-      return row && { place: row.place, message: messageOf(row) }
+      return row && { place: row.place, message: messageFromRow(row) }
     })
   }
 
@@ -146,7 +146,7 @@ export class Outbox {
       const keptMs = row.was === 'fetched' ? this.#limits.expiredKeptMs : 0
       this.#replaceWithTrace(row, 'stored', row.expires_at_ms + keptMs)
       this.#database.countWrittenOver(row.bytes)
-      if (row.state === 'queued') this.#countFinished(row)
+      if (row.state === 'queued') this.#subtractFromQueuedCounters(row)
       this.#total.delivered += 1
     })
   }
@@ -160,7 +160,7 @@ export class Outbox {
   }
 
   /** Gives up on all messages for a recipient, and marks them as expired. */
-  giveUp(recipient: string, nowMs: number): Promise<void> {
+  expireAllForRecipient(recipient: string, nowMs: number): Promise<void> {
     return this.#writeInBatches(() => {
       const rows = this.#statements.ofRecipient.all(recipient, outboxSweptMax)
       for (const row of rows) this.#expire(row, nowMs)
@@ -169,7 +169,7 @@ export class Outbox {
   }
 
   /** Marks overdue messages as expired, and deletes traces that are too old or too many. */
-  async sweep(nowMs: number): Promise<void> {
+  async expireOverdueAndPruneTraces(nowMs: number): Promise<void> {
     const { due, forget, forgetFirst } = this.#statements
     await this.#writeInBatches(() => {
       const rows = due.all(nowMs, outboxSweptMax)
@@ -187,7 +187,7 @@ export class Outbox {
   }
 
   stateOf(recipient: string, messageId: Uint8Array, receiptKey: Uint8Array): DeliveryState {
-    const row = withStoreFault('The outbox cannot be read', () => this.#find(recipient, messageId))
+    const row = withStoreFault('The outbox cannot be read', () => this.#findMessageOrTrace(recipient, messageId))
     const isAllowed = row !== undefined && equalBytes(sha256(receiptKey), row.receipt_hash)
     if (!isAllowed) return 'unknown'
     if (row.was === 'fetched') return row.was
@@ -211,9 +211,9 @@ export class Outbox {
   }
 
   /** Queues a message unless it is a repeat, and returns its expiry time. Must run inside a transaction. */
-  #add(message: RelayedMessage, expiresAtMs: number): number {
+  #enqueueOnceAndGetExpiryMs(message: RelayedMessage, expiresAtMs: number): number {
     const { recipient, messageId, envelope, receiptHash } = message
-    const before = this.#find(recipient, messageId)
+    const before = this.#findMessageOrTrace(recipient, messageId)
     if (before !== undefined) assertSameMessage(before, receiptHash)
     if (before?.state === 'expired') throw new RefusedError('stale', 'It has expired.')
     if (before !== undefined) return before.expires_at_ms
@@ -235,12 +235,12 @@ export class Outbox {
       expiresAtMs,
       was,
     })
-    this.#countQueued(recipient, bytes)
+    this.#addToQueuedCounters(recipient, bytes)
   }
 
-  #find(recipient: string, messageId: Uint8Array): OutboxRow | undefined {
+  #findMessageOrTrace(recipient: string, messageId: Uint8Array): OutboxRow | undefined {
     const { find } = this.#statements
-    return find.get(recipient, messageId) ?? find.get('', messageKey(recipient, messageId))
+    return find.get(recipient, messageId) ?? find.get('', messageTraceKey(recipient, messageId))
   }
 
   #assertSpace(recipient: string, bytes: number): void {
@@ -269,7 +269,7 @@ export class Outbox {
     throw new RefusedError('mailbox-full', reason, outboxFullRetryMs)
   }
 
-  #countQueued(recipient: string, bytes: number): void {
+  #addToQueuedCounters(recipient: string, bytes: number): void {
     const usage = this.#usageByRecipient.get(recipient) ?? { messages: 0, bytes: 0 }
     this.#usageByRecipient.set(recipient, usage)
     for (const one of [usage, this.#total]) {
@@ -279,7 +279,7 @@ export class Outbox {
   }
 
   /** Updates the counters for a message that is no longer queued. Must run inside a transaction. */
-  #countFinished(row: FinishingRow): void {
+  #subtractFromQueuedCounters(row: FinishingRow): void {
     const usage = this.#usageByRecipient.get(row.recipient)
     for (const one of usage === undefined ? [this.#total] : [usage, this.#total]) {
       one.messages -= 1
@@ -297,13 +297,13 @@ export class Outbox {
       place: position,
       forget: roundUpToHour(forgetAtMs),
       until: roundUpToHour(expiresAtMs),
-      key: row.state === 'queued' ? messageKey(recipient, messageId) : messageId,
+      key: row.state === 'queued' ? messageTraceKey(recipient, messageId) : messageId,
     })
   }
 
   #expire(row: FinishingRow, nowMs: number): void {
     this.#replaceWithTrace(row, 'expired', nowMs + this.#limits.expiredKeptMs)
-    this.#countFinished(row)
+    this.#subtractFromQueuedCounters(row)
     this.#total.expired += 1
   }
 
@@ -318,21 +318,21 @@ export class Outbox {
  * @throws RefusedError `malformed`
  */
 function assertSameMessage(before: OutboxRow, receiptHash: Uint8Array): void {
-  if (equalBytes(plainBytes(before.receipt_hash), receiptHash)) return
+  if (equalBytes(asPlainUint8Array(before.receipt_hash), receiptHash)) return
   throw new RefusedError('malformed', 'There is already another message with this id.')
 }
 
-function messageOf(row: OutboxRow): RelayedMessage {
+function messageFromRow(row: OutboxRow): RelayedMessage {
   return {
     recipient: row.recipient,
-    messageId: plainBytes(row.message_id),
-    envelope: plainBytes(row.envelope),
-    receiptHash: plainBytes(row.receipt_hash),
+    messageId: asPlainUint8Array(row.message_id),
+    envelope: asPlainUint8Array(row.envelope),
+    receiptHash: asPlainUint8Array(row.receipt_hash),
     sentAtMs: row.sent_at_ms,
   }
 }
 
-function prepare({ sql }: MailboxDatabase) {
+function prepareStatements({ sql }: MailboxDatabase) {
   const known = 'place, recipient, message_id, receipt_hash, bytes, expires_at_ms, state, was'
   return {
     shares: sql.prepare<[], { recipient: string } & RecipientUsage>(

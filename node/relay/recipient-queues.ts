@@ -13,7 +13,7 @@ export interface RecipientQueue {
   cursor: number
   /** The outbox positions of the messages that were sent and not yet answered. */
   readonly underWay: Set<number>
-  /** The next hops that have refused a message, by `hopKey`. */
+  /** The next hops that have refused a message, by `mapKeyOfHop`. */
   readonly refusals: Map<string, { readonly count: number; readonly untilMs: number }>
   /** The number of consecutive attempts that found no next hop. */
   noHopCount: number
@@ -53,10 +53,10 @@ export class RecipientQueues {
     return this.#byHome.get(home) ?? []
   }
 
-  setHomes(queue: RecipientQueue, homes: readonly NodeId[]): void {
+  setHomeNodes(queue: RecipientQueue, homes: readonly NodeId[]): void {
     const { homes: before } = queue
     if (homes.length === before.length && homes.every((home, i) => home === before[i])) return
-    this.#forgetHomes(queue)
+    this.#removeFromHomeNodeIndex(queue)
     queue.homes = homes
     for (const home of homes) {
       const queues = this.#byHome.get(home) ?? new Set()
@@ -65,11 +65,11 @@ export class RecipientQueues {
   }
 
   remove(queue: RecipientQueue): void {
-    this.#forgetHomes(queue)
+    this.#removeFromHomeNodeIndex(queue)
     this.#byRecipient.delete(queue.recipient)
   }
 
-  #forgetHomes(queue: RecipientQueue): void {
+  #removeFromHomeNodeIndex(queue: RecipientQueue): void {
     for (const home of queue.homes) {
       const queues = this.#byHome.get(home)
       queues?.delete(queue)
@@ -78,7 +78,7 @@ export class RecipientQueues {
   }
 }
 
-export function stopWaiting(queue: RecipientQueue): void {
+export function leaveWindowAndCancelSleep(queue: RecipientQueue): void {
   queue.waitingAt?.window.waiting.delete(queue)
   queue.waitingAt = undefined
   queue.cancelSleep?.()

@@ -57,7 +57,7 @@ export function createRelay(deps: RelayDeps): Relay {
 
   function scheduleSweep(): void {
     cancelSweep = timers.after(outboxSweepMs, () => {
-      outbox.sweep(timers.now()).then(
+      outbox.expireOverdueAndPruneTraces(timers.now()).then(
         () => {
           if (!isClosed) scheduleSweep()
         },

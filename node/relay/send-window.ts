@@ -62,15 +62,15 @@ export function createSendWindow<Waiting>(
   let failures = 0
   let cancelPause: (() => void) | undefined
 
-  function wake(): void {
+  function endPauseEarly(): void {
     cancelPause?.()
     cancelPause = undefined
   }
 
   return {
     waiting,
-    wake,
-    close: wake,
+    wake: endPauseEarly,
+    close: endPauseEarly,
     get isDown() {
       return cancelPause !== undefined || (failures > 0 && messages > 0)
     },

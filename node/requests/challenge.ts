@@ -14,7 +14,7 @@ const macBytes = 16
 /** The length of a challenge: timestamp, random bytes and MAC. */
 export const challengeBytes = stampBytes + randomPartBytes + macBytes
 
-export interface Challenges {
+export interface ChallengeIssuer {
   readonly validMs: number
   /** Issues a challenge of 32 bytes that is valid for one sender tag and one purpose. */
   issue(senderTag: SenderTag, purpose: Purpose, nowMs: number): Uint8Array
@@ -30,7 +30,7 @@ export interface Challenges {
 /** The resolution of stamps. It is finer than a millisecond, so that each challenge gets its own, in order. */
 const stampsPerMs = 1_000
 
-export function createChallenges(validMs: number): Challenges {
+export function createChallengeIssuer(validMs: number): ChallengeIssuer {
   const key = randomBytes(32)
   let last = 0
 

@@ -5,21 +5,21 @@ import type { NameLookupResult, StoredCertificate } from '../../cluster/ports.js
 import { RefusedError } from '../../proto/errors.js'
 import type { Presence } from '../../proto/members/presence.js'
 import type { Certificate } from '../../proto/names/certificate.js'
-import { loginKeys } from '../../proto/names/registration.js'
+import { keysAllowedToLogIn } from '../../proto/names/registration.js'
 import type { RequestBody, ResponseBody } from '../../proto/requests/requests.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import type { BlobService } from '../blobs/blob-service.js'
-import type { Invitations } from '../invitations/invitations.js'
+import type { InvitationCodeStore } from '../invitations/invitations.js'
 import { includesDevice } from '../mailboxes/key-packages.js'
 import type { Federation } from '../membership/federation.js'
 import type { MessageService } from '../messages/message-service.js'
-import type { ReplyRoutes, Session } from '../mixnet/reply-routes.js'
+import type { ReplyRoutes, DeviceSessionInfo } from '../mixnet/reply-routes.js'
 import type { ResponseBacklog } from '../mixnet/response-backlog.js'
 import type { NameAges } from '../names/name-ages.js'
-import type { Polls } from '../polls/polls.js'
+import type { PollService } from '../polls/polls.js'
 import type { PushNotificationService } from '../push/push-notification-service.js'
 import type { NodeSettings } from '../settings.js'
-import type { Challenges } from './challenge.js'
+import type { ChallengeIssuer } from './challenge.js'
 import type { PendingRegistrations } from './pending-registrations.js'
 import type { UsedChallenges } from './used-challenges.js'
 
@@ -34,7 +34,7 @@ export interface MixnetEndpoint {
 /** The services that request handlers use. */
 export interface HandlerDeps {
   readonly federation: Federation
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
   readonly settings: NodeSettings
   readonly names: {
     newest(name: string): StoredCertificate | undefined
@@ -45,7 +45,7 @@ export interface HandlerDeps {
   readonly look: (name: string) => NameLookupResult
   readonly undecided: PendingRegistrations
   readonly routes: ReplyRoutes
-  readonly challenges: Challenges
+  readonly challenges: ChallengeIssuer
   readonly takenChallenges: UsedChallenges
   readonly messages: Pick<
     MessageService,
@@ -53,8 +53,8 @@ export interface HandlerDeps {
   >
   readonly shelf: Pick<BlobService, 'put' | 'take' | 'state' | 'isFullOfContacts'>
   readonly rings: Pick<PushNotificationService, 'publicKey' | 'keepAddress' | 'keepNumber'>
-  readonly invitations: Pick<Invitations, 'vouch' | 'leave'>
-  readonly polls: Pick<Polls, 'open' | 'keep' | 'read' | 'draw' | 'sign' | 'cast' | 'page'>
+  readonly invitations: Pick<InvitationCodeStore, 'vouch' | 'leave'>
+  readonly polls: Pick<PollService, 'open' | 'keep' | 'read' | 'draw' | 'sign' | 'cast' | 'page'>
   /** Handles a frame of another protocol (nymCHAT). Resolves when the frame is answered, and never rejects. */
   readonly foreign: (frame: Uint8Array, senderTag: SenderTag) => Promise<void>
   /** The address that this node advertises. It is the default for requests. */
@@ -100,13 +100,13 @@ export function requireNameInUse(deps: HandlerDeps, name: string): Certificate {
  * Returns the session of the request's sender.
  * @throws RefusedError `no-session` if it has none, or its device is no longer listed
  */
-export function requireSession(deps: HandlerDeps, { senderTag, nowMs }: RequestContext): Session {
+export function requireSession(deps: HandlerDeps, { senderTag, nowMs }: RequestContext): DeviceSessionInfo {
   const session = deps.routes.session(senderTag, nowMs)
   if (session !== undefined) {
     const { name, device } = session
     const newest = deps.names.newest(name)?.certificate.registration
     const isInUse = newest !== undefined && newest.action !== 'retire'
-    if (isInUse && includesDevice(loginKeys(newest), device)) return session
+    if (isInUse && includesDevice(keysAllowedToLogIn(newest), device)) return session
     deps.routes.end(name, device)
   }
   throw new RefusedError('no-session', 'You are not logged in. Log in again.')

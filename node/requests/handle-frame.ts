@@ -17,8 +17,8 @@ import {
   type Request,
   type RequestBody,
   type ResponseBody,
-  refusalOf,
-  requestIdOf,
+  toSendableRefusal,
+  tryExtractRequestId,
 } from '../../proto/requests/requests.js'
 import { answerContactWords } from './contact-tokens.js'
 import type { Handler, HandlerDeps, MixnetEndpoint, RequestContext } from './context.js'
@@ -175,8 +175,8 @@ export class FrameHandler {
     const frame = { bytes, senderTag, entrance, nowMs: this.#clock() }
     this.#inFlight += 1
     try {
-      if (bytes[0] === protocolVersion) return await this.#answerCounted(frame)
-      await this.#passForeign(frame)
+      if (bytes[0] === protocolVersion) return await this.#answerAndUpdateCounters(frame)
+      await this.#forwardToNymchatServer(frame)
       return undefined
     } catch (fault) {
       this.#deps.onFault(fault)
@@ -188,7 +188,7 @@ export class FrameHandler {
   }
 
   /** Refuses all further requests with `stopping-down`. */
-  stopTaking(): void {
+  refuseFurtherRequests(): void {
     this.#isStopping = true
   }
 
@@ -204,7 +204,7 @@ export class FrameHandler {
    * Returns whether a response would leave in time. This is checked before any work, and an overloaded node sends no
    * refusal, because that would have to wait too.
    */
-  #isAnswerable(
+  #canRespondInTime(
     { backlog }: MixnetEndpoint,
     { isPreferred }: { readonly isPreferred: boolean },
   ): boolean {
@@ -217,28 +217,28 @@ export class FrameHandler {
    * Passes a frame to the nymCHAT server. Frames beyond a limit are dropped, because its clients know no refusal for
    * that.
    */
-  async #passForeign({ bytes, senderTag, entrance, nowMs }: IncomingFrame): Promise<void> {
+  async #forwardToNymchatServer({ bytes, senderTag, entrance, nowMs }: IncomingFrame): Promise<void> {
     // nymCHAT's clients never repeat a request, so each dropped one leaves a user waiting. They are therefore
     // preferred.
-    if (this.#isStopping || !this.#isAnswerable(entrance, { isPreferred: true })) return
+    if (this.#isStopping || !this.#canRespondInTime(entrance, { isPreferred: true })) return
     if (this.#rateLimits.admit(senderTag, bytes.length, nowMs).kind === 'admitted') {
       this.#counts.foreign += 1
       await this.#deps.foreign(bytes, senderTag)
     } else this.#dropped.flooding += 1
   }
 
-  async #answerCounted(frame: IncomingFrame): Promise<Uint8Array | undefined> {
+  async #answerAndUpdateCounters(frame: IncomingFrame): Promise<Uint8Array | undefined> {
     this.#counts.requests += 1
-    const answer = await this.#answerFrame(frame)
+    const answer = await this.#admitDecodeAndAnswer(frame)
     if (answer === undefined) return undefined
     this.#counts.answers += 1
     this.#rateLimits.answered(frame.senderTag, answer.length, this.#clock())
     return answer
   }
 
-  #answerFrame(frame: IncomingFrame): Promise<Uint8Array> | Uint8Array | undefined {
+  #admitDecodeAndAnswer(frame: IncomingFrame): Promise<Uint8Array> | Uint8Array | undefined {
     const { bytes, senderTag, entrance, nowMs } = frame
-    if (!this.#isAnswerable(entrance, { isPreferred: this.#deps.routes.has(senderTag, nowMs) }))
+    if (!this.#canRespondInTime(entrance, { isPreferred: this.#deps.routes.has(senderTag, nowMs) }))
       return undefined
     const admission = this.#rateLimits.admit(senderTag, bytes.length, nowMs)
     if (admission.kind === 'dropped') {
@@ -247,21 +247,21 @@ export class FrameHandler {
     }
     if (admission.kind === 'refused') {
       const refused = new RefusedError('rate-limited', 'Too many requests.', admission.waitMs)
-      return this.#refuse(bytes, refused)
+      return this.#encodeRefusalOfFrame(bytes, refused)
     }
     if (this.#isStopping) {
-      return this.#refuse(bytes, new RefusedError('stopping-down', 'The node is stopping.', 5_000))
+      return this.#encodeRefusalOfFrame(bytes, new RefusedError('stopping-down', 'The node is stopping.', 5_000))
     }
     let request: Request
     try {
       request = decodeRequest(bytes)
     } catch (error) {
-      return this.#refuse(bytes, error)
+      return this.#encodeRefusalOfFrame(bytes, error)
     }
-    return this.#answerRequest(request, frame)
+    return this.#answerFromCacheOrHandler(request, frame)
   }
 
-  #answerRequest({ id, body }: Request, frame: IncomingFrame): Promise<Uint8Array> | Uint8Array {
+  #answerFromCacheOrHandler({ id, body }: Request, frame: IncomingFrame): Promise<Uint8Array> | Uint8Array {
     const { senderTag, entrance, nowMs } = frame
     this.#deps.routes.recordRequest(
       senderTag,
@@ -275,7 +275,7 @@ export class FrameHandler {
     }
     this.#rateLimits.chargeExtra(senderTag, extraCosts[body.kind] ?? 0, nowMs)
     const context = { senderTag, entrance, requestId: id, nowMs }
-    return this.#answerNew(this.#trimLookupToRate(body, context), context)
+    return this.#answerUncachedRequest(this.#trimLookupToRate(body, context), context)
   }
 
   /** Charges each further name of a lookup as one request, and removes the names that exceed the rate limit. */
@@ -286,17 +286,17 @@ export class FrameHandler {
   }
 
   /** Handles a request that is not in the cache. The response is cached, unless a repeat may get a better one. */
-  #answerNew(request: RequestBody, context: RequestContext): Promise<Uint8Array> | Uint8Array {
+  #answerUncachedRequest(request: RequestBody, context: RequestContext): Promise<Uint8Array> | Uint8Array {
     const { senderTag, requestId, nowMs } = context
-    const body = callHandler(this.#deps, context, request)
+    const body = callHandlerCatchingRefusal(this.#deps, context, request)
     if (!(body instanceof Promise)) {
-      const answer = this.#encode(requestId, body)
+      const answer = this.#encodeAndCountRefusals(requestId, body)
       if (isCacheable(body)) this.#responseCache.set(senderTag, requestId, answer, nowMs)
       return answer
     }
     const answer = body.then(
       (settled) => {
-        const bytes = this.#encode(requestId, settled)
+        const bytes = this.#encodeAndCountRefusals(requestId, settled)
         if (isCacheable(settled)) this.#responseCache.set(senderTag, requestId, bytes, nowMs)
         else this.#responseCache.forget(senderTag, requestId)
         return bytes
@@ -311,22 +311,22 @@ export class FrameHandler {
   }
 
   /** Refuses a frame, of which only the request id is decoded. Without a readable id, the frame gets no response. */
-  #refuse(bytes: Uint8Array, error: unknown): Uint8Array | undefined {
-    const body = refusalBody(error)
-    const requestId = frameId(bytes)
-    if (requestId !== undefined) return this.#encode(requestId, body)
+  #encodeRefusalOfFrame(bytes: Uint8Array, error: unknown): Uint8Array | undefined {
+    const body = refusalResponseOrRethrow(error)
+    const requestId = requestIdOfUndecodedFrame(bytes)
+    if (requestId !== undefined) return this.#encodeAndCountRefusals(requestId, body)
     this.#dropped.unreadable += 1
     return undefined
   }
 
-  #encode(requestId: Uint8Array, body: ResponseBody): Uint8Array {
+  #encodeAndCountRefusals(requestId: Uint8Array, body: ResponseBody): Uint8Array {
     if (body.kind === 'refusal') this.#counts.refusals += 1
     return encodeResponse({ requestId, body })
   }
 }
 
 /** Calls the handler of a request, and turns a refusal into a response. */
-function callHandler(
+function callHandlerCatchingRefusal(
   deps: HandlerDeps,
   context: RequestContext,
   body: RequestBody,
@@ -335,9 +335,9 @@ function callHandler(
   const handler = handlers[body.kind] as Handler<RequestBody['kind']>
   try {
     const answer = handler(deps, context, body)
-    return answer instanceof Promise ? answer.catch(refusalBody) : answer
+    return answer instanceof Promise ? answer.catch(refusalResponseOrRethrow) : answer
   } catch (error) {
-    return refusalBody(error)
+    return refusalResponseOrRethrow(error)
   }
 }
 
@@ -345,18 +345,18 @@ function callHandler(
 const idPrefixBytes = 1 + 2 + 16
 
 /** Returns the request id of a frame that is malformed or too long to decode. */
-function frameId(bytes: Uint8Array): Uint8Array | undefined {
-  const whole = bytes.length <= requestBytesMax ? requestIdOf(bytes) : undefined
-  return whole ?? requestIdOf(bytes.subarray(0, idPrefixBytes))
+function requestIdOfUndecodedFrame(bytes: Uint8Array): Uint8Array | undefined {
+  const whole = bytes.length <= requestBytesMax ? tryExtractRequestId(bytes) : undefined
+  return whole ?? tryExtractRequestId(bytes.subarray(0, idPrefixBytes))
 }
 
 /** The longest wait that a refusal can name: 32 bits of milliseconds, about 49 days. */
 const retryAfterMsMax = 2 ** 32 - 1
 
 /** Converts a RefusedError into a response. Any other error is rethrown. */
-function refusalBody(error: unknown): ResponseBody {
+function refusalResponseOrRethrow(error: unknown): ResponseBody {
   if (!(error instanceof RefusedError)) throw error
-  const refusal = refusalOf(error)
+  const refusal = toSendableRefusal(error)
   const retryAfterMs = Math.min(retryAfterMsMax, Math.ceil(refusal.retryAfterMs))
   return { kind: 'refusal', ...refusal, retryAfterMs }
 }

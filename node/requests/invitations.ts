@@ -8,7 +8,7 @@
  * Refusals: `not-invited`, `busy`. LeaveInvitations also has `no-session`, `not-home`, `not-ready`.
  */
 
-import { notInvited } from '../../cluster/rules/voucher-validity.js'
+import { notInvitedError } from '../../cluster/rules/voucher-validity.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { describeReason } from '../../proto/reasons.js'
@@ -31,7 +31,7 @@ export const answerLeaveInvitations: Handler<'leave-invitations'> = (deps, reque
   if (isHome !== true)
     throw new RefusedError('not-home', 'You can only create invitations at a home node.')
   if (!deps.ages.isOwnedSince(name, request.nowMs - inviterAgeMs, request.nowMs)) {
-    throw notInvited(describeReason({ code: 'inviter-too-new' }))
+    throw notInvitedError(describeReason({ code: 'inviter-too-new' }))
   }
   const { members } = federation.current
   assertIsCountingNode(
@@ -53,5 +53,5 @@ function assertCanVouch({ federation }: HandlerDeps): void {
   const reason = isMember
     ? describeReason({ code: 'registration-open' })
     : describeReason({ code: 'node-not-member' })
-  throw notInvited(reason)
+  throw notInvitedError(reason)
 }

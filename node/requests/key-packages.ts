@@ -11,7 +11,7 @@
  * - TakeKeyPackage: also `rate-limited`, `unknown-name`, `unknown-device`.
  */
 import { RefusedError } from '../../proto/errors.js'
-import { loginKeys } from '../../proto/names/registration.js'
+import { keysAllowedToLogIn } from '../../proto/names/registration.js'
 import { notHomeError } from '../mailboxes/home-node.js'
 import { includesDevice } from '../mailboxes/key-packages.js'
 import { enforceRateLimit } from '../messages/message-rates.js'
@@ -45,7 +45,7 @@ export const answerTakeKeyPackage: Handler<'take-key-package'> = async (
   enforceRateLimit(rates.packagesOfSender, senderTag, nowMs, 'Too many requests for key packages.')
   const registration = home.registration(name)
   if (!home.isHomeOf(registration)) throw notHomeError(notHomeReason)
-  const listed = loginKeys(registration)
+  const listed = keysAllowedToLogIn(registration)
   if (device !== undefined && !includesDevice(listed, device)) {
     throw new RefusedError('unknown-device', 'This device is not added to the name.')
   }

@@ -29,7 +29,7 @@ export const answerLookup: Handler<'lookup'> = (deps, { requestId }, { name, mor
   let body: ResponseBody = { kind: 'lookup', ...first }
   const answered: LookupOutcome[] = []
   for (const further of more) {
-    const outcome = unlessRefused(() => lookUpName(deps, requestId, further))
+    const outcome = undefinedIfRefused(() => lookUpName(deps, requestId, further))
     if (outcome === undefined) break
     answered.push(outcome)
     const longer: ResponseBody = { kind: 'lookup', ...first, more: [...answered] }
@@ -39,7 +39,7 @@ export const answerLookup: Handler<'lookup'> = (deps, { requestId }, { name, mor
   return body
 }
 
-function unlessRefused<T>(work: () => T): T | undefined {
+function undefinedIfRefused<T>(work: () => T): T | undefined {
   try {
     return work()
   } catch (error) {

@@ -13,7 +13,7 @@ export const answerFetch: Handler<'fetch'> = async (deps, request, { after, byte
   const { mailboxes, now, lead } = deps.messages
   await mailboxes.see(name, device, now())
   // Clear the hint before reading the queue, so that any message that arrives later triggers a new one.
-  deps.routes.clearHint(request.senderTag)
+  deps.routes.clearFetchHint(request.senderTag)
   return { kind: 'fetch', ...mailboxes.fetch(name, device, after, bytesMax, lead()) }
 }
 

@@ -9,8 +9,8 @@ import { RefusedError } from '../../proto/errors.js'
 import type { Voucher } from '../../proto/members/voucher.js'
 import type { Registration } from '../../proto/names/registration.js'
 import type { RegisterOutcome, ResponseBody } from '../../proto/requests/requests.js'
-import { type Verified, verified } from '../../proto/signatures/signatures.js'
-import { byteKey } from '../limits/byte-key.js'
+import { type Verified, markAsVerified } from '../../proto/signatures/signatures.js'
+import { bytesToMapKey } from '../limits/byte-key.js'
 import type { ReplyBlockExpiry } from '../mixnet/reply-block-expiry.js'
 import { notifiedLaterMax } from './limits.js'
 
@@ -62,7 +62,7 @@ export function createPendingRegistrations(deps: PendingRegistrationsDeps): Pend
   const { driver, timers, replyBlocksEndMs, pendingMs, undecidedMax, push } = deps
   const claims = new Map<string, PendingClaim>()
 
-  function onAnswer(
+  function notifyWaitersOfOutcome(
     key: string,
     { askers, notifiedLater }: PendingClaim,
     answer: ClaimOutcome,
@@ -70,7 +70,7 @@ export function createPendingRegistrations(deps: PendingRegistrationsDeps): Pend
     claims.delete(key)
     for (const waiter of askers) {
       waiter.cancelTimer()
-      settle(waiter, answer)
+      settleWaitingRequest(waiter, answer)
     }
     if (answer.outcome !== 'certified' && answer.outcome !== 'taken') return
     const { certificate } = answer
@@ -79,7 +79,7 @@ export function createPendingRegistrations(deps: PendingRegistrationsDeps): Pend
     }
   }
 
-  function wait({ askers, notifiedLater }: PendingClaim, id: Uint8Array, senderTag: SenderTag) {
+  function waitForOutcomeOrPending({ askers, notifiedLater }: PendingClaim, id: Uint8Array, senderTag: SenderTag) {
     notifiedLater.delete(senderTag)
     const endMs = replyBlocksEndMs(timers.now())
     return new Promise<RegisterOutcome>((resolve, reject) => {
@@ -99,9 +99,9 @@ export function createPendingRegistrations(deps: PendingRegistrationsDeps): Pend
       return claims.size
     },
     decide(registration, senderTag, voucher) {
-      const key = byteKey(registration.id)
+      const key = bytesToMapKey(registration.id)
       const known = claims.get(key)
-      if (known !== undefined) return wait(known, registration.id, senderTag)
+      if (known !== undefined) return waitForOutcomeOrPending(known, registration.id, senderTag)
       if (claims.size >= undecidedMax) {
         throw new RefusedError(
           'busy',
@@ -111,9 +111,9 @@ export function createPendingRegistrations(deps: PendingRegistrationsDeps): Pend
       }
       const pending: PendingClaim = { askers: new Set(), notifiedLater: new Map() }
       claims.set(key, pending)
-      const outcome = wait(pending, registration.id, senderTag)
-      const claim = verified({ kind: 'registration', registration } as const)
-      driver.submit(claim, (answer) => onAnswer(key, pending, answer), voucher)
+      const outcome = waitForOutcomeOrPending(pending, registration.id, senderTag)
+      const claim = markAsVerified({ kind: 'registration', registration } as const)
+      driver.submit(claim, (answer) => notifyWaitersOfOutcome(key, pending, answer), voucher)
       return outcome
     },
     stopWaiting() {
@@ -127,7 +127,7 @@ export function createPendingRegistrations(deps: PendingRegistrationsDeps): Pend
   }
 }
 
-function settle(waiter: WaitingRequest, answer: ClaimOutcome): void {
+function settleWaitingRequest(waiter: WaitingRequest, answer: ClaimOutcome): void {
   switch (answer.outcome) {
     case 'certified':
     case 'taken':

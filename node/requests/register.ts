@@ -14,19 +14,19 @@ import {
   isFormerOwner,
 } from '../../cluster/rules/validity.js'
 import {
-  expectVoucher,
+  expectCurrentMemberVoucher,
   expectVoucherDay,
-  notInvited,
+  notInvitedError,
   voucherDays,
 } from '../../cluster/rules/voucher-validity.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
-import { expectFederation, manifestOf } from '../../proto/members/manifest.js'
-import { type Voucher, verifyVoucher } from '../../proto/members/voucher.js'
+import { expectSameFederation, manifestAtEpoch } from '../../proto/members/manifest.js'
+import { type Voucher, verifyVoucherSignature } from '../../proto/members/voucher.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import type { Registration } from '../../proto/names/registration.js'
 import { registerSigningBytes } from '../../proto/requests/requests.js'
-import type { Signatures, Verified } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier, Verified } from '../../proto/signatures/signatures.js'
 import type { NodeSettings } from '../settings.js'
 import type { BodyOf, Handler, HandlerDeps, RequestContext } from './context.js'
 
@@ -36,18 +36,18 @@ import type { BodyOf, Handler, HandlerDeps, RequestContext } from './context.js'
  */
 export const answerRegister: Handler<'register'> = async (deps, request, body) => {
   const { registration } = body
-  expectFederation(registration.federationId, deps.federation.chain, 'registration')
+  expectSameFederation(registration.federationId, deps.federation.chain, 'registration')
   deps.challenges.open(body.challenge, request.senderTag, 'register', request.nowMs)
   const newest = deps.names.newest(registration.name)?.certificate
   if (newest !== undefined && newest.registration.sequence >= registration.sequence) {
     const decided = deps.names.certificateAt(registration.name, registration.sequence)
     if (decided !== undefined)
-      return { kind: 'register', ...registerOutcomeOf(registration, decided) }
+      return { kind: 'register', ...certifiedOrTakenOutcome(registration, decided) }
   }
   assertSlotUndecided(registration, newest?.registration)
   const isNext = newest?.registration.sequence === registration.sequence - 1
   const superseded = isNext ? newest?.registration : undefined
-  const voucher = requireVoucher(deps, request, body, superseded)
+  const voucher = verifyVoucherIfRequired(deps, request, body, superseded)
   const claim = verifyClaim(deps, request, body, superseded)
   return { kind: 'register', ...(await deps.undecided.decide(claim, request.senderTag, voucher)) }
 }
@@ -61,7 +61,7 @@ const invitationNeededReason =
  * needed.
  * @throws RefusedError `not-invited`, `bad-signature`, or `invalid-registration` if the voucher is missing
  */
-function requireVoucher(
+function verifyVoucherIfRequired(
   { federation, signatures }: HandlerDeps,
   { nowMs }: RequestContext,
   { registration, voucher }: BodyOf<'register'>,
@@ -72,11 +72,11 @@ function requireVoucher(
   if (superseded !== undefined && isFormerOwner(registration, superseded)) return undefined
   if (voucher === undefined) throw new RefusedError('invalid-registration', invitationNeededReason)
   if (!equalBytes(voucher.registrationId, id))
-    throw notInvited('The invitation was confirmed for another registration.')
-  expectFederation(voucher.federationId, federation.chain, 'voucher')
-  expectVoucher(manifestOf(federation.chain, epoch), voucher, nowMs)
+    throw notInvitedError('The invitation was confirmed for another registration.')
+  expectSameFederation(voucher.federationId, federation.chain, 'voucher')
+  expectCurrentMemberVoucher(manifestAtEpoch(federation.chain, epoch), voucher, nowMs)
   expectVoucherDay(voucher, nowMs, voucherDays - 1)
-  return verifyVoucher(voucher, signatures)
+  return verifyVoucherSignature(voucher, signatures)
 }
 
 /**
@@ -94,7 +94,7 @@ function assertSlotUndecided({ sequence }: Registration, newest: Registration | 
 /**
  * Returns the outcome for a registration whose slot is decided: `certified` if it won, and `taken` if another one did.
  */
-export function registerOutcomeOf(
+export function certifiedOrTakenOutcome(
   registration: Registration,
   { certificate }: { readonly certificate: Certificate },
 ) {
@@ -110,7 +110,7 @@ function verifyClaim(
   superseded: Registration | undefined,
 ): Verified<Registration> {
   expectLiveEpoch(registration, federation.current.epoch)
-  const manifest = manifestOf(federation.chain, registration.epoch)
+  const manifest = manifestAtEpoch(federation.chain, registration.epoch)
   assertFreshRegistration(registration.issuedAtMs, settings, nowMs)
   const claim = expectValidRegistration(registration, manifest, superseded, signatures)
   const nodeKey = federation.nodeKey.publicKey
@@ -127,7 +127,7 @@ function assertChallengeSigned(
   ownerKey: Uint8Array,
   message: Uint8Array,
   signature: Uint8Array,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): void {
   if (signatures.verifyP256(ownerKey, message, signature)) return
   throw new RefusedError('bad-signature', "The challenge is not signed by the claim's owner key.")

@@ -4,7 +4,7 @@
  * docs/protocol/requests.md, "Repeats".
  */
 import type { SenderTag } from '../../client/mixnet/transport.js'
-import { byteKey } from '../limits/byte-key.js'
+import { bytesToMapKey } from '../limits/byte-key.js'
 
 export interface ResponseCacheLimits {
   readonly bytesMax: number
@@ -16,15 +16,15 @@ const entryBytes = 300
 
 type CachedResponse = Promise<Uint8Array> | Uint8Array
 
-interface Entry {
+interface CacheEntry {
   readonly atMs: number
   readonly bytes: number
   readonly answer: CachedResponse
 }
 
-interface Generation {
+interface CacheGeneration {
   readonly sinceMs: number
-  readonly entries: Map<string, Entry>
+  readonly entries: Map<string, CacheEntry>
   bytes: number
 }
 
@@ -47,7 +47,7 @@ export class ResponseCache {
 
   /** Returns the cached response, or the promise of one that is still being computed. */
   get(senderTag: SenderTag, requestId: Uint8Array, nowMs: number): CachedResponse | undefined {
-    const key = keyOf(senderTag, requestId)
+    const key = cacheKeyOf(senderTag, requestId)
     const entry = this.#young.entries.get(key) ?? this.#old.entries.get(key)
     if (entry === undefined || nowMs - entry.atMs > this.#limits.ageMsMax) return undefined
     return entry.answer
@@ -55,8 +55,8 @@ export class ResponseCache {
 
   /** Caches a response, or the promise of one. A response that is too large for a generation is not cached. */
   set(senderTag: SenderTag, requestId: Uint8Array, answer: CachedResponse, nowMs: number): void {
-    const key = keyOf(senderTag, requestId)
-    this.#forget(key)
+    const key = cacheKeyOf(senderTag, requestId)
+    this.#deleteFromBothGenerations(key)
     const bytes = entryBytes + (answer instanceof Uint8Array ? answer.length : 0)
     this.#rotateIfNeeded(bytes, nowMs)
     if (bytes > this.#limits.bytesMax / 2) return
@@ -66,7 +66,7 @@ export class ResponseCache {
 
   /** Drops a response that may differ when the request is repeated, such as `busy`. */
   forget(senderTag: SenderTag, requestId: Uint8Array): void {
-    this.#forget(keyOf(senderTag, requestId))
+    this.#deleteFromBothGenerations(cacheKeyOf(senderTag, requestId))
   }
 
   /** Starts a new generation if the young one is too old, or has no space for `bytes` more. */
@@ -79,7 +79,7 @@ export class ResponseCache {
     this.#young = createGeneration(nowMs)
   }
 
-  #forget(key: string): void {
+  #deleteFromBothGenerations(key: string): void {
     for (const one of [this.#young, this.#old]) {
       const entry = one.entries.get(key)
       if (entry === undefined) continue
@@ -89,11 +89,11 @@ export class ResponseCache {
   }
 }
 
-function createGeneration(sinceMs: number): Generation {
+function createGeneration(sinceMs: number): CacheGeneration {
   return { sinceMs, entries: new Map(), bytes: 0 }
 }
 
 /** Returns the cache key. It is unambiguous, because request ids have a fixed length. */
-function keyOf(senderTag: SenderTag, requestId: Uint8Array): string {
-  return byteKey(requestId) + senderTag
+function cacheKeyOf(senderTag: SenderTag, requestId: Uint8Array): string {
+  return bytesToMapKey(requestId) + senderTag
 }

@@ -10,7 +10,7 @@
  * - Send: also `unknown-name`, `not-ready`, `not-home`, `malformed` (another message has its id), `superseded`,
  *   `stale`, `mailbox-full`, `busy`.
  */
-import { deliveryState } from '../messages/delivery-state.js'
+import { lookUpDeliveryState } from '../messages/delivery-state.js'
 import { enforceRateLimit } from '../messages/message-rates.js'
 import type { Handler } from './context.js'
 
@@ -23,5 +23,5 @@ export const answerSend: Handler<'send'> = async ({ messages }, _request, body) 
 export const answerStatus: Handler<'status'> = ({ messages }, { senderTag, nowMs }, body) => {
   const { recipient, messageId, receiptKey } = body
   enforceRateLimit(messages.rates.states, senderTag, nowMs, 'Too many requests about messages.')
-  return { kind: 'status', state: deliveryState(messages, recipient, messageId, receiptKey) }
+  return { kind: 'status', state: lookUpDeliveryState(messages, recipient, messageId, receiptKey) }
 }

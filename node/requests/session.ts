@@ -12,7 +12,7 @@
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { replyBlocksKept } from '../../proto/limits.js'
-import { loginKeys } from '../../proto/names/registration.js'
+import { keysAllowedToLogIn } from '../../proto/names/registration.js'
 import { type DeviceProof, sessionSigningBytes } from '../../proto/requests/requests.js'
 import { type Handler, type HandlerDeps, type RequestContext, requireNameInUse } from './context.js'
 
@@ -65,7 +65,7 @@ function authenticateDevice(
   const { federation, signatures, takenChallenges } = deps
   const stamp = deps.challenges.open(proof.challenge, senderTag, purpose, nowMs)
   const { registration } = requireNameInUse(deps, proof.name)
-  if (!loginKeys(registration).some((key) => equalBytes(key, proof.device))) {
+  if (!keysAllowedToLogIn(registration).some((key) => equalBytes(key, proof.device))) {
     throw new RefusedError('unknown-device', 'This device is not added to the name.')
   }
   takenChallenges.assertNewer(proof.name, proof.device, stamp)

@@ -3,7 +3,7 @@
  * of order. See docs/protocol/requests.md, "Sessions".
  */
 import { RefusedError } from '../../proto/errors.js'
-import { byteKey } from '../limits/byte-key.js'
+import { bytesToMapKey } from '../limits/byte-key.js'
 import { usedChallengeGenerationMax } from './limits.js'
 
 export interface UsedChallenges {
@@ -27,7 +27,7 @@ export function createUsedChallenges(validMs: number): UsedChallenges {
   /** The highest stamp that was evicted early. Challenges up to it may have been used, so they are refused. */
   let forgottenUpTo = -1
 
-  const keyOf = (name: string, device: Uint8Array) => byteKey(device) + name
+  const keyOf = (name: string, device: Uint8Array) => bytesToMapKey(device) + name
 
   function rotateIfNeeded(nowMs: number): void {
     const aged = nowMs - youngSinceMs >= validMs

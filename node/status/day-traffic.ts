@@ -27,7 +27,7 @@ export function createDayTraffic(elapsedMs: () => number): DayTraffic {
   let hours: HourBucket[] = []
   let before: TransportTraffic = { sentBytes: 0, receivedBytes: 0 }
 
-  function currentBucket(): HourBucket {
+  function getOrCreateCurrentHourBucket(): HourBucket {
     const hour = Math.floor(elapsedMs() / hourMs)
     hours = hours.filter((one) => one.hour > hour - hoursMax)
     const last = hours.at(-1)
@@ -39,13 +39,13 @@ export function createDayTraffic(elapsedMs: () => number): DayTraffic {
 
   return {
     note({ sentBytes, receivedBytes }) {
-      const hour = currentBucket()
-      hour.sentBytes += growth(before.sentBytes, sentBytes)
-      hour.receivedBytes += growth(before.receivedBytes, receivedBytes)
+      const hour = getOrCreateCurrentHourBucket()
+      hour.sentBytes += counterIncreaseAllowingReset(before.sentBytes, sentBytes)
+      hour.receivedBytes += counterIncreaseAllowingReset(before.receivedBytes, receivedBytes)
       before = { sentBytes, receivedBytes }
     },
     get total() {
-      currentBucket()
+      getOrCreateCurrentHourBucket()
       const sum = (bytes: (hour: HourBucket) => number) =>
         hours.reduce((all, one) => all + bytes(one), 0)
       return {
@@ -57,6 +57,6 @@ export function createDayTraffic(elapsedMs: () => number): DayTraffic {
 }
 
 /** Returns how much a counter has grown. A counter that has decreased was reset to 0. */
-function growth(before: number, now: number): number {
+function counterIncreaseAllowingReset(before: number, now: number): number {
   return now < before ? now : now - before
 }

@@ -37,28 +37,28 @@ export interface EpochReport {
 export function createEpochReport(driver: () => Driver, log: Logger): EpochReport {
   let timer: NodeJS.Timeout | undefined
 
-  function stop(): void {
+  function stopProgressTimer(): void {
     clearInterval(timer)
     timer = undefined
   }
 
-  function logProgress(): void {
+  function logEpochChangeProgress(): void {
     const { status } = driver()
     const change = describeEpochChange(status)
     if (change !== undefined) {
       log.info(change)
       return
     }
-    stop()
+    stopProgressTimer()
     log.info({ epoch: status.epoch }, 'changed to the new epoch')
   }
 
   return {
     begin() {
       if (timer !== undefined) return
-      timer = setInterval(logProgress, logIntervalMs)
+      timer = setInterval(logEpochChangeProgress, logIntervalMs)
       timer.unref()
     },
-    stop,
+    stop: stopProgressTimer,
   }
 }

@@ -25,7 +25,7 @@ export interface Health {
 }
 
 export function assessHealth(input: HealthInput): Health {
-  const reasons = [stateFault(input), mixnetFault(input), silenceFault(input)].flatMap(
+  const reasons = [describeStartingOrStopping(input), describeMixnetProblem(input), describeSilenceOfOtherMembers(input)].flatMap(
     (one) => one ?? [],
   )
   return { healthy: reasons.length === 0, reasons }
@@ -35,12 +35,12 @@ export function assessHealth(input: HealthInput): Health {
  * Reports a node that is starting or stopping. One that is catching up is healthy: it answers correctly or refuses
  * meanwhile.
  */
-function stateFault({ state }: HealthInput): string | undefined {
+function describeStartingOrStopping({ state }: HealthInput): string | undefined {
   if (state === 'serving' || state === 'synchronising') return undefined
   return `The node is ${state}.`
 }
 
-function mixnetFault(input: HealthInput): string | undefined {
+function describeMixnetProblem(input: HealthInput): string | undefined {
   const { mixnet, mixnetSinceMs, mixnetReason, nowMs } = input
   if (mixnet === 'connected') return undefined
   const seconds = Math.round(Math.abs(nowMs - mixnetSinceMs) / 1_000)
@@ -49,7 +49,7 @@ function mixnetFault(input: HealthInput): string | undefined {
   return `Clients have not reached this node for ${seconds} s${why}.`
 }
 
-function silenceFault({ hasOthers, memberHeardAtMs, nowMs }: HealthInput): string | undefined {
+function describeSilenceOfOtherMembers({ hasOthers, memberHeardAtMs, nowMs }: HealthInput): string | undefined {
   if (!hasOthers) return undefined
   if (memberHeardAtMs === undefined) return 'No other member has answered since the start.'
   const silentMs = Math.abs(nowMs - memberHeardAtMs)

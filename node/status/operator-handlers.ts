@@ -2,7 +2,7 @@
 import type { MixnetAddresses } from '../addresses/mixnet-addresses.js'
 import { handleMoveRequest } from '../addresses/move-request.js'
 import { generateLoad, type LoadDeps, parseLoadOptions } from '../faults/load-generator.js'
-import { type SteppedClock, setClock } from '../faults/stepped-clock.js'
+import { type SteppedClock, handleShiftClockRequest } from '../faults/stepped-clock.js'
 import {
   handleInvitationsRequest,
   type InvitationAnswersDeps,
@@ -11,7 +11,7 @@ import {
 import { type ReservingDeps, reserveNames } from '../invitations/reserve-names.js'
 import type { Federation } from '../membership/federation.js'
 import { formatGenesisFile } from '../membership/genesis-file.js'
-import type { Membership } from '../membership/membership.js'
+import type { MembershipChangeService } from '../membership/membership.js'
 import { handleMixnetCommand } from '../nym-api/mixnet-command.js'
 import type { MixnetService } from '../nym-api/mixnet-service.js'
 import { OperatorError } from '../operator/protocol.js'
@@ -33,7 +33,7 @@ export interface OperatorQueriesDeps {
   readonly snapshot: () => Iterable<Uint8Array>
   readonly addresses: MixnetAddresses
   readonly federation: Federation
-  readonly membership: Membership
+  readonly membership: MembershipChangeService
   readonly ownMixnet: MixnetService
   readonly invitations: InvitationAnswersDeps & ReservingDeps
   /** The dependencies for fault injection. Undefined if it is off. */
@@ -88,7 +88,7 @@ function createFaultHandlers({ faults }: OperatorQueriesDeps): [string, Operator
   }
   return [
     ['block', { kind: 'json', answer: (args) => setBlockedNodes(faults.overlay, args) }],
-    ['clock', { kind: 'json', answer: (args) => setClock(faults.steppedClock, args) }],
+    ['clock', { kind: 'json', answer: (args) => handleShiftClockRequest(faults.steppedClock, args) }],
     ['load', { kind: 'lines', answer: (args) => generateLoad(faults, parseLoadOptions(args)) }],
   ]
 }

@@ -9,7 +9,7 @@ export function createPerSecondCounter(): PerSecondCounter {
   let amountNow = 0
   let amountBefore = 0
 
-  function rollOver(nowMs: number): void {
+  function advanceToCurrentSecond(nowMs: number): void {
     const now = Math.floor(nowMs / 1_000)
     if (now === second) return
     amountBefore = now === second + 1 ? amountNow : 0
@@ -19,11 +19,11 @@ export function createPerSecondCounter(): PerSecondCounter {
 
   return {
     count(amount, nowMs) {
-      rollOver(nowMs)
+      advanceToCurrentSecond(nowMs)
       amountNow += amount
     },
     lastSecond(nowMs) {
-      rollOver(nowMs)
+      advanceToCurrentSecond(nowMs)
       return amountBefore
     },
   }

@@ -2,7 +2,7 @@
 import type { TransportState, TransportTraffic } from '../../client/mixnet/transport.js'
 import type { Driver, VotingKeys } from '../../cluster/ports.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
-import { gatewayOf } from '../../proto/invites/mixnet-address.js'
+import { gatewayPartOf } from '../../proto/invites/mixnet-address.js'
 import type { NodeState } from '../../proto/members/presence.js'
 import {
   type FormerAddressStatus,
@@ -12,18 +12,18 @@ import type { MixnetAddresses } from '../addresses/mixnet-addresses.js'
 import type { ReplySender } from '../addresses/reply-sender.js'
 import type { BlobService } from '../blobs/blob-service.js'
 import type { BlobCounts } from '../blobs/blob-store.js'
-import type { InvitationCounts, Invitations } from '../invitations/invitations.js'
+import type { InvitationCounts, InvitationCodeStore } from '../invitations/invitations.js'
 import { type Federation, ownMemberEntry, votingKeyFault } from '../membership/federation.js'
 import type { MessageCounts, MessageService } from '../messages/message-service.js'
 import type { ReplyRoutes } from '../mixnet/reply-routes.js'
 import type { MixnetService, MixnetSummary } from '../nym-api/mixnet-service.js'
 import type { DeferredOverlay } from '../peers/peering.js'
-import type { Presences } from '../peers/presences.js'
-import type { PollCounts, Polls } from '../polls/polls.js'
+import type { PresenceTable } from '../peers/presences.js'
+import type { PollCounts, PollService } from '../polls/polls.js'
 import type { PushNotificationService, RingCounts } from '../push/push-notification-service.js'
 import type { FrameCounts, FrameHandler } from '../requests/handle-frame.js'
 import { mixnetOutageGraceMs } from '../settings.js'
-import type { Store } from '../store/store.js'
+import type { NameStore } from '../store/store.js'
 import { programVersion } from '../version.js'
 import { describeEpochChange } from './epoch-report.js'
 import { assessHealth, type Health } from './health.js'
@@ -157,7 +157,7 @@ export function reportedNodeState({ state }: NodeLifecycle, driver: Driver): Nod
 
 export interface StatusDeps {
   readonly federation: Federation
-  readonly store: Store
+  readonly store: NameStore
   readonly routes: ReplyRoutes
   readonly driver: Driver
   readonly frameHandler: FrameHandler
@@ -167,10 +167,10 @@ export interface StatusDeps {
   readonly shelf: Pick<BlobService, 'counts'>
   readonly rings: Pick<PushNotificationService, 'counts'>
   readonly ownMixnet: Pick<MixnetService, 'summary'>
-  readonly invitations: Pick<Invitations, 'counts'>
-  readonly polls: Pick<Polls, 'counts'>
+  readonly invitations: Pick<InvitationCodeStore, 'counts'>
+  readonly polls: Pick<PollService, 'counts'>
   readonly late: DeferredOverlay
-  readonly presences: Presences
+  readonly presences: PresenceTable
   readonly votingKeys: VotingKeys
   readonly faultInjection: boolean
   readonly life: NodeLifecycle
@@ -184,7 +184,7 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
   const { settled, undecided, waiting, exposed, contradicted } = driverStatus
   const { epoch, members, quorum } = federation.current
   const namesRoot = store.namesRoot()
-  const peers = peersOf(deps)
+  const peers = collectPeerStatuses(deps)
   const state = reportedNodeState(lifecycle, driver)
   const change = describeEpochChange(driverStatus)
   const health = checkNodeHealth(deps)
@@ -196,7 +196,7 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
     version: programVersion,
     federationId: bytesToHex(federation.id),
     nodeKey: bytesToHex(federation.nodeKey.publicKey),
-    role: roleOf(federation),
+    role: ownRoleInFederation(federation),
     epoch,
     members: members.length,
     quorum,
@@ -218,7 +218,7 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
     reachability: reachabilityStatus(deps),
     formerAddresses: formerAddressStatuses(addresses.former),
     ...(ownMixnet && { ownMixnet: { nodes: ownMixnet.nodes, failing: ownMixnet.failing } }),
-    ...(federation.current.policy.isByInvitation && { invitations: invitationsOf(deps) }),
+    ...(federation.current.policy.isByInvitation && { invitations: invitationAndVoucherCounts(deps) }),
     ...(polls && { polls }),
     ...store.counts(),
     namesRoot: namesRoot && bytesToHex(namesRoot),
@@ -234,7 +234,7 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
   }
 }
 
-function invitationsOf({ invitations, driver, clock }: StatusDeps) {
+function invitationAndVoucherCounts({ invitations, driver, clock }: StatusDeps) {
   const vouchers = driver.status.vouchers.map(({ member, given, usedTwice }) => {
     return { nodeKey: member, given, usedTwice }
   })
@@ -245,7 +245,7 @@ function reachabilityStatus({ addresses, life: lifecycle }: StatusDeps): Reachab
   const { requestLoop } = addresses.current
   const { isReachable, sinceMs, roundTripMs, probes } = requestLoop.reachability
   return {
-    gateway: gatewayOf(lifecycle.mixnetAddress) ?? null,
+    gateway: gatewayPartOf(lifecycle.mixnetAddress) ?? null,
     reachableSince: isReachable ? new Date(sinceMs).toISOString() : null,
     roundTripMs: roundTripMs === undefined ? null : Math.round(roundTripMs),
     probesSent: probes.sent,
@@ -254,12 +254,12 @@ function reachabilityStatus({ addresses, life: lifecycle }: StatusDeps): Reachab
   }
 }
 
-function roleOf(federation: Federation): NodeStatus['role'] {
+function ownRoleInFederation(federation: Federation): NodeStatus['role'] {
   if (ownMemberEntry(federation) === undefined) return 'mirror'
   return federation.current.members.length === 1 ? 'alone' : 'member'
 }
 
-function peersOf({ federation, driver, late, presences, clock }: StatusDeps): PeerStatus[] {
+function collectPeerStatuses({ federation, driver, late, presences, clock }: StatusDeps): PeerStatus[] {
   return peerStatuses({
     compared: driver.status.peers,
     manifest: federation.current,
@@ -290,7 +290,7 @@ function collectWarnings(
     outboxPercentFull: outbox.percentFull,
     shelfPercentFull: deps.shelf.counts().percentFull,
     clockDoubt: messages.clockDoubt(),
-    outOfReach: currentOutage(deps),
+    outOfReach: currentMixnetOutage(deps),
     droppingMs: Math.max(
       ...deps.addresses.all.map(({ requestLoop }) => requestLoop.backlog.droppingMs),
     ),
@@ -299,7 +299,7 @@ function collectWarnings(
   })
 }
 
-function currentOutage({ addresses, clock }: StatusDeps): MixnetOutage | undefined {
+function currentMixnetOutage({ addresses, clock }: StatusDeps): MixnetOutage | undefined {
   const { reachability } = addresses.current.requestLoop
   const { isReachable, isGatewayConnected, isListed, sinceMs, reason } = reachability
   const passedMs = Math.abs(clock() - sinceMs)

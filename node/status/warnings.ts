@@ -129,7 +129,7 @@ function overloadWarning({ droppingMs }: WarningInput): string | undefined {
 function fullMailboxesWarning({ mailboxesPercentFull: percent }: WarningInput): string | undefined {
   if (percent < almostFullPercent) return undefined
   return (
-    `The mailboxes are ${percent} % full: ${describeFullness(percent)}. Increase ` +
+    `The mailboxes are ${percent} % full: ${describeEffectOfFullStore(percent)}. Increase ` +
     '--mailboxes-megabytes.'
   )
 }
@@ -137,7 +137,7 @@ function fullMailboxesWarning({ mailboxesPercentFull: percent }: WarningInput): 
 function fullBlobStoreWarning({ shelfPercentFull: percent }: WarningInput): string | undefined {
   if (percent < almostFullPercent) return undefined
   return (
-    `The file storage is ${percent} % full: ${describeFullness(percent)}. Increase ` +
+    `The file storage is ${percent} % full: ${describeEffectOfFullStore(percent)}. Increase ` +
     '--shelf-megabytes.'
   )
 }
@@ -145,13 +145,13 @@ function fullBlobStoreWarning({ shelfPercentFull: percent }: WarningInput): stri
 function fullOutboxWarning({ outboxPercentFull: percent }: WarningInput): string | undefined {
   if (percent < almostFullPercent) return undefined
   return (
-    `The outbox for messages to other nodes is ${percent} % full: ${describeFullness(percent)}. ` +
+    `The outbox for messages to other nodes is ${percent} % full: ${describeEffectOfFullStore(percent)}. ` +
     'It empties when the other nodes are back: check peers to see which are down.'
   )
 }
 
 /** Describes the effect of a store being this full. The 75 % threshold comes from mailboxes/fair-share.ts. */
-function describeFullness(percent: number): string {
+function describeEffectOfFullStore(percent: number): string {
   return percent < 100
     ? 'above 75 %, names with a lot of data cannot store more'
     : 'nothing more can be stored'
@@ -190,7 +190,7 @@ function exposedMembersWarning({ manifest, driver }: WarningInput): string | und
   const exposed = driver.exposed.length
   if (exposed === 0) return undefined
   const tolerated = faultsTolerated(manifest.members.length)
-  const keys = driver.exposed.flatMap((i) => shortKey(manifest, i)).join(', ')
+  const keys = driver.exposed.flatMap((i) => shortMemberKeyOrEmpty(manifest, i)).join(', ')
   const advice = 'Remove or replace them: rookery-node propose remove NODEKEY.'
   if (exposed <= tolerated)
     return `There is proof that ${exposed} of at most ${tolerated} tolerated members broke the rules: ${keys}. ${advice}`
@@ -200,7 +200,7 @@ function exposedMembersWarning({ manifest, driver }: WarningInput): string | und
   )
 }
 
-function shortKey({ members }: Manifest, index: number): string[] {
+function shortMemberKeyOrEmpty({ members }: Manifest, index: number): string[] {
   const key = members[index]?.nodeKey
   return key === undefined ? [] : [Buffer.from(key.subarray(0, 4)).toString('hex')]
 }

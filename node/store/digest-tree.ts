@@ -56,7 +56,7 @@ export class DigestTree {
    * Splits the buckets until they are small enough for `names` names. Nodes keep their indexes, so known digests stay
    * valid.
    */
-  splitFor(names: number): void {
+  splitBucketsForNameCount(names: number): void {
     let bits = this.#bucketBits
     while (names > this.#bucketNamesMax * 2 ** bits && bits < bucketBitsMax) bits += 1
     if (bits === this.#bucketBits) return
@@ -93,37 +93,37 @@ export class DigestTree {
   }
 
   summary(node: number): RangeSummary {
-    this.#refresh(node)
+    this.#recomputeDigestIfNeeded(node)
     const count = this.#counts[node] ?? 0
     if (count === 0) return emptySummary
-    return { count, digest: Uint8Array.from(this.#digestOf(node)) }
+    return { count, digest: Uint8Array.from(this.#storedDigestView(node)) }
   }
 
-  #digestOf(node: number): Buffer {
+  #storedDigestView(node: number): Buffer {
     return this.#digests.subarray(node * hashBytes, (node + 1) * hashBytes)
   }
 
-  #refresh(node: number): void {
+  #recomputeDigestIfNeeded(node: number): void {
     if (this.#states[node] === known) return
     if (node >= 2 ** this.#bucketBits) {
-      const { count, digest } = this.#readBucket(...this.#slotsOf(node))
+      const { count, digest } = this.#readBucket(...this.#firstAndLastSlotOfBucket(node))
       this.#counts[node] = count
       this.#digests.set(digest, node * hashBytes)
     } else {
       const left = 2 * node
-      this.#refresh(left)
-      this.#refresh(left + 1)
+      this.#recomputeDigestIfNeeded(left)
+      this.#recomputeDigestIfNeeded(left + 1)
       const [ofLeft, ofRight] = [this.#counts[left] ?? 0, this.#counts[left + 1] ?? 0]
       this.#counts[node] = ofLeft + ofRight
       if (ofLeft > 0 && ofRight > 0) {
-        hashChildrenInto(this.#digests, node, this.#digestOf(left), this.#digestOf(left + 1))
-      } else this.#digests.set(this.#digestOf(ofLeft > 0 ? left : left + 1), node * hashBytes)
+        hashChildrenInto(this.#digests, node, this.#storedDigestView(left), this.#storedDigestView(left + 1))
+      } else this.#digests.set(this.#storedDigestView(ofLeft > 0 ? left : left + 1), node * hashBytes)
     }
     this.#states[node] = known
   }
 
   /** Returns the first and the last slot that a bucket can contain. */
-  #slotsOf(bucket: number): [Uint8Array, Uint8Array] {
+  #firstAndLastSlotOfBucket(bucket: number): [Uint8Array, Uint8Array] {
     const width = 2 ** (24 - this.#bucketBits)
     const first = (bucket - 2 ** this.#bucketBits) * width
     const [from, to] = [Buffer.alloc(hashBytes), Buffer.alloc(hashBytes, 0xff)]
@@ -137,13 +137,13 @@ export class DigestTree {
     const records: Buffer[] = []
     for (let low = 0; low < rangesPerRow; low++) {
       const node = storedCount + firstByte * rangesPerRow + low
-      this.#refresh(node)
+      this.#recomputeDigestIfNeeded(node)
       const count = this.#counts[node] ?? 0
       if (count === 0) continue
       const record = Buffer.alloc(recordBytes)
       record.writeUInt8(low)
       record.writeUInt32BE(count, 1)
-      record.set(this.#digestOf(node), 5)
+      record.set(this.#storedDigestView(node), 5)
       records.push(record)
     }
     return Buffer.concat(records)
@@ -167,7 +167,7 @@ export class DigestTree {
   }
 
   /** Encodes the ranges with this first byte, each followed by those of its descendants whose digests are known. */
-  saveBuckets(firstByte: number): Buffer {
+  encodeBucketsRow(firstByte: number): Buffer {
     const nodesOfRange = this.#states.length / storedCount - 1
     const row = Buffer.alloc(rangesPerRow * nodesOfRange * nodeBytes)
     let at = 0
@@ -175,7 +175,7 @@ export class DigestTree {
       if (this.#states[node] !== known) return
       row.writeUInt32BE(node, at)
       row.writeUInt32BE(this.#counts[node] ?? 0, at + 4)
-      row.set(this.#digestOf(node), at + 8)
+      row.set(this.#storedDigestView(node), at + 8)
       at += nodeBytes
       write(2 * node)
       write(2 * node + 1)
@@ -188,7 +188,7 @@ export class DigestTree {
    * Loads a row that `saveBuckets` has encoded. Call this after `load`. A range's descendants are used only if its
    * digest is unchanged.
    */
-  loadBuckets(row: Buffer): void {
+  loadBucketsRow(row: Buffer): void {
     // Ignore a damaged row. Its buckets can be read again from the index.
     if (row.length % nodeBytes !== 0) return
     let isUnchanged = false
@@ -196,7 +196,7 @@ export class DigestTree {
       const node = row.readUInt32BE(at)
       const digest = row.subarray(at + 8, at + nodeBytes)
       if (node < 2 * storedCount) {
-        isUnchanged = this.#states[node] === known && digest.equals(this.#digestOf(node))
+        isUnchanged = this.#states[node] === known && digest.equals(this.#storedDigestView(node))
       } else if (isUnchanged && node < this.#states.length) {
         this.#counts[node] = row.readUInt32BE(at + 4)
         this.#digests.set(digest, node * hashBytes)

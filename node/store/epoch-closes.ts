@@ -5,7 +5,7 @@
  */
 import type Database from 'better-sqlite3'
 import type { CloseContentPage, CloseWithContent } from '../../cluster/ports.js'
-import { equalBytes, plainBytes } from '../../proto/basics/bytes.js'
+import { equalBytes, asPlainUint8Array } from '../../proto/basics/bytes.js'
 import {
   type CertifiedList,
   type CertifiedSlot,
@@ -14,10 +14,10 @@ import {
   decodeEpochClose,
   encodeCloseContentPart,
   encodeEpochClose,
-  type Lock,
+  type SlotLock,
 } from '../../proto/decisions/epoch-close.js'
 import { partCertifiedMax } from '../../proto/limits.js'
-import { verified } from '../../proto/signatures/signatures.js'
+import { markAsVerified } from '../../proto/signatures/signatures.js'
 import { StoreFault, withStoreFault } from './fault.js'
 
 /** The number of locks in one stored part. A lock takes up to 15 KiB. */
@@ -26,20 +26,20 @@ const locksPerPart = 48
 const partsDeletedMax = 8
 
 export class EpochCloseStore {
-  readonly #statements: ReturnType<typeof prepare>
+  readonly #statements: ReturnType<typeof prepareStatements>
   /** The epoch before which parts may still have to be deleted. Undefined if none are left. */
   #droppedBefore: number | undefined
 
   /** @param settled The newest epoch in which the node has settled. */
   constructor(database: Database.Database, settled: number) {
-    this.#statements = prepare(database)
+    this.#statements = prepareStatements(database)
     this.#droppedBefore = settled - 1
   }
 
   /**
    * Stores a page of certified slots ahead of the CLOSE that it belongs to. A repeated page replaces the stored one.
    */
-  addPage({ epoch, member, from, certified }: CloseContentPage): void {
+  addCertifiedSlotsPage({ epoch, member, from, certified }: CloseContentPage): void {
     if (from % partCertifiedMax !== 0) throw new StoreFault(`A page that begins at ${from}.`)
     const bytes = encodeCloseContentPart({ certified, locks: [] })
     this.#statements.addPart.run(epoch, member, from / partCertifiedMax, bytes)
@@ -74,16 +74,16 @@ export class EpochCloseStore {
   /** Returns the CLOSEs of an epoch with their content, sorted by member. */
   of(epoch: number): CloseWithContent[] {
     const { of, hasParts } = this.#statements
-    const all = of.all(epoch).map(({ bytes }) => decodeEpochClose(plainBytes(bytes)))
+    const all = of.all(epoch).map(({ bytes }) => decodeEpochClose(asPlainUint8Array(bytes)))
     const paged = all.filter(({ member }) => hasParts.get(epoch, member) !== undefined)
     return all.map((closing) => {
       const { member, certifiedCount, certifiedRoot } = closing
       const holder = paged.includes(closing)
         ? closing
         : paged.find((one) => equalBytes(one.certifiedRoot, certifiedRoot))
-      const certified = this.pages(epoch, holder?.member ?? member, certifiedCount)
-      const locks = this.#locksOf(epoch, member, pageCountOf(certifiedCount))
-      return { closing: verified(closing), cover: verified({ certified, locks }) }
+      const certified = this.lazyCertifiedSlotList(epoch, holder?.member ?? member, certifiedCount)
+      const locks = this.#readLocksFromPartsOnward(epoch, member, pageCountOf(certifiedCount))
+      return { closing: markAsVerified(closing), cover: markAsVerified({ certified, locks }) }
     })
   }
 
@@ -91,7 +91,7 @@ export class EpochCloseStore {
    * Returns a member's certified slots as a list that is read from disk on demand. They are the first parts, all full
    * except the last.
    */
-  pages(epoch: number, member: number, length: number): CertifiedList {
+  lazyCertifiedSlotList(epoch: number, member: number, length: number): CertifiedList {
     return new StoredCertifiedList(member, length, (page) =>
       withStoreFault(
         'A closing cannot be read',
@@ -101,7 +101,7 @@ export class EpochCloseStore {
   }
 
   /** Deletes the CLOSEs of epochs before `epoch`. A node that has settled serves only those by which it settled. */
-  dropBefore(epoch: number): void {
+  deleteClosesBeforeEpoch(epoch: number): void {
     this.#statements.drop.run(epoch)
     this.#droppedBefore = epoch
   }
@@ -113,8 +113,8 @@ export class EpochCloseStore {
     if (changes === 0) this.#droppedBefore = undefined
   }
 
-  #locksOf(epoch: number, member: number, from: number): Lock[] {
-    const locks: Lock[] = []
+  #readLocksFromPartsOnward(epoch: number, member: number, from: number): SlotLock[] {
+    const locks: SlotLock[] = []
     for (let index = from; ; index++) {
       const read = this.#readPart(epoch, member, index)
       if (read === undefined) return locks
@@ -124,11 +124,11 @@ export class EpochCloseStore {
 
   #readPart(epoch: number, member: number, index: number): CloseContentPart | undefined {
     const row = this.#statements.part.get(epoch, member, index)
-    return row && decodeCloseContentPart(plainBytes(row.bytes))
+    return row && decodeCloseContentPart(asPlainUint8Array(row.bytes))
   }
 }
 
-function prepare(database: Database.Database) {
+function prepareStatements(database: Database.Database) {
   return {
     add: database.prepare<[number, number, Uint8Array]>(
       'INSERT INTO closings (epoch, member, bytes) VALUES (?, ?, ?) ON CONFLICT DO NOTHING',

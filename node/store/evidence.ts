@@ -3,7 +3,7 @@
  * docs/protocol/deciding.md, "Evidence".
  */
 import type Database from 'better-sqlite3'
-import { plainBytes } from '../../proto/basics/bytes.js'
+import { asPlainUint8Array } from '../../proto/basics/bytes.js'
 import { decodeEvidence, type Evidence, encodeEvidence } from '../../proto/decisions/evidence.js'
 
 export interface EvidenceStore {
@@ -21,15 +21,15 @@ export function createEvidenceStore(database: Database.Database): EvidenceStore 
   )
   return {
     add(evidence) {
-      const { epoch, member } = accusedBy(evidence)
+      const { epoch, member } = accusedMemberAndEpoch(evidence)
       add.run(epoch, member, evidence.kind, encodeEvidence(evidence))
     },
-    all: () => all.all().map(({ bytes }) => decodeEvidence(plainBytes(bytes))),
+    all: () => all.all().map(({ bytes }) => decodeEvidence(asPlainUint8Array(bytes))),
   }
 }
 
 /** Returns the member that a verified piece of evidence exposes, and the epoch. */
-function accusedBy(evidence: Evidence): { readonly epoch: number; readonly member: number } {
+function accusedMemberAndEpoch(evidence: Evidence): { readonly epoch: number; readonly member: number } {
   switch (evidence.kind) {
     case 'votes':
       return { epoch: evidence.first.vote.epoch, member: evidence.first.proof.member }

@@ -3,7 +3,7 @@ import { closeSync, existsSync, openSync } from 'node:fs'
 import type Database from 'better-sqlite3'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import { withStoreFault } from './fault.js'
-import { migrate } from './migrations.js'
+import { migrateToLatestSchema } from './migrations.js'
 import { WriteAheadLog } from './write-ahead-log.js'
 
 export interface LazyDatabaseSchema {
@@ -31,7 +31,7 @@ export function openLazyDatabase(path: string, schema: LazyDatabaseSchema): Data
       // A rewrite of the database would otherwise briefly put its data into the system's temporary folder.
       database.pragma('temp_store = MEMORY')
       database.pragma('trusted_schema = OFF')
-      migrate(database, schema.migrations, schema.applicationId)
+      migrateToLatestSchema(database, schema.migrations, schema.applicationId)
       return database
     } catch (error) {
       database.close()
@@ -76,20 +76,20 @@ export class LazyDatabase {
 
   /** Runs a statement, and returns the number of rows that it changed. */
   run(sql: string, ...values: readonly unknown[]): number {
-    return this.#writing((database) => database.prepare(sql).run(...values).changes)
+    return this.#writeOrFault((database) => database.prepare(sql).run(...values).changes)
   }
 
   /** Runs `write` in one transaction. */
   together<Result>(write: () => Result): Result {
-    return this.#writing((database) => database.transaction(write)())
+    return this.#writeOrFault((database) => database.transaction(write)())
   }
 
   /**
    * Empties the write-ahead log, which reveals what was written together until it is overwritten.
    * @returns False if another connection is reading. Try again later in that case.
    */
-  emptyLog(): boolean {
-    return this.#writing((database) => new WriteAheadLog(database).empty())
+  tryEmptyWriteAheadLog(): boolean {
+    return this.#writeOrFault((database) => new WriteAheadLog(database).empty())
   }
 
   /**
@@ -98,7 +98,7 @@ export class LazyDatabase {
    * @returns False if the disk has no space for a second copy. That is no reason to stop the node.
    */
   rewriteInKeyOrder(): boolean {
-    return this.#writing((database) => {
+    return this.#writeOrFault((database) => {
       try {
         database.exec('VACUUM')
         return true
@@ -114,7 +114,7 @@ export class LazyDatabase {
     this.#database = undefined
   }
 
-  #writing<Result>(write: (database: Database.Database) => Result): Result {
+  #writeOrFault<Result>(write: (database: Database.Database) => Result): Result {
     return withStoreFault(`${this.#schema.what} cannot be written`, () => write(this.#sql))
   }
 }

@@ -7,7 +7,7 @@ export class LockedError extends Error {
   override readonly name = 'LockedError'
 }
 
-export interface Lock {
+export interface ExclusiveFileLock {
   release(): void
 }
 
@@ -16,7 +16,7 @@ export interface Lock {
  * `kill -9` leaves no stale lock.
  * @throws LockedError if another process, or this one, holds the lock
  */
-export function takeLock(path: string): Lock {
+export function acquireExclusiveFileLock(path: string): ExclusiveFileLock {
   const database = openSqlite(path, { timeout: lockBusyTimeoutMs })
   try {
     // Nothing is ever written, so no journal file is needed.

@@ -109,7 +109,7 @@ export const schemaVersion = migrations.length
  * @param onUpgrade Called before data that an older version has written is changed.
  * @throws StoreFault if the database belongs to another program, or a newer version has written it
  */
-export function migrate(
+export function migrateToLatestSchema(
   database: Database.Database,
   steps: readonly string[] = migrations,
   applicationId = storeApplicationId,

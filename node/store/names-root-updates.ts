@@ -1,11 +1,11 @@
 /** Updates the names root in the background between requests, one of its 256 parts at a time. */
-import type { Store } from './store.js'
+import type { NameStore } from './store.js'
 
 /** The most parts hashed in one round, which is all of them. Parts that are up to date cost nothing. */
 const partsPerRound = 256
 
 export interface NamesRootUpdatesDeps {
-  readonly store: Pick<Store, 'advanceNamesRoot'>
+  readonly store: Pick<NameStore, 'advanceNamesRoot'>
   readonly everyMs: number
   readonly onFault: (fault: unknown) => void
 }
@@ -18,7 +18,7 @@ export function startNamesRootUpdates({
 }: NamesRootUpdatesDeps): () => void {
   let next: NodeJS.Immediate | undefined
 
-  function advance(partsLeft: number): void {
+  function advanceNamesRootInSteps(partsLeft: number): void {
     next = undefined
     try {
       if (store.advanceNamesRoot(1) || partsLeft <= 1) return
@@ -28,7 +28,7 @@ export function startNamesRootUpdates({
       return
     }
     // Yield, so that requests that have arrived meanwhile go first.
-    next = setImmediate(advance, partsLeft - 1)
+    next = setImmediate(advanceNamesRootInSteps, partsLeft - 1)
   }
 
   function stop(): void {
@@ -37,9 +37,9 @@ export function startNamesRootUpdates({
   }
 
   const rounds = setInterval(() => {
-    if (next === undefined) advance(partsPerRound)
+    if (next === undefined) advanceNamesRootInSteps(partsPerRound)
   }, everyMs)
   rounds.unref()
-  advance(partsPerRound)
+  advanceNamesRootInSteps(partsPerRound)
   return stop
 }

@@ -20,7 +20,7 @@ import { hashBytes } from '../../proto/limits.js'
 import { DigestTree, rangesPerRow, storedBits, storedCount } from './digest-tree.js'
 import { StoreFault } from './fault.js'
 import { hasTable } from './migrations.js'
-import { splitSlotPairs, summarizeSlots } from './range-hashes.js'
+import { splitSlotPairs, countAndDigestOfSlots } from './range-hashes.js'
 
 /** This table is created on first use and not by a migration, so that older versions can still open the store. */
 const bucketTable = `CREATE TABLE IF NOT EXISTS bucket_digests (
@@ -66,7 +66,7 @@ export function openRangeDigests(
     )
     .pluck()
   const stored = hasTable(database, 'range_digests') ? prepareDigestStatements(database) : undefined
-  const tree = new DigestTree(bucketNamesMax, (from, to) => summarizeSlots(between(from, to)))
+  const tree = new DigestTree(bucketNamesMax, (from, to) => countAndDigestOfSlots(certifiedSlotsBetween(from, to)))
   /** The first bytes whose ranges have changed since the digests were last written. */
   const changed = new Set<number>()
   const changedSinceStart = new Set<number>()
@@ -76,14 +76,14 @@ export function openRangeDigests(
   for (const { buckets } of (stored?.fresh ?? selectAllSlotPrefixes(database)).iterate()) {
     for (let at = 0; at < buckets.length; at += rangeBytes) {
       const range = buckets.readUInt16BE(at)
-      mark(range)
+      recordSlotAddedToRange(range)
       tree.stale(storedCount + range)
     }
   }
-  tree.splitFor(count)
-  for (const row of readSavedBuckets(database)) tree.loadBuckets(row)
+  tree.splitBucketsForNameCount(count)
+  for (const row of readSavedBuckets(database)) tree.loadBucketsRow(row)
 
-  function mark(range: number): void {
+  function recordSlotAddedToRange(range: number): void {
     count += 1
     fresh += 1
     const firstByte = Math.floor(range / rangesPerRow)
@@ -91,17 +91,17 @@ export function openRangeDigests(
     changedSinceStart.add(firstByte)
   }
 
-  function between(from: Uint8Array, to: Uint8Array): CertifiedSlot[] {
+  function certifiedSlotsBetween(from: Uint8Array, to: Uint8Array): CertifiedSlot[] {
     return splitSlotPairs(Buffer.from(pairs.all(from, to).join(''), 'hex'))
   }
 
-  function read(prefix: RangePrefix): CertifiedSlot[] {
+  function certifiedSlotsWithPrefix(prefix: RangePrefix): CertifiedSlot[] {
     const bound = (digit: string) => Buffer.from(prefix.padEnd(2 * hashBytes, digit), 'hex')
-    return between(bound('0'), bound('f'))
+    return certifiedSlotsBetween(bound('0'), bound('f'))
   }
 
   /** Writes the digests of all changed ranges, and clears `fresh_slots`, which they include from then on. */
-  function save({ put, dropFresh }: DigestStatements): void {
+  function saveChangedDigests({ put, dropFresh }: DigestStatements): void {
     for (const firstByte of changed) put.run(firstByte, tree.save(firstByte))
     dropFresh.run()
     changed.clear()
@@ -113,10 +113,10 @@ export function openRangeDigests(
       return count
     },
     summary(prefix) {
-      if (4 * prefix.length > storedBits) return summarizeSlots(read(prefix))
+      if (4 * prefix.length > storedBits) return countAndDigestOfSlots(certifiedSlotsWithPrefix(prefix))
       return tree.summary(16 ** prefix.length + Number.parseInt(prefix || '0', 16))
     },
-    pairs: read,
+    pairs: certifiedSlotsWithPrefix,
     add(slots) {
       if (slots.length === 0) return
       if (stored === undefined)
@@ -124,12 +124,12 @@ export function openRangeDigests(
       const buckets = Buffer.alloc(rangeBytes * slots.length)
       for (const [i, slot] of slots.entries()) {
         buckets.set(slot.subarray(0, rangeBytes), rangeBytes * i)
-        mark(buckets.readUInt16BE(rangeBytes * i))
+        recordSlotAddedToRange(buckets.readUInt16BE(rangeBytes * i))
         tree.markSlotStale(slot)
       }
-      tree.splitFor(count)
+      tree.splitBucketsForNameCount(count)
       stored.addFresh.run(buckets)
-      if (fresh >= freshMax) save(stored)
+      if (fresh >= freshMax) saveChangedDigests(stored)
     },
     advance(firstBytesMax) {
       let left = firstBytesMax
@@ -146,10 +146,10 @@ export function openRangeDigests(
     leave() {
       if (stored === undefined || !tree.isSplit || changedSinceStart.size === 0) return
       database.transaction(() => {
-        save(stored)
+        saveChangedDigests(stored)
         database.exec(bucketTable)
         const put = database.prepare('INSERT OR REPLACE INTO bucket_digests VALUES (?, ?)')
-        for (const firstByte of changedSinceStart) put.run(firstByte, tree.saveBuckets(firstByte))
+        for (const firstByte of changedSinceStart) put.run(firstByte, tree.encodeBucketsRow(firstByte))
       })()
     },
   }

@@ -6,14 +6,14 @@ import { hash } from 'node:crypto'
 import { emptySummary, type RangeSummary } from '../../cluster/rules/range-set.js'
 import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import { hashBytes } from '../../proto/limits.js'
-import { domainBytes } from '../../proto/signatures/domains.js'
+import { domainSeparatedBytes } from '../../proto/signatures/domains.js'
 import { StoreFault } from './fault.js'
 
 /** The size of a pair: a slot, and the id of the registration certified in it. */
 const pairBytes = 2 * hashBytes
 
 /** A leaf is hashed in the layout that protobuf gives two fields of 32 bytes. */
-const leafStart = Buffer.concat([Buffer.of(0), domainBytes('certified-leaf'), Buffer.of(0x0a, 32)])
+const leafStart = Buffer.concat([Buffer.of(0), domainSeparatedBytes('certified-leaf'), Buffer.of(0x0a, 32)])
 const leaf = Buffer.concat([
   leafStart,
   Buffer.alloc(hashBytes),
@@ -51,9 +51,9 @@ export function splitSlotPairs({ buffer, byteOffset, length }: Buffer): Certifie
  * Returns the count and digest of a list of pairs.
  * @param pairs Sorted by slot.
  */
-export function summarizeSlots(pairs: readonly CertifiedSlot[]): RangeSummary {
+export function countAndDigestOfSlots(pairs: readonly CertifiedSlot[]): RangeSummary {
   if (pairs.length === 0) return emptySummary
-  const digest = Uint8Array.from(Buffer.from(digestOf(pairs, 0, pairs.length), digestEncoding))
+  const digest = Uint8Array.from(Buffer.from(merkleDigestOfSlotRange(pairs, 0, pairs.length), digestEncoding))
   return { count: pairs.length, digest }
 }
 
@@ -61,7 +61,7 @@ export function summarizeSlots(pairs: readonly CertifiedSlot[]): RangeSummary {
  * Returns the digest of the pairs from `from` up to `to`. They fork at the first bit in which the first and last slot
  * differ.
  */
-function digestOf(pairs: readonly CertifiedSlot[], from: number, to: number): string {
+function merkleDigestOfSlotRange(pairs: readonly CertifiedSlot[], from: number, to: number): string {
   const [first, last] = [pairs[from], pairs[to - 1]]
   if (first === undefined || last === undefined) throw new RangeError('No pairs')
   if (to - from === 1) {
@@ -74,8 +74,8 @@ function digestOf(pairs: readonly CertifiedSlot[], from: number, to: number): st
   const bit = 0x80 >> (Math.clz32((first.slot[at] ?? 0) ^ (last.slot[at] ?? 0)) - 24)
   let fork = from + 1
   while (((pairs[fork]?.slot[at] ?? 0) & bit) === 0) fork += 1
-  const left = digestOf(pairs, from, fork)
-  const right = digestOf(pairs, fork, to)
+  const left = merkleDigestOfSlotRange(pairs, from, fork)
+  const right = merkleDigestOfSlotRange(pairs, fork, to)
   join.write(left, 1, digestEncoding)
   join.write(right, 1 + hashBytes, digestEncoding)
   return hash('sha256', join, digestEncoding)

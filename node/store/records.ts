@@ -1,6 +1,6 @@
 /** The store's encodings for data that has none of its own in proto/. */
-import { plainBytes } from '../../proto/basics/bytes.js'
-import { decodeExact, encode, type MessageType } from '../../proto/codec.js'
+import { asPlainUint8Array } from '../../proto/basics/bytes.js'
+import { decodeCanonical, encode, type MessageType } from '../../proto/codec.js'
 import { type ProvenVote, provenVoteToWire, readProvenVote } from '../../proto/decisions/votes.js'
 import * as wire from '../../proto/wire.js'
 import { StoreFault } from './fault.js'
@@ -44,7 +44,7 @@ export function unpackRecords(column: Uint8Array): Uint8Array[] {
  * @throws RefusedError if it is damaged
  */
 export function decodeRecord<Message>(type: MessageType<Message>, bytes: Uint8Array): Message {
-  return decodeExact(type, plainBytes(bytes), bytes.length, 'Record')
+  return decodeCanonical(type, asPlainUint8Array(bytes), bytes.length, 'Record')
 }
 
 export function encodeProvenVote(vote: ProvenVote): Uint8Array {

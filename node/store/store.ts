@@ -7,19 +7,19 @@ import type {
   CloseWithContent,
   MemberStore,
   StoredCertificate,
-  Writes,
+  TurnWrites,
   WrittenCertificate,
 } from '../../cluster/ports.js'
 import type { RangeSet } from '../../cluster/rules/range-set.js'
 import type { Slot } from '../../cluster/rules/slot.js'
-import { equalBytes, hexToBytes, plainBytes } from '../../proto/basics/bytes.js'
+import { equalBytes, hexToBytes, asPlainUint8Array } from '../../proto/basics/bytes.js'
 import type { CertifiedList, CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import type { Evidence } from '../../proto/decisions/evidence.js'
 import {
   type CertifiedManifest,
   decodeCertifiedManifest,
   encodeCertifiedManifest,
-  manifestSlot,
+  manifestSlotId,
 } from '../../proto/members/manifest.js'
 import type { Voucher } from '../../proto/members/voucher.js'
 import { decodeCertificate, encodeCertificate } from '../../proto/names/certificate.js'
@@ -27,7 +27,7 @@ import { RecentEntries } from '../limits/recent-entries.js'
 import { StoreFault, withStoreFault } from './fault.js'
 import { cachedAbsentNamesMax } from './limits.js'
 import { createMemberState, type MemberState } from './member-state.js'
-import { checkSchemaVersion, migrate } from './migrations.js'
+import { checkSchemaVersion, migrateToLatestSchema } from './migrations.js'
 import { openRangeDigests, type RangeDigests } from './range-digests.js'
 import { splitSlotPairs } from './range-hashes.js'
 import type { OwnMembership } from './undecided-slots.js'
@@ -50,7 +50,7 @@ export interface StoreOptions {
 }
 
 /** The database of names. Every method may throw a StoreFault, after which the store must not be used. */
-export interface Store extends MemberStore {
+export interface NameStore extends MemberStore {
   /** Returns whether a registration with this id is certified, under any name. It scans all certificates. */
   hasCertified(registrationId: Uint8Array): boolean
   /** Adds the next epoch's manifest, durably. */
@@ -65,7 +65,7 @@ export interface Store extends MemberStore {
    * Truncates a write-ahead log that has grown because of a long reader in another process, once that reader has
    * finished.
    */
-  shrinkLog(): void
+  shrinkWriteAheadLog(): void
   /** Yields the encoding of every certificate, sorted by (name, sequence), as of the start of the iteration. */
   certificates(): IterableIterator<Uint8Array>
   close(): void
@@ -84,7 +84,7 @@ const cachedNamesDefault = 10_000
  * with synchronous=NORMAL, and flushes the log itself.
  * @throws StoreFault if the database belongs to another program or a newer version, or is damaged
  */
-export function openStore(path: string, options: StoreOptions = {}): Store {
+export function openNameStore(path: string, options: StoreOptions = {}): NameStore {
   return withStoreFault('The store cannot be opened', () => {
     const readonly = options.readonly ?? false
     const database = openSqlite(path, { readonly, fileMustExist: readonly })
@@ -95,7 +95,7 @@ export function openStore(path: string, options: StoreOptions = {}): Store {
       database.pragma('synchronous = FULL')
       database.pragma('trusted_schema = OFF')
       if (!readonly) {
-        migrate(database)
+        migrateToLatestSchema(database)
         database.pragma('synchronous = NORMAL')
       }
       return new SqliteStore(database, options)
@@ -106,15 +106,15 @@ export function openStore(path: string, options: StoreOptions = {}): Store {
   })
 }
 
-class SqliteStore implements Store {
+class SqliteStore implements NameStore {
   readonly #database: Database.Database
-  readonly #statements: ReturnType<typeof prepare>
+  readonly #statements: ReturnType<typeof prepareStatements>
   readonly #newest: RecentEntries<string, StoredCertificate>
   /** The names known to be absent. This is a separate cache, so that lookups of unknown names evict no certificates. */
   readonly #absent = new RecentEntries<string, true>(cachedAbsentNamesMax)
   readonly #options: StoreOptions
   #digests: RangeDigests | undefined
-  readonly #commit: (writes: Writes) => readonly WrittenCertificate[]
+  readonly #commit: (writes: TurnWrites) => readonly WrittenCertificate[]
   readonly #namesRoot: () => Uint8Array
   #member: MemberState | undefined
   #manifests: readonly CertifiedManifest[] | undefined
@@ -125,15 +125,15 @@ class SqliteStore implements Store {
     this.#options = options
     this.#database = database
     this.#log = new WriteAheadLog(database)
-    this.#statements = prepare(database)
+    this.#statements = prepareStatements(database)
     this.#newest = new RecentEntries(options.cachedNamesMax ?? cachedNamesDefault)
-    this.#commit = database.transaction((writes: Writes) => this.#write(writes))
+    this.#commit = database.transaction((writes: TurnWrites) => this.#applyWritesInTransaction(writes))
     this.#namesRoot = database.transaction(() => this.#ranges.summary('').digest)
   }
 
   /** The member's state. It is prepared on first use, so that a store with an older schema can still be inspected. */
   get #state(): MemberState {
-    this.#member ??= createMemberState(this.#database, (epoch) => this.#membershipIn(epoch))
+    this.#member ??= createMemberState(this.#database, (epoch) => this.#ownMembershipInEpoch(epoch))
     return this.#member
   }
 
@@ -149,13 +149,13 @@ class SqliteStore implements Store {
     this.#manifests ??= withStoreFault('Manifests cannot be read', () =>
       this.#statements.manifests
         .all()
-        .map(({ bytes }) => decodeCertifiedManifest(plainBytes(bytes))),
+        .map(({ bytes }) => decodeCertifiedManifest(asPlainUint8Array(bytes))),
     )
     return this.#manifests
   }
 
   addManifest(one: CertifiedManifest): void {
-    this.#runWrite('A manifest cannot be stored', () => {
+    this.#writeOrResetCaches('A manifest cannot be stored', () => {
       this.#addManifest(one)
       this.#log.flush()
     })
@@ -166,7 +166,7 @@ class SqliteStore implements Store {
     if (cached !== undefined) return cached
     if (this.#absent.get(name)) return undefined
     const stored = withStoreFault('A certificate cannot be read', () =>
-      decodeRow(this.#statements.newest.get(name)),
+      decodeCertificateRow(this.#statements.newest.get(name)),
     )
     if (stored === undefined) this.#absent.set(name, true)
     else this.#newest.set(name, stored)
@@ -179,7 +179,7 @@ class SqliteStore implements Store {
     if (sequence > newestSequence) return undefined
     if (sequence === newestSequence) return newest
     return withStoreFault('A certificate cannot be read', () =>
-      decodeRow(this.#statements.at.get(name, sequence)),
+      decodeCertificateRow(this.#statements.at.get(name, sequence)),
     )
   }
 
@@ -191,14 +191,14 @@ class SqliteStore implements Store {
 
   certificateOf(slot: Uint8Array): StoredCertificate | undefined {
     return withStoreFault('A certificate cannot be read', () =>
-      decodeRow(this.#statements.ofSlot.get(slot)),
+      decodeCertificateRow(this.#statements.ofSlot.get(slot)),
     )
   }
 
   encodedOf(slot: Uint8Array): EncodedCertificate | undefined {
     return withStoreFault('A certificate cannot be read', () => {
       const row = this.#statements.ofSlot.get(slot)
-      return row && { bytes: plainBytes(row.bytes), storedAtMs: row.stored_at_ms }
+      return row && { bytes: asPlainUint8Array(row.bytes), storedAtMs: row.stored_at_ms }
     })
   }
 
@@ -217,7 +217,7 @@ class SqliteStore implements Store {
   idOf(slot: Uint8Array): Uint8Array | undefined {
     return withStoreFault('A certified slot cannot be read', () => {
       const id = this.#statements.idOf.get(slot)
-      return id && plainBytes(id)
+      return id && asPlainUint8Array(id)
     })
   }
 
@@ -238,7 +238,7 @@ class SqliteStore implements Store {
 
   coverPages(epoch: number, member: number, length: number): CertifiedList {
     return withStoreFault('Closings cannot be read', () =>
-      this.#state.closings.pages(epoch, member, length),
+      this.#state.closings.lazyCertifiedSlotList(epoch, member, length),
     )
   }
 
@@ -260,8 +260,8 @@ class SqliteStore implements Store {
     return withStoreFault('Vouchers cannot be read', () => this.#state.vouchers.all())
   }
 
-  commit(writes: Writes, onDurable: () => void): void {
-    const added = this.#runWrite('What was decided cannot be stored', () => {
+  commit(writes: TurnWrites, onDurable: () => void): void {
+    const added = this.#writeOrResetCaches('What was decided cannot be stored', () => {
       const certificates = this.#commit(writes)
       // This also makes all earlier commits durable, because they share one log.
       if (writes.mayBeLost !== true) this.#log.flush()
@@ -272,7 +272,7 @@ class SqliteStore implements Store {
   }
 
   /** Runs a write. If it fails, discards the in-memory state that the failed transaction has changed. */
-  #runWrite<Result>(what: string, change: () => Result): Result {
+  #writeOrResetCaches<Result>(what: string, change: () => Result): Result {
     const before = this.#manifests
     try {
       return withStoreFault(what, change)
@@ -284,25 +284,25 @@ class SqliteStore implements Store {
   }
 
   /** Applies the writes inside a transaction, and returns the certificates that are new. */
-  #write(writes: Writes): readonly WrittenCertificate[] {
+  #applyWritesInTransaction(writes: TurnWrites): readonly WrittenCertificate[] {
     const state = this.#state
     for (const one of writes.manifests) this.#addManifest(one)
     for (const number of writes.batchNumbers) state.raiseBatchNumber(number)
     for (const slot of writes.slots) state.slots.put(slot)
     for (const slot of writes.dropped) state.slots.drop(hexToBytes(slot))
     for (const { manifest } of writes.manifests) {
-      state.slots.drop(manifestSlot(manifest.federationId, manifest.epoch))
+      state.slots.drop(manifestSlotId(manifest.federationId, manifest.epoch))
     }
-    const added = writes.certificates.filter((one) => this.#addCertificate(one))
+    const added = writes.certificates.filter((one) => this.#addCertificateIfNew(one))
     this.#ranges.add(added.map(({ certificate }) => certificate.registration.slot))
     for (const { certificate } of writes.certificates) {
       state.slots.drop(certificate.registration.slot)
     }
-    for (const page of writes.coverPages ?? []) state.closings.addPage(page)
+    for (const page of writes.coverPages ?? []) state.closings.addCertifiedSlotsPage(page)
     for (const one of writes.closings) state.closings.add(one)
     if (writes.settled !== undefined) {
       state.settle(writes.settled)
-      state.closings.dropBefore(writes.settled - 1)
+      state.closings.deleteClosesBeforeEpoch(writes.settled - 1)
     }
     state.closings.dropSomeParts()
     for (const one of writes.evidence) state.evidence.add(one)
@@ -325,13 +325,13 @@ class SqliteStore implements Store {
    * @returns False if the slot is already certified for the same registration. The earlier storage time is then kept.
    * @throws StoreFault if it is certified for another one. Whatever caused that, nothing may be built on it.
    */
-  #addCertificate({ certificate, storedAtMs, encoded }: WrittenCertificate): boolean {
+  #addCertificateIfNew({ certificate, storedAtMs, encoded }: WrittenCertificate): boolean {
     const { name, sequence, slot, id } = certificate.registration
     const bytes = encoded ?? encodeCertificate(certificate)
     const { addCertificate, at, setStoredAt } = this.#statements
     const { changes } = addCertificate.run(name, sequence, slot, id, bytes, storedAtMs)
     if (changes === 1) return true
-    const before = decodeRow(at.get(name, sequence))
+    const before = decodeCertificateRow(at.get(name, sequence))
     if (before !== undefined && equalBytes(before.certificate.registration.id, id)) {
       if (storedAtMs < before.storedAtMs) {
         setStoredAt.run(storedAtMs, name, sequence)
@@ -359,7 +359,7 @@ class SqliteStore implements Store {
     if (sequence === 0) this.#counts.names += 1
   }
 
-  #membershipIn(epoch: number): OwnMembership {
+  #ownMembershipInEpoch(epoch: number): OwnMembership {
     const manifest = this.manifests()[epoch]?.manifest
     const { nodeKey } = this.#options
     if (manifest === undefined)
@@ -386,12 +386,12 @@ class SqliteStore implements Store {
     return withStoreFault('The names root cannot be computed', () => this.#ranges.advance(partsMax))
   }
 
-  shrinkLog(): void {
-    withStoreFault('The log cannot be emptied', () => this.#log.shrink())
+  shrinkWriteAheadLog(): void {
+    withStoreFault('The log cannot be emptied', () => this.#log.truncateIfOversized())
   }
 
   *certificates(): IterableIterator<Uint8Array> {
-    for (const { bytes } of this.#statements.all.iterate()) yield plainBytes(bytes)
+    for (const { bytes } of this.#statements.all.iterate()) yield asPlainUint8Array(bytes)
   }
 
   close(): void {
@@ -405,7 +405,7 @@ class SqliteStore implements Store {
   }
 }
 
-function prepare(database: Database.Database) {
+function prepareStatements(database: Database.Database) {
   return {
     manifests: database.prepare<[], { bytes: Buffer }>(
       'SELECT bytes FROM manifests ORDER BY epoch',
@@ -449,8 +449,8 @@ function prepare(database: Database.Database) {
   }
 }
 
-function decodeRow(row: CertificateRow | undefined): StoredCertificate | undefined {
+function decodeCertificateRow(row: CertificateRow | undefined): StoredCertificate | undefined {
   if (row === undefined) return undefined
-  const certificate = decodeCertificate(plainBytes(row.bytes))
+  const certificate = decodeCertificate(asPlainUint8Array(row.bytes))
   return { certificate, storedAtMs: row.stored_at_ms }
 }

@@ -20,7 +20,7 @@ import { proposalToWire, readProposal } from '../../proto/decisions/proposal.js'
 import { proofToWire, readProof, type VoteProof } from '../../proto/decisions/votes.js'
 import { hashBytes } from '../../proto/limits.js'
 import { decodeClaim, encodeClaim } from '../../proto/names/claim.js'
-import { verified } from '../../proto/signatures/signatures.js'
+import { markAsVerified } from '../../proto/signatures/signatures.js'
 import * as wire from '../../proto/wire.js'
 import { StoreFault } from './fault.js'
 import {
@@ -74,13 +74,13 @@ export function createUndecidedSlots(
   const drop = database.prepare<[Uint8Array]>('DELETE FROM slots WHERE slot = ?')
   const all = database.prepare<[], SlotRow>('SELECT * FROM slots ORDER BY slot')
   return {
-    put: (slot) => put.run(rowOf(slot, membershipIn(slot.epoch))),
+    put: (slot) => put.run(slotToRow(slot, membershipIn(slot.epoch))),
     drop: (slot) => drop.run(slot),
-    all: () => all.all().map(slotOf),
+    all: () => all.all().map(slotFromRow),
   }
 }
 
-function rowOf(slot: Slot, { federationId, member }: OwnMembership): SlotRow {
+function slotToRow(slot: Slot, { federationId, member }: OwnMembership): SlotRow {
   const { epoch, round, step } = slot
   const locked = encodePolka(slot.locked)
   const votes = slot.votes
@@ -102,19 +102,19 @@ function rowOf(slot: Slot, { federationId, member }: OwnMembership): SlotRow {
   }
 }
 
-function slotOf(row: SlotRow): Slot {
+function slotFromRow(row: SlotRow): Slot {
   const { epoch, round } = row
   const slot = Uint8Array.from(expectLength(row.slot, hashBytes, 'Slot'))
   const claims = unpackRecords(row.claims).map((bytes): [Hex, ValidClaim] => {
     const claim = decodeClaim(bytes)
-    return [valueOfClaim(claim), verified(claim)]
+    return [valueOfClaim(claim), markAsVerified(claim)]
   })
   return {
     slot,
     key: bytesToHex(slot),
     epoch,
     round,
-    step: stepOf(row.step),
+    step: parseConsensusStep(row.step),
     locked: row.locked === null ? undefined : decodePolka(row.locked),
     valid: row.valid === null ? undefined : decodePolka(row.valid),
     claims: new Map(claims),
@@ -124,7 +124,7 @@ function slotOf(row: SlotRow): Slot {
   }
 }
 
-function stepOf(text: string): Step {
+function parseConsensusStep(text: string): Step {
   if (text === 'propose' || text === 'prevote' || text === 'precommit') return text
   throw new StoreFault(`A slot is in step ${text}.`)
 }
@@ -169,5 +169,5 @@ function decodeVote(bytes: Uint8Array): KnownVote {
 function decodeProposal(bytes: Uint8Array): KnownProposal {
   const proposal = readProposal(decodeRecord(wire.SignedProposal, bytes))
   const { round, value, validRound } = proposal
-  return { round, value: bytesToHex(value), validRound, proposal: verified(proposal) }
+  return { round, value: bytesToHex(value), validRound, proposal: markAsVerified(proposal) }
 }

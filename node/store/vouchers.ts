@@ -3,8 +3,8 @@
  * voucher, so that older versions can still open the store of a federation with open registration.
  */
 import type Database from 'better-sqlite3'
-import type { Writes } from '../../cluster/ports.js'
-import { plainBytes } from '../../proto/basics/bytes.js'
+import type { TurnWrites } from '../../cluster/ports.js'
+import { asPlainUint8Array } from '../../proto/basics/bytes.js'
 import { decodeVoucher, encodeVoucher, type Voucher } from '../../proto/members/voucher.js'
 import { hasTable } from './migrations.js'
 
@@ -20,7 +20,7 @@ const table = `CREATE TABLE IF NOT EXISTS vouchers (
 
 export interface VoucherStore {
   all(): readonly Voucher[]
-  take(vouchers: NonNullable<Writes['vouchers']>): void
+  take(vouchers: NonNullable<TurnWrites['vouchers']>): void
 }
 
 export function createVoucherStore(database: Database.Database): VoucherStore {
@@ -28,7 +28,7 @@ export function createVoucherStore(database: Database.Database): VoucherStore {
     all() {
       if (!hasTable(database, 'vouchers')) return []
       const rows = database.prepare<[], { bytes: Uint8Array }>('SELECT bytes FROM vouchers').all()
-      return rows.map(({ bytes }) => decodeVoucher(plainBytes(bytes)))
+      return rows.map(({ bytes }) => decodeVoucher(asPlainUint8Array(bytes)))
     },
     take({ taken, firstDay }) {
       database.exec(table)

@@ -71,14 +71,14 @@ export class WriteAheadLog {
   empty(): boolean {
     this.offloadIfLarge()
     if (this.#mover !== undefined) return false
-    return this.#withoutWaiting(() => {
+    return this.#withZeroBusyTimeout(() => {
       const [done] = this.#database.pragma('wal_checkpoint(TRUNCATE)') as { busy: number }[]
       return done?.busy === 0
     })
   }
 
   /** Empties the log if it has grown beyond `logSpareBytes`. */
-  shrink(): void {
+  truncateIfOversized(): void {
     if (this.#bytes > logSpareBytes) this.empty()
   }
 
@@ -86,21 +86,21 @@ export class WriteAheadLog {
    * Runs `work` under the write lock if the log is empty. The database file is then complete, and no other process can change it.
    * @returns whether `work` ran
    */
-  whileEmpty(work: () => void): boolean {
+  runLockedIfEmpty(work: () => void): boolean {
     const locked = this.#database.transaction(() => {
       if (this.#bytes > 0) return false
       work()
       return true
     })
     try {
-      return this.#withoutWaiting(() => locked.immediate())
+      return this.#withZeroBusyTimeout(() => locked.immediate())
     } catch (error) {
       if (error instanceof Error && 'code' in error && error.code === 'SQLITE_BUSY') return false
       throw error
     }
   }
 
-  #withoutWaiting<Result>(work: () => Result): Result {
+  #withZeroBusyTimeout<Result>(work: () => Result): Result {
     const timeoutMs = Number(this.#database.pragma('busy_timeout', { simple: true }))
     this.#database.pragma('busy_timeout = 0')
     try {

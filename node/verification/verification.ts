@@ -42,7 +42,7 @@ interface PoolWorker {
   chain: ManifestChain | undefined
 }
 
-export function createVerification(options: VerificationOptions = {}): ClosableVerification {
+export function createVerificationWorkerPool(options: VerificationOptions = {}): ClosableVerification {
   return new WorkerVerification(options)
 }
 
@@ -71,7 +71,7 @@ class WorkerVerification implements ClosableVerification {
   }
 
   open(certificates: readonly EncodedCertificate[], chain: ManifestChain, done: OnVerified): void {
-    const poolWorker = certificates.length < this.#batchMin ? undefined : this.#pickWorker()
+    const poolWorker = certificates.length < this.#batchMin ? undefined : this.#leastBusyOrNewWorker()
     if (poolWorker === undefined) {
       setImmediate(done, undefined)
       return
@@ -84,21 +84,21 @@ class WorkerVerification implements ClosableVerification {
   async close(): Promise<void> {
     this.#isClosed = true
     clearTimeout(this.#idleTimer)
-    await this.#endAll()
+    await this.#terminateAllWorkers()
   }
 
   /**
    * Returns the least busy worker, or starts another if all are busy and the limit allows it. Undefined if none can
    * take a job.
    */
-  #pickWorker(): PoolWorker | undefined {
+  #leastBusyOrNewWorker(): PoolWorker | undefined {
     if (this.#isClosed || this.#failures >= verificationFailuresMax) return undefined
     let best: PoolWorker | undefined
     for (const one of this.#workers) {
       if (best === undefined || one.jobs.size < best.jobs.size) best = one
     }
     const isBusy = best === undefined || best.jobs.size > 0
-    if (isBusy && this.#workers.size < this.#threads) return this.#start()
+    if (isBusy && this.#workers.size < this.#threads) return this.#startWorker()
     return best !== undefined && best.jobs.size < verificationJobsMax ? best : undefined
   }
 
@@ -110,17 +110,17 @@ class WorkerVerification implements ClosableVerification {
   ): void {
     if (poolWorker.chain !== chain) {
       poolWorker.chain = chain
-      post(poolWorker, { kind: 'chain', manifests: chain.map(encodeCertifiedManifest) })
+      postToWorker(poolWorker, { kind: 'chain', manifests: chain.map(encodeCertifiedManifest) })
     }
     const job = this.#jobs++
     poolWorker.jobs.set(job, done)
     poolWorker.worker.ref()
     const bytes = concatBytes(...certificates.map((one) => one.bytes))
     const lengths = certificates.map((one) => one.bytes.length)
-    post(poolWorker, { kind: 'open', job, bytes, lengths }, [bytes.buffer as ArrayBuffer])
+    postToWorker(poolWorker, { kind: 'open', job, bytes, lengths }, [bytes.buffer as ArrayBuffer])
   }
 
-  #start(): PoolWorker {
+  #startWorker(): PoolWorker {
     const worker = new Worker(this.#program)
     const poolWorker: PoolWorker = { worker, jobs: new Map(), chain: undefined }
     this.#workers.add(poolWorker)
@@ -138,7 +138,7 @@ class WorkerVerification implements ClosableVerification {
     })
     worker.on('exit', () => {
       if (this.#workers.delete(poolWorker)) this.#failures += 1
-      abandonJobs(poolWorker)
+      completeJobsAsUnverified(poolWorker)
     })
     return poolWorker
   }
@@ -148,20 +148,20 @@ class WorkerVerification implements ClosableVerification {
     if (this.#isClosed || this.#idleTimer !== undefined || isBusy) return
     this.#idleTimer = setTimeout(() => {
       this.#idleTimer = undefined
-      void this.#endAll()
+      void this.#terminateAllWorkers()
     }, this.#idleMs)
     this.#idleTimer.unref()
   }
 
-  async #endAll(): Promise<void> {
+  async #terminateAllWorkers(): Promise<void> {
     const ending = [...this.#workers]
     this.#workers.clear()
-    for (const poolWorker of ending) abandonJobs(poolWorker)
+    for (const poolWorker of ending) completeJobsAsUnverified(poolWorker)
     await Promise.all(ending.map(({ worker }) => worker.terminate()))
   }
 }
 
-function post(
+function postToWorker(
   { worker }: PoolWorker,
   message: VerificationRequest,
   transferred: ArrayBuffer[] = [],
@@ -170,7 +170,7 @@ function post(
 }
 
 /** Completes a worker's pending jobs with undefined, which means that nothing was verified. */
-function abandonJobs(poolWorker: PoolWorker): void {
+function completeJobsAsUnverified(poolWorker: PoolWorker): void {
   const waiting = [...poolWorker.jobs.values()]
   poolWorker.jobs.clear()
   for (const done of waiting) done(undefined)

@@ -34,14 +34,14 @@ async function verifyBatch(
   let at = 0
   const certificates = lengths.map((length) => {
     at += length
-    return tryDecode(bytes.subarray(at - length, at))
+    return tryDecodeCertificate(bytes.subarray(at - length, at))
   })
   await preloadP256Keys(certificates.flatMap((one) => one?.registration.ownerKey ?? []))
-  const holds = certificates.map((one) => isValid(one, known))
+  const holds = certificates.map((one) => isCertificateValidInChain(one, known))
   port?.postMessage({ job, holds } satisfies VerificationResult)
 }
 
-function tryDecode(bytes: Uint8Array): Certificate | undefined {
+function tryDecodeCertificate(bytes: Uint8Array): Certificate | undefined {
   let certificate: Certificate | undefined
   catchRefusal(() => {
     certificate = decodeCertificate(bytes)
@@ -49,7 +49,7 @@ function tryDecode(bytes: Uint8Array): Certificate | undefined {
   return certificate
 }
 
-function isValid(certificate: Certificate | undefined, known: ManifestChain | undefined): boolean {
+function isCertificateValidInChain(certificate: Certificate | undefined, known: ManifestChain | undefined): boolean {
   if (certificate === undefined || known === undefined) return false
   return catchRefusal(() => openCertificate(certificate, known, signatures)) === undefined
 }

@@ -4,7 +4,7 @@
  * Returns a bit set in which the given indices are set.
  * @param count The total number of bits.
  */
-export function bitsOf(indices: Iterable<number>, count: number): Uint8Array {
+export function packIndicesIntoBitSet(indices: Iterable<number>, count: number): Uint8Array {
   const bits = new Uint8Array(Math.ceil(count / 8))
   for (const index of indices) bits[index >> 3] = (bits[index >> 3] ?? 0) | (1 << (index & 7))
   return bits

@@ -70,14 +70,14 @@ export function compareBytes(a: Uint8Array, b: Uint8Array): number {
 }
 
 /** Encodes a 32-bit integer as big-endian, like all integers in signed or hashed bytes outside protobuf. */
-export function uint32Bytes(value: number): Uint8Array {
+export function uint32BigEndianBytes(value: number): Uint8Array {
   // Avoid DataView: accessing the buffer of a small array moves it off the heap, which is slow.
   const bytes = new Uint8Array(4)
   for (let i = 0; i < 4; i++) bytes[i] = value >>> (24 - 8 * i)
   return bytes
 }
 
-export function uint64Bytes(value: number): Uint8Array {
+export function uint64BigEndianBytes(value: number): Uint8Array {
   const bytes = new Uint8Array(8)
   new DataView(bytes.buffer).setBigUint64(0, BigInt(value))
   return bytes
@@ -95,7 +95,7 @@ export function asciiBytes(text: string): Uint8Array {
 }
 
 /** Returns a plain Uint8Array over the same memory. The subarrays of a Buffer would otherwise be Buffers too. */
-export function plainBytes(bytes: Uint8Array): Uint8Array {
+export function asPlainUint8Array(bytes: Uint8Array): Uint8Array {
   if (Object.getPrototypeOf(bytes) === Uint8Array.prototype) return bytes
   return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length)
 }

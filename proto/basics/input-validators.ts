@@ -32,7 +32,7 @@ function createValidator(what: string, isValid: (value: unknown) => boolean): In
 
 function wrongTypeError(name: string, what: string, value: unknown): InputError {
   if (value === undefined) return new InputError(`${name} is missing: it must be ${what}.`)
-  return new InputError(`${name} must be ${what}, not ${typeNameOf(value)}.`)
+  return new InputError(`${name} must be ${what}, not ${describeTypeOf(value)}.`)
 }
 
 export const text = createValidator('text', (value) => typeof value === 'string')
@@ -85,13 +85,13 @@ export const milliseconds: InputValidator = {
   },
 }
 
-export function wholeNumber(min: number, max: number): InputValidator {
+export function integerRangeValidator(min: number, max: number): InputValidator {
   return createValidator(`a whole number from ${min} to ${max}`, (value) => {
     return Number.isInteger(value) && Number(value) >= min && Number(value) <= max
   })
 }
 
-export function oneOf(choices: readonly string[]): InputValidator {
+export function oneOfValidator(choices: readonly string[]): InputValidator {
   const what = `'${choices.slice(0, -1).join("', '")}' or '${choices.at(-1)}'`
   return {
     take(value, name) {
@@ -102,7 +102,7 @@ export function oneOf(choices: readonly string[]): InputValidator {
   }
 }
 
-export function listOf(kind: InputValidator): InputValidator {
+export function listValidator(kind: InputValidator): InputValidator {
   return {
     take(value, name) {
       if (!Array.isArray(value)) throw wrongTypeError(name, 'a list', value)
@@ -117,7 +117,7 @@ export function listOf(kind: InputValidator): InputValidator {
  * @param passThrough Names of options that are accepted unchecked, because applications pass the same object to several
  *   functions.
  */
-export function options(
+export function optionsObjectValidator(
   kinds: InputValidators,
   passThrough: readonly string[] = [],
 ): InputValidator {
@@ -125,7 +125,7 @@ export function options(
     take(value, name) {
       if (value === undefined || value === null) return undefined
       if (typeof value !== 'object' || Array.isArray(value)) {
-        throw new InputError(`${name} takes options in an object, not ${typeNameOf(value)}.`)
+        throw new InputError(`${name} takes options in an object, not ${describeTypeOf(value)}.`)
       }
       const validated = Object.entries(value).flatMap(([key, one]) => {
         if (one === undefined || one === null) return []
@@ -141,7 +141,7 @@ export function options(
 }
 
 /** Describes a value's type for an error message. It never quotes strings or objects, which may be secret. */
-function typeNameOf(value: unknown): string {
+function describeTypeOf(value: unknown): string {
   if (value === null) return 'null'
   if (Array.isArray(value)) return 'a list'
   if (typeof value === 'number') return Number.isFinite(value) ? `${value}` : 'this number'

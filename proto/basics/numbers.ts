@@ -1,8 +1,8 @@
 /**
  * Configures protobufjs before the generated code uses it:
- * - 64-bit fields are numbers instead of Long objects. `expectInteger` refuses those that have lost precision.
+ * - 64-bit fields are numbers instead of Long objects. `expectSafeInteger` refuses those that have lost precision.
  * - Bytes are plain Uint8Arrays in Node.js too, as in browsers, because a Buffer's `slice` does not copy.
- * - Unknown fields are dropped, so that `decodeExact` notices them when it encodes the message again.
+ * - Unknown fields are dropped, so that `decodeCanonical` notices them when it encodes the message again.
  */
 import protobuf from 'protobufjs/minimal.js'
 

@@ -4,7 +4,7 @@ const quotedLengthMax = 80
 const messageLengthMax = 2_000
 
 /** Returns a shortened value for an error message. A string is put in quotes, with control characters escaped. */
-export function quoted(value: unknown): string {
+export function quoteTruncated(value: unknown): string {
   const text = typeof value === 'string' ? value : (JSON.stringify(value) ?? String(value))
   const shown = truncateMiddle(text, quotedLengthMax)
   return typeof value === 'string' ? JSON.stringify(shown) : shown

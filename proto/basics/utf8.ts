@@ -1,7 +1,7 @@
 /**
  * UTF-8 encoding and decoding. Every runtime has these classes, but `proto` is compiled with the ECMAScript types only.
  */
-interface Platform {
+interface TextCodecGlobals {
   readonly TextEncoder: new () => { encode(text: string): Uint8Array }
   readonly TextDecoder: new (
     label: string,
@@ -9,7 +9,7 @@ interface Platform {
   ) => { decode(bytes: Uint8Array): string }
 }
 
-const { TextEncoder, TextDecoder } = globalThis as unknown as Platform
+const { TextEncoder, TextDecoder } = globalThis as unknown as TextCodecGlobals
 const encoder = new TextEncoder()
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 

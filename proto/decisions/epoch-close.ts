@@ -4,7 +4,7 @@
  * docs/protocol/epochs.md, "Epoch close".
  */
 import { bytesToHex, compareBytes, equalBytes } from '../basics/bytes.js'
-import { decodeExact, encode, expectInteger, expectLength, expectPresent } from '../codec.js'
+import { decodeCanonical, encode, expectSafeInteger, expectLength, expectPresent } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
   closeContentPartBytesMax,
@@ -14,23 +14,23 @@ import {
   signatureBytes,
 } from '../limits.js'
 import {
-  expectFederation,
-  expectQuorum,
+  expectSameFederation,
+  expectQuorumOfVoteProofs,
   type ManifestChain,
-  manifestOf,
+  manifestAtEpoch,
   verifyMemberStatement,
 } from '../members/manifest.js'
 import {
   type Registration,
   readRegistration,
   registrationToWire,
-  verifyRegistration,
+  verifyOwnerSignature,
 } from '../names/registration.js'
-import { domainBytes, domainHash } from '../signatures/domains.js'
-import { type Signatures, type Signer, type Verified, verified } from '../signatures/signatures.js'
+import { domainSeparatedBytes, domainSeparatedHash } from '../signatures/domains.js'
+import { type SignatureVerifier, type Signer, type Verified, markAsVerified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 import { IncrementalMerkleTree, leafHash } from './merkle.js'
-import { isSortedBySlot, summariseTree } from './sorted-tree.js'
+import { isSortedBySlot, treeRootAndCount } from './sorted-tree.js'
 import { proofToWire, readProof, type VoteProof } from './votes.js'
 
 /** A decided slot, with the id of the registration that was certified for it. */
@@ -42,7 +42,7 @@ export interface CertifiedSlot {
 /**
  * The registration on which a member is locked in an undecided slot, with the quorum of prevotes that proves the lock.
  */
-export interface Lock {
+export interface SlotLock {
   readonly registration: Registration
   readonly epoch: number
   readonly round: number
@@ -69,7 +69,7 @@ export interface CertifiedList extends Iterable<CertifiedSlot> {
 /** The content of an epoch close: the member's certified slots and locks, both sorted by slot. */
 export interface CloseContent {
   readonly certified: CertifiedList
-  readonly locks: readonly Lock[]
+  readonly locks: readonly SlotLock[]
 }
 
 /** The content of an epoch close, or a part of it, in the form in which it is sent. */
@@ -94,7 +94,7 @@ export interface EpochClose extends UnsignedEpochClose {
   readonly signature: Uint8Array
 }
 
-export function certifiedLeaf({ slot, id }: CertifiedSlot): Uint8Array {
+export function certifiedSlotLeafHash({ slot, id }: CertifiedSlot): Uint8Array {
   if (slot.length !== hashBytes || id.length !== hashBytes)
     throw new RangeError('Not a slot and id')
   // Write the protobuf encoding of the two 32-byte fields directly. This runs once for every name, so it must be fast.
@@ -107,17 +107,17 @@ const certifiedLeafBuffer = new Uint8Array(2 * (2 + hashBytes))
 certifiedLeafBuffer.set([0x0a, hashBytes])
 certifiedLeafBuffer.set([0x12, hashBytes], 2 + hashBytes)
 
-export function lockLeaf({ slot, epoch, round, hash }: LockEntry): Uint8Array {
+export function lockLeafHash({ slot, epoch, round, hash }: LockEntry): Uint8Array {
   return leafHash('lock-leaf', encode(wire.LockEntry, { slot, epoch, round, hash }))
 }
 
-export function lockEntry(lock: Lock): LockEntry {
+export function toHashedLockEntry(lock: SlotLock): LockEntry {
   const { registration, epoch, round } = lock
-  const hash = domainHash('lock', encode(wire.Lock, lockToWire(lock)))
+  const hash = domainSeparatedHash('lock', encode(wire.Lock, lockToWire(lock)))
   return { slot: registration.slot, epoch, round, hash }
 }
 
-function lockToWire(lock: Lock): wire.Lock.$Properties {
+function lockToWire(lock: SlotLock): wire.Lock.$Properties {
   return {
     registration: registrationToWire(lock.registration),
     epoch: lock.epoch,
@@ -147,13 +147,13 @@ export function summariseCloseContent({ certified, locks }: CloseContent): Close
  */
 export function summariseHashedContent(
   names: CertifiedSlotHasher,
-  locks: readonly Lock[],
+  locks: readonly SlotLock[],
 ): CloseContentSummary {
-  const entries = locks.map(lockEntry)
+  const entries = locks.map(toHashedLockEntry)
   if (!names.isSorted || !isSortedBySlot(entries)) {
     throw new RangeError('What a CLOSE covers is by rising slot')
   }
-  const lockTree = summariseTree(entries, lockLeaf)
+  const lockTree = treeRootAndCount(entries, lockLeafHash)
   return {
     certifiedRoot: names.root,
     certifiedCount: names.count,
@@ -173,7 +173,7 @@ export class CertifiedSlotHasher {
     if (this.#last !== undefined && compareBytes(this.#last, pair.slot) >= 0) this.isSorted = false
     this.#last = pair.slot
     this.count += 1
-    this.#tree.add(certifiedLeaf(pair))
+    this.#tree.add(certifiedSlotLeafHash(pair))
   }
 
   get root(): Uint8Array {
@@ -187,7 +187,7 @@ export class CertifiedSlotHasher {
  */
 export function signEpochClose(content: UnsignedEpochClose, signer: Signer): EpochClose {
   const bytes = encode(wire.Closing, content)
-  return { ...content, bytes, signature: signer.sign(domainBytes('closing', bytes)) }
+  return { ...content, bytes, signature: signer.sign(domainSeparatedBytes('closing', bytes)) }
 }
 
 export function epochCloseToWire(message: EpochClose): wire.SignedClosing.$Properties {
@@ -204,7 +204,7 @@ export function encodeEpochClose(message: EpochClose): Uint8Array {
  */
 export function decodeEpochClose(bytes: Uint8Array): EpochClose {
   return readEpochClose(
-    decodeExact(wire.SignedClosing, bytes, 2 * epochCloseBytesMax, 'Signed closing'),
+    decodeCanonical(wire.SignedClosing, bytes, 2 * epochCloseBytesMax, 'Signed closing'),
   )
 }
 
@@ -217,7 +217,7 @@ export function readEpochClose(
 ): EpochClose {
   const { closing, signature } = expectPresent(signed, 'Signed closing')
   const bytes = closing ?? new Uint8Array()
-  const message = decodeExact(wire.Closing, bytes, epochCloseBytesMax, 'Closing')
+  const message = decodeCanonical(wire.Closing, bytes, epochCloseBytesMax, 'Closing')
   return {
     bytes,
     signature: expectLength(signature ?? new Uint8Array(), signatureBytes, 'Closing signature'),
@@ -225,9 +225,9 @@ export function readEpochClose(
     epoch: message.epoch,
     member: message.member,
     certifiedRoot: expectLength(message.certifiedRoot, hashBytes, 'Certified root'),
-    certifiedCount: expectInteger(message.certifiedCount, 'Certified count'),
+    certifiedCount: expectSafeInteger(message.certifiedCount, 'Certified count'),
     locksRoot: expectLength(message.locksRoot, hashBytes, 'Locks root'),
-    locksCount: expectInteger(message.locksCount, 'Locks count'),
+    locksCount: expectSafeInteger(message.locksCount, 'Locks count'),
   }
 }
 
@@ -238,7 +238,7 @@ export function readEpochClose(
 export function verifyEpochClose(
   message: EpochClose,
   chain: ManifestChain,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): Verified<EpochClose> {
   return verifyMemberStatement(message, 'closing', chain, signatures)
 }
@@ -255,7 +255,7 @@ export function verifyCloseContent<Covered extends CloseContent>(
   closing: Verified<EpochClose>,
   content: Covered,
   chain: ManifestChain,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): Verified<Covered> {
   const checking = verifyCloseContentInSteps(closing, content, {
     chain,
@@ -276,15 +276,15 @@ export function* verifyCloseContentInSteps<Covered extends CloseContent>(
     chain,
     signatures,
     atOnce,
-  }: { readonly chain: ManifestChain; readonly signatures: Signatures; readonly atOnce: number },
+  }: { readonly chain: ManifestChain; readonly signatures: SignatureVerifier; readonly atOnce: number },
 ): Generator<undefined, Verified<Covered>, unknown> {
   const { certified, locks } = content
   // Compare the counts before hashing anything, because any peer can forward an epoch close with content of any size.
   if (certified.length !== closing.certifiedCount || locks.length !== closing.locksCount) {
     throw contentMismatchError()
   }
-  const entries = locks.map(lockEntry)
-  const lockTree = summariseTree(entries, lockLeaf)
+  const entries = locks.map(toHashedLockEntry)
+  const lockTree = treeRootAndCount(entries, lockLeafHash)
   if (!equalBytes(lockTree.root, closing.locksRoot)) throw contentMismatchError()
   const locked = new Set(entries.map(({ slot }) => bytesToHex(slot)))
   let isDecidedLocked = false
@@ -307,7 +307,7 @@ export function* verifyCloseContentInSteps<Covered extends CloseContent>(
     }
     verifyLock(lock, chain, signatures)
   }
-  return verified(content)
+  return markAsVerified(content)
 }
 
 /**
@@ -325,21 +325,21 @@ function contentMismatchError(): RefusedError {
  * @throws RefusedError `wrong-federation`, `unknown-epoch`, `bad-signature`, `malformed`
  */
 export function verifyLock(
-  lock: Lock,
+  lock: SlotLock,
   chain: ManifestChain,
-  signatures: Signatures,
-): Verified<Lock> {
+  signatures: SignatureVerifier,
+): Verified<SlotLock> {
   const { registration, epoch, round, prevotes } = lock
   const { federationId, slot, id } = registration
-  expectFederation(federationId, chain, 'lock')
+  expectSameFederation(federationId, chain, 'lock')
   if (registration.epoch > epoch) {
     throw new RefusedError('malformed', 'The lock is older than the epoch that its claim names.')
   }
-  const manifest = manifestOf(chain, epoch)
-  verifyRegistration(registration, signatures)
+  const manifest = manifestAtEpoch(chain, epoch)
+  verifyOwnerSignature(registration, signatures)
   const vote = { federationId, epoch, slot, round, phase: 'prevote', value: id } as const
-  expectQuorum(vote, prevotes, manifest, signatures)
-  return verified(lock)
+  expectQuorumOfVoteProofs(vote, prevotes, manifest, signatures)
+  return markAsVerified(lock)
 }
 
 /** Encodes any consecutive part of an epoch close's content. */
@@ -355,7 +355,7 @@ export function encodeCloseContentPart({ certified, locks }: CloseContentPart): 
  * @throws RefusedError `malformed`, `oversized`, `invalid-name`, `invalid-registration`
  */
 export function decodeCloseContentPart(bytes: Uint8Array): CloseContentPart {
-  const message = decodeExact(wire.ClosingPart, bytes, closeContentPartBytesMax, 'Closing part')
+  const message = decodeCanonical(wire.ClosingPart, bytes, closeContentPartBytesMax, 'Closing part')
   return { certified: message.certified.map(readCertifiedSlot), locks: message.locks.map(readLock) }
 }
 
@@ -379,7 +379,7 @@ export function readLockEntry(message: wire.LockEntry.$Properties | null | undef
   }
 }
 
-function readLock(message: wire.Lock.$Properties): Lock {
+function readLock(message: wire.Lock.$Properties): SlotLock {
   const prevotes = message.prevotes ?? []
   if (prevotes.length > membersMax) {
     throw new RefusedError('malformed', 'Lock: too many prevotes.')

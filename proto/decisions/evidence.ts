@@ -12,36 +12,36 @@
  * may have rejoined without its disk between epochs.
  */
 import { equalBytes } from '../basics/bytes.js'
-import { decodeExact, encode, expectInteger, expectPath, expectPresent } from '../codec.js'
+import { decodeCanonical, encode, expectSafeInteger, expectMerklePath, expectPresent } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import { evidenceBytesMax, pathLengthMax } from '../limits.js'
 import {
-  expectFederation,
+  expectSameFederation,
   type ManifestChain,
-  manifestOf,
-  manifestSlot,
+  manifestAtEpoch,
+  manifestSlotId,
   votingKeyOf,
 } from '../members/manifest.js'
-import { type Signatures, type Verified, verified } from '../signatures/signatures.js'
+import { type SignatureVerifier, type Verified, markAsVerified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 import {
   type CertifiedSlot,
   type CloseContent,
-  certifiedLeaf,
+  certifiedSlotLeafHash,
   type EpochClose,
   epochCloseToWire,
   type LockEntry,
-  lockEntry,
-  lockLeaf,
+  toHashedLockEntry,
+  lockLeafHash,
   readCertifiedSlot,
   readEpochClose,
   readLockEntry,
   verifyEpochClose,
 } from './epoch-close.js'
-import { type Proposal, proposalToWire, readProposal, verifyProposal } from './proposal.js'
+import { type Proposal, proposalToWire, readProposal, verifyProposalSignature } from './proposal.js'
 import { compareRounds } from './rounds.js'
-import { buildSlotProofs, type InclusionProof, provesAbsence, provesEntry } from './sorted-tree.js'
-import { isProven, type ProvenVote, provenVoteToWire, readProvenVote } from './votes.js'
+import { buildSlotProofs, type InclusionProof, isValidAbsenceProof, isValidInclusionProof } from './sorted-tree.js'
+import { isValidVoteProof, type ProvenVote, provenVoteToWire, readProvenVote } from './votes.js'
 
 export interface HiddenLock {
   readonly closing: EpochClose
@@ -57,7 +57,7 @@ export type Evidence =
   | ({ readonly kind: 'hidden-lock' } & HiddenLock)
 
 /** The member that a piece of evidence exposes. It is enough to keep one per epoch and member. */
-export interface Exposure {
+export interface ExposedMember {
   readonly epoch: number
   /** The member's index in that epoch's manifest. */
   readonly member: number
@@ -75,8 +75,8 @@ export function buildHiddenLockEvidence(
   precommit: ProvenVote,
 ): Evidence {
   const { slot } = precommit.vote
-  const certified = buildSlotProofs(slot, [...content.certified], certifiedLeaf)
-  const locks = buildSlotProofs(slot, content.locks.map(lockEntry), lockLeaf)
+  const certified = buildSlotProofs(slot, [...content.certified], certifiedSlotLeafHash)
+  const locks = buildSlotProofs(slot, content.locks.map(toHashedLockEntry), lockLeafHash)
   return { kind: 'hidden-lock', closing, precommit, certified, locks }
 }
 
@@ -88,17 +88,17 @@ export function buildHiddenLockEvidence(
 export function verifyEvidence(
   evidence: Evidence,
   chain: ManifestChain,
-  signatures: Signatures,
-): Verified<Exposure> {
+  signatures: SignatureVerifier,
+): Verified<ExposedMember> {
   const { epoch, member } = findExposedMember(evidence, chain, signatures)
-  const nodeKey = manifestOf(chain, epoch).members[member]?.nodeKey
-  return verified({ epoch, member, nodeKey: expectPresent(nodeKey, 'Member'), kind: evidence.kind })
+  const nodeKey = manifestAtEpoch(chain, epoch).members[member]?.nodeKey
+  return markAsVerified({ epoch, member, nodeKey: expectPresent(nodeKey, 'Member'), kind: evidence.kind })
 }
 
 function findExposedMember(
   evidence: Evidence,
   chain: ManifestChain,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): { epoch: number; member: number } {
   switch (evidence.kind) {
     case 'votes':
@@ -116,7 +116,7 @@ function verifyDoubleVote(
   first: ProvenVote,
   second: ProvenVote,
   chain: ManifestChain,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ) {
   const [one, other] = [first.vote, second.vote]
   const isSameStep =
@@ -130,8 +130,8 @@ function verifyDoubleVote(
       ? one.value === other.value
       : equalBytes(one.value, other.value)
   if (!isSameStep || sameValue) throw noContradictionError('votes')
-  expectProven(first, chain, signatures)
-  expectProven(second, chain, signatures)
+  expectValidVoteProof(first, chain, signatures)
+  expectValidVoteProof(second, chain, signatures)
   return { epoch: one.epoch, member: first.proof.member }
 }
 
@@ -139,7 +139,7 @@ function verifyDoubleProposal(
   first: Proposal,
   second: Proposal,
   chain: ManifestChain,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ) {
   const isSameStep =
     equalBytes(first.slot, second.slot) &&
@@ -147,8 +147,8 @@ function verifyDoubleProposal(
     first.round === second.round &&
     first.member === second.member
   if (!isSameStep || equalBytes(first.bytes, second.bytes)) throw noContradictionError('proposals')
-  verifyProposal(first, chain, signatures)
-  verifyProposal(second, chain, signatures)
+  verifyProposalSignature(first, chain, signatures)
+  verifyProposalSignature(second, chain, signatures)
   return first
 }
 
@@ -156,7 +156,7 @@ function verifyDoubleClose(
   first: EpochClose,
   second: EpochClose,
   chain: ManifestChain,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ) {
   const isSameStep = first.epoch === second.epoch && first.member === second.member
   if (!isSameStep || equalBytes(first.bytes, second.bytes)) throw noContradictionError('closings')
@@ -168,7 +168,7 @@ function verifyDoubleClose(
 function verifyHiddenLock(
   { closing, precommit, certified, locks }: HiddenLock,
   chain: ManifestChain,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ) {
   const { vote, proof } = precommit
   if (
@@ -181,12 +181,12 @@ function verifyHiddenLock(
   }
   // A member that closes epoch e knows the manifest of e+1. The manifest chain certifies that slot, so it is rightly
   // missing from the certified set.
-  if (equalBytes(vote.slot, manifestSlot(closing.federationId, closing.epoch + 1))) {
+  if (equalBytes(vote.slot, manifestSlotId(closing.federationId, closing.epoch + 1))) {
     throw noContradictionError('precommit of the next manifest and closing')
   }
   const certifiedTree = { root: closing.certifiedRoot, count: closing.certifiedCount }
   const lockTree = { root: closing.locksRoot, count: closing.locksCount }
-  if (!provesAbsence(certifiedTree, certified, vote.slot, certifiedLeaf)) {
+  if (!isValidAbsenceProof(certifiedTree, certified, vote.slot, certifiedSlotLeafHash)) {
     throw noContradictionError('precommit and certified set')
   }
   const [only, ...more] = locks
@@ -195,23 +195,23 @@ function verifyHiddenLock(
     more.length === 0 &&
     equalBytes(only.entry.slot, vote.slot) &&
     compareRounds(only.entry, vote) < 0 &&
-    provesEntry(lockTree, only, lockLeaf)
-  if (!isEarlier && !provesAbsence(lockTree, locks, vote.slot, lockLeaf)) {
+    isValidInclusionProof(lockTree, only, lockLeafHash)
+  if (!isEarlier && !isValidAbsenceProof(lockTree, locks, vote.slot, lockLeafHash)) {
     throw noContradictionError('precommit and locks')
   }
   verifyEpochClose(closing, chain, signatures)
-  expectProven(precommit, chain, signatures)
+  expectValidVoteProof(precommit, chain, signatures)
   return closing
 }
 
-function expectProven(
+function expectValidVoteProof(
   { vote, proof }: ProvenVote,
   chain: ManifestChain,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): void {
-  expectFederation(vote.federationId, chain, 'vote')
-  const key = votingKeyOf(manifestOf(chain, vote.epoch), proof.member)
-  if (key === undefined || !isProven(vote, proof, key, signatures)) {
+  expectSameFederation(vote.federationId, chain, 'vote')
+  const key = votingKeyOf(manifestAtEpoch(chain, vote.epoch), proof.member)
+  if (key === undefined || !isValidVoteProof(vote, proof, key, signatures)) {
     throw new RefusedError('bad-signature', `The vote of member ${proof.member} is not valid.`)
   }
 }
@@ -259,7 +259,7 @@ function inclusionProofToWire<Entry extends object>({ entry, index, path }: Incl
  * @throws RefusedError `malformed`, `oversized`
  */
 export function decodeEvidence(bytes: Uint8Array): Evidence {
-  const one = decodeExact(wire.Evidence, bytes, evidenceBytesMax, 'Evidence')
+  const one = decodeCanonical(wire.Evidence, bytes, evidenceBytesMax, 'Evidence')
   if (one.votes) {
     const { first, second } = one.votes
     return { kind: 'votes', first: readProvenVote(first), second: readProvenVote(second) }
@@ -292,7 +292,7 @@ function readInclusionProof<Wire, Entry>(
 ): InclusionProof<Entry> {
   return {
     entry: readEntry(proof.entry),
-    index: expectInteger(proof.index, 'Index'),
-    path: expectPath(proof.path, pathLengthMax, 'Path'),
+    index: expectSafeInteger(proof.index, 'Index'),
+    path: expectMerklePath(proof.path, pathLengthMax, 'Path'),
   }
 }

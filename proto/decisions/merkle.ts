@@ -2,7 +2,7 @@
 
 import { equalBytes } from '../basics/bytes.js'
 import { hashBytes } from '../limits.js'
-import { type Domain, domainPrefix } from '../signatures/domains.js'
+import { type Domain, domainSeparationPrefix } from '../signatures/domains.js'
 import { sha256, sha256OfParts } from '../signatures/sha256.js'
 
 const leafPrefix = Uint8Array.of(0)
@@ -10,10 +10,10 @@ const nodePrefix = Uint8Array.of(1)
 
 /** Returns SHA-256(0x00 || domain || leaf), which has 32 bytes. */
 export function leafHash(domain: Domain, leaf: Uint8Array): Uint8Array {
-  return sha256OfParts(leafPrefix, domainPrefix(domain), leaf)
+  return sha256OfParts(leafPrefix, domainSeparationPrefix(domain), leaf)
 }
 
-function nodeHash(left: Uint8Array, right: Uint8Array): Uint8Array {
+function innerNodeHash(left: Uint8Array, right: Uint8Array): Uint8Array {
   return sha256OfParts(nodePrefix, left, right)
 }
 
@@ -32,7 +32,7 @@ export function merkleRoot(leaves: readonly Uint8Array[]): Uint8Array {
 function rootOfRange(leaves: readonly Uint8Array[], from: number, to: number): Uint8Array {
   if (to - from === 1) return leafAt(leaves, from)
   const split = from + leftSubtreeSize(to - from)
-  return nodeHash(rootOfRange(leaves, from, split), rootOfRange(leaves, split, to))
+  return innerNodeHash(rootOfRange(leaves, from, split), rootOfRange(leaves, split, to))
 }
 
 function leafAt(leaves: readonly Uint8Array[], index: number): Uint8Array {
@@ -56,7 +56,7 @@ export class IncrementalMerkleTree {
   add(leaf: Uint8Array): void {
     let [size, root] = [1, leaf]
     for (let left = this.#subtrees.at(-1); left?.size === size; left = this.#subtrees.at(-1)) {
-      root = nodeHash(left.root, root)
+      root = innerNodeHash(left.root, root)
       size *= 2
       this.#subtrees.pop()
     }
@@ -68,12 +68,12 @@ export class IncrementalMerkleTree {
     if (last === undefined) return merkleRoot([])
     return this.#subtrees
       .slice(0, -1)
-      .reduceRight((right, left) => nodeHash(left.root, right), last.root)
+      .reduceRight((right, left) => innerNodeHash(left.root, right), last.root)
   }
 }
 
 /** Returns the root and the path of every leaf, computed in one pass. There must be at least one leaf hash. */
-export function merkleTree(leaves: readonly Uint8Array[]): {
+export function merkleRootAndPaths(leaves: readonly Uint8Array[]): {
   root: Uint8Array
   paths: Uint8Array[][]
 } {
@@ -84,7 +84,7 @@ export function merkleTree(leaves: readonly Uint8Array[]): {
     const left = climb(from, split)
     const right = climb(split, to)
     for (let i = from; i < to; i++) paths[i]?.push(i < split ? right : left)
-    return nodeHash(left, right)
+    return innerNodeHash(left, right)
   }
   return { root: climb(0, leaves.length), paths }
 }
@@ -122,10 +122,10 @@ export function rootFromPath(
   const below = path.slice(0, -1)
   if (index < split) {
     const left = rootFromPath(leaf, index, split, below)
-    return left && nodeHash(left, sibling)
+    return left && innerNodeHash(left, sibling)
   }
   const right = rootFromPath(leaf, index - split, count - split, below)
-  return right && nodeHash(sibling, right)
+  return right && innerNodeHash(sibling, right)
 }
 
 export function isValidMerklePath(

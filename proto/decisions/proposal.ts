@@ -3,18 +3,18 @@
  * and batches".
  */
 import { equalBytes } from '../basics/bytes.js'
-import { decodeExact, encode, expectLength, expectPresent } from '../codec.js'
+import { decodeCanonical, encode, expectLength, expectPresent } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import { hashBytes, membersMax, proposalBytesMax, signatureBytes, voteBytesMax } from '../limits.js'
 import {
-  expectQuorum,
+  expectQuorumOfVoteProofs,
   type ManifestChain,
-  manifestOf,
+  manifestAtEpoch,
   verifyMemberStatement,
 } from '../members/manifest.js'
-import { type Claim, claimId, claimSlot, claimToWire, readClaim } from '../names/claim.js'
-import { domainBytes } from '../signatures/domains.js'
-import { type Signatures, type Signer, type Verified, verified } from '../signatures/signatures.js'
+import { type Claim, claimId, slotIdOfClaim, claimToWire, readClaim } from '../names/claim.js'
+import { domainSeparatedBytes } from '../signatures/domains.js'
+import { type SignatureVerifier, type Signer, type Verified, markAsVerified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 import { compareRounds, type RoundId } from './rounds.js'
 import { proofToWire, readProof, type VoteProof } from './votes.js'
@@ -56,7 +56,7 @@ export function signProposal(content: ProposalContent, member: number, signer: S
     value,
     ...(validRound && { validRound: { epoch: validRound.epoch, round: validRound.round } }),
   })
-  const signature = signer.sign(domainBytes('proposal', bytes))
+  const signature = signer.sign(domainSeparatedBytes('proposal', bytes))
   return readProposal({ proposal: bytes, member, signature })
 }
 
@@ -71,7 +71,7 @@ export function proposalToWire(one: Proposal): wire.SignedProposal.$Properties {
 export function readProposal(signed: wire.SignedProposal.$Properties | null | undefined): Proposal {
   const { proposal, member, signature } = expectPresent(signed, 'Signed proposal')
   const bytes = proposal ?? new Uint8Array()
-  const one = decodeExact(wire.Proposal, bytes, voteBytesMax, 'Proposal')
+  const one = decodeCanonical(wire.Proposal, bytes, voteBytesMax, 'Proposal')
   const { epoch, round } = one
   const validRound = one.validRound
     ? { epoch: one.validRound.epoch ?? 0, round: one.validRound.round ?? 0 }
@@ -97,10 +97,10 @@ export function readProposal(signed: wire.SignedProposal.$Properties | null | un
  * Verifies the signature of a proposal. Whether the signer is the round's proposer is checked in cluster/rules.
  * @throws RefusedError `wrong-federation`, `unknown-epoch`, `bad-signature`
  */
-export function verifyProposal(
+export function verifyProposalSignature(
   one: Proposal,
   chain: ManifestChain,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): Verified<Proposal> {
   return verifyMemberStatement(one, 'proposal', chain, signatures)
 }
@@ -118,7 +118,7 @@ export function encodeProposalOffer({ proposal, prevotes, claim }: ProposalOffer
  * @throws RefusedError `malformed`, `oversized`, and the errors of `readClaim`
  */
 export function decodeProposalOffer(bytes: Uint8Array): ProposalOffer {
-  const one = decodeExact(wire.ProposalOffer, bytes, proposalBytesMax, 'Proposal offer')
+  const one = decodeCanonical(wire.ProposalOffer, bytes, proposalBytesMax, 'Proposal offer')
   const proposal = readProposal(one.proposal)
   if (one.prevotes.length > membersMax) {
     throw new RefusedError('malformed', 'Proposal offer: too many prevotes.')
@@ -129,7 +129,7 @@ export function decodeProposalOffer(bytes: Uint8Array): ProposalOffer {
   const claim = one.claim ? readClaim(one.claim) : undefined
   if (
     claim !== undefined &&
-    !(equalBytes(claimSlot(claim), proposal.slot) && equalBytes(claimId(claim), proposal.value))
+    !(equalBytes(slotIdOfClaim(claim), proposal.slot) && equalBytes(claimId(claim), proposal.value))
   ) {
     throw new RefusedError('malformed', 'Proposal offer: it carries another claim.')
   }
@@ -144,20 +144,20 @@ export function decodeProposalOffer(bytes: Uint8Array): ProposalOffer {
 export function verifyProposalOffer(
   offer: ProposalOffer,
   chain: ManifestChain,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): Verified<ProposalOffer> {
-  const { federationId, slot, value, validRound } = verifyProposal(
+  const { federationId, slot, value, validRound } = verifyProposalSignature(
     offer.proposal,
     chain,
     signatures,
   )
   if (validRound !== undefined) {
-    expectQuorum(
+    expectQuorumOfVoteProofs(
       { federationId, slot, value, ...validRound, phase: 'prevote' },
       offer.prevotes,
-      manifestOf(chain, validRound.epoch),
+      manifestAtEpoch(chain, validRound.epoch),
       signatures,
     )
   }
-  return verified(offer)
+  return markAsVerified(offer)
 }

@@ -6,6 +6,6 @@ export function faultsTolerated(members: number): number {
 }
 
 /** Returns q, the size of a quorum: floor((n+f)/2)+1. Any two quorums then share an honest member. */
-export function quorumOf(members: number): number {
+export function quorumSizeOf(members: number): number {
   return Math.floor((members + faultsTolerated(members)) / 2) + 1
 }

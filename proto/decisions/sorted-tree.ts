@@ -32,8 +32,8 @@ export function isSortedBySlot(entries: readonly SlotEntry[]): boolean {
 }
 
 /**
- * Returns the inclusion proof for a slot's entry, for `provesEntry`. If the slot has no entry, returns the proofs for
- * its neighbours, for `provesAbsence`.
+ * Returns the inclusion proof for a slot's entry, for `isValidInclusionProof`. If the slot has no entry, returns the proofs for
+ * its neighbours, for `isValidAbsenceProof`.
  * @param entries All entries, sorted by slot.
  */
 export function buildSlotProofs<Entry extends SlotEntry>(
@@ -52,14 +52,14 @@ export function buildSlotProofs<Entry extends SlotEntry>(
   })
 }
 
-export function summariseTree<Entry extends SlotEntry>(
+export function treeRootAndCount<Entry extends SlotEntry>(
   entries: readonly Entry[],
   leafOf: LeafHasher<Entry>,
 ): SignedTree {
   return { root: merkleRoot(entries.map(leafOf)), count: entries.length }
 }
 
-export function provesEntry<Entry extends SlotEntry>(
+export function isValidInclusionProof<Entry extends SlotEntry>(
   { root, count }: SignedTree,
   { entry, index, path }: InclusionProof<Entry>,
   leafOf: LeafHasher<Entry>,
@@ -68,14 +68,14 @@ export function provesEntry<Entry extends SlotEntry>(
 }
 
 /** Whether the inclusion proofs of these neighbours show that a sorted tree has no entry for the slot. */
-export function provesAbsence<Entry extends SlotEntry>(
+export function isValidAbsenceProof<Entry extends SlotEntry>(
   tree: SignedTree,
   neighbours: readonly InclusionProof<Entry>[],
   slot: Uint8Array,
   leafOf: LeafHasher<Entry>,
 ): boolean {
   if (tree.count === 0) return neighbours.length === 0 && equalBytes(tree.root, merkleRoot([]))
-  if (!neighbours.every((one) => provesEntry(tree, one, leafOf))) return false
+  if (!neighbours.every((one) => isValidInclusionProof(tree, one, leafOf))) return false
   const [first, second, ...more] = neighbours
   if (first === undefined || more.length > 0) return false
   const order = compareBytes(first.entry.slot, slot)

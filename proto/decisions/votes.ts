@@ -1,11 +1,11 @@
 /** Consensus votes, and the batches in which they are signed. See docs/protocol/deciding.md, "Votes and batches". */
 import { equalBytes } from '../basics/bytes.js'
 import {
-  decodeExact,
+  decodeCanonical,
   encode,
-  expectInteger,
+  expectSafeInteger,
   expectLength,
-  expectPath,
+  expectMerklePath,
   expectPresent,
 } from '../codec.js'
 import { RefusedError } from '../errors.js'
@@ -17,11 +17,11 @@ import {
   voteBatchBytesMax,
   voteBytesMax,
 } from '../limits.js'
-import { domainBytes } from '../signatures/domains.js'
-import type { Signatures, Signer, Verified } from '../signatures/signatures.js'
-import { verified } from '../signatures/signatures.js'
+import { domainSeparatedBytes } from '../signatures/domains.js'
+import type { SignatureVerifier, Signer, Verified } from '../signatures/signatures.js'
+import { markAsVerified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
-import { leafHash, merkleRoot, merkleTree, rootFromPath } from './merkle.js'
+import { leafHash, merkleRoot, merkleRootAndPaths, rootFromPath } from './merkle.js'
 
 export type Phase = 'prevote' | 'precommit'
 
@@ -85,7 +85,7 @@ export function encodeVote(vote: Vote): Uint8Array {
  * @throws RefusedError `malformed`, `oversized`
  */
 export function decodeVote(bytes: Uint8Array): Vote {
-  const message = decodeExact(wire.Vote, bytes, voteBytesMax, 'Vote')
+  const message = decodeCanonical(wire.Vote, bytes, voteBytesMax, 'Vote')
   if (message.phase !== wire.Phase.PREVOTE && message.phase !== wire.Phase.PRECOMMIT) {
     throw new RefusedError('malformed', `Vote: unknown phase ${message.phase}.`)
   }
@@ -111,7 +111,7 @@ interface BatchHeader {
 
 /** Returns the bytes that the voting key signs for a whole batch. */
 function batchSigningBytes(header: BatchHeader): Uint8Array {
-  return domainBytes('vote-batch', encode(wire.VoteBatchHeader, header))
+  return domainSeparatedBytes('vote-batch', encode(wire.VoteBatchHeader, header))
 }
 
 /**
@@ -134,7 +134,7 @@ export function signBatch(
   }
   const leaves = votes.map((vote) => leafHash('vote-leaf', encodeVote(vote)))
   const leafCount = leaves.length
-  const { root, paths } = merkleTree(leaves)
+  const { root, paths } = merkleRootAndPaths(leaves)
   const signature = signer.sign(batchSigningBytes({ federationId, epoch, number, leafCount, root }))
   const proofs = paths.map((path, leafIndex) => ({
     member,
@@ -163,14 +163,14 @@ export function encodeBatch(batch: VoteBatch): Uint8Array {
  * @throws RefusedError `malformed`, `oversized`
  */
 export function decodeBatch(bytes: Uint8Array): VoteBatch {
-  const message = decodeExact(wire.VoteBatch, bytes, voteBatchBytesMax, 'Vote batch')
+  const message = decodeCanonical(wire.VoteBatch, bytes, voteBatchBytesMax, 'Vote batch')
   if (message.votes.length < 1 || message.votes.length > batchVotesMax) {
     throw new RefusedError('malformed', `Vote batch: ${message.votes.length} votes.`)
   }
   return {
     federationId: expectLength(message.federationId, hashBytes, 'Federation id'),
     epoch: message.epoch,
-    number: expectInteger(message.number, 'Batch number'),
+    number: expectSafeInteger(message.number, 'Batch number'),
     member: message.member,
     votes: message.votes.map(decodeVote),
     signature: expectLength(message.signature, signatureBytes, 'Batch signature'),
@@ -184,10 +184,10 @@ export function decodeBatch(bytes: Uint8Array): VoteBatch {
 export function verifyBatch(
   batch: VoteBatch,
   votingKey: Uint8Array,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): Verified<VoteBatch> {
-  expectSigned(batch, merkleRoot(leavesOf(batch)), votingKey, signatures)
-  return verified(batch)
+  expectValidBatchSignature(batch, merkleRoot(voteLeafHashesOf(batch)), votingKey, signatures)
+  return markAsVerified(batch)
 }
 
 /**
@@ -195,32 +195,32 @@ export function verifyBatch(
  * is left out, and the other votes still count.
  */
 export function provenVotesOf(batch: Verified<VoteBatch>): ProvenVote[] {
-  return attachProofs(batch, merkleTree(leavesOf(batch)).paths)
+  return pairVotesWithProofs(batch, merkleRootAndPaths(voteLeafHashesOf(batch)).paths)
 }
 
 /**
  * Combines `verifyBatch` and `provenVotesOf`, building the Merkle tree only once.
  * @throws RefusedError `bad-signature`
  */
-export function openBatch(
+export function verifyBatchAndExtractVotes(
   batch: VoteBatch,
   votingKey: Uint8Array,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): ProvenVote[] {
-  const { root, paths } = merkleTree(leavesOf(batch))
-  expectSigned(batch, root, votingKey, signatures)
-  return attachProofs(batch, paths)
+  const { root, paths } = merkleRootAndPaths(voteLeafHashesOf(batch))
+  expectValidBatchSignature(batch, root, votingKey, signatures)
+  return pairVotesWithProofs(batch, paths)
 }
 
-function leavesOf({ votes }: VoteBatch): Uint8Array[] {
+function voteLeafHashesOf({ votes }: VoteBatch): Uint8Array[] {
   return votes.map((vote) => leafHash('vote-leaf', encodeVote(vote)))
 }
 
-function expectSigned(
+function expectValidBatchSignature(
   { federationId, epoch, number, votes, signature }: VoteBatch,
   root: Uint8Array,
   votingKey: Uint8Array,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): void {
   const leafCount = votes.length
   const message = batchSigningBytes({ federationId, epoch, number, leafCount, root })
@@ -228,7 +228,7 @@ function expectSigned(
   throw new RefusedError('bad-signature', 'The vote batch is not signed by its member.')
 }
 
-function attachProofs(batch: VoteBatch, paths: readonly (readonly Uint8Array[])[]): ProvenVote[] {
+function pairVotesWithProofs(batch: VoteBatch, paths: readonly (readonly Uint8Array[])[]): ProvenVote[] {
   const { member, number, votes, signature } = batch
   return votes.flatMap((vote, leafIndex) => {
     if (!belongsToBatch(vote, batch)) return []
@@ -243,11 +243,11 @@ function belongsToBatch(vote: Vote, { federationId, epoch }: Pick<Vote, 'federat
 }
 
 /** Whether this proof shows that the holder of `votingKey` cast exactly this vote. */
-export function isProven(
+export function isValidVoteProof(
   vote: Vote,
   proof: VoteProof,
   votingKey: Uint8Array,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): boolean {
   if (proof.leafCount > batchVotesMax) return false
   const leaf = leafHash('vote-leaf', encodeVote(vote))
@@ -286,10 +286,10 @@ export function readProof(message: wire.VoteProof.$Properties): VoteProof {
   }
   return {
     member: message.member ?? 0,
-    batchNumber: expectInteger(message.batchNumber, 'Batch number'),
+    batchNumber: expectSafeInteger(message.batchNumber, 'Batch number'),
     leafCount,
     leafIndex,
-    path: expectPath(message.path, batchPathLengthMax, 'Vote proof'),
+    path: expectMerklePath(message.path, batchPathLengthMax, 'Vote proof'),
     signature: expectLength(
       message.signature ?? new Uint8Array(),
       signatureBytes,

@@ -26,7 +26,7 @@ export function formatLink(kind: LinkKind, federationId: Uint8Array, content: Ui
  * @param lengthOf Returns the length in bytes, with the checksum, of a link that begins with the given base32 letters.
  * @throws RefusedError `malformed`, with a message that says what is wrong.
  */
-export function readLink(
+export function extractVerifiedLinkContent(
   kind: LinkKind,
   federationId: Uint8Array,
   text: string,
@@ -36,15 +36,15 @@ export function readLink(
   const scheme = linkSchemeOf(kind)
   const begin = joined.indexOf(scheme)
   if (begin === -1)
-    throw malformed(`This is not the link of a ${kind}. It must contain '${scheme}'.`)
+    throw malformedError(`This is not the link of a ${kind}. It must contain '${scheme}'.`)
   const [letters = ''] = /^[a-z2-7]*/.exec(joined.slice(begin + scheme.length)) ?? []
   const lettersMax = Math.ceil((lengthOf(letters) * 8) / 5)
-  if (letters.length < lettersMax) throw malformed('This link is cut off. Copy all of it.')
+  if (letters.length < lettersMax) throw malformedError('This link is cut off. Copy all of it.')
   const bytes = decodeBase32OrEmpty(letters.slice(0, lettersMax))
   const content = bytes.slice(0, -linkChecksumBytes)
   if (equalBytes(checksumOf(kind, federationId, content), bytes.slice(-linkChecksumBytes)))
     return content
-  throw malformed('This link has a typo, or belongs to another community.')
+  throw malformedError('This link has a typo, or belongs to another community.')
 }
 
 /** Decodes base32. Invalid input gives an empty array, which then fails the checksum. */
@@ -61,6 +61,6 @@ function checksumOf(kind: LinkKind, federationId: Uint8Array, content: Uint8Arra
   return sha256OfParts(domain, federationId, content).slice(0, linkChecksumBytes)
 }
 
-function malformed(message: string): RefusedError {
+function malformedError(message: string): RefusedError {
   return new RefusedError('malformed', message)
 }

@@ -16,12 +16,12 @@ import { RefusedError } from '../errors.js'
 import { linkSecretBytes } from '../limits.js'
 import { expectNormalName } from '../names/names.js'
 import { sha256OfParts } from '../signatures/sha256.js'
-import { formatLink, linkChecksumBytes, readLink } from './checksummed-link.js'
+import { formatLink, linkChecksumBytes, extractVerifiedLinkContent } from './checksummed-link.js'
 
 export interface GroupLink {
   /** The link's secret of 16 random bytes. Any user who knows it can request to join. */
   readonly secret: Uint8Array
-  /** A short hash that identifies the group, from `groupMarkOf`. */
+  /** A short hash that identifies the group, from `groupFingerprintOf`. */
   readonly mark: Uint8Array
   /** The 1 to 3 members to whom a join request can be sent, in order of preference. */
   readonly names: readonly string[]
@@ -36,20 +36,20 @@ const bytesMax = 255
 const alphabet = 'abcdefghijklmnopqrstuvwxyz234567'
 const markDomain = asciiBytes('rookery group\n')
 
-export function groupMarkOf(secret: Uint8Array, groupId: Uint8Array): Uint8Array {
+export function groupFingerprintOf(secret: Uint8Array, groupId: Uint8Array): Uint8Array {
   return sha256OfParts(markDomain, secret, groupId).slice(0, markBytes)
 }
 
 export function formatGroupLink(federationId: Uint8Array, link: GroupLink): string {
   const names = link.names.flatMap((name) => [Uint8Array.of(name.length), asciiBytes(name)])
   const head = concatBytes(link.secret, link.mark, Uint8Array.of(link.names.length), ...names)
-  const title = truncateTitle(link.title, bytesMax - 1 - head.length - linkChecksumBytes)
+  const title = encodeTruncatedTitle(link.title, bytesMax - 1 - head.length - linkChecksumBytes)
   const length = Uint8Array.of(1 + head.length + title.length + linkChecksumBytes)
   return formatLink('group', federationId, concatBytes(length, head, title))
 }
 
 /** Encodes as many whole characters of the title as fit into `bytesFree` bytes. */
-function truncateTitle(title: string, bytesFree: number): Uint8Array {
+function encodeTruncatedTitle(title: string, bytesFree: number): Uint8Array {
   const characters = [...title]
   while (encodeText(characters.join('')).length > bytesFree) characters.pop()
   return encodeText(characters.join(''))
@@ -61,33 +61,33 @@ function truncateTitle(title: string, bytesFree: number): Uint8Array {
  * @throws RefusedError `malformed`, with a message that says what is wrong.
  */
 export function parseGroupLink(federationId: Uint8Array, text: string): GroupLink {
-  return decodeLinkContent(readLink('group', federationId, text, readLinkLength))
+  return decodeLinkContent(extractVerifiedLinkContent('group', federationId, text, readLinkLength))
 }
 
 function decodeLinkContent(content: Uint8Array): GroupLink {
   let at = 1
   const take = (length: number) => {
-    if (at + length > content.length) throw malformed('This link is incomplete.')
+    if (at + length > content.length) throw malformedError('This link is incomplete.')
     at += length
     return content.slice(at - length, at)
   }
   const secret = take(linkSecretBytes)
   const mark = take(markBytes)
   const [count = 0] = take(1)
-  if (count < 1 || count > linkNamesMax) throw malformed('This link does not contain any members.')
+  if (count < 1 || count > linkNamesMax) throw malformedError('This link does not contain any members.')
   const names = Array.from({ length: count }, () => {
     const [length = 0] = take(1)
-    return expectNormalName(textOf(take(length)))
+    return expectNormalName(decodeUtf8OrRefuse(take(length)))
   })
-  const title = textOf(content.subarray(at))
+  const title = decodeUtf8OrRefuse(content.subarray(at))
   return { secret, mark, names: [...new Set(names)], title }
 }
 
-function textOf(bytes: Uint8Array): string {
+function decodeUtf8OrRefuse(bytes: Uint8Array): string {
   try {
     return decodeText(bytes)
   } catch {
-    throw malformed('This link is damaged.')
+    throw malformedError('This link is damaged.')
   }
 }
 
@@ -100,6 +100,6 @@ function readLinkLength(letters: string): number {
   return low === -1 ? bytesMax : (high << 3) | (low >> 2)
 }
 
-function malformed(message: string): RefusedError {
+function malformedError(message: string): RefusedError {
   return new RefusedError('malformed', message)
 }

@@ -8,7 +8,7 @@
 import { base32 } from '@scure/base'
 import { concatBytes, equalBytes } from '../basics/bytes.js'
 import { invitationNodeBytes, invitationSecretBytes } from '../limits.js'
-import { domainHash } from '../signatures/domains.js'
+import { domainSeparatedHash } from '../signatures/domains.js'
 
 export interface InvitationCode {
   /** The secret of 16 random bytes, which the invited user presents to the issuing member. */
@@ -53,10 +53,10 @@ export function normaliseInvitationCode(text: string): string {
 }
 
 /** Returns the hash that the member stores in place of a code, so that its disk reveals no usable codes. */
-export function invitationHash(secret: Uint8Array): Uint8Array {
-  return domainHash('invitation', secret)
+export function hashInvitationSecret(secret: Uint8Array): Uint8Array {
+  return domainSeparatedHash('invitation', secret)
 }
 
 function checksumOf(content: Uint8Array): Uint8Array {
-  return domainHash('invitation', Uint8Array.of(0), content).slice(0, checksumBytes)
+  return domainSeparatedHash('invitation', Uint8Array.of(0), content).slice(0, checksumBytes)
 }

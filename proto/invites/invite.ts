@@ -8,7 +8,7 @@
 
 import { bytesToHex, hexToBytes } from '../basics/bytes.js'
 import { normalisePastedText } from '../basics/pasted-text.js'
-import { quoted } from '../basics/truncate.js'
+import { quoteTruncated } from '../basics/truncate.js'
 import { RefusedError } from '../errors.js'
 import { hashBytes, inviteAddressesMax, mixnetAddressLengthMax } from '../limits.js'
 import {
@@ -16,11 +16,11 @@ import {
   normaliseInvitationCode,
   parseInvitationCode,
 } from './invitation-code.js'
-import { mixnetKeysOf } from './mixnet-address.js'
+import { tryParseMixnetAddress } from './mixnet-address.js'
 import { parseShortInvite } from './short-invite.js'
 
 /** Identifies a federation, and gives the mixnet addresses of some of its nodes. */
-export interface Invite {
+export interface FederationInvite {
   readonly federationId: Uint8Array
   /** The mixnet addresses of nodes, at least one. */
   readonly addresses: readonly string[]
@@ -40,7 +40,7 @@ const scheme = 'rookery:'
 export const inviteFilePath = '/.well-known/rookery-invite'
 
 /** Returns the text form of an invite, `rookery:…`, without its invitation code. */
-export function formatInvite({ federationId, addresses }: Invite): string {
+export function formatInvite({ federationId, addresses }: FederationInvite): string {
   return `${scheme}${bytesToHex(federationId)}@${addresses.join(',')}`
 }
 
@@ -57,19 +57,19 @@ export function withInvitationCode(invite: string, code: string): string {
  * surrounded by quotes or other text.
  * @throws RefusedError `malformed`, with a message that says which part is wrong.
  */
-export function parseInvite(text: string): Invite {
+export function parseInvite(text: string): FederationInvite {
   const plain = normalisePastedText(text)
   // The text may mention "Rookery:" before the actual invite, so try each occurrence.
   const schemeMatches = [...plain.matchAll(/rookery:/gi)].slice(0, schemeMatchesMax)
   if (schemeMatches.length === 0) {
     const isDevice = /rookery-device:/i.test(plain)
-    throw malformed(
+    throw malformedError(
       `An invite begins with '${scheme}'.${isDevice ? ' This is a device code. Use: rookery devices add CODE' : ''}`,
     )
   }
   const tails = schemeMatches.map(({ index }) => plain.slice(index + scheme.length))
   for (const tail of tails) {
-    const invite = reassembleInvite(tail)
+    const invite = parseInviteSplitByWhitespace(tail)
     if (invite !== undefined) return attachTrailingCode(tail, invite)
   }
   return parseExactInvite(tails.at(-1) ?? '')
@@ -79,7 +79,7 @@ export function parseInvite(text: string): Invite {
  * Adds the invitation code that follows an invite, if there is one.
  * @throws RefusedError if the code is incomplete. The user could otherwise join the federation but not register a name.
  */
-function attachTrailingCode(tail: string, invite: Invite): Invite {
+function attachTrailingCode(tail: string, invite: FederationInvite): FederationInvite {
   const [, gap = '', rest] =
     /^[\s/]*[0-9A-Za-z.@,\s]*?[0-9A-Za-z](\s*)-([0-9A-Za-z\s]*)/.exec(tail) ?? []
   if (rest === undefined) return invite
@@ -87,7 +87,7 @@ function attachTrailingCode(tail: string, invite: Invite): Invite {
   if (parseInvitationCode(code) !== undefined) return { ...invite, code }
   // Whitespace next to the hyphen means that ordinary text follows, not a code.
   if (gap !== '' || (rest !== '' && /^\s/.test(rest))) return invite
-  throw malformed('The code at the end of this invite is cut off or has a typo. Copy all of it.')
+  throw malformedError('The code at the end of this invite is cut off or has a typo. Copy all of it.')
 }
 
 const schemeMatchesMax = 20
@@ -102,10 +102,10 @@ const charactersMax = 2 * hashBytes + 1 + inviteAddressesMax * (mixnetAddressLen
  * After that, only a single line break or a comma continues the invite. A space or an empty line means that ordinary
  * text follows.
  */
-function reassembleInvite(tail: string): Invite | undefined {
+function parseInviteSplitByWhitespace(tail: string): FederationInvite | undefined {
   const [, run = ''] = /^[\s/]*([0-9A-Za-z.@,\s]*)/.exec(tail) ?? []
   let joined = ''
-  let whole: Invite | undefined
+  let whole: FederationInvite | undefined
   for (const [, gap = '', fragment = ''] of run.trimEnd().matchAll(/(\s*)(\S+)/g)) {
     const continues =
       /^[^\n]*\n[^\n]*$/.test(gap) || joined.endsWith(',') || fragment.startsWith(',')
@@ -125,11 +125,11 @@ function trimTrailingPunctuation(text: string): string {
   return text.slice(0, end)
 }
 
-function parseLongInvite(text: string): Invite | undefined {
+function parseLongInvite(text: string): FederationInvite | undefined {
   const [, id, rest] = /^([0-9a-fA-F]{64})@(.*)$/.exec(text) ?? []
   const addresses = rest?.split(',') ?? []
   if (id === undefined || addresses.length > inviteAddressesMax) return undefined
-  if (!addresses.every((address) => mixnetKeysOf(address) !== undefined)) return undefined
+  if (!addresses.every((address) => tryParseMixnetAddress(address) !== undefined)) return undefined
   return { federationId: hexToBytes(id.toLowerCase()), addresses }
 }
 
@@ -137,7 +137,7 @@ function parseLongInvite(text: string): Invite | undefined {
  * Parses an invite exactly as written, accepting the addresses of any transport.
  * @throws RefusedError `malformed`
  */
-function parseExactInvite(whole: string): Invite {
+function parseExactInvite(whole: string): FederationInvite {
   const code = whole.trim().slice(-invitationCodeLength)
   const hasCode =
     parseInvitationCode(code) !== undefined && whole.trim().at(-code.length - 1) === '-'
@@ -146,22 +146,22 @@ function parseExactInvite(whole: string): Invite {
   const at = text.indexOf('@')
   const id = text.slice(0, at === -1 ? undefined : at).toLowerCase()
   if (text.includes('...')) {
-    throw malformed(
+    throw malformedError(
       'This invite is shortened: dots replace a part of it. Ask for the whole invite.',
     )
   }
   if (!/^[0-9a-f]+$/.test(id) || id.length !== 2 * hashBytes)
-    throw malformed(describeInvalidId(text))
+    throw malformedError(describeInvalidId(text))
   const addresses = at === -1 ? [] : text.slice(at + 1).split(',')
   if (addresses.length < 1 || addresses.length > inviteAddressesMax) {
     const message = `An invite must have 1 to ${inviteAddressesMax} addresses after '@'.`
-    throw malformed(at === -1 ? `${message} ${truncatedHint}` : message)
+    throw malformedError(at === -1 ? `${message} ${truncatedHint}` : message)
   }
   for (const address of addresses) {
     if (isTruncatedAddress(address))
-      throw malformed(`${truncatedHint} Its last address is not complete.`)
+      throw malformedError(`${truncatedHint} Its last address is not complete.`)
     if (address.length > mixnetAddressLengthMax || !/^[\x21-\x2b\x2d-\x7e]+$/.test(address)) {
-      throw malformed(`Not a mixnet address: ${quoted(address)}.`)
+      throw malformedError(`Not a mixnet address: ${quoteTruncated(address)}.`)
     }
   }
   return {
@@ -184,9 +184,9 @@ function describeInvalidId(text: string): string {
 
 /** Whether an address begins with a complete key, as Nym addresses do, but is not a complete Nym address. */
 function isTruncatedAddress(address: string): boolean {
-  return /^[1-9A-HJ-NP-Za-km-z]{32,44}([.@]|$)/.test(address) && mixnetKeysOf(address) === undefined
+  return /^[1-9A-HJ-NP-Za-km-z]{32,44}([.@]|$)/.test(address) && tryParseMixnetAddress(address) === undefined
 }
 
-function malformed(message: string): RefusedError {
+function malformedError(message: string): RefusedError {
   return new RefusedError('malformed', message)
 }

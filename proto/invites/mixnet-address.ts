@@ -16,7 +16,7 @@ export type MixnetKeys = readonly [
  * Returns the three keys of a Nym address, or undefined for any other text. It does not check that they are curve
  * points.
  */
-export function mixnetKeysOf(address: string): MixnetKeys | undefined {
+export function tryParseMixnetAddress(address: string): MixnetKeys | undefined {
   const parts =
     addressPattern
       .exec(address)
@@ -27,7 +27,7 @@ export function mixnetKeysOf(address: string): MixnetKeys | undefined {
   return [identity, encryption, gateway]
 }
 
-export function mixnetAddressOf([identity, encryption, gateway]: MixnetKeys): string {
+export function formatMixnetAddress([identity, encryption, gateway]: MixnetKeys): string {
   return `${base58.encode(identity)}.${base58.encode(encryption)}@${base58.encode(gateway)}`
 }
 
@@ -38,10 +38,10 @@ export function mixnetAddressOf([identity, encryption, gateway]: MixnetKeys): st
 export function parsePastedAddress(text: string): string | undefined {
   const joined = normalisePastedText(text).replace(/\s/g, '')
   const [address] = /[0-9A-Za-z].*[0-9A-Za-z]/.exec(joined) ?? []
-  return address !== undefined && mixnetKeysOf(address) ? address : undefined
+  return address !== undefined && tryParseMixnetAddress(address) ? address : undefined
 }
 
 /** Returns the gateway part of a mixnet address, which says where its owner is connected. */
-export function gatewayOf(address: string): string | undefined {
+export function gatewayPartOf(address: string): string | undefined {
   return address.split('@')[1]
 }

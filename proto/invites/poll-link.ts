@@ -5,7 +5,7 @@
  * A client fetches the file from any member. The hash assures it that all other voters read the same file.
  */
 import { hashBytes } from '../limits.js'
-import { formatLink, linkChecksumBytes, linkSchemeOf, readLink } from './checksummed-link.js'
+import { formatLink, linkChecksumBytes, linkSchemeOf, extractVerifiedLinkContent } from './checksummed-link.js'
 
 /** The text with which the link of a poll begins. */
 export const pollScheme = linkSchemeOf('poll')
@@ -25,5 +25,5 @@ export function formatPollLink(federationId: Uint8Array, fileHash: Uint8Array): 
  * @throws RefusedError `malformed`, with a message that says what is wrong.
  */
 export function parsePollLink(federationId: Uint8Array, text: string): Uint8Array {
-  return readLink('poll', federationId, text, () => hashBytes + linkChecksumBytes)
+  return extractVerifiedLinkContent('poll', federationId, text, () => hashBytes + linkChecksumBytes)
 }

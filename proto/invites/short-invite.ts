@@ -12,7 +12,7 @@ import { base32nopad } from '@scure/base'
 import { concatBytes, equalBytes } from '../basics/bytes.js'
 import { hashBytes, inviteAddressesMax } from '../limits.js'
 import { sha256 } from '../signatures/sha256.js'
-import { mixnetAddressOf, mixnetKeysOf } from './mixnet-address.js'
+import { formatMixnetAddress, tryParseMixnetAddress } from './mixnet-address.js'
 
 const version = 1
 const keyBytes = 32
@@ -27,7 +27,7 @@ export function formatShortInvite(invite: {
   readonly addresses: readonly string[]
 }): string | undefined {
   const known = invite.addresses.flatMap((address) => {
-    const keys = mixnetKeysOf(address)
+    const keys = tryParseMixnetAddress(address)
     return keys === undefined ? [] : [concatBytes(...keys)]
   })
   if (known.length !== invite.addresses.length) return undefined
@@ -52,7 +52,7 @@ export function parseShortInvite(
   if (!equalBytes(checksumOf(content), bytes.subarray(content.length))) return undefined
   const keys = content.subarray(1 + hashBytes)
   const addresses = Array.from({ length: keys.length / addressBytes }, (_, i) => {
-    return addressOf(keys.subarray(i * addressBytes, (i + 1) * addressBytes))
+    return mixnetAddressFromPackedKeys(keys.subarray(i * addressBytes, (i + 1) * addressBytes))
   })
   return { federationId: content.slice(1, 1 + hashBytes), addresses }
 }
@@ -74,9 +74,9 @@ function tryDecodeBase32(letters: string): Uint8Array | undefined {
   }
 }
 
-function addressOf(keys: Uint8Array): string {
+function mixnetAddressFromPackedKeys(keys: Uint8Array): string {
   const keyAt = (i: number) => keys.subarray(i * keyBytes, (i + 1) * keyBytes)
-  return mixnetAddressOf([keyAt(0), keyAt(1), keyAt(2)])
+  return formatMixnetAddress([keyAt(0), keyAt(1), keyAt(2)])
 }
 
 function checksumOf(content: Uint8Array): Uint8Array {

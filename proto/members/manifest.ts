@@ -1,10 +1,10 @@
 /** Manifests, which list the members and the policy of an epoch. See docs/protocol/epochs.md, "Manifests". */
 
-import { bytesToHex, equalBytes, plainBytes, uint32Bytes } from '../basics/bytes.js'
+import { bytesToHex, equalBytes, asPlainUint8Array, uint32BigEndianBytes } from '../basics/bytes.js'
 import { countWithNoun } from '../basics/count-with-noun.js'
-import { decodeExact, encode, expectLength, expectMultiaddrs, expectPresent } from '../codec.js'
-import { quorumOf } from '../decisions/quorum.js'
-import { isProven, proofToWire, readProof, type Vote, type VoteProof } from '../decisions/votes.js'
+import { decodeCanonical, encode, expectLength, expectMultiaddrs, expectPresent } from '../codec.js'
+import { quorumSizeOf } from '../decisions/quorum.js'
+import { isValidVoteProof, proofToWire, readProof, type Vote, type VoteProof } from '../decisions/votes.js'
 import { RefusedError } from '../errors.js'
 import {
   certifiedManifestBytesMax,
@@ -14,13 +14,13 @@ import {
   nodeKeyBytes,
   signatureBytes,
 } from '../limits.js'
-import { domainBytes, domainHash } from '../signatures/domains.js'
+import { domainSeparatedBytes, domainSeparatedHash } from '../signatures/domains.js'
 import { sha256 } from '../signatures/sha256.js'
-import { type Signatures, type Signer, type Verified, verified } from '../signatures/signatures.js'
+import { type SignatureVerifier, type Signer, type Verified, markAsVerified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
-import { describePolicyProblem, type Policy, policyToWire, readPolicy } from './policy.js'
+import { describePolicyProblem, type FederationPolicy, policyToWire, readPolicy } from './policy.js'
 
-export { describePolicyProblem, type Policy }
+export { describePolicyProblem, type FederationPolicy }
 
 /** A node that a manifest lists as a member of the federation. */
 export interface Member {
@@ -39,7 +39,7 @@ export interface ManifestContent {
   readonly epoch: number
   readonly previous?: Uint8Array | undefined
   readonly members: readonly Member[]
-  readonly policy: Policy
+  readonly policy: FederationPolicy
   /** 32 random bytes, in the genesis only. */
   readonly random?: Uint8Array | undefined
 }
@@ -52,7 +52,7 @@ export interface Manifest extends ManifestContent {
   readonly quorum: number
 }
 
-export interface Approval {
+export interface ManifestApproval {
   readonly member: number
   readonly signature: Uint8Array
 }
@@ -64,7 +64,7 @@ export interface ApprovedManifest {
    * Sorted by member index. All members approve the genesis, and a quorum of the previous epoch approves a later
    * manifest.
    */
-  readonly approvals: readonly Approval[]
+  readonly approvals: readonly ManifestApproval[]
 }
 
 /** An approved manifest with the precommits that decided its slot. The genesis has no precommits. */
@@ -76,8 +76,8 @@ export interface CertifiedManifest extends ApprovedManifest {
 /** All manifests from the genesis to the newest known one, each verified against its predecessor. */
 export type ManifestChain = readonly [CertifiedManifest, ...CertifiedManifest[]]
 
-export function manifestSlot(federationId: Uint8Array, epoch: number): Uint8Array {
-  return domainHash('manifest-slot', federationId, uint32Bytes(epoch))
+export function manifestSlotId(federationId: Uint8Array, epoch: number): Uint8Array {
+  return domainSeparatedHash('manifest-slot', federationId, uint32BigEndianBytes(epoch))
 }
 
 /** Returns the federation id: the SHA-256 of the unsigned genesis manifest. */
@@ -106,8 +106,8 @@ export function encodeManifest(content: ManifestContent): Uint8Array {
  * @throws RefusedError `malformed`, `oversized`
  */
 export function decodeManifest(received: Uint8Array): Manifest {
-  const bytes = plainBytes(received)
-  const one = decodeExact(wire.Manifest, bytes, manifestBytesMax, 'Manifest')
+  const bytes = asPlainUint8Array(received)
+  const one = decodeCanonical(wire.Manifest, bytes, manifestBytesMax, 'Manifest')
   const genesis = one.epoch === 0
   const members = one.members.map(readMember)
   if (members.length < 1 || members.length > membersMax) {
@@ -118,7 +118,7 @@ export function decodeManifest(received: Uint8Array): Manifest {
     ...(member.votingKey ? [member.votingKey] : []),
   ])
   const voters = members.filter(({ votingKey }) => votingKey !== undefined).length
-  if (voters < quorumOf(members.length)) {
+  if (voters < quorumSizeOf(members.length)) {
     // Without a quorum of voters not even the next manifest could be decided, so the federation would be stuck forever.
     throw new RefusedError('malformed', 'Manifest: fewer members can vote than decide.')
   }
@@ -127,7 +127,7 @@ export function decodeManifest(received: Uint8Array): Manifest {
   }
   return {
     bytes,
-    id: genesis ? federationIdOf(bytes) : domainHash('manifest', bytes),
+    id: genesis ? federationIdOf(bytes) : domainSeparatedHash('manifest', bytes),
     federationId: genesis
       ? federationIdOf(expectLength(one.federationId, 0, 'Genesis federation id') && bytes)
       : expectLength(one.federationId, hashBytes, 'Federation id'),
@@ -140,7 +140,7 @@ export function decodeManifest(received: Uint8Array): Manifest {
     random: genesis
       ? expectLength(one.random, hashBytes, 'Genesis random')
       : expectLength(one.random, 0, 'Manifest random') && undefined,
-    quorum: quorumOf(members.length),
+    quorum: quorumSizeOf(members.length),
   }
 }
 
@@ -156,15 +156,15 @@ function readMember(one: wire.Member.$Properties): Member {
 
 /** Returns the bytes that a member's operator signs with the node key to approve exactly this manifest. */
 export function approvalSigningBytes(federationId: Uint8Array, bytes: Uint8Array): Uint8Array {
-  return domainBytes('manifest', federationId, bytes)
+  return domainSeparatedBytes('manifest', federationId, bytes)
 }
 
-export function approve(
+export function signManifestApproval(
   federationId: Uint8Array,
   bytes: Uint8Array,
   member: number,
   signer: Signer,
-): Approval {
+): ManifestApproval {
   return { member, signature: signer.sign(approvalSigningBytes(federationId, bytes)) }
 }
 
@@ -195,7 +195,7 @@ export function approvedManifestToWire(one: ApprovedManifest): wire.ApprovedMani
  */
 export function decodeCertifiedManifest(bytes: Uint8Array): CertifiedManifest {
   return readCertifiedManifest(
-    decodeExact(wire.CertifiedManifest, bytes, certifiedManifestBytesMax, 'Certified manifest'),
+    decodeCanonical(wire.CertifiedManifest, bytes, certifiedManifestBytesMax, 'Certified manifest'),
   )
 }
 
@@ -240,10 +240,10 @@ export function readApprovedManifest(
  * by all its members.
  * @throws RefusedError `wrong-federation`, `bad-signature`, `malformed`
  */
-export function openGenesis(
+export function verifyGenesisAndStartChain(
   one: CertifiedManifest,
   federationId: Uint8Array,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): ManifestChain {
   const { manifest } = one
   if (manifest.epoch !== 0 || !equalBytes(manifest.federationId, federationId)) {
@@ -252,7 +252,7 @@ export function openGenesis(
   if (one.precommits.length > 0 || one.round !== 0) {
     throw new RefusedError('malformed', 'A genesis is decided by nobody.')
   }
-  expectApprovals(one, manifest, manifest.members.length, signatures)
+  expectEnoughValidApprovals(one, manifest, manifest.members.length, signatures)
   return [one]
 }
 
@@ -264,7 +264,7 @@ export function openGenesis(
 export function extendChain(
   chain: ManifestChain,
   next: CertifiedManifest,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): ManifestChain {
   const { manifest: newest } = newestManifestOf(chain)
   const { manifest } = next
@@ -273,12 +273,12 @@ export function extendChain(
   const vote: Vote = {
     federationId: newest.federationId,
     epoch: newest.epoch,
-    slot: manifestSlot(newest.federationId, manifest.epoch),
+    slot: manifestSlotId(newest.federationId, manifest.epoch),
     round: next.round,
     phase: 'precommit',
     value: manifest.id,
   }
-  expectQuorum(vote, next.precommits, newest, signatures)
+  expectQuorumOfVoteProofs(vote, next.precommits, newest, signatures)
   return [...chain, next] as const satisfies ManifestChain
 }
 
@@ -290,23 +290,23 @@ export function extendChain(
 export function verifyApprovedManifest(
   one: ApprovedManifest,
   chain: ManifestChain,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): Verified<ApprovedManifest> {
   const { manifest } = one
-  expectFederation(manifest.federationId, chain, 'manifest')
+  expectSameFederation(manifest.federationId, chain, 'manifest')
   if (manifest.epoch === 0) throw notSuccessorError(manifest, 0)
-  const before = manifestOf(chain, manifest.epoch - 1)
+  const before = manifestAtEpoch(chain, manifest.epoch - 1)
   if (manifest.previous === undefined || !equalBytes(manifest.previous, before.id)) {
     throw notSuccessorError(manifest, before.epoch)
   }
   const earlier = new Set(
-    chain.slice(0, manifest.epoch).flatMap((entry) => votingKeysOf(entry.manifest)),
+    chain.slice(0, manifest.epoch).flatMap((entry) => votingKeysHexOf(entry.manifest)),
   )
-  if (votingKeysOf(manifest).some((key) => earlier.has(key))) {
+  if (votingKeysHexOf(manifest).some((key) => earlier.has(key))) {
     throw new RefusedError('malformed', 'A manifest lists a voting key of an earlier one.')
   }
-  expectApprovals(one, before, before.quorum, signatures)
-  return verified(one)
+  expectEnoughValidApprovals(one, before, before.quorum, signatures)
+  return markAsVerified(one)
 }
 
 function notSuccessorError(manifest: Manifest, epoch: number): RefusedError {
@@ -337,22 +337,22 @@ export function verifyMemberStatement<Statement extends MemberStatement>(
   one: Statement,
   domain: 'proposal' | 'closing',
   chain: ManifestChain,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): Verified<Statement> {
-  expectFederation(one.federationId, chain, domain)
-  const key = votingKeyOf(manifestOf(chain, one.epoch), one.member)
-  const message = domainBytes(domain, one.bytes)
+  expectSameFederation(one.federationId, chain, domain)
+  const key = votingKeyOf(manifestAtEpoch(chain, one.epoch), one.member)
+  const message = domainSeparatedBytes(domain, one.bytes)
   if (key === undefined || !signatures.verifyEd25519(key, message, one.signature)) {
     throw new RefusedError('bad-signature', `The ${domain} is not signed by its member.`)
   }
-  return verified(one)
+  return markAsVerified(one)
 }
 
 /**
  * Checks that a federation id is the one of this chain.
  * @throws RefusedError `wrong-federation`
  */
-export function expectFederation(
+export function expectSameFederation(
   federationId: Uint8Array,
   chain: ManifestChain,
   what: string,
@@ -361,15 +361,15 @@ export function expectFederation(
   throw new RefusedError('wrong-federation', `The ${what} is of another federation.`)
 }
 
-function votingKeysOf(manifest: Manifest): string[] {
+function votingKeysHexOf(manifest: Manifest): string[] {
   return manifest.members.flatMap(({ votingKey }) => (votingKey ? [bytesToHex(votingKey)] : []))
 }
 
-function expectApprovals(
+function expectEnoughValidApprovals(
   one: ApprovedManifest,
   approvers: Manifest,
   count: number,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): void {
   const message = approvalSigningBytes(approvers.federationId, one.manifest.bytes)
   expectSortedByMember(one.approvals, 'Approvals')
@@ -391,11 +391,11 @@ function expectApprovals(
  * Verifies that a quorum of the members of `epoch` cast exactly this vote.
  * @throws RefusedError `bad-signature`, `malformed`
  */
-export function expectQuorum(
+export function expectQuorumOfVoteProofs(
   vote: Vote,
   proofs: readonly VoteProof[],
   epoch: Manifest,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): void {
   expectSortedByMember(proofs, 'Votes')
   if (proofs.length !== epoch.quorum) {
@@ -403,7 +403,7 @@ export function expectQuorum(
   }
   for (const proof of proofs) {
     const key = votingKeyOf(epoch, proof.member)
-    if (key === undefined || !isProven(vote, proof, key, signatures)) {
+    if (key === undefined || !isValidVoteProof(vote, proof, key, signatures)) {
       throw new RefusedError('bad-signature', `The vote of member ${proof.member} is not valid.`)
     }
   }
@@ -424,7 +424,7 @@ export function newestManifestOf(chain: ManifestChain): CertifiedManifest {
  * Returns the manifest of an epoch.
  * @throws RefusedError `unknown-epoch`
  */
-export function manifestOf(chain: ManifestChain, epoch: number): Manifest {
+export function manifestAtEpoch(chain: ManifestChain, epoch: number): Manifest {
   const one = chain[epoch]
   if (one === undefined) {
     throw new RefusedError(

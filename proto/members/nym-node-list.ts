@@ -3,10 +3,10 @@
  * key. See docs/protocol/nym.md, "The federation's own mixnet".
  */
 import {
-  decodeExact,
+  decodeCanonical,
   encode,
-  expectAscending,
-  expectInteger,
+  expectStrictlyAscending,
+  expectSafeInteger,
   expectLength,
   expectPresent,
 } from '../codec.js'
@@ -20,8 +20,8 @@ import {
   signatureBytes,
   signedNymNodeListBytesMax,
 } from '../limits.js'
-import { domainBytes } from '../signatures/domains.js'
-import { type Signatures, type Signer, type Verified, verified } from '../signatures/signatures.js'
+import { domainSeparatedBytes } from '../signatures/domains.js'
+import { type SignatureVerifier, type Signer, type Verified, markAsVerified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 
 /** The identity key and HTTP address of a nym-node. */
@@ -51,7 +51,7 @@ export interface NymNodeList extends NymNodeListContent {
 
 export function signNymNodeList(content: NymNodeListContent, signer: Signer): NymNodeList {
   const bytes = encode(wire.NymNodeList, { ...content, nodes: [...content.nodes] })
-  return { ...content, bytes, signature: signer.sign(domainBytes('nym-nodes', bytes)) }
+  return { ...content, bytes, signature: signer.sign(domainSeparatedBytes('nym-nodes', bytes)) }
 }
 
 export function encodeNymNodeList({ bytes, signature }: NymNodeList): Uint8Array {
@@ -64,16 +64,16 @@ export function encodeNymNodeList({ bytes, signature }: NymNodeList): Uint8Array
  */
 export function decodeNymNodeList(encoded: Uint8Array): NymNodeList {
   const what = 'Signed list of nym-nodes'
-  const signed = decodeExact(wire.SignedNymNodeList, encoded, signedNymNodeListBytesMax, what)
+  const signed = decodeCanonical(wire.SignedNymNodeList, encoded, signedNymNodeListBytesMax, what)
   const { list: bytes, signature } = signed
-  const one = decodeExact(wire.NymNodeList, bytes, nymNodeListBytesMax, 'List of nym-nodes')
+  const one = decodeCanonical(wire.NymNodeList, bytes, nymNodeListBytesMax, 'List of nym-nodes')
   return {
     bytes,
     signature: expectLength(signature, signatureBytes, 'Signature of a list of nym-nodes'),
     federationId: expectLength(one.federationId, hashBytes, 'Federation id'),
     nodeKey: expectLength(one.nodeKey, nodeKeyBytes, 'Node key'),
-    number: expectInteger(one.number, 'Number of a list of nym-nodes'),
-    nodes: expectAscending(
+    number: expectSafeInteger(one.number, 'Number of a list of nym-nodes'),
+    nodes: expectStrictlyAscending(
       one.nodes.map(readNode),
       ({ identity }) => identity,
       namedNymNodesMax,
@@ -90,12 +90,12 @@ function readNode(node: wire.NamedNymNode.$Properties): NamedNymNode {
     httpPort: httpPort ?? 0,
     isGateway: isGateway ?? false,
   }
-  if (isHost(one.host) && one.httpPort > 0 && one.httpPort < 65_536) return one
+  if (isHostNameOrIpAddress(one.host) && one.httpPort > 0 && one.httpPort < 65_536) return one
   throw new RefusedError('malformed', 'Nym-node: not at a host and a port.')
 }
 
 /** Whether the text has the syntax of a host name or an IP address. It does not check that the host exists. */
-export function isHost(text: string): boolean {
+export function isHostNameOrIpAddress(text: string): boolean {
   if (text.length > hostLengthMax) return false
   if (text.includes(':')) return /^(?=.*:.*:)[\da-f:]{2,39}$/.test(text)
   return /^(?!-)[a-z0-9_-]{1,63}(\.[a-z0-9_-]{1,63})*$/.test(text)
@@ -106,9 +106,9 @@ export function isHost(text: string): boolean {
  * member.
  * @throws RefusedError `bad-signature`
  */
-export function verifyNymNodeList(one: NymNodeList, signatures: Signatures): Verified<NymNodeList> {
-  if (!signatures.verifyEd25519(one.nodeKey, domainBytes('nym-nodes', one.bytes), one.signature)) {
+export function verifyNymNodeList(one: NymNodeList, signatures: SignatureVerifier): Verified<NymNodeList> {
+  if (!signatures.verifyEd25519(one.nodeKey, domainSeparatedBytes('nym-nodes', one.bytes), one.signature)) {
     throw new RefusedError('bad-signature', 'The list of nym-nodes is not signed by its member.')
   }
-  return verified(one)
+  return markAsVerified(one)
 }

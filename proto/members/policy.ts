@@ -1,13 +1,13 @@
 /**
  * The policy of an epoch: the rules that a manifest sets besides its members. See docs/protocol/epochs.md, "Manifests".
  */
-import { expectInteger, expectPresent } from '../codec.js'
+import { expectSafeInteger, expectPresent } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import { admissionBitsMax, durationMsMax, nameLengthLimit } from '../limits.js'
 import type { NameGrammar } from '../names/names.js'
 import type * as wire from '../wire.js'
 
-export interface Policy {
+export interface FederationPolicy {
   readonly names: NameGrammar
   /** The number of leading zero bits that a registration's proof of work must have. */
   readonly admissionBits: number
@@ -27,7 +27,7 @@ export interface Policy {
 const invitationMark = 111
 const secondMs = 1_000
 
-export function policyToWire(policy: Policy): wire.Policy.$Properties {
+export function policyToWire(policy: FederationPolicy): wire.Policy.$Properties {
   const { names, admissionBits, quarantineMs, retentionMs, isByInvitation } = policy
   const seconds = Math.ceil(quarantineMs / secondMs)
   return {
@@ -42,12 +42,12 @@ export function policyToWire(policy: Policy): wire.Policy.$Properties {
  * Converts a policy from its wire form and validates it.
  * @throws RefusedError `malformed`
  */
-export function readPolicy(one: wire.Policy.$Properties | null | undefined): Policy {
+export function readPolicy(one: wire.Policy.$Properties | null | undefined): FederationPolicy {
   const policy = expectPresent(one, 'Policy')
   const names = expectPresent(policy.names, 'Name grammar')
-  const quarantineMs = expectInteger(policy.quarantineMs, 'Quarantine')
+  const quarantineMs = expectSafeInteger(policy.quarantineMs, 'Quarantine')
   const isByInvitation = quarantineMs % secondMs === invitationMark
-  const read: Policy = {
+  const read: FederationPolicy = {
     names: {
       lengthMin: names.lengthMin ?? 0,
       lengthMax: names.lengthMax ?? 0,
@@ -55,7 +55,7 @@ export function readPolicy(one: wire.Policy.$Properties | null | undefined): Pol
     },
     admissionBits: policy.admissionBits ?? 0,
     quarantineMs: isByInvitation ? quarantineMs - invitationMark : quarantineMs,
-    retentionMs: expectInteger(policy.retentionMs, 'Retention'),
+    retentionMs: expectSafeInteger(policy.retentionMs, 'Retention'),
     ...(isByInvitation && { isByInvitation }),
   }
   const fault = describePolicyProblem(read)
@@ -70,7 +70,7 @@ export function describePolicyProblem({
   quarantineMs,
   retentionMs,
   isByInvitation,
-}: Policy): string | undefined {
+}: FederationPolicy): string | undefined {
   if (names.lengthMin < 1 || names.lengthMin > names.lengthMax) return 'no name has such a length.'
   if (names.lengthMax > nameLengthLimit) return `names have at most ${nameLengthLimit} characters.`
   if (!/^-?\.?_?$/.test(names.separators)) {

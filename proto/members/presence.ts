@@ -3,14 +3,14 @@
  * "Getting to know the federation".
  */
 import {
-  decodeExact,
+  decodeCanonical,
   encode,
-  expectInteger,
+  expectSafeInteger,
   expectLength,
-  expectLine,
+  expectPrintableLine,
   expectMultiaddrs,
   expectPresent,
-  expectTime,
+  expectTimestampMs,
 } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
@@ -22,8 +22,8 @@ import {
   signedPresenceBytesMax,
   versionLengthMax,
 } from '../limits.js'
-import { domainBytes } from '../signatures/domains.js'
-import { type Signatures, type Signer, type Verified, verified } from '../signatures/signatures.js'
+import { domainSeparatedBytes } from '../signatures/domains.js'
+import { type SignatureVerifier, type Signer, type Verified, markAsVerified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 
 export type Role = 'member' | 'mirror'
@@ -72,7 +72,7 @@ export function signPresence(content: PresenceContent, signer: Signer): Presence
     state: states.indexOf(content.state),
     namesRoot: content.namesRoot ?? new Uint8Array(),
   })
-  return { ...content, bytes, signature: signer.sign(domainBytes('presence', bytes)) }
+  return { ...content, bytes, signature: signer.sign(domainSeparatedBytes('presence', bytes)) }
 }
 
 export function presenceToWire(one: Presence): wire.SignedPresence.$Properties {
@@ -89,7 +89,7 @@ export function encodePresence(one: Presence): Uint8Array {
  */
 export function decodePresence(bytes: Uint8Array): Presence {
   return readPresence(
-    decodeExact(wire.SignedPresence, bytes, signedPresenceBytesMax, 'Signed presence'),
+    decodeCanonical(wire.SignedPresence, bytes, signedPresenceBytesMax, 'Signed presence'),
   )
 }
 
@@ -100,7 +100,7 @@ export function decodePresence(bytes: Uint8Array): Presence {
 export function readPresence(signed: wire.SignedPresence.$Properties | null | undefined): Presence {
   const { presence, signature } = expectPresent(signed, 'Signed presence')
   const bytes = presence ?? new Uint8Array()
-  const one = decodeExact(wire.Presence, bytes, presenceBytesMax, 'Presence')
+  const one = decodeCanonical(wire.Presence, bytes, presenceBytesMax, 'Presence')
   const role = roles[one.role]
   const state = states[one.state]
   if (role === undefined || state === undefined) {
@@ -111,20 +111,20 @@ export function readPresence(signed: wire.SignedPresence.$Properties | null | un
     signature: expectLength(signature ?? new Uint8Array(), signatureBytes, 'Presence signature'),
     federationId: expectLength(one.federationId, hashBytes, 'Federation id'),
     nodeKey: expectLength(one.nodeKey, nodeKeyBytes, 'Node key'),
-    issuedAtMs: expectTime(one.issuedAtMs, 'Time of issue'),
-    mixnetAddress: expectLine(one.mixnetAddress, mixnetAddressLengthMax, 'Mixnet address'),
+    issuedAtMs: expectTimestampMs(one.issuedAtMs, 'Time of issue'),
+    mixnetAddress: expectPrintableLine(one.mixnetAddress, mixnetAddressLengthMax, 'Mixnet address'),
     multiaddrs: expectMultiaddrs(one.multiaddrs),
     nextVotingKey: one.nextVotingKey.length
       ? expectLength(one.nextVotingKey, nodeKeyBytes, 'Next voting key')
       : undefined,
-    version: expectLine(one.version, versionLengthMax, 'Version'),
+    version: expectPrintableLine(one.version, versionLengthMax, 'Version'),
     role,
     state,
     epoch: one.epoch,
     namesRoot: one.namesRoot.length
       ? expectLength(one.namesRoot, hashBytes, 'Names root')
       : undefined,
-    namesCount: expectInteger(one.namesCount, 'Names count'),
+    namesCount: expectSafeInteger(one.namesCount, 'Names count'),
     packetsSentLastSecond: one.packetsSentLastSecond,
     packetsReceivedLastSecond: one.packetsReceivedLastSecond,
     loopProbesSent: one.loopProbesSent,
@@ -137,9 +137,9 @@ export function readPresence(signed: wire.SignedPresence.$Properties | null | un
  * belongs to.
  * @throws RefusedError `bad-signature`
  */
-export function verifyPresence(one: Presence, signatures: Signatures): Verified<Presence> {
-  if (!signatures.verifyEd25519(one.nodeKey, domainBytes('presence', one.bytes), one.signature)) {
+export function verifyPresenceSignature(one: Presence, signatures: SignatureVerifier): Verified<Presence> {
+  if (!signatures.verifyEd25519(one.nodeKey, domainSeparatedBytes('presence', one.bytes), one.signature)) {
     throw new RefusedError('bad-signature', 'The presence is not signed by its node.')
   }
-  return verified(one)
+  return markAsVerified(one)
 }

@@ -3,12 +3,12 @@
  * node key. See docs/protocol/peer-wire.md, "Quality of service".
  */
 import {
-  decodeExact,
+  decodeCanonical,
   encode,
-  expectAscending,
+  expectStrictlyAscending,
   expectLength,
   expectPresent,
-  expectTime,
+  expectTimestampMs,
 } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
@@ -20,8 +20,8 @@ import {
   signatureBytes,
   signedQualityReportBytesMax,
 } from '../limits.js'
-import { domainBytes } from '../signatures/domains.js'
-import { type Signatures, type Signer, type Verified, verified } from '../signatures/signatures.js'
+import { domainSeparatedBytes } from '../signatures/domains.js'
+import { type SignatureVerifier, type Signer, type Verified, markAsVerified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 
 /**
@@ -53,7 +53,7 @@ export interface QualityReport extends QualityReportContent {
 export function signQualityReport(content: QualityReportContent, signer: Signer): QualityReport {
   const nodes = [...content.nodes]
   const bytes = encode(wire.QualityReport, { ...content, nodes, nymNodes: [...content.nymNodes] })
-  return { ...content, bytes, signature: signer.sign(domainBytes('quality', bytes)) }
+  return { ...content, bytes, signature: signer.sign(domainSeparatedBytes('quality', bytes)) }
 }
 
 export function encodeQualityReport({ bytes, signature }: QualityReport): Uint8Array {
@@ -66,15 +66,15 @@ export function encodeQualityReport({ bytes, signature }: QualityReport): Uint8A
  */
 export function decodeQualityReport(encoded: Uint8Array): QualityReport {
   const what = 'Signed quality report'
-  const signed = decodeExact(wire.SignedQualityReport, encoded, signedQualityReportBytesMax, what)
+  const signed = decodeCanonical(wire.SignedQualityReport, encoded, signedQualityReportBytesMax, what)
   const { report: bytes, signature } = signed
-  const one = decodeExact(wire.QualityReport, bytes, qualityReportBytesMax, 'Quality report')
+  const one = decodeCanonical(wire.QualityReport, bytes, qualityReportBytesMax, 'Quality report')
   return {
     bytes,
     signature: expectLength(signature, signatureBytes, 'Quality report signature'),
     federationId: expectLength(one.federationId, hashBytes, 'Federation id'),
     nodeKey: expectLength(one.nodeKey, nodeKeyBytes, 'Node key'),
-    issuedAtMs: expectTime(one.issuedAtMs, 'Time of issue'),
+    issuedAtMs: expectTimestampMs(one.issuedAtMs, 'Time of issue'),
     nodes: readNodes(one.nodes, membersMax),
     nymNodes: readNodes(one.nymNodes, nymNodesMax),
   }
@@ -84,7 +84,7 @@ function readNodes(
   nodes: readonly wire.MeasuredNode.$Properties[],
   countMax: number,
 ): readonly MeasuredNode[] {
-  return expectAscending(nodes.map(readNode), ({ nodeKey }) => nodeKey, countMax, 'Quality report')
+  return expectStrictlyAscending(nodes.map(readNode), ({ nodeKey }) => nodeKey, countMax, 'Quality report')
 }
 
 function readNode(node: wire.MeasuredNode.$Properties): MeasuredNode {
@@ -106,10 +106,10 @@ function readNode(node: wire.MeasuredNode.$Properties): MeasuredNode {
  */
 export function verifyQualityReport(
   one: QualityReport,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): Verified<QualityReport> {
-  if (!signatures.verifyEd25519(one.nodeKey, domainBytes('quality', one.bytes), one.signature)) {
+  if (!signatures.verifyEd25519(one.nodeKey, domainSeparatedBytes('quality', one.bytes), one.signature)) {
     throw new RefusedError('bad-signature', 'The quality report is not signed by its node.')
   }
-  return verified(one)
+  return markAsVerified(one)
 }

@@ -2,7 +2,7 @@
  * Vouchers. Where names are by invitation, a member signs one to allow a particular registration as the first claim of
  * its name. See docs/protocol/names.md, "Vouchers".
  */
-import { decodeExact, encode, expectLength } from '../codec.js'
+import { decodeCanonical, encode, expectLength } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
   hashBytes,
@@ -12,8 +12,8 @@ import {
   voucherBytesMax,
   vouchersPerDayMax,
 } from '../limits.js'
-import { domainBytes } from '../signatures/domains.js'
-import { type Signatures, type Signer, type Verified, verified } from '../signatures/signatures.js'
+import { domainSeparatedBytes } from '../signatures/domains.js'
+import { type SignatureVerifier, type Signer, type Verified, markAsVerified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 
 export interface VoucherContent {
@@ -35,7 +35,7 @@ export interface Voucher extends VoucherContent {
 export function signVoucher(content: VoucherContent, signer: Signer): Voucher {
   const { federationId, nodeKey, day, number, registrationId } = content
   const bytes = encode(wire.Voucher, { federationId, nodeKey, day, number, registrationId })
-  const signature = signer.sign(domainBytes('voucher', bytes))
+  const signature = signer.sign(domainSeparatedBytes('voucher', bytes))
   return { federationId, nodeKey, day, number, registrationId, bytes, signature }
 }
 
@@ -48,9 +48,9 @@ export function encodeVoucher({ bytes, signature }: Voucher): Uint8Array {
  * @throws RefusedError `malformed`, `oversized`
  */
 export function decodeVoucher(encoded: Uint8Array): Voucher {
-  const signed = decodeExact(wire.SignedVoucher, encoded, signedVoucherBytesMax, 'Signed voucher')
+  const signed = decodeCanonical(wire.SignedVoucher, encoded, signedVoucherBytesMax, 'Signed voucher')
   const { voucher: bytes, signature } = signed
-  const one = decodeExact(wire.Voucher, bytes, voucherBytesMax, 'Voucher')
+  const one = decodeCanonical(wire.Voucher, bytes, voucherBytesMax, 'Voucher')
   if (one.number < 1 || one.number > vouchersPerDayMax) {
     throw new RefusedError('malformed', `A voucher has a number from 1 to ${vouchersPerDayMax}.`)
   }
@@ -70,9 +70,9 @@ export function decodeVoucher(encoded: Uint8Array): Voucher {
  * signer is a member.
  * @throws RefusedError `bad-signature`
  */
-export function verifyVoucher(one: Voucher, signatures: Signatures): Verified<Voucher> {
-  if (!signatures.verifyEd25519(one.nodeKey, domainBytes('voucher', one.bytes), one.signature)) {
+export function verifyVoucherSignature(one: Voucher, signatures: SignatureVerifier): Verified<Voucher> {
+  if (!signatures.verifyEd25519(one.nodeKey, domainSeparatedBytes('voucher', one.bytes), one.signature)) {
     throw new RefusedError('bad-signature', 'The voucher is not signed by the node that it names.')
   }
-  return verified(one)
+  return markAsVerified(one)
 }

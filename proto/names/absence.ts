@@ -1,5 +1,5 @@
 /** A node's signed statement that it knows no registration of a name. See docs/protocol/names.md, "Asking a quorum". */
-import { decodeExact, encode, expectLength, expectPresent } from '../codec.js'
+import { decodeCanonical, encode, expectLength, expectPresent } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
   absenceBytesMax,
@@ -8,8 +8,8 @@ import {
   requestIdBytes,
   signatureBytes,
 } from '../limits.js'
-import { domainBytes } from '../signatures/domains.js'
-import { type Signatures, type Signer, type Verified, verified } from '../signatures/signatures.js'
+import { domainSeparatedBytes } from '../signatures/domains.js'
+import { type SignatureVerifier, type Signer, type Verified, markAsVerified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 import { expectNormalName } from './names.js'
 
@@ -21,17 +21,17 @@ export interface AbsenceContent {
   readonly nodeKey: Uint8Array
 }
 
-export interface Absence extends AbsenceContent {
+export interface SignedNameAbsence extends AbsenceContent {
   readonly bytes: Uint8Array
   readonly signature: Uint8Array
 }
 
-export function signAbsence(content: AbsenceContent, signer: Signer): Absence {
+export function signAbsence(content: AbsenceContent, signer: Signer): SignedNameAbsence {
   const bytes = encode(wire.Absence, content)
-  return { ...content, bytes, signature: signer.sign(domainBytes('absence', bytes)) }
+  return { ...content, bytes, signature: signer.sign(domainSeparatedBytes('absence', bytes)) }
 }
 
-export function absenceToWire(one: Absence): wire.SignedAbsence.$Properties {
+export function absenceToWire(one: SignedNameAbsence): wire.SignedAbsence.$Properties {
   return { absence: one.bytes, signature: one.signature }
 }
 
@@ -39,10 +39,10 @@ export function absenceToWire(one: Absence): wire.SignedAbsence.$Properties {
  * Converts a signed absence from its wire form, without verifying it.
  * @throws RefusedError `malformed`, `oversized`, `invalid-name`
  */
-export function readAbsence(signed: wire.SignedAbsence.$Properties | null | undefined): Absence {
+export function readAbsence(signed: wire.SignedAbsence.$Properties | null | undefined): SignedNameAbsence {
   const { absence, signature } = expectPresent(signed, 'Signed absence')
   const bytes = absence ?? new Uint8Array()
-  const one = decodeExact(wire.Absence, bytes, absenceBytesMax, 'Absence')
+  const one = decodeCanonical(wire.Absence, bytes, absenceBytesMax, 'Absence')
   return {
     bytes,
     signature: expectLength(signature ?? new Uint8Array(), signatureBytes, 'Absence signature'),
@@ -59,9 +59,9 @@ export function readAbsence(signed: wire.SignedAbsence.$Properties | null | unde
  * the absence answers.
  * @throws RefusedError `bad-signature`
  */
-export function verifyAbsence(one: Absence, signatures: Signatures): Verified<Absence> {
-  if (!signatures.verifyEd25519(one.nodeKey, domainBytes('absence', one.bytes), one.signature)) {
+export function verifyAbsenceSignature(one: SignedNameAbsence, signatures: SignatureVerifier): Verified<SignedNameAbsence> {
+  if (!signatures.verifyEd25519(one.nodeKey, domainSeparatedBytes('absence', one.bytes), one.signature)) {
     throw new RefusedError('bad-signature', 'The absence is not signed by its node.')
   }
-  return verified(one)
+  return markAsVerified(one)
 }

@@ -3,24 +3,24 @@
  * docs/protocol/names.md, "Certificates".
  */
 
-import { plainBytes } from '../basics/bytes.js'
-import { decodeExact, encode, expectPresent } from '../codec.js'
+import { asPlainUint8Array } from '../basics/bytes.js'
+import { decodeCanonical, encode, expectPresent } from '../codec.js'
 import { proofToWire, readProof, type Vote, type VoteProof } from '../decisions/votes.js'
 import { RefusedError } from '../errors.js'
 import { certificateBytesMax, membersMax } from '../limits.js'
 import {
-  expectFederation,
-  expectQuorum,
+  expectSameFederation,
+  expectQuorumOfVoteProofs,
   type ManifestChain,
-  manifestOf,
+  manifestAtEpoch,
 } from '../members/manifest.js'
-import { type Signatures, type Verified, verified } from '../signatures/signatures.js'
+import { type SignatureVerifier, type Verified, markAsVerified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 import {
   type Registration,
   readRegistration,
   registrationToWire,
-  verifyRegistration,
+  verifyOwnerSignature,
 } from './registration.js'
 
 /** A registration of a name, with the votes of the members that decided it. It can be verified offline. */
@@ -50,7 +50,7 @@ export function encodeCertificate(certificate: Certificate): Uint8Array {
  * @throws RefusedError `malformed`, `oversized`, `invalid-name`, `invalid-registration`
  */
 export function decodeCertificate(bytes: Uint8Array): Certificate {
-  return readCertificate(decodeExact(wire.Certificate, bytes, certificateBytesMax, 'Certificate'))
+  return readCertificate(decodeCanonical(wire.Certificate, bytes, certificateBytesMax, 'Certificate'))
 }
 
 /**
@@ -59,7 +59,7 @@ export function decodeCertificate(bytes: Uint8Array): Certificate {
  * @throws RefusedError as `decodeCertificate` does.
  */
 export function decodeTrustedCertificate(bytes: Uint8Array): Certificate {
-  return readCertificate(wire.Certificate.decode(plainBytes(bytes)))
+  return readCertificate(wire.Certificate.decode(asPlainUint8Array(bytes)))
 }
 
 /**
@@ -82,7 +82,7 @@ export function readCertificate(
 }
 
 /** Returns the vote that every precommit of this certificate must prove. */
-export function certifiedVote({ registration, epoch, round }: Certificate): Vote {
+export function precommitVoteOf({ registration, epoch, round }: Certificate): Vote {
   return {
     federationId: registration.federationId,
     epoch,
@@ -102,29 +102,29 @@ export function certifiedVote({ registration, epoch, round }: Certificate): Vote
 export function openCertificate(
   certificate: Certificate,
   chain: ManifestChain,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): Verified<Certificate> {
-  expectPrecommits(certificate, chain, signatures)
-  verifyRegistration(certificate.registration, signatures)
-  return verified(certificate)
+  expectValidPrecommitQuorum(certificate, chain, signatures)
+  verifyOwnerSignature(certificate.registration, signatures)
+  return markAsVerified(certificate)
 }
 
 /**
  * Makes all checks of `openCertificate` except the owner's signature, for a registration that is already verified.
  * @throws RefusedError as `openCertificate` does.
  */
-export function expectPrecommits(
+export function expectValidPrecommitQuorum(
   certificate: Certificate,
   chain: ManifestChain,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): void {
   const { registration, epoch, precommits } = certificate
-  expectFederation(registration.federationId, chain, 'certificate')
+  expectSameFederation(registration.federationId, chain, 'certificate')
   if (registration.epoch > epoch) {
     throw new RefusedError(
       'malformed',
       'The certificate is older than the epoch that its claim names.',
     )
   }
-  expectQuorum(certifiedVote(certificate), precommits, manifestOf(chain, epoch), signatures)
+  expectQuorumOfVoteProofs(precommitVoteOf(certificate), precommits, manifestAtEpoch(chain, epoch), signatures)
 }

@@ -1,34 +1,34 @@
 /**
  * Claims: the candidates for a slot, either a name's registration or the next manifest. See docs/protocol/deciding.md.
  */
-import { decodeExact, encode, expectPresent } from '../codec.js'
+import { decodeCanonical, encode, expectPresent } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import { claimBytesMax } from '../limits.js'
 import {
   type ApprovedManifest,
   approvedManifestToWire,
-  expectFederation,
+  expectSameFederation,
   type ManifestChain,
-  manifestSlot,
+  manifestSlotId,
   readApprovedManifest,
   verifyApprovedManifest,
 } from '../members/manifest.js'
-import { type Signatures, type Verified, verified } from '../signatures/signatures.js'
+import { type SignatureVerifier, type Verified, markAsVerified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 import {
   type Registration,
   readRegistration,
   registrationToWire,
-  verifyRegistration,
+  verifyOwnerSignature,
 } from './registration.js'
 
 export type Claim =
   | { readonly kind: 'registration'; readonly registration: Registration }
   | ({ readonly kind: 'manifest' } & ApprovedManifest)
 
-export function claimSlot(claim: Claim): Uint8Array {
+export function slotIdOfClaim(claim: Claim): Uint8Array {
   if (claim.kind === 'registration') return claim.registration.slot
-  return manifestSlot(claim.manifest.federationId, claim.manifest.epoch)
+  return manifestSlotId(claim.manifest.federationId, claim.manifest.epoch)
 }
 
 /** Returns the claim's id, which votes for the claim carry as their value. */
@@ -50,7 +50,7 @@ export function encodeClaim(claim: Claim): Uint8Array {
  * @throws RefusedError `malformed`, `oversized`, `invalid-name`, `invalid-registration`
  */
 export function decodeClaim(bytes: Uint8Array): Claim {
-  return readClaim(decodeExact(wire.Claim, bytes, claimBytesMax, 'Claim'))
+  return readClaim(decodeCanonical(wire.Claim, bytes, claimBytesMax, 'Claim'))
 }
 
 /**
@@ -71,16 +71,16 @@ export function readClaim(message: wire.Claim.$Properties | null | undefined): C
  * cluster/rules.
  * @throws RefusedError `wrong-federation`, `unknown-epoch`, `bad-signature`, `malformed`
  */
-export function verifyClaim(
+export function verifyClaimSignatures(
   claim: Claim,
   chain: ManifestChain,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): Verified<Claim> {
   if (claim.kind === 'registration') {
-    expectFederation(claim.registration.federationId, chain, 'registration')
-    verifyRegistration(claim.registration, signatures)
+    expectSameFederation(claim.registration.federationId, chain, 'registration')
+    verifyOwnerSignature(claim.registration, signatures)
   } else {
     verifyApprovedManifest(claim, chain, signatures)
   }
-  return verified(claim)
+  return markAsVerified(claim)
 }

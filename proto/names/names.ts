@@ -124,7 +124,7 @@ export function describeNameFault(name: string, grammar: NameGrammar): string | 
  * Returns the name if it fits the grammar.
  * @throws RefusedError `invalid-name`, with a message that says which rule is broken.
  */
-export function expectName(name: string, grammar: NameGrammar): string {
+export function expectNameFitsGrammar(name: string, grammar: NameGrammar): string {
   const fault = describeNameFault(name, grammar)
   if (fault !== undefined) throw new RefusedError('invalid-name', fault)
   return name

@@ -5,8 +5,8 @@
  * The sequence is hashed so that every registration of a name needs its own work, whatever its nonce. The epoch is not
  * hashed, so a registration that is signed again for a new epoch keeps its work.
  */
-import { asciiBytes, uint32Bytes, uint64Bytes } from '../basics/bytes.js'
-import { domainBytes } from '../signatures/domains.js'
+import { asciiBytes, uint32BigEndianBytes, uint64BigEndianBytes } from '../basics/bytes.js'
+import { domainSeparatedBytes } from '../signatures/domains.js'
 import { sha256 } from '../signatures/sha256.js'
 import type { RegistrationContent } from './registration.js'
 
@@ -16,24 +16,24 @@ export type ProofOfWorkInput = Pick<
   'federationId' | 'name' | 'sequence' | 'ownerKey' | 'nonce'
 >
 
-function workBytes(input: ProofOfWorkInput, counter: number): Uint8Array {
+function proofOfWorkPreimage(input: ProofOfWorkInput, counter: number): Uint8Array {
   const { federationId, name, sequence, ownerKey, nonce } = input
   const nameBytes = asciiBytes(name)
-  return domainBytes(
+  return domainSeparatedBytes(
     'admission',
     federationId,
-    uint32Bytes(nameBytes.length),
+    uint32BigEndianBytes(nameBytes.length),
     nameBytes,
-    uint32Bytes(sequence),
+    uint32BigEndianBytes(sequence),
     ownerKey,
     nonce,
-    uint64Bytes(counter),
+    uint64BigEndianBytes(counter),
   )
 }
 
 /** Returns the number of leading zero bits that this counter achieves. */
-export function workBits(input: ProofOfWorkInput, counter: number): number {
-  return leadingZeroBits(sha256(workBytes(input, counter)))
+export function leadingZeroBitsOfWork(input: ProofOfWorkInput, counter: number): number {
+  return leadingZeroBits(sha256(proofOfWorkPreimage(input, counter)))
 }
 
 /**
@@ -41,13 +41,13 @@ export function workBits(input: ProofOfWorkInput, counter: number): number {
  * slice, so that the caller stays responsive.
  * @param first The first counter to try, so that several workers can share the search.
  */
-export function* findWork(
+export function* searchProofOfWorkCounter(
   input: ProofOfWorkInput,
   bits: number,
   sliceLength = 4096,
   first = 0,
 ): Generator<undefined, number, void> {
-  const bytes = workBytes(input, 0)
+  const bytes = proofOfWorkPreimage(input, 0)
   const counterView = new DataView(bytes.buffer, bytes.byteOffset + bytes.length - 8, 8)
   for (let counter = first; ; counter++) {
     counterView.setUint32(0, Math.floor(counter / 2 ** 32))

@@ -2,14 +2,14 @@
  * Registrations: an owner's signed statement of a name's keys, devices and home nodes. See docs/protocol/names.md,
  * "Registrations".
  */
-import { asciiBytes, bytesToHex, uint32Bytes } from '../basics/bytes.js'
+import { asciiBytes, bytesToHex, uint32BigEndianBytes } from '../basics/bytes.js'
 import {
-  decodeExact,
+  decodeCanonical,
   encode,
-  expectInteger,
+  expectSafeInteger,
   expectLength,
   expectPresent,
-  expectTime,
+  expectTimestampMs,
 } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
@@ -23,9 +23,9 @@ import {
   signatureBytes,
   signedRegistrationBytesMax,
 } from '../limits.js'
-import { domainBytes, domainHash } from '../signatures/domains.js'
-import type { Signatures, Signer, Verified } from '../signatures/signatures.js'
-import { verified } from '../signatures/signatures.js'
+import { domainSeparatedBytes, domainSeparatedHash } from '../signatures/domains.js'
+import type { SignatureVerifier, Signer, Verified } from '../signatures/signatures.js'
+import { markAsVerified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 import { expectNormalName } from './names.js'
 
@@ -73,18 +73,18 @@ const schemes = new Map<Scheme, wire.Scheme>([
   ['nymchat', wire.Scheme.NYMCHAT],
 ])
 
-function keyOf<Key, Value>(map: ReadonlyMap<Key, Value>, value: Value, what: string): Key {
+function requireMapKeyForValue<Key, Value>(map: ReadonlyMap<Key, Value>, value: Value, what: string): Key {
   for (const [key, candidate] of map) if (candidate === value) return key
   throw new RefusedError('invalid-registration', `${what}: unknown value ${value}.`)
 }
 
 /** Returns the slot for a name's registration with this sequence number. Consensus decides each slot only once. */
-export function nameSlot(federationId: Uint8Array, name: string, sequence: number): Uint8Array {
-  return domainHash('slot', federationId, uint32Bytes(sequence), asciiBytes(name))
+export function nameSlotId(federationId: Uint8Array, name: string, sequence: number): Uint8Array {
+  return domainSeparatedHash('slot', federationId, uint32BigEndianBytes(sequence), asciiBytes(name))
 }
 
 export function registrationId(bytes: Uint8Array): Uint8Array {
-  return domainHash('registration', bytes)
+  return domainSeparatedHash('registration', bytes)
 }
 
 /**
@@ -92,12 +92,12 @@ export function registrationId(bytes: Uint8Array): Uint8Array {
  * the nonce is a hash of the registration (docs/protocol/nymchat.md, "A node as server").
  */
 export function registrationSigningBytes(bytes: Uint8Array, scheme: Scheme): Uint8Array {
-  return scheme === 'nymchat' ? asciiBytes(nymchatNonce(bytes)) : domainBytes('registration', bytes)
+  return scheme === 'nymchat' ? asciiBytes(nymchatNonceOfRegistration(bytes)) : domainSeparatedBytes('registration', bytes)
 }
 
 /** Returns the nonce of 32 hex digits that a nymCHAT client is asked to sign for this registration. */
-export function nymchatNonce(bytes: Uint8Array): string {
-  return bytesToHex(domainHash('nymchat', bytes).subarray(0, 16))
+export function nymchatNonceOfRegistration(bytes: Uint8Array): string {
+  return bytesToHex(domainSeparatedHash('nymchat', bytes).subarray(0, 16))
 }
 
 export function encodeRegistration(content: RegistrationContent): Uint8Array {
@@ -154,7 +154,7 @@ export function encodeSignedRegistration(one: Registration): Uint8Array {
  */
 export function decodeSignedRegistration(bytes: Uint8Array): Registration {
   return readRegistration(
-    decodeExact(wire.SignedRegistration, bytes, signedRegistrationBytesMax, 'Signed registration'),
+    decodeCanonical(wire.SignedRegistration, bytes, signedRegistrationBytesMax, 'Signed registration'),
   )
 }
 
@@ -171,8 +171,8 @@ export function readRegistration(
     'Signed registration',
   )
   const bytes = registration ?? new Uint8Array()
-  const decoded = decodeExact(wire.Registration, bytes, registrationBytesMax, 'Registration')
-  const action = keyOf(actions, decoded.action, 'Action')
+  const decoded = decodeCanonical(wire.Registration, bytes, registrationBytesMax, 'Registration')
+  const action = requireMapKeyForValue(actions, decoded.action, 'Action')
   const one: Registration = {
     bytes,
     id: registrationId(bytes),
@@ -182,25 +182,25 @@ export function readRegistration(
     sequence: decoded.sequence,
     previous: decoded.previous.length === 0 ? undefined : decoded.previous,
     action,
-    scheme: keyOf(schemes, decoded.scheme, 'Scheme'),
+    scheme: requireMapKeyForValue(schemes, decoded.scheme, 'Scheme'),
     ownerKey: expectLength(decoded.ownerKey, ownerKeyBytes, 'Owner key'),
     devices: decoded.devices,
     homeNodes: decoded.homeNodes,
-    issuedAtMs: expectTime(decoded.issuedAtMs, 'Time of issue'),
+    issuedAtMs: expectTimestampMs(decoded.issuedAtMs, 'Time of issue'),
     nonce: expectLength(decoded.nonce, nonceBytes, 'Nonce'),
-    slot: nameSlot(decoded.federationId, expectNormalName(decoded.name), decoded.sequence),
+    slot: nameSlotId(decoded.federationId, expectNormalName(decoded.name), decoded.sequence),
     signature: expectLength(signature ?? new Uint8Array(), signatureBytes, 'Signature'),
     previousSignature: previousSignature?.length ? previousSignature : undefined,
-    admissionCounter: expectInteger(admissionCounter, 'Admission counter'),
+    admissionCounter: expectSafeInteger(admissionCounter, 'Admission counter'),
   }
   if (decoded.admission !== wire.Admission.PROOF_OF_WORK) {
     throw new RefusedError('invalid-registration', `Admission: unknown kind ${decoded.admission}.`)
   }
-  expectShape(one)
+  expectWellFormedRegistration(one)
   return one
 }
 
-function expectShape(one: Registration): void {
+function expectWellFormedRegistration(one: Registration): void {
   const fault = describeShapeProblem(one)
   if (fault !== undefined) throw new RefusedError('invalid-registration', fault)
 }
@@ -252,15 +252,15 @@ function hasDuplicates(keys: readonly Uint8Array[]): boolean {
  * knows the superseded registration.
  * @throws RefusedError `bad-signature`
  */
-export function verifyRegistration(
+export function verifyOwnerSignature(
   one: Registration,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): Verified<Registration> {
   const message = registrationSigningBytes(one.bytes, one.scheme)
   if (!signatures.verifyP256(one.ownerKey, message, one.signature)) {
     throw new RefusedError('bad-signature', "The registration is not signed by its owner's key.")
   }
-  return verified(one)
+  return markAsVerified(one)
 }
 
 /**
@@ -270,7 +270,7 @@ export function verifyRegistration(
 export function isRotationBy(
   one: Registration,
   supersededKey: Uint8Array,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): boolean {
   const { action, bytes, scheme, previousSignature } = one
   if (action !== 'rotate' || previousSignature === undefined) return false
@@ -279,6 +279,6 @@ export function isRotationBy(
 }
 
 /** Returns the keys that may log in: the device keys, or the owner key if no device is listed. */
-export function loginKeys(one: Pick<Registration, 'devices' | 'ownerKey'>): readonly Uint8Array[] {
+export function keysAllowedToLogIn(one: Pick<Registration, 'devices' | 'ownerKey'>): readonly Uint8Array[] {
   return one.devices.length > 0 ? one.devices : [one.ownerKey]
 }

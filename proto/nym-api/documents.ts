@@ -3,7 +3,7 @@
  * `httpSamples` in test/vectors/nym-sdk.json.
  */
 import { base58 } from '@scure/base'
-import { type Epoch, type EpochOrigin, initialEpochId } from './epochs.js'
+import { type NymEpoch, type EpochOrigin, initialEpochId } from './epochs.js'
 
 export interface ListedNode {
   readonly id: number
@@ -35,7 +35,7 @@ export interface GatewayEndpoint {
 /** A snapshot of all data from which the documents are built. Clients refuse a topology that is not consistent. */
 export interface NetworkView {
   readonly nodes: readonly ListedNode[]
-  readonly epoch: Epoch
+  readonly epoch: NymEpoch
   readonly origin: EpochOrigin
   readonly nowMs: number
 }
@@ -66,7 +66,7 @@ export const crossOriginHeaders = {
 }
 
 /** Parses the page number from a query parameter. An invalid value means the first page. */
-export function pageNumber(text: unknown): number {
+export function parsePageNumber(text: unknown): number {
   const page = Number(text ?? 0)
   return Number.isSafeInteger(page) && page > 0 ? page : 0
 }
@@ -88,25 +88,25 @@ const post = (path: string, answer: NymApiDocument['answer']): NymApiDocument =>
 /** All documents that are served. Nym clients read the first four, and nym-nodes read all of them. */
 export const nymApiDocuments: readonly NymApiDocument[] = [
   get('v1/epoch/key-rotation-info', keyRotationInfo),
-  get('v1/nym-nodes/rewarded-set', rewardedSet),
-  get('v2/unstable/nym-nodes/skimmed/mixnodes/active', listOf(isActive, skimmed)),
-  get('v2/unstable/nym-nodes/skimmed/entry-gateways', listOf(isGateway, skimmed)),
+  get('v1/nym-nodes/rewarded-set', rewardedSetResponse),
+  get('v2/unstable/nym-nodes/skimmed/mixnodes/active', createNodeListHandler(isActive, toSkimmedNodeJson)),
+  get('v2/unstable/nym-nodes/skimmed/entry-gateways', createNodeListHandler(isGateway, toSkimmedNodeJson)),
   get(
     'v2/unstable/nym-nodes/skimmed',
-    listOf(() => true, skimmed),
+    createNodeListHandler(() => true, toSkimmedNodeJson),
   ),
   get(
     'v2/unstable/nym-nodes/semi-skimmed',
-    listOf(() => true, semiSkimmed),
+    createNodeListHandler(() => true, toSemiSkimmedNodeJson),
   ),
   // These lists are empty, because the geographic locations of nodes are not known here.
-  get('v1/nym-nodes/described', () => pageOf([], 0)),
-  get('v2/nym-nodes/described', () => pageOf([], 0)),
+  get('v1/nym-nodes/described', () => wrapAsSinglePageResponse([], 0)),
+  get('v2/nym-nodes/described', () => wrapAsSinglePageResponse([], 0)),
   post('v1/nym-nodes/refresh-described', () => null),
-  post('v1/unstable/nym-nodes/by-addresses', byAddresses),
+  post('v1/unstable/nym-nodes/by-addresses', nodeIdsByIpAddressResponse),
 ]
 
-function listOf(
+function createNodeListHandler(
   belongs: (node: ListedNode) => boolean,
   describe: (node: ListedNode) => unknown,
 ): NymApiDocument['answer'] {
@@ -117,17 +117,17 @@ function listOf(
       rotation_id: epoch.rotationId,
       refreshed_at: isoTime(nowMs),
     },
-    nodes: pageOf(nodes.filter(belongs).map(describe), page),
+    nodes: wrapAsSinglePageResponse(nodes.filter(belongs).map(describe), page),
   })
 }
 
 /** Wraps a list in the API's pagination format. Page 0 holds all items, and later pages are empty. */
-function pageOf(data: readonly unknown[], page: number) {
+function wrapAsSinglePageResponse(data: readonly unknown[], page: number) {
   const shown = page === 0 ? data : []
   return { pagination: { total: data.length, page, size: shown.length }, data: shown }
 }
 
-function skimmed(node: ListedNode) {
+function toSkimmedNodeJson(node: ListedNode) {
   const { role, entry } = node
   const isEntry = entry !== undefined
   return {
@@ -136,7 +136,7 @@ function skimmed(node: ListedNode) {
     ip_addresses: node.ipAddresses,
     mix_port: node.mixPort,
     x25519_sphinx_pubkey: base58.encode(node.sphinxKey),
-    role: roleOf(role),
+    role: toNymApiRole(role),
     supported_roles: { mixnode: !isEntry, entry: isEntry, exit_nr: isEntry, exit_ipr: isEntry },
     entry: isEntry
       ? { hostname: entry.hostname, ws_port: entry.port, wss_port: entry.tlsPort }
@@ -145,16 +145,16 @@ function skimmed(node: ListedNode) {
   }
 }
 
-function roleOf(role: NodeRole) {
+function toNymApiRole(role: NodeRole) {
   if (role === 'gateway') return 'EntryGateway'
   return role === 'standby' ? 'Standby' : { Mixnode: { layer: role.mixLayer } }
 }
 
-function semiSkimmed(node: ListedNode) {
-  return { basic: skimmed(node), x25519_noise_versioned_key: node.noiseKey ?? null }
+function toSemiSkimmedNodeJson(node: ListedNode) {
+  return { basic: toSkimmedNodeJson(node), x25519_noise_versioned_key: node.noiseKey ?? null }
 }
 
-function rewardedSet({ nodes, epoch }: NetworkView) {
+function rewardedSetResponse({ nodes, epoch }: NetworkView) {
   const idsOf = (belongs: (role: NodeRole) => boolean) =>
     nodes.filter(({ role }) => belongs(role)).map(({ id }) => id)
   const layer = (number: number) =>
@@ -192,7 +192,7 @@ function keyRotationInfo({ epoch, origin }: NetworkView) {
 /**
  * Maps IP addresses to node ids. A nym-node requests this before it sends packets to an address that it does not know.
  */
-function byAddresses({ nodes }: NetworkView, { body }: NymApiQuery) {
+function nodeIdsByIpAddressResponse({ nodes }: NetworkView, { body }: NymApiQuery) {
   const { addresses } = (body ?? {}) as { readonly addresses?: unknown }
   const asked = Array.isArray(addresses) ? addresses.map(String) : []
   const ids = new Map(

@@ -12,7 +12,7 @@ export interface EpochOrigin {
   readonly rotationEpochs: number
 }
 
-export interface Epoch {
+export interface NymEpoch {
   readonly id: number
   readonly startMs: number
   readonly rotationId: number
@@ -23,7 +23,7 @@ export interface Epoch {
 }
 
 /** Returns the epoch at a given time. A time before the origin gives the origin's first epoch. */
-export function epochAt(origin: EpochOrigin, nowMs: number): Epoch {
+export function epochAt(origin: EpochOrigin, nowMs: number): NymEpoch {
   const { epochMs, rotationEpochs } = origin
   const passed = Math.max(0, Math.floor((nowMs - origin.startMs) / epochMs))
   const position = passed % rotationEpochs

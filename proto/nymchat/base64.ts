@@ -7,13 +7,13 @@ export function base64Of(bytes: Uint8Array): string {
   for (let i = 0; i < bytes.length; i += 3) {
     const [a = 0, b, c] = bytes.subarray(i, i + 3)
     const bits = (a << 16) | ((b ?? 0) << 8) | (c ?? 0)
-    text += letter(bits >> 18) + letter(bits >> 12)
-    text += (b === undefined ? '=' : letter(bits >> 6)) + (c === undefined ? '=' : letter(bits))
+    text += base64CharacterOf(bits >> 18) + base64CharacterOf(bits >> 12)
+    text += (b === undefined ? '=' : base64CharacterOf(bits >> 6)) + (c === undefined ? '=' : base64CharacterOf(bits))
   }
   return text
 }
 
-function letter(bits: number): string {
+function base64CharacterOf(bits: number): string {
   return alphabet[bits & 63] ?? ''
 }
 

@@ -5,18 +5,18 @@ import { hkdf } from '@noble/hashes/hkdf.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { asciiBytes, bytesToHex, concatBytes, hexToBytes } from '../basics/bytes.js'
 import { RefusedError } from '../errors.js'
-import type { Signatures, Signer } from '../signatures/signatures.js'
+import type { SignatureVerifier, Signer } from '../signatures/signatures.js'
 import {
   isJsonObject,
   type JsonObject,
   type JsonValue,
   jsonObject,
   parseJsonObject,
-  pythonJson,
+  stringifyLikePython,
 } from './json.js'
 import { keyOfPem, pemOfKey } from './public-key.js'
-import { isSignedText, signText } from './signature.js'
-import { textOf, utf8Of } from './text.js'
+import { isSignedText, signTextAsDerHex } from './signature.js'
+import { tryDecodeUtf8, tryEncodeUtf8 } from './text.js'
 
 const saltBytes = 16
 const ivBytes = 12
@@ -44,16 +44,16 @@ export type MessageContent =
  * @returns The `body` of a message.
  * @throws RefusedError `malformed` for an invalid key, or a text with a lone surrogate.
  */
-export function sealBody(
+export function encryptAndSignBody(
   content: MessageContent,
   sender: Signer,
   recipientKey: Uint8Array,
   secrets: MessageSecrets,
 ): JsonObject {
-  const plaintext = utf8Of(contentText(content))
-  if (plaintext === undefined) throw malformed('A text with a lone surrogate cannot be sent.')
+  const plaintext = tryEncodeUtf8(serialiseMessageContent(content))
+  if (plaintext === undefined) throw malformedError('A text with a lone surrogate cannot be sent.')
   const encryptedPayload = encryptPayload(plaintext, recipientKey, secrets)
-  const payloadSignature = signText(sender, pythonJson(encryptedPayload))
+  const payloadSignature = signTextAsDerHex(sender, stringifyLikePython(encryptedPayload))
   return jsonObject({ encryptedPayload, payloadSignature })
 }
 
@@ -62,21 +62,21 @@ export function sealBody(
  * @param senderKey SEC1 compressed.
  * @throws RefusedError `malformed`, `bad-signature`
  */
-export function openBody(
+export function verifyAndDecryptBody(
   body: JsonValue | undefined,
   senderKey: Uint8Array,
   privateKey: Uint8Array,
-  signatures: Pick<Signatures, 'verifyP256'>,
+  signatures: Pick<SignatureVerifier, 'verifyP256'>,
 ): MessageContent {
   const payload = isJsonObject(body) ? body.get('encryptedPayload') : undefined
   if (!isJsonObject(body) || !isJsonObject(payload))
-    throw malformed('The message is not encrypted.')
+    throw malformedError('The message is not encrypted.')
   const signature = body.get('payloadSignature')
-  if (!isSignedText(signatures, senderKey, pythonJson(payload), signature)) {
+  if (!isSignedText(signatures, senderKey, stringifyLikePython(payload), signature)) {
     throw new RefusedError('bad-signature', "The message is not signed by its sender's key.")
   }
-  const text = textOf(decryptPayload(payload, privateKey))
-  if (text === undefined) throw malformed('The message is no text.')
+  const text = tryDecodeUtf8(decryptPayload(payload, privateKey))
+  if (text === undefined) throw malformedError('The message is no text.')
   return parseContent(text)
 }
 
@@ -89,7 +89,7 @@ export function encryptPayload(
   recipientKey: Uint8Array,
   { ephemeralPrivateKey, salt, iv }: MessageSecrets,
 ): JsonObject {
-  const key = sessionKey(ephemeralPrivateKey, recipientKey, salt)
+  const key = deriveMessageKey(ephemeralPrivateKey, recipientKey, salt)
   const sealed = gcm(key, iv).encrypt(plaintext)
   const at = sealed.length - tagBytes
   return jsonObject({
@@ -110,52 +110,52 @@ export function encryptPayload(
 export function decryptPayload(payload: JsonObject, privateKey: Uint8Array): Uint8Array {
   const pem = payload.get('ephemeralPublicKey')
   const body = payload.get('encryptedBody')
-  if (typeof pem !== 'string' || !isJsonObject(body)) throw malformed('The message is incomplete.')
-  const salt = hexBytes(payload.get('salt'), saltBytes)
-  const iv = hexBytes(body.get('iv'), ivBytes)
-  const sealed = concatBytes(hexBytes(body.get('ciphertext')), hexBytes(body.get('tag'), tagBytes))
-  const key = sessionKey(privateKey, keyOfPem(pem), salt)
+  if (typeof pem !== 'string' || !isJsonObject(body)) throw malformedError('The message is incomplete.')
+  const salt = parseHexOrRefuse(payload.get('salt'), saltBytes)
+  const iv = parseHexOrRefuse(body.get('iv'), ivBytes)
+  const sealed = concatBytes(parseHexOrRefuse(body.get('ciphertext')), parseHexOrRefuse(body.get('tag'), tagBytes))
+  const key = deriveMessageKey(privateKey, keyOfPem(pem), salt)
   try {
     return gcm(key, iv).decrypt(sealed)
   } catch {
-    throw malformed('The message does not decrypt: it is for another key, or was changed.')
+    throw malformedError('The message does not decrypt: it is for another key, or was changed.')
   }
 }
 
 /** Derives the message key with HKDF-SHA256 from the x coordinate of the ECDH shared point. */
-function sessionKey(privateKey: Uint8Array, publicKey: Uint8Array, salt: Uint8Array): Uint8Array {
+function deriveMessageKey(privateKey: Uint8Array, publicKey: Uint8Array, salt: Uint8Array): Uint8Array {
   let shared: Uint8Array
   try {
     shared = p256.getSharedSecret(privateKey, publicKey, true).subarray(1)
   } catch {
-    throw malformed('This is no P-256 key.')
+    throw malformedError('This is no P-256 key.')
   }
   return hkdf(sha256, shared, salt, keyInfo, 32)
 }
 
-function hexBytes(value: JsonValue | undefined, length?: number): Uint8Array {
+function parseHexOrRefuse(value: JsonValue | undefined, length?: number): Uint8Array {
   if (typeof value === 'string' && /^(?:[0-9a-fA-F]{2})*$/.test(value)) {
     const bytes = hexToBytes(value)
     if (length === undefined || bytes.length === length) return bytes
   }
-  throw malformed('The message holds something that is no hex of the right length.')
+  throw malformedError('The message holds something that is no hex of the right length.')
 }
 
-function contentText(content: MessageContent): string {
+function serialiseMessageContent(content: MessageContent): string {
   const [type, message] = content.kind === 'chat' ? ['0', content.text] : ['1', content.address]
-  return pythonJson(jsonObject({ type: { digits: type }, message }))
+  return stringifyLikePython(jsonObject({ type: { digits: type }, message }))
 }
 
 /** Parses a decrypted message. As in nymCHAT, type 1 is a handshake and any other type is chat. */
 function parseContent(text: string): MessageContent {
   const fields = parseJsonObject(text)
   const [type, message] = [fields.get('type'), fields.get('message')]
-  if (typeof message !== 'string') throw malformed('The message holds no text.')
+  if (typeof message !== 'string') throw malformedError('The message holds no text.')
   const isHandshake =
     typeof type === 'object' && type !== null && 'digits' in type && type.digits === '1'
   return isHandshake ? { kind: 'handshake', address: message } : { kind: 'chat', text: message }
 }
 
-function malformed(message: string): RefusedError {
+function malformedError(message: string): RefusedError {
   return new RefusedError('malformed', message)
 }

@@ -1,9 +1,9 @@
 /** The JSON frames between nymCHAT clients and a server. See docs/protocol/nymchat.md, "Frames". */
 import { RefusedError } from '../errors.js'
-import { type JsonValue, jsonObject, parseJsonObject, pythonJson } from './json.js'
+import { type JsonValue, jsonObject, parseJsonObject, stringifyLikePython } from './json.js'
 
 /** A server's reply before it is signed. Only certain combinations of `action` and `context` are used. */
-export interface Reply {
+export interface UnsignedServerReply {
   readonly action: ReplyAction
   readonly context: ReplyContext
   /** A status word such as `success`, an error message, or JSON text. */
@@ -22,8 +22,8 @@ export type ReplyContext = 'registration' | 'login' | 'query' | 'chat'
  * Serialises a server's reply.
  * @param signature The server's signature over `content`, as DER in hex.
  */
-export function replyText({ action, context, content }: Reply, signature: string): string {
-  return pythonJson(jsonObject({ action, content, context, signature }))
+export function serialiseServerReply({ action, context, content }: UnsignedServerReply, signature: string): string {
+  return stringifyLikePython(jsonObject({ action, content, context, signature }))
 }
 
 /** A server's reply as received. Its `action` and `context` may be any string. */
@@ -39,7 +39,7 @@ export interface ReceivedReply {
  * Parses a server's reply.
  * @throws RefusedError `oversized`, or `malformed` if a field is missing or is not a string.
  */
-export function parseReply(text: string): ReceivedReply {
+export function parseServerReply(text: string): ReceivedReply {
   const frame = parseJsonObject(text)
   const [action, context] = [frame.get('action'), frame.get('context')]
   const content = frame.get('content')
@@ -53,8 +53,8 @@ export function parseReply(text: string): ReceivedReply {
  * Serialises the content of a challenge. The nonce has 32 lower-case hex digits, and a client must sign nothing else as
  * a challenge.
  */
-export function nonceText(nonce: string): string {
-  return pythonJson(jsonObject({ nonce }))
+export function serialiseChallengeContent(nonce: string): string {
+  return stringifyLikePython(jsonObject({ nonce }))
 }
 
 /**
@@ -68,23 +68,23 @@ export function parseNonce(content: string): string {
 }
 
 /** Serialises the response to a query for a name that is registered. */
-export function foundText(username: string, publicKey: string): string {
-  return pythonJson(jsonObject({ username, publicKey }))
+export function serialiseUserFoundResponse(username: string, publicKey: string): string {
+  return stringifyLikePython(jsonObject({ username, publicKey }))
 }
 
 /** Builders for the frames that clients send. Each returns the frame's JSON text. */
 export const clientFrames = {
   register: (usernym: string, publicKey: string) =>
-    pythonJson(jsonObject({ action: 'register', usernym, publicKey })),
+    stringifyLikePython(jsonObject({ action: 'register', usernym, publicKey })),
   registrationResponse: (username: string, signature: string) =>
-    pythonJson(jsonObject({ action: 'registrationResponse', username, signature })),
-  login: (usernym: string) => pythonJson(jsonObject({ action: 'login', usernym })),
+    stringifyLikePython(jsonObject({ action: 'registrationResponse', username, signature })),
+  login: (usernym: string) => stringifyLikePython(jsonObject({ action: 'login', usernym })),
   loginResponse: (username: string, signature: string) =>
-    pythonJson(jsonObject({ action: 'loginResponse', username, signature })),
-  query: (username: string) => pythonJson(jsonObject({ action: 'query', username })),
+    stringifyLikePython(jsonObject({ action: 'loginResponse', username, signature })),
+  query: (username: string) => stringifyLikePython(jsonObject({ action: 'query', username })),
   send: (content: string, signature: string) =>
-    pythonJson(jsonObject({ action: 'send', content, signature })),
+    stringifyLikePython(jsonObject({ action: 'send', content, signature })),
   /** Builds a frame that goes straight to a contact's mixnet address. Its content is the same as for `send`. */
   direct: (content: string, signature: string) =>
-    pythonJson(jsonObject({ action: 'incomingMessage', content, context: 'chat', signature })),
+    stringifyLikePython(jsonObject({ action: 'incomingMessage', content, context: 'chat', signature })),
 } as const

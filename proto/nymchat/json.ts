@@ -29,10 +29,10 @@ export function parseJson(text: string): JsonValue {
   if (text.length > nymchatFrameBytesMax) {
     throw new RefusedError('oversized', `A text has at most ${nymchatFrameBytesMax} characters.`)
   }
-  const reader: Reader = { text, at: 0, values: 0 }
+  const reader: JsonParserState = { text, at: 0, values: 0 }
   const value = readValue(reader, 0)
   skipSpace(reader)
-  if (reader.at < text.length) throw malformed(reader)
+  if (reader.at < text.length) throw malformedJsonError(reader)
   return value
 }
 
@@ -51,7 +51,7 @@ export function isJsonObject(value: JsonValue | undefined): value is JsonObject 
 }
 
 /** Whether Python's `not value` would be true: the value is absent, null, false, zero or empty. */
-export function isFalsy(value: JsonValue | undefined): boolean {
+export function isFalsyInPython(value: JsonValue | undefined): boolean {
   if (value === undefined || value === null || value === false || value === '') return true
   if (value === true || typeof value === 'string') return false
   if (isJsonObject(value)) return value.size === 0
@@ -67,16 +67,16 @@ export function jsonObject(members: { readonly [name: string]: JsonValue }): Jso
  * Serialises like Python's `json.dumps` with its defaults: ASCII only, `", "` and `": "` as separators, and members in
  * order.
  */
-export function pythonJson(value: JsonValue): string {
+export function stringifyLikePython(value: JsonValue): string {
   if (value === null) return 'null'
   if (typeof value === 'boolean') return value ? 'true' : 'false'
-  if (typeof value === 'string') return pythonString(value)
+  if (typeof value === 'string') return quoteStringLikePython(value)
   if (isJsonObject(value)) {
-    const members = [...value].map(([name, one]) => `${pythonString(name)}: ${pythonJson(one)}`)
+    const members = [...value].map(([name, one]) => `${quoteStringLikePython(name)}: ${stringifyLikePython(one)}`)
     return `{${members.join(', ')}}`
   }
   if ('digits' in value) return value.digits
-  return `[${value.map(pythonJson).join(', ')}]`
+  return `[${value.map(stringifyLikePython).join(', ')}]`
 }
 
 const shortEscapes = new Map([
@@ -89,7 +89,7 @@ const shortEscapes = new Map([
   ['\b', '\\b'],
 ])
 
-function pythonString(text: string): string {
+function quoteStringLikePython(text: string): string {
   const escaped = text.replace(/[^ !#-[\]-~]/g, (unit) => {
     const short = shortEscapes.get(unit)
     return short ?? `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`
@@ -97,19 +97,19 @@ function pythonString(text: string): string {
   return `"${escaped}"`
 }
 
-interface Reader {
+interface JsonParserState {
   readonly text: string
   at: number
   values: number
 }
 
-function malformed({ at }: Reader): RefusedError {
+function malformedJsonError({ at }: JsonParserState): RefusedError {
   return new RefusedError('malformed', `This is no JSON text: see character ${at}.`)
 }
 
-function readValue(reader: Reader, depth: number): JsonValue {
+function readValue(reader: JsonParserState, depth: number): JsonValue {
   reader.values += 1
-  if (depth > nymchatDepthMax || reader.values > nymchatValuesMax) throw malformed(reader)
+  if (depth > nymchatDepthMax || reader.values > nymchatValuesMax) throw malformedJsonError(reader)
   skipSpace(reader)
   switch (reader.text[reader.at]) {
     case '{':
@@ -129,40 +129,40 @@ function readValue(reader: Reader, depth: number): JsonValue {
   }
 }
 
-function readObject(reader: Reader, depth: number): JsonObject {
+function readObject(reader: JsonParserState, depth: number): JsonObject {
   const members = new Map<string, JsonValue>()
   reader.at += 1
-  if (consume(reader, '}')) return members
+  if (consumeIfNext(reader, '}')) return members
   do {
     skipSpace(reader)
-    if (reader.text[reader.at] !== '"') throw malformed(reader)
+    if (reader.text[reader.at] !== '"') throw malformedJsonError(reader)
     const name = readString(reader)
-    if (!consume(reader, ':')) throw malformed(reader)
+    if (!consumeIfNext(reader, ':')) throw malformedJsonError(reader)
     members.set(name, readValue(reader, depth + 1))
-  } while (consume(reader, ','))
-  if (consume(reader, '}')) return members
-  throw malformed(reader)
+  } while (consumeIfNext(reader, ','))
+  if (consumeIfNext(reader, '}')) return members
+  throw malformedJsonError(reader)
 }
 
-function readArray(reader: Reader, depth: number): JsonValue[] {
+function readArray(reader: JsonParserState, depth: number): JsonValue[] {
   const items: JsonValue[] = []
   reader.at += 1
-  if (consume(reader, ']')) return items
+  if (consumeIfNext(reader, ']')) return items
   do items.push(readValue(reader, depth + 1))
-  while (consume(reader, ','))
-  if (consume(reader, ']')) return items
-  throw malformed(reader)
+  while (consumeIfNext(reader, ','))
+  if (consumeIfNext(reader, ']')) return items
+  throw malformedJsonError(reader)
 }
 
 /** Skips whitespace, then consumes `character` if it comes next. Returns whether it did. */
-function consume(reader: Reader, character: string): boolean {
+function consumeIfNext(reader: JsonParserState, character: string): boolean {
   skipSpace(reader)
   if (reader.text[reader.at] !== character) return false
   reader.at += 1
   return true
 }
 
-function skipSpace(reader: Reader): void {
+function skipSpace(reader: JsonParserState): void {
   for (;;) {
     const character = reader.text[reader.at]
     if (character !== ' ' && character !== '\n' && character !== '\r' && character !== '\t') return
@@ -170,18 +170,18 @@ function skipSpace(reader: Reader): void {
   }
 }
 
-function readLiteral<Value>(reader: Reader, word: string, value: Value): Value {
-  if (!reader.text.startsWith(word, reader.at)) throw malformed(reader)
+function readLiteral<Value>(reader: JsonParserState, word: string, value: Value): Value {
+  if (!reader.text.startsWith(word, reader.at)) throw malformedJsonError(reader)
   reader.at += word.length
   return value
 }
 
 const numberPattern = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?/y
 
-function readNumber(reader: Reader): JsonNumber {
+function readNumber(reader: JsonParserState): JsonNumber {
   numberPattern.lastIndex = reader.at
   const digits = numberPattern.exec(reader.text)?.[0]
-  if (digits === undefined) throw malformed(reader)
+  if (digits === undefined) throw malformedJsonError(reader)
   reader.at += digits.length
   return { digits }
 }
@@ -197,7 +197,7 @@ const escapes = new Map([
   ['b', '\b'],
 ])
 
-function readString(reader: Reader): string {
+function readString(reader: JsonParserState): string {
   const { text } = reader
   let read = ''
   reader.at += 1
@@ -209,7 +209,7 @@ function readString(reader: Reader): string {
       return read
     }
     // Past the end of the text the code is NaN, which also fails this comparison.
-    if (!(code >= spaceCode)) throw malformed(reader)
+    if (!(code >= spaceCode)) throw malformedJsonError(reader)
     if (code === backslashCode) {
       read += text.slice(from, reader.at) + readEscape(reader)
       from = reader.at
@@ -221,16 +221,16 @@ const quoteCode = 0x22
 const backslashCode = 0x5c
 const spaceCode = 0x20
 
-function readEscape(reader: Reader): string {
+function readEscape(reader: JsonParserState): string {
   const letter = reader.text[reader.at + 1] ?? ''
   if (letter === 'u') {
     const hex = reader.text.slice(reader.at + 2, reader.at + 6)
-    if (!/^[0-9a-fA-F]{4}$/.test(hex)) throw malformed(reader)
+    if (!/^[0-9a-fA-F]{4}$/.test(hex)) throw malformedJsonError(reader)
     reader.at += 6
     return String.fromCharCode(Number.parseInt(hex, 16))
   }
   const character = escapes.get(letter)
-  if (character === undefined) throw malformed(reader)
+  if (character === undefined) throw malformedJsonError(reader)
   reader.at += 2
   return character
 }

@@ -5,10 +5,10 @@
 import { concatBytes } from '../basics/bytes.js'
 import { RefusedError } from '../errors.js'
 import { envelopeBytesMax, messageIdBytes } from '../limits.js'
-import { domainHash } from '../signatures/domains.js'
-import { type JsonObject, type JsonValue, jsonObject, parseJsonObject, pythonJson } from './json.js'
+import { domainSeparatedHash } from '../signatures/domains.js'
+import { type JsonObject, type JsonValue, jsonObject, parseJsonObject, stringifyLikePython } from './json.js'
 import { normaliseToLowS, signatureOfHex } from './signature.js'
-import { textOf, utf8Of } from './text.js'
+import { tryDecodeUtf8, tryEncodeUtf8 } from './text.js'
 
 export interface MessageParts {
   readonly sender: string
@@ -19,20 +19,20 @@ export interface MessageParts {
 }
 
 /** Serialises the `content` of a `send`. The sender signs exactly this text. */
-export function contentText({ sender, recipient, body, senderPublicKey }: MessageParts): string {
+export function serialiseSendContent({ sender, recipient, body, senderPublicKey }: MessageParts): string {
   const first = senderPublicKey === undefined ? {} : { senderPublicKey }
-  return pythonJson(jsonObject({ sender, recipient, body, encrypted: true, ...first }))
+  return stringifyLikePython(jsonObject({ sender, recipient, body, encrypted: true, ...first }))
 }
 
 /**
  * Serialises the `content` of an `incomingMessage`. The recipient, `encrypted` and the outer signature are not
  * forwarded. The order of members in `body` is preserved, because the signature inside it depends on that order.
  */
-export function forwardedText(content: JsonObject): string {
+export function serialiseForwardedContent(content: JsonObject): string {
   const key = content.get('senderPublicKey')
   const first = key === undefined || key === null ? {} : { senderPublicKey: key }
   const [sender = null, body = null] = [content.get('sender'), content.get('body')]
-  return pythonJson(jsonObject({ sender, body, ...first }))
+  return stringifyLikePython(jsonObject({ sender, body, ...first }))
 }
 
 /** The first byte of an envelope that holds a nymCHAT message. Rookery's own envelopes begin with 1. */
@@ -56,7 +56,7 @@ export interface StoredMessage {
  * @throws RefusedError `oversized` beyond `envelopeBytesMax`, or `malformed` for a lone surrogate.
  */
 export function encodeStoredMessage(content: string, signature: string): Uint8Array {
-  const text = utf8Of(pythonJson(jsonObject({ content, signature })))
+  const text = tryEncodeUtf8(stringifyLikePython(jsonObject({ content, signature })))
   if (text === undefined) throw new RefusedError('malformed', 'A lone surrogate cannot be kept.')
   if (text.length >= envelopeBytesMax) {
     throw new RefusedError('oversized', `A mailbox keeps at most ${envelopeBytesMax} bytes.`)
@@ -73,7 +73,7 @@ export function isStoredMessage(envelope: Uint8Array): boolean {
  * @throws RefusedError `malformed`, `oversized`
  */
 export function decodeStoredMessage(envelope: Uint8Array): StoredMessage {
-  const text = isStoredMessage(envelope) ? textOf(envelope.subarray(1)) : undefined
+  const text = isStoredMessage(envelope) ? tryDecodeUtf8(envelope.subarray(1)) : undefined
   if (text === undefined) throw notNymchatMessageError()
   const outer = parseJsonObject(text)
   const [content, signature] = [outer.get('content'), outer.get('signature')]
@@ -90,10 +90,10 @@ export function decodeStoredMessage(envelope: Uint8Array): StoredMessage {
  * @throws RefusedError `bad-signature`, `malformed`
  */
 export function storedMessageId(content: string, signature: string): Uint8Array {
-  const bytes = utf8Of(content)
+  const bytes = tryEncodeUtf8(content)
   if (bytes === undefined) throw notNymchatMessageError()
   const low = normaliseToLowS(signatureOfHex(signature))
-  return domainHash('nymchat-message', low, bytes).slice(0, messageIdBytes)
+  return domainSeparatedHash('nymchat-message', low, bytes).slice(0, messageIdBytes)
 }
 
 function notNymchatMessageError(): RefusedError {

@@ -32,7 +32,7 @@ export function pemOfPoint(point: Uint8Array): string {
  * @throws RefusedError `malformed` if it is not a point on the curve.
  */
 export function pemOfKey(key: Uint8Array): string {
-  return pemOfPoint(pointOf(key, ownerKeyBytes).toBytes(false))
+  return pemOfPoint(decodeP256Point(key, ownerKeyBytes).toBytes(false))
 }
 
 /**
@@ -40,7 +40,7 @@ export function pemOfKey(key: Uint8Array): string {
  * @throws RefusedError `malformed` unless it is the canonical PEM of a point on P-256.
  */
 export function keyOfPem(pem: string): Uint8Array {
-  return pointOf(pointOfPem(pem), pointBytes).toBytes(true)
+  return decodeP256Point(pointOfPem(pem), pointBytes).toBytes(true)
 }
 
 /**
@@ -57,7 +57,7 @@ export function pointOfPem(pem: string): Uint8Array {
   return point
 }
 
-function pointOf(bytes: Uint8Array, length: number) {
+function decodeP256Point(bytes: Uint8Array, length: number) {
   if (bytes.length !== length) throw invalidKeyError()
   try {
     return p256.Point.fromBytes(bytes)

@@ -5,9 +5,9 @@
 import { p256 } from '@noble/curves/nist.js'
 import { bytesToHex, hexToBytes } from '../basics/bytes.js'
 import { RefusedError } from '../errors.js'
-import type { Signatures, Signer } from '../signatures/signatures.js'
+import type { SignatureVerifier, Signer } from '../signatures/signatures.js'
 import type { JsonValue } from './json.js'
-import { utf8Of } from './text.js'
+import { tryEncodeUtf8 } from './text.js'
 
 /**
  * Matches the hex of a DER SEQUENCE { INTEGER, INTEGER }, from the smallest possible one to one with two 33-byte
@@ -48,12 +48,12 @@ export function normaliseToLowS(signature: Uint8Array): Uint8Array {
 
 /** Whether a text is signed with a key. A malformed text or signature gives false. */
 export function isSignedText(
-  signatures: Pick<Signatures, 'verifyP256'>,
+  signatures: Pick<SignatureVerifier, 'verifyP256'>,
   key: Uint8Array,
   text: string,
   signature: JsonValue | undefined,
 ): boolean {
-  const message = utf8Of(text)
+  const message = tryEncodeUtf8(text)
   if (message === undefined) return false
   let rs: Uint8Array
   try {
@@ -69,8 +69,8 @@ export function isSignedText(
  * Signs a text and returns the signature as DER in hex.
  * @throws RangeError if the text has a lone surrogate.
  */
-export function signText(signer: Signer, text: string): string {
-  const message = utf8Of(text)
+export function signTextAsDerHex(signer: Signer, text: string): string {
+  const message = tryEncodeUtf8(text)
   if (message === undefined)
     throw new RangeError('A text with a lone surrogate has no bytes to sign')
   return hexOfSignature(signer.sign(message))

@@ -8,12 +8,12 @@ import { utf8ToBytes } from '@noble/hashes/utils.js'
 import { equalBytes } from '../basics/bytes.js'
 
 /** Encodes a text as UTF-8. Returns undefined if it has a lone surrogate, which UTF-8 cannot represent. */
-export function utf8Of(text: string): Uint8Array | undefined {
+export function tryEncodeUtf8(text: string): Uint8Array | undefined {
   return /\p{Surrogate}/u.test(text) ? undefined : utf8ToBytes(text)
 }
 
 /** Decodes UTF-8. Returns undefined if the bytes are invalid, or begin with a byte order mark. */
-export function textOf(bytes: Uint8Array): string | undefined {
+export function tryDecodeUtf8(bytes: Uint8Array): string | undefined {
   const text = bytesToUtf8(bytes)
   return equalBytes(utf8ToBytes(text), bytes) ? text : undefined
 }

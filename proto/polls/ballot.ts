@@ -3,9 +3,9 @@
  * signs the voter's choice, so a copied ballot cannot be used for another choice. A pass is a ticket without a choice.
  * See docs/protocol/polls.md, "Tickets".
  */
-import { bitsOf, hasBit } from '../basics/bits.js'
-import { equalBytes, uint32Bytes } from '../basics/bytes.js'
-import { decodeExact, encode, expectLength, expectPresent } from '../codec.js'
+import { packIndicesIntoBitSet, hasBit } from '../basics/bits.js'
+import { equalBytes, uint32BigEndianBytes } from '../basics/bytes.js'
+import { decodeCanonical, encode, expectLength, expectPresent } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
   ballotBytesMax,
@@ -16,12 +16,12 @@ import {
   signatureBytes,
   signersBytes,
 } from '../limits.js'
-import { domainBytes, domainHash } from '../signatures/domains.js'
+import { domainSeparatedBytes, domainSeparatedHash } from '../signatures/domains.js'
 import type { Signer } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 import type { PollFile } from './poll-file.js'
 
-export interface Ticket {
+export interface PollTicket {
   /** An Ed25519 public key generated for this ticket. Only the voter knows it until the ticket is used. */
   readonly key: Uint8Array
   /** For a pass, the number of days since its first day. For a vote it is 0. */
@@ -32,7 +32,7 @@ export interface Ticket {
 }
 
 export interface Ballot {
-  readonly ticket: Ticket
+  readonly ticket: PollTicket
   /** The index of the chosen option, counted from 0. */
   readonly choice: number
   readonly signature: Uint8Array
@@ -41,22 +41,22 @@ export interface Ballot {
 // ---------------------------------------------------------------- tickets
 
 /** Returns the message that members sign blindly to issue a ticket. */
-export function ticketMessage(
+export function ticketBytesToBlindSign(
   { hash }: Pick<PollFile, 'hash'>,
-  { key, day }: Pick<Ticket, 'key' | 'day'>,
+  { key, day }: Pick<PollTicket, 'key' | 'day'>,
 ): Uint8Array {
-  return domainBytes('ticket', hash, uint32Bytes(day), key)
+  return domainSeparatedBytes('ticket', hash, uint32BigEndianBytes(day), key)
 }
 
-export function ticketToWire({ key, day, signers, signature }: Ticket): wire.Ticket.$Properties {
-  return { key, day, signers: bitsOf(signers, membersMax), signature }
+export function ticketToWire({ key, day, signers, signature }: PollTicket): wire.Ticket.$Properties {
+  return { key, day, signers: packIndicesIntoBitSet(signers, membersMax), signature }
 }
 
 /**
  * Converts a ticket from its wire form, without verifying it.
  * @throws RefusedError `malformed`
  */
-export function readTicket(message: wire.Ticket.$Properties | null | undefined): Ticket {
+export function readTicket(message: wire.Ticket.$Properties | null | undefined): PollTicket {
   const { key, day, signers, signature } = expectPresent(message, 'Ticket')
   const none = new Uint8Array()
   const bits = expectLength(signers ?? none, signersBytes, 'Signers of a ticket')
@@ -72,16 +72,16 @@ export function readTicket(message: wire.Ticket.$Properties | null | undefined):
 // ---------------------------------------------------------------- ballots
 
 export function voteSigningBytes({ hash }: Pick<PollFile, 'hash'>, choice: number): Uint8Array {
-  return domainBytes('vote', hash, uint32Bytes(choice))
+  return domainSeparatedBytes('vote', hash, uint32BigEndianBytes(choice))
 }
 
 /**
  * Creates a ballot by signing a choice.
  * @param signer Holds the private key of the ticket.
  */
-export function makeBallot(
+export function signBallot(
   file: Pick<PollFile, 'hash'>,
-  ticket: Ticket,
+  ticket: PollTicket,
   choice: number,
   signer: Signer,
 ): Ballot {
@@ -111,7 +111,7 @@ export function readBallot(message: wire.Ballot.$Properties | null | undefined):
  * ticket.
  */
 export function ballotId({ ticket, choice }: Pick<Ballot, 'ticket' | 'choice'>): Uint8Array {
-  return domainHash('ballot', ticket.key, uint32Bytes(choice))
+  return domainSeparatedHash('ballot', ticket.key, uint32BigEndianBytes(choice))
 }
 
 export function encodeBallot(ballot: Ballot): Uint8Array {
@@ -123,14 +123,14 @@ export function encodeBallot(ballot: Ballot): Uint8Array {
  * @throws RefusedError `malformed`, `oversized`
  */
 export function decodeBallot(bytes: Uint8Array): Ballot {
-  return readBallot(decodeExact(wire.Ballot, bytes, ballotBytesMax, 'Ballot'))
+  return readBallot(decodeCanonical(wire.Ballot, bytes, ballotBytesMax, 'Ballot'))
 }
 
 // ---------------------------------------------------------------- members' statements about ballots
 
 /** Returns the bytes that a member signs as a receipt once it has stored a ballot on disk. */
 export function receiptSigningBytes({ hash }: Pick<PollFile, 'hash'>, id: Uint8Array): Uint8Array {
-  return domainBytes('ballot', hash, id)
+  return domainSeparatedBytes('ballot', hash, id)
 }
 
 /**
@@ -143,7 +143,7 @@ export function ballotListSigningBytes(
 ): Uint8Array {
   const all = new Uint8Array(ids.length * hashBytes)
   for (const [i, id] of ids.entries()) all.set(id, i * hashBytes)
-  return domainBytes('ballots', hash, uint32Bytes(ids.length), domainHash('ballots', all))
+  return domainSeparatedBytes('ballots', hash, uint32BigEndianBytes(ids.length), domainSeparatedHash('ballots', all))
 }
 
 /**

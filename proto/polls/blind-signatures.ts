@@ -8,7 +8,7 @@ import { concatBytes } from '../basics/bytes.js'
 import { expectLength } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import { blsKeyBytes, blsSignatureBytes, keyProofBytes } from '../limits.js'
-import { domainHash } from '../signatures/domains.js'
+import { domainSeparatedHash } from '../signatures/domains.js'
 
 /**
  * The hash-to-curve domain (RFC 9380). It is the suite of Ethereum's signatures, so that any BLS library can verify a
@@ -31,13 +31,13 @@ export interface BlindSigner {
 }
 
 /** Returns the signer whose secret is the sum of one share for each seed. @param seeds 48 secret bytes each */
-export function blindSigner(...seeds: readonly [Uint8Array, ...Uint8Array[]]): BlindSigner {
-  const secret = seeds.reduce((sum, seed) => Fr.add(sum, scalarOf(seed)), 0n)
+export function blindSignerFromSeeds(...seeds: readonly [Uint8Array, ...Uint8Array[]]): BlindSigner {
+  const secret = seeds.reduce((sum, seed) => Fr.add(sum, deriveNonZeroScalar(seed)), 0n)
   return { secret, publicKey: keys.BASE.multiply(secret).toBytes() }
 }
 
 /** Derives a non-zero scalar from a seed. */
-function scalarOf(seed: Uint8Array): bigint {
+function deriveNonZeroScalar(seed: Uint8Array): bigint {
   return (bytesToBigInt(expectLength(seed, scalarSeedBytes, 'Seed')) % (Fr.ORDER - 1n)) + 1n
 }
 
@@ -54,14 +54,14 @@ function bytesToBigInt(bytes: Uint8Array): bigint {
  * @param context Binds the proof to the key's purpose.
  * @param seed 48 random bytes.
  */
-export function proveKey(
+export function proveKeyPossession(
   { secret, publicKey }: BlindSigner,
   context: Uint8Array,
   seed: Uint8Array,
 ): Uint8Array {
-  const random = scalarOf(seed)
+  const random = deriveNonZeroScalar(seed)
   const commitment = keys.BASE.multiply(random).toBytes()
-  const answer = Fr.add(random, Fr.mul(challengeOf(context, publicKey, commitment), secret))
+  const answer = Fr.add(random, Fr.mul(schnorrChallengeOf(context, publicKey, commitment), secret))
   return concatBytes(commitment, Fr.toBytes(answer))
 }
 
@@ -71,25 +71,25 @@ export function isKeyProven(
   proof: Uint8Array,
 ): boolean {
   if (proof.length !== keyProofBytes) return false
-  const key = keyPoint(publicKey)
-  const commitment = keyPoint(proof.subarray(0, blsKeyBytes))
+  const key = tryDecodePublicKeyPoint(publicKey)
+  const commitment = tryDecodePublicKeyPoint(proof.subarray(0, blsKeyBytes))
   const answer = bytesToBigInt(proof.subarray(blsKeyBytes))
   if (key === undefined || commitment === undefined || answer === 0n || answer >= Fr.ORDER) {
     return false
   }
-  const challenge = challengeOf(context, publicKey, proof.subarray(0, blsKeyBytes))
+  const challenge = schnorrChallengeOf(context, publicKey, proof.subarray(0, blsKeyBytes))
   if (challenge === 0n) return false
   // All inputs are public, so constant-time multiplication is not needed.
   return keys.BASE.multiplyUnsafe(answer).equals(commitment.add(key.multiplyUnsafe(challenge)))
 }
 
-function challengeOf(context: Uint8Array, key: Uint8Array, commitment: Uint8Array): bigint {
-  return bytesToBigInt(domainHash('poll-key', context, key, commitment)) % Fr.ORDER
+function schnorrChallengeOf(context: Uint8Array, key: Uint8Array, commitment: Uint8Array): bigint {
+  return bytesToBigInt(domainSeparatedHash('poll-key', context, key, commitment)) % Fr.ORDER
 }
 
 // ---------------------------------------------------------------- blind signing
 
-export interface Blinded {
+export interface BlindedMessage {
   /** The blinded point of 96 bytes, which reveals nothing about the message. */
   readonly point: Uint8Array
   /** The secret blinding factor of 32 bytes, which `unblind` needs. */
@@ -100,8 +100,8 @@ export interface Blinded {
  * Blinds a message for signing.
  * @param seed 48 random bytes.
  */
-export function blind(message: Uint8Array, seed: Uint8Array): Blinded {
-  const factor = scalarOf(seed)
+export function blind(message: Uint8Array, seed: Uint8Array): BlindedMessage {
+  const factor = deriveNonZeroScalar(seed)
   return { point: hashToPoint(message).multiply(factor).toBytes(), factor: Fr.toBytes(factor) }
 }
 
@@ -110,19 +110,19 @@ export function blind(message: Uint8Array, seed: Uint8Array): Blinded {
  * @throws RefusedError `malformed` unless it is a non-zero point of the subgroup.
  */
 export function signBlinded({ secret }: BlindSigner, point: Uint8Array): Uint8Array {
-  return blindedPoint(point).multiply(secret).toBytes()
+  return decodeBlindedPointOrRefuse(point).multiply(secret).toBytes()
 }
 
 /**
  * Validates a blinded point.
  * @throws RefusedError `malformed` unless it is a non-zero point of the subgroup.
  */
-export function expectBlinded(point: Uint8Array): void {
-  blindedPoint(point)
+export function expectValidBlindedPoint(point: Uint8Array): void {
+  decodeBlindedPointOrRefuse(point)
 }
 
-function blindedPoint(point: Uint8Array): SignaturePoint {
-  const blinded = signaturePoint(point)
+function decodeBlindedPointOrRefuse(point: Uint8Array): SignaturePoint {
+  const blinded = tryDecodeSignaturePoint(point)
   if (blinded === undefined) throw new RefusedError('malformed', 'This is no blinded message.')
   return blinded
 }
@@ -133,32 +133,32 @@ export function isValidBlindSignature(
   point: Uint8Array,
   answer: Uint8Array,
 ): boolean {
-  const blinded = signaturePoint(point)
-  return blinded !== undefined && verifyPairing([publicKey], blinded, answer)
+  const blinded = tryDecodeSignaturePoint(point)
+  return blinded !== undefined && verifyJointBlsSignature([publicKey], blinded, answer)
 }
 
 /**
  * Adds the signers' answers and removes the blinding, which gives their joint signature.
  * @throws RefusedError `malformed`
  */
-export function unblind(answers: readonly Uint8Array[], { factor }: Blinded): Uint8Array {
-  return sumOf(answers)
+export function combineAndUnblindSignatures(answers: readonly Uint8Array[], { factor }: BlindedMessage): Uint8Array {
+  return sumSignaturePoints(answers)
     .multiply(Fr.inv(bytesToBigInt(factor)))
     .toBytes()
 }
 
 /** Adds the answers of all shares of a secret, which gives the secret's own answer. Returns undefined if one is not a point. */
-export function combineAnswers(answers: readonly Uint8Array[]): Uint8Array | undefined {
+export function combineBlindSignatureShares(answers: readonly Uint8Array[]): Uint8Array | undefined {
   try {
-    return sumOf(answers).toBytes()
+    return sumSignaturePoints(answers).toBytes()
   } catch (error) {
     if (error instanceof RefusedError) return undefined
     throw error
   }
 }
 
-function sumOf(answers: readonly Uint8Array[]): SignaturePoint {
-  const points = answers.map(signaturePoint)
+function sumSignaturePoints(answers: readonly Uint8Array[]): SignaturePoint {
+  const points = answers.map(tryDecodeSignaturePoint)
   const sum = points.reduce<SignaturePoint>((before, point) => {
     if (point === undefined) throw new RefusedError('malformed', 'This is no signed point.')
     return before.add(point)
@@ -178,16 +178,16 @@ export function isSignedBy(
   message: Uint8Array,
   signature: Uint8Array,
 ): boolean {
-  return verifyPairing(publicKeys, hashToPoint(message), signature)
+  return verifyJointBlsSignature(publicKeys, hashToPoint(message), signature)
 }
 
-function verifyPairing(
+function verifyJointBlsSignature(
   publicKeys: readonly Uint8Array[],
   message: SignaturePoint,
   signature: Uint8Array,
 ): boolean {
-  const signed = signaturePoint(signature)
-  const points = publicKeys.map(keyPoint)
+  const signed = tryDecodeSignaturePoint(signature)
+  const points = publicKeys.map(tryDecodePublicKeyPoint)
   let sum = keys.ZERO
   for (const point of points) {
     if (point === undefined) return false
@@ -202,11 +202,11 @@ function hashToPoint(message: Uint8Array): SignaturePoint {
 }
 
 /** Decodes a public key. Returns undefined if it is the identity, or is not a point of the subgroup. */
-function keyPoint(bytes: Uint8Array): KeyPoint | undefined {
+function tryDecodePublicKeyPoint(bytes: Uint8Array): KeyPoint | undefined {
   return bytes.length === blsKeyBytes ? tryDecodePoint(() => keys.fromBytes(bytes)) : undefined
 }
 
-function signaturePoint(bytes: Uint8Array): SignaturePoint | undefined {
+function tryDecodeSignaturePoint(bytes: Uint8Array): SignaturePoint | undefined {
   return bytes.length === blsSignatureBytes
     ? tryDecodePoint(() => signatures.fromBytes(bytes))
     : undefined

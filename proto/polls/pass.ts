@@ -9,13 +9,13 @@ import { asciiBytes, concatBytes, equalBytes } from '../basics/bytes.js'
 import { normalisePastedText } from '../basics/pasted-text.js'
 import { RefusedError } from '../errors.js'
 import { sha256OfParts } from '../signatures/sha256.js'
-import { readTicket, type Ticket, ticketToWire } from './ballot.js'
+import { readTicket, type PollTicket, ticketToWire } from './ballot.js'
 import type { PollFile } from './poll-file.js'
 
-export interface Pass {
-  /** Identifies the service that the pass is for (see `serviceMark`). */
+export interface ServicePass {
+  /** Identifies the service that the pass is for (see `serviceFingerprintOf`). */
   readonly mark: Uint8Array
-  readonly ticket: Ticket
+  readonly ticket: PollTicket
 }
 
 const scheme = 'rookery-pass:'
@@ -25,15 +25,15 @@ const checksumBytes = 5
 const letterCount = 196
 const checksumDomain = asciiBytes('rookery pass\n')
 
-export function serviceMark({ hash }: Pick<PollFile, 'hash'>): Uint8Array {
+export function serviceFingerprintOf({ hash }: Pick<PollFile, 'hash'>): Uint8Array {
   return hash.slice(0, markBytes)
 }
 
-export function formatPass(file: Pick<PollFile, 'hash'>, ticket: Ticket): string {
+export function formatPass(file: Pick<PollFile, 'hash'>, ticket: PollTicket): string {
   const { key, day, signers, signature } = ticketToWire(ticket)
   const none = new Uint8Array()
   const content = concatBytes(
-    serviceMark(file),
+    serviceFingerprintOf(file),
     Uint8Array.of(day ?? 0),
     key ?? none,
     signers ?? none,
@@ -47,15 +47,15 @@ export function formatPass(file: Pick<PollFile, 'hash'>, ticket: Ticket): string
  * members' signature is not verified.
  * @throws RefusedError `malformed`, with a message that says what is wrong.
  */
-export function parsePass(text: string): Pass {
+export function parsePass(text: string): ServicePass {
   const joined = normalisePastedText(text).replace(/\s/g, '')
   const [, letters] = /rookery-pass:([\w-]*)/i.exec(joined) ?? []
-  if (letters === undefined) throw malformed(`A pass begins with '${scheme}'.`)
-  if (letters.length < letterCount) throw malformed('This pass is cut off. Copy all of it.')
+  if (letters === undefined) throw malformedError(`A pass begins with '${scheme}'.`)
+  if (letters.length < letterCount) throw malformedError('This pass is cut off. Copy all of it.')
   const bytes = base64urlnopad.decode(letters.slice(0, letterCount))
   const content = bytes.subarray(0, -checksumBytes)
   if (!equalBytes(checksumOf(content), bytes.subarray(-checksumBytes))) {
-    throw malformed('This pass has a typo. Copy it again.')
+    throw malformedError('This pass has a typo. Copy it again.')
   }
   let at = 0
   const take = (length: number) => {
@@ -72,6 +72,6 @@ function checksumOf(content: Uint8Array): Uint8Array {
   return sha256OfParts(checksumDomain, content).slice(0, checksumBytes)
 }
 
-function malformed(message: string): RefusedError {
+function malformedError(message: string): RefusedError {
   return new RefusedError('malformed', message)
 }

@@ -2,11 +2,11 @@
 import { equalBytes } from '../basics/bytes.js'
 import { RefusedError } from '../errors.js'
 import type { Manifest } from '../members/manifest.js'
-import { type Signatures, type Verified, verified } from '../signatures/signatures.js'
-import { type Ballot, type Ticket, ticketMessage, voteSigningBytes } from './ballot.js'
+import { type SignatureVerifier, type Verified, markAsVerified } from '../signatures/signatures.js'
+import { type Ballot, type PollTicket, ticketBytesToBlindSign, voteSigningBytes } from './ballot.js'
 import { isKeyProven, isSignedBy } from './blind-signatures.js'
 import {
-  keyContext,
+  keyProofContext,
   keysPerMember,
   type PollFile,
   type PollHead,
@@ -30,7 +30,7 @@ export function isValidPollKey(
   poll: Pick<PollHead, 'id'>,
   day: number,
   key: PollKey,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): boolean {
   return isKeySigned(nodeKey, poll, day, key, signatures) && isKeyProvenFor(poll, day, key)
 }
@@ -40,7 +40,7 @@ function isKeySigned(
   poll: Pick<PollHead, 'id'>,
   day: number,
   { key, proof, signature }: PollKey,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): boolean {
   return signatures.verifyEd25519(
     nodeKey,
@@ -50,7 +50,7 @@ function isKeySigned(
 }
 
 function isKeyProvenFor(poll: Pick<PollHead, 'id'>, day: number, { key, proof }: PollKey): boolean {
-  return isKeyProven(key, keyContext(poll, day), proof)
+  return isKeyProven(key, keyProofContext(poll, day), proof)
 }
 
 type ManifestOfPoll = Pick<Manifest, 'federationId' | 'epoch' | 'members' | 'quorum'>
@@ -62,7 +62,7 @@ type ManifestOfPoll = Pick<Manifest, 'federationId' | 'epoch' | 'members' | 'quo
 export function verifyPollFile(
   file: PollFile,
   manifest: ManifestOfPoll,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): Verified<PollFile> {
   const steps = verifyPollFileInSteps(file, manifest, signatures)
   for (;;) {
@@ -75,15 +75,15 @@ export function verifyPollFile(
 export function* verifyPollFileInSteps(
   file: PollFile,
   manifest: ManifestOfPoll,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): Generator<undefined, Verified<PollFile>> {
   const { head, members } = file
   if (!equalBytes(head.federationId, manifest.federationId)) {
     throw new RefusedError('wrong-federation', 'This poll belongs to another community.')
   }
-  if (head.epoch !== manifest.epoch) throw malformed('This poll is of another epoch.')
+  if (head.epoch !== manifest.epoch) throw malformedError('This poll is of another epoch.')
   verifyPollHead(file, signatures)
-  if (members.length < manifest.quorum) throw malformed('Too few members take part in this poll.')
+  if (members.length < manifest.quorum) throw malformedError('Too few members take part in this poll.')
   const keys = members.flatMap(({ member, keys }) => keys.map((key, day) => ({ member, key, day })))
   // Check the cheap signatures first, so that only members can make a node verify an expensive invalid proof.
   for (const { member, key, day } of keys) {
@@ -95,7 +95,7 @@ export function* verifyPollFileInSteps(
     if (!isKeyProvenFor(head, day, key)) throw invalidKeyError()
     yield
   }
-  return verified(file)
+  return markAsVerified(file)
 }
 
 function invalidKeyError(): RefusedError {
@@ -108,7 +108,7 @@ function invalidKeyError(): RefusedError {
  */
 export function isValidTicket(
   file: PollFile,
-  ticket: Ticket,
+  ticket: PollTicket,
   quorum: number,
   check: CheckSigners = isSignedBy,
 ): boolean {
@@ -120,7 +120,7 @@ export function isValidTicket(
     if (key === undefined) return false
     keys.push(key)
   }
-  return check(keys, ticketMessage(file, ticket), signature)
+  return check(keys, ticketBytesToBlindSign(file, ticket), signature)
 }
 
 /**
@@ -131,7 +131,7 @@ export function isValidBallot(
   file: PollFile,
   { ticket, choice, signature }: Ballot,
   quorum: number,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
   check?: CheckSigners,
 ): boolean {
   if (file.head.kind !== 'vote' || choice >= file.head.choices.length) return false
@@ -140,6 +140,6 @@ export function isValidBallot(
   return isValidTicket(file, ticket, quorum, check)
 }
 
-function malformed(message: string): RefusedError {
+function malformedError(message: string): RefusedError {
   return new RefusedError('malformed', message)
 }

@@ -3,9 +3,9 @@
  * organiser and the dates) and the keys that members have generated for it. See docs/protocol/polls.md.
  */
 
-import { plainBytes, uint32Bytes } from '../basics/bytes.js'
+import { asPlainUint8Array, uint32BigEndianBytes } from '../basics/bytes.js'
 import { dayMs } from '../basics/days.js'
-import { decodeExact, encode, expectAscending, expectLength } from '../codec.js'
+import { decodeCanonical, encode, expectStrictlyAscending, expectLength } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
   ageDaysMax,
@@ -26,8 +26,8 @@ import {
   timeMsMax,
 } from '../limits.js'
 import { expectNormalName } from '../names/names.js'
-import { domainBytes, domainHash } from '../signatures/domains.js'
-import { type Signatures, type Verified, verified } from '../signatures/signatures.js'
+import { domainSeparatedBytes, domainSeparatedHash } from '../signatures/domains.js'
+import { type SignatureVerifier, type Verified, markAsVerified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 
 export interface PollHeadContent {
@@ -126,23 +126,23 @@ export function encodePollHead(content: PollHeadContent): PollHead {
  * @throws RefusedError `malformed`, `oversized`, `invalid-name`
  */
 export function decodePollHead(received: Uint8Array): PollHead {
-  const bytes = plainBytes(received)
-  const one = decodeExact(wire.PollHead, bytes, pollHeadBytesMax, 'Poll')
+  const bytes = asPlainUint8Array(received)
+  const one = decodeCanonical(wire.PollHead, bytes, pollHeadBytesMax, 'Poll')
   const { isPass, question, choices, firstDay, lastDay, ageDays } = one
   const fault =
     describeQuestionProblem(question) ?? (isPass ? undefined : describeChoicesProblem(choices))
-  if (fault !== undefined) throw malformed(fault)
-  if (isPass && choices.length > 0) throw malformed('A pass has no choices.')
+  if (fault !== undefined) throw malformedError(fault)
+  if (isPass && choices.length > 0) throw malformedError('A pass has no choices.')
   const days = lastDay - firstDay + 1
   const daysMax = isPass ? passDaysMax : pollDaysMax
-  if (days < 1 || days > daysMax) throw malformed(`A poll can be open for 1 to ${daysMax} days.`)
+  if (days < 1 || days > daysMax) throw malformedError(`A poll can be open for 1 to ${daysMax} days.`)
   // Formatting a date this late would throw.
-  if (pollEndMs(one) > timeMsMax) throw malformed('This date does not exist.')
+  if (pollEndMs(one) > timeMsMax) throw malformedError('This date does not exist.')
   if (ageDays > ageDaysMax)
-    throw malformed(`The minimum age of names must be 0 to ${ageDaysMax} days.`)
+    throw malformedError(`The minimum age of names must be 0 to ${ageDaysMax} days.`)
   return {
     bytes,
-    id: domainHash('poll', bytes),
+    id: domainSeparatedHash('poll', bytes),
     federationId: expectLength(one.federationId, hashBytes, 'Federation id'),
     epoch: one.epoch,
     organiser: expectNormalName(one.organiser),
@@ -176,7 +176,7 @@ export function describeChoicesProblem(choices: readonly string[]): string | und
 
 /** Returns the bytes that the organiser's device signs. */
 export function pollSigningBytes({ bytes }: Pick<PollHead, 'bytes'>): Uint8Array {
-  return domainBytes('poll', bytes)
+  return domainSeparatedBytes('poll', bytes)
 }
 
 /**
@@ -186,19 +186,19 @@ export function pollSigningBytes({ bytes }: Pick<PollHead, 'bytes'>): Uint8Array
  */
 export function verifyPollHead(
   { head, signature }: SignedPollHead,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): Verified<SignedPollHead> {
   if (!signatures.verifyP256(head.device, pollSigningBytes(head), signature)) {
     throw new RefusedError('bad-signature', 'The poll is not signed by its organiser.')
   }
-  return verified({ head, signature })
+  return markAsVerified({ head, signature })
 }
 
 // ---------------------------------------------------------------- keys
 
 /** Returns the context that binds a key's proof to one poll and day. */
-export function keyContext({ id }: Pick<PollHead, 'id'>, day: number): Uint8Array {
-  return domainHash('poll-key', id, uint32Bytes(day))
+export function keyProofContext({ id }: Pick<PollHead, 'id'>, day: number): Uint8Array {
+  return domainSeparatedHash('poll-key', id, uint32BigEndianBytes(day))
 }
 
 /** Returns the bytes that a member signs with its node key to certify its poll key. */
@@ -207,7 +207,7 @@ export function pollKeySigningBytes(
   day: number,
   { key, proof }: Omit<PollKey, 'signature'>,
 ): Uint8Array {
-  return domainBytes('poll-key', keyContext(poll, day), key, proof)
+  return domainSeparatedBytes('poll-key', keyProofContext(poll, day), key, proof)
 }
 
 export function pollKeyToWire({ key, proof, signature }: PollKey): PollKey {
@@ -246,30 +246,30 @@ export function encodePollFile(
  * @throws RefusedError `malformed`, `oversized`, `invalid-name`
  */
 export function decodePollFile(received: Uint8Array): PollFile {
-  const bytes = plainBytes(received)
-  const one = decodeExact(wire.PollFile, bytes, pollFileBytesMax, 'Poll file')
+  const bytes = asPlainUint8Array(received)
+  const one = decodeCanonical(wire.PollFile, bytes, pollFileBytesMax, 'Poll file')
   const head = decodePollHead(one.head)
   const members = one.members.map((entry): PollMember => {
     const keys = (entry.keys ?? []).map(readPollKey)
-    if (keys.length !== keysPerMember(head)) throw malformed('A member has another number of keys.')
+    if (keys.length !== keysPerMember(head)) throw malformedError('A member has another number of keys.')
     return { member: entry.member ?? 0, keys }
   })
-  const sorted = expectAscending(
+  const sorted = expectStrictlyAscending(
     members,
-    ({ member }) => uint32Bytes(member),
+    ({ member }) => uint32BigEndianBytes(member),
     membersMax,
     'Members',
   )
-  if (sorted.some(({ member }) => member >= membersMax)) throw malformed('There is no such member.')
+  if (sorted.some(({ member }) => member >= membersMax)) throw malformedError('There is no such member.')
   return {
     bytes,
-    hash: domainHash('poll-file', bytes),
+    hash: domainSeparatedHash('poll-file', bytes),
     head,
     signature: expectLength(one.signature, signatureBytes, 'Signature of a poll'),
     members,
   }
 }
 
-function malformed(message: string): RefusedError {
+function malformedError(message: string): RefusedError {
   return new RefusedError('malformed', message)
 }

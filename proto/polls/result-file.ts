@@ -4,7 +4,7 @@
  * file".
  */
 import { base64 } from '@scure/base'
-import { bitsOf, hasBit } from '../basics/bits.js'
+import { packIndicesIntoBitSet, hasBit } from '../basics/bits.js'
 import { bytesToHex, compareBytes, equalBytes } from '../basics/bytes.js'
 import { RefusedError } from '../errors.js'
 import { membersMax } from '../limits.js'
@@ -16,9 +16,9 @@ import {
   type Manifest,
   type ManifestChain,
   newestManifestOf,
-  openGenesis,
+  verifyGenesisAndStartChain,
 } from '../members/manifest.js'
-import type { Signatures } from '../signatures/signatures.js'
+import type { SignatureVerifier } from '../signatures/signatures.js'
 import {
   type Ballot,
   ballotId,
@@ -75,7 +75,7 @@ export function writePollResult({ manifests, file, ballots, lists }: PollResult)
       if (index === undefined) throw new RangeError('A ballot of a list is missing.')
       return index
     })
-    const held = bitsOf(indices, ballots.length)
+    const held = packIndicesIntoBitSet(indices, ballots.length)
     return { member, held: base64.encode(held), signature: base64.encode(signature) }
   })
   const json: ResultJson = {
@@ -95,7 +95,7 @@ export function writePollResult({ manifests, file, ballots, lists }: PollResult)
  */
 export function readPollResult(text: string): PollResult {
   const json = parseResultJson(text)
-  if (json.format !== format) throw malformed('This is not the result file of a poll.')
+  if (json.format !== format) throw malformedError('This is not the result file of a poll.')
   if (json.version !== version) {
     const message = 'This result file was written by a newer version of Rookery. Update Rookery.'
     throw new RefusedError('unsupported-version', message)
@@ -105,7 +105,7 @@ export function readPollResult(text: string): PollResult {
   )
   const ids = ballots.map(ballotId)
   if (ids.some((id, i) => i > 0 && compareBytes(ids[i - 1] ?? id, id) >= 0)) {
-    throw malformed('The ballots are not by rising id.')
+    throw malformedError('The ballots are not by rising id.')
   }
   const lists = expectArray(json.members, 'members').map((one) => readBallotList(one, ids))
   return {
@@ -125,12 +125,12 @@ function parseResultJson(text: string): Partial<Record<keyof ResultJson, unknown
   } catch {
     // The error is thrown below.
   }
-  throw malformed('This is not the result file of a poll.')
+  throw malformedError('This is not the result file of a poll.')
 }
 
 function expectArray(value: unknown, what: string): readonly unknown[] {
   if (Array.isArray(value)) return value
-  throw malformed(`The list of ${what} is missing.`)
+  throw malformedError(`The list of ${what} is missing.`)
 }
 
 function decodeBase64Field(value: unknown, what: string): Uint8Array {
@@ -139,7 +139,7 @@ function decodeBase64Field(value: unknown, what: string): Uint8Array {
   } catch {
     // The error is thrown below.
   }
-  throw malformed(`${what} in this result is damaged.`)
+  throw malformedError(`${what} in this result is damaged.`)
 }
 
 function readBallotList(value: unknown, ids: readonly Uint8Array[]): SignedBallotList {
@@ -149,10 +149,10 @@ function readBallotList(value: unknown, ids: readonly Uint8Array[]): SignedBallo
   const { member } = one
   const isMember = typeof member === 'number' && Number.isInteger(member) && member >= 0
   if (!isMember || member >= membersMax || held.length !== Math.ceil(ids.length / 8)) {
-    throw malformed('The list of a member in this result is damaged.')
+    throw malformedError('The list of a member in this result is damaged.')
   }
   const rest = Array.from({ length: 8 * held.length - ids.length }, (_, i) => ids.length + i)
-  if (rest.some(isHeld)) throw malformed('A member has listed more ballots than there are.')
+  if (rest.some(isHeld)) throw malformedError('A member has listed more ballots than there are.')
   return {
     member,
     ids: ids.filter((_, i) => isHeld(i)),
@@ -165,7 +165,7 @@ function readBallotList(value: unknown, ids: readonly Uint8Array[]): SignedBallo
  * @returns The manifest whose members have signed the result.
  * @throws RefusedError
  */
-export function verifyPollResult(result: PollResult, signatures: Signatures): Manifest {
+export function verifyPollResult(result: PollResult, signatures: SignatureVerifier): Manifest {
   const { manifests, file, lists } = result
   const { manifest } = newestManifestOf(verifyManifestChain(manifests, signatures))
   verifyPollFile(file, manifest, signatures)
@@ -179,11 +179,11 @@ export function verifyPollResult(result: PollResult, signatures: Signatures): Ma
 
 function verifyManifestChain(
   manifests: readonly CertifiedManifest[],
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): ManifestChain {
   const [genesis, ...others] = manifests
-  if (genesis === undefined) throw malformed('The manifests are missing.')
-  const first = openGenesis(genesis, genesis.manifest.federationId, signatures)
+  if (genesis === undefined) throw malformedError('The manifests are missing.')
+  const first = verifyGenesisAndStartChain(genesis, genesis.manifest.federationId, signatures)
   return others.reduce((chain, next) => extendChain(chain, next, signatures), first)
 }
 
@@ -191,7 +191,7 @@ export function isBallotListSigned(
   file: Pick<PollFile, 'hash'>,
   { members }: Pick<Manifest, 'members'>,
   { member, ids, signature }: SignedBallotList,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): boolean {
   const key = members[member]?.nodeKey
   return (
@@ -205,9 +205,9 @@ export function isBallotListSigned(
  */
 export function mergePollResults(results: readonly PollResult[]): PollResult {
   const [first, ...others] = results
-  if (first === undefined) throw malformed('No result file given.')
+  if (first === undefined) throw malformedError('No result file given.')
   if (others.some(({ file }) => !equalBytes(file.hash, first.file.hash))) {
-    throw malformed('These result files are from different polls.')
+    throw malformedError('These result files are from different polls.')
   }
   const ballots = new Map<string, Ballot>()
   const lists = new Map<string, SignedBallotList>()
@@ -219,6 +219,6 @@ export function mergePollResults(results: readonly PollResult[]): PollResult {
   return { ...first, ballots: sorted.map(([, one]) => one), lists: [...lists.values()] }
 }
 
-function malformed(message: string): RefusedError {
+function malformedError(message: string): RefusedError {
   return new RefusedError('malformed', message)
 }

@@ -7,10 +7,10 @@
  * On the wire, obtaining a ticket is called drawing, and an acknowledgement is a note. See docs/protocol/polls.md,
  * "Obtaining a ticket".
  */
-import { asciiBytes, concatBytes, uint32Bytes } from '../basics/bytes.js'
+import { asciiBytes, concatBytes, uint32BigEndianBytes } from '../basics/bytes.js'
 import type { Member } from '../members/manifest.js'
-import { domainBytes } from '../signatures/domains.js'
-import type { Signatures } from '../signatures/signatures.js'
+import { domainSeparatedBytes } from '../signatures/domains.js'
+import type { SignatureVerifier } from '../signatures/signatures.js'
 
 /** A name's request for a ticket. */
 export interface TicketRequest {
@@ -38,11 +38,11 @@ export interface AcknowledgingMembers {
 
 export function ticketRequestBytes({ pollId, day, name, blinded }: TicketRequest): Uint8Array {
   const nameBytes = asciiBytes(name)
-  return concatBytes(pollId, uint32Bytes(day), Uint8Array.of(nameBytes.length), nameBytes, blinded)
+  return concatBytes(pollId, uint32BigEndianBytes(day), Uint8Array.of(nameBytes.length), nameBytes, blinded)
 }
 
 export function ticketAckSigningBytes(request: TicketRequest): Uint8Array {
-  return domainBytes('draw-note', ticketRequestBytes(request))
+  return domainSeparatedBytes('draw-note', ticketRequestBytes(request))
 }
 
 /**
@@ -55,7 +55,7 @@ export function isAcknowledgedByQuorum(
   request: TicketRequest,
   acks: readonly TicketAck[],
   { members, quorum }: AcknowledgingMembers,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): boolean {
   const signed = ticketAckSigningBytes(request)
   const isAscending = acks.every(({ member }, i) => member > (acks[i - 1]?.member ?? -1))

@@ -3,8 +3,8 @@
  * recipients know. On the wire the blob store is called `shelf`, and a chunk `piece`. See docs/protocol/messages.md,
  * "Files".
  */
-import { bitsOf, hasBit } from '../basics/bits.js'
-import { expectLength, expectTime } from '../codec.js'
+import { packIndicesIntoBitSet, hasBit } from '../basics/bits.js'
+import { expectLength, expectTimestampMs } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import { fileChunkBytesMax, fileChunksMax, fileIdBytes } from '../limits.js'
 import { expectNormalName } from '../names/names.js'
@@ -98,7 +98,7 @@ function readUploadChunk(one: wire.ShelveRequest.$Properties): UploadChunkBody {
     fileId: readFileId(one.fileId),
     number: readChunkIndex(one.number, pieces),
     pieces,
-    piece: readChunk(one.piece),
+    piece: expectValidChunkSize(one.piece),
   }
 }
 
@@ -115,7 +115,7 @@ export function fileResponseToWire(
     case 'shelf-state': {
       if (body.file === undefined) return { shelfState: {} }
       const { isThere, untilMs } = body.file
-      return { shelfState: { pieces: isThere.length, isThere: toBits(isThere), untilMs } }
+      return { shelfState: { pieces: isThere.length, isThere: packBitSet(isThere), untilMs } }
     }
   }
 }
@@ -125,10 +125,10 @@ export function fileResponseToWire(
  * @throws RefusedError `malformed`, `oversized`
  */
 export function readFileResponse(one: wire.Response): FileResponseBody | undefined {
-  if (one.shelve) return { kind: 'shelve', untilMs: readExpiry(one.shelve.untilMs) }
+  if (one.shelve) return { kind: 'shelve', untilMs: expectExpiryTimeMs(one.shelve.untilMs) }
   if (one.takePiece) {
     const { piece } = one.takePiece
-    return { kind: 'take-piece', piece: piece?.length ? readChunk(piece) : undefined }
+    return { kind: 'take-piece', piece: piece?.length ? expectValidChunkSize(piece) : undefined }
   }
   if (one.shelfState) return { kind: 'shelf-state', file: readStoredFileState(one.shelfState) }
   return undefined
@@ -140,11 +140,11 @@ function readStoredFileState(one: wire.ShelfStateAnswer.$Properties): StoredFile
     if (bits.length === 0 && !one.untilMs) return undefined
     throw new RefusedError('malformed', 'Of a file that is not there nothing is said.')
   }
-  return { isThere: fromBits(bits, readChunkCount(one.pieces)), untilMs: readExpiry(one.untilMs) }
+  return { isThere: unpackBitSet(bits, readChunkCount(one.pieces)), untilMs: expectExpiryTimeMs(one.untilMs) }
 }
 
-function toBits(all: readonly boolean[]): Uint8Array {
-  return bitsOf(
+function packBitSet(all: readonly boolean[]): Uint8Array {
+  return packIndicesIntoBitSet(
     all.flatMap((one, i) => (one ? [i] : [])),
     all.length,
   )
@@ -154,7 +154,7 @@ function toBits(all: readonly boolean[]): Uint8Array {
  * Unpacks a bit set of `count` bits.
  * @throws RefusedError `malformed` if it has the wrong length, or a bit beyond the last one is set.
  */
-function fromBits(bits: Uint8Array, count: number): readonly boolean[] {
+function unpackBitSet(bits: Uint8Array, count: number): readonly boolean[] {
   expectLength(bits, Math.ceil(count / 8), 'Pieces that are there')
   const all = Array.from({ length: bits.length * 8 }, (_, i) => hasBit(bits, i))
   if (!all.includes(true, count)) return all.slice(0, count)
@@ -178,7 +178,7 @@ function readChunkIndex(number: number | null | undefined, pieces: number): numb
   throw new RefusedError('malformed', `The last of ${pieces} pieces has number ${pieces - 1}.`)
 }
 
-function readChunk(piece: Uint8Array | null | undefined): Uint8Array {
+function expectValidChunkSize(piece: Uint8Array | null | undefined): Uint8Array {
   if (!piece?.length) throw new RefusedError('malformed', 'Piece of a file: missing.')
   if (piece.length <= fileChunkBytesMax) return piece
   throw new RefusedError('oversized', `A piece has at most ${fileChunkBytesMax} bytes.`)
@@ -189,6 +189,6 @@ function readBytesMax(bytesMax: number | null | undefined): number {
   throw new RefusedError('malformed', `A piece has 1 to ${fileChunkBytesMax} bytes.`)
 }
 
-function readExpiry(untilMs: number | null | undefined): number {
-  return expectTime(untilMs, 'Time until which a file is kept')
+function expectExpiryTimeMs(untilMs: number | null | undefined): number {
+  return expectTimestampMs(untilMs, 'Time until which a file is kept')
 }

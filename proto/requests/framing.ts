@@ -31,7 +31,7 @@ export function stripVersionByte(bytes: Uint8Array): Uint8Array {
  * Validates the length of a challenge.
  * @throws RefusedError `malformed`
  */
-export function readChallenge(bytes: Uint8Array | null | undefined): Uint8Array {
+export function expectChallengeLength(bytes: Uint8Array | null | undefined): Uint8Array {
   const challenge = bytes ?? new Uint8Array()
   if (challenge.length >= 1 && challenge.length <= challengeBytesMax) return challenge
   throw new RefusedError('malformed', `A challenge has 1 to ${challengeBytesMax} bytes.`)

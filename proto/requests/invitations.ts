@@ -55,7 +55,7 @@ export function readInvitationRequest(one: wire.Request): InvitationRequestBody 
     return {
       kind: 'vouch',
       code: expectLength(code ?? new Uint8Array(), invitationSecretBytes, 'Invitation code'),
-      registrationId: readHash(registrationId, 'Registration id'),
+      registrationId: expectHashLength(registrationId, 'Registration id'),
       replaced: replaced ? readRegistration(replaced) : undefined,
     }
   }
@@ -67,7 +67,7 @@ export function readInvitationRequest(one: wire.Request): InvitationRequestBody 
       `A name leaves up to ${invitationsPerMonthMax} invitations.`,
     )
   }
-  return { kind: 'leave-invitations', hashes: hashes.map((one) => readHash(one, 'Hash of a code')) }
+  return { kind: 'leave-invitations', hashes: hashes.map((one) => expectHashLength(one, 'Hash of a code')) }
 }
 
 export function invitationResponseToWire(
@@ -90,6 +90,6 @@ export function readInvitationResponse(one: wire.Response): InvitationResponseBo
   return undefined
 }
 
-function readHash(bytes: Uint8Array | null | undefined, what: string): Uint8Array {
+function expectHashLength(bytes: Uint8Array | null | undefined, what: string): Uint8Array {
   return expectLength(bytes ?? new Uint8Array(), hashBytes, what)
 }

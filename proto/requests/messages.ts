@@ -3,7 +3,7 @@
  * docs/protocol/requests.md, "Message requests".
  */
 import { bytesToHex } from '../basics/bytes.js'
-import { expectInteger, expectLength, expectPresent, expectTime } from '../codec.js'
+import { expectSafeInteger, expectLength, expectPresent, expectTimestampMs } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
   acknowledgedMax,
@@ -197,21 +197,21 @@ export function messageRequestToWire(body: MessageRequestBody): RequestFields {
  * @throws RefusedError `malformed`, `oversized`, `invalid-name`
  */
 export function readMessageRequest(one: wire.Request): MessageRequestBody | undefined {
-  if (one.send) return readSend(one.send)
+  if (one.send) return readSendRequest(one.send)
   if (one.fetch) {
-    const after = expectInteger(one.fetch.after, 'Place in the queue')
+    const after = expectSafeInteger(one.fetch.after, 'Place in the queue')
     return { kind: 'fetch', after, bytesMax: one.fetch.bytesMax ?? 0 }
   }
-  if (one.acknowledge) return readAcknowledge(one.acknowledge)
+  if (one.acknowledge) return readAcknowledgeRequest(one.acknowledge)
   if (one.status) {
     return {
       kind: 'status',
       recipient: expectNormalName(one.status.recipient ?? ''),
       messageId: readMessageId(one.status.messageId),
-      receiptKey: readBytes(one.status.receiptKey, receiptKeyBytes, 'Receipt key'),
+      receiptKey: expectBytesOfLength(one.status.receiptKey, receiptKeyBytes, 'Receipt key'),
     }
   }
-  if (one.publishKeyPackages) return readPublish(one.publishKeyPackages)
+  if (one.publishKeyPackages) return readPublishKeyPackagesRequest(one.publishKeyPackages)
   if (one.takeKeyPackage) {
     const { name, device } = one.takeKeyPackage
     return {
@@ -226,20 +226,20 @@ export function readMessageRequest(one: wire.Request): MessageRequestBody | unde
   return undefined
 }
 
-function readSend(one: wire.SendRequest.$Properties): SendBody {
+function readSendRequest(one: wire.SendRequest.$Properties): SendBody {
   const body = {
     kind: 'send',
     recipient: expectNormalName(one.recipient ?? ''),
     messageId: readMessageId(one.messageId),
-    envelope: readEnvelope(one.envelope),
-    receiptHash: readBytes(one.receiptHash, hashBytes, 'Receipt hash'),
+    envelope: expectValidEnvelopeSize(one.envelope),
+    receiptHash: expectBytesOfLength(one.receiptHash, hashBytes, 'Receipt hash'),
   } as const
   if (!one.order) return body
-  const group = readBytes(one.order.group, orderGroupBytes, 'Group of an order')
-  return { ...body, order: { group, epoch: expectInteger(one.order.epoch, 'Epoch of an order') } }
+  const group = expectBytesOfLength(one.order.group, orderGroupBytes, 'Group of an order')
+  return { ...body, order: { group, epoch: expectSafeInteger(one.order.epoch, 'Epoch of an order') } }
 }
 
-function readAcknowledge(one: wire.AcknowledgeRequest.$Properties): AcknowledgeBody {
+function readAcknowledgeRequest(one: wire.AcknowledgeRequest.$Properties): AcknowledgeBody {
   const messageIds = (one.messageIds ?? []).map(readMessageId)
   if (messageIds.length < 1 || messageIds.length > acknowledgedMax) {
     throw new RefusedError(
@@ -253,7 +253,7 @@ function readAcknowledge(one: wire.AcknowledgeRequest.$Properties): AcknowledgeB
   return { kind: 'acknowledge', messageIds }
 }
 
-function readPublish(one: wire.PublishKeyPackagesRequest.$Properties): PublishKeyPackagesBody {
+function readPublishKeyPackagesRequest(one: wire.PublishKeyPackagesRequest.$Properties): PublishKeyPackagesBody {
   const packages = (one.packages ?? []).map(readKeyPackage)
   const lastResort = one.lastResort?.length ? readKeyPackage(one.lastResort) : undefined
   if (packages.length > keyPackagesMax) {
@@ -370,26 +370,26 @@ function readSendOutcome(one: wire.SendAnswer.$Properties): SendOutcome {
     return {
       outcome: 'conflict',
       messageId: readMessageId(one.conflict.messageId),
-      envelope: readEnvelope(one.conflict.envelope),
+      envelope: expectValidEnvelopeSize(one.conflict.envelope),
     }
   }
   const outcome = one.stored ? 'stored' : 'queued'
   const { untilMs } = expectPresent(one.stored ?? one.queued, 'Outcome')
-  return { outcome, untilMs: expectTime(untilMs, 'Time until which a message is kept') }
+  return { outcome, untilMs: expectTimestampMs(untilMs, 'Time until which a message is kept') }
 }
 
 function readWaitingMessage(one: wire.WaitingMessage.$Properties): WaitingMessage {
   return {
-    place: expectInteger(one.place, 'Place in the queue'),
+    place: expectSafeInteger(one.place, 'Place in the queue'),
     messageId: readMessageId(one.messageId),
-    envelope: readEnvelope(one.envelope),
-    storedAtMs: expectTime(one.storedAtMs, 'Time of storing'),
+    envelope: expectValidEnvelopeSize(one.envelope),
+    storedAtMs: expectTimestampMs(one.storedAtMs, 'Time of storing'),
   }
 }
 
 function readKeyPackagesAnswer(one: wire.TakeKeyPackageAnswer.$Properties): MessageResponseBody {
   const packages = (one.packages ?? []).map((each) => ({
-    device: readBytes(each.device, ownerKeyBytes, 'Device key'),
+    device: expectBytesOfLength(each.device, ownerKeyBytes, 'Device key'),
     package: readKeyPackage(each.package),
     isLastResort: each.lastResort ?? false,
   }))
@@ -402,19 +402,19 @@ function readKeyPackagesAnswer(one: wire.TakeKeyPackageAnswer.$Properties): Mess
 
 // ---------------------------------------------------------------- fields
 
-function readBytes(bytes: Uint8Array | null | undefined, length: number, what: string): Uint8Array {
+function expectBytesOfLength(bytes: Uint8Array | null | undefined, length: number, what: string): Uint8Array {
   return expectLength(bytes ?? new Uint8Array(), length, what)
 }
 
 export function readMessageId(bytes: Uint8Array | null | undefined): Uint8Array {
-  return readBytes(bytes, messageIdBytes, 'Message id')
+  return expectBytesOfLength(bytes, messageIdBytes, 'Message id')
 }
 
 /**
  * Validates the size of an envelope.
  * @throws RefusedError `malformed`, `oversized`
  */
-export function readEnvelope(bytes: Uint8Array | null | undefined): Uint8Array {
+export function expectValidEnvelopeSize(bytes: Uint8Array | null | undefined): Uint8Array {
   if (!bytes?.length) throw new RefusedError('malformed', 'Envelope: missing.')
   if (bytes.length <= envelopeBytesMax) return bytes
   throw new RefusedError('oversized', `An envelope has at most ${envelopeBytesMax} bytes.`)

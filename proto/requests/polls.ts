@@ -1,7 +1,7 @@
 /** Requests and responses for polls and passes. See docs/protocol/polls.md. */
-import { concatBytes, uint32Bytes } from '../basics/bytes.js'
-import { expectAscending, expectLength } from '../codec.js'
-import { quorumOf } from '../decisions/quorum.js'
+import { concatBytes, uint32BigEndianBytes } from '../basics/bytes.js'
+import { expectStrictlyAscending, expectLength } from '../codec.js'
+import { quorumSizeOf } from '../decisions/quorum.js'
 import { RefusedError } from '../errors.js'
 import {
   ballotIdsReadMax,
@@ -25,14 +25,14 @@ import {
   readPollKey,
 } from '../polls/poll-file.js'
 import { type TicketAck, type TicketRequest, ticketRequestBytes } from '../polls/ticket-request.js'
-import { domainBytes } from '../signatures/domains.js'
+import { domainSeparatedBytes } from '../signatures/domains.js'
 import type * as wire from '../wire.js'
 
 /**
  * The maximum number of acknowledgements in a request: the largest quorum. More would make it larger than other
  * requests.
  */
-const ticketAcksMax = quorumOf(membersMax)
+const ticketAcksMax = quorumSizeOf(membersMax)
 
 /** Asks a member for its keys for a new poll. Repeating the request returns the same keys. */
 export interface OpenPollBody {
@@ -134,7 +134,7 @@ export interface BallotPage {
 export function ticketRequestSigningBytes(
   body: Omit<RequestTicketBody, 'kind' | 'signature'>,
 ): Uint8Array {
-  return domainBytes('draw-ballot', ticketRequestBytes(body), body.device)
+  return domainSeparatedBytes('draw-ballot', ticketRequestBytes(body), body.device)
 }
 
 // ---------------------------------------------------------------- requests, to and from the wire
@@ -178,19 +178,19 @@ export function readPollRequest(message: wire.Request): PollRequestBody | undefi
     return {
       kind: 'open-poll',
       head: decodePollHead(head ?? new Uint8Array()),
-      signature: readSignature(signature),
+      signature: expectSignatureLength(signature),
       day: day ?? 0,
     }
   }
   if (message.keepPoll) {
     return { kind: 'keep-poll', file: decodePollFile(message.keepPoll.file ?? new Uint8Array()) }
   }
-  if (message.readPoll) return { kind: 'read-poll', fileHash: readHash(message.readPoll.fileHash) }
+  if (message.readPoll) return { kind: 'read-poll', fileHash: expectPollIdLength(message.readPoll.fileHash) }
   if (message.drawBallot) return readRequestTicketBody(message.drawBallot)
   if (message.signTicket) return readSignTicket(message.signTicket)
   if (message.castBallot) {
     const { fileHash, ballot } = message.castBallot
-    return { kind: 'cast-ballot', fileHash: readHash(fileHash), ballot: readBallot(ballot) }
+    return { kind: 'cast-ballot', fileHash: expectPollIdLength(fileHash), ballot: readBallot(ballot) }
   }
   return message.readBallots ? readReadBallots(message.readBallots) : undefined
 }
@@ -200,15 +200,15 @@ function readRequestTicketBody(message: wire.DrawBallotRequest.$Properties): Req
     kind: 'draw-ballot',
     ...readTicketRequest(message),
     device: expectLength(message.device ?? new Uint8Array(), ownerKeyBytes, 'Device key'),
-    signature: readSignature(message.signature),
+    signature: expectSignatureLength(message.signature),
   }
 }
 
 function readSignTicket(message: wire.SignTicketRequest.$Properties): SignTicketBody {
   const notes = (message.notes ?? []).map(({ member, signature }) => {
-    return { member: member ?? 0, signature: readSignature(signature) }
+    return { member: member ?? 0, signature: expectSignatureLength(signature) }
   })
-  expectAscending(notes, ({ member }) => uint32Bytes(member), ticketAcksMax, 'Notes of a ticket')
+  expectStrictlyAscending(notes, ({ member }) => uint32BigEndianBytes(member), ticketAcksMax, 'Notes of a ticket')
   const absentMember = message.absentMember ?? undefined
   return {
     kind: 'sign-ticket',
@@ -225,7 +225,7 @@ function readTicketRequest({
   blinded,
 }: wire.SignTicketRequest.$Properties): TicketRequest {
   return {
-    pollId: readHash(pollId),
+    pollId: expectPollIdLength(pollId),
     day: day ?? 0,
     name: expectNormalName(name ?? ''),
     blinded: expectLength(blinded ?? new Uint8Array(), blsSignatureBytes, 'Blinded ticket'),
@@ -240,8 +240,8 @@ function readReadBallots(message: wire.ReadBallotsRequest.$Properties): ReadBall
   }
   return {
     kind: 'read-ballots',
-    fileHash: readHash(fileHash),
-    after: after?.length ? readHash(after) : undefined,
+    fileHash: expectPollIdLength(fileHash),
+    after: after?.length ? expectPollIdLength(after) : undefined,
     count,
     isIdsOnly: isIdsOnly ?? false,
   }
@@ -288,7 +288,7 @@ export function readPollResponse(message: wire.Response): PollResponseBody | und
     return { kind: 'read-poll', file: decodePollFile(message.readPoll.file ?? new Uint8Array()) }
   }
   if (message.drawBallot)
-    return { kind: 'draw-ballot', note: readSignature(message.drawBallot.note) }
+    return { kind: 'draw-ballot', note: expectSignatureLength(message.drawBallot.note) }
   if (message.signTicket) {
     const signed = message.signTicket.signed ?? new Uint8Array()
     return {
@@ -297,7 +297,7 @@ export function readPollResponse(message: wire.Response): PollResponseBody | und
     }
   }
   if (message.castBallot) {
-    return { kind: 'cast-ballot', receipt: readSignature(message.castBallot.receipt) }
+    return { kind: 'cast-ballot', receipt: expectSignatureLength(message.castBallot.receipt) }
   }
   if (!message.readBallots) return undefined
   const { ids, ballots, total, signature } = message.readBallots
@@ -306,16 +306,16 @@ export function readPollResponse(message: wire.Response): PollResponseBody | und
     ids: readBallotIds(ids ?? new Uint8Array()),
     ballots: (ballots ?? []).map(readBallot),
     total: total ?? 0,
-    signature: readSignature(signature),
+    signature: expectSignatureLength(signature),
   }
 }
 
 // ---------------------------------------------------------------- fields
 
-function readHash(bytes: Uint8Array | null | undefined): Uint8Array {
+function expectPollIdLength(bytes: Uint8Array | null | undefined): Uint8Array {
   return expectLength(bytes ?? new Uint8Array(), hashBytes, 'Id of a poll')
 }
 
-function readSignature(bytes: Uint8Array | null | undefined): Uint8Array {
+function expectSignatureLength(bytes: Uint8Array | null | undefined): Uint8Array {
   return expectLength(bytes ?? new Uint8Array(), signatureBytes, 'Signature')
 }

@@ -3,7 +3,7 @@
  * address at one node, the push relay, and gives its home nodes only a push token. On the wire a notification is called
  * a `ring`, and the push token a `number`. See docs/protocol/messages.md, "Push notifications".
  */
-import { decodeExact, encode, expectLength, expectLine, expectTime } from '../codec.js'
+import { decodeCanonical, encode, expectLength, expectPrintableLine, expectTimestampMs } from '../codec.js'
 import {
   nodeKeyBytes,
   pushAddressLengthMax,
@@ -72,7 +72,7 @@ export function readPushRequest(message: wire.Request): PushRequestBody | undefi
     return {
       kind: 'leave-push-address',
       secret: expectLength(secret ?? new Uint8Array(), pushTokenBytes, 'Secret of a push address'),
-      address: address ? expectLine(address, pushAddressLengthMax, 'Push address') : undefined,
+      address: address ? expectPrintableLine(address, pushAddressLengthMax, 'Push address') : undefined,
     }
   }
   if (message.leaveRingNumber)
@@ -120,7 +120,7 @@ export function readPushResponse(message: wire.Response): PushResponseBody | und
     }
   }
   if (message.leavePushAddress) {
-    const untilMs = expectTime(
+    const untilMs = expectTimestampMs(
       message.leavePushAddress.untilMs,
       'Time until which an address is kept',
     )
@@ -141,5 +141,5 @@ export function encodePushFrame(number: Uint8Array): Uint8Array {
  * @throws RefusedError `oversized`, `malformed`
  */
 export function decodePushFrame(bytes: Uint8Array): Uint8Array {
-  return readPushToken(decodeExact(wire.Ring, bytes, pushFrameBytes, 'Ring').number)
+  return readPushToken(decodeCanonical(wire.Ring, bytes, pushFrameBytes, 'Ring').number)
 }

@@ -3,12 +3,12 @@
  * docs/protocol/peer-wire.md, "Relay".
  */
 import { equalBytes } from '../basics/bytes.js'
-import { decodeExact, encode, expectLength, expectTime } from '../codec.js'
+import { decodeCanonical, encode, expectLength, expectTimestampMs } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import { hashBytes, relayFrameBytesMax } from '../limits.js'
 import { expectNormalName } from '../names/names.js'
 import * as wire from '../wire.js'
-import { readEnvelope, readMessageId } from './messages.js'
+import { expectValidEnvelopeSize, readMessageId } from './messages.js'
 import { type Refusal, readRefusal, refusalToWire } from './responses.js'
 
 /** A message that is relayed from the node that accepted it to a home node of its recipient. */
@@ -55,7 +55,7 @@ export function encodeRelayFrame(federationId: Uint8Array, frame: RelayFrame): U
  * @throws RefusedError `oversized`, `malformed`, `wrong-federation`, `invalid-name`
  */
 export function decodeRelayFrame(bytes: Uint8Array, federationId: Uint8Array): RelayFrame {
-  const decoded = decodeExact(wire.RelayFrame, bytes, relayFrameBytesMax, 'Relay frame')
+  const decoded = decodeCanonical(wire.RelayFrame, bytes, relayFrameBytesMax, 'Relay frame')
   if (decoded.message)
     return { kind: 'message', message: readMessage(decoded.message, federationId) }
   if (decoded.outcome) return { kind: 'outcome', outcome: readOutcome(decoded.outcome) }
@@ -72,9 +72,9 @@ function readMessage(
   return {
     recipient: expectNormalName(decoded.recipient ?? ''),
     messageId: readMessageId(decoded.messageId),
-    envelope: readEnvelope(decoded.envelope),
+    envelope: expectValidEnvelopeSize(decoded.envelope),
     receiptHash: expectLength(decoded.receiptHash ?? new Uint8Array(), hashBytes, 'Receipt hash'),
-    sentAtMs: expectTime(decoded.sentAtMs, 'Time of sending'),
+    sentAtMs: expectTimestampMs(decoded.sentAtMs, 'Time of sending'),
     ...(decoded.carried && { carried: true }),
   }
 }

@@ -3,7 +3,7 @@
  * the canonical encoding of a Request or Response. See docs/protocol/requests.md, "Frames".
  */
 import { asciiBytes } from '../basics/bytes.js'
-import { decodeExact, encode, expectLength, expectPresent } from '../codec.js'
+import { decodeCanonical, encode, expectLength, expectPresent } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
   lookupNamesMax,
@@ -18,10 +18,10 @@ import {
 import { decodeVoucher, encodeVoucher, type Voucher } from '../members/voucher.js'
 import { expectNormalName } from '../names/names.js'
 import { type Registration, readRegistration, registrationToWire } from '../names/registration.js'
-import { domainBytes } from '../signatures/domains.js'
+import { domainSeparatedBytes } from '../signatures/domains.js'
 import * as wire from '../wire.js'
 import { type FileRequestBody, fileRequestToWire, readFileRequest } from './files.js'
-import { addVersionByte, readChallenge, stripVersionByte } from './framing.js'
+import { addVersionByte, expectChallengeLength, stripVersionByte } from './framing.js'
 import {
   type InvitationRequestBody,
   invitationRequestToWire,
@@ -108,7 +108,7 @@ export function registerSigningBytes(
   challenge: Uint8Array,
   registrationId: Uint8Array,
 ): Uint8Array {
-  return domainBytes(
+  return domainSeparatedBytes(
     'register',
     federationId,
     nodeKey,
@@ -129,7 +129,7 @@ export function sessionSigningBytes(
   { name, device, challenge }: Omit<DeviceProof, 'signature'>,
 ): Uint8Array {
   const nameBytes = asciiBytes(name)
-  return domainBytes(
+  return domainSeparatedBytes(
     purpose,
     federationId,
     nodeKey,
@@ -205,7 +205,7 @@ function deviceProofToWire({ name, device, challenge, signature }: DeviceProof):
  * Extracts the id from a request that may otherwise be malformed, so that the client can match the refusal to its
  * request. Returns undefined if not even the id can be read.
  */
-export function requestIdOf(bytes: Uint8Array): Uint8Array | undefined {
+export function tryExtractRequestId(bytes: Uint8Array): Uint8Array | undefined {
   try {
     const { id } = wire.Request.decode(bytes.subarray(1))
     return id.length === requestIdBytes ? id : undefined
@@ -223,7 +223,7 @@ export function decodeRequest(bytes: Uint8Array): Request {
     throw new RefusedError('oversized', `A request has at most ${requestBytesMax} bytes.`)
   }
   const body = stripVersionByte(bytes)
-  const message = decodeExact(wire.Request, body, requestBytesMax, 'Request')
+  const message = decodeCanonical(wire.Request, body, requestBytesMax, 'Request')
   const isLarge =
     message.send ||
     message.publishKeyPackages ||
@@ -241,7 +241,7 @@ export function decodeRequest(bytes: Uint8Array): Request {
 function readRequestBody(message: wire.Request): RequestBody {
   if (message.hello) {
     const { versions, knownEpoch } = message.hello
-    return { kind: 'hello', versions: readVersions(versions), knownEpoch: knownEpoch ?? undefined }
+    return { kind: 'hello', versions: readHelloVersions(versions), knownEpoch: knownEpoch ?? undefined }
   }
   if (message.presence) {
     const { after } = message.presence
@@ -258,7 +258,7 @@ function readRequestBody(message: wire.Request): RequestBody {
     return {
       kind: 'register',
       registration: readRegistration(message.register.registration),
-      challenge: readChallenge(message.register.challenge),
+      challenge: expectChallengeLength(message.register.challenge),
       signature: expectLength(
         message.register.signature ?? new Uint8Array(),
         signatureBytes,
@@ -267,7 +267,7 @@ function readRequestBody(message: wire.Request): RequestBody {
       ...(message.register.voucher?.length && { voucher: decodeVoucher(message.register.voucher) }),
     }
   }
-  if (message.lookup) return { kind: 'lookup', ...readNames(message.lookup.names) }
+  if (message.lookup) return { kind: 'lookup', ...readLookupNames(message.lookup.names) }
   if (message.login) return { kind: 'login', ...readDeviceProof(message.login) }
   if (message.logout) return { kind: 'logout', ...readDeviceProof(message.logout) }
   if (message.ping) return { kind: 'ping' }
@@ -281,7 +281,7 @@ function readRequestBody(message: wire.Request): RequestBody {
   throw new RefusedError('malformed', 'A request asks for something.')
 }
 
-function readVersions(versions: readonly number[] | null | undefined): readonly number[] {
+function readHelloVersions(versions: readonly number[] | null | undefined): readonly number[] {
   const read = versions ?? []
   if (read.length < 1 || read.length > versionsMax) {
     throw new RefusedError('malformed', `A Hello names 1 to ${versionsMax} versions.`)
@@ -292,7 +292,7 @@ function readVersions(versions: readonly number[] | null | undefined): readonly 
   return read
 }
 
-function readNames(names: readonly string[] | null | undefined) {
+function readLookupNames(names: readonly string[] | null | undefined) {
   const all = names ?? []
   const [name = '', ...more] = all
   if (all.length > lookupNamesMax) {
@@ -309,7 +309,7 @@ function readDeviceProof(message: wire.LoginRequest.$Properties): DeviceProof {
   return {
     name: expectNormalName(message.name ?? ''),
     device: expectLength(message.device ?? new Uint8Array(), ownerKeyBytes, 'Device key'),
-    challenge: readChallenge(message.challenge),
+    challenge: expectChallengeLength(message.challenge),
     signature: expectLength(message.signature ?? new Uint8Array(), signatureBytes, 'Signature'),
   }
 }

@@ -1,7 +1,7 @@
 /** The responses that nodes send to clients, including unsolicited pushes. See docs/protocol/requests.md, "Frames". */
 
-import { decodeExact, encode, expectLength, expectPresent, expectTime } from '../codec.js'
-import { type RefusalCode, RefusedError, refusalCode, refusalKinds } from '../errors.js'
+import { decodeCanonical, encode, expectLength, expectPresent, expectTimestampMs } from '../codec.js'
+import { type RefusalCode, RefusedError, refusalCodeFromWire, refusalKinds } from '../errors.js'
 import {
   hashBytes,
   lookupNamesMax,
@@ -15,11 +15,11 @@ import {
   readCertifiedManifest,
 } from '../members/manifest.js'
 import { type Presence, presenceToWire, readPresence } from '../members/presence.js'
-import { type Absence, absenceToWire, readAbsence } from '../names/absence.js'
+import { type SignedNameAbsence, absenceToWire, readAbsence } from '../names/absence.js'
 import { type Certificate, certificateToWire, readCertificate } from '../names/certificate.js'
 import * as wire from '../wire.js'
 import { type FileResponseBody, fileResponseToWire, readFileResponse } from './files.js'
-import { addVersionByte, readChallenge, stripVersionByte } from './framing.js'
+import { addVersionByte, expectChallengeLength, stripVersionByte } from './framing.js'
 import {
   type InvitationResponseBody,
   invitationResponseToWire,
@@ -71,7 +71,7 @@ export type LookupOutcome =
       readonly epoch: number
       readonly settled: boolean
     }
-  | { readonly outcome: 'absent'; readonly absence: Absence }
+  | { readonly outcome: 'absent'; readonly absence: SignedNameAbsence }
   /** The node has precommitted the registration with this id, or is locked on it. */
   | { readonly outcome: 'pending'; readonly id: Uint8Array; readonly epoch: number }
 
@@ -236,7 +236,7 @@ export function decodeResponse(bytes: Uint8Array): Response {
   if (bytes.length > responseBytesMax) {
     throw new RefusedError('oversized', `A response has at most ${responseBytesMax} bytes.`)
   }
-  const message = decodeExact(wire.Response, stripVersionByte(bytes), responseBytesMax, 'Response')
+  const message = decodeCanonical(wire.Response, stripVersionByte(bytes), responseBytesMax, 'Response')
   return {
     requestId:
       message.requestId.length === 0
@@ -247,7 +247,7 @@ export function decodeResponse(bytes: Uint8Array): Response {
 }
 
 function readResponseBody(message: wire.Response): ResponseBody {
-  if (message.hello) return readHello(message.hello)
+  if (message.hello) return readHelloAnswer(message.hello)
   if (message.presence) {
     const { nodes, more } = message.presence
     return { kind: 'presence', nodes: (nodes ?? []).map(readPresence), more: more ?? false }
@@ -255,13 +255,13 @@ function readResponseBody(message: wire.Response): ResponseBody {
   if (message.challenge) {
     return {
       kind: 'challenge',
-      challenge: readChallenge(message.challenge.challenge),
+      challenge: expectChallengeLength(message.challenge.challenge),
       validMs: message.challenge.validMs ?? 0,
       admissionBits: message.challenge.admissionBits ?? 0,
     }
   }
   if (message.register) return { kind: 'register', ...readRegisterOutcome(message.register) }
-  if (message.lookup) return readLookup(message.lookup)
+  if (message.lookup) return readLookupAnswer(message.lookup)
   if (message.login) {
     const { waiting, sessionSeconds } = message.login
     return { kind: 'login', waiting: waiting ?? 0, sessionSeconds: sessionSeconds ?? 0 }
@@ -271,7 +271,7 @@ function readResponseBody(message: wire.Response): ResponseBody {
     const { timeMs, sessionSeconds } = message.ping
     return {
       kind: 'ping',
-      timeMs: expectTime(timeMs, 'Time'),
+      timeMs: expectTimestampMs(timeMs, 'Time'),
       sessionSeconds: sessionSeconds ?? 0,
     }
   }
@@ -291,7 +291,7 @@ function readResponseBody(message: wire.Response): ResponseBody {
   throw new RefusedError('malformed', 'A response says something.')
 }
 
-function readHello(message: wire.HelloAnswer.$Properties): ResponseBody {
+function readHelloAnswer(message: wire.HelloAnswer.$Properties): ResponseBody {
   const limits = expectPresent(message.limits, 'Service limits')
   return {
     kind: 'hello',
@@ -303,7 +303,7 @@ function readHello(message: wire.HelloAnswer.$Properties): ResponseBody {
       requestsPerMinute: limits.requestsPerMinute ?? 0,
       sessionSeconds: limits.sessionSeconds ?? 0,
     },
-    timeMs: expectTime(message.timeMs, 'Time'),
+    timeMs: expectTimestampMs(message.timeMs, 'Time'),
     self: readPresence(message.self),
   }
 }
@@ -312,10 +312,10 @@ function readRegisterOutcome(message: wire.RegisterAnswer.$Properties): Register
   if (message.certified)
     return { outcome: 'certified', certificate: readCertificate(message.certified) }
   if (message.taken) return { outcome: 'taken', certificate: readCertificate(message.taken) }
-  return { outcome: 'pending', id: readPending(message.pending) }
+  return { outcome: 'pending', id: readPendingId(message.pending) }
 }
 
-function readLookup(message: wire.LookupAnswer.$Properties): ResponseBody {
+function readLookupAnswer(message: wire.LookupAnswer.$Properties): ResponseBody {
   const first = readLookupOutcome(message)
   const more = message.more ?? []
   if (more.length >= lookupNamesMax) {
@@ -341,10 +341,10 @@ function readLookupOutcome(message: wire.LookupOutcome.$Properties): LookupOutco
     throw new RefusedError('malformed', 'An absence names its epoch itself.')
   }
   if (message.absence) return { outcome: 'absent', absence: readAbsence(message.absence) }
-  return { outcome: 'pending', id: readPending(message.pending), epoch }
+  return { outcome: 'pending', id: readPendingId(message.pending), epoch }
 }
 
-function readPending(message: wire.Pending.$Properties | null | undefined): Uint8Array {
+function readPendingId(message: wire.Pending.$Properties | null | undefined): Uint8Array {
   const { id } = expectPresent(message, 'Outcome')
   return expectLength(id ?? new Uint8Array(), hashBytes, 'Pending id')
 }
@@ -365,7 +365,7 @@ export function readRefusal(message: wire.Refusal.$Properties): Refusal {
     throw new RefusedError('malformed', 'A refusal is one sentence.')
   }
   return {
-    code: expectPresent(refusalCode(message.code ?? 0), 'Refusal code'),
+    code: expectPresent(refusalCodeFromWire(message.code ?? 0), 'Refusal code'),
     sentence,
     retry: message.retry ?? false,
     retryAfterMs: message.retryAfterMs ?? 0,
@@ -373,7 +373,7 @@ export function readRefusal(message: wire.Refusal.$Properties): Refusal {
 }
 
 /** Converts an error to a refusal that can be sent. Its message is truncated, and made safe to display. */
-export function refusalOf(error: RefusedError): Refusal {
+export function toSendableRefusal(error: RefusedError): Refusal {
   return {
     code: error.code,
     sentence: sanitiseRefusalMessage(error.message),

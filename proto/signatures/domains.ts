@@ -55,18 +55,18 @@ const prefixes = new Map<Domain, Uint8Array>(
 )
 
 /** Returns 0xFF || "rookery/1/" || domain || 0x00. */
-export function domainPrefix(domain: Domain): Uint8Array {
+export function domainSeparationPrefix(domain: Domain): Uint8Array {
   const prefix = prefixes.get(domain)
   if (prefix === undefined) throw new RangeError(`Unknown domain ${domain}`)
   return prefix
 }
 
-/** Returns `domainPrefix` followed by the parts. */
-export function domainBytes(domain: Domain, ...parts: Uint8Array[]): Uint8Array {
-  return concatBytes(domainPrefix(domain), ...parts)
+/** Returns `domainSeparationPrefix` followed by the parts. */
+export function domainSeparatedBytes(domain: Domain, ...parts: Uint8Array[]): Uint8Array {
+  return concatBytes(domainSeparationPrefix(domain), ...parts)
 }
 
-/** Returns the SHA-256 of `domainBytes`, which has 32 bytes. */
-export function domainHash(domain: Domain, ...parts: Uint8Array[]): Uint8Array {
-  return sha256OfParts(domainPrefix(domain), ...parts)
+/** Returns the SHA-256 of `domainSeparatedBytes`, which has 32 bytes. */
+export function domainSeparatedHash(domain: Domain, ...parts: Uint8Array[]): Uint8Array {
+  return sha256OfParts(domainSeparationPrefix(domain), ...parts)
 }

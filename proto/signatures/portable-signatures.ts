@@ -4,22 +4,22 @@ import { p256 } from '@noble/curves/nist.js'
 import { sha512 } from '@noble/hashes/sha2.js'
 import { concatBytes, equalBytes } from '../basics/bytes.js'
 import { nodeKeyBytes, ownerKeyBytes, signatureBytes } from '../limits.js'
-import type { Signatures, Signer } from './signatures.js'
+import type { SignatureVerifier, Signer } from './signatures.js'
 
 const { Point } = ed25519
 
-export const portableSignatures: Signatures = { verifyEd25519, verifyP256 }
+export const portableSignatures: SignatureVerifier = { verifyEd25519, verifyP256 }
 
 /** Verifies as in RFC 8032, section 5.1.7, without the cofactor. `Signatures` states the exact rule. */
 function verifyEd25519(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean {
   if (publicKey.length !== nodeKeyBytes || signature.length !== signatureBytes) return false
   const encodedR = signature.subarray(0, 32)
-  const s = littleEndian(signature.subarray(32))
+  const s = littleEndianToBigInt(signature.subarray(32))
   if (s >= Point.Fn.ORDER) return false
   try {
     const key = Point.fromBytes(publicKey)
     if (key.isSmallOrder()) return false
-    const hash = littleEndian(sha512(concatBytes(encodedR, publicKey, message)))
+    const hash = littleEndianToBigInt(sha512(concatBytes(encodedR, publicKey, message)))
     const r = Point.BASE.multiplyUnsafe(s).subtract(key.multiplyUnsafe(Point.Fn.create(hash)))
     return !r.isSmallOrder() && equalBytes(r.toBytes(), encodedR)
   } catch {
@@ -27,7 +27,7 @@ function verifyEd25519(publicKey: Uint8Array, message: Uint8Array, signature: Ui
   }
 }
 
-function littleEndian(bytes: Uint8Array): bigint {
+function littleEndianToBigInt(bytes: Uint8Array): bigint {
   return bytes.reduceRight((value, byte) => (value << 8n) | BigInt(byte), 0n)
 }
 

@@ -1,6 +1,6 @@
 /**
  * SHA-256, the protocol's only hash. The default implementation is plain JavaScript. A program whose platform has a
- * faster one installs it once at startup with `useSha256`. All implementations give the same result, so no other code
+ * faster one installs it once at startup with `installSha256Implementation`. All implementations give the same result, so no other code
  * depends on the choice.
  */
 import { sha256 as portable } from '@noble/hashes/sha2.js'
@@ -43,7 +43,7 @@ export function sha256OfParts(...parts: readonly Uint8Array[]): Uint8Array {
  * Installs a faster implementation.
  * @throws RangeError if it gives a wrong hash for a test input.
  */
-export function useSha256(faster: Sha256): void {
+export function installSha256Implementation(faster: Sha256): void {
   const probe = Uint8Array.of(0xff, 0x00, 0x7f)
   const [expected, got] = [portable(probe), faster(probe)]
   if (got.length !== expected.length || expected.some((byte, i) => got[i] !== byte)) {

@@ -11,7 +11,7 @@
  *
  * Neither method throws. A malformed key or signature gives false.
  */
-export interface Signatures {
+export interface SignatureVerifier {
   /**
    * Verifies an Ed25519 signature.
    * @param publicKey 32 bytes.
@@ -37,6 +37,6 @@ export interface Signer {
 /** A value whose signatures have been verified. Only a successful verification returns this type. */
 export type Verified<Value> = Value & { readonly __verified: true }
 
-export function verified<Value>(value: Value): Verified<Value> {
+export function markAsVerified<Value>(value: Value): Verified<Value> {
   return value as Verified<Value>
 }

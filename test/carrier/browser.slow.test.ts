@@ -7,10 +7,10 @@ import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import { chromium, type Page } from 'playwright-core'
 import t from 'tap'
-import { gatewayOf } from '../../client/mixnet/address.js'
+import { gatewayKeyOf } from '../../client/mixnet/address.js'
 import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import type { ServerTransport } from '../../client/mixnet/transport.js'
-import { browserOptions, skip } from '../support/chromium.js'
+import { chromiumLaunchOptions, skip } from '../support/chromium.js'
 import type { PageApi, PageOptions } from './browser-page.js'
 import { clientCases } from './conformance.js'
 import { answerEchoes } from './echo-peer.js'
@@ -68,7 +68,7 @@ t.test('the transport works in Chromium', { skip }, async (t) => {
     new Inbox(answerEchoes(() => peer)),
   )
   const { url, server } = await servePage()
-  const browser = await chromium.launch(browserOptions())
+  const browser = await chromium.launch(chromiumLaunchOptions())
   const options: PageOptions = {
     apiUrl: network.apiUrl,
     peerAddress: peer.address,
@@ -117,7 +117,7 @@ t.test('the transport works in Chromium', { skip }, async (t) => {
       addresses.map((address) => address === own),
       [true, false],
     )
-    t.equal(new Set([own, ...addresses].map(gatewayOf)).size, 1, 'all at one gateway')
+    t.equal(new Set([own, ...addresses].map(gatewayKeyOf)).size, 1, 'all at one gateway')
     t.strictSame(databases, ['wasm-client-storage-rookery'])
   })
   await t.test('reconnects after a gateway restarts', async (t) => {
@@ -140,7 +140,7 @@ t.test('the transport works in Chromium', { skip }, async (t) => {
       const keys = network.gateways.map(({ identity }) => identity)
       const open = (connectTimeoutMs: number) =>
         page.evaluate((given) => pageApi.keepOpen(given), { ...options, connectTimeoutMs })
-      const own = keys.indexOf(gatewayOf(await open(120_000)))
+      const own = keys.indexOf(gatewayKeyOf(await open(120_000)))
       await page.evaluate(() => pageApi.closeKept())
       const asked: (string | undefined)[] = []
       page.on('websocket', (socket) => {

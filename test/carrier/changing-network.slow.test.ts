@@ -7,7 +7,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import t from 'tap'
-import { awaitGateway } from '../../client/mixnet/gateway-choice.js'
+import { pollForSuitableGateway } from '../../client/mixnet/gateway-choice.js'
 import { NetworkDirectory } from '../../client/mixnet/network-directory.js'
 import { certificate, certificateKey } from '../localnet/localhost-certificate.js'
 import { expectTransportError } from './conformance.js'
@@ -46,10 +46,10 @@ t.test('a new identity tries each gateway once before it retries one', async (t)
   const tried: string[] = []
   for (const attempt of keys.keys()) {
     const wish = { tried, tls: false }
-    tried.push((await awaitGateway(directory, wish, attempt, () => {})).identity)
+    tried.push((await pollForSuitableGateway(directory, wish, attempt, () => {})).identity)
   }
   t.strictSame([...tried].sort(), keys)
-  const again = await awaitGateway(directory, { tried, tls: false }, keys.length, () => {})
+  const again = await pollForSuitableGateway(directory, { tried, tls: false }, keys.length, () => {})
   t.ok(keys.includes(again.identity))
 })
 

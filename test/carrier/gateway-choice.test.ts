@@ -1,7 +1,7 @@
 /** Tests which gateway a client chooses, depending on the gateways that nym-api lists. */
 import t from 'tap'
-import { awaitGateway, type GatewayCriteria } from '../../client/mixnet/gateway-choice.js'
-import { watchOutage } from '../../client/mixnet/gateway-outage.js'
+import { pollForSuitableGateway, type GatewayCriteria } from '../../client/mixnet/gateway-choice.js'
+import { createOutageWatcher } from '../../client/mixnet/gateway-outage.js'
 import { createGatewayUrlResolver } from '../../client/mixnet/gateway-url.js'
 import { NetworkDirectory } from '../../client/mixnet/network-directory.js'
 import { matches } from '../support/matches.js'
@@ -16,14 +16,14 @@ function directoryOf({ apiUrl }: NymApi): NetworkDirectory {
 /** Returns the gateway that a newly started client chooses. */
 async function choice(api: NymApi, wish: Partial<GatewayCriteria>, attempt = 0): Promise<string> {
   const wished = { tls: false, ...wish }
-  return (await awaitGateway(directoryOf(api), wished, attempt, nobody)).identity
+  return (await pollForSuitableGateway(directoryOf(api), wished, attempt, nobody)).identity
 }
 
 /** Returns the reason that a client reports while it waits for a gateway. */
 async function waitsFor(api: NymApi, wish: GatewayCriteria): Promise<string> {
   const ending = new AbortController()
   const reason = await new Promise<string>((resolve) => {
-    awaitGateway(directoryOf(api), wish, 0, resolve, ending.signal).catch(nobody)
+    pollForSuitableGateway(directoryOf(api), wish, 0, resolve, ending.signal).catch(nobody)
   })
   ending.abort()
   return reason
@@ -68,7 +68,7 @@ t.test('a page served over https never connects without wss', async (t) => {
   const api = await startNymApi(t, ['one'])
   api.withTls = ['one']
   const directory = directoryOf(api)
-  const gateway = await awaitGateway(directory, { tls: true }, 0, nobody)
+  const gateway = await pollForSuitableGateway(directory, { tls: true }, 0, nobody)
   api.withTls = []
   await directory.refresh()
   const urls = (tls: boolean) => {
@@ -106,7 +106,7 @@ t.test('a gateway is abandoned only while the rest of the network is reachable',
       if (!isNetworkThere) throw new Error('nobody answers')
     },
   }
-  const noteLink = watchOutage({ directory, msMax: 1, onOver: () => overs++ })
+  const noteLink = createOutageWatcher({ directory, msMax: 1, onOver: () => overs++ })
   const nextLook = () =>
     new Promise<void>((resolve) => {
       onLook = resolve

@@ -35,7 +35,7 @@ function openLane({ isPaced = () => true } = {}) {
     return settled()
   }
   const write = (count: number) => times(count, () => lane.write(packet))
-  const leave = (count: number) => times(count, () => lane.noteLeft())
+  const leave = (count: number) => times(count, () => lane.onPacketSent())
   return { lane, seen, submit, write, leave }
 }
 

@@ -1,5 +1,5 @@
 import t from 'tap'
-import { closedError } from '../../client/mixnet/checks.js'
+import { transportClosedError } from '../../client/mixnet/checks.js'
 import { Outbox } from '../../client/mixnet/outbox.js'
 import { queueBytesMax, queueMessagesMax } from '../../client/mixnet/settings.js'
 import { expectTransportError } from './conformance.js'
@@ -20,7 +20,7 @@ function outbox(more: Partial<typeof options> = {}) {
 
 t.test('dispatches jobs in order, one window at a time', async (t) => {
   const { box, handed, submit, names } = outbox()
-  box.openGate()
+  box.resumeSending()
   const all = ['a', 'b', 'c', 'd'].map((name) => submit(name))
   t.equal(names(), 'ab')
   box.accepted(handed[1]?.id ?? 0)
@@ -37,11 +37,11 @@ t.test('while the gate is shut, each job waits until its own timeout', async (t)
   const first = expectTransportError(submit('a'), 'disconnected')
   await first
   const second = submit('b')
-  box.openGate()
+  box.resumeSending()
   t.equal(names(), 'b', 'what expired is never handed over')
   box.accepted(2)
   await second
-  box.shutGate()
+  box.pauseSending()
   const [third, fourth] = [submit('c'), submit('d')].map((sent) =>
     expectTransportError(sent, 'disconnected'),
   )
@@ -51,12 +51,12 @@ t.test('while the gate is shut, each job waits until its own timeout', async (t)
 
 t.test('jobs that were not accepted are dispatched again, up to the attempt limit', async (t) => {
   const { box, submit, names } = outbox()
-  box.openGate()
+  box.resumeSending()
   const broken = ['a', 'b'].map((name) => expectTransportError(submit(name), 'failed'))
   const fine = submit('c')
-  box.shutGate()
+  box.pauseSending()
   box.requeueInFlight()
-  box.openGate()
+  box.resumeSending()
   t.equal(names(), 'abab')
   box.requeueInFlight()
   await Promise.all(broken)
@@ -71,15 +71,15 @@ t.test(
     const { box, submit } = outbox({ waitMsMax: 60_000 })
     const large = submit('x', queueBytesMax)
     await expectTransportError(submit('y'), 'overloaded')
-    box.openGate()
+    box.resumeSending()
     box.accepted(1)
     await large
-    box.shutGate()
+    box.pauseSending()
     const many = Array.from({ length: queueMessagesMax }, () =>
       expectTransportError(submit('z'), 'closed'),
     )
     t.match((await expectTransportError(submit('one more'), 'overloaded')).message, /slow down/)
-    box.end(closedError())
+    box.end(transportClosedError())
     await Promise.all(many)
     await expectTransportError(submit('late'), 'closed')
   },
@@ -87,10 +87,10 @@ t.test(
 
 t.test('a refusal rejects only its own job, and unknown ids are ignored', async () => {
   const { box, submit } = outbox()
-  box.openGate()
+  box.resumeSending()
   const [bad, good] = [expectTransportError(submit('bad'), 'closed'), submit('good')]
-  box.refused(1, closedError())
-  box.refused(1, closedError())
+  box.refused(1, transportClosedError())
+  box.refused(1, transportClosedError())
   box.accepted(77)
   box.accepted(2)
   await Promise.all([bad, good])
@@ -100,11 +100,11 @@ t.test(
   'waiting jobs can be rejected selectively, and dispatched jobs are unaffected',
   async (t) => {
     const { box, submit, names } = outbox()
-    box.openGate()
+    box.resumeSending()
     const [first, second] = [submit('a'), submit('b')]
     const bad = expectTransportError(submit('c'), 'closed')
     const good = submit('d')
-    box.refuseWaiting(({ name }) => name !== 'd', closedError())
+    box.rejectMatchingWaitingJobs(({ name }) => name !== 'd', transportClosedError())
     await bad
     for (const id of [1, 2, 4]) box.accepted(id)
     await Promise.all([first, second, good])

@@ -51,7 +51,7 @@ function start(mode: TrafficMode) {
   }
   for (const queue of [replyDummies, supplyDummies]) pacer.enqueue(queue, packet)
   pacer.setPace(new TrafficControl(mode).pace)
-  pacer.setOpen(true)
+  pacer.setLoggedIn(true)
   const first = pass(5_000)
   return { pacer, pass, sleep, enqueue, first }
 }
@@ -125,7 +125,7 @@ t.test(
   'packets wait while the link is down, and leave immediately when pacing is off',
   async (t) => {
     const { pacer, pass, enqueue } = start('balanced')
-    pacer.setOpen(false)
+    pacer.setLoggedIn(false)
     enqueue(1, 2)
     t.strictSame(pass(minuteMs), [])
     pacer.discard()
@@ -136,7 +136,7 @@ t.test(
     enqueue(1, 3)
     pacer.setPace(undefined)
     t.strictSame(pass(minuteMs), [])
-    pacer.setOpen(true)
+    pacer.setLoggedIn(true)
     t.strictSame(
       pass(0).map(({ queue }) => queue),
       [1, 1, 1],

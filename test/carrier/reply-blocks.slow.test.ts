@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto'
 import t, { type Test } from 'tap'
 import { deadlineIn } from '../../client/core/deadlines.js'
 import { systemClock } from '../../client/core/ports.js'
-import { Exchange } from '../../client/core/requests/exchange.js'
+import { RequestExchange } from '../../client/core/requests/exchange.js'
 import { RoundTripEstimator } from '../../client/core/requests/round-trips.js'
 import { encryptedChunkBytes } from '../../client/messaging/files/encrypted-chunks.js'
 import { openCarrier } from '../../client/mixnet/open-carrier.js'
@@ -74,7 +74,7 @@ t.test(
   async (t) => {
     const { net, address, openAsker, lost } = await startAnswerer(t, 5_000)
     const { signal } = new AbortController()
-    const exchange = await Exchange.open(
+    const exchange = await RequestExchange.open(
       {
         openCarrier: openAsker,
         random: (length) => new Uint8Array(randomBytes(length)),

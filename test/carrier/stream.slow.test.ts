@@ -9,7 +9,7 @@ import { openCarrier, openSeparateCarrier } from '../../client/mixnet/open-carri
 import { TrafficControl } from '../../client/mixnet/traffic-modes.js'
 import type { ClientTransport } from '../../client/mixnet/transport.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { watchGateways } from '../../tools/localnet/gateway/gateway-events.js'
+import { subscribeToGatewayEvents } from '../../tools/localnet/gateway/gateway-events.js'
 import { toFrameObservation } from '../../tools/observe/curious-gateway.js'
 import { type FrameObservation, isCurvePoint } from '../../tools/observe/gateway-features.js'
 import { expectTransportError } from './conformance.js'
@@ -25,7 +25,7 @@ async function start(t: Test) {
   const { carrier: peer } = await open({}, new Inbox(answerEchoes(() => peer)))
   const events: { client: string; sighting: FrameObservation }[] = []
   t.teardown(
-    watchGateways((event) =>
+    subscribeToGatewayEvents((event) =>
       events.push({ client: event.client, sighting: toFrameObservation(event) }),
     ),
   )

@@ -1,14 +1,14 @@
 /** Tests the ledger of the chaos tool, which detects names and messages that are lost, changed or duplicated. */
 import t from 'tap'
-import { type Decided, Ledger } from '../../tools/chaos/ledger.js'
+import { type DecidedRegistration, ChaosLedger } from '../../tools/chaos/ledger.js'
 import { matches } from '../support/matches.js'
 
-const zoe: Decided = { name: 'zoe', sequence: 0, id: 'aa' }
-const retired: Decided = { name: 'zoe', sequence: 1, id: 'bb' }
+const zoe: DecidedRegistration = { name: 'zoe', sequence: 0, id: 'aa' }
+const retired: DecidedRegistration = { name: 'zoe', sequence: 1, id: 'bb' }
 const hello = { from: 'ann', to: 'bob', text: 'hello' }
 
 t.test('reports nothing if all names and messages are present', (t) => {
-  const ledger = new Ledger()
+  const ledger = new ChaosLedger()
   for (const one of [zoe, retired, zoe]) ledger.recordDecided(one)
   ledger.recordSent(hello)
   t.equal(ledger.underway, 1)
@@ -18,12 +18,12 @@ t.test('reports nothing if all names and messages are present', (t) => {
     ['node-1', [zoe, retired]],
     ['node-2', [retired, zoe, { ...zoe, name: 'later' }]],
   ])
-  t.strictSame(ledger.judge(stores), { passed: 5, faults: [] })
+  t.strictSame(ledger.checkNamesAndDeliveries(stores), { passed: 5, faults: [] })
   t.end()
 })
 
 t.test('reports each kind of loss', (t) => {
-  const table: readonly [string, (ledger: Ledger) => void, readonly Decided[], RegExp][] = [
+  const table: readonly [string, (ledger: ChaosLedger) => void, readonly DecidedRegistration[], RegExp][] = [
     ['a name', () => {}, [], /^node-1 has lost a name: zoe, change 0\.$/],
     ['another owner', () => {}, [{ ...zoe, id: 'cc' }], /has lost a name/],
     ['two owners', (one) => one.recordDecided({ ...zoe, id: 'cc' }), [zoe], /^Two owners: zoe/],
@@ -40,10 +40,10 @@ t.test('reports each kind of loss', (t) => {
     ],
   ]
   for (const [what, happens, store, fault] of table) {
-    const ledger = new Ledger()
+    const ledger = new ChaosLedger()
     ledger.recordDecided(zoe)
     happens(ledger)
-    const { faults } = ledger.judge(new Map([['node-1', store]]))
+    const { faults } = ledger.checkNamesAndDeliveries(new Map([['node-1', store]]))
     t.equal(faults.length, 1, what)
     matches(t, faults[0], fault)
   }

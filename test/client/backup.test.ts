@@ -3,11 +3,11 @@ import { chmodSync, createReadStream } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { findDeviceKey } from '../../client/library/messenger/own-names.js'
-import { backupOf } from '../../client/store/backup.js'
+import { streamBackupPartsOf } from '../../client/store/backup.js'
 import { type BackupPart, decodeBackup, encodeBackup } from '../../client/store/backup-content.js'
-import { readBackup, sealBackup } from '../../client/store/backup-file.js'
+import { readSealedBackupHeader, encryptBackupStream } from '../../client/store/backup-file.js'
 import { type Home, openHome } from '../../client/store/home.js'
-import { restore } from '../../client/store/restore.js'
+import { restoreHomeFromBackup } from '../../client/store/restore.js'
 import { scryptCost } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
@@ -35,20 +35,20 @@ async function all<Value>(values: AsyncIterable<Value>): Promise<Value[]> {
 
 /** Returns the encrypted backup as it is written to disk. */
 async function fileOf(parts: AsyncIterable<BackupPart>): Promise<Buffer> {
-  return Buffer.concat(await all(sealBackup(encodeBackup(parts), 'battery', scryptCost)))
+  return Buffer.concat(await all(encryptBackupStream(encodeBackup(parts), 'battery', scryptCost)))
 }
 
 async function partsOf(
   file: Uint8Array | AsyncIterable<Uint8Array>,
   passphrase = 'battery',
 ): Promise<AsyncIterable<BackupPart>> {
-  const backup = await readBackup(file instanceof Uint8Array ? each([file]) : file, 'it')
+  const backup = await readSealedBackupHeader(file instanceof Uint8Array ? each([file]) : file, 'it')
   return decodeBackup(backup.format, await backup.open(passphrase), 'it')
 }
 
 /** Returns the content of a backup of this data directory, as lines of JSON. */
 async function linesOf(home: Home): Promise<string[]> {
-  const bytes = Buffer.concat(await all(encodeBackup(backupOf(home, 1))))
+  const bytes = Buffer.concat(await all(encodeBackup(streamBackupPartsOf(home, 1))))
   return bytes.toString().trimEnd().split('\n')
 }
 
@@ -68,13 +68,13 @@ t.test('restores keys, pins and history on a new device, but no group secrets', 
   t.notOk(content.includes(Buffer.from(filled(77, 30)).toString('base64url')), 'no state')
   const devicePrivate = (await lived.keys.privateKey(device.publicKey)) ?? new Uint8Array()
   t.notOk(content.includes(Buffer.from(devicePrivate).toString('base64url')), 'no device key')
-  const file = await fileOf(backupOf(lived, 1_795_228_759_123))
+  const file = await fileOf(streamBackupPartsOf(lived, 1_795_228_759_123))
   t.notOk(file.includes('alice'), 'encrypted')
   t.equal(file.subarray(0, 17).toString(), 'rookery backup 2\n')
 
-  t.strictSame(await all(await partsOf(file)), await all(backupOf(lived, 1_795_228_759_123)))
+  t.strictSame(await all(await partsOf(file)), await all(streamBackupPartsOf(lived, 1_795_228_759_123)))
   const restored = home(t, join(folder, 'b'))
-  const { devices, facts, messages: count } = await restore(restored, await partsOf(file))
+  const { devices, facts, messages: count } = await restoreHomeFromBackup(restored, await partsOf(file))
   const [made, ...others] = devices
   t.strictSame([others, facts.madeAtMs, count], [[], 1_795_228_759_123, 3])
   matches(t, made, { name: 'alice', isOwned: true })
@@ -149,7 +149,7 @@ t.test('restores nymCHAT accounts with their keys, contacts and messages', async
   )
 
   const restored = home(t, join(folder, 'b'))
-  const { devices } = await restore(restored, await partsOf(await fileOf(backupOf(lived, 1))))
+  const { devices } = await restoreHomeFromBackup(restored, await partsOf(await fileOf(streamBackupPartsOf(lived, 1))))
   t.equal(devices.length, 1, 'no device for it')
   t.strictSame(await restored.nymchatServers(), ['server@gateway'])
   const there = await restored.nymchat('server@gateway')
@@ -175,14 +175,14 @@ t.test('a long history is streamed when it is written and read', async (t) => {
 
   let read = 0
   async function* counted() {
-    for await (const part of backupOf(lived, 1)) {
+    for await (const part of streamBackupPartsOf(lived, 1)) {
       read += 1
       yield part
     }
   }
   const readBefore: number[] = []
   const pieces: Uint8Array[] = []
-  for await (const piece of sealBackup(encodeBackup(counted()), 'battery', scryptCost)) {
+  for await (const piece of encryptBackupStream(encodeBackup(counted()), 'battery', scryptCost)) {
     readBefore.push(read)
     pieces.push(piece)
   }
@@ -205,17 +205,17 @@ t.test('a long history is streamed when it is written and read', async (t) => {
       yield part
     }
   }
-  t.equal((await restore(restored, watched())).messages, 1_003)
+  t.equal((await restoreHomeFromBackup(restored, watched())).messages, 1_003)
   t.ok((givenBefore[300] ?? 0) < pieces.length - 2, 'the first are here before the last are read')
 })
 
 t.test('any modification is rejected with a reason', async (t) => {
   const pieceBytes = 1_048_576 + 28
   const content = filled(5, 2 * 1_048_576 + 10)
-  const file = Buffer.concat(await all(sealBackup(each([content]), 'battery', scryptCost)))
+  const file = Buffer.concat(await all(encryptBackupStream(each([content]), 'battery', scryptCost)))
   t.equal(file.length, 96 + content.length + 3 * 28)
   const open = async (bytes: Uint8Array, passphrase = 'battery') => {
-    const backup = await readBackup(each([bytes]), 'it')
+    const backup = await readSealedBackupHeader(each([bytes]), 'it')
     return Buffer.concat(await all(await backup.open(passphrase)))
   }
   const changed = (at: number, to?: number) => {
@@ -247,7 +247,7 @@ t.test('any modification is rejected with a reason', async (t) => {
     return file.subarray(96 + i * pieceBytes, 96 + (i + 1) * pieceBytes)
   })
   if (!first || !second || !third) throw new Error('no pieces')
-  const other = Buffer.concat(await all(sealBackup(each([content]), 'battery', scryptCost)))
+  const other = Buffer.concat(await all(encryptBackupStream(each([content]), 'battery', scryptCost)))
   const cases: [what: string, pieces: Uint8Array[]][] = [
     ['cut off within a piece', [first, second, third.subarray(0, -1)]],
     ['cut off between pieces', [first, second]],
@@ -308,7 +308,7 @@ t.test('a backup from an older version is still readable', async (t) => {
   const restored = home(t, folder)
   const file = createReadStream(repositoryFile('test/fixtures/backup-cc96a1a.rookery'))
   const parts = await partsOf(file, 'correct horse battery')
-  const { devices, messages, facts } = await restore(restored, parts)
+  const { devices, messages, facts } = await restoreHomeFromBackup(restored, parts)
   matches(t, devices, [{ name: 'alice', isOwned: true }])
   const [device] = devices
   const rows = await restored.messages('alice', device?.publicKey ?? new Uint8Array())
@@ -320,18 +320,18 @@ t.test('invalid keys and certificates are rejected before they are used', async 
   const folder = t.testdir({ a: {}, b: {}, c: {} })
   for (const one of ['a', 'b', 'c']) chmodSync(join(folder, one), 0o700)
   const { lived } = await livedIn(t, join(folder, 'a'))
-  const [first] = await all(backupOf(lived, 1))
+  const [first] = await all(streamBackupPartsOf(lived, 1))
   const facts = first !== undefined && 'facts' in first ? first.facts : undefined
   const [ownerKey] = facts?.ownerKeys ?? []
   if (facts === undefined || ownerKey === undefined) throw new Error('no key')
   const ownerKeys = [{ ...ownerKey, privateKey: filled(9) }]
   const wrongKey = each([{ facts: { ...facts, ownerKeys } }])
-  await t.rejects(restore(home(t, join(folder, 'b')), wrongKey), {
+  await t.rejects(restoreHomeFromBackup(home(t, join(folder, 'b')), wrongKey), {
     code: 'backup',
     message: /owner key of 'alice' in the backup is damaged/,
   })
   const wrongCertificate = each([{ facts: { ...facts, certificates: [filled(1, 10)] } }])
-  await t.rejects(restore(home(t, join(folder, 'c')), wrongCertificate), {
+  await t.rejects(restoreHomeFromBackup(home(t, join(folder, 'c')), wrongCertificate), {
     code: 'backup',
     message: /A certificate in the backup is damaged/,
   })
@@ -349,7 +349,7 @@ t.test(
     t.strictSame(await findDeviceKey(lived, 'alice', undefined, {}), owner.publicKey)
 
     const restored = home(t, join(folder, 'b'))
-    const [made] = (await restore(restored, backupOf(lived, 1))).devices
+    const [made] = (await restoreHomeFromBackup(restored, streamBackupPartsOf(lived, 1))).devices
     t.strictSame(made?.former, [owner.publicKey])
     const device = made?.publicKey ?? new Uint8Array()
     // Otherwise both would fetch from one mailbox, and each would miss the envelopes that the other had fetched.

@@ -4,10 +4,10 @@ import { loadBlsVerifier } from '../../client/platform/native/bls-verifier.js'
 import { asciiBytes, concatBytes } from '../../proto/basics/bytes.js'
 import {
   blind,
-  blindSigner,
+  blindSignerFromSeeds,
   isSignedBy,
   signBlinded,
-  unblind,
+  combineAndUnblindSignatures,
 } from '../../proto/polls/blind-signatures.js'
 import { labelBytes } from '../support/federation.js'
 
@@ -15,12 +15,12 @@ t.test('the native and the portable verifier agree', async (t) => {
   const { check, fault } = loadBlsVerifier()
   t.equal(fault, undefined, 'there is native code for this platform')
   t.not(check, isSignedBy)
-  const signers = [0, 1, 2].map((i) => blindSigner(labelBytes(`signer ${i}`, 48)))
+  const signers = [0, 1, 2].map((i) => blindSignerFromSeeds(labelBytes(`signer ${i}`, 48)))
   const keys = signers.map(({ publicKey }) => publicKey)
   const [key = new Uint8Array()] = keys
   const message = asciiBytes('a ticket')
   const blinded = blind(message, labelBytes('blind', 48))
-  const signature = unblind(
+  const signature = combineAndUnblindSignatures(
     signers.map((one) => signBlinded(one, blinded.point)),
     blinded,
   )

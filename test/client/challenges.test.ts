@@ -3,13 +3,13 @@ import t from 'tap'
 import { deadlineIn } from '../../client/core/deadlines.js'
 import { ClientError } from '../../client/core/errors.js'
 import { systemClock } from '../../client/core/ports.js'
-import { Challenges } from '../../client/core/requests/challenges.js'
+import { PrefetchedChallenges } from '../../client/core/requests/challenges.js'
 
 /** The node numbers its challenges, and fails the requests with the given numbers. */
 function setUp(failing: readonly number[] = []) {
   const state = { elapsedMs: 0, requests: 0 }
   const clock = { ...systemClock, elapsedMs: () => state.elapsedMs }
-  const challenges = new Challenges(clock, async () => {
+  const challenges = new PrefetchedChallenges(clock, async () => {
     const number = ++state.requests
     if (failing.includes(number)) throw new ClientError('timeout', 'The node did not answer.')
     return Uint8Array.of(number)

@@ -1,7 +1,7 @@
 /** Tests the chat screen: what it renders, and what each key does. Keys are sent as the bytes that a terminal sends. */
 import t from 'tap'
 import type { ChatItem } from '../../client/tui/terminal/chat-port.js'
-import { widthOf } from '../../client/tui/terminal/width.js'
+import { textWidthInColumns } from '../../client/tui/terminal/width.js'
 import { chatItem, renderChat, untilRendered } from './render-chat.js'
 
 t.test('shows the title, the messages with their states, and the input', async (t) => {
@@ -84,11 +84,11 @@ t.test('wide characters and emoji occupy the right number of columns', async (t)
       chatItem(2, 'e\u0301'.repeat(50)),
     ],
   })
-  for (const row of rows()) t.ok(widthOf(row) <= 40, row)
+  for (const row of rows()) t.ok(textWidthInColumns(row) <= 40, row)
   t.equal(rows().join('').match(/漢/g)?.length, 20, 'nothing is lost')
   t.equal(rows().join('').match(/👍/gu)?.length, 30)
   await type('漢字'.repeat(20))
-  t.strictSame(rows().slice(-3).map(widthOf), [40, 40, 5 + 1])
+  t.strictSame(rows().slice(-3).map(textWidthInColumns), [40, 40, 5 + 1])
 })
 
 t.test('text from other users cannot move the cursor or forge a line', async (t) => {
@@ -141,7 +141,7 @@ t.test(
     })
     await type('and this is being typed')
     await resize(24, 12)
-    for (const row of rows()) t.ok(widthOf(row) <= 24, row)
+    for (const row of rows()) t.ok(textWidthInColumns(row) <= 24, row)
     t.match(
       rows().join(' ').replaceAll(/\s+/g, ' '),
       /some words that do not fit into a narrow terminal/,
@@ -151,7 +151,7 @@ t.test(
     t.match(rows().join('\n'), /some words that do not fit into a narrow terminal\n/)
     t.match(rows().at(-1), /and this is being typed/)
     await resize(3, 2)
-    t.ok(rows().every((row) => widthOf(row) <= 3))
+    t.ok(rows().every((row) => textWidthInColumns(row) <= 3))
     await resize(40, 12)
     t.match(rows().at(-1), /and this is being typed/)
   },

@@ -6,7 +6,7 @@ import { PassThrough, Writable } from 'node:stream'
 import xterm from '@xterm/headless'
 import t from 'tap'
 import type { ChatItem, ChatPort } from '../../client/tui/terminal/chat-port.js'
-import { openChat } from '../../client/tui/terminal/open-chat.js'
+import { runChatAndReturnUnsentText } from '../../client/tui/terminal/open-chat.js'
 import { palette256 } from '../../client/tui/terminal/painter.js'
 
 /** Returns the width of a character in columns, given its code point. */
@@ -99,7 +99,7 @@ async function openOn(wcwidth: Widths, colourDepth: number, items: readonly Chat
     await new Promise<void>((resolve) => terminal.write('', resolve))
   }
   terminal.write('before\r\n')
-  const ended = openChat({
+  const ended = runChatAndReturnUnsentText({
     port,
     colourDepth,
     sentenceOf: String,

@@ -1,6 +1,6 @@
 /** Checks that a key's `Opener` decrypts correctly, wherever the key is stored. */
-import { exactBuffer, type Opener } from '../../client/core/hpke.js'
-import { sealingSuite } from '../../client/core/hpke-suite.js'
+import { copyToArrayBuffer, type Opener } from '../../client/core/hpke.js'
+import { hpkeCipherSuite } from '../../client/core/hpke-suite.js'
 import { uncompressedKey } from '../../client/messaging/mls/device-signatures.js'
 import { filled } from './small-federation.js'
 
@@ -15,12 +15,12 @@ export async function checkOpener(
   opener: Opener | undefined,
 ): Promise<void> {
   if (opener === undefined) throw new Error('The key is here')
-  const suite = sealingSuite()
-  const key = await suite.kem.deserializePublicKey(exactBuffer(uncompressedKey(publicKey)))
+  const suite = hpkeCipherSuite()
+  const key = await suite.kem.deserializePublicKey(copyToArrayBuffer(uncompressedKey(publicKey)))
   const [info, content] = [filled(1, 40), filled(2, 16)]
   const sealed = await suite.seal(
-    { recipientPublicKey: key, info: exactBuffer(info) },
-    exactBuffer(content),
+    { recipientPublicKey: key, info: copyToArrayBuffer(info) },
+    copyToArrayBuffer(content),
   )
   const [encapsulated, ciphertext] = [new Uint8Array(sealed.enc), new Uint8Array(sealed.ct)]
   t.strictSame(await opener(encapsulated, ciphertext, info), content)

@@ -4,7 +4,7 @@ import { cpSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import t, { type Test } from 'tap'
-import { type HomeDatabase, openDatabase, scrubUntilClosed } from '../../client/store/database.js'
+import { type HomeDatabase, openAndLockDatabase, scrubUntilClosed } from '../../client/store/database.js'
 import { openHome } from '../../client/store/home.js'
 import { countTraces, deleteSome, hashOfSamples } from '../support/deleted-rows.js'
 import { until } from '../support/until.js'
@@ -30,7 +30,7 @@ function filesWith(folder: string, samples: readonly Buffer[]): string[] {
 
 /** Opens a database with the settings of 0.2.0. */
 function openAsReleased(path: string): HomeDatabase {
-  openDatabase(path).close()
+  openAndLockDatabase(path).close()
   const database = new Database(path)
   database.pragma('locking_mode = EXCLUSIVE')
   database.pragma('journal_mode = DELETE')
@@ -40,12 +40,12 @@ function openAsReleased(path: string): HomeDatabase {
 
 t.test('a deleted row is in no file, even while the database is still open', (t) => {
   const folder = t.testdir()
-  const database = openDatabase(join(folder, name))
+  const database = openAndLockDatabase(join(folder, name))
   const samples = insertRow(database)
   t.strictSame(filesWith(folder, samples), [name])
   database.exec('DELETE FROM message_rows')
   t.strictSame(filesWith(folder, samples), [])
-  t.throws(() => openDatabase(join(folder, name)), { code: 'locked' })
+  t.throws(() => openAndLockDatabase(join(folder, name)), { code: 'locked' })
   database.close()
   t.strictSame(readdirSync(folder), [name])
   t.end()
@@ -60,7 +60,7 @@ t.test('opening empties the journal that a killed 0.2.0 left behind', (t) => {
   cpSync(running, killed, { recursive: true })
   released.close()
   t.strictSame(filesWith(killed, samples), [`${name}-journal`])
-  const database = openDatabase(join(killed, name))
+  const database = openAndLockDatabase(join(killed, name))
   t.strictSame(filesWith(killed, samples), [])
   database.close()
   t.end()
@@ -79,7 +79,7 @@ t.test('the journal of an unfinished transaction is rolled back before it is emp
   cpSync(running, killed, { recursive: true })
   released.close()
   t.ok(statSync(join(killed, name)).size > 500_000, 'the database is half written')
-  const database = openDatabase(join(killed, name))
+  const database = openAndLockDatabase(join(killed, name))
   t.strictSame(rowsOf(database), before)
   t.equal(statSync(join(killed, `${name}-journal`), { throwIfNoEntry: false })?.size ?? 0, 0)
   database.close()
@@ -91,7 +91,7 @@ function withTraces(t: Test) {
   const folder = join(t.testdir(), 'home')
   openHome({ folder, create: true, passphrase: async () => 'unused' }).close()
   const path = join(folder, name)
-  const database = openDatabase(path)
+  const database = openAndLockDatabase(path)
   const deleted = deleteSome(database)
   t.ok(countTraces(path, deleted) > 0, 'secure_delete alone leaves copies')
   return { folder, path, database, deleted, kept: hashOfSamples(database) }
@@ -119,7 +119,7 @@ t.test('the next command erases the copies that a killed or older program left',
   openHome({ folder, create: false, passphrase: async () => 'unused' }).close()
   t.equal(countTraces(path, deleted), 0)
   t.strictSame(readdirSync(folder), [name])
-  const reopened = openDatabase(path)
+  const reopened = openAndLockDatabase(path)
   t.equal(hashOfSamples(reopened), kept)
   reopened.close()
   t.end()

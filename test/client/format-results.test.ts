@@ -2,8 +2,8 @@
 import t from 'tap'
 import { exitCodeOf } from '../../client/cli/exit-codes.js'
 import { createFeedback } from '../../client/cli/feedback.js'
-import { nodeLines } from '../../client/cli/format-nodes.js'
-import { quorumText } from '../../client/cli/format-quorum.js'
+import { formatNodeTable } from '../../client/cli/format-nodes.js'
+import { formatQuorumAgreement } from '../../client/cli/format-quorum.js'
 import { visualSkeletonOf } from '../../client/cli/messaging/titles.js'
 import { ClientError } from '../../client/core/errors.js'
 import {
@@ -12,14 +12,14 @@ import {
   type MemberView,
 } from '../../client/core/names/quorum-view.js'
 import { showDuration, showTime } from '../../client/core/show-time.js'
-import { quorumData } from '../../client/rpc/answers/name-data.js'
-import { nodeData } from '../../client/rpc/answers/node-data.js'
+import { quorumViewToJson } from '../../client/rpc/answers/name-data.js'
+import { listedNodeToJson } from '../../client/rpc/answers/node-data.js'
 import { toTerminalSafeJson } from '../../client/rpc/connection/plain-json.js'
-import { failureOf } from '../../client/rpc/failures.js'
+import { toReportableFailure } from '../../client/rpc/failures.js'
 import { parseChatInput } from '../../client/tui/terminal/parse-input.js'
 import { sanitiseLine } from '../../client/tui/text/plain-text.js'
-import { table } from '../../client/tui/text/table.js'
-import { verifyPresence } from '../../proto/members/presence.js'
+import { formatLabelValueTable } from '../../client/tui/text/table.js'
+import { verifyPresenceSignature } from '../../proto/members/presence.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { matches } from '../support/matches.js'
 import { smallFederation } from './small-federation.js'
@@ -39,9 +39,9 @@ t.test('control characters are replaced in plain output, and preserved in JSON',
 t.test('a node cannot forge lines in its description or on stderr', (t) => {
   const version = '1.0\nverified  yes'
   const presence = smallFederation().presence(0, 'somewhere', { version })
-  const verified = verifyPresence(presence, portableSignatures)
-  const place = nodeData({ presence: verified, member: undefined, answer: undefined })
-  const lines = nodeLines(place).map(sanitiseLine)
+  const verified = verifyPresenceSignature(presence, portableSignatures)
+  const place = listedNodeToJson({ presence: verified, member: undefined, answer: undefined })
+  const lines = formatNodeTable(place).map(sanitiseLine)
   matches(t, lines, { length: 5 })
   t.equal(lines.at(-1), 'version  1.0�verified  yes')
   let written = ''
@@ -53,7 +53,7 @@ t.test('a node cannot forge lines in its description or on stderr', (t) => {
 })
 
 t.test('a list in a table gets one line per entry', (t) => {
-  const rows = table([
+  const rows = formatLabelValueTable([
     ['one', 'a'],
     ['three', ['b', 'c']],
   ])
@@ -97,11 +97,11 @@ t.test('a quorum is shown with how many members agree, and what the others did',
   }
   const members = [view(0, 'held'), view(1, 'silent'), view(2, 'absent'), view(3, 'retired')]
   const quorum = createQuorumView(7, [...members, view(4, 'not-asked')], 3)
-  t.strictSame(quorumText(quorumData(quorum)), [
+  t.strictSame(formatQuorumAgreement(quorumViewToJson(quorum)), [
     '3 of 5 members agree (quorum 3), epoch 7',
     'member 1 does not answer',
   ])
-  matches(t, quorumData(quorum), {
+  matches(t, quorumViewToJson(quorum), {
     epoch: 7,
     members: 5,
     needed: 3,
@@ -129,7 +129,7 @@ t.test("a missing quorum gives exit code 5, and each member's response", (t) => 
   const quorum = createQuorumView(1, [member], 1)
   const error = new ClientError('no-quorum', 'Too few.', { quorum })
   t.equal(exitCodeOf(error), 5)
-  matches(t, failureOf(error), {
+  matches(t, toReportableFailure(error), {
     code: 'no-quorum',
     message: 'Too few.',
     details: { quorum: { needed: 1, agreeing: 0, answers: [{ node: 'here', said: 'silent' }] } },
@@ -139,9 +139,9 @@ t.test("a missing quorum gives exit code 5, and each member's response", (t) => 
 })
 
 t.test('a node that was probed is shown with whether it answers', (t) => {
-  const presence = verifyPresence(smallFederation().presence(0, 'somewhere'), portableSignatures)
-  const asked = (answer: Parameters<typeof nodeData>[0]['answer']) =>
-    nodeLines(nodeData({ presence, member: 0, answer })).at(-1)
+  const presence = verifyPresenceSignature(smallFederation().presence(0, 'somewhere'), portableSignatures)
+  const asked = (answer: Parameters<typeof listedNodeToJson>[0]['answer']) =>
+    formatNodeTable(listedNodeToJson({ presence, member: 0, answer })).at(-1)
   t.equal(asked({ answers: true, ms: 12.5 }), 'answers  yes, in 12.5 ms')
   t.equal(asked({ answers: false, reason: 'Silence.' }), 'answers  no: Silence.')
   t.end()

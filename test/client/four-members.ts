@@ -4,7 +4,7 @@ import { type ConnectOptions, connect } from '../../client/core/connect.js'
 import { createInMemoryKeys, createInMemoryStore } from '../../client/core/store-in-memory.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { foundFederation } from '../../node/membership/found-locally.js'
+import { foundFederationIfMissing } from '../../node/membership/found-locally.js'
 import { type RunningNode, startNode } from '../../node/start-node.js'
 import { createMemoryOverlay } from '../../tools/year/memory-overlay.js'
 import { memoryIdentity, nodeOptions, unthrottledSettings } from '../node/support/node.js'
@@ -32,7 +32,7 @@ export async function fourMembers(t: { teardown(run: () => unknown): void }, clo
   t.teardown(folder.remove)
   const directories = [0, 1, 2, 3].map((i) => join(folder.path, `n${i}`))
   const addresses = directories.map((_, i) => [`/ip4/127.0.0.1/tcp/${7_001 + i}`])
-  foundFederation({ directories, addresses, policy: freePolicy })
+  foundFederationIfMissing({ directories, addresses, policy: freePolicy })
   const wire = createMemoryOverlay()
   const network = createMemoryNetwork()
   const nodes: RunningNode[] = []

@@ -3,7 +3,7 @@
  * open.
  */
 import t from 'tap'
-import { parseInviter } from '../../client/cli/inviter.js'
+import { parseInviterNameFromLink } from '../../client/cli/inviter.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { matches } from '../support/matches.js'
 import { type CommandResult, commandsOf } from './commands-in-process.js'
@@ -20,8 +20,8 @@ t.test('a new user is told once who sent the invite link', async (t) => {
   matches(t, await eve.run('init', link), { exitCode: 0 })
   matches(t, await eve.run('register', 'eve'), { stderr: /Say hello: rookery send ann\.b Hello/ })
   t.notMatch((await eve.run('register', 'eve')).stderr, /Say hello/)
-  t.equal(parseInviter('Come! https://chat.example/#/ann?rookery:00@x'), 'ann')
-  t.equal(parseInviter('Ask me about rookery:00@x'), undefined)
+  t.equal(parseInviterNameFromLink('Come! https://chat.example/#/ann?rookery:00@x'), 'ann')
+  t.equal(parseInviterNameFromLink('Ask me about rookery:00@x'), undefined)
 })
 
 t.test('group and contact commands work locally and through another process', async (t) => {

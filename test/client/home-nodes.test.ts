@@ -12,16 +12,16 @@ import {
   runRemoveHomeNode,
   showHomeNodes,
 } from '../../client/cli/messaging/home-nodes.js'
-import { inbox } from '../../client/cli/messaging/inbox.js'
-import { send } from '../../client/cli/messaging/send.js'
+import { runInboxCommand } from '../../client/cli/messaging/inbox.js'
+import { runSendCommand } from '../../client/cli/messaging/send.js'
 import { runNameAction } from '../../client/cli/name-commands.js'
-import { shareHome } from '../../client/cli/share-home.js'
+import { serveHomeToOtherProcesses } from '../../client/cli/share-home.js'
 import { createRookery } from '../../client/library/create-rookery.js'
 import { createInMemoryStorage } from '../../client/library/homes/storage-location.js'
 import { createListeners } from '../../client/library/listeners.js'
 import { createActiveNames } from '../../client/library/messenger/active-names.js'
 import type { HomeState } from '../../client/messaging/mail/mail.js'
-import { failureOf } from '../../client/rpc/failures.js'
+import { toReportableFailure } from '../../client/rpc/failures.js'
 import { openHome } from '../../client/store/home.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { parseInvite } from '../../proto/invites/invite.js'
@@ -94,13 +94,13 @@ async function somebody(t: CleanUp, place: Place, name: string): Promise<Somebod
       }
       const global = { home: home.folder, json: true, verbose: false, ...options }
       const running = createCommandContext(global, surroundings)
-      const shared = await shareHome(running, { opened, holder: 'the test' })
+      const shared = await serveHomeToOtherProcesses(running, { opened, holder: 'the test' })
       const answer = () => JSON.parse(stdout || '{}')
       try {
         const exitCode = await command(running)
         return { exitCode, answer: answer(), stderr }
       } catch (error) {
-        const failure = failureOf(error)
+        const failure = toReportableFailure(error)
         if (failure === undefined) throw error
         return { exitCode: exitCodeOf(error), answer: answer(), stderr: stderr + failure.message }
       } finally {
@@ -114,9 +114,9 @@ async function somebody(t: CleanUp, place: Place, name: string): Promise<Somebod
 const register = (name: string) => (running: CommandContext) =>
   runNameAction(running, 'register', name)
 const say = (to: string, text: string) => (running: CommandContext) =>
-  send(running, { as: undefined, group: undefined, words: [to, text], wait: 'stored' })
+  runSendCommand(running, { as: undefined, group: undefined, words: [to, text], wait: 'stored' })
 const look = (running: CommandContext) =>
-  inbox(running, {
+  runInboxCommand(running, {
     as: undefined,
     name: undefined,
     group: undefined,

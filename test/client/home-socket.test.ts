@@ -7,21 +7,21 @@ import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import t from 'tap'
 import {
-  connectSocket,
+  connectIfListening,
   describeSocketPathProblem,
-  openSocket,
+  listenAtSocketPath,
 } from '../../client/rpc/connection/home-socket.js'
 
 t.test('opens, connects to and closes a socket', async (t) => {
   const folder = join(t.testdir(), 'x'.repeat(120))
   mkdirSync(folder)
   const path = join(folder, 'socket')
-  t.equal(await connectSocket(path), undefined)
-  const opened = await openSocket(path, (socket) => socket.pipe(socket))
+  t.equal(await connectIfListening(path), undefined)
+  const opened = await listenAtSocketPath(path, (socket) => socket.pipe(socket))
   t.equal(statSync(path).mode & 0o777, 0o600)
-  const second = openSocket(path, () => {})
+  const second = listenAtSocketPath(path, () => {})
   await t.rejects(second, { code: 'exists', message: /Another process already listens/ })
-  const socket = await connectSocket(path)
+  const socket = await connectIfListening(path)
   if (socket === undefined) throw new Error('Somebody listens there')
   socket.end('an echo')
   t.equal(await text(socket), 'an echo')
@@ -40,7 +40,7 @@ t.test(
       const inside = join(folder, 'x'.repeat(length - folder.length - '//socket'.length))
       mkdirSync(inside)
       const path = join(inside, 'socket')
-      const opened = await openSocket(path, (socket) => socket.end())
+      const opened = await listenAtSocketPath(path, (socket) => socket.end())
       // Connect by the plain path, as a program in any language would.
       const connected = await new Promise((done) => {
         const socket = connect(path, () => done(true))
@@ -52,7 +52,7 @@ t.test(
       if (connected) t.equal(advice, undefined)
       else t.match(advice, /rookery serve --socket PATH/)
     }
-    const named = openSocket(join(folder, 'x'.repeat(longest)), () => {})
+    const named = listenAtSocketPath(join(folder, 'x'.repeat(longest)), () => {})
     await t.rejects(named, { name: 'UsageError', message: /is too long/ })
   },
 )
@@ -63,13 +63,13 @@ t.test('the socket of a dead process is replaced, but a regular file is not', as
   const left = `require('net').createServer().listen('s', () => process.kill(process.pid, 'SIGKILL'))`
   spawnSync(process.execPath, ['-e', left], { cwd: folder })
   t.ok(existsSync(path))
-  t.equal(await connectSocket(join(folder, 's')), undefined)
-  const opened = await openSocket(path, () => {})
+  t.equal(await connectIfListening(join(folder, 's')), undefined)
+  const opened = await listenAtSocketPath(path, () => {})
   opened.close()
   t.notOk(existsSync(path))
   writeFileSync(path, 'mine')
   await t.rejects(
-    openSocket(path, () => {}),
+    listenAtSocketPath(path, () => {}),
     { code: 'exists', message: /is not a socket/ },
   )
 })

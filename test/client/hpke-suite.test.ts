@@ -2,14 +2,14 @@
 import { DhkemP256HkdfSha256 } from '@hpke/core'
 import { p256 } from '@noble/curves/nist.js'
 import t from 'tap'
-import { createHpkeOpener, exactBuffer } from '../../client/core/hpke.js'
-import { sealingSuite } from '../../client/core/hpke-suite.js'
+import { createHpkeOpener, copyToArrayBuffer } from '../../client/core/hpke.js'
+import { hpkeCipherSuite } from '../../client/core/hpke-suite.js'
 
 const { subtle } = crypto
 const secrets = Array.from({ length: 8 }, (_, i) => new Uint8Array(32).fill(i + 1))
 
 async function derivedBytes(kem: DhkemP256HkdfSha256, secret: Uint8Array): Promise<Uint8Array[]> {
-  const { privateKey, publicKey } = await kem.deriveKeyPair(exactBuffer(secret))
+  const { privateKey, publicKey } = await kem.deriveKeyPair(copyToArrayBuffer(secret))
   const keys = [await kem.serializePrivateKey(privateKey), await kem.serializePublicKey(publicKey)]
   return keys.map((key) => new Uint8Array(key))
 }
@@ -30,14 +30,14 @@ t.test('derives the same keys under the limits of Firefox', async (t) => {
     if (bareKeys.has(given[1])) throw new Error('The operation failed.')
     return exportKey(...given)
   })
-  const suite = sealingSuite()
+  const suite = hpkeCipherSuite()
 
   const signs = new Set(secrets.map((secret) => p256.getPublicKey(secret, true)[0]))
   t.equal(signs.size, 2, 'the keys have points of both signs')
   for (const [i, secret] of secrets.entries()) {
-    const point = exactBuffer(p256.getPublicKey(secret, false))
+    const point = copyToArrayBuffer(p256.getPublicKey(secret, false))
     const recipientPublicKey = await suite.kem.deserializePublicKey(point)
-    const { enc, ct } = await suite.seal({ recipientPublicKey }, exactBuffer(Uint8Array.of(i)))
+    const { enc, ct } = await suite.seal({ recipientPublicKey }, copyToArrayBuffer(Uint8Array.of(i)))
     const opened = await createHpkeOpener(secret)(
       new Uint8Array(enc),
       new Uint8Array(ct),

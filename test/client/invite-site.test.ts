@@ -7,12 +7,12 @@ import { pipeline } from 'node:stream/promises'
 import t from 'tap'
 import { fetchInvite, parseInviteUrl } from '../../client/cli/invite-site.js'
 import { formatInvite, inviteFilePath } from '../../proto/invites/invite.js'
-import { mixnetAddressOf } from '../../proto/invites/mixnet-address.js'
+import { formatMixnetAddress } from '../../proto/invites/mixnet-address.js'
 import { matches } from '../support/matches.js'
 import { rookery } from './rookery.js'
 import { filled } from './small-federation.js'
 
-const address = mixnetAddressOf([filled(1), filled(2), filled(3)])
+const address = formatMixnetAddress([filled(1), filled(2), filled(3)])
 const invite = { federationId: filled(4), addresses: [address] }
 const text = formatInvite(invite)
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { openCarrier } from '../../client/mixnet/open-carrier.js'
 import { createLoggers } from '../../node/loggers.js'
-import { initialise } from '../../node/membership/new-data-directory.js'
+import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
 import { defaultSettings } from '../../node/settings.js'
 import { type RunningNode, startNode } from '../../node/start-node.js'
 import { startLocalnet } from '../../tools/localnet/index.js'
@@ -29,7 +29,7 @@ export async function startLocalFederation(
   }
   try {
     const dataDirectory = join(folder.path, 'node')
-    initialise({ dataDirectory, admissionBits, quarantineMs: 0 })
+    foundSingleMemberFederation({ dataDirectory, admissionBits, quarantineMs: 0 })
     const node = await startNode({
       dataDirectory,
       settings: defaultSettings,

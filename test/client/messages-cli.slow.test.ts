@@ -9,7 +9,7 @@ import type { ContactRow } from '../../client/messaging/store/rows/contact-rows.
 import type { ConversationRow } from '../../client/messaging/store/rows/conversation-rows.js'
 import type { HistoryRow } from '../../client/messaging/store/rows/history-rows.js'
 import { CarrierError } from '../../client/mixnet/transport.js'
-import { resolveDevice } from '../../client/rpc/server/resolve-device.js'
+import { resolveDeviceKey } from '../../client/rpc/server/resolve-device.js'
 import { openHome } from '../../client/store/home.js'
 import { formatInvite } from '../../proto/invites/invite.js'
 import { scryptCost } from '../support/cheap-home.js'
@@ -333,9 +333,9 @@ t.test('a device is resolved by its number in the list, or by digits of its key'
       ['3535 3535 35', 2],
     ] as const),
   ]
-  for (const [asked, meant] of table) t.equal(resolveDevice(devices, asked, 'bob'), devices[meant])
+  for (const [asked, meant] of table) t.equal(resolveDeviceKey(devices, asked, 'bob'), devices[meant])
   for (const asked of ['0', '4', '3434', '', '99999999']) {
-    t.throws(() => resolveDevice(devices, asked, 'bob'), { name: 'UsageError' }, asked)
+    t.throws(() => resolveDeviceKey(devices, asked, 'bob'), { name: 'UsageError' }, asked)
   }
   t.end()
 })

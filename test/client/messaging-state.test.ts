@@ -4,7 +4,7 @@
  */
 import { base64url } from '@scure/base'
 import t from 'tap'
-import { watchMessages } from '../../client/cli/messaging/watch-messages.js'
+import { printUnreadAndArrivingMessages } from '../../client/cli/messaging/watch-messages.js'
 import { ClientError } from '../../client/core/errors.js'
 import { createHpkeOpener } from '../../client/core/hpke.js'
 import { systemClock, systemRandom } from '../../client/core/ports.js'
@@ -245,7 +245,7 @@ t.test('a message that arrives while online causes no reading of the history', a
     bob.memory = watched
     const printed: string[] = []
     const stop = new AbortController()
-    const staying = watchMessages(
+    const staying = printUnreadAndArrivingMessages(
       {
         feedback: silentTalk,
         terminal: { written: async () => undefined },

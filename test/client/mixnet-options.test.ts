@@ -2,7 +2,7 @@
  * Tests which mixnet a command uses, depending on its options and on the configuration stored in its data directory.
  */
 import t from 'tap'
-import { resolveMixnet } from '../../client/cli/mixnet.js'
+import { mergeMixnetConfiguration } from '../../client/cli/mixnet.js'
 import type { MixnetOptions } from '../../client/cli/mixnet-options.js'
 import type { CarrierConfiguration } from '../../client/mixnet/open-carrier.js'
 
@@ -42,7 +42,7 @@ const cases: [told: MixnetOptions, stored: Stored, used: CarrierConfiguration][]
 ]
 
 for (const [told, stored, used] of cases) {
-  t.strictSame(resolveMixnet(told, stored), used, JSON.stringify({ told, stored }))
+  t.strictSame(mergeMixnetConfiguration(told, stored), used, JSON.stringify({ told, stored }))
 }
 
 const wrong: [told: MixnetOptions, stored: Stored, message: RegExp][] = [
@@ -58,5 +58,5 @@ const wrong: [told: MixnetOptions, stored: Stored, message: RegExp][] = [
 ]
 
 for (const [told, stored, message] of wrong) {
-  t.throws(() => resolveMixnet(told, stored), { message }, JSON.stringify({ told, stored }))
+  t.throws(() => mergeMixnetConfiguration(told, stored), { message }, JSON.stringify({ told, stored }))
 }

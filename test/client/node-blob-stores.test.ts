@@ -74,8 +74,8 @@ async function answersOf(versions: Readonly<Record<string, number>>) {
 t.test('an older node has no blob store, and old and new nodes each need one Hello', async (t) => {
   const { asked, answers } = await answersOf({ earlier: 1, present: 2 })
   for (let i = 0; i < 2; i++) {
-    t.equal((await answers.introduce('earlier', deadline)).hasShelf, false)
-    t.equal((await answers.introduce('present', deadline)).hasShelf, true)
+    t.equal((await answers.cachedOrFreshIntroduction('earlier', deadline)).hasShelf, false)
+    t.equal((await answers.cachedOrFreshIntroduction('present', deadline)).hasShelf, true)
   }
   matches(t, asked, [{ versions: [1, 2, 3, 4, 5, 6] }, { versions: [1, 2, 3, 4, 5, 6] }])
   t.equal(asked.length, 2, 'no Hello more than before')
@@ -99,7 +99,7 @@ t.test('a file is uploaded to a real node and downloaded again, despite lost fra
   const pieces = [65_000, 65_000, 7].map((length) => new Uint8Array(randomBytes(length)))
 
   const { federation: shelved, clock: time } = contextOf(sender)
-  await shelved.withNode(deadlineIn(time, 60_000), async ({ address, hasShelf }, share) => {
+  await shelved.withNodeFailover(deadlineIn(time, 60_000), async ({ address, hasShelf }, share) => {
     t.ok(hasShelf)
     for (const [number, piece] of pieces.entries()) {
       const body = { name: 'ada', fileId, number, pieces: pieces.length, piece }
@@ -107,7 +107,7 @@ t.test('a file is uploaded to a real node and downloaded again, despite lost fra
     }
   })
   const { federation } = contextOf(reader)
-  await federation.withNode(deadlineIn(time, 60_000), async ({ address }, share) => {
+  await federation.withNodeFailover(deadlineIn(time, 60_000), async ({ address }, share) => {
     const state = await federation.ask(address, { kind: 'shelf-state', fileId }, share)
     t.strictSame(state.body.file?.isThere, [true, true, true])
     for (const [number, piece] of pieces.entries()) {

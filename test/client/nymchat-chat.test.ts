@@ -10,25 +10,25 @@ import { createLocalNymchatCalls } from '../../client/cli/nymchat/with-nymchat.j
 import { systemClock } from '../../client/core/ports.js'
 import { type OnlineAccount, toStoredMessage } from '../../client/library/nymchat/online-account.js'
 import type { SenderTag } from '../../client/mixnet/transport.js'
-import { createNymchatClient, freshSecrets } from '../../client/nymchat/client.js'
+import { createNymchatClient, generateMessageSecrets } from '../../client/nymchat/client.js'
 import { resolveRecipient } from '../../client/rpc/nymchat/requests.js'
-import { openDatabase } from '../../client/store/database.js'
-import { type NymchatText, nymchatAccounts } from '../../client/store/nymchat-store.js'
+import { openAndLockDatabase } from '../../client/store/database.js'
+import { type NymchatText, openNymchatAccountStore } from '../../client/store/nymchat-store.js'
 import { openVault } from '../../client/store/vault.js'
-import { sealBody } from '../../proto/nymchat/encryption.js'
+import { encryptAndSignBody } from '../../proto/nymchat/encryption.js'
 import { p256Signer, portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { NymchatClient } from '../../tools/fuzz/nymchat-client.js'
 import { openNymchatWorld, type SentFrame } from '../../tools/fuzz/nymchat-world.js'
 import { matches } from '../support/matches.js'
 
-const secrets = () => freshSecrets((length) => new Uint8Array(randomBytes(length)))
+const secrets = () => generateMessageSecrets((length) => new Uint8Array(randomBytes(length)))
 
 async function opened(t: { teardown(run: () => unknown): void; testdir(): string }) {
   const world = await openNymchatWorld()
   t.teardown(() => world.close())
-  const database = openDatabase(join(t.testdir(), 'rookery.db'))
+  const database = openAndLockDatabase(join(t.testdir(), 'rookery.db'))
   t.teardown(() => database.close())
-  const accounts = nymchatAccounts(database, openVault(randomBytes(32)), { server: 's@g' })
+  const accounts = openNymchatAccountStore(database, openVault(randomBytes(32)), { server: 's@g' })
   const account = accounts.create('alice')
   const memory = accounts.memory('alice')
   const listeners = new Set<(text: NymchatText) => void>()
@@ -104,7 +104,7 @@ t.test('shows the messages of both sides with their states, and marks them as re
   t.equal(await port.submit('hello'), 'stay')
   t.equal(reports().length, 1, 'sending is activity, and reading the texts again is not')
   t.equal(await port.submit('//slash'), 'stay')
-  const body = sealBody({ kind: 'chat', text: 'hi' }, bob.signer, alice, secrets())
+  const body = encryptAndSignBody({ kind: 'chat', text: 'hi' }, bob.signer, alice, secrets())
   hear(await bob.send('alice', body))
   await online.client.settled()
   await new Promise<void>((resolve) => {

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import t from 'tap'
 import { openHome } from '../../client/store/home.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { startProgram } from '../../tools/cluster/child-program.js'
+import { startProgramUntilReady } from '../../tools/cluster/child-program.js'
 import { createCheapHome } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
 import { startLocalFederation } from './local-federation.js'
@@ -21,7 +21,7 @@ t.test('register, lookup, send and inbox at a nymCHAT server', async (t) => {
   const federation = await startLocalFederation()
   t.teardown(() => federation.close())
   const { apiUrl, node } = federation
-  const nymClient = await startProgram({
+  const nymClient = await startProgramUntilReady({
     program: 'rookery-cluster',
     args: ['nym-client', '--json', '--port', '0', '--api', apiUrl],
     logFile: join(folder, 'nym-client.log'),

@@ -135,7 +135,7 @@ export function openPacedConnection(network: MemoryNetwork, mode: TrafficMode): 
   async function openLane(events: TransportEvents): Promise<ClientTransport> {
     const lane = lanes++
     const routes = new Map<string, ReturnType<typeof openRoute>>()
-    if (lane === 0) pacer.setOpen(true)
+    if (lane === 0) pacer.setLoggedIn(true)
     return {
       address: 'the address of all lanes',
       state: 'connected',
@@ -147,7 +147,7 @@ export function openPacedConnection(network: MemoryNetwork, mode: TrafficMode): 
         const left = (await route)(bytes, blocks, isBulk)
         if (pace !== undefined) await left
       },
-      close: async () => (lane === 0 ? pacer.setOpen(false) : pacer.drop(lane)),
+      close: async () => (lane === 0 ? pacer.setLoggedIn(false) : pacer.drop(lane)),
     }
   }
 

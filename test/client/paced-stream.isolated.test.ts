@@ -9,11 +9,11 @@ import type { Rookery } from '../../client/library/rookery.js'
 import type { TransportEvents } from '../../client/mixnet/transport.js'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import { seedGlobalRandomness } from '../../tools/year/seeded-random.js'
-import { hourMs, minuteMs, simulateTime } from '../../tools/year/simulated-time.js'
+import { hourMs, minuteMs, installSimulatedTime } from '../../tools/year/simulated-time.js'
 import type { PacedConnection, Usage } from './paced-connection.js'
 
 // The product captures the clocks and the random source when it is imported, so they are replaced before the imports.
-const time = simulateTime()
+const time = installSimulatedTime()
 seedGlobalRandomness(1)
 const { runToExitCode } = await import('../../client/cli/run-to-exit-code.js')
 const { createCheapHome } = await import('../support/cheap-home.js')

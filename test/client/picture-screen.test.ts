@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { PassThrough, Writable } from 'node:stream'
 import xterm from '@xterm/headless'
 import t from 'tap'
-import { showPicture } from '../../client/tui/terminal/picture-screen.js'
+import { showPictureUntilKeypress } from '../../client/tui/terminal/picture-screen.js'
 import { containing, matches } from '../support/matches.js'
 
 /** @param answer Returns the terminal's response to the text that is written to it. */
@@ -43,7 +43,7 @@ const jpeg = Buffer.concat([Buffer.from('ffd8ff', 'hex'), randomBytes(100)])
 
 t.test('iTerm2 and compatible terminals show any picture until a key is pressed', async (t) => {
   const { ends, input, written } = named('iTerm2 3.5.1')
-  const showing = showPicture(ends, jpeg)
+  const showing = showPictureUntilKeypress(ends, jpeg)
   while (!written().includes('Press any key')) await new Promise((resolve) => setImmediate(resolve))
   matches(
     t,
@@ -60,20 +60,20 @@ t.test('iTerm2 and compatible terminals show any picture until a key is pressed'
 t.test('a picture leaves the screen when its message is gone', async (t) => {
   const { ends, input, written } = named('kitty(0.35.2)')
   const gone = new AbortController()
-  const showing = showPicture(ends, png, gone.signal)
+  const showing = showPictureUntilKeypress(ends, png, gone.signal)
   while (!written().includes('Press any key')) await new Promise((resolve) => setImmediate(resolve))
   gone.abort()
   await showing
   t.ok(written().endsWith('\u001b_Ga=d,q=2\u001b\\'), 'Kitty is told to delete it')
   t.equal(input.listenerCount('data'), 0)
   const late = named('kitty(0.35.2)')
-  await showPicture(late.ends, png, gone.signal)
+  await showPictureUntilKeypress(late.ends, png, gone.signal)
   t.notMatch(late.written(), /Press any key/, 'one that is gone already is not drawn')
 })
 
 t.test('Kitty gets PNG in chunks, as wide as the screen', async (t) => {
   const { ends, input, written } = named('kitty(0.35.2)')
-  const showing = showPicture(ends, png)
+  const showing = showPictureUntilKeypress(ends, png)
   while (!written().includes('Press any key')) await new Promise((resolve) => setImmediate(resolve))
   const chunks = written()
     .split('\u001b_G')
@@ -86,7 +86,7 @@ t.test('Kitty gets PNG in chunks, as wide as the screen', async (t) => {
   t.ok(png.equals(Buffer.from(data.join(''), 'base64')))
   input.write('x')
   await showing
-  await t.rejects(showPicture(named('kitty(0.35.2)').ends, jpeg), {
+  await t.rejects(showPictureUntilKeypress(named('kitty(0.35.2)').ends, jpeg), {
     message: /only show PNG pictures/,
   })
 })
@@ -99,7 +99,7 @@ t.test('querying another terminal leaves nothing on its screen', async (t) => {
   })
   terminal.onData((answer) => input.write(answer))
   terminal.write('a chat')
-  await t.rejects(showPicture(ends, png), { message: /cannot show pictures\. Save it with \/save/ })
+  await t.rejects(showPictureUntilKeypress(ends, png), { message: /cannot show pictures\. Save it with \/save/ })
   const { active } = terminal.buffer
   t.equal(active.getLine(0)?.translateToString(true), 'a chat')
   t.equal(active.cursorX, 6)

@@ -3,7 +3,7 @@
  * high.
  */
 import t from 'tap'
-import { pictureSize } from '../../client/platform/files/picture-size.js'
+import { parsePictureDimensions } from '../../client/platform/files/picture-size.js'
 
 /** The file headers. The tables of the JPEG files are removed. */
 const heads = [
@@ -23,9 +23,9 @@ const heads = [
 t.test('reads the size of each format, and never a wrong size from a truncated header', (t) => {
   for (const [kind, base64] of heads) {
     const head = Buffer.from(base64, 'base64')
-    t.strictSame(pictureSize(head), { width: 300, height: 200 }, kind)
+    t.strictSame(parsePictureDimensions(head), { width: 300, height: 200 }, kind)
     for (let end = 0; end < head.length; end++) {
-      const size = pictureSize(head.subarray(0, end))
+      const size = parsePictureDimensions(head.subarray(0, end))
       if (size !== undefined)
         t.strictSame(size, { width: 300, height: 200 }, `${kind}, ${end} bytes`)
     }
@@ -37,7 +37,7 @@ t.test('returns no size for other data, or for impossible dimensions', (t) => {
   const endless = Buffer.from('89504e470d0a1a0a0000000d49484452ffffffff00000001', 'hex')
   const flat = Buffer.from('89504e470d0a1a0a0000000d494844520000000100000000', 'hex')
   for (const head of [endless, flat, Buffer.from('Green tea, as every morning')]) {
-    t.equal(pictureSize(head), undefined)
+    t.equal(parsePictureDimensions(head), undefined)
   }
   t.end()
 })

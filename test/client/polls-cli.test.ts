@@ -4,9 +4,9 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { formatServiceFile } from '../../client/library/polls/service-file.js'
-import { rpcErrorOf } from '../../client/rpc/connection/rpc-errors.js'
+import { toJsonRpcError } from '../../client/rpc/connection/rpc-errors.js'
 import { requests } from '../../client/rpc/server/methods.js'
-import { dayOf } from '../../proto/basics/days.js'
+import { utcDayNumberOf } from '../../proto/basics/days.js'
 import { formatPass } from '../../proto/polls/pass.js'
 import { testFederation } from '../support/federation.js'
 import { matches } from '../support/matches.js'
@@ -152,7 +152,7 @@ t.test('a pass is obtained and checked', async (t) => {
 })
 
 t.test('services in other languages can check passes through serve', async (t) => {
-  const firstDay = dayOf(Date.now())
+  const firstDay = utcDayNumberOf(Date.now())
   const days = { firstDay, lastDay: firstDay + 1 }
   const wifi = { kind: 'pass', question: 'Wifi', choices: [], ...days } as const
   const { file, quorum, ...others } = testPoll(testFederation(4), wifi)
@@ -173,6 +173,6 @@ t.test('services in other languages can check passes through serve', async (t) =
     ],
     [{ service }, { code: -32_602, data: { code: 'usage' } }],
   ] as const) {
-    matches(t, rpcErrorOf(await check(params).catch((fault: unknown) => fault)), error)
+    matches(t, toJsonRpcError(await check(params).catch((fault: unknown) => fault)), error)
   }
 })

@@ -8,7 +8,7 @@ import {
   type MemoryNetworkOptions,
 } from '../../client/mixnet/memory-carrier.js'
 import { createLoggers } from '../../node/loggers.js'
-import { initialise } from '../../node/membership/new-data-directory.js'
+import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
 import { defaultSettings } from '../../node/settings.js'
 import { startNode } from '../../node/start-node.js'
 import { matches } from '../support/matches.js'
@@ -24,7 +24,7 @@ async function realNode(t: Place, options: MemoryNetworkOptions = {}, quarantine
   const folder = temporaryFolder('rookery-node-')
   t.teardown(folder.remove)
   const dataDirectory = join(folder.path, 'node')
-  initialise({ dataDirectory, admissionBits: 4, quarantineMs })
+  foundSingleMemberFederation({ dataDirectory, admissionBits: 4, quarantineMs })
   const node = await startNode({
     dataDirectory,
     settings: defaultSettings,

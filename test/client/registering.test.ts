@@ -1,6 +1,6 @@
 /** Tests that a registration is signed once and completed, whatever interrupts it. */
 import t from 'tap'
-import { workBits } from '../../proto/names/proof-of-work.js'
+import { leadingZeroBitsOfWork } from '../../proto/names/proof-of-work.js'
 import { registerSigningBytes } from '../../proto/requests/requests.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { matches } from '../support/matches.js'
@@ -15,7 +15,7 @@ t.test('a claim has a normalised name, proof of work, a challenge and its own ke
   t.equal(changed, true)
   const { registration } = certificate
   matches(t, registration, { name: 'alice', sequence: 0, action: 'claim', epoch: 0 })
-  t.ok(workBits(registration, registration.admissionCounter) >= 8)
+  t.ok(leadingZeroBitsOfWork(registration, registration.admissionCounter) >= 8)
   const [homeNode] = registration.homeNodes
   t.strictSame(homeNode, made.federation.nodeKeys[0]?.publicKey)
   t.strictSame(

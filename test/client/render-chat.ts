@@ -7,9 +7,9 @@ import type {
   SubmissionTarget,
   SubmitResult,
 } from '../../client/tui/terminal/chat-port.js'
-import { readKeyboard } from '../../client/tui/terminal/keyboard.js'
+import { createKeyboardReader } from '../../client/tui/terminal/keyboard.js'
 import type { Row } from '../../client/tui/terminal/painter.js'
-import { type ScreenProps, showChat, type Terminal } from '../../client/tui/terminal/screen.js'
+import { type ScreenProps, startChatScreen, type TerminalSizeSource } from '../../client/tui/terminal/screen.js'
 
 const noonMs = Date.UTC(2026, 10, 29, 12)
 
@@ -73,7 +73,7 @@ export function renderChat(
       olderAsked += 1
     },
   }
-  const terminal: Terminal = {
+  const terminal: TerminalSizeSource = {
     size: () => size,
     onResize(listener) {
       resizes.add(listener)
@@ -84,10 +84,10 @@ export function renderChat(
   let painted: readonly Row[] = []
   const stop = new AbortController()
   t.teardown(() => stop.abort())
-  showChat({
+  startChatScreen({
     port,
     terminal,
-    keyboard: readKeyboard(input),
+    keyboard: createKeyboardReader(input),
     timeZone: 'UTC',
     sentenceOf: (error) => (error instanceof RangeError ? error.message : undefined),
     onEnd: (text) => ended.push(text),

@@ -3,8 +3,8 @@ import { PassThrough } from 'node:stream'
 import { setImmediate as turn } from 'node:timers/promises'
 import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
-import { openRpc, type RpcConnection } from '../../client/rpc/connection/rpc-connection.js'
-import { rpcErrorOf } from '../../client/rpc/connection/rpc-errors.js'
+import { openRpcConnection, type RpcConnection } from '../../client/rpc/connection/rpc-connection.js'
+import { toJsonRpcError } from '../../client/rpc/connection/rpc-errors.js'
 import { UsageError } from '../../client/rpc/failures.js'
 import { containing, matches } from '../support/matches.js'
 
@@ -13,7 +13,7 @@ const lineBytesMax = 250
 function opened() {
   const [input, output] = [new PassThrough(), new PassThrough()]
   const streams = { input, output, end: () => output.end() }
-  const connection = openRpc(streams, { lineBytesMax, errorOf: rpcErrorOf })
+  const connection = openRpcConnection(streams, { lineBytesMax, errorOf: toJsonRpcError })
   connection.method('double', (params) => 2 * (params as { of: number }).of)
   connection.method('misuse', () => {
     throw new UsageError('Not so.')
@@ -101,7 +101,7 @@ t.test(
   async (t) => {
     const [there, back] = [new PassThrough(), new PassThrough()]
     const open = (input: PassThrough, output: PassThrough): RpcConnection =>
-      openRpc({ input, output, end: () => output.end() }, { lineBytesMax, errorOf: rpcErrorOf })
+      openRpcConnection({ input, output, end: () => output.end() }, { lineBytesMax, errorOf: toJsonRpcError })
     const [one, other] = [open(there, back), open(back, there)]
     one.method('name', () => 'one')
     other.method('name', () => 'other')

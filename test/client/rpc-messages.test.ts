@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
 import t from 'tap'
 import type { Rookery } from '../../client/library/rookery.js'
-import { openRpc } from '../../client/rpc/connection/rpc-connection.js'
-import { rpcErrorOf } from '../../client/rpc/connection/rpc-errors.js'
+import { openRpcConnection } from '../../client/rpc/connection/rpc-connection.js'
+import { toJsonRpcError } from '../../client/rpc/connection/rpc-errors.js'
 import { registerHomeMethods } from '../../client/rpc/server/register-methods.js'
 import { createSubscriptions } from '../../client/rpc/server/subscriptions.js'
 import { matches } from '../support/matches.js'
@@ -16,12 +16,12 @@ type Answer = Readonly<Record<string, unknown>>
 /** Connects a JSON-RPC client to this Rookery, and subscribes it to notifications. */
 function programOf(rookery: Rookery) {
   const [there, back] = [new PassThrough(), new PassThrough()]
-  const options = { lineBytesMax: 100_000, errorOf: rpcErrorOf }
-  const served = openRpc({ input: there, output: back, end: () => back.end() }, options)
+  const options = { lineBytesMax: 100_000, errorOf: toJsonRpcError }
+  const served = openRpcConnection({ input: there, output: back, end: () => back.end() }, options)
   // None of these requests accesses the data directory.
   registerHomeMethods(served, async () => ({ rookery, home: undefined as never }))
   createSubscriptions(rookery).add(served)
-  const program = openRpc({ input: back, output: there, end: () => there.end() }, options)
+  const program = openRpcConnection({ input: back, output: there, end: () => there.end() }, options)
   const told: Answer[] = []
   const listeners = new Set<() => void>()
   for (const method of ['message', 'message-changed', 'file-progress', 'state-change']) {

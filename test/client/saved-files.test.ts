@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import t from 'tap'
 import type { Message } from '../../client/messaging/events.js'
 import { fileSizeMax } from '../../client/messaging/files/encrypted-chunks.js'
-import { prepareAttachment, saveMessageFile, streamFile } from '../../client/rpc/server/files.js'
+import { prepareAttachment, saveMessageFile, streamFileLazily } from '../../client/rpc/server/files.js'
 
 /** Returns a fake Rookery that has one message with a file of `size` bytes. */
 function sentFile(name: string, size: number) {
@@ -44,7 +44,7 @@ t.test('a missing folder is not created', async (t) => {
 t.test('a backup may be larger than the limit for sent files', async (t) => {
   const path = join(t.testdir({ backup: Buffer.alloc(fileSizeMax + 1).toString() }), 'backup')
   let size = 0
-  for await (const part of streamFile(path)) size += part.length
+  for await (const part of streamFileLazily(path)) size += part.length
   t.equal(size, fileSizeMax + 1)
   await t.rejects(prepareAttachment({ path }), { code: 'invalid-input' })
 })

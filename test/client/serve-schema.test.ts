@@ -10,23 +10,23 @@ import Schema from 'typebox/schema'
 import { nymchatRequests } from '../../client/rpc/nymchat/requests.js'
 import { requests } from '../../client/rpc/server/methods.js'
 import type { ParameterType } from '../../client/rpc/server/parameters.js'
-import { serviceSchema } from '../../client/rpc/server/schema.js'
+import { buildOpenRpcDocument } from '../../client/rpc/server/schema.js'
 import { makeAnswerSchemas, schemasFile } from '../support/answer-schemas.js'
 import { rookeryInProcess } from './rookery-in-process.js'
 import { expectAnswer } from './serve-schema.js'
 
 t.test('the schema is an OpenRPC document with all methods', async (t) => {
   const shown = (await rookeryInProcess(['serve', '--schema', '--json'], {})).json()
-  t.strictSame(shown, JSON.parse(JSON.stringify(serviceSchema())))
+  t.strictSame(shown, JSON.parse(JSON.stringify(buildOpenRpcDocument())))
   // The package's types omit this export.
   const { openrpcDocument } = openRpc as unknown as { openrpcDocument: { definitions: object } }
   // The definition of a JSON Schema is a separate document on the web, so it is replaced with a stub.
   const definitions = { ...openrpcDocument.definitions, JSONSchema: { type: 'object' } }
   t.strictSame(Schema.Compile({ ...openrpcDocument, definitions }).Errors(shown), [true, []])
-  const names = serviceSchema().methods.map(({ name }) => name)
+  const names = buildOpenRpcDocument().methods.map(({ name }) => name)
   for (const name of Object.keys({ ...requests, ...nymchatRequests })) t.ok(names.includes(name))
   t.equal(new Set(names).size, names.length)
-  for (const { name, result } of serviceSchema().methods) t.not(result.schema, undefined, name)
+  for (const { name, result } of buildOpenRpcDocument().methods) t.not(result.schema, undefined, name)
 })
 
 t.test('the result schemas match the result types', async (t) => {

@@ -1,8 +1,8 @@
 /** Lets tests check real results and notifications against the schema of `rookery serve`. */
 import Schema from 'typebox/schema'
-import { serviceSchema } from '../../client/rpc/server/schema.js'
+import { buildOpenRpcDocument } from '../../client/rpc/server/schema.js'
 
-const { methods, components, 'x-notifications': notifications } = serviceSchema()
+const { methods, components, 'x-notifications': notifications } = buildOpenRpcDocument()
 const checkOf = (schema: object) => Schema.Compile({ ...schema, components })
 const ofAnswers = new Map(methods.map(({ name, result }) => [name, result.schema]))
 const ofNotifications = new Map(notifications.map(({ name, params }) => [name, params]))

@@ -2,13 +2,13 @@
 
 import { signBatch, type Vote } from '../../proto/decisions/votes.js'
 import {
-  approve,
+  signManifestApproval,
   type CertifiedManifest,
   decodeManifest,
   encodeManifest,
   type Manifest,
-  manifestSlot,
-  type Policy,
+  manifestSlotId,
+  type FederationPolicy,
 } from '../../proto/members/manifest.js'
 import { type Presence, type PresenceContent, signPresence } from '../../proto/members/presence.js'
 import { signAbsence } from '../../proto/names/absence.js'
@@ -44,9 +44,9 @@ export interface SmallFederationOptions {
   readonly epochs?: number
   /** For each epoch, the nodes that are members, in the order of the manifest. By default all nodes are members. */
   readonly seats?: readonly (readonly number[])[]
-  readonly policy?: Partial<Policy>
+  readonly policy?: Partial<FederationPolicy>
   /** The policy from epoch 1 on. */
-  readonly laterPolicy?: Partial<Policy>
+  readonly laterPolicy?: Partial<FederationPolicy>
   /** A seed that makes one federation differ from another. */
   readonly seed?: number
 }
@@ -67,7 +67,7 @@ export function smallFederation({
   const votingKeys = Array.from({ length: epochs }, (_, epoch) =>
     seatsOf(epoch).map((node) => key(2, epoch, node)),
   )
-  const fullPolicy: Policy = {
+  const fullPolicy: FederationPolicy = {
     names: defaultNameGrammar,
     admissionBits: 0,
     quarantineMs: 0,
@@ -91,7 +91,7 @@ export function smallFederation({
   const approvalsOf = (bytes: Uint8Array, epoch: number, count: number) =>
     seatsOf(epoch)
       .slice(0, count)
-      .map((node, member) => approve(id, bytes, member, signerOf(nodeKeys, node)))
+      .map((node, member) => signManifestApproval(id, bytes, member, signerOf(nodeKeys, node)))
   const genesis: CertifiedManifest = {
     manifest: genesisManifest,
     approvals: approvalsOf(genesisBytes, 0, seatsOf(0).length),
@@ -114,7 +114,7 @@ export function smallFederation({
       approvals: approvalsOf(bytes, epoch - 1, newest.quorum),
       round: 0,
       precommits: precommitsOf(
-        { epoch: epoch - 1, slot: manifestSlot(id, epoch), round: 0, value: manifest.id },
+        { epoch: epoch - 1, slot: manifestSlotId(id, epoch), round: 0, value: manifest.id },
         newest.quorum,
       ),
     })

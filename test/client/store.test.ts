@@ -14,9 +14,9 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import Database from 'better-sqlite3'
 import t from 'tap'
-import { openDatabase } from '../../client/store/database.js'
+import { openAndLockDatabase } from '../../client/store/database.js'
 import { type Home, openHome } from '../../client/store/home.js'
-import { nymchatAccounts } from '../../client/store/nymchat-store.js'
+import { openNymchatAccountStore } from '../../client/store/nymchat-store.js'
 import { deriveSealingKey, seal, unseal } from '../../client/store/sealing.js'
 import { openVault } from '../../client/store/vault.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -305,11 +305,11 @@ t.test(
   'only the newest messages from a nymCHAT server are remembered to detect duplicates',
   async (t) => {
     const folder = t.testdir()
-    const database = openDatabase(join(folder, 'rookery.db'))
+    const database = openAndLockDatabase(join(folder, 'rookery.db'))
     t.teardown(() => database.close())
     const vault = openVault(randomBytes(32))
     const seenBy = (name: string) => {
-      return nymchatAccounts(database, vault, { server: 's@g', seenMax: 3 }).memory(name).seen
+      return openNymchatAccountStore(database, vault, { server: 's@g', seenMax: 3 }).memory(name).seen
     }
     const [ada, bea] = [seenBy('ada'), seenBy('bea')]
     await bea.add('1')

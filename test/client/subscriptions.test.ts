@@ -6,8 +6,8 @@ import { PassThrough, Writable } from 'node:stream'
 import t from 'tap'
 import { IncomingQueue } from '../../client/library/messenger/incoming-queue.js'
 import { createReadMarks } from '../../client/library/messenger/read-marks.js'
-import { openRpc } from '../../client/rpc/connection/rpc-connection.js'
-import { rpcErrorOf } from '../../client/rpc/connection/rpc-errors.js'
+import { openRpcConnection } from '../../client/rpc/connection/rpc-connection.js'
+import { toJsonRpcError } from '../../client/rpc/connection/rpc-errors.js'
 import { createSubscriptions } from '../../client/rpc/server/subscriptions.js'
 import { createWorld, openUser } from '../messaging/conversations/people.js'
 
@@ -22,7 +22,7 @@ function program(linesMax: number) {
     },
   })
   const streams = { input: new PassThrough(), output, end: () => output.end() }
-  const connection = openRpc(streams, { lineBytesMax: 1_000, errorOf: rpcErrorOf })
+  const connection = openRpcConnection(streams, { lineBytesMax: 1_000, errorOf: toJsonRpcError })
   const texts = () => lines.flatMap((line) => JSON.parse(line).params.text ?? [])
   return { connection, texts }
 }
@@ -36,7 +36,7 @@ t.test('messages that one program did not receive go to the next one', async (t)
   const incoming = new IncomingQueue(bob.messenger, marks)
   const subscriptions = createSubscriptions({
     async *messages({ signal } = {}) {
-      for await (const { message } of incoming.each(signal)) yield message
+      for await (const { message } of incoming.iterateMessages(signal)) yield message
     },
     messenger: async () => bob.messenger,
     onEvent: bob.messenger.onEvent,

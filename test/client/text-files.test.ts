@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import t from 'tap'
 import { readPassphraseFile } from '../../client/platform/files/passphrase-file.js'
-import { readJson, readText, readTextStream } from '../../client/platform/files/text-file.js'
+import { readJson, readTextFile, readTextStream } from '../../client/platform/files/text-file.js'
 import { matches } from '../support/matches.js'
 
 const bytesMax = 1_000
@@ -47,7 +47,7 @@ t.test('reads the same text from each supported encoding', async (t) => {
   for (const [i, [how, save]] of readable.entries()) {
     const file = join(folder, `${i}`)
     writeFileSync(file, save(text))
-    t.equal(readText(file, options), text, how)
+    t.equal(readTextFile(file, options), text, how)
     t.equal(await readTextStream(Readable.from([save(text)]), options), text, `${how}, a stream`)
     writeFileSync(file, save('{\r\n  "name": "schlüssel"\r\n}\r\n'))
     t.strictSame(readJson(file, options), { name: 'schlüssel' }, `${how}, JSON`)
@@ -62,7 +62,7 @@ t.test('rejects a file that is not text, and names its likely format', async (t)
   for (const [i, [how, save, seems]] of refused.entries()) {
     const file = join(folder, `${i}`)
     writeFileSync(file, save('schlüssel of the house'))
-    t.throws(() => readText(file, options), { fault: 'no-text', message: seems }, how)
+    t.throws(() => readTextFile(file, options), { fault: 'no-text', message: seems }, how)
     const stream = readTextStream(Readable.from([save('schlüssel of the house')]), options)
     await t.rejects(stream, { fault: 'no-text', message: seems }, how)
     matches(t, readPassphraseFile(file), { text: undefined, fault: seems }, how)
@@ -76,10 +76,10 @@ t.test('stops reading long and endless files at a limit', async (t) => {
   ftruncateSync(file, 2 ** 30)
   closeSync(file)
   const before = process.resourceUsage().maxRSS
-  t.throws(() => readText(long, options), { fault: 'too-long', message: /longer than 1000 bytes/ })
-  t.throws(() => readText('/dev/zero', options), { message: /empty space/ })
+  t.throws(() => readTextFile(long, options), { fault: 'too-long', message: /longer than 1000 bytes/ })
+  t.throws(() => readTextFile('/dev/zero', options), { message: /empty space/ })
   const megabytes = { what: 'It', bytesMax: 2 ** 26 }
-  t.throws(() => readText('/dev/zero', megabytes), { message: /empty/ }, 'long before the limit')
+  t.throws(() => readTextFile('/dev/zero', megabytes), { message: /empty/ }, 'long before the limit')
   t.throws(() => readPassphraseFile('/dev/full'), { message: /longer than 65536/ })
   const endless = Readable.from(
     (function* () {
@@ -89,8 +89,8 @@ t.test('stops reading long and endless files at a limit', async (t) => {
   await t.rejects(readTextStream(endless, options), { message: /longer than 1000/ })
   t.ok(endless.destroyed, 'nobody goes on writing')
   t.ok(process.resourceUsage().maxRSS - before < 200_000, 'kilobytes of memory')
-  t.throws(() => readText(folder, options), { fault: 'unreadable', message: /it is a folder/ })
-  t.throws(() => readText(join(folder, 'none'), options), { message: /it is not there/ })
+  t.throws(() => readTextFile(folder, options), { fault: 'unreadable', message: /it is a folder/ })
+  t.throws(() => readTextFile(join(folder, 'none'), options), { message: /it is not there/ })
 })
 
 t.test(

@@ -1,7 +1,7 @@
 /** Tests `--traffic`, and the JSON-RPC methods for the traffic mode. */
 import t from 'tap'
 import { TrafficControl } from '../../client/mixnet/traffic-modes.js'
-import { connectSocket, homeSocketPath } from '../../client/rpc/connection/home-socket.js'
+import { connectIfListening, homeSocketPath } from '../../client/rpc/connection/home-socket.js'
 import { openRemoteCalls } from '../../client/rpc/connection/remote-calls.js'
 import { matches } from '../support/matches.js'
 import { callsOf, silentTalk } from './calls-of.js'
@@ -35,7 +35,7 @@ t.test('init stores the mode, and programs can change it through serve', async (
   matches(t, await ann.run('register', 'ann', '--traffic', 'maximum'), { exitCode: 0 })
   const { home } = JSON.parse((await ann.run('whoami', '--json')).stdout)
   const stop = await ann.stay('serve')
-  const socket = await connectSocket(homeSocketPath(home))
+  const socket = await connectIfListening(homeSocketPath(home))
   const { signal } = new AbortController()
   const remote = socket && (await openRemoteCalls(socket, { signal, feedback: silentTalk }))
   if (remote === undefined) throw new Error('serve does not answer.')

@@ -9,7 +9,7 @@ import { ClusterError } from '../../tools/cluster/cluster-error.js'
 import { type ClusterPaths, clusterPaths } from '../../tools/cluster/cluster-plan.js'
 import { askCluster } from '../../tools/cluster/control-client.js'
 import { parseAnswer, parseRequest } from '../../tools/cluster/control-protocol.js'
-import { type HandleRequest, serveControl } from '../../tools/cluster/control-server.js'
+import { type HandleRequest, listenOnControlSocket } from '../../tools/cluster/control-server.js'
 import { matches } from '../support/matches.js'
 
 function emptyPaths(t: Test): ClusterPaths {
@@ -21,7 +21,7 @@ function emptyPaths(t: Test): ClusterPaths {
 
 async function serve(t: Test, handle: HandleRequest): Promise<ClusterPaths> {
   const paths = emptyPaths(t)
-  const close = await serveControl(paths.controlSocket, handle)
+  const close = await listenOnControlSocket(paths.controlSocket, handle)
   t.teardown(close)
   return paths
 }
@@ -72,7 +72,7 @@ t.test('reports that no cluster is running', async (t) => {
 
 t.test('reports a cluster that stops during a request', async (t) => {
   const paths = emptyPaths(t)
-  const close = await serveControl(paths.controlSocket, async () => {
+  const close = await listenOnControlSocket(paths.controlSocket, async () => {
     throw new ClusterError('The cluster is stopping.')
   })
   await t.rejects(askCluster(paths, { ask: 'heal' }), { message: 'The cluster is stopping.' })
@@ -129,7 +129,7 @@ t.test('malformed requests are rejected before they reach the handler', async (t
 
 t.test('an idle connection does not keep the cluster from stopping', async (t) => {
   const paths = emptyPaths(t)
-  const close = await serveControl(paths.controlSocket, async () => ({}))
+  const close = await listenOnControlSocket(paths.controlSocket, async () => ({}))
   const idle = createConnection(paths.controlSocket)
   await once(idle, 'connect')
   await close()

@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import t from 'tap'
-import { forwardPassphrase } from '../../tools/cluster/forward-passphrase.js'
+import { preparePassphraseForwarding } from '../../tools/cluster/forward-passphrase.js'
 
 const reader = new URL('../../client/platform/files/passphrase-file.js', import.meta.url).href
 const script = `
@@ -15,7 +15,7 @@ const script = `
   process.stdin.resume()`
 
 async function readByChild(words: readonly string[]): Promise<string> {
-  const { args, stdio, give } = forwardPassphrase(words)
+  const { args, stdio, give } = preparePassphraseForwarding(words)
   const node = ['--input-type=module', '-e', script, '--', ...args]
   const child = spawn(process.execPath, node, { stdio: ['pipe', 'pipe', 'inherit', ...stdio] })
   give(child)
@@ -37,7 +37,7 @@ t.test('forwards a passphrase from a pipe and from a file', async (t) => {
   if (writer.exitCode === null) await once(writer, 'exit')
   const file = join(folder, 'file')
   writeFileSync(file, 'battery')
-  t.strictSame(forwardPassphrase(['--passphrase-file', file]).args, ['--passphrase-file', file])
+  t.strictSame(preparePassphraseForwarding(['--passphrase-file', file]).args, ['--passphrase-file', file])
   t.equal(await readByChild(['--passphrase-file', file]), 'battery battery\n')
-  t.strictSame(forwardPassphrase(['status', '--json']).args, ['status', '--json'])
+  t.strictSame(preparePassphraseForwarding(['status', '--json']).args, ['status', '--json'])
 })

@@ -3,7 +3,7 @@ import t from 'tap'
 import {
   cutOffFrom,
   formatGroups,
-  parseGroups,
+  parsePartitionGroups,
   resolveNodeName,
 } from '../../tools/cluster/node-names.js'
 
@@ -31,7 +31,7 @@ const readings: [texts: string[], groups: string][] = [
 
 t.test('parses groups, and puts unlisted nodes into a group of their own', async (t) => {
   for (const [texts, groups] of readings) {
-    t.equal(formatGroups(parseGroups(texts, names)), groups, texts.join(' '))
+    t.equal(formatGroups(parsePartitionGroups(texts, names)), groups, texts.join(' '))
   }
 })
 
@@ -46,14 +46,14 @@ const refusals: [texts: string[], reason: RegExp][] = [
 
 t.test('rejects invalid groups', async (t) => {
   for (const [texts, reason] of refusals) {
-    t.throws(() => parseGroups(texts, names), { exitCode: 2, message: reason }, texts.join(' '))
+    t.throws(() => parsePartitionGroups(texts, names), { exitCode: 2, message: reason }, texts.join(' '))
   }
 })
 
 t.test(
   'a node is cut off from all other groups, and from no node without a partition',
   async (t) => {
-    const groups = parseGroups(['1,2|3'], names)
+    const groups = parsePartitionGroups(['1,2|3'], names)
     t.strictSame(cutOffFrom('node-1', groups), ['node-3', 'node-4', 'mirror-1'])
     t.strictSame(cutOffFrom('mirror-1', groups), ['node-1', 'node-2', 'node-3'])
     t.strictSame(cutOffFrom('node-1', undefined), [])

@@ -11,7 +11,7 @@ import {
   loadOrCreatePlan,
   readPlan,
 } from '../../tools/cluster/cluster-plan.js'
-import { freePorts } from '../../tools/cluster/free-ports.js'
+import { findFreePorts } from '../../tools/cluster/free-ports.js'
 
 function emptyPaths(t: Test) {
   const directory = mkdtempSync(join(tmpdir(), 'rookery-plan-'))
@@ -135,10 +135,10 @@ t.test('members configured for other machines are not run locally', async (t) =>
 })
 
 t.test('allocated ports are free, and exclude reserved ones', async (t) => {
-  const [port = 0] = await freePorts(1)
+  const [port = 0] = await findFreePorts(1)
   const server = createServer().listen(port, '127.0.0.1')
   t.teardown(() => server.close())
-  const found = await freePorts(20, [port + 1])
+  const found = await findFreePorts(20, [port + 1])
   t.equal(new Set(found).size, 20)
   t.notOk(found.includes(port))
   t.notOk(found.includes(port + 1))

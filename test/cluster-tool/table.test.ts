@@ -1,7 +1,7 @@
 /** Tests the status table in a terminal: columns, truncation, and lines that are redrawn in place. */
 import t from 'tap'
 import { createLiveRegion } from '../../tools/cluster/live-region.js'
-import { isNodeHealthy, rowOf } from '../../tools/cluster/node-status.js'
+import { isNodeHealthy, nodeTableRowOf } from '../../tools/cluster/node-status.js'
 import { formatAge, tableLines, truncateLine } from '../../tools/cluster/table.js'
 import { matches } from '../support/matches.js'
 
@@ -25,8 +25,8 @@ const status = {
 
 t.test('shows a row for each node', async (t) => {
   const rows = [
-    rowOf({ ...base, name: 'node-1', state: 'running', pid: 7, status }, 3, 6_000),
-    rowOf(
+    nodeTableRowOf({ ...base, name: 'node-1', state: 'running', pid: 7, status }, 3, 6_000),
+    nodeTableRowOf(
       {
         ...base,
         name: 'node-10',
@@ -71,7 +71,7 @@ t.test('a node is healthy if it runs, serves and is in sync with the others', as
 
 t.test('a row shows that a node does not vote, or is not synced', async (t) => {
   const node = { ...base, name: 'node-1', state: 'running', pid: 7 }
-  const row = rowOf(
+  const row = nodeTableRowOf(
     { ...node, status: { ...status, voting: 'it is a mirror', synced: false, peers: 'odd' } },
     3,
     1_000,

@@ -7,10 +7,10 @@ import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { MemberStore } from '../../cluster/ports.js'
 import { emptySummary } from '../../cluster/rules/range-set.js'
-import { bytesToHex, uint32Bytes } from '../../proto/basics/bytes.js'
+import { bytesToHex, uint32BigEndianBytes } from '../../proto/basics/bytes.js'
 import { askedRangesMax, messageCertificatesMax, wantedSlotsMax } from '../../proto/limits.js'
 import type { Registration } from '../../proto/names/registration.js'
-import { type Signatures, verified } from '../../proto/signatures/signatures.js'
+import { type SignatureVerifier, markAsVerified } from '../../proto/signatures/signatures.js'
 import { simulatedSignatures } from '../../tools/simulator/signatures.js'
 import {
   batchOf,
@@ -35,7 +35,7 @@ import {
 const genesis = genesisOf(4)
 const registration = registrationOf(genesis, 'alice', 'ann')
 const strangers = (count: number) =>
-  Array.from({ length: count }, (_, i) => bytesToHex(sha256(uint32Bytes(i))))
+  Array.from({ length: count }, (_, i) => bytesToHex(sha256(uint32BigEndianBytes(i))))
 
 /** Starts a member that has reached its limit of open slots. */
 function fullMember(): RigMember {
@@ -162,7 +162,7 @@ t.test('one sender that floods the input queue does not displace other senders',
   t.ok(member.driver.status.waiting <= 16)
   member.queue(1, claimMessage(registration))
   let answered = ''
-  const claim = verified({
+  const claim = markAsVerified({
     ...({ kind: 'registration', registration: registrationOf(genesis, 'bob', 'bob') } as const),
   })
   member.driver.submit(claim, ({ outcome }) => {
@@ -258,7 +258,7 @@ t.test('claims whose predecessor is missing', async (t) => {
 
 t.test('does not verify the owner signature of a claim that opens no slot', async (t) => {
   let checks = 0
-  const signatures: Signatures = {
+  const signatures: SignatureVerifier = {
     ...simulatedSignatures,
     verifyP256: (...checked) => {
       checks += 1

@@ -2,9 +2,9 @@
 import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import type { CloseContentPart, Lock } from '../../proto/decisions/epoch-close.js'
+import type { CloseContentPart, SlotLock } from '../../proto/decisions/epoch-close.js'
 import { decodeManifest, encodeManifest } from '../../proto/members/manifest.js'
-import { workBits } from '../../proto/names/proof-of-work.js'
+import { leadingZeroBitsOfWork } from '../../proto/names/proof-of-work.js'
 import type { Registration } from '../../proto/names/registration.js'
 import {
   batchOf,
@@ -139,11 +139,11 @@ t.test(
 t.test('a CLOSE does not count if its own copy of a locked claim is invalid', async (t) => {
   const worked = genesisOf(4, { admissionBits: 4 })
   const one = worthy(worked)
-  const spoiltCounter = firstCounter((counter) => workBits(one, counter) < 4)
+  const spoiltCounter = firstCounter((counter) => leadingZeroBitsOfWork(one, counter) < 4)
   const spoilt = { ...one, admissionCounter: spoiltCounter }
   const vote = voteFor(worked, one, { round: 1 })
   const prevotes = [1, 2, 3].map((i) => proofOf(vote, i, 9))
-  const liar: Lock = { registration: spoilt, epoch: 0, round: 1, prevotes }
+  const liar: SlotLock = { registration: spoilt, epoch: 0, round: 1, prevotes }
   const close = (member: number, cover: CloseContentPart): PeerMessage => ({
     kind: 'closing',
     closing: closingOf(worked, member, cover),
@@ -172,7 +172,7 @@ function firstCounter(fits: (counter: number) => boolean): number {
 
 function worthy(worked: typeof genesis): Registration {
   const bare = registrationOf(worked, 'alice', 'ann')
-  return { ...bare, admissionCounter: firstCounter((counter) => workBits(bare, counter) >= 4) }
+  return { ...bare, admissionCounter: firstCounter((counter) => leadingZeroBitsOfWork(bare, counter) >= 4) }
 }
 
 t.test(

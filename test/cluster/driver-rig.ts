@@ -6,7 +6,7 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import { createDriver } from '../../cluster/driver.js'
 import type { MessageOf, PeerMessage } from '../../cluster/messages.js'
 import type { DriverDeps, DriverSettings, NodeId } from '../../cluster/ports.js'
-import { proposerOf } from '../../cluster/rules/proposer.js'
+import { proposerIndexOf } from '../../cluster/rules/proposer.js'
 import { asciiBytes, bytesToHex } from '../../proto/basics/bytes.js'
 import {
   type CloseContentPart,
@@ -22,24 +22,24 @@ import {
   type VoteProof,
 } from '../../proto/decisions/votes.js'
 import {
-  approve,
+  signManifestApproval,
   type CertifiedManifest,
   decodeManifest,
   encodeManifest,
-  manifestSlot,
-  type Policy,
+  manifestSlotId,
+  type FederationPolicy,
 } from '../../proto/members/manifest.js'
-import { type Certificate, certifiedVote } from '../../proto/names/certificate.js'
+import { type Certificate, precommitVoteOf } from '../../proto/names/certificate.js'
 import { defaultNameGrammar } from '../../proto/names/names.js'
 import {
-  nameSlot,
+  nameSlotId,
   type Registration,
   type RegistrationContent,
   signRegistration,
 } from '../../proto/names/registration.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import { createDisk, type Disk } from '../../tools/simulator/disk.js'
-import { nodeSigner, ownerSigner, simulatedSignatures } from '../../tools/simulator/signatures.js'
+import { createDisk, type SimulatedDisk } from '../../tools/simulator/disk.js'
+import { fakeEd25519Signer, fakeP256Signer, simulatedSignatures } from '../../tools/simulator/signatures.js'
 import {
   createVotingKeyRing,
   type VotingKeyRing,
@@ -47,7 +47,7 @@ import {
 } from '../../tools/simulator/voting-keys.js'
 
 export const rigTimeMs = 1_795_228_759_123
-const policy: Policy = {
+const policy: FederationPolicy = {
   names: defaultNameGrammar,
   admissionBits: 0,
   quarantineMs: 0,
@@ -65,7 +65,7 @@ const settings: DriverSettings = {
 // ---------------------------------------------------------------- signed objects
 
 export function nodeKeyOf(member: number): Signer {
-  return nodeSigner(`node ${member}`)
+  return fakeEd25519Signer(`node ${member}`)
 }
 
 export function nodeIdOf(member: number): NodeId {
@@ -85,7 +85,7 @@ function membersOf(count: number, epoch: number) {
 }
 
 /** Builds a genesis with `count` members. The members and their order stay the same in every epoch. */
-export function genesisOf(count: number, changes: Partial<Policy> = {}): CertifiedManifest {
+export function genesisOf(count: number, changes: Partial<FederationPolicy> = {}): CertifiedManifest {
   const bytes = encodeManifest({
     epoch: 0,
     members: membersOf(count, 0),
@@ -94,7 +94,7 @@ export function genesisOf(count: number, changes: Partial<Policy> = {}): Certifi
   })
   const manifest = decodeManifest(bytes)
   const approvals = manifest.members.map((_, member) =>
-    approve(manifest.federationId, bytes, member, nodeKeyOf(member)),
+    signManifestApproval(manifest.federationId, bytes, member, nodeKeyOf(member)),
   )
   return { manifest, approvals, round: 0, precommits: [] }
 }
@@ -107,12 +107,12 @@ export function manifestAfter({ manifest: before }: CertifiedManifest): Certifie
   const content = { federationId, epoch, previous: before.id, policy: before.policy }
   const bytes = encodeManifest({ ...content, members: membersOf(count, epoch) })
   const manifest = decodeManifest(bytes)
-  const slot = manifestSlot(federationId, epoch)
+  const slot = manifestSlotId(federationId, epoch)
   const vote = { federationId, epoch: before.epoch, slot, value: manifest.id }
   const voters = Array.from({ length: quorum }, (_, member) => member)
   return {
     manifest,
-    approvals: before.members.map((_, i) => approve(federationId, bytes, i, nodeKeyOf(i))),
+    approvals: before.members.map((_, i) => signManifestApproval(federationId, bytes, i, nodeKeyOf(i))),
     round: 0,
     precommits: voters.map((i) => proofOf({ ...vote, round: 0, phase: 'precommit' }, i, 1_000)),
   }
@@ -125,7 +125,7 @@ export function registrationOf(
   changes: Partial<RegistrationContent> = {},
   counter = 0,
 ): Registration {
-  const signer = ownerSigner(owner)
+  const signer = fakeP256Signer(owner)
   const content: RegistrationContent = {
     federationId: manifest.federationId,
     epoch: 0,
@@ -151,8 +151,8 @@ export function nameProposedBy(
 ): string {
   for (let i = 0; ; i++) {
     const name = `${prefix}${i}`
-    const slot = nameSlot(manifest.federationId, name, 0)
-    if (fits((round) => proposerOf(slot, round, manifest.members.length))) return name
+    const slot = nameSlotId(manifest.federationId, name, 0)
+    if (fits((round) => proposerIndexOf(slot, round, manifest.members.length))) return name
   }
 }
 
@@ -201,7 +201,7 @@ export function certificateOf(
 ): Certificate {
   const bare = { registration, epoch: manifest.epoch, round: 0, precommits: [] }
   const voters = Array.from({ length: manifest.quorum }, (_, i) => manifest.members.length - 1 - i)
-  const vote = certifiedVote(bare)
+  const vote = precommitVoteOf(bare)
   return { ...bare, precommits: voters.reverse().map((member) => proofOf(vote, member, number)) }
 }
 
@@ -228,7 +228,7 @@ export interface SentMessage {
 export interface RigMember {
   readonly index: number
   readonly driver: ReturnType<typeof createDriver>
-  readonly disk: Disk
+  readonly disk: SimulatedDisk
   readonly keys: VotingKeyRing
   readonly faults: readonly unknown[]
   /** Queues the messages without processing them. Call `turn` or `turns` for that. */
@@ -248,7 +248,7 @@ export interface RigMember {
 
 export interface MemberPlan {
   readonly index?: number
-  readonly disk?: Disk
+  readonly disk?: SimulatedDisk
   readonly settings?: Partial<DriverSettings>
   readonly parts?: Partial<DriverDeps>
   /**
@@ -262,7 +262,7 @@ export interface MemberPlan {
   readonly reachable?: readonly NodeId[]
 }
 
-export function newDisk(genesis: CertifiedManifest, index = 0): Disk {
+export function newDisk(genesis: CertifiedManifest, index = 0): SimulatedDisk {
   return createDisk({
     nodeKey: nodeKeyOf(index).publicKey,
     genesis,
@@ -273,7 +273,7 @@ export function newDisk(genesis: CertifiedManifest, index = 0): Disk {
 }
 
 /** Creates a disk with `count` certified names. The certificates are placeholders that would not verify. */
-export function diskWith(genesis: CertifiedManifest, count: number): Disk {
+export function diskWith(genesis: CertifiedManifest, count: number): SimulatedDisk {
   const names = Array.from({ length: count }, (_, i) => registrationOf(genesis, `name${i}`, 'ann'))
   return diskOf(genesis, names)
 }
@@ -283,7 +283,7 @@ export function diskOf(
   genesis: CertifiedManifest,
   registrations: readonly Registration[],
   index = 0,
-): Disk {
+): SimulatedDisk {
   const disk = newDisk(genesis, index)
   const certificates = registrations.map((registration) => {
     const certificate = { registration, epoch: 0, round: 0, precommits: [] }

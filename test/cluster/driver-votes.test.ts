@@ -1,6 +1,6 @@
 /** Tests how the driver handles votes that are resent, late or out of order. See docs/protocol/deciding.md. */
 import t from 'tap'
-import { proposerOf } from '../../cluster/rules/proposer.js'
+import { proposerIndexOf } from '../../cluster/rules/proposer.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { signProposal, verifyProposalOffer } from '../../proto/decisions/proposal.js'
 import { simulatedSignatures } from '../../tools/simulator/signatures.js'
@@ -102,8 +102,8 @@ t.test(
     const polka = polkaOf(own, [0, 1, 2], 7)
     const vote = { vote: own, proof: proofOf(own, 0, 7) }
     const proved = { epoch: 0, round: 0 }
-    const round = [1, 2].find((one) => proposerOf(own.slot, one, 4) !== 0) ?? 0
-    const by = proposerOf(own.slot, round, 4)
+    const round = [1, 2].find((one) => proposerIndexOf(own.slot, one, 4) !== 0) ?? 0
+    const by = proposerIndexOf(own.slot, round, 4)
     const proposed = { ...own, round, value: registration.id, validRound: proved }
     const other = registrationOf(genesis, 'other', 'ann')
     const otherPrecommit = voteFor(genesis, other, { phase: 'precommit' })

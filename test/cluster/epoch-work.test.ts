@@ -3,7 +3,7 @@
  * docs/protocol/epochs.md.
  */
 import t from 'tap'
-import { Settling } from '../../cluster/epochs/settling.js'
+import { EpochCloseCollector } from '../../cluster/epochs/settling.js'
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { CloseWithContent } from '../../cluster/ports.js'
 import { openSlot } from '../../cluster/rules/slot-opening.js'
@@ -11,7 +11,7 @@ import { toKnownVote } from '../../cluster/slots/signature-checks.js'
 import { EvidencePool } from '../../cluster/state/evidence-pool.js'
 import { OwnMembership } from '../../cluster/state/own-membership.js'
 import { Turn } from '../../cluster/state/turn.js'
-import { bytesToHex, compareBytes, equalBytes, uint32Bytes } from '../../proto/basics/bytes.js'
+import { bytesToHex, compareBytes, equalBytes, uint32BigEndianBytes } from '../../proto/basics/bytes.js'
 import {
   type CertifiedList,
   type CertifiedSlot,
@@ -19,8 +19,8 @@ import {
   verifyCloseContent,
 } from '../../proto/decisions/epoch-close.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
-import { verified } from '../../proto/signatures/signatures.js'
-import type { Disk } from '../../tools/simulator/disk.js'
+import { markAsVerified } from '../../proto/signatures/signatures.js'
+import type { SimulatedDisk } from '../../tools/simulator/disk.js'
 import { simulatedSignatures } from '../../tools/simulator/signatures.js'
 import { matches } from '../support/matches.js'
 import {
@@ -52,7 +52,7 @@ const certificate: PeerMessage = {
 const settings = { namesOfTurn: 3, namesOfPage: 4 }
 const count = 20
 
-const start = (disk: Disk) => startMember(genesis, { disk, settings })
+const start = (disk: SimulatedDisk) => startMember(genesis, { disk, settings })
 
 const closed = ({ disk }: RigMember) => disk.closings(0).find(({ closing }) => closing.member === 0)
 
@@ -227,12 +227,12 @@ t.test(
 
 t.test('requests missing names in limited batches', async (t) => {
   const names = Array.from({ length: 3_000 }, (_, i) => {
-    const slot = sha256(uint32Bytes(i))
+    const slot = sha256(uint32BigEndianBytes(i))
     return { slot, id: slot }
   }).sort((a, b) => compareBytes(a.slot, b.slot))
-  const cover = verified({ certified: names, locks: [] })
-  const settling = new Settling()
-  settling.add({ closing: verified(closingOf(genesis, 1, cover)), cover }, false)
+  const cover = markAsVerified({ certified: names, locks: [] })
+  const settling = new EpochCloseCollector()
+  settling.add({ closing: markAsVerified(closingOf(genesis, 1, cover)), cover }, false)
   const held = new Set<string>()
   const idOf = (slot: Uint8Array) => (held.has(bytesToHex(slot)) ? slot : undefined)
   const lookThrough = () => {
@@ -248,7 +248,7 @@ t.test('requests missing names in limited batches', async (t) => {
     asked += slots.length
     for (const slot of slots) {
       held.add(bytesToHex(slot))
-      settling.onCertificate(bytesToHex(slot), slot)
+      settling.removeFromMissing(bytesToHex(slot), slot)
     }
     lookThrough()
   }
@@ -331,7 +331,7 @@ t.test('scans a CLOSE that hides many locks only up to the first piece of eviden
     const registration = registrationOf(genesis, `hidden${i}`, 'ann')
     const vote = voteFor(genesis, registration, { phase: 'precommit' })
     const votes = [toKnownVote({ vote, proof: proofOf(vote, 1, i + 1) })]
-    return { ...openSlot(verified({ kind: 'registration', registration } as const), 0), votes }
+    return { ...openSlot(markAsVerified({ kind: 'registration', registration } as const), 0), votes }
   })
   const keys = { signer: () => undefined, erase: () => undefined }
   const place = new OwnMembership({ keys, nodeKey: nodeKeyOf(0).publicKey, store: disk }, [genesis])

@@ -9,12 +9,12 @@ import type { ClaimOutcome, DriverDeps } from '../../cluster/ports.js'
 import { expectValidRegistration } from '../../cluster/rules/validity.js'
 import { DeferredOverlay } from '../../node/peers/peering.js'
 import { defaultSettings } from '../../node/settings.js'
-import { openStore } from '../../node/store/store.js'
+import { openNameStore } from '../../node/store/store.js'
 import { newestManifestOf } from '../../proto/members/manifest.js'
 import { openCertificate } from '../../proto/names/certificate.js'
 import { type RegistrationContent, signRegistration } from '../../proto/names/registration.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
-import { verified } from '../../proto/signatures/signatures.js'
+import { markAsVerified } from '../../proto/signatures/signatures.js'
 import { type CleanUp, temporaryDirectory } from '../node/support/directory.js'
 import { claimContent, labelBytes, testFederation, testOwner } from '../support/federation.js'
 import { matches } from '../support/matches.js'
@@ -38,7 +38,7 @@ function claim(name: string, owner: string, changes: Partial<RegistrationContent
 
 /** Starts a driver on a real store. Its turns run only when the test triggers them. */
 function drive(t: CleanUp, changes: Partial<DriverDeps> = {}, path = storePath(t)) {
-  const store = openStore(path, { nodeKey })
+  const store = openNameStore(path, { nodeKey })
   t.teardown(() => store.close())
   if (store.manifests().length === 0) store.addManifest(federation.chain[0])
   const deferred: (() => void)[] = []
@@ -62,7 +62,7 @@ function drive(t: CleanUp, changes: Partial<DriverDeps> = {}, path = storePath(t
   turn()
   const submit = (registration: ReturnType<typeof claim>) => {
     const answers: ClaimOutcome[] = []
-    const one = verified({ kind: 'registration', registration } as const)
+    const one = markAsVerified({ kind: 'registration', registration } as const)
     driver.submit(one, (answer) => answers.push(answer))
     return answers
   }

@@ -1,6 +1,6 @@
 /** Helpers for tests in which a first quorum decides a name. They record which member sends what to whom. */
 import type { Registration } from '../../proto/names/registration.js'
-import { verified } from '../../proto/signatures/signatures.js'
+import { markAsVerified } from '../../proto/signatures/signatures.js'
 import { nodeIdOf, type RigMember } from './driver-rig.js'
 
 /**
@@ -9,7 +9,7 @@ import { nodeIdOf, type RigMember } from './driver-rig.js'
  */
 export function submit(member: RigMember | undefined, registration: Registration): string[] {
   const outcomes: string[] = []
-  member?.driver.submit(verified({ kind: 'registration', registration }), ({ outcome }) =>
+  member?.driver.submit(markAsVerified({ kind: 'registration', registration }), ({ outcome }) =>
     outcomes.push(outcome),
   )
   member?.turns()

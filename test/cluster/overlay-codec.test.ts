@@ -11,7 +11,7 @@ import {
   encodePeerMessage,
   type WireMessage,
 } from '../../cluster/wire/peer-message.js'
-import { topicOf, topics } from '../../cluster/wire/topics.js'
+import { gossipTopicOf, topics } from '../../cluster/wire/topics.js'
 import { bytesToHex, equalBytes, hexToBytes } from '../../proto/basics/bytes.js'
 import { encode } from '../../proto/codec.js'
 import { signEpochClose, summariseCloseContent } from '../../proto/decisions/epoch-close.js'
@@ -60,15 +60,15 @@ t.test('every message kind survives a round trip', async (t) => {
 t.test('each message kind maps to at most one topic', async (t) => {
   for (const message of Object.values(messages)) {
     if (message.kind === 'cover-part') continue
-    const topic = topicOf(message)
+    const topic = gossipTopicOf(message)
     t.ok(topic === undefined || topics.includes(topic))
   }
   t.equal(
-    topicOf(messages['closing with its cover'] as never),
+    gossipTopicOf(messages['closing with its cover'] as never),
     undefined,
     'covers are for one node',
   )
-  t.equal(topicOf(messages.standing as never), undefined, 'unsigned words are not handed on')
+  t.equal(gossipTopicOf(messages.standing as never), undefined, 'unsigned words are not handed on')
 })
 
 t.test('the current encoding matches the test vectors byte for byte', async (t) => {

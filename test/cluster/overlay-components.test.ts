@@ -2,8 +2,8 @@
 import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
 import { createFrameReader, withLengthPrefix } from '../../cluster/overlay/framing.js'
-import { createPublisher, topicName } from '../../cluster/overlay/gossip.js'
-import { nodeIdOf, peerIdOf, privateKeyOf } from '../../cluster/overlay/identity.js'
+import { createBatchingPublisher, topicName } from '../../cluster/overlay/gossip.js'
+import { nodeIdOf, peerIdOf, deriveLibp2pPrivateKey } from '../../cluster/overlay/identity.js'
 import { createInboundFrames } from '../../cluster/overlay/inbound-frames.js'
 import { createPeerScores } from '../../cluster/overlay/peer-scores.js'
 import { createTokenBucket, strangerRate } from '../../cluster/overlay/stranger-rate-limits.js'
@@ -157,7 +157,7 @@ t.test('rate-limits gossip from a stranger, but not from a member', async (t) =>
 
 function recordingPublisher() {
   const sent: { topic: string; frame: Uint8Array }[] = []
-  const publisher = createPublisher(federationId, 10, (topic, frame) => sent.push({ topic, frame }))
+  const publisher = createBatchingPublisher(federationId, 10, (topic, frame) => sent.push({ topic, frame }))
   const read = () =>
     sent.map(({ topic, frame }) => ({
       topic,
@@ -210,7 +210,7 @@ t.test('a node key is a libp2p identity', async (t) => {
   const { publicKey } = testSigner('node of somebody')
   const node = bytesToHex(publicKey)
   t.equal(nodeIdOf(peerIdOf(node)), node)
-  const key = await privateKeyOf(seedOf('somebody'))
+  const key = await deriveLibp2pPrivateKey(seedOf('somebody'))
   t.strictSame(key.publicKey.raw, testSigner('somebody node').publicKey)
   t.throws(() => peerIdOf('00'))
 })

@@ -3,7 +3,7 @@ import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { KnownNode } from '../../cluster/overlay/open-overlay.js'
 import { encodePeerMessage } from '../../cluster/wire/peer-message.js'
-import { topicOf } from '../../cluster/wire/topics.js'
+import { gossipTopicOf } from '../../cluster/wire/topics.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { signEpochClose, summariseCloseContent } from '../../proto/decisions/epoch-close.js'
 import { labelBytes, testSigner } from '../support/federation.js'
@@ -21,7 +21,7 @@ async function openPair(t: CleanUp, labels: readonly [string, string]) {
     openNode(t, federationId, label, { known: () => known, faultInjection: true })
   const [a, b] = [await open(labels[0]), await open(labels[1])]
   known.push(knownAs(a), knownAs(b))
-  for (const { overlay } of [a, b]) overlay.knownChanged()
+  for (const { overlay } of [a, b]) overlay.onKnownNodesChanged()
   await until(() => areJoined(a, b))
   return { a, b, known, open }
 }
@@ -60,7 +60,7 @@ t.test('every message kind arrives, sent directly or broadcast', async (t) => {
   const stats = b.overlay.stats()
   t.equal(stats.peers[0]?.faults, 0)
   t.equal(stats.peers[0]?.messagesReceived, b.received.length)
-  const byGossip = samples.filter((one) => topicOf(one as PeerMessage) !== undefined).length
+  const byGossip = samples.filter((one) => gossipTopicOf(one as PeerMessage) !== undefined).length
   t.equal(a.overlay.stats().gossipMessagesSent, byGossip)
 })
 
@@ -152,7 +152,7 @@ t.test('reconnects to a restarted peer, at the same address or a new one', async
   const elsewhere = await open('restart 1')
   t.notSame(elsewhere.overlay.multiaddrs, again.overlay.multiaddrs)
   known.splice(1, 1, knownAs(elsewhere))
-  a.overlay.knownChanged()
+  a.overlay.onKnownNodesChanged()
   await until(() => areJoined(a, elsewhere))
   a.overlay.send(elsewhere.id, { kind: 'standing', epoch: 3, settled: true })
   await until(() => elsewhere.received.length === 1)
@@ -162,7 +162,7 @@ t.test('reconnects to a restarted peer, at the same address or a new one', async
 t.test('does not redial a node that was removed from the known nodes', async (t) => {
   const { a, b, known } = await openPair(t, ['gone 0', 'gone 1'])
   known.splice(0)
-  a.overlay.knownChanged()
+  a.overlay.onKnownNodesChanged()
   t.ok(areJoined(a, b), 'what stands, stands')
   await b.overlay.close()
   await until(() => a.overlay.peers().length === 0)
@@ -174,7 +174,7 @@ t.test('blocking a node disconnects it, and unblocking reconnects it', async (t)
   const { a, b } = await openPair(t, ['parted 0', 'parted 1'])
   a.overlay.setBlocked([b.id])
   await until(() => a.overlay.peers().length + b.overlay.peers().length === 0)
-  b.overlay.knownChanged()
+  b.overlay.onKnownNodesChanged()
   a.overlay.send(b.id, { kind: 'standing', epoch: 1, settled: true })
   // Waits long enough for a connection to form if one were allowed.
   await new Promise((resolve) => setTimeout(resolve, 500))

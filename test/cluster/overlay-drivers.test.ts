@@ -113,7 +113,7 @@ t.test('a member that restarts at another address resumes voting', async (t) => 
   const again = await openMember(t, meeting, member, { disk: first.disk })
   t.notSame(again.overlay.multiaddrs, meeting.places.get(second.id)?.multiaddrs)
   // In production, the member's presence would announce the new address.
-  for (const { overlay } of [third, fourth]) overlay.knownChanged()
+  for (const { overlay } of [third, fourth]) overlay.onKnownNodesChanged()
   t.equal((await waiting).outcome, 'certified')
   await until(() => knowsAll(again, ['waiting', ...named('before', 4)]))
 })

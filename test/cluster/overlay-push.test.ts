@@ -15,7 +15,7 @@ async function openPair(t: CleanUp, label: string, ofSecond: Partial<OverlayOpti
     ...ofSecond,
   })
   known.push(knownAs(a), knownAs(b))
-  for (const { overlay } of [a, b]) overlay.knownChanged()
+  for (const { overlay } of [a, b]) overlay.onKnownNodesChanged()
   await until(() => a.overlay.peers().includes(b.id) && b.overlay.peers().includes(a.id))
   return { a, b }
 }

@@ -6,7 +6,7 @@ import t, { type Test } from 'tap'
 import { createFrameReader, withLengthPrefix } from '../../cluster/overlay/framing.js'
 import { relayConcurrentMessagesMax, relayInFlightMax } from '../../cluster/overlay/limits.js'
 import type { KnownNode, OverlayOptions } from '../../cluster/overlay/open-overlay.js'
-import { relayProtocol } from '../../cluster/overlay/relay-streams.js'
+import { relayProtocolId } from '../../cluster/overlay/relay-streams.js'
 import { strangerRate } from '../../cluster/overlay/stranger-rate-limits.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { envelopeBytesMax, relayFrameBytesMax } from '../../proto/limits.js'
@@ -23,7 +23,7 @@ import { openStranger, type Stranger } from './overlay-stranger.js'
 import { federation } from './peer-samples.js'
 
 const { federationId } = federation
-const protocol = relayProtocol(federationId)
+const protocol = relayProtocolId(federationId)
 
 function messageOf(label: string, envelopeBytes = 100): RelayedMessage {
   return {
@@ -79,7 +79,7 @@ async function openPair(
   const a = await openNode(t, federationId, labels[0], { ...shared, ...ofFirst })
   const b = await openNode(t, federationId, labels[1], { ...shared, ...ofSecond })
   known.push(knownAs(a), knownAs(b))
-  for (const { overlay } of [a, b]) overlay.knownChanged()
+  for (const { overlay } of [a, b]) overlay.onKnownNodesChanged()
   await until(() => areJoined(a, b))
   return { a, b }
 }

@@ -23,8 +23,8 @@ import { realTimers } from '../../node/timers.js'
 import { asciiBytes, bytesToHex } from '../../proto/basics/bytes.js'
 import { newestManifestOf } from '../../proto/members/manifest.js'
 import { type Registration, signRegistration } from '../../proto/names/registration.js'
-import { type Signer, verified } from '../../proto/signatures/signatures.js'
-import { createDisk, type Disk } from '../../tools/simulator/disk.js'
+import { type Signer, markAsVerified } from '../../proto/signatures/signatures.js'
+import { createDisk, type SimulatedDisk } from '../../tools/simulator/disk.js'
 import {
   claimContent,
   labelBytes,
@@ -127,7 +127,7 @@ export function createRigNetwork(count: number, label: string): RigNetwork {
   return { federation: testFederation(count, undefined, label), places: new Map() }
 }
 
-function newDisk({ federation }: RigNetwork, nodeKey: Uint8Array): Disk {
+function newDisk({ federation }: RigNetwork, nodeKey: Uint8Array): SimulatedDisk {
   return createDisk({
     nodeKey,
     genesis: federation.chain[0],
@@ -213,7 +213,7 @@ export async function openMember(
     new Promise<ClaimOutcome>((resolve) => {
       const { manifest } = newestManifestOf(federation.chain)
       expectValidRegistration(registration, manifest, undefined, nodeSignatures)
-      driver.submit(verified({ kind: 'registration', registration }), resolve)
+      driver.submit(markAsVerified({ kind: 'registration', registration }), resolve)
     })
   return { ...node, received, connected, driver, disk, register, stop }
 }
@@ -231,7 +231,7 @@ export async function openFederation(
   for (const member of meeting.federation.members) {
     members.push(await openMember(t, meeting, member, { options, settings }))
   }
-  for (const { overlay } of members) overlay.knownChanged()
+  for (const { overlay } of members) overlay.onKnownNodesChanged()
   await until(() => members.every(({ overlay }) => overlay.peers().length === count - 1))
   return { meeting, members }
 }

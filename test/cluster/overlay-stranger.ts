@@ -11,8 +11,8 @@ import { multiaddr } from '@multiformats/multiaddr'
 import { createLibp2p } from 'libp2p'
 import { withLengthPrefix } from '../../cluster/overlay/framing.js'
 import { topicName } from '../../cluster/overlay/gossip.js'
-import { privateKeyOf } from '../../cluster/overlay/identity.js'
-import { syncProtocol } from '../../cluster/overlay/sync-streams.js'
+import { deriveLibp2pPrivateKey } from '../../cluster/overlay/identity.js'
+import { syncProtocolId } from '../../cluster/overlay/sync-streams.js'
 import { type Topic, topics } from '../../cluster/wire/topics.js'
 import { asciiBytes, bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
 import { until } from '../support/until.js'
@@ -43,14 +43,14 @@ export async function openNonReadingPeer(
   label: string,
 ) {
   const libp2p = await createLibp2p({
-    privateKey: await privateKeyOf(seedOf(label)),
+    privateKey: await deriveLibp2pPrivateKey(seedOf(label)),
     transports: [tcp()],
     connectionEncrypters: [noise()],
     streamMuxers: [yamux()],
     services: { identify: identify() },
   })
   t.teardown(() => libp2p.stop())
-  for (const protocol of [meshProtocol, syncProtocol(federationId)]) {
+  for (const protocol of [meshProtocol, syncProtocolId(federationId)]) {
     await libp2p.handle(protocol, (stream) => stream.pause())
   }
   const connection = await libp2p.dial(node.overlay.multiaddrs.map((text) => multiaddr(text)))
@@ -69,7 +69,7 @@ export async function openStranger(
   federationId: Uint8Array,
   label: string,
 ): Promise<Stranger> {
-  const privateKey = await privateKeyOf(seedOf(label))
+  const privateKey = await deriveLibp2pPrivateKey(seedOf(label))
   const names = topics.map((topic) => topicName(federationId, topic))
   const libp2p: Libp2p<{ gossip: GossipSub }> = await createLibp2p({
     privateKey,
@@ -90,7 +90,7 @@ export async function openStranger(
   })
   t.teardown(() => libp2p.stop())
   const { gossip } = libp2p.services
-  const protocol = syncProtocol(federationId)
+  const protocol = syncProtocolId(federationId)
   // The stranger never reads incoming streams.
   await libp2p.handle(protocol, (stream) => stream.pause())
   for (const name of names) gossip.subscribe(name)

@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto'
 import { withLengthPrefix } from '../../cluster/overlay/framing.js'
 import { topicName } from '../../cluster/overlay/gossip.js'
-import { syncProtocol } from '../../cluster/overlay/sync-streams.js'
+import { syncProtocolId } from '../../cluster/overlay/sync-streams.js'
 import { decodePeerFrame, encodePeerFrame } from '../../cluster/wire/peer-frame.js'
 import { encodePeerMessage } from '../../cluster/wire/peer-message.js'
 import { topics } from '../../cluster/wire/topics.js'
@@ -144,7 +144,7 @@ export function makePeerVectors() {
     about: 'Made by test/cluster/make-peer-vectors.ts; bytes are hex. docs/protocol/peer-wire.md.',
     federationId: bytesToHex(federationId),
     topics: Object.fromEntries(topics.map((topic) => [topic, topicName(federationId, topic)])),
-    protocol: syncProtocol(federationId),
+    protocol: syncProtocolId(federationId),
     messages: Object.fromEntries(
       Object.entries(byName).map(([name, bytes]) => [name, bytesToHex(bytes)]),
     ),

@@ -1,7 +1,7 @@
 /** Table tests for docs/protocol/deciding.md, "5. Propose and answer". slot-rows.ts explains the notation. */
 import t from 'tap'
-import { proposerOf } from '../../cluster/rules/proposer.js'
-import { step } from '../../cluster/rules/step.js'
+import { proposerIndexOf } from '../../cluster/rules/proposer.js'
+import { applyInputAndRules } from '../../cluster/rules/step.js'
 import {
   checkRows,
   contextOf,
@@ -23,11 +23,11 @@ t.test('rule 5: the proposer of round r is members[(slot hash + r) mod n]', asyn
     [10, 3, 1],
     [1, 9, 0],
   ] as const) {
-    t.equal(proposerOf(slot, round, members), proposer, `n = ${members}, r = ${round}`)
+    t.equal(proposerIndexOf(slot, round, members), proposer, `n = ${members}, r = ${round}`)
   }
   const largest = new Uint8Array(32).fill(255)
-  t.equal(proposerOf(largest, 0, 7), Number((2n ** 256n - 1n) % 7n))
-  t.equal(proposerOf(largest, 4, 64), Number((2n ** 256n + 3n) % 64n))
+  t.equal(proposerIndexOf(largest, 0, 7), Number((2n ** 256n - 1n) % 7n))
+  t.equal(proposerIndexOf(largest, 4, 64), Number((2n ** 256n + 3n) % 64n))
 })
 
 /** The state at the end of round 0, just before round 1, in which member 1 proposes. */
@@ -372,12 +372,12 @@ t.test('rule 5: a member answers a proposal according to its lock', async (t) =>
 
 t.test('does not repeat a proposal that it made before a crash', async (t) => {
   const slot = slotOf({ round: 4, knows: 'a b', proposals: ['0 proposes 4 b'] })
-  const { proposes, casts } = step(slot, { kind: 'wake' }, contextOf({}))
+  const { proposes, casts } = applyInputAndRules(slot, { kind: 'wake' }, contextOf({}))
   t.strictSame(proposes, [])
   t.strictSame(
     casts.map(({ value }) => letterOf(value)),
     ['b'],
   )
   const proposal = proposalOf(0, 4, 'b')
-  t.strictSame(step(slot, { kind: 'proposal', proposal }, contextOf({})).conflicts, [])
+  t.strictSame(applyInputAndRules(slot, { kind: 'proposal', proposal }, contextOf({})).conflicts, [])
 })

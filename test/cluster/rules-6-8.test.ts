@@ -1,7 +1,7 @@
 /** Table tests for rules 6 to 8 of docs/protocol/deciding.md, "The rules". slot-rows.ts explains the notation. */
 import t from 'tap'
 import { messagesToResend } from '../../cluster/rules/retransmission.js'
-import { step } from '../../cluster/rules/step.js'
+import { applyInputAndRules } from '../../cluster/rules/step.js'
 import {
   checkRows,
   claimOf,
@@ -166,7 +166,7 @@ t.test('rule 8: counts both votes of an equivocating member', async (t) =>
 t.test('rule 8: timeouts grow with the round', async (t) => {
   const waits = [0, 1, 7].map((round) => {
     const timer = { epoch: tableEpoch, round, step: 'precommit', afterMs: 0 } as const
-    const { timers } = step(
+    const { timers } = applyInputAndRules(
       slotOf({ round, step: 'precommit' }),
       { kind: 'timeout', timer },
       contextOf({}),

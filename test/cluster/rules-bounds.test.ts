@@ -4,7 +4,7 @@
  */
 import t from 'tap'
 import { type Slot, valueOfClaim } from '../../cluster/rules/slot.js'
-import { acceptsClaim } from '../../cluster/rules/slot-opening.js'
+import { isClaimWorthVerifying } from '../../cluster/rules/slot-opening.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { claimOf, type Given, letterOf, play, slotOf } from './slot-rows.js'
 
@@ -107,7 +107,7 @@ t.test('keeps the polkas of the lock and the valid value in addition to the vote
 })
 
 function takes(slot: Slot): string {
-  return letters.filter((letter) => acceptsClaim(slot, valueOfClaim(claimOf(letter)))).join(' ')
+  return letters.filter((letter) => isClaimWorthVerifying(slot, valueOfClaim(claimOf(letter)))).join(' ')
 }
 
 t.test('accepts only a few rival claims, and after voting only referenced ones', async (t) => {

@@ -2,17 +2,17 @@
 import t from 'tap'
 import {
   closeContentOf,
-  epochOf,
-  highestLocks,
+  epochInfoOf,
+  highestRoundLockBySlot,
   type LockWithClaim,
-  settleSlots,
+  restartUndecidedSlots,
 } from '../../cluster/rules/close-and-settle.js'
 import { type Slot, type ValidClaim, valueOfClaim } from '../../cluster/rules/slot.js'
-import { openSlot, restartSlot } from '../../cluster/rules/slot-opening.js'
-import { step } from '../../cluster/rules/step.js'
+import { openSlot, restartSlotInNewEpoch } from '../../cluster/rules/slot-opening.js'
+import { applyInputAndRules } from '../../cluster/rules/step.js'
 import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
 import {
-  type Lock,
+  type SlotLock,
   signEpochClose,
   summariseCloseContent,
   verifyCloseContent,
@@ -21,7 +21,7 @@ import {
 import type { Vote } from '../../proto/decisions/votes.js'
 import { newestManifestOf } from '../../proto/members/manifest.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
-import { verified } from '../../proto/signatures/signatures.js'
+import { markAsVerified } from '../../proto/signatures/signatures.js'
 import {
   certify,
   claimName,
@@ -51,7 +51,7 @@ const { federationId, chain, members } = federation
 /** Builds a slot of epoch 0. If `lockedIn` is given, it is locked in that round with real signed votes. */
 function realSlot(name: string, lockedIn: number | undefined): Slot {
   const registration = claimName(federation, name)
-  const claim: ValidClaim = verified({ kind: 'registration', registration } as const)
+  const claim: ValidClaim = markAsVerified({ kind: 'registration', registration } as const)
   const slot = openSlot(claim, 0)
   if (lockedIn === undefined) return slot
   const vote: Vote = {
@@ -103,7 +103,7 @@ t.test('a CLOSE contains the certified set and the lock of each undecided slot',
 
 t.test('a CLOSE omits the lock on the next manifest, which is already decided', async (t) => {
   const next = nextManifest(federation, members)
-  const claim: ValidClaim = verified({ kind: 'manifest', ...next } as const)
+  const claim: ValidClaim = markAsVerified({ kind: 'manifest', ...next } as const)
   const polka = { value: valueOfClaim(claim), epoch: 0, round: 1, prevotes: [] }
   const slot = { ...openSlot(claim, 0), locked: polka, valid: polka }
   t.strictSame(closeContentOf([], [slot, realSlot('zoe', 2)]).locks.length, 1)
@@ -221,7 +221,7 @@ const rows: readonly Row[] = [
   },
 ]
 
-function lockOf(text: string): Lock {
+function lockOf(text: string): SlotLock {
   const { epoch, round, prevotes } = parsePolka(text, 4)
   const claim = claimOf(text.slice(0, 1))
   if (claim.kind !== 'registration') throw new RangeError('A lock on a name')
@@ -229,14 +229,14 @@ function lockOf(text: string): Lock {
 }
 
 function settle({ given, shown, untimely, isDecided = false }: Row) {
-  const locks = highestLocks(shown.map((text) => ({ locks: text === '' ? [] : [lockOf(text)] })))
+  const locks = highestRoundLockBySlot(shown.map((text) => ({ locks: text === '' ? [] : [lockOf(text)] })))
   const slots = new Map<string, Slot>()
   if (given !== undefined) {
     const slot = slotOf(given)
     slots.set(slot.key, slot)
   }
   const { isTimely } = contextOf({ ...(untimely && { untimely }) })
-  return settleSlots(slots, locks, tableEpoch + 1, () => isDecided, isTimely)
+  return restartUndecidedSlots(slots, locks, tableEpoch + 1, () => isDecided, isTimely)
 }
 
 /** The initial state of a slot in a new epoch, before any vote or proposal. */
@@ -277,7 +277,7 @@ t.test('each undecided slot adopts the lock of the highest round', async (t) => 
 })
 
 t.test('an adopted lock carries the polka that proves it', async (t) => {
-  const locks = highestLocks([{ locks: [lockOf('b@2.1')] }, { locks: [lockOf('b@2.1')] }])
+  const locks = highestRoundLockBySlot([{ locks: [lockOf('b@2.1')] }, { locks: [lockOf('b@2.1')] }])
   const [held] = [...locks.values()] as [LockWithClaim]
   t.equal(held.polka.prevotes.length, 3)
   t.equal(valueOfClaim(held.claim), held.polka.value)
@@ -295,10 +295,10 @@ t.test(
       proposals: ['1 proposes 5 a'],
       timers: { prevote: true, precommit: true },
     }
-    const slot = restartSlot(slotOf(given), undefined, tableEpoch + 1, () => true)
+    const slot = restartSlotInNewEpoch(slotOf(given), undefined, tableEpoch + 1, () => true)
     t.strictSame(beginningOf(slot), beginning)
     if (slot === undefined) throw new Error('It is locked')
-    const { casts } = step(slot, { kind: 'wake' }, contextOf({ epoch: tableEpoch + 1 }))
+    const { casts } = applyInputAndRules(slot, { kind: 'wake' }, contextOf({ epoch: tableEpoch + 1 }))
     t.strictSame(
       casts.map(({ phase, round, value }) => `${phase} ${round} ${letterOf(value)}`),
       ['prevote 0 b'],
@@ -315,13 +315,13 @@ t.test("keeps the new epoch's votes from members that settled earlier", async (t
     votes: ['1 prevotes 0 a', '2 prevotes 0 a'],
     proposals: ['1 proposes 1 a'],
   })
-  const slot = restartSlot(early, undefined, 3, () => true)
+  const slot = restartSlotInNewEpoch(early, undefined, 3, () => true)
   if (slot === undefined) throw new Error('Its claim passes')
   t.equal(slot.votes.length, 2)
   t.equal(slot.proposals.length, 1)
-  const { casts } = step(slot, { kind: 'wake' }, contextOf({ epoch: 3 }))
+  const { casts } = applyInputAndRules(slot, { kind: 'wake' }, contextOf({ epoch: 3 }))
   t.equal(casts.length, 1)
-  const more = step(
+  const more = applyInputAndRules(
     { ...slot, step: 'prevote' },
     { kind: 'votes', votes: [voteOf(0, 'prevote', 0, 'a')] },
     contextOf({ epoch: 3 }),
@@ -331,16 +331,16 @@ t.test("keeps the new epoch's votes from members that settled earlier", async (t
 
 t.test('votes of different epochs never add up', async (t) => {
   const old = slotOf({ step: 'prevote', votes: ['1 prevotes 0 a', '2 prevotes 0 a'] })
-  const slot = restartSlot(old, undefined, tableEpoch + 1, () => true)
+  const slot = restartSlotInNewEpoch(old, undefined, tableEpoch + 1, () => true)
   if (slot === undefined) throw new Error('Its claim passes')
   const next = contextOf({ epoch: tableEpoch + 1 })
-  const { slot: after } = step(slot, { kind: 'votes', votes: [voteOf(3, 'prevote', 0, 'a')] }, next)
+  const { slot: after } = applyInputAndRules(slot, { kind: 'votes', votes: [voteOf(3, 'prevote', 0, 'a')] }, next)
   t.equal(after.valid, undefined)
 })
 
 t.test("derives the rules' view of an epoch from its manifest", async (t) => {
   const { manifest } = newestManifestOf(extendFederation(federation).chain)
-  t.strictSame(epochOf(manifest, 2, true), {
+  t.strictSame(epochInfoOf(manifest, 2, true), {
     number: 1,
     members: 4,
     quorum: 3,

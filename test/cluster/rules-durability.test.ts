@@ -3,7 +3,7 @@
  * anything is sent (docs/protocol/deciding.md, "Rounds and steps"). slot-rows.ts explains the notation.
  */
 import t from 'tap'
-import { step } from '../../cluster/rules/step.js'
+import { applyInputAndRules } from '../../cluster/rules/step.js'
 import { contextOf, type Given, parseInput, slotOf } from './slot-rows.js'
 
 interface Row {
@@ -106,7 +106,7 @@ t.test(
   'marks exactly those steps as durable that must reach the disk before anything is sent',
   async (t) => {
     for (const { says, self = 0, given, when, isDurable } of rows) {
-      const { durable } = step(slotOf(given), parseInput(when, 4), contextOf({ self }))
+      const { durable } = applyInputAndRules(slotOf(given), parseInput(when, 4), contextOf({ self }))
       t.equal(durable, isDurable, says)
     }
   },

@@ -3,14 +3,14 @@
  * handled as a refusal.
  */
 import t from 'tap'
-import { assertCast } from '../../cluster/rules/invariants.js'
+import { assertMayCastVote } from '../../cluster/rules/invariants.js'
 import { MutableSlot } from '../../cluster/rules/mutable-slot.js'
 import type { Slot } from '../../cluster/rules/slot.js'
 import { openSlot } from '../../cluster/rules/slot-opening.js'
-import { step } from '../../cluster/rules/step.js'
+import { applyInputAndRules } from '../../cluster/rules/step.js'
 import { AssertionError, assert } from '../../proto/basics/assert.js'
 import { catchRefusal, RefusedError } from '../../proto/errors.js'
-import { verified } from '../../proto/signatures/signatures.js'
+import { markAsVerified } from '../../proto/signatures/signatures.js'
 import { matches } from '../support/matches.js'
 import {
   claimMessage,
@@ -57,7 +57,7 @@ const unsound: readonly { readonly says: string; readonly slot: Slot }[] = [
 for (const { says, slot } of unsound) {
   t.test(says, async (t) => {
     const wake = () =>
-      step({ ...slot, round: 1, step: 'precommit' }, { kind: 'wake' }, contextOf({}))
+      applyInputAndRules({ ...slot, round: 1, step: 'precommit' }, { kind: 'wake' }, contextOf({}))
     t.throws(wake, new AssertionError(`Broken: ${says}`))
   })
 }
@@ -112,7 +112,7 @@ const votes: readonly Vote[] = [
 for (const { says, given, phase, value, broken } of votes) {
   t.test(`${says} ${broken === undefined ? 'may' : 'must not'} be cast`, async (t) => {
     const draft = new MutableSlot(slotOf(given), contextOf({}))
-    const cast = () => assertCast(draft, phase, valueNamed(value))
+    const cast = () => assertMayCastVote(draft, phase, valueNamed(value))
     if (broken === undefined) t.doesNotThrow(cast)
     else t.throws(cast, { name: 'AssertionError', message: broken })
   })
@@ -123,7 +123,7 @@ t.test(
   async (t) => {
     const genesis = genesisOf(4)
     const registration = registrationOf(genesis, 'alice', 'ann')
-    const claim = verified({ kind: 'registration', registration } as const)
+    const claim = markAsVerified({ kind: 'registration', registration } as const)
     // The slot is locked on a claim that it does not hold.
     const slot: Slot = {
       ...openSlot(claim, 0),

@@ -18,9 +18,9 @@ import {
   type UnsignedVote,
   valueOfClaim,
 } from '../../cluster/rules/slot.js'
-import { acceptsClaim, openSlot, restartSlot } from '../../cluster/rules/slot-opening.js'
-import { step } from '../../cluster/rules/step.js'
-import { quorumOf } from '../../proto/decisions/quorum.js'
+import { isClaimWorthVerifying, openSlot, restartSlotInNewEpoch } from '../../cluster/rules/slot-opening.js'
+import { applyInputAndRules } from '../../cluster/rules/step.js'
+import { quorumSizeOf } from '../../proto/decisions/quorum.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
 import {
   claimOf,
@@ -154,7 +154,7 @@ class Subject {
       }
       case 'claim': {
         const claim = claimOf(happened.letter)
-        return acceptsClaim(this.slot, valueOfClaim(claim)) ? [{ kind: 'claim', claim }] : []
+        return isClaimWorthVerifying(this.slot, valueOfClaim(claim)) ? [{ kind: 'claim', claim }] : []
       }
       case 'proposal': {
         const at = now + happened.ahead
@@ -191,7 +191,7 @@ class Subject {
 
   /** Builds a polka from the votes of other members only, because this member's vote cannot be forged. */
   #polka(letter: string, id: { epoch: number; round: number }): Polka | undefined {
-    const quorum = quorumOf(this.members)
+    const quorum = quorumSizeOf(this.members)
     const voters = this.#others.slice(-quorum)
     if (voters.length < quorum) return undefined
     return { value: valueNamed(letter) ?? '', ...id, prevotes: voters.map(emptyProof) }
@@ -211,7 +211,7 @@ class Subject {
     const lock = isHigher ? { polka, claim: claimOf(shown?.letter ?? '') } : undefined
     // Votes that are unsigned when the epoch closes are never signed.
     this.#unsigned.length = 0
-    const next = restartSlot(this.slot, lock, epoch + 1, this.context.isTimely)
+    const next = restartSlotInNewEpoch(this.slot, lock, epoch + 1, this.context.isTimely)
     if (next === undefined) return
     expect(next.round === 0 && next.step === 'propose', 'a new epoch begins at its beginning')
     this.#checkRise(this.slot, next)
@@ -223,7 +223,7 @@ class Subject {
   apply(input: SlotInput): void {
     if (this.decided) return
     const before = this.slot
-    const output = step(before, input, this.context)
+    const output = applyInputAndRules(before, input, this.context)
     this.#checkRise(before, output.slot)
     for (const cast of output.casts) this.#onCast(cast, before, output)
     for (const propose of output.proposes) this.#onPropose(propose, output.slot)
@@ -306,7 +306,7 @@ class Subject {
   #checkDecision({ decided }: StepOutput): void {
     if (decided === undefined) return
     const voters = decided.precommits.map(({ member }) => member)
-    expect(voters.length === quorumOf(this.members), 'q precommits decide')
+    expect(voters.length === quorumSizeOf(this.members), 'q precommits decide')
     expect(
       voters.every((one, i) => i === 0 || one > (voters[i - 1] ?? 0)),
       'by rising member',

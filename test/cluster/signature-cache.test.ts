@@ -3,7 +3,7 @@ import t from 'tap'
 import { withSignatureCache } from '../../cluster/signature-cache.js'
 import { asciiBytes } from '../../proto/basics/bytes.js'
 import { ed25519Signer, portableSignatures } from '../../proto/signatures/portable-signatures.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 
 const signer = ed25519Signer(new Uint8Array(32).fill(1))
 const other = ed25519Signer(new Uint8Array(32).fill(2))
@@ -11,7 +11,7 @@ const message = asciiBytes('message')
 
 function counting() {
   const counts = { ed25519: 0, p256: 0 }
-  const signatures: Signatures = {
+  const signatures: SignatureVerifier = {
     verifyEd25519(...checked) {
       counts.ed25519 += 1
       return portableSignatures.verifyEd25519(...checked)
@@ -31,7 +31,7 @@ function changed(bytes: Uint8Array, at: number): Uint8Array {
 }
 
 /** Checks that changing the key, the message or the signature misses the cache and fails verification. */
-function refusesOthers(t: Tap, signatures: Signatures, signature: Uint8Array): void {
+function refusesOthers(t: Tap, signatures: SignatureVerifier, signature: Uint8Array): void {
   t.notOk(signatures.verifyEd25519(other.publicKey, message, signature), 'another key')
   t.notOk(signatures.verifyEd25519(signer.publicKey, changed(message, 0), signature), 'a message')
   for (const at of [0, 31, 32, 63]) {

@@ -7,7 +7,7 @@ import type { Test } from 'tap'
 import type { SlotInput } from '../../cluster/rules/inputs.js'
 import type { Equivocation } from '../../cluster/rules/mutable-slot.js'
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
-import { proposerOf } from '../../cluster/rules/proposer.js'
+import { proposerIndexOf } from '../../cluster/rules/proposer.js'
 import {
   type Hex,
   type KnownProposal,
@@ -21,14 +21,14 @@ import {
   type ValidClaim,
   valueOfClaim,
 } from '../../cluster/rules/slot.js'
-import { acceptsClaim, openSlot } from '../../cluster/rules/slot-opening.js'
-import { step } from '../../cluster/rules/step.js'
+import { isClaimWorthVerifying, openSlot } from '../../cluster/rules/slot-opening.js'
+import { applyInputAndRules } from '../../cluster/rules/step.js'
 import { asciiBytes } from '../../proto/basics/bytes.js'
-import { faultsTolerated, quorumOf } from '../../proto/decisions/quorum.js'
+import { faultsTolerated, quorumSizeOf } from '../../proto/decisions/quorum.js'
 import type { RoundId } from '../../proto/decisions/rounds.js'
 import type { VoteProof } from '../../proto/decisions/votes.js'
-import { nameSlot } from '../../proto/names/registration.js'
-import { verified } from '../../proto/signatures/signatures.js'
+import { nameSlotId } from '../../proto/names/registration.js'
+import { markAsVerified } from '../../proto/signatures/signatures.js'
 import { claimName, labelBytes, testFederation } from '../support/federation.js'
 
 /** The default epoch of slots in tables. It is above 0 so that rows can refer to earlier epochs. */
@@ -40,8 +40,8 @@ const federation = testFederation(4)
 const contestedName = (() => {
   for (let i = 0; ; i++) {
     const name = `alice${i}`
-    const slot = nameSlot(federation.federationId, name, 0)
-    if ([3, 4, 5, 7, 10].every((members) => proposerOf(slot, 0, members) === 0)) return name
+    const slot = nameSlotId(federation.federationId, name, 0)
+    if ([3, 4, 5, 7, 10].every((members) => proposerIndexOf(slot, 0, members) === 0)) return name
   }
 })()
 
@@ -53,7 +53,7 @@ const claims = new Map<string, ValidClaim>(
     .map((letter): ValidClaim => {
       const nonce = labelBytes(`nonce ${letter}`, 16)
       const registration = claimName(federation, contestedName, { nonce })
-      return verified({ kind: 'registration', registration } as const)
+      return markAsVerified({ kind: 'registration', registration } as const)
     })
     .sort((one, two) => (valueOfClaim(one) < valueOfClaim(two) ? -1 : 1))
     .map((claim, i) => [letters[i] ?? '', claim]),
@@ -88,7 +88,7 @@ export function emptyProof(member: number): VoteProof {
 
 /** Builds a polka from the prevotes of the last q members. */
 export function polkaOf(letter: string, { epoch, round }: RoundId, members = 4): Polka {
-  const quorum = quorumOf(members)
+  const quorum = quorumSizeOf(members)
   const prevotes = Array.from({ length: quorum }, (_, i) => emptyProof(members - quorum + i))
   return { value: valueOfClaim(claimOf(letter)), epoch, round, prevotes }
 }
@@ -111,7 +111,7 @@ export function proposalOf(
   const value = valueOfClaim(claimOf(letter))
   const { registration } = claimOf(letter) as ValidClaim & { kind: 'registration' }
   const said = `${member} ${round} ${letter} ${validRound?.epoch}.${validRound?.round}`
-  const proposal = verified({
+  const proposal = markAsVerified({
     federationId: federation.federationId,
     epoch: tableEpoch,
     slot: registration.slot,
@@ -194,7 +194,7 @@ export function contextOf({
     epoch: {
       number: epoch,
       members,
-      quorum: quorumOf(members),
+      quorum: quorumSizeOf(members),
       faults: faultsTolerated(members),
       self,
       votes,
@@ -239,7 +239,7 @@ export function play(row: Row): { readonly outcome: Outcome; readonly slot: Slot
 
   function feed(input: SlotInput): void {
     if (slot === undefined || said.decided !== undefined) return
-    const output = step(slot, input, context)
+    const output = applyInputAndRules(slot, input, context)
     slot = output.slot
     said.casts.push(...output.casts.map(castText))
     said.proposes.push(...output.proposes.map(proposeText))
@@ -269,7 +269,7 @@ export function play(row: Row): { readonly outcome: Outcome; readonly slot: Slot
     }
     if (slot === undefined) throw new RangeError('A row begins with its claim, or a given slot')
     const input = parseInput(one, members)
-    if (input.kind === 'claim' && !acceptsClaim(slot, valueOfClaim(input.claim))) continue
+    if (input.kind === 'claim' && !isClaimWorthVerifying(slot, valueOfClaim(input.claim))) continue
     feed(input)
   }
   if (slot === undefined) throw new RangeError('A row has an input')

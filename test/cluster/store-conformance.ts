@@ -4,7 +4,7 @@ import type {
   CloseWithContent,
   MemberStore,
   StoredCertificate,
-  Writes,
+  TurnWrites,
 } from '../../cluster/ports.js'
 import { emptySummary, rangeSetOf } from '../../cluster/rules/range-set.js'
 import { bytesToHex, compareBytes, equalBytes } from '../../proto/basics/bytes.js'
@@ -19,7 +19,7 @@ import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import { signVoucher } from '../../proto/members/voucher.js'
 import { type Certificate, encodeCertificate } from '../../proto/names/certificate.js'
 import { signRegistration } from '../../proto/names/registration.js'
-import { verified } from '../../proto/signatures/signatures.js'
+import { markAsVerified } from '../../proto/signatures/signatures.js'
 import { voucher } from '../proto/samples.js'
 import { certify, claimContent, claimName, testOwner } from '../support/federation.js'
 import {
@@ -50,7 +50,7 @@ export interface OpenedStore {
  */
 export type OpenStore = (nodeKey: Uint8Array) => OpenedStore
 
-export const noWrites: Writes = {
+export const noWrites: TurnWrites = {
   batchNumbers: [],
   slots: [],
   dropped: [],
@@ -72,7 +72,7 @@ function coveredClosing(member: number, cover: CloseContentPart): CloseWithConte
   if (signer === undefined) throw new RangeError(`No member ${member}`)
   const { federationId } = federation
   const content = { federationId, epoch: 0, member, ...summariseCloseContent(cover) }
-  return { closing: verified(signEpochClose(content, signer)), cover: verified(cover) }
+  return { closing: markAsVerified(signEpochClose(content, signer)), cover: markAsVerified(cover) }
 }
 
 export function storeConformance(t: Test, name: string, open: OpenStore): void {
@@ -82,7 +82,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     t.teardown(() => opened.close())
     let durable = 0
     let { store } = opened
-    const commit = (writes: Partial<Writes>) => {
+    const commit = (writes: Partial<TurnWrites>) => {
       store.commit({ ...noWrites, ...writes }, () => {
         durable += 1
       })
@@ -333,9 +333,9 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     one.commit({ coverPages: [page(2 * partCertifiedMax)], mayBeLost: true })
     t.strictSame(one.store.closings(0), [], 'pages alone are no CLOSE')
     const certified = one.store.coverPages(0, 2, names.length)
-    one.commit({ closings: [{ closing, cover: verified({ certified, locks: [lock] }) }] })
+    one.commit({ closings: [{ closing, cover: markAsVerified({ certified, locks: [lock] }) }] })
     const { closing: twin } = coveredClosing(1, { certified: names, locks: [] })
-    one.commit({ closings: [{ closing: twin, cover: verified({ certified, locks: [] }) }] })
+    one.commit({ closings: [{ closing: twin, cover: markAsVerified({ certified, locks: [] }) }] })
     for (const store of one.lives()) {
       const byMember = [...store.closings(0)].sort((a, b) => a.closing.member - b.closing.member)
       t.ok(areSame(byMember[0]?.cover.certified, names), 'the same names on one set of pages')

@@ -8,7 +8,7 @@ import {
   valueOfClaim,
 } from '../../cluster/rules/slot.js'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
-import type { Lock } from '../../proto/decisions/epoch-close.js'
+import type { SlotLock } from '../../proto/decisions/epoch-close.js'
 import type { Evidence } from '../../proto/decisions/evidence.js'
 import { type Proposal, signProposal } from '../../proto/decisions/proposal.js'
 import {
@@ -18,9 +18,9 @@ import {
   type Vote,
   type VoteProof,
 } from '../../proto/decisions/votes.js'
-import { type Claim, claimSlot } from '../../proto/names/claim.js'
+import { type Claim, slotIdOfClaim } from '../../proto/names/claim.js'
 import { type Registration, signRegistration } from '../../proto/names/registration.js'
-import { verified } from '../../proto/signatures/signatures.js'
+import { markAsVerified } from '../../proto/signatures/signatures.js'
 import {
   claimContent,
   claimName,
@@ -49,7 +49,7 @@ const rival = signRegistration(
   0,
 )
 const claims = [contested, rival].map(
-  (registration): ValidClaim => verified({ kind: 'registration', registration }),
+  (registration): ValidClaim => markAsVerified({ kind: 'registration', registration }),
 )
 const [value, rivalValue] = claims.map(valueOfClaim) as [string, string]
 
@@ -79,7 +79,7 @@ function propose(member: number, round: number, validRound?: Polka): KnownPropos
   const signer = (members[member] as TestMember).voting(0)
   const content = { federationId, epoch: 0, slot: contested.slot, round, validRound: valid }
   const proposal: Proposal = signProposal({ ...content, value: contested.id }, member, signer)
-  return { round, value, validRound: valid, proposal: verified(proposal) }
+  return { round, value, validRound: valid, proposal: markAsVerified(proposal) }
 }
 
 /** Builds an empty slot in its first round. */
@@ -126,15 +126,15 @@ const nextClaim: Claim = {
   manifest: (next.chain[1] as (typeof next.chain)[0]).manifest,
   approvals: (next.chain[1] as (typeof next.chain)[0]).approvals,
 }
-const manifestPolka = polka(claimSlot(nextClaim), 0, valueOfClaim(nextClaim))
+const manifestPolka = polka(slotIdOfClaim(nextClaim), 0, valueOfClaim(nextClaim))
 
 /** The slot of the next manifest, locked in round 0. */
 export const manifestSlotSample: Slot = {
-  ...slotOf(claimSlot(nextClaim)),
+  ...slotOf(slotIdOfClaim(nextClaim)),
   step: 'precommit',
   locked: manifestPolka,
   valid: manifestPolka,
-  claims: new Map([[valueOfClaim(nextClaim), verified(nextClaim)]]),
+  claims: new Map([[valueOfClaim(nextClaim), markAsVerified(nextClaim)]]),
 }
 
 /** Returns the part of a slot that a store persists: only this member's own votes and proposals, and no timers. */
@@ -147,7 +147,7 @@ export function persistedPartOf(slot: Slot): Slot {
   }
 }
 
-export function lockOf(registration: Registration): Lock {
+export function lockOf(registration: Registration): SlotLock {
   const vote = voteOf(registration.slot, 1, 'prevote', bytesToHex(registration.id))
   return { registration, epoch: 0, round: 1, prevotes: testProofs(vote, members, quorum) }
 }

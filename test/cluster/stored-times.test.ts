@@ -7,7 +7,7 @@ const nodes = ['a', 'b', 'c', 'd']
 function reportsTo(times: StoredTimes, faults: number) {
   return (key: string, member: string, storedAtMs: number) => {
     times.add(key, member, storedAtMs)
-    return times.agreed(key, { nodes, faults })
+    return times.agreedStoredAtMs(key, { nodes, faults })
   }
 }
 

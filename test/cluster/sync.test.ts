@@ -1,12 +1,12 @@
 /** Tests catching up with one peer at a time, and the sync status. See docs/protocol/peer-wire.md, "Catching up". */
 import t from 'tap'
 import type { EncodedCertificate, PeerMessage } from '../../cluster/messages.js'
-import type { CertificateVerifier, DriverDeps, Writes } from '../../cluster/ports.js'
+import type { CertificateVerifier, DriverDeps, TurnWrites } from '../../cluster/ports.js'
 import { emptySummary } from '../../cluster/rules/range-set.js'
 import type { SlotRange } from '../../cluster/rules/reconciliation.js'
 import { messageCertificatesMax, wantedSlotsMax } from '../../proto/limits.js'
 import { type Certificate, encodeCertificate } from '../../proto/names/certificate.js'
-import type { Disk } from '../../tools/simulator/disk.js'
+import type { SimulatedDisk } from '../../tools/simulator/disk.js'
 import { labelBytes } from '../support/federation.js'
 import { matches } from '../support/matches.js'
 import {
@@ -39,9 +39,9 @@ function certificateFor(name: string): Certificate {
 const names = (count: number, prefix = 'name') =>
   Array.from({ length: count }, (_, i) => `${prefix}${i}`)
 
-function store(disk: Disk, held: readonly string[], storedAtMs = nowMs - 2 * reconcileMs): void {
+function store(disk: SimulatedDisk, held: readonly string[], storedAtMs = nowMs - 2 * reconcileMs): void {
   const nothing = { batchNumbers: [], slots: [], dropped: [], manifests: [], closings: [] }
-  const writes: Writes = {
+  const writes: TurnWrites = {
     ...nothing,
     evidence: [],
     certificates: held.map((name) => ({ certificate: certificateFor(name), storedAtMs })),

@@ -5,7 +5,7 @@ import {
   expectValidRegistration,
 } from '../../cluster/rules/validity.js'
 import { type Manifest, newestManifestOf } from '../../proto/members/manifest.js'
-import { findWork, workBits } from '../../proto/names/proof-of-work.js'
+import { searchProofOfWorkCounter, leadingZeroBitsOfWork } from '../../proto/names/proof-of-work.js'
 import {
   type Registration,
   type RegistrationContent,
@@ -213,7 +213,7 @@ t.test('the required proof of work is that of the epoch which the claim names', 
   const genesis = newestManifestOf(demanding.chain).manifest
   const owner = testOwner('owner of alice')
   const content = claimContent(demanding, 'alice')
-  const search = findWork(content, 6)
+  const search = searchProofOfWorkCounter(content, 6)
   let found = search.next()
   while (!found.done) found = search.next()
   const enough = signRegistration(content, owner, found.value)
@@ -238,7 +238,7 @@ t.test(
     const valid = (claim: Registration, superseded?: Registration) =>
       expectValidRegistration(claim, genesis, superseded, portableSignatures)
     const workFor = (content: RegistrationContent) => {
-      const search = findWork(content, 12)
+      const search = searchProofOfWorkCounter(content, 12)
       let found = search.next()
       while (!found.done) found = search.next()
       return found.value
@@ -248,7 +248,7 @@ t.test(
     const claim = signRegistration(content, alice, counter)
     t.equal(valid(claim), claim)
     const again = signRegistration({ ...content, epoch: 1, issuedAtMs: 9 }, alice, counter)
-    t.ok(workBits(again, counter) >= 12)
+    t.ok(leadingZeroBitsOfWork(again, counter) >= 12)
 
     const changed = { ...content, sequence: 1, previous: claim.id, action: 'update' } as const
     t.throws(() => valid(signRegistration(changed, alice, counter), claim), {

@@ -4,10 +4,10 @@
  */
 import t from 'tap'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { openGenesis } from '../../proto/members/manifest.js'
+import { verifyGenesisAndStartChain } from '../../proto/members/manifest.js'
 import { openCertificate } from '../../proto/names/certificate.js'
 import type { Registration } from '../../proto/names/registration.js'
-import { verified } from '../../proto/signatures/signatures.js'
+import { markAsVerified } from '../../proto/signatures/signatures.js'
 import { simulatedSignatures } from '../../tools/simulator/signatures.js'
 import {
   certificateOf,
@@ -65,7 +65,7 @@ t.test(
     const [first] = startFour(1)
     const order: string[] = []
     const one = registrationOf(genesis, name, 'ann')
-    first?.driver.submit(verified({ kind: 'registration', registration: one }), () => undefined)
+    first?.driver.submit(markAsVerified({ kind: 'registration', registration: one }), () => undefined)
     first?.turn()
     order.push(...(first?.sent() ?? []).map(({ message }) => message.kind))
     t.strictSame(order, ['claim', 'claim'], 'before its commit')
@@ -233,7 +233,7 @@ t.test(
     const stored = first?.disk.certificateOf(one.slot)?.certificate
     t.ok(stored)
     const { federationId } = genesis.manifest
-    const chain = [openGenesis(genesis, federationId, simulatedSignatures)] as const
+    const chain = [verifyGenesisAndStartChain(genesis, federationId, simulatedSignatures)] as const
     if (stored !== undefined)
       t.doesNotThrow(() => openCertificate(stored, chain[0], simulatedSignatures))
   },

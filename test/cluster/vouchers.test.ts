@@ -4,13 +4,13 @@
 
 import t from 'tap'
 import type { ClaimOutcome } from '../../cluster/ports.js'
-import { expectVoucher, expectVoucherDay } from '../../cluster/rules/voucher-validity.js'
+import { expectCurrentMemberVoucher, expectVoucherDay } from '../../cluster/rules/voucher-validity.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { dayOf } from '../../proto/basics/days.js'
+import { utcDayNumberOf } from '../../proto/basics/days.js'
 import { signVoucher } from '../../proto/members/voucher.js'
 import type { Registration } from '../../proto/names/registration.js'
-import { verified } from '../../proto/signatures/signatures.js'
-import type { Disk } from '../../tools/simulator/disk.js'
+import { markAsVerified } from '../../proto/signatures/signatures.js'
+import type { SimulatedDisk } from '../../tools/simulator/disk.js'
 import { matches } from '../support/matches.js'
 import {
   claimMessage,
@@ -27,7 +27,7 @@ import {
 } from './driver-rig.js'
 
 const genesis = genesisOf(4, { isByInvitation: true })
-const today = dayOf(rigTimeMs)
+const today = utcDayNumberOf(rigTimeMs)
 
 function voucherFor({ id }: Registration, number: number, member = 0, day = today) {
   const signer = nodeKeyOf(member)
@@ -83,7 +83,7 @@ t.test("refuses an owner's claim without a voucher at once", async (t) => {
     kind: 'registration',
     registration: registrationOf(genesis, 'ann', 'ann'),
   } as const
-  member?.driver.submit(verified(claim), (answer) => answers.push(answer))
+  member?.driver.submit(markAsVerified(claim), (answer) => answers.push(answer))
   member?.turns()
   matches(t, answers, [{ outcome: 'refused', refusal: { code: 'not-ready' } }])
   t.equal(member?.driver.status.undecided, 0)
@@ -144,7 +144,7 @@ t.test(
     ]
     for (const member of [first, second]) member.receive(3, vouched(ann, 7, 3), claimMessage(ann))
     const answers: ClaimOutcome[] = []
-    const rival = verified({ kind: 'registration', registration: bob } as const)
+    const rival = markAsVerified({ kind: 'registration', registration: bob } as const)
     first.driver.submit(rival, (answer) => answers.push(answer), voucherFor(bob, 7, 3))
     first.turns()
     matches(t, answers, [{ outcome: 'refused', refusal: { code: 'not-invited' } }])
@@ -178,11 +178,11 @@ t.test('accepted vouchers survive a restart after the clock was temporarily ahea
   let nowMs = rigTimeMs + 30 * 86_400_000
   const disk = newDisk(genesis)
   const firstDays: (number | undefined)[] = []
-  const commit: Disk['commit'] = (writes, onDurable) => {
+  const commit: SimulatedDisk['commit'] = (writes, onDurable) => {
     firstDays.push(writes.vouchers?.firstDay)
     disk.commit(writes, onDurable)
   }
-  const noting: Disk = Object.assign(Object.create(disk), { commit })
+  const noting: SimulatedDisk = Object.assign(Object.create(disk), { commit })
   const member = startMember(genesis, { now: () => nowMs, disk: noting })
   const [ann, bob] = [registrationOf(genesis, 'ann', 'ann'), registrationOf(genesis, 'bob', 'bob')]
   member.receive(1, vouched(ann, 5, 1, today + 30))
@@ -197,7 +197,7 @@ t.test('a voucher is valid for a week, and only if a member of its epoch signed 
   const ann = registrationOf(genesis, 'ann', 'ann')
   const codeAt = (day: number, member = 0) => {
     try {
-      expectVoucher(manifest, voucherFor(ann, 1, member, day), rigTimeMs)
+      expectCurrentMemberVoucher(manifest, voucherFor(ann, 1, member, day), rigTimeMs)
       return 'passes'
     } catch (error) {
       return (error as { code: string }).code
@@ -206,7 +206,7 @@ t.test('a voucher is valid for a week, and only if a member of its epoch signed 
   const days = [-8, -7, 0, 1, 2].map((day) => codeAt(today + day))
   t.strictSame(days, ['not-invited', 'passes', 'passes', 'passes', 'not-invited'])
   t.equal(codeAt(today, 4), 'not-invited')
-  t.throws(() => expectVoucher(manifest, undefined, rigTimeMs), { code: 'not-ready' })
+  t.throws(() => expectCurrentMemberVoucher(manifest, undefined, rigTimeMs), { code: 'not-ready' })
   t.throws(() => expectVoucherDay({ day: today - 7 }, rigTimeMs, 6), { code: 'not-invited' })
 })
 

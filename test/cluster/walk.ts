@@ -6,8 +6,8 @@
 import type { SlotInput } from '../../cluster/rules/inputs.js'
 import { messagesToResend } from '../../cluster/rules/retransmission.js'
 import { type Slot, valueOfClaim } from '../../cluster/rules/slot.js'
-import { acceptsClaim, openSlot } from '../../cluster/rules/slot-opening.js'
-import { step } from '../../cluster/rules/step.js'
+import { isClaimWorthVerifying, openSlot } from '../../cluster/rules/slot-opening.js'
+import { applyInputAndRules } from '../../cluster/rules/step.js'
 import { claimOf, contextOf, letterOf, parseInput, proposalOf, voteOf } from './slot-rows.js'
 
 const honest = [0, 2, 3] as const
@@ -106,7 +106,7 @@ class World {
 
   #receiveClaim(member: Member, letter: string): void {
     const claim = claimOf(letter)
-    if (acceptsClaim(this.#slot(member), valueOfClaim(claim))) {
+    if (isClaimWorthVerifying(this.#slot(member), valueOfClaim(claim))) {
       this.#feed(member, { kind: 'claim', claim })
     }
   }
@@ -121,7 +121,7 @@ class World {
     if (this.decided.has(member)) return
     const did = this.did.get(member) ?? []
     const before = this.#slot(member)
-    const output = step(before, input, contextOf({ self: member, epoch }))
+    const output = applyInputAndRules(before, input, contextOf({ self: member, epoch }))
     const { slot } = output
     this.slots.set(member, slot)
     for (const { kind, second } of output.conflicts) {

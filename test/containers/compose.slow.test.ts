@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import t from 'tap'
-import { engineArchitecture, makeImage } from '../../tools/release/image.js'
+import { dockerEngineArchitecture, buildDockerImageFile } from '../../tools/release/image.js'
 import { containing, matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
 import { clusterOf } from './cluster.js'
@@ -228,13 +228,13 @@ t.test('the cluster runs in containers', { skip }, async (t) => {
   /** Replaces the locally built image with one that is packed and loaded as for a release. */
   async function loadReleased() {
     const source = fileURLToPath(repositoryFile('.'))
-    const architecture = (await engineArchitecture(source)) === 'arm64' ? 'arm64' : 'amd64'
+    const architecture = (await dockerEngineArchitecture(source)) === 'arm64' ? 'arm64' : 'amd64'
     const file = join(home, 'image.tar.gz')
     process.env.NODE_IMAGE = nodeImage
     // With the current time no file is newer than the timestamp, so the engine recognises the layers of the base image
     // and need not unpack them.
     const seconds = Math.floor(Date.now() / 1_000)
-    await makeImage({ source, version, seconds, architecture, file })
+    await buildDockerImageFile({ source, version, seconds, architecture, file })
     await runOrThrow('docker', ['image', 'rm', image])
     await runOrThrow('docker', ['load', '--input', file])
     rmSync(file)

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import yargs, { type CommandModule } from 'yargs'
 import { runProgram } from '../../client/cli/program.js'
-import { completionCommand } from '../../client/platform/command-line/completion.js'
+import { createCompletionCommand } from '../../client/platform/command-line/completion.js'
 import { runInProcess } from '../node/support/program.js'
 import { silentTerminal } from '../support/silent-terminal.js'
 
@@ -161,7 +161,7 @@ async function loadClusterCommands(): Promise<readonly CommandModule[]> {
     files.map((file): Promise<Record<string, unknown>> => import(new URL(file, folder).href)),
   )
   const found = modules.flatMap((one) => Object.values(one)).filter(isCommand)
-  return [...found, completionCommand('rookery-cluster', () => {}) as CommandModule]
+  return [...found, createCompletionCommand('rookery-cluster', () => {}) as CommandModule]
 }
 
 function isCommand(exported: unknown): exported is CommandModule {

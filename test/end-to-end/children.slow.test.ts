@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import t, { type Test } from 'tap'
-import { startProgram } from '../../tools/cluster/child-program.js'
+import { startProgramUntilReady } from '../../tools/cluster/child-program.js'
 import { repositoryFile } from '../support/vectors.js'
 
 function temporaryFolder(t: Test): string {
@@ -103,7 +103,7 @@ t.test(
 t.test('a start can be aborted, and a failed start reports its reason', async (t) => {
   const folder = temporaryFolder(t)
   const start = (args: readonly string[], signal?: AbortSignal) =>
-    startProgram({
+    startProgramUntilReady({
       program: 'rookery-cluster',
       args,
       logFile: join(folder, 'log'),

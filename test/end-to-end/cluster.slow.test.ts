@@ -14,7 +14,7 @@ import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import type { ClusterOverview } from '../../tools/cluster/cluster.js'
 import { clusterPaths } from '../../tools/cluster/cluster-plan.js'
 import { askCluster } from '../../tools/cluster/control-client.js'
-import { isNodeHealthy, type NodeOverview, rowOf } from '../../tools/cluster/node-status.js'
+import { isNodeHealthy, type NodeOverview, nodeTableRowOf } from '../../tools/cluster/node-status.js'
 import { containing, matches } from '../support/matches.js'
 import { runProgram, startProgram } from '../support/run-program.js'
 
@@ -75,7 +75,7 @@ const namesAt = (seen: ClusterOverview, name: string) => Number(nodeIn(seen, nam
 
 /** Whether the status table shows each of the five nodes with all the others as peers. */
 const isMeshed = ({ nodes }: ClusterOverview) =>
-  nodes.every((node) => rowOf(node, 4, 0).peers === '4/4')
+  nodes.every((node) => nodeTableRowOf(node, 4, 0).peers === '4/4')
 
 function isAlive(pid: number | undefined): boolean {
   try {

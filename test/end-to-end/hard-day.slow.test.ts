@@ -10,15 +10,15 @@ import type { Message } from '../../client/messaging/events.js'
 import type { Messenger } from '../../client/messaging/messenger.js'
 import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { createLoggers } from '../../node/loggers.js'
-import { initialise } from '../../node/membership/new-data-directory.js'
+import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
 import { defaultSettings } from '../../node/settings.js'
 import { startNode } from '../../node/start-node.js'
 import { startLocalnet } from '../../tools/localnet/index.js'
 import {
-  claimName,
-  openPerson,
+  ensureNameRegistered,
+  openConnectedUser,
   openPersonMessenger,
-  type Person,
+  type ConnectedUser,
   type PersonEnvironment,
 } from '../../tools/people/person.js'
 import { temporaryFolder } from '../client/local-federation.js'
@@ -31,7 +31,7 @@ const topologyEndsMs = 8_000
 const writingMs = 1_000
 
 interface Talker {
-  readonly person: Person
+  readonly person: ConnectedUser
   readonly messenger: Messenger
   /** The received messages, in order. */
   readonly heard: Message[]
@@ -39,7 +39,7 @@ interface Talker {
 
 async function startNodeAt(t: Test, folder: string, apiUrl: string, gateway: string) {
   const dataDirectory = join(folder, 'node')
-  initialise({ dataDirectory, admissionBits: 4, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory, admissionBits: 4, quarantineMs: 0 })
   const node = await startNode({
     dataDirectory,
     settings: defaultSettings,
@@ -76,9 +76,9 @@ async function openTalker(
     homes: readonly Uint8Array[]
   },
 ): Promise<Talker> {
-  const person = await openPerson({ surroundings, name, folder, gateway })
+  const person = await openConnectedUser({ surroundings, name, folder, gateway })
   t.teardown(() => person.close())
-  await claimName(person, homes)
+  await ensureNameRegistered(person, homes)
   const heard: Message[] = []
   const messenger = await openPersonMessenger(person, {
     onEvent: (event) => {

@@ -7,8 +7,8 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { observe } from '../../tools/observe/observe.js'
-import { scratchFolder } from '../../tools/soak/scratch.js'
+import { runSoakAndAnalyseNodes } from '../../tools/observe/observe.js'
+import { ramDiskOrTempDirectory } from '../../tools/soak/scratch.js'
 import { formatFault } from '../../tools/soak/verdict.js'
 import { createNarrator } from '../../tools/start/narrator.js'
 
@@ -22,14 +22,14 @@ t.test(
   'every message arrives once, and no node can identify a contact of a careful user',
   async (t) => {
     // The path of a Unix socket must be short, so this is not the test's own (long) directory.
-    const directory = mkdtempSync(join(scratchFolder(), 'rookery-messages-'))
+    const directory = mkdtempSync(join(ramDiskOrTempDirectory(), 'rookery-messages-'))
     t.teardown(() => rmSync(directory, { recursive: true, force: true, maxRetries: 5 }))
     const told: string[] = []
     const tells = createNarrator((line) => {
       told.push(line)
       t.comment(line)
     })
-    const { truth, nodes, run } = await observe({
+    const { truth, nodes, run } = await runSoakAndAnalyseNodes({
       directory,
       users,
       messages,

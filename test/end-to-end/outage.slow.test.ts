@@ -10,7 +10,7 @@ import t from 'tap'
 import { connect } from '../../client/core/connect.js'
 import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { createLoggers } from '../../node/loggers.js'
-import { initialise } from '../../node/membership/new-data-directory.js'
+import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
 import { defaultSettings } from '../../node/settings.js'
 import { startNode } from '../../node/start-node.js'
 import { startLocalnet } from '../../tools/localnet/index.js'
@@ -24,7 +24,7 @@ t.test('requests are answered although the node’s gateway stops for three seco
   if (nodeGateway === undefined || clientGateway === undefined) throw new Error('two gateways')
   const local = { apiUrl: mixnet.apiUrl, coverTraffic: false, averageHopDelayMs: 0 }
 
-  initialise({ dataDirectory: folder, admissionBits: 4, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory: folder, admissionBits: 4, quarantineMs: 0 })
   const node = await startNode({
     dataDirectory: folder,
     settings: defaultSettings,

@@ -9,7 +9,7 @@ import {
   type VoteProof,
 } from '../../proto/decisions/votes.js'
 import {
-  approve,
+  signManifestApproval,
   decodeManifest,
   encodeManifest,
   type Manifest,
@@ -136,7 +136,7 @@ function coup(forger: Forger): PeerMessage {
     policy: manifest.policy,
   })
   const next = decodeManifest(bytes)
-  const { signature } = approve(manifest.federationId, bytes, member, nodeKey)
+  const { signature } = signManifestApproval(manifest.federationId, bytes, member, nodeKey)
   const approvals = Array.from({ length: manifest.quorum }, (_, i) => ({ member: i, signature }))
   const { federationId, epoch } = manifest
   const slot = next.id

@@ -11,13 +11,13 @@ import t from 'tap'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { openOverlay } from '../../cluster/overlay/open-overlay.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { foundFederation } from '../../node/membership/found-locally.js'
+import { foundFederationIfMissing } from '../../node/membership/found-locally.js'
 import { type RunningNode, startNode } from '../../node/start-node.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { openGenesis } from '../../proto/members/manifest.js'
+import { verifyGenesisAndStartChain } from '../../proto/members/manifest.js'
 import { openCertificate } from '../../proto/names/certificate.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import { freePorts } from '../../tools/cluster/free-ports.js'
+import { findFreePorts } from '../../tools/cluster/free-ports.js'
 import { type CleanUp, temporaryDirectory } from '../node/support/directory.js'
 import { Caller, expectKind, memoryIdentity, newOwner, nodeOptions } from '../node/support/node.js'
 import { freePolicy, inProcessTimings } from '../node/support/nodes-in-process.js'
@@ -30,8 +30,8 @@ const contested = Array.from({ length: 6 }, (_, i) => `contested-${i}`)
 t.test('a lying member is exposed, and its lies have no effect', async (t) => {
   const root = temporaryDirectory(t)
   const directories = [0, 1, 2, 3].map((i) => join(root, `n${i}`))
-  const addresses = (await freePorts(4)).map((port) => `/ip4/127.0.0.1/tcp/${port}`)
-  const { genesis } = foundFederation({
+  const addresses = (await findFreePorts(4)).map((port) => `/ip4/127.0.0.1/tcp/${port}`)
+  const { genesis } = foundFederationIfMissing({
     directories,
     addresses: addresses.map((one) => [one]),
     policy: freePolicy,
@@ -75,7 +75,7 @@ t.test('a lying member is exposed, and its lies have no effect', async (t) => {
     owners.set(name, [...winners][0] ?? '')
   }
 
-  const chain = openGenesis(genesis, genesis.manifest.federationId, nodeSignatures)
+  const chain = verifyGenesisAndStartChain(genesis, genesis.manifest.federationId, nodeSignatures)
   await until(() => nodes.every((node) => node.status().certificates === owners.size), 'all names')
   for (const node of nodes) {
     for (const [name, owner] of owners) {

@@ -10,9 +10,9 @@ import { openOverlay } from '../../cluster/overlay/open-overlay.js'
 import type { Driver } from '../../cluster/ports.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { nodeP256Signer, nodeSignatures } from '../../node/keys/signatures.js'
-import { openStores } from '../../node/open-stores.js'
+import { lockDirectoryAndOpenStores } from '../../node/open-stores.js'
 import { defaultSettings } from '../../node/settings.js'
-import { Shutdown } from '../../node/shutdown.js'
+import { ShutdownSequence } from '../../node/shutdown.js'
 import { realTimers } from '../../node/timers.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { newestManifestOf } from '../../proto/members/manifest.js'
@@ -20,8 +20,8 @@ import type { Forger } from './forgeries.js'
 import { createLyingOverlay } from './lying-overlay.js'
 
 const [directory = '', listen = ''] = process.argv.slice(2)
-const closing = new Shutdown()
-const { store, federation, votingKeys, nodeSeed } = openStores(
+const closing = new ShutdownSequence()
+const { store, federation, votingKeys, nodeSeed } = lockDirectoryAndOpenStores(
   dataPaths(directory),
   { cachedNamesMax: 100 },
   closing,

@@ -3,7 +3,7 @@ import t from 'tap'
 import type { Client } from '../../client/core/connect.js'
 import { dropOtherDevices, keyToReplace } from '../../client/library/devices/lost-device.js'
 import { createInMemoryStorage } from '../../client/library/homes/storage-location.js'
-import { formerDevicesOf, saveFormerDevices } from '../../client/store/former-devices.js'
+import { backedUpDeviceKeysOf, saveFormerDevices } from '../../client/store/former-devices.js'
 import {
   certify,
   claimName,
@@ -25,7 +25,7 @@ t.test(
     const drop = (rotate: () => Promise<unknown>) =>
       dropOtherDevices(place, { rotate } as unknown as Client, 'ann', {}, held)
     const unfinished = () => ({
-      devices: formerDevicesOf(place, 'ann'),
+      devices: backedUpDeviceKeysOf(place, 'ann'),
       ownerKey: keyToReplace(place, 'ann'),
     })
 

@@ -1,6 +1,6 @@
 /** The library's calls for groups with admins. test/messaging/conversations tests how members enforce roles. */
 import t from 'tap'
-import { isAllowedTo, needsSuccessor } from '../../client/library/chats/roles.js'
+import { isAllowedTo, needsSuccessorAdminOnLeave } from '../../client/library/chats/roles.js'
 import type { Rookery } from '../../client/library/rookery.js'
 import { startNodeForUsers } from '../client/two-people.js'
 import { until } from '../support/until.js'
@@ -67,9 +67,9 @@ t.test('the helpers for user interfaces report which actions a role allows', asy
   t.strictSame(allowed({ roles }, 'ben'), ['rename'])
   t.strictSame(allowed({}, 'ben'), actions)
 
-  t.equal(needsSuccessor({ roles, members: ['ben'] }, 'ann'), true)
-  t.equal(needsSuccessor({ roles, members: ['ann'] }, 'ben'), false)
-  t.equal(needsSuccessor({ roles, members: [] }, 'ann'), false, 'nobody is left to take over')
+  t.equal(needsSuccessorAdminOnLeave({ roles, members: ['ben'] }, 'ann'), true)
+  t.equal(needsSuccessorAdminOnLeave({ roles, members: ['ann'] }, 'ben'), false)
+  t.equal(needsSuccessorAdminOnLeave({ roles, members: [] }, 'ann'), false, 'nobody is left to take over')
   const two = { ...roles, admins: ['ann', 'ben'] }
-  t.equal(needsSuccessor({ roles: two, members: ['ben'] }, 'ann'), false)
+  t.equal(needsSuccessorAdminOnLeave({ roles: two, members: ['ben'] }, 'ann'), false)
 })

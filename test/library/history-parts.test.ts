@@ -1,7 +1,7 @@
 /** A history transfer is split into parts, and no message may be lost between two of them. */
 import t from 'tap'
-import { packPart } from '../../client/library/history/pack-part.js'
-import { decodePart } from '../../client/library/history/part-format.js'
+import { packNextHistoryPart } from '../../client/library/history/pack-part.js'
+import { decompressAndDecodePart } from '../../client/library/history/part-format.js'
 import { createInMemoryMessageStore } from '../../client/messaging/store/store-in-memory.js'
 
 t.test('messages of different conversations that share a position all arrive', async (t) => {
@@ -47,8 +47,8 @@ t.test('messages of different conversations that share a position all arrive', a
   const received: string[] = []
   let next = { before: Number.MAX_SAFE_INTEGER, until: 0 }
   for (let number = 1; ; number++) {
-    const part = await packPart(memory, 'alice', number, { ...next, begunAt })
-    const { messages } = await decodePart(part.content)
+    const part = await packNextHistoryPart(memory, 'alice', number, { ...next, begunAt })
+    const { messages } = await decompressAndDecodePart(part.content)
     received.push(...messages.map(({ sender }) => sender))
     if (part.isLast) break
     next = part.next

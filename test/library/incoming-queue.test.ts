@@ -93,13 +93,13 @@ t.test(
     const { open, say } = await homeWith(t, { bob: 700, carol: 900 })
     const incoming = await open()
     const heard: string[] = []
-    for await (const { message } of incoming.each(undefined)) {
+    for await (const { message } of incoming.iterateMessages(undefined)) {
       heard.push(message.text)
       if (heard.length === 1_600) incoming.end()
     }
     t.strictSame(heard, [...expected('bob', 700), ...expected('carol', 900)])
     await say('bob', 'something new')
-    for await (const { message } of (await open()).each(undefined)) {
+    for await (const { message } of (await open()).iterateMessages(undefined)) {
       t.equal(message.text, 'something new')
       break
     }
@@ -110,7 +110,7 @@ t.test('yields a message again after the loop exits early, unless done() was cal
   const { open } = await homeWith(t, { bob: 4 })
   const incoming = await open()
   const next = async (use: (done: () => Promise<void>) => Promise<void> | void) => {
-    for await (const { message, done } of incoming.each(undefined)) {
+    for await (const { message, done } of incoming.iterateMessages(undefined)) {
       await use(done)
       return message.text
     }
@@ -124,7 +124,7 @@ t.test('yields a message again after the loop exits early, unless done() was cal
   t.equal(await next((done) => done()), 'bob 0')
   t.equal(await next(() => {}), 'bob 1')
   const afterRestart = await open()
-  for await (const { message } of afterRestart.each(undefined)) {
+  for await (const { message } of afterRestart.iterateMessages(undefined)) {
     t.equal(message.text, 'bob 1')
     break
   }
@@ -134,7 +134,7 @@ t.test('concurrent loops share the messages between them', async (t) => {
   const incoming = await (await homeWith(t, { bob: 300 })).open()
   const heard: string[] = []
   const loop = async () => {
-    for await (const { message } of incoming.each(undefined)) {
+    for await (const { message } of incoming.iterateMessages(undefined)) {
       heard.push(message.text)
       await new Promise((resolve) => setImmediate(resolve))
       if (heard.length === 300) incoming.end()
@@ -157,7 +157,7 @@ t.test('a full disk ends the loops with an error', async (t) => {
       await memory.commit(changes)
     },
   })
-  const loop = incoming.each(undefined).next()
+  const loop = incoming.iterateMessages(undefined).next()
   await incoming.messenger.send('bob', 'hello')
   await t.rejects(loop, { code: 'memory', message: /Restart Rookery/ })
 })

@@ -3,10 +3,10 @@
  * end up removed.
  */
 import t from 'tap'
-import { listedDevices } from '../../client/library/devices/listed-devices.js'
+import { devicesInRegistration } from '../../client/library/devices/listed-devices.js'
 import {
   nameOfKey,
-  recoverName,
+  recoverNameAndRotateKey,
   recoveryPhraseOf,
   resumeKeyReplacement,
 } from '../../client/library/devices/recovery.js'
@@ -92,7 +92,7 @@ t.test('a recovery can be completed after an interruption at any write', async (
     // enters the recovery phrase again.
     if (next.name === name) await resumeKeyReplacement(place, client, name, {})
     const registration = await recoverIn(place, next, name, words)
-    matches(t, listedDevices(registration, await place.keys.list()), [
+    matches(t, devicesInRegistration(registration, await place.keys.list()), [
       { isHere: true, isOwner: false },
     ])
     t.equal(registration.devices.length, 1, `the lost device is out ${when}`)
@@ -116,7 +116,7 @@ async function recoverIn(
   words: string,
 ): Promise<Registration> {
   if (client === undefined) throw new Error('It was opened offline.')
-  return recoverName(
+  return recoverNameAndRotateKey(
     place,
     client,
     { name, privateKey: parseRecoveryPhrase(words) },

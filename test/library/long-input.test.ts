@@ -4,7 +4,7 @@ import { resolveGroup } from '../../client/cli/messaging/resolve-group.js'
 import { ClientError } from '../../client/core/errors.js'
 import { parseEnteredInvite } from '../../client/library/homes/entered-invite.js'
 import { openRookery } from '../../client/library/index.js'
-import { optional, parseParameters, text } from '../../client/rpc/server/parameters.js'
+import { optionalParameter, parseParameters, text } from '../../client/rpc/server/parameters.js'
 
 const long = 'x'.repeat(3_000_000)
 const id = 'ab'.repeat(32)
@@ -22,7 +22,7 @@ const refused: Readonly<Record<string, () => unknown>> = {
   'an address of nym-api': () => open({ mixnet: { kind: 'local', apiUrl: long } }),
   'an option of the mixnet': () => open({ mixnet: { kind: 'nym', [long]: 1 } }),
   'a group on the command line': () => resolveGroup([], long),
-  'a parameter of rookery serve': () => parseParameters({ [long]: 1 }, { name: optional(text) }),
+  'a parameter of rookery serve': () => parseParameters({ [long]: 1 }, { name: optionalParameter(text) }),
   'any other sentence': () => {
     throw new ClientError('invalid-input', `Somebody typed ${long}!`)
   },

@@ -1,6 +1,6 @@
 /** Tests open polls, which are ordinary text messages that older clients display unchanged. */
 import t from 'tap'
-import { isEmoji } from '../../client/messaging/content/emoji.js'
+import { isSingleEmoji } from '../../client/messaging/content/emoji.js'
 import {
   openPollText,
   openPollVotes,
@@ -26,7 +26,7 @@ t.test('formats a poll as text and parses it back', async (t) => {
     ten,
   )
   t.ok(
-    long?.choices.every(({ emoji }) => isEmoji(emoji)),
+    long?.choices.every(({ emoji }) => isSingleEmoji(emoji)),
     'anybody can react with them',
   )
 })

@@ -2,7 +2,7 @@
 import t from 'tap'
 import {
   nextBallotStep,
-  ownBallotOf,
+  ownBallotStateWithWarning,
   type PollState,
   postponeOverdueVote,
 } from '../../client/library/polls/own-ballot.js'
@@ -37,13 +37,13 @@ t.test(
     const obstacle = 'Another device votes.'
     const vote = { choice: 1, leavesAtMs: nowMs + hourMs, receipts: [] }
     const drawn = facts(3, { obstacle, vote })
-    matches(t, ownBallotOf(drawn, nowMs), { state: 'waiting', choice: 1 })
+    matches(t, ownBallotStateWithWarning(drawn, nowMs), { state: 'waiting', choice: 1 })
     matches(t, nextBallotStep(drawn, nowMs), { kind: 'cast', atMs: nowMs + hourMs })
     matches(t, nextBallotStep(drawn, nowMs + hourMs), { kind: 'cast', isNeeded: true })
-    matches(t, ownBallotOf(facts(3, { obstacle }), nowMs), { state: 'drawn' })
+    matches(t, ownBallotStateWithWarning(facts(3, { obstacle }), nowMs), { state: 'drawn' })
 
     const undrawn = facts(2, { obstacle, vote })
-    matches(t, ownBallotOf(undrawn, nowMs), {
+    matches(t, ownBallotStateWithWarning(undrawn, nowMs), {
       state: 'refused',
       code: 'other-device',
       reason: obstacle,

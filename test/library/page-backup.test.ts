@@ -5,13 +5,13 @@ import t, { type Test } from 'tap'
 import 'fake-indexeddb/auto'
 import './page-locks.js'
 import { restoreHome as restoreInPage } from '../../client/library/browser.js'
-import { backupFile, backupParts } from '../../client/library/homes/backup.js'
+import { streamEncryptedBackup, streamBackupParts } from '../../client/library/homes/backup.js'
 import {
   createInMemoryStorage,
   type HomeStorage,
 } from '../../client/library/homes/storage-location.js'
 import { restoreHome } from '../../client/library/index.js'
-import { openPageDatabase, write } from '../../client/library/page/database.js'
+import { openPageDatabase, runWriteTransaction } from '../../client/library/page/database.js'
 import { homeDatabaseName, openPageHome } from '../../client/library/page/home.js'
 import { type BackupPart, encodeBackup } from '../../client/store/backup-content.js'
 import { sealBackupWith } from '../../client/store/backup-format.js'
@@ -33,7 +33,7 @@ async function all<Value>(values: AsyncIterable<Value>): Promise<Value[]> {
 
 /** Creates a backup file like `rookery.backup`, but with a cheap key derivation. */
 async function fileOf(home: HomeStorage, backupPassphrase = 'battery'): Promise<Uint8Array> {
-  const content = encodeBackup(backupParts(home))
+  const content = encodeBackup(streamBackupParts(home))
   return Buffer.concat(
     await all(sealBackupWith(home.cipher, content, backupPassphrase, scryptCost)),
   )
@@ -56,7 +56,7 @@ function homeOnDisk(t: Test, folder: string) {
  * of rows.
  */
 async function contentOf(home: HomeStorage): Promise<BackupPart[]> {
-  const [first, ...said] = await all(backupParts(home))
+  const [first, ...said] = await all(streamBackupParts(home))
   if (first === undefined || !('facts' in first)) throw new Error('no facts')
   const accounts = first.facts.accounts.map((account) => {
     const conversations = account.conversations.toSorted((a, b) => (a.key < b.key ? -1 : 1))
@@ -249,7 +249,7 @@ t.test('treats half-restored or empty browser storage as absent', async (t) => {
   await populateHome(half)
   await half.close()
   const database = await openPageDatabase(indexedDB, homeDatabaseName('half'))
-  await write(database, 'facts', (store) => store.put({ name: 'unfinished', content: true }))
+  await runWriteTransaction(database, 'facts', (store) => store.put({ name: 'unfinished', content: true }))
   database.close()
   const opened = await openPageHome({ name: 'half', passphrase: 'another', scryptCost })
   t.strictSame(await opened.keys.list(), [])
@@ -264,5 +264,5 @@ t.test('treats half-restored or empty browser storage as absent', async (t) => {
 })
 
 t.test('refuses to create a backup without a passphrase', async (t) => {
-  await t.rejects(backupFile(createInMemoryStorage(), '').next(), { code: 'passphrase' })
+  await t.rejects(streamEncryptedBackup(createInMemoryStorage(), '').next(), { code: 'passphrase' })
 })

@@ -5,8 +5,8 @@ import 'fake-indexeddb/auto'
 import {
   type KeyValueRow,
   openPageDatabase,
-  read,
-  write,
+  runReadRequest,
+  runWriteTransaction,
 } from '../../client/library/page/database.js'
 import { isQuotaExceeded, onStorageFullChange } from '../../client/library/page/storage-quota.js'
 
@@ -29,9 +29,9 @@ async function opened(name: string) {
   })
   const database = await openPageDatabase(factory, name)
   const put = (fact: string) =>
-    write(database, 'facts', (store) => store.put({ name: fact, content: true }))
+    runWriteTransaction(database, 'facts', (store) => store.put({ name: fact, content: true }))
   const names = async () => {
-    const all = await read<KeyValueRow[]>(database, 'facts', (store) => store.getAll())
+    const all = await runReadRequest<KeyValueRow[]>(database, 'facts', (store) => store.getAll())
     return all.map((one) => one.name)
   }
   return { database, put, names }
@@ -90,7 +90,7 @@ t.test('reports when the disk is full, and when it has space again', async (t) =
   }
   const refused = await put('a').catch((error: unknown) => error)
   await put('b').catch(() => {})
-  await write(database, 'facts', (store) => store.delete('c'))
+  await runWriteTransaction(database, 'facts', (store) => store.delete('c'))
   t.strictSame(told, [true], 'also after something was deleted')
   t.ok(isQuotaExceeded(new Error('A message could not be saved.', { cause: refused })))
   t.notOk(isQuotaExceeded(new Error('Something else.')))
@@ -116,10 +116,10 @@ t.test('stores only the bytes of a typed array, not the rest of its buffer', asy
   const shared = new TextEncoder().encode('a certificate, and a text')
   const meant = shared.subarray(0, 13)
   const content = { list: [meant], isDone: true, none: undefined }
-  await write(database, 'facts', (store) => store.put({ name: 'a', content }))
+  await runWriteTransaction(database, 'facts', (store) => store.put({ name: 'a', content }))
   const made = await openPageDatabase(indexedDB, 'alone from the start', [{ name: 'a', content }])
   for (const one of [database, made]) {
-    const row = await read<{ content: typeof content }>(one, 'facts', (store) => store.get('a'))
+    const row = await runReadRequest<{ content: typeof content }>(one, 'facts', (store) => store.get('a'))
     t.strictSame(row.content, content)
     t.strictSame(
       row.content.list.map(({ buffer }) => buffer.byteLength),

@@ -13,7 +13,7 @@ import type { PageOptions } from '../../client/library/browser.js'
 import { openRookery, restoreHome } from '../../client/library/index.js'
 import { startCluster } from '../../tools/testing/index.js'
 import { scryptCost } from '../support/cheap-home.js'
-import { browserOptions, skip } from '../support/chromium.js'
+import { chromiumLaunchOptions, skip } from '../support/chromium.js'
 import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
 import type { PageApi } from './page-home.js'
@@ -46,7 +46,7 @@ t.test('the library runs in Chromium', { skip }, async (t) => {
     server.closeAllConnections()
     server.close()
   })
-  const browser = await chromium.launch(browserOptions())
+  const browser = await chromium.launch(chromiumLaunchOptions())
   t.teardown(() => browser.close())
 
   await t.test('the example page sends a message and shows the reply', async (t) => {

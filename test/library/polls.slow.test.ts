@@ -5,7 +5,7 @@ import t from 'tap'
 import 'fake-indexeddb/auto'
 import './page-locks.js'
 import { ClientError } from '../../client/core/errors.js'
-import { backupParts } from '../../client/library/homes/backup.js'
+import { streamBackupParts } from '../../client/library/homes/backup.js'
 import {
   createInMemoryStorage,
   type HomeStorage,
@@ -15,7 +15,7 @@ import { copyPageHome } from '../../client/library/page/home-copy.js'
 import { countPollFile } from '../../client/library/polls/count-poll-file.js'
 import type { Poll, PollEvent } from '../../client/library/polls/polls.js'
 import { openHome } from '../../client/store/home.js'
-import { restore } from '../../client/store/restore.js'
+import { restoreHomeFromBackup } from '../../client/store/restore.js'
 import { formatPollLink } from '../../proto/invites/poll-link.js'
 import { blind } from '../../proto/polls/blind-signatures.js'
 import type { ResponseBody } from '../../proto/requests/responses.js'
@@ -340,7 +340,7 @@ t.test(
     const { link } = await ann.rookery.polls.create(question, choices, forAll)
     await waitForBallotState(ann, link, 'drawn')
     const place = createInMemoryStorage()
-    await restore(place, backupParts(ann.place))
+    await restoreHomeFromBackup(place, streamBackupParts(ann.place))
     const restored = await open(place)
     t.strictSame(await restored.rookery.polls.list(), [])
     await restored.rookery.replaceDevices()

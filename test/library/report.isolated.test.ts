@@ -4,7 +4,7 @@ import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
 import { createInMemoryStorage } from '../../client/library/homes/storage-location.js'
-import { platformOf } from '../../client/library/report/platform.js'
+import { describeRuntimeAndOs } from '../../client/library/report/platform.js'
 import { recentProblems, recordProblem } from '../../client/library/report/problems.js'
 import { version } from '../../client/library/report/version.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
@@ -49,13 +49,13 @@ t.test(
 )
 
 t.test('describes the platform too coarsely to identify a user', async (t) => {
-  const of = (userAgent: string) => platformOf({ navigator: { userAgent } })
+  const of = (userAgent: string) => describeRuntimeAndOs({ navigator: { userAgent } })
   const phone =
     'Mozilla/5.0 (Linux; Android 14; SM-A505F of Ann) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/131.0.6778.39 Mobile Safari/537.36'
   t.equal(of(phone), 'Chrome 131, Android')
   t.equal(of('Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko Firefox/140.0'), 'Firefox 140, Linux')
   t.equal(of('curl'), 'an unknown browser, an unknown system')
-  t.match(platformOf(globalThis), /^Node\.js \d+\.\d+\.\d+, \w+ \w+$/)
+  t.match(describeRuntimeAndOs(globalThis), /^Node\.js \d+\.\d+\.\d+, \w+ \w+$/)
 })
 
 t.test(

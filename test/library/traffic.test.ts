@@ -5,7 +5,7 @@ import { openInPlace } from '../../client/library/homes/open-in-place.js'
 import { createInMemoryStorage } from '../../client/library/homes/storage-location.js'
 import { pageMixnetSchema } from '../../client/library/option-schemas.js'
 import { pageTrafficMode } from '../../client/library/page/transports.js'
-import { validateInput } from '../../client/library/validate-calls.js'
+import { validateArgument } from '../../client/library/validate-calls.js'
 import { TrafficControl } from '../../client/mixnet/traffic-modes.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { startMemoryFederation } from '../support/memory-federation.js'
@@ -22,7 +22,7 @@ t.test('the options select the traffic mode, in Node.js and in pages alike', asy
     [{ kind: 'nym', coverTraffic: true, trafficMode: 'save-data' }, 'save-data'],
   ] as const) {
     const mixnet = { ...options, apiUrl }
-    const inPage = validateInput(pageMixnetSchema, { ...mixnet, workerUrl: 'worker.js' }, 'mixnet')
+    const inPage = validateArgument(pageMixnetSchema, { ...mixnet, workerUrl: 'worker.js' }, 'mixnet')
     const modes = [
       createTransportFactories(mixnet, undefined).trafficControl?.mode,
       pageTrafficMode(inPage),
@@ -30,7 +30,7 @@ t.test('the options select the traffic mode, in Node.js and in pages alike', asy
     t.strictSame(modes, [mode, mode], JSON.stringify(options))
   }
   t.equal(createTransportFactories({ kind: 'nym-client' }, undefined).trafficControl, undefined)
-  t.throws(() => validateInput(pageMixnetSchema, { trafficMode: 'fast' }, 'mixnet'), {
+  t.throws(() => validateArgument(pageMixnetSchema, { trafficMode: 'fast' }, 'mixnet'), {
     code: 'invalid-input',
     message: /must be 'balanced', 'save-data' or 'maximum', not 'fast'/,
   })

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { chromium } from 'playwright-core'
 import t from 'tap'
 import { type Localnet, startLocalnet } from '../../tools/localnet/index.js'
-import { browserOptions, skip } from '../support/chromium.js'
+import { chromiumLaunchOptions, skip } from '../support/chromium.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import { certificate, certificateKey } from './localhost-certificate.js'
@@ -254,7 +254,7 @@ t.test('a page in Chromium cannot inject faults by any means', { skip }, async (
     response.setHeader('content-type', 'text/html').end('<!doctype html><title>page</title>')
   }).listen(0, '127.0.0.1')
   await once(page, 'listening')
-  const browser = await chromium.launch(browserOptions())
+  const browser = await chromium.launch(chromiumLaunchOptions())
   t.teardown(async () => {
     await browser.close()
     page.close()

@@ -14,10 +14,10 @@ import {
   parseClientRequest,
   parseHandshakeMessage,
 } from '../../tools/localnet/protocol/requests.js'
-import { openFrame, SealError } from '../../tools/localnet/protocol/sealed-frame.js'
+import { parseAndDecryptFrame, SealError } from '../../tools/localnet/protocol/sealed-frame.js'
 import { verifyBytes } from '../../tools/localnet/protocol/signing-keys.js'
 import { SphinxError } from '../../tools/localnet/sphinx/errors.js'
-import { processHop, recoverPlaintext } from '../../tools/localnet/sphinx/hop.js'
+import { processHop, removePayloadPadding } from '../../tools/localnet/sphinx/hop.js'
 import { generateEncryptionKeyPair, importPrivateKey } from '../../tools/localnet/sphinx/keys.js'
 import { parseSurb } from '../../tools/localnet/sphinx/surb.js'
 import { decodeState } from '../../tools/localnet/store/network-state.js'
@@ -45,12 +45,12 @@ const anyBytes = (maxLength: number) =>
 t.test('binary decoders throw only their own errors on random input', async (t) => {
   const decoders: Record<string, (bytes: Buffer) => boolean> = {
     processHop: (bytes) => throwsOnly(() => processHop(privateKey, bytes), SphinxError),
-    recoverPlaintext: (bytes) => throwsOnly(() => recoverPlaintext(bytes), SphinxError),
+    recoverPlaintext: (bytes) => throwsOnly(() => removePayloadPadding(bytes), SphinxError),
     parseSurb: (bytes) => throwsOnly(() => parseSurb(bytes), SphinxError),
     decodeNodeAddress: (bytes) => throwsOnly(() => decodeNodeAddress(bytes), NodeAddressError),
     mixPacket1: (bytes) => throwsOnly(() => decodeMixPacket(1, bytes), MixPacketError),
     mixPacket2: (bytes) => throwsOnly(() => decodeMixPacket(2, bytes), MixPacketError),
-    openFrame: (bytes) => throwsOnly(() => openFrame(key, bytes), SealError),
+    openFrame: (bytes) => throwsOnly(() => parseAndDecryptFrame(key, bytes), SealError),
     finalMessage: (bytes) =>
       throwsOnly(() => splitFinalMessage(bytes, 2413), RangeError, NodeAddressError),
     text: (bytes) => throwsOnly(() => parseClientRequest(bytes.toString()), RequestError),

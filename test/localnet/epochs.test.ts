@@ -4,8 +4,8 @@ import type { AddressInfo } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
 import t from 'tap'
 import { initialEpochId } from '../../proto/nym-api/epochs.js'
-import { type EpochLengths, Epochs } from '../../tools/localnet/network/epochs.js'
-import { followEpochs } from '../../tools/localnet/network/follow-epochs.js'
+import { type EpochLengths, EpochSchedule } from '../../tools/localnet/network/epochs.js'
+import { followExternalEpochSchedule } from '../../tools/localnet/network/follow-epochs.js'
 import { MixKeys } from '../../tools/localnet/network/mix-keys.js'
 import { encryptionKeyPair, multiplyBasePoint } from '../../tools/localnet/sphinx/keys.js'
 import { openStorage } from '../../tools/localnet/store/storage.js'
@@ -15,12 +15,12 @@ const lengths: EpochLengths = { epochMs: 1000, rotationEpochs: 3 }
 const root = encryptionKeyPair(Buffer.alloc(32, 7))
 
 /** Computes the rotation id as clients do. */
-const rotationOf = (epochs: Epochs) =>
+const rotationOf = (epochs: EpochSchedule) =>
   (epochs.current().id - initialEpochId(epochs.origin)) / epochs.origin.rotationEpochs
 
 t.test('epochs follow the clock, and rotations follow the epochs', async (t) => {
   let now = 5_000_500
-  const epochs = new Epochs(() => now, lengths, undefined)
+  const epochs = new EpochSchedule(() => now, lengths, undefined)
   const first = epochs.current()
   matches(t, first, { id: 1001, startMs: 5_000_500, rotationId: 2, isFirst: true, isLast: false })
   now += 999
@@ -47,7 +47,7 @@ t.test('epochs follow the clock, and rotations follow the epochs', async (t) => 
 
 t.test('a rotation can be started early', async (t) => {
   let now = 0
-  const epochs = new Epochs(() => now, lengths, undefined)
+  const epochs = new EpochSchedule(() => now, lengths, undefined)
   for (let rotation = 3; rotation < 1000; rotation++) {
     now += 100
     const before = epochs.current().id
@@ -62,11 +62,11 @@ t.test('a rotation can be started early', async (t) => {
 
 t.test('a restarted network continues its epoch count', async (t) => {
   let now = 0
-  const before = new Epochs(() => now, lengths, undefined)
+  const before = new EpochSchedule(() => now, lengths, undefined)
   now = 4_500
-  const same = new Epochs(() => now, lengths, before.origin)
+  const same = new EpochSchedule(() => now, lengths, before.origin)
   t.strictSame(same.current(), before.current())
-  const other = new Epochs(() => now, { epochMs: 50, rotationEpochs: 2000 }, before.origin)
+  const other = new EpochSchedule(() => now, { epochMs: 50, rotationEpochs: 2000 }, before.origin)
   matches(
     t,
     other.current(),
@@ -79,7 +79,7 @@ t.test('a restarted network continues its epoch count', async (t) => {
 
 t.test('the keys that decrypt a packet depend on its rotation flag and the epoch', async (t) => {
   let now = 0
-  const epochs = new Epochs(() => now, lengths, undefined)
+  const epochs = new EpochSchedule(() => now, lengths, undefined)
   const keys = new MixKeys(root, epochs)
   const known = new Map<string, number>([[root.rawPublicKey.toString('hex'), 1]])
   /**
@@ -121,7 +121,7 @@ t.test('the keys that decrypt a packet depend on its rotation flag and the epoch
 
 t.test('rotations can last a single epoch', async (t) => {
   let now = 0
-  const epochs = new Epochs(() => now, { epochMs: 1000, rotationEpochs: 1 }, undefined)
+  const epochs = new EpochSchedule(() => now, { epochMs: 1000, rotationEpochs: 1 }, undefined)
   const keys = new MixKeys(root, epochs)
   const before = keys.publicKey(epochs.current())
   now += 1000
@@ -153,9 +153,9 @@ t.test('epochs follow an external nym-api, unless stored ones exist', async (t) 
     messageAgeMsMax: 1,
   })
   const idAfter = async (isKept: boolean) => {
-    const epochs = new Epochs(() => 7_000_000, lengths, undefined)
+    const epochs = new EpochSchedule(() => 7_000_000, lengths, undefined)
     epochs.isKept = isKept
-    const following = followEpochs([`http://127.0.0.1:${port}/api`], epochs, storage)
+    const following = followExternalEpochSchedule([`http://127.0.0.1:${port}/api`], epochs, storage)
     while (!following.areKnown) await pause(10)
     await following.close()
     return epochs.current().id

@@ -1,15 +1,15 @@
 /** Tests the profile that imitates the public network, and the traffic counters of gateways. */
 import t from 'tap'
-import { checkOptions } from '../../tools/localnet/checked-options.js'
+import { validateAndFillDefaults } from '../../tools/localnet/checked-options.js'
 import { until } from '../support/until.js'
 import { nextPushed, numberedMessage } from './protocol-client.js'
 import { startTestNetwork } from './test-network.js'
 
 t.test('three links lose 1.5 % together, unless a loss is given', async (t) => {
-  const { loss } = checkOptions({ likePublic: true })
+  const { loss } = validateAndFillDefaults({ likePublic: true })
   t.equal((100 * (1 - (1 - loss) ** 3)).toFixed(1), '1.5')
-  t.equal(checkOptions({ likePublic: true, loss: 0 }).loss, 0)
-  t.equal(checkOptions({}).loss, 0)
+  t.equal(validateAndFillDefaults({ likePublic: true, loss: 0 }).loss, 0)
+  t.equal(validateAndFillDefaults({}).loss, 0)
 })
 
 t.test('a packet is delayed by the access links and by four links between nodes', async (t) => {

@@ -4,7 +4,7 @@ import { resolveAdvertisedAddress } from '../../tools/localnet/api/advertised-ad
 import { createCounters } from '../../tools/localnet/network/counters.js'
 import { createReplayFilter } from '../../tools/localnet/network/replay-filter.js'
 import { Router, type RouterOptions } from '../../tools/localnet/network/router.js'
-import { exponential, seededRandom } from '../../tools/localnet/network/seeded-random.js'
+import { sampleExponential, seededRandom } from '../../tools/localnet/network/seeded-random.js'
 import { matches } from '../support/matches.js'
 
 const tagOf = (number: number) => createHash('sha256').update(String(number)).digest()
@@ -60,7 +60,7 @@ t.test('the same seed gives the same random numbers', async (t) => {
   const mean = values.reduce((sum, value) => sum + value, 0) / values.length
   t.ok(Math.abs(mean - 0.5) < 0.03, `mean ${mean}`)
   const random = seededRandom('delays')
-  const delays = Array.from({ length: 4000 }, () => exponential(random, 15))
+  const delays = Array.from({ length: 4000 }, () => sampleExponential(random, 15))
   const meanDelay = delays.reduce((sum, value) => sum + value, 0) / delays.length
   t.ok(Math.abs(meanDelay - 15) < 1, `mean ${meanDelay}`)
 })
@@ -105,8 +105,8 @@ t.test('the router delivers packets, and accounts for those in transit', async (
       underway -= length
     },
   }
-  for (const length of [10, 20, 30]) router.inject(counters, 1, { ...transit(length), origin })
-  router.inject(counters, 99, { ...transit(1), origin })
+  for (const length of [10, 20, 30]) router.sendClientPacketToFirstHop(counters, 1, { ...transit(length), origin })
+  router.sendClientPacketToFirstHop(counters, 99, { ...transit(1), origin })
   t.equal(counters.snapshot().dropped['unknown-next-hop'], 1)
   t.equal(underway, 60, 'the sender hears what is under way')
   await arrivals(3)
@@ -117,12 +117,12 @@ t.test('the router delivers packets, and accounts for those in transit', async (
   t.strictSame(router.inTransit(), { packets: 1, bytes: 40 })
   await t.resolves(arrivals(4), 'a delay of centuries is cut')
 
-  for (let i = 0; i < 5; i++) router.inject(counters, 1, transit(1))
+  for (let i = 0; i < 5; i++) router.sendClientPacketToFirstHop(counters, 1, transit(1))
   t.equal(counters.snapshot().dropped.overload, 1, 'packets in transit are bounded')
   router.forward(counters, 1, transit(1), 0n)
   t.equal(counters.snapshot().dropped.overload, 1, 'who is in the network goes on')
   await arrivals(9)
-  router.inject(counters, 1, transit(1001))
+  router.sendClientPacketToFirstHop(counters, 1, transit(1001))
   t.equal(counters.snapshot().dropped.overload, 2, 'and so are their bytes')
   t.strictSame(router.inTransit(), { packets: 0, bytes: 0 })
 })

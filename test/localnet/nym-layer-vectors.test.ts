@@ -6,14 +6,14 @@ import {
   encodedAddressBytes,
   encodeNodeAddress,
   NodeAddressError,
-  nodeAddress,
-  padAddress,
+  parseNodeAddress,
+  encodePaddedAddress,
 } from '../../tools/localnet/protocol/node-address.js'
 import { signingKeyPair } from '../../tools/localnet/protocol/signing-keys.js'
 import { packetBytes } from '../../tools/localnet/sphinx/constants.js'
-import { processHop, recoverPlaintext } from '../../tools/localnet/sphinx/hop.js'
+import { processHop, removePayloadPadding } from '../../tools/localnet/sphinx/hop.js'
 import { encryptionKeyPair } from '../../tools/localnet/sphinx/keys.js'
-import { encodeSurb, parseSurb, useSurb } from '../../tools/localnet/sphinx/surb.js'
+import { encodeSurb, parseSurb, buildPacketFromSurb } from '../../tools/localnet/sphinx/surb.js'
 import { loadVectors } from '../support/vectors.js'
 
 interface NodeVector {
@@ -112,7 +112,7 @@ const allNodes = [...vectors.nodes.mix, vectors.nodes.gateway_a, vectors.nodes.g
 function addressOf(socket: string) {
   const colon = socket.lastIndexOf(':')
   const host = socket.slice(0, colon).replace(/[[\]]/g, '')
-  return nodeAddress(host, Number(socket.slice(colon + 1)))
+  return parseNodeAddress(host, Number(socket.slice(colon + 1)))
 }
 
 /**
@@ -125,8 +125,8 @@ t.test('node addresses match the vectors', async (t) => {
   for (const vector of vectors.node_addresses) {
     const address = addressOf(vector.socket)
     t.equal(encodeNodeAddress(address).toString('hex'), vector.bytes, vector.socket)
-    t.equal(padAddress(address, 32).toString('hex'), vector.node_address_bytes)
-    t.equal(padAddress(address, 19).toString('hex'), vector.surb_ack_first_hop)
+    t.equal(encodePaddedAddress(address, 32).toString('hex'), vector.node_address_bytes)
+    t.equal(encodePaddedAddress(address, 19).toString('hex'), vector.surb_ack_first_hop)
     const decoded = decodeNodeAddress(bytes(vector.node_address_bytes))
     t.strictSame(encodeNodeAddress(decoded).toString('hex'), vector.bytes)
     t.equal(encodedAddressBytes(decoded) * 2, vector.bytes.length)
@@ -134,7 +134,7 @@ t.test('node addresses match the vectors', async (t) => {
   for (const { bytes: hex, error } of vectors.node_addresses_negative) {
     t.throws(() => decodeNodeAddress(bytes(hex)), new NodeAddressError(error as 'InvalidIpVersion'))
   }
-  t.throws(() => nodeAddress('localhost', 1), RangeError)
+  t.throws(() => parseNodeAddress('localhost', 1), RangeError)
 })
 
 t.test('packet sizes match the vectors', async (t) => {
@@ -189,7 +189,7 @@ function walk(t: Test, packet: Buffer, firstHop: string, hops: readonly HopVecto
       continue
     }
     t.equal(hop.destination.toString('hex'), expected.destination)
-    const { message, ack } = splitFinalMessage(recoverPlaintext(hop.payload), current.length)
+    const { message, ack } = splitFinalMessage(removePayloadPadding(hop.payload), current.length)
     t.equal(message.toString('hex'), expected.message)
     if (expected.forward_ack === null || expected.forward_ack === undefined) {
       t.equal(ack, undefined)
@@ -217,7 +217,7 @@ t.test('reply SURBs match the vectors', async (t) => {
     const surb = parseSurb(encoded.subarray(16))
     t.equal(encodeSurb(surb).toString('hex'), encoded.subarray(16).toString('hex'))
     t.strictSame(decodeNodeAddress(surb.firstHop), addressOf(vector.first_hop))
-    const packet = useSurb(surb, bytes(vector.applied_message), packetBytes.regular - 348)
+    const packet = buildPacketFromSurb(surb, bytes(vector.applied_message), packetBytes.regular - 348)
     t.equal(packet.toString('hex'), vector.packet)
   }
 })

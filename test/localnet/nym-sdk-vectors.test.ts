@@ -5,13 +5,13 @@ import {
   hasValidSignature,
   isSealedWith,
 } from '../../tools/localnet/protocol/authentication-request.js'
-import { answerHandshake, verifyFinalization } from '../../tools/localnet/protocol/handshake.js'
+import { answerHandshake, verifyFinalHandshakeMessage } from '../../tools/localnet/protocol/handshake.js'
 import { decodeMixPacket } from '../../tools/localnet/protocol/mix-packet.js'
 import { parseClientRequest } from '../../tools/localnet/protocol/requests.js'
 import * as responses from '../../tools/localnet/protocol/responses.js'
-import { openFrame, SealError, sealFrame } from '../../tools/localnet/protocol/sealed-frame.js'
+import { parseAndDecryptFrame, SealError, sealFrame } from '../../tools/localnet/protocol/sealed-frame.js'
 import { signingKeyPair } from '../../tools/localnet/protocol/signing-keys.js'
-import { openPacket, recoverPlaintext, unwrapPacket } from '../../tools/localnet/sphinx/hop.js'
+import { deriveSecretsAndVerifyMac, removePayloadPadding, removeEncryptionLayer } from '../../tools/localnet/sphinx/hop.js'
 import { encryptionKeyPair } from '../../tools/localnet/sphinx/keys.js'
 import { loadVectors } from '../support/vectors.js'
 
@@ -71,9 +71,9 @@ t.test('the hops of a message and its ack match the recording', async (t) => {
   for (const expected of vectors.hops) {
     const key = sphinxKeys.get(expected.at)
     if (key === undefined) throw new Error(`no key for ${expected.at}`)
-    const opened = openPacket(key.privateKey, bytes(expected.packet_in))
+    const opened = deriveSecretsAndVerifyMac(key.privateKey, bytes(expected.packet_in))
     t.equal(opened.secrets.replayTag.toString('hex'), expected.replay_tag)
-    const hop = unwrapPacket(opened)
+    const hop = removeEncryptionLayer(opened)
     t.equal(hop.kind, expected.kind)
     t.equal(hop.version, expected.version)
     if (hop.kind === 'forward') {
@@ -83,7 +83,7 @@ t.test('the hops of a message and its ack match the recording', async (t) => {
     } else {
       t.equal(hop.destination.toString('hex'), expected.destination)
       t.equal(hop.identifier.toString('hex'), expected.identifier)
-      t.equal(recoverPlaintext(hop.payload).toString('hex'), expected.plaintext)
+      t.equal(removePayloadPadding(hop.payload).toString('hex'), expected.plaintext)
     }
   }
 })
@@ -91,20 +91,20 @@ t.test('the hops of a message and its ack match the recording', async (t) => {
 t.test('binary frames match the recording', async (t) => {
   for (const { shared_key, frame } of vectors.wsIn) {
     const key = bytes(shared_key)
-    const { kind, plaintext } = openFrame(key, bytes(frame))
+    const { kind, plaintext } = parseAndDecryptFrame(key, bytes(frame))
     t.equal(kind, 2)
     const { packet, firstHop, keyRotation } = decodeMixPacket(2, plaintext)
     t.equal(packet.toString('hex'), vectors.hops[0]?.packet_in)
     t.equal(`${firstHop.ip.join('.')}:${firstHop.port}`, vectors.hops[0]?.at)
     t.equal(keyRotation, 1)
-    const opened = openFrame(key, sealFrame(key, 1, Buffer.from('pushed')))
+    const opened = parseAndDecryptFrame(key, sealFrame(key, 1, Buffer.from('pushed')))
     t.strictSame(opened, { kind: 1, plaintext: Buffer.from('pushed') })
     for (const at of [1, 5, 14, 200, frame.length / 2 - 1]) {
       const changed = bytes(frame)
       changed[at] = (changed[at] ?? 0) ^ 4
-      t.throws(() => openFrame(key, changed), SealError)
+      t.throws(() => parseAndDecryptFrame(key, changed), SealError)
     }
-    t.throws(() => openFrame(key, bytes(frame).subarray(0, 20)), SealError)
+    t.throws(() => parseAndDecryptFrame(key, bytes(frame).subarray(0, 20)), SealError)
   }
 })
 
@@ -121,7 +121,7 @@ t.test('the handshake gives the recorded response from the same randomness', asy
   t.equal(answer.toString('hex'), answered.toString('hex'))
   t.equal(pending.sharedKey.toString('hex'), vectors.handshake.derived_key)
   t.equal(identity.rawPublicKey.toString('hex'), gateway.ed25519_identity_public)
-  verifyFinalization(pending, finalization)
+  verifyFinalHandshakeMessage(pending, finalization)
 
   const flip = (at: number) => {
     const changed = Buffer.from(finalization)
@@ -129,11 +129,11 @@ t.test('the handshake gives the recorded response from the same randomness', asy
     return changed
   }
   for (const at of [0, 70, 85]) {
-    t.throws(() => verifyFinalization(pending, flip(at)), /failed to either encrypt or decrypt/)
+    t.throws(() => verifyFinalHandshakeMessage(pending, flip(at)), /failed to either encrypt or decrypt/)
   }
-  t.throws(() => verifyFinalization(pending, finalization.subarray(1)), /response was malformed/)
+  t.throws(() => verifyFinalHandshakeMessage(pending, finalization.subarray(1)), /response was malformed/)
   const impostor = { ...pending, clientIdentity: identity.rawPublicKey }
-  t.throws(() => verifyFinalization(impostor, finalization), /invalid signature/)
+  t.throws(() => verifyFinalHandshakeMessage(impostor, finalization), /invalid signature/)
   t.throws(
     () => answerHandshake(init.subarray(0, 64), identity, ephemeral),
     /request was malformed/,

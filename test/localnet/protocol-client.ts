@@ -6,8 +6,8 @@ import { base58 } from '@scure/base'
 import WebSocket from 'ws'
 import type { Localnet } from '../../tools/localnet/index.js'
 import { encodeMixPacket } from '../../tools/localnet/protocol/mix-packet.js'
-import { nodeAddress, padAddress } from '../../tools/localnet/protocol/node-address.js'
-import { openFrame, seal, sealFrame, unseal } from '../../tools/localnet/protocol/sealed-frame.js'
+import { parseNodeAddress, encodePaddedAddress } from '../../tools/localnet/protocol/node-address.js'
+import { parseAndDecryptFrame, seal, sealFrame, unseal } from '../../tools/localnet/protocol/sealed-frame.js'
 import {
   generateSigningKeyPair,
   type SigningKeyPair,
@@ -248,7 +248,7 @@ export function messagePacket(plan: MessagePlan): { readonly firstPort: number; 
   const ackClient = ackTo?.client ?? randomBytes(32)
   const ackRoute = routeTo(topology, ackTo?.gateway ?? toGateway)
   const ack = packetAlong(ackRoute, ackClient, ackContent, packetBytes.ack, version, 0n)
-  const ackAddress = padAddress(nodeAddress('127.0.0.1', ackRoute[0]?.mix_port ?? 0), 19)
+  const ackAddress = encodePaddedAddress(parseNodeAddress('127.0.0.1', ackRoute[0]?.mix_port ?? 0), 19)
   const plaintext = Buffer.concat([ackAddress, ack, plan.message])
   const route = routeTo(topology, toGateway)
   const packet = packetAlong(route, plan.to, plaintext, size, version, delayNs)
@@ -271,7 +271,7 @@ export function packetAlong(
   const plan = {
     version,
     route: route.map((node) => ({
-      address: padAddress(nodeAddress('127.0.0.1', node.mix_port), 32),
+      address: encodePaddedAddress(parseNodeAddress('127.0.0.1', node.mix_port), 32),
       publicKey: base58.decode(node.x25519_sphinx_pubkey),
     })),
     delaysNs: route.map(() => delayNs),
@@ -290,7 +290,7 @@ export function packetFrame(
   packet: Buffer,
   keyRotation = 0,
 ): Buffer {
-  const firstHop = nodeAddress('127.0.0.1', firstPort)
+  const firstHop = parseNodeAddress('127.0.0.1', firstPort)
   return sealFrame(keys.sharedKey, 2, encodeMixPacket(2, { firstHop, keyRotation, packet }))
 }
 
@@ -318,5 +318,5 @@ export async function nextPushed(
   keys: ClientKeys,
 ): Promise<Buffer | undefined> {
   const frame = await connection.nextBinary()
-  return frame === undefined ? undefined : openFrame(keys.sharedKey, frame).plaintext
+  return frame === undefined ? undefined : parseAndDecryptFrame(keys.sharedKey, frame).plaintext
 }

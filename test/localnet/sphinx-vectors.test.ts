@@ -1,14 +1,14 @@
 import { createHash } from 'node:crypto'
 import t, { type Test } from 'tap'
-import { buildPacket, type HeaderInputs, wrapPayload } from '../../tools/localnet/sphinx/build.js'
+import { buildPacket, type HeaderInputs, padAndEncryptPayload } from '../../tools/localnet/sphinx/build.js'
 import { SphinxError, type SphinxErrorKind } from '../../tools/localnet/sphinx/errors.js'
 import {
   type FinalHop,
   type Hop,
-  openPacket,
+  deriveSecretsAndVerifyMac,
   processHop,
-  recoverPlaintext,
-  unwrapPacket,
+  removePayloadPadding,
+  removeEncryptionLayer,
 } from '../../tools/localnet/sphinx/hop.js'
 import {
   agreesWithPortable,
@@ -22,7 +22,7 @@ import {
 } from '../../tools/localnet/sphinx/keys.js'
 import { lionessDecrypt, lionessEncrypt } from '../../tools/localnet/sphinx/lioness.js'
 import { payloadKey, payloadKeyForm } from '../../tools/localnet/sphinx/secrets.js'
-import { buildSurb, encodeSurb, parseSurb, useSurb } from '../../tools/localnet/sphinx/surb.js'
+import { buildSurb, encodeSurb, parseSurb, buildPacketFromSurb } from '../../tools/localnet/sphinx/surb.js'
 import { loadVectors } from '../support/vectors.js'
 
 interface HopVector {
@@ -133,7 +133,7 @@ function checkFinal(t: Test, hop: FinalHop, expected: HopVector): void {
   t.equal(hop.identifier.toString('hex'), expected.identifier)
   const digest = createHash('sha256').update(hop.payload).digest('hex')
   t.equal(digest, expected.payload_raw_sha256)
-  t.equal(recoverPlaintext(hop.payload).toString('hex'), expected.plaintext)
+  t.equal(removePayloadPadding(hop.payload).toString('hex'), expected.plaintext)
 }
 
 /** Walks a packet along its route and compares every secret and every byte. */
@@ -142,7 +142,7 @@ function checkRoute(t: Test, vector: PlanVector): void {
   for (const [index, expected] of vector.hops.entries()) {
     const privateKey = importPrivateKey(bytes(vector.route[index]?.private ?? ''))
     t.equal(sharedSecret(privateKey, packet.subarray(0, 32)).toString('hex'), expected.dh)
-    const opened = openPacket(privateKey, packet)
+    const opened = deriveSecretsAndVerifyMac(privateKey, packet)
     const { secrets } = opened
     t.equal(secrets.streamKey.toString('hex'), expected.stream_key)
     t.equal(secrets.macKey.toString('hex'), expected.mac_key)
@@ -150,7 +150,7 @@ function checkRoute(t: Test, vector: PlanVector): void {
     t.equal(secrets.replayTag.toString('hex'), expected.replay_tag)
     const key = payloadKey(payloadKeyForm(expected.version), secrets.payloadKeyMaterial)
     t.equal(key.toString('hex'), expected.payload_key)
-    const hop = unwrapPacket(opened)
+    const hop = removeEncryptionLayer(opened)
     t.equal(hop.kind, expected.kind)
     t.equal(hop.version, expected.version)
     if (hop.kind === 'final') {
@@ -217,7 +217,7 @@ t.test('SURBs are built, parsed and used byte for byte as in the vectors', async
       t.equal(parsed.firstHop.toString('hex'), vector.first_hop_address)
       t.equal(parsed.keyMaterial.length, vector.key_material_count)
       t.equal(parsed.keyMaterial[0]?.length, vector.uses_key_seeds ? 16 : 192)
-      const packet = useSurb(parsed, bytes(vector.message), vector.payload_size)
+      const packet = buildPacketFromSurb(parsed, bytes(vector.message), vector.payload_size)
       t.equal(packet.toString('hex'), vector.packet)
       checkRoute(t, vector)
     })
@@ -261,7 +261,7 @@ function checkOutcome(t: Test, hop: Hop, expect: Expectation): void {
   t.equal(hop.identifier.toString('hex'), expect.identifier)
   t.equal(hop.payload.toString('hex'), expect.payload_raw)
   t.equal(
-    kindOf(() => recoverPlaintext(hop.payload)),
+    kindOf(() => removePayloadPadding(hop.payload)),
     expect.error?.kind,
   )
 }
@@ -270,7 +270,7 @@ t.test('invalid SURBs are rejected', async (t) => {
   for (const { name, surb, message, payload_size, expect } of vectors.negative_surbs) {
     const kind = kindOf(() => {
       const parsed = parseSurb(bytes(surb))
-      if (message !== undefined) useSurb(parsed, bytes(message), payload_size ?? 0)
+      if (message !== undefined) buildPacketFromSurb(parsed, bytes(message), payload_size ?? 0)
     })
     t.equal(kind, expect.ok ? undefined : expect.error?.kind, name)
   }
@@ -304,10 +304,10 @@ t.test('payloads are wrapped and recovered as in the vectors', async (t) => {
     readonly wrapped: string
   }[]) {
     const keys = vector.keys.map(bytes)
-    const wrapped = wrapPayload(bytes(vector.message), keys, vector.payload_size)
+    const wrapped = padAndEncryptPayload(bytes(vector.message), keys, vector.payload_size)
     t.equal(wrapped.toString('hex'), vector.wrapped, vector.name)
     const unwrapped = keys.reduce<Buffer>((payload, key) => lionessDecrypt(key, payload), wrapped)
-    t.equal(recoverPlaintext(unwrapped).toString('hex'), vector.message)
+    t.equal(removePayloadPadding(unwrapped).toString('hex'), vector.message)
   }
   for (const vector of vectors.payload_recover as readonly {
     readonly name: string
@@ -318,7 +318,7 @@ t.test('payloads are wrapped and recovered as in the vectors', async (t) => {
       readonly error?: { readonly kind: string }
     }
   }[]) {
-    const recover = () => recoverPlaintext(bytes(vector.payload))
+    const recover = () => removePayloadPadding(bytes(vector.payload))
     if (vector.expect.stage === 'ok')
       t.equal(recover().toString('hex'), vector.expect.plaintext, vector.name)
     else t.equal(kindOf(recover), vector.expect.error?.kind, vector.name)

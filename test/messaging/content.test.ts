@@ -6,7 +6,7 @@ import {
   decodeContent,
   encodeContent,
 } from '../../client/messaging/content/content.js'
-import { isEmoji } from '../../client/messaging/content/emoji.js'
+import { isSingleEmoji } from '../../client/messaging/content/emoji.js'
 import { toFallbackText } from '../../client/messaging/content/fallback-content.js'
 import { decodeInner, encodeInner } from '../../client/messaging/content/inner-message.js'
 import { stripProfilePicture } from '../../client/messaging/content/profile-picture.js'
@@ -222,10 +222,10 @@ t.test('a reaction must be a single emoji, from any version of Unicode', async (
     '👩‍❤️‍💋‍👨',
     '🏴\u{e0067}\u{e0062}\u{e0065}\u{e006e}\u{e0067}\u{e007f}',
   ]) {
-    t.ok(isEmoji(one), one)
+    t.ok(isSingleEmoji(one), one)
   }
   for (const none of ['', 'a', '👍👍', '👍 ', '3', '\u200d', '🇩', '👍\u{e0067}', '👩‍'.repeat(40)]) {
-    t.notOk(isEmoji(none), none)
+    t.notOk(isSingleEmoji(none), none)
   }
 })
 

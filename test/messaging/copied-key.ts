@@ -2,11 +2,11 @@
 import { encodeMlsMessage } from 'ts-mls'
 import { signKeyPackage } from 'ts-mls/keyPackage.js'
 import { signLeafNodeKeyPackage } from 'ts-mls/leafNode.js'
-import type { Engine } from '../../client/messaging/mls/engine.js'
-import type { Group } from '../../client/messaging/mls/group.js'
+import type { DeviceMlsEngine } from '../../client/messaging/mls/engine.js'
+import type { MlsGroupHandle } from '../../client/messaging/mls/group.js'
 import { decodeKeyPackage } from '../../client/messaging/mls/key-packages.js'
 
-export function encryptionKeyOf({ mls }: Group, leafIndex: number): Uint8Array {
+export function encryptionKeyOf({ mls }: MlsGroupHandle, leafIndex: number): Uint8Array {
   const node = mls.ratchetTree[leafIndex * 2]
   if (node?.nodeType !== 'leaf') throw new Error('no member')
   return node.leaf.hpkePublicKey
@@ -17,7 +17,7 @@ export function encryptionKeyOf({ mls }: Group, leafIndex: number): Uint8Array {
  * package.
  */
 export async function withCopiedKey(
-  { suite: { signature } }: Engine,
+  { suite: { signature } }: DeviceMlsEngine,
   bytes: Uint8Array,
   hpkePublicKey: Uint8Array,
 ): Promise<Uint8Array> {

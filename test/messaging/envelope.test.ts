@@ -8,12 +8,12 @@ import {
   type SealOptions,
   sealEnvelope,
 } from '../../client/messaging/envelope/envelope.js'
-import { seededRandom } from '../../client/mixnet/seeded-random.js'
+import { createSeededRandom } from '../../client/mixnet/seeded-random.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { devicesMax, envelopeBuckets, envelopeBytesMax } from '../../proto/limits.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
 
-const random = seededRandom(60)
+const random = createSeededRandom(60)
 const federationId = random.bytes(32)
 
 function device() {

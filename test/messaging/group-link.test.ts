@@ -5,13 +5,13 @@ import {
   decodeJoinRequest,
   encodeJoinRefusal,
   encodeJoinRequest,
-  linkProof,
-  matchesLink,
+  hashLinkSecret,
+  provesLinkSecret,
 } from '../../client/messaging/content/join-request.js'
 import {
   formatGroupLink,
   type GroupLink,
-  groupMarkOf,
+  groupFingerprintOf,
   parseGroupLink,
 } from '../../proto/invites/group-link.js'
 import { joinRequestBytesMax, timeMsMax } from '../../proto/limits.js'
@@ -26,7 +26,7 @@ const federationId = filled(1, 32)
 const secret = filled(2, 16)
 const link: GroupLink = {
   secret,
-  mark: groupMarkOf(secret, filled(3, 32)),
+  mark: groupFingerprintOf(secret, filled(3, 32)),
   names: ['alice', 'bob'],
   title: 'Größe 🎉',
 }
@@ -74,12 +74,12 @@ t.test("requests and refusals are signed, and do not reveal the link's secret", 
   const other = p256Signer(p256PrivateKey(filled(8, 48)))
   const deviceKey = signer.publicKey
   const name = 'n'.repeat(64)
-  const knock = { id: filled(4, 16), link: linkProof(secret), name, deviceKey, sentAtMs: timeMsMax }
+  const knock = { id: filled(4, 16), link: hashLinkSecret(secret), name, deviceKey, sentAtMs: timeMsMax }
   const bytes = encodeJoinRequest(federationId, signer, knock)
   t.ok(bytes.length <= joinRequestBytesMax)
   t.strictSame(decodeJoinRequest(federationId, portableSignatures, bytes), knock)
-  t.ok(matchesLink(knock, secret))
-  t.notOk(matchesLink(knock, filled(3, 16)))
+  t.ok(provesLinkSecret(knock, secret))
+  t.notOk(provesLinkSecret(knock, filled(3, 16)))
   t.notOk(Buffer.from(bytes).includes(Buffer.from(secret)))
   const stolen = encodeJoinRequest(federationId, other, knock)
   t.throws(() => decodeJoinRequest(federationId, portableSignatures, stolen), {

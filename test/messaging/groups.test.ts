@@ -1,25 +1,25 @@
 /** Tests MLS groups: creating, joining, changing, concurrent commits and serialisation. */
 import t from 'tap'
 import { encodeMlsMessage, generateKeyPackageWithKey } from 'ts-mls'
-import { commit } from '../../client/messaging/mls/committing.js'
-import { nameCredential, suiteName } from '../../client/messaging/mls/engine.js'
+import { createPendingMlsCommit } from '../../client/messaging/mls/committing.js'
+import { credentialFromName, suiteName } from '../../client/messaging/mls/engine.js'
 import {
   createGroup,
   decodeGroup,
   describeGroup,
   encodeGroup,
-  type Group,
-  wipeGroup,
+  type MlsGroupHandle,
+  wipeGroupSecrets,
 } from '../../client/messaging/mls/group.js'
 import { groupMetadataType } from '../../client/messaging/mls/group-metadata.js'
 import { joinGroup } from '../../client/messaging/mls/joining.js'
-import { lifetimeFrom, type OwnKeyPackage } from '../../client/messaging/mls/key-packages.js'
+import { lifetimeRoundedToDays, type OwnKeyPackage } from '../../client/messaging/mls/key-packages.js'
 import {
   isEarlyClient,
   packagesAcceptFullText,
   supportsMessageStates,
 } from '../../client/messaging/mls/leaf-capabilities.js'
-import { encrypt, readMessageHeader, receive } from '../../client/messaging/mls/messages.js'
+import { encryptApplicationMessage, readMessageHeader, decryptAndVerifyMessage } from '../../client/messaging/mls/messages.js'
 import { nextCommitOrder } from '../../client/messaging/mls/order.js'
 import { asciiBytes, bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
@@ -45,7 +45,7 @@ t.test('three devices agree on the members and metadata of a group', async (t) =
   const made = await createGroup(ada.engine, { groupId, ...facts }, nowMs)
   const packages = [await world.keyPackage(bob), await world.keyPackage(bobsPhone)] as const
   const change = { add: packages.map((one) => one.package) }
-  const { commit: bytes, welcome, next } = await commit(ada.engine, made, change)
+  const { commit: bytes, welcome, next } = await createPendingMlsCommit(ada.engine, made, change)
   if (welcome === undefined) throw new Error('nobody is welcome')
   const refs = readMessageHeader(welcome)
   matches(t, refs, { kind: 'welcome', keyPackageRefs: packages.map(({ ref }) => ref) })
@@ -95,8 +95,8 @@ t.test(
     let [adas, bobs, eves] = await world.groupOf([ada, bob, eve])
     if (!adas || !bobs || !eves) throw new Error('no group')
     const [eves2, late] = await encryptText(eve, eves, 'sent before')
-    const removal = await commit(ada.engine, adas, { remove: [2] })
-    wipeGroup(removal.current)
+    const removal = await createPendingMlsCommit(ada.engine, adas, { remove: [2] })
+    wipeGroupSecrets(removal.current)
     adas = removal.next
     const told = await receiveExpecting(bob, bobs, removal.commit, 'commit')
     bobs = told.group
@@ -109,11 +109,11 @@ t.test(
     const gone = await receiveExpecting(eve, eves2, removal.commit, 'commit')
     t.ok(gone.isSelfRemoved)
     t.notOk(describeGroup(restarted(eve, gone.group)).isActive)
-    await t.rejects(encrypt(eve.engine, gone.group, asciiBytes('still here')), {
+    await t.rejects(encryptApplicationMessage(eve.engine, gone.group, asciiBytes('still here')), {
       code: 'not-owner',
     })
     const [adas2, secret] = await encryptText(ada, adas, 'without eve')
-    matches(t, await receive(eve.engine, gone.group, secret), { kind: 'undecryptable' })
+    matches(t, await decryptAndVerifyMessage(eve.engine, gone.group, secret), { kind: 'undecryptable' })
     const before = await receiveExpecting(bob, bobs, late, 'application')
     t.strictSame([textOf(before.content), before.sender.name], ['sent before', 'eve'])
     t.strictSame(
@@ -123,7 +123,7 @@ t.test(
 
     const carl = await world.device('carl')
     const carls = await world.keyPackage(carl)
-    const adding = await commit(bob.engine, before.group, { add: [carls.package] })
+    const adding = await createPendingMlsCommit(bob.engine, before.group, { add: [carls.package] })
     const added = await receiveExpecting(ada, adas2, adding.commit, 'commit')
     t.strictSame(
       added.added.map(({ name, leafIndex }) => [name, leafIndex]),
@@ -131,7 +131,7 @@ t.test(
     )
     const joined = await joinGroup(carl.engine, adding.welcome ?? new Uint8Array(), carls)
     t.equal(joined.inviter.name, 'bob')
-    matches(t, await receive(carl.engine, joined.group, secret), { kind: 'old-epoch' })
+    matches(t, await decryptAndVerifyMessage(carl.engine, joined.group, secret), { kind: 'old-epoch' })
     await receiveExpecting(bob, adding.next, secret, 'application')
   },
 )
@@ -151,13 +151,13 @@ t.test(
     const emil = await world.device('emil')
     const doras = await world.keyPackage(dora)
     const emils = await world.keyPackage(emil)
-    const won = await commit(ada.engine, adas, { add: [doras.package] })
-    const lost = await commit(bob.engine, bobs, { add: [emils.package], remove: [2] })
-    wipeGroup(lost.next)
+    const won = await createPendingMlsCommit(ada.engine, adas, { add: [doras.package] })
+    const lost = await createPendingMlsCommit(bob.engine, bobs, { add: [emils.package], remove: [2] })
+    wipeGroupSecrets(lost.next)
     const [current, meanwhile] = await encryptText(bob, lost.current, 'while it was open')
     const rebased = await receiveExpecting(bob, restarted(bob, current), won.commit, 'commit')
-    const again = await commit(bob.engine, rebased.group, { add: [emils.package], remove: [2] })
-    wipeGroup(won.current)
+    const again = await createPendingMlsCommit(bob.engine, rebased.group, { add: [emils.package], remove: [2] })
+    wipeGroupSecrets(won.current)
     const heard = await receiveExpecting(ada, won.next, meanwhile, 'application')
     const seen = await receiveExpecting(ada, heard.group, again.commit, 'commit')
     t.strictSame(
@@ -192,11 +192,11 @@ t.test('the key of a commit is used only once, even if the commit is discarded',
   const [ada, bob] = [await world.device('ada'), await world.device('bob')]
   const [adas, bobs] = await world.groupOf([ada, bob])
   if (!adas || !bobs) throw new Error('no group')
-  const first = await commit(ada.engine, adas, {})
-  const second = await commit(ada.engine, restarted(ada, first.current), {})
+  const first = await createPendingMlsCommit(ada.engine, adas, {})
+  const second = await createPendingMlsCommit(ada.engine, restarted(ada, first.current), {})
   const heard = await receiveExpecting(bob, bobs, second.commit, 'commit')
   t.equal(describeGroup(heard.group).epoch, 2)
-  matches(t, await receive(bob.engine, heard.group, first.commit), { kind: 'old-epoch' })
+  matches(t, await decryptAndVerifyMessage(bob.engine, heard.group, first.commit), { kind: 'old-epoch' })
   const [, message] = await encryptText(bob, heard.group, 'ok')
   t.equal(textOf((await receiveExpecting(ada, second.next, message, 'application')).content), 'ok')
 })
@@ -220,9 +220,9 @@ t.test('refuses to reuse a spent group state', async (t) => {
     ['fulfilled', 'rejected'],
     'nor by two at once',
   )
-  await t.rejects(commit(ada.engine, adas, {}), /used already/)
+  await t.rejects(createPendingMlsCommit(ada.engine, adas, {}), /used already/)
   await receiveExpecting(bob, bobs, message, 'application')
-  await t.rejects(receive(bob.engine, bobs, message), /used already/)
+  await t.rejects(decryptAndVerifyMessage(bob.engine, bobs, message), /used already/)
   t.throws(() => encodeGroup(bobs), /used already/)
   const again = await receiveExpecting(bob, decodeGroup(bob.engine, saved), message, 'application')
   t.equal(textOf(again.content), 'once', 'what was saved can still read')
@@ -255,8 +255,8 @@ t.test('applies a late commit even if it adds a device that is no longer listed'
   const [adas, bobs] = await world.groupOf([ada, bob])
   if (!adas || !bobs) throw new Error('no group')
   const add = [(await world.keyPackage(eve)).package, (await world.keyPackage(dan)).package]
-  const adding = await commit(ada.engine, adas, { add })
-  const renewal = await commit(ada.engine, adding.next, {})
+  const adding = await createPendingMlsCommit(ada.engine, adas, { add })
+  const renewal = await createPendingMlsCommit(ada.engine, adding.next, {})
   for (const each of [ada, eve]) world.revoke(each)
   const added = await receiveExpecting(bob, bobs, adding.commit, 'commit')
   t.strictSame(
@@ -285,16 +285,16 @@ t.test(
     world.certificationFault = new Error('no way to a node')
     // Add two devices whose checks both fail. An unhandled second rejection would end the process.
     const both = { add: [eves.package, dans.package] }
-    await t.rejects(commit(ada.engine, adas, both), world.certificationFault)
+    await t.rejects(createPendingMlsCommit(ada.engine, adas, both), world.certificationFault)
     world.certificationFault = undefined
-    const adding = await commit(ada.engine, adas, { add })
+    const adding = await createPendingMlsCommit(ada.engine, adas, { add })
     world.certificationFault = new Error('no way to a node')
     const welcome = adding.welcome ?? new Uint8Array()
     await t.rejects(joinGroup(eve.engine, welcome, eves), world.certificationFault)
     world.certificationFault = undefined
     world.revoke(eve)
     await t.rejects(joinGroup(eve.engine, welcome, eves), { code: 'malformed' })
-    await t.rejects(commit(bob.engine, bobs, { add }), { code: 'malformed' })
+    await t.rejects(createPendingMlsCommit(bob.engine, bobs, { add }), { code: 'malformed' })
     const [, message] = await encryptText(bob, bobs, 'nothing happened')
     await receiveExpecting(ada, adding.current, message, 'application')
   },
@@ -313,9 +313,9 @@ t.test('rejects invalid changes and leaves the state unchanged', async (t) => {
     { add: [again] },
     { add: [new Uint8Array(5)] },
   ]) {
-    await t.rejects(commit(ada.engine, adas, change), { code: 'malformed' })
+    await t.rejects(createPendingMlsCommit(ada.engine, adas, change), { code: 'malformed' })
   }
-  const replaced = await commit(ada.engine, adas, { remove: [1], add: [again] })
+  const replaced = await createPendingMlsCommit(ada.engine, adas, { remove: [1], add: [again] })
   t.equal(describeGroup(replaced.next).members.length, 2, 'a device that lost its state comes back')
 })
 
@@ -357,7 +357,7 @@ t.test('only members can derive the ids of commit slots', async (t) => {
   const world = new World(11)
   const [ada, bob] = [await world.device('ada'), await world.device('bob')]
   const groups = await world.groupOf([ada, bob])
-  const placesOf = async ([adas, bobs]: readonly Group[]) => {
+  const placesOf = async ([adas, bobs]: readonly MlsGroupHandle[]) => {
     if (adas === undefined || bobs === undefined) throw new Error('two are in it')
     return [
       await nextCommitOrder(ada.engine, adas),
@@ -367,9 +367,9 @@ t.test('only members can derive the ids of commit slots', async (t) => {
   const [first, ofBob] = await placesOf(groups)
   t.strictSame(ofBob, first, 'both ask for the same place')
 
-  const next = async ([adas, bobs]: readonly Group[], add: readonly Uint8Array[] = []) => {
+  const next = async ([adas, bobs]: readonly MlsGroupHandle[], add: readonly Uint8Array[] = []) => {
     if (adas === undefined || bobs === undefined) throw new Error('two are in it')
-    const made = await commit(ada.engine, adas, { add })
+    const made = await createPendingMlsCommit(ada.engine, adas, { add })
     const { group } = await receiveExpecting(bob, bobs, made.commit, 'commit')
     return [made.next, group] as const
   }
@@ -396,14 +396,14 @@ t.test("a leaf update announces the client's current capabilities", async (t) =>
   const world = new World(12)
   const [ada, bob] = [await world.device('ada'), await world.device('bob')]
   const own = await earlierPackage(bob)
-  const made = await commit(ada.engine, await world.newGroup(ada), { add: [own.package] })
+  const made = await createPendingMlsCommit(ada.engine, await world.newGroup(ada), { add: [own.package] })
   const { group: bobs } = await joinGroup(bob.engine, made.welcome ?? new Uint8Array(), own)
   t.strictSame([isEarlyClient(made.next, 1), supportsMessageStates(made.next, 1)], [true, false])
   const carol = await world.keyPackage(await world.device('carol'))
-  const adding = await commit(bob.engine, bobs, { add: [carol.package] })
+  const adding = await createPendingMlsCommit(bob.engine, bobs, { add: [carol.package] })
   const { group: after } = await receiveExpecting(ada, made.next, adding.commit, 'commit')
   t.ok(isEarlyClient(after, 1), 'who only adds has no new leaf')
-  const renewal = await commit(bob.engine, adding.next, {})
+  const renewal = await createPendingMlsCommit(bob.engine, adding.next, {})
   const { group: adas } = await receiveExpecting(ada, after, renewal.commit, 'commit')
   t.strictSame([isEarlyClient(adas, 1), supportsMessageStates(adas, 1)], [false, true])
   const [, answer] = await encryptText(bob, renewal.next, 'here')
@@ -418,7 +418,7 @@ t.test('one commit re-adds two devices that missed changes', async (t) => {
   if (!adas || !bobs || !phones) throw new Error('no group')
   const packages = [await world.keyPackage(phone), await world.keyPackage(tablet)] as const
   const add = packages.map((one) => one.package)
-  const renewal = await commit(ada.engine, adas, { add, remove: [2, 3] })
+  const renewal = await createPendingMlsCommit(ada.engine, adas, { add, remove: [2, 3] })
   const heard = await receiveExpecting(bob, bobs, renewal.commit, 'commit')
   t.strictSame(
     heard.added.map(({ leafIndex }) => leafIndex),
@@ -436,7 +436,7 @@ t.test('one commit re-adds two devices that missed changes', async (t) => {
 /** Creates a key package as version `cc96a1a` does. */
 async function earlierPackage({ engine }: Device): Promise<Omit<OwnKeyPackage, 'ref'>> {
   const { publicPackage, privatePackage } = await generateKeyPackageWithKey(
-    nameCredential(engine.name),
+    credentialFromName(engine.name),
     {
       versions: ['mls10'],
       ciphersuites: [suiteName],
@@ -444,7 +444,7 @@ async function earlierPackage({ engine }: Device): Promise<Omit<OwnKeyPackage, '
       proposals: [],
       credentials: ['basic'],
     },
-    lifetimeFrom(nowMs, dayMs),
+    lifetimeRoundedToDays(nowMs, dayMs),
     [],
     { signKey: new Uint8Array(), publicKey: engine.mlsKey },
     engine.suite,

@@ -1,9 +1,9 @@
 /** Tests how the cause of a contact's key change is derived from its registration. */
 import t from 'tap'
-import { keyChangeOf } from '../../client/messaging/contacts/key-changes.js'
+import { classifyKeyChange } from '../../client/messaging/contacts/key-changes.js'
 import type { RecipientInfo } from '../../client/messaging/mail/mail.js'
 import type { ContactRow } from '../../client/messaging/store/rows/contact-rows.js'
-import { type Action, loginKeys, signRegistration } from '../../proto/names/registration.js'
+import { type Action, keysAllowedToLogIn, signRegistration } from '../../proto/names/registration.js'
 import { p256Signer } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 
@@ -31,7 +31,7 @@ function addressee(
     nonce: new Uint8Array(16),
   } as const
   const registration = signRegistration({ ...content, action }, owner, 0, previousOwner)
-  return { ...content, devices: loginKeys(registration), registration }
+  return { ...content, devices: keysAllowedToLogIn(registration), registration }
 }
 
 const known: ContactRow = {
@@ -47,11 +47,11 @@ const known: ContactRow = {
 
 t.test('classifies a key change from a single registration', async (t) => {
   const both = [desk, phone]
-  t.equal(keyChangeOf(known, addressee('rotate', second, both, first)), 'rotated')
-  t.equal(keyChangeOf(known, addressee('rotate', second, [phone], first)), 'devices-dropped')
-  t.equal(keyChangeOf(known, addressee('claim', second, [desk])), 'claimed-again')
-  t.equal(keyChangeOf(known, addressee('update', second, both)), undefined)
-  t.equal(keyChangeOf(known, addressee('rotate', second, both, third)), undefined, 'by another key')
+  t.equal(classifyKeyChange(known, addressee('rotate', second, both, first)), 'rotated')
+  t.equal(classifyKeyChange(known, addressee('rotate', second, [phone], first)), 'devices-dropped')
+  t.equal(classifyKeyChange(known, addressee('claim', second, [desk])), 'claimed-again')
+  t.equal(classifyKeyChange(known, addressee('update', second, both)), undefined)
+  t.equal(classifyKeyChange(known, addressee('rotate', second, both, third)), undefined, 'by another key')
 })
 
 t.test('keeps the cause of an unaccepted key change when another follows', async (t) => {
@@ -62,7 +62,7 @@ t.test('keeps the cause of an unaccepted key change when another follows', async
     keyChange: 'devices-dropped',
   }
   const again = addressee('rotate', third, [phone], second)
-  t.equal(keyChangeOf(dropped, again), 'devices-dropped')
-  t.equal(keyChangeOf({ ...dropped, keyChange: 'claimed-again' }, again), 'claimed-again')
-  t.equal(keyChangeOf({ ...dropped, keyChange: undefined }, again), undefined)
+  t.equal(classifyKeyChange(dropped, again), 'devices-dropped')
+  t.equal(classifyKeyChange({ ...dropped, keyChange: 'claimed-again' }, again), 'claimed-again')
+  t.equal(classifyKeyChange({ ...dropped, keyChange: undefined }, again), undefined)
 })

@@ -10,12 +10,12 @@ import {
   type KeyPackage,
   type Lifetime,
 } from 'ts-mls'
-import { commit } from '../../client/messaging/mls/committing.js'
-import { nameCredential } from '../../client/messaging/mls/engine.js'
+import { createPendingMlsCommit } from '../../client/messaging/mls/committing.js'
+import { credentialFromName } from '../../client/messaging/mls/engine.js'
 import { joinGroup } from '../../client/messaging/mls/joining.js'
 import {
   decodeKeyPackage,
-  lifetimeFrom,
+  lifetimeRoundedToDays,
   makeKeyPackage,
   openKeyPackage,
 } from '../../client/messaging/mls/key-packages.js'
@@ -91,8 +91,8 @@ t.test('rejects an invalid key package with the reason', async (t) => {
   const ada = await world.device('ada')
   const bob = await world.device('bob')
   const cases: readonly [string, Odd, string, RegExp?][] = [
-    ['a name that is not normal', { credential: nameCredential('Bob') }, 'malformed', /not a name/],
-    ['an empty name', { credential: nameCredential('') }, 'malformed', /not a name/],
+    ['a name that is not normal', { credential: credentialFromName('Bob') }, 'malformed', /not a name/],
+    ['an empty name', { credential: credentialFromName('') }, 'malformed', /not a name/],
     [
       'a name beyond ASCII',
       { credential: { credentialType: 'basic', identity: Uint8Array.of(0xc3, 0xa9) } },
@@ -126,20 +126,20 @@ t.test('rejects an invalid key package with the reason', async (t) => {
       'malformed',
       /extension/,
     ],
-    ['91 days and more', { lifetime: lifetimeFrom(nowMs, 92 * dayMs) }, 'malformed', /90 days/],
+    ['91 days and more', { lifetime: lifetimeRoundedToDays(nowMs, 92 * dayMs) }, 'malformed', /90 days/],
     ['for ever', { lifetime: { notBefore: 0n, notAfter: 2n ** 63n } }, 'malformed', /90 days/],
     ['the end first', { lifetime: { notBefore: 9n, notAfter: 8n } }, 'malformed', /90 days/],
-    ['over', { lifetime: lifetimeFrom(nowMs - 40 * dayMs, 30 * dayMs) }, 'stale'],
+    ['over', { lifetime: lifetimeRoundedToDays(nowMs - 40 * dayMs, 30 * dayMs) }, 'stale'],
     [
       'a last resort from long ago',
       {
-        lifetime: lifetimeFrom(nowMs - 460 * dayMs, 90 * dayMs),
+        lifetime: lifetimeRoundedToDays(nowMs - 460 * dayMs, 90 * dayMs),
         extensions: [{ extensionType: 10, extensionData: new Uint8Array() }],
       },
       'stale',
       /a year/,
     ],
-    ['of the future', { lifetime: lifetimeFrom(nowMs + 2 * dayMs, 30 * dayMs) }, 'stale'],
+    ['of the future', { lifetime: lifetimeRoundedToDays(nowMs + 2 * dayMs, 30 * dayMs) }, 'stale'],
   ]
   for (const [what, fault, code, message] of cases) {
     const bytes = await odd(world, bob, fault)
@@ -205,7 +205,7 @@ t.test('a Welcome opens only with its own key package, on its own device', async
   const used = await world.keyPackage(bob, true)
   const other = await world.keyPackage(bob)
   const add = [used.package]
-  const { welcome } = await commit(ada.engine, await world.newGroup(ada), { add })
+  const { welcome } = await createPendingMlsCommit(ada.engine, await world.newGroup(ada), { add })
   if (welcome === undefined) throw new Error('nobody is welcome')
   await t.rejects(joinGroup(bob.engine, welcome, other), { code: 'malformed' })
   await t.rejects(joinGroup(eve.engine, welcome, used), { code: 'malformed' })
@@ -214,7 +214,7 @@ t.test('a Welcome opens only with its own key package, on its own device', async
   await t.rejects(joinGroup(bob.engine, used.package, used), { code: 'malformed' })
   const newer = { package: used.package, secrets: Uint8Array.from(used.secrets, () => 2) }
   await t.rejects(joinGroup(bob.engine, welcome, newer), { code: 'unsupported-version' })
-  const second = await commit(ada.engine, await world.newGroup(ada), { add })
+  const second = await createPendingMlsCommit(ada.engine, await world.newGroup(ada), { add })
   for (const bytes of [welcome, second.welcome ?? new Uint8Array()]) {
     await joinGroup(bob.engine, bytes, used)
   }

@@ -2,7 +2,7 @@
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import type { RefusalCode } from '../../proto/errors.js'
-import { loginKeys } from '../../proto/names/registration.js'
+import { keysAllowedToLogIn } from '../../proto/names/registration.js'
 import type {
   DeliveryState,
   DeviceKeyPackage,
@@ -78,7 +78,7 @@ export function createMailboxNode(federationId: Uint8Array, nodeKey: Uint8Array)
     const known = sent.get(keyOf(recipient, messageId))
     if (known?.state === 'stored' || known?.state === 'fetched') return
     sent.set(keyOf(recipient, messageId), { body, state: 'stored' })
-    for (const device of loginKeys(registration)) {
+    for (const device of keysAllowedToLogIn(registration)) {
       lastPlace += 1
       const message = { place: lastPlace, messageId, envelope, storedAtMs: 1_795_228_800_000 }
       queueOf(device).push(message)
@@ -163,7 +163,7 @@ export function createMailboxNode(federationId: Uint8Array, nodeKey: Uint8Array)
 
   function takeKeyPackages(name: string, wanted?: Uint8Array): readonly DeviceKeyPackage[] {
     const registration = node?.names.get(name)?.registration
-    return (registration ? loginKeys(registration) : []).flatMap((device): DeviceKeyPackage[] => {
+    return (registration ? keysAllowedToLogIn(registration) : []).flatMap((device): DeviceKeyPackage[] => {
       if (wanted !== undefined && !equalBytes(wanted, device)) return []
       const shelf = shelves.get(bytesToHex(device))
       const next = shelf?.packages.shift()
@@ -177,7 +177,7 @@ export function createMailboxNode(federationId: Uint8Array, nodeKey: Uint8Array)
     const { name, device, signature } = body
     const registration = node?.names.get(name)?.registration
     if (registration === undefined) return refusal('unknown-name')
-    if (!loginKeys(registration).some((key) => equalBytes(key, device))) {
+    if (!keysAllowedToLogIn(registration).some((key) => equalBytes(key, device))) {
       return refusal('unknown-device')
     }
     const signed = sessionSigningBytes('login', federationId, nodeKey, body)

@@ -14,7 +14,7 @@ import type {
 } from '../../client/messaging/mail/mail.js'
 import { openMailbox } from '../../client/messaging/mail/mailbox.js'
 import { type MailboxTimings, mailboxTimings } from '../../client/messaging/mail/timings.js'
-import { concatBytes, uint32Bytes } from '../../proto/basics/bytes.js'
+import { concatBytes, uint32BigEndianBytes } from '../../proto/basics/bytes.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
@@ -168,12 +168,12 @@ function supply(made: { packages: number; lastResorts: number }): KeyPackageSupp
   return {
     lifetimeSeconds: 30 * 86_400,
     async make(count, { withLastResort = false } = {}) {
-      const packages = Array.from({ length: count }, () => uint32Bytes(++made.packages))
+      const packages = Array.from({ length: count }, () => uint32BigEndianBytes(++made.packages))
       if (!withLastResort) return { packages }
       made.lastResorts += 1
       return {
         packages,
-        lastResort: concatBytes(Uint8Array.of(255), uint32Bytes(made.lastResorts)),
+        lastResort: concatBytes(Uint8Array.of(255), uint32BigEndianBytes(made.lastResorts)),
       }
     },
   }

@@ -3,15 +3,15 @@
  * repeated; members are added, removed and replaced; keys are updated; commits lose. All members must always agree.
  */
 import t from 'tap'
-import { commit } from '../../client/messaging/mls/committing.js'
-import { describeGroup, type Group, wipeGroup } from '../../client/messaging/mls/group.js'
+import { createPendingMlsCommit } from '../../client/messaging/mls/committing.js'
+import { describeGroup, type MlsGroupHandle, wipeGroupSecrets } from '../../client/messaging/mls/group.js'
 import { joinGroup } from '../../client/messaging/mls/joining.js'
-import { receive } from '../../client/messaging/mls/messages.js'
+import { decryptAndVerifyMessage } from '../../client/messaging/mls/messages.js'
 import { type Device, encryptText, receiveExpecting, restarted, textOf, World } from './world.js'
 
 interface Life {
   readonly world: World
-  readonly groups: Map<Device, Group>
+  readonly groups: Map<Device, MlsGroupHandle>
   /** The messages in transit, each addressed to one device. */
   readonly post: { to: Device; message: Uint8Array; text: string; from: Device }[]
   made: number
@@ -21,13 +21,13 @@ function below(world: World, limit: number): number {
   return new DataView(world.random.bytes(4).buffer).getUint32(0) % limit
 }
 
-function groupOf(life: Life, device: Device): Group {
+function groupOf(life: Life, device: Device): MlsGroupHandle {
   const group = life.groups.get(device)
   if (group === undefined) throw new Error('no member')
   return group
 }
 
-function save(life: Life, device: Device, group: Group): void {
+function save(life: Life, device: Device, group: MlsGroupHandle): void {
   life.groups.set(device, restarted(device, group))
 }
 
@@ -53,7 +53,7 @@ async function deliver(life: Life, t: { fail(message: string): unknown }): Promi
       life.post.push(letter)
       continue
     }
-    const received = await receive(to.engine, groupOf(life, to), message)
+    const received = await decryptAndVerifyMessage(to.engine, groupOf(life, to), message)
     if (received.kind === 'old-epoch') continue
     if (received.kind !== 'application') {
       t.fail(`${to.name} got ${JSON.stringify(received)}`)
@@ -61,7 +61,7 @@ async function deliver(life: Life, t: { fail(message: string): unknown }): Promi
     }
     if (textOf(received.content) !== text || received.sender.name !== from.name) t.fail('changed')
     save(life, to, received.group)
-    const again = await receive(to.engine, groupOf(life, to), message)
+    const again = await decryptAndVerifyMessage(to.engine, groupOf(life, to), message)
     if (again.kind !== 'replayed') t.fail(`a second time: ${again.kind}`)
   }
 }
@@ -80,9 +80,9 @@ async function change(life: Life, by: Device): Promise<void> {
     joiners.push({ device, own: await world.keyPackage(device) })
   }
   const add = joiners.map(({ own }) => own.package)
-  const made = await commit(by.engine, groupOf(life, by), { remove, add })
+  const made = await createPendingMlsCommit(by.engine, groupOf(life, by), { remove, add })
   if (world.random.chance(0.2)) {
-    wipeGroup(made.next)
+    wipeGroupSecrets(made.next)
     save(life, by, made.current)
     return
   }
@@ -92,7 +92,7 @@ async function change(life: Life, by: Device): Promise<void> {
     if (heard.isSelfRemoved) groups.delete(device)
     else save(life, device, heard.group)
   }
-  wipeGroup(made.current)
+  wipeGroupSecrets(made.current)
   save(life, by, made.next)
   for (const { device, own } of joiners) {
     save(

@@ -10,12 +10,12 @@ import {
   type Proposal,
 } from 'ts-mls'
 import { protectApplicationData } from 'ts-mls/messageProtection.js'
-import { commit } from '../../client/messaging/mls/committing.js'
-import { keyRetention } from '../../client/messaging/mls/engine.js'
-import { encodeGroup, type Group } from '../../client/messaging/mls/group.js'
+import { createPendingMlsCommit } from '../../client/messaging/mls/committing.js'
+import { keyRetentionLimitsFor } from '../../client/messaging/mls/engine.js'
+import { encodeGroup, type MlsGroupHandle } from '../../client/messaging/mls/group.js'
 import { groupMetadataType } from '../../client/messaging/mls/group-metadata.js'
 import { decodeKeyPackage } from '../../client/messaging/mls/key-packages.js'
-import { readMessageHeader, receive } from '../../client/messaging/mls/messages.js'
+import { readMessageHeader, decryptAndVerifyMessage } from '../../client/messaging/mls/messages.js'
 import { messagesPerLeafKeyMax } from '../../client/messaging/runtime/limits.js'
 import { asciiBytes } from '../../proto/basics/bytes.js'
 import { matches } from '../support/matches.js'
@@ -36,7 +36,7 @@ function encoded(privateMessage: PrivateMessage): Uint8Array {
 t.test('within an epoch, messages decrypt in any order, with gaps, and only once', async (t) => {
   const { world, ada, bob, adas, bobs } = await pair(20)
   const messages: Uint8Array[] = []
-  let [sender, receiver]: [Group, Group] = [adas, bobs]
+  let [sender, receiver]: [MlsGroupHandle, MlsGroupHandle] = [adas, bobs]
   const count = 130
   for (let i = 0; i < count; i++) {
     const [next, message] = await encryptText(ada, sender, `number ${i}`)
@@ -50,7 +50,7 @@ t.test('within an epoch, messages decrypt in any order, with gaps, and only once
     const heard = await receiveExpecting(bob, restarted(bob, receiver), message, 'application')
     t.equal(textOf(heard.content), `number ${i}`)
     receiver = heard.group
-    t.equal((await receive(bob.engine, receiver, message)).kind, 'replayed')
+    t.equal((await decryptAndVerifyMessage(bob.engine, receiver, message)).kind, 'replayed')
   }
 })
 
@@ -58,9 +58,9 @@ t.test(
   'keeps the key of a skipped message for a full epoch of messages, then discards it',
   async (t) => {
     const { ada, bob, adas, bobs } = await pair(21)
-    const { retainKeysForGenerations: kept, maximumForwardRatchetSteps: steps } = keyRetention(2)
+    const { retainKeysForGenerations: kept, maximumForwardRatchetSteps: steps } = keyRetentionLimitsFor(2)
     t.ok(kept > messagesPerLeafKeyMax, 'a device renews its keys before')
-    let sender: Group = adas
+    let sender: MlsGroupHandle = adas
     const messages: Uint8Array[] = []
     const last = kept + 4
     for (let i = 0; i <= last; i++) {
@@ -74,31 +74,31 @@ t.test(
       t.equal(textOf(heard.content), `number ${i}`)
       receiver = restarted(bob, heard.group)
     }
-    t.equal((await receive(bob.engine, receiver, messages[1] as Uint8Array)).kind, 'replayed')
+    t.equal((await decryptAndVerifyMessage(bob.engine, receiver, messages[1] as Uint8Array)).kind, 'replayed')
   },
 )
 
 t.test('decrypts messages of the last five epochs, but not older ones', async (t) => {
   const { ada, bob, adas, bobs } = await pair(22)
-  let [sender, receiver]: [Group, Group] = [adas, bobs]
+  let [sender, receiver]: [MlsGroupHandle, MlsGroupHandle] = [adas, bobs]
   const messages: Uint8Array[] = []
-  const { retainKeysForEpochs: kept } = keyRetention(2)
+  const { retainKeysForEpochs: kept } = keyRetentionLimitsFor(2)
   const epochs = kept + 2
   for (let i = 0; i < epochs; i++) {
     const [said, message] = await encryptText(ada, sender, `epoch ${i}`)
     messages.push(message)
-    const renewal = await commit(ada.engine, said, {})
+    const renewal = await createPendingMlsCommit(ada.engine, said, {})
     sender = renewal.next
     receiver = (await receiveExpecting(bob, receiver, renewal.commit, 'commit')).group
   }
   for (const [i, message] of messages.entries()) {
-    const received = await receive(bob.engine, receiver, message)
+    const received = await decryptAndVerifyMessage(bob.engine, receiver, message)
     if (i < epochs - kept) {
       t.equal(received.kind, 'old-epoch', `epoch ${i}`)
     } else if (received.kind === 'application') {
       t.equal(textOf(received.content), `epoch ${i}`)
       receiver = restarted(bob, received.group)
-      t.equal((await receive(bob.engine, receiver, message)).kind, 'replayed')
+      t.equal((await decryptAndVerifyMessage(bob.engine, receiver, message)).kind, 'replayed')
     } else t.fail(`epoch ${i}: ${received.kind}`)
   }
 })
@@ -107,16 +107,16 @@ t.test(
   'reports a message that precedes its commit as early, and recognises its own echo',
   async (t) => {
     const { ada, bob, adas, bobs } = await pair(23)
-    const renewal = await commit(ada.engine, adas, {})
+    const renewal = await createPendingMlsCommit(ada.engine, adas, {})
     const [next, early] = await encryptText(ada, renewal.next, 'early')
-    t.strictSame(await receive(bob.engine, bobs, early), { kind: 'future-epoch', epoch: 2 })
+    t.strictSame(await decryptAndVerifyMessage(bob.engine, bobs, early), { kind: 'future-epoch', epoch: 2 })
     const renewed = await receiveExpecting(bob, bobs, renewal.commit, 'commit')
     t.equal(
       textOf((await receiveExpecting(bob, renewed.group, early, 'application')).content),
       'early',
     )
-    t.strictSame(await receive(ada.engine, next, early), { kind: 'own' })
-    t.strictSame(await receive(ada.engine, renewal.current, renewal.commit), { kind: 'own' })
+    t.strictSame(await decryptAndVerifyMessage(ada.engine, next, early), { kind: 'own' })
+    t.strictSame(await decryptAndVerifyMessage(ada.engine, renewal.current, renewal.commit), { kind: 'own' })
   },
 )
 
@@ -132,14 +132,14 @@ t.test(
     const [adas, bobs, eves] = await world.groupOf([ada, bob, eve])
     if (!adas || !bobs || !eves) throw new Error('no group')
     const forged = await forge(eve, eves, 0, 'I am ada')
-    t.strictSame(await receive(bob.engine, bobs, forged), {
+    t.strictSame(await decryptAndVerifyMessage(bob.engine, bobs, forged), {
       kind: 'undecryptable',
       reason: 'Signature invalid',
     })
     const mirrored = await forge(eve, eves, 1, 'I am you')
-    t.strictSame(await receive(bob.engine, bobs, mirrored), { kind: 'own' })
+    t.strictSame(await decryptAndVerifyMessage(bob.engine, bobs, mirrored), { kind: 'own' })
     const nobody = await forge(eve, eves, 3, 'I am nobody')
-    t.equal((await receive(bob.engine, bobs, nobody)).kind, 'undecryptable')
+    t.equal((await decryptAndVerifyMessage(bob.engine, bobs, nobody)).kind, 'undecryptable')
     const [, message] = await encryptText(ada, adas, 'I am')
     const heard = await receiveExpecting(bob, bobs, message, 'application')
     t.equal(heard.sender.name, 'ada', 'her key was not used up by the forgery')
@@ -152,7 +152,7 @@ t.test(
  */
 async function forge(
   { engine }: Device,
-  { mls }: Group,
+  { mls }: MlsGroupHandle,
   leaf: number,
   text: string,
 ): Promise<Uint8Array> {
@@ -196,7 +196,7 @@ t.test('all members reject commits that change more than members and keys', asyn
       { state: restarted(ada, adas).mls, cipherSuite: ada.engine.suite },
       { extraProposals: [proposal] },
     )
-    const received = await receive(bob.engine, bobs, encodeMlsMessage(made.commit))
+    const received = await decryptAndVerifyMessage(bob.engine, bobs, encodeMlsMessage(made.commit))
     t.equal(received.kind, 'undecryptable', JSON.stringify(proposal.proposalType))
   }
   const alone = await createProposal(
@@ -205,7 +205,7 @@ t.test('all members reject commits that change more than members and keys', asyn
     { proposalType: 'remove', remove: { removed: 1 } },
     ada.engine.suite,
   )
-  t.equal((await receive(bob.engine, bobs, encodeMlsMessage(alone.message))).kind, 'undecryptable')
+  t.equal((await decryptAndVerifyMessage(bob.engine, bobs, encodeMlsMessage(alone.message))).kind, 'undecryptable')
   const [, message] = await encryptText(ada, adas, 'all is well')
   await receiveExpecting(bob, bobs, message, 'application')
 })
@@ -237,7 +237,7 @@ t.test("a commit cannot change its sender's identity, even to a certified one", 
     },
   }
   const made = await createCommit({ state: lying, cipherSuite: suite })
-  const received = await receive(bob.engine, bobs, encodeMlsMessage(made.commit))
+  const received = await decryptAndVerifyMessage(bob.engine, bobs, encodeMlsMessage(made.commit))
   t.strictSame(received, { kind: 'undecryptable', reason: 'It changes who its maker is.' })
 })
 
@@ -259,14 +259,14 @@ t.test('a commit that adds two invalid key packages does not crash the process',
   }
   const state = restarted(ada, adas).mls
   const made = await createCommit({ state, cipherSuite: suite }, { extraProposals })
-  const received = await receive(bob.engine, bobs, encodeMlsMessage(made.commit))
+  const received = await decryptAndVerifyMessage(bob.engine, bobs, encodeMlsMessage(made.commit))
   t.strictSame(received, { kind: 'undecryptable', reason: 'Could not verify leaf node signature' })
 })
 
 t.test('corrupted bytes change no state and throw no error', async (t) => {
   const { ada, bob, adas, bobs } = await pair(27)
   const [said, message] = await encryptText(ada, adas, 'whole')
-  const renewal = await commit(ada.engine, said, {})
+  const renewal = await createPendingMlsCommit(ada.engine, said, {})
   const saved = encodeGroup(bobs)
   const mutation = fc.record({
     frame: fc.constantFrom(message, renewal.commit),
@@ -281,7 +281,7 @@ t.test('corrupted bytes change no state and throw no error', async (t) => {
       const place = at % frame.length
       bytes[place] = (bytes[place] ?? 0) ^ flip
       const end = cut === undefined ? bytes.length : cut % bytes.length
-      const received = await receive(bob.engine, bobs, bytes.subarray(0, end))
+      const received = await decryptAndVerifyMessage(bob.engine, bobs, bytes.subarray(0, end))
       if (received.kind === 'application' || received.kind === 'commit') throw new Error('taken')
     }),
     { seed: 27, numRuns: 400 },
@@ -289,7 +289,7 @@ t.test('corrupted bytes change no state and throw no error', async (t) => {
   await fc.assert(
     fc.asyncProperty(fc.uint8Array({ maxLength: 300 }), async (bytes) => {
       readMessageHeader(bytes)
-      return (await receive(bob.engine, bobs, bytes)).kind === 'undecryptable'
+      return (await decryptAndVerifyMessage(bob.engine, bobs, bytes)).kind === 'undecryptable'
     }),
     { seed: 28, numRuns: 200 },
   )
@@ -303,6 +303,6 @@ t.test('does not decrypt a message of another group', async (t) => {
   const [others] = await world.groupOf([ada, bob])
   if (!others) throw new Error('no group')
   const [, message] = await encryptText(ada, others, 'elsewhere')
-  matches(t, await receive(bob.engine, bobs, message), { kind: 'undecryptable', reason: /another/ })
+  matches(t, await decryptAndVerifyMessage(bob.engine, bobs, message), { kind: 'undecryptable', reason: /another/ })
   t.ok(adas)
 })

@@ -10,7 +10,7 @@ import {
   adaptContentForOlderClients,
   adaptTextForOlderClients,
 } from '../../client/messaging/content/older-client-text.js'
-import { expectShowable, toShowable } from '../../client/messaging/content/showable.js'
+import { expectShowableText, toShowable } from '../../client/messaging/content/showable.js'
 
 /** Texts that must stay unchanged. Invisible characters are written as escapes. */
 const written: readonly (readonly [what: string, text: string])[] = [
@@ -128,7 +128,7 @@ t.test(
     for (const [what, typed, shown] of changed) {
       t.equal(toShowable(typed, 'paragraphs'), shown, what)
       const refused = { code: 'malformed' }
-      t.throws(() => expectShowable(typed, 100, 'paragraphs', 'Text'), refused, what)
+      t.throws(() => expectShowableText(typed, 100, 'paragraphs', 'Text'), refused, what)
     }
     t.equal(toShowable('a\nb\tc \u2067ד\u2069\u202e', 'line'), 'a\ufffdb c ד\ufffd', 'a title')
   },
@@ -148,7 +148,7 @@ t.test(
     for (const shape of ['line', 'paragraphs'] as const) {
       const property = fc.property(texts, (typed) => {
         const shown = toShowable(typed, shape)
-        expectShowable(shown, shown.length, shape, 'Text')
+        expectShowableText(shown, shown.length, shape, 'Text')
         const before = typed.replace(/(?![\u200c\u200d])\p{Cf}|[\p{Cc}\p{Zl}\p{Zp}\p{Cs}]/gu, '')
         return toShowable(before, shape) === before
       })

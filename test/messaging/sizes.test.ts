@@ -17,10 +17,10 @@ import {
   openEnvelope,
   sealEnvelope,
 } from '../../client/messaging/envelope/envelope.js'
-import { commit } from '../../client/messaging/mls/committing.js'
+import { createPendingMlsCommit } from '../../client/messaging/mls/committing.js'
 import { describeGroup, encodeGroup } from '../../client/messaging/mls/group.js'
 import { joinGroup } from '../../client/messaging/mls/joining.js'
-import { encrypt } from '../../client/messaging/mls/messages.js'
+import { encryptApplicationMessage } from '../../client/messaging/mls/messages.js'
 import { devicesMax, groupDevicesMax, textLengthMax } from '../../proto/limits.js'
 import { nowMs, receiveExpecting, World } from './world.js'
 
@@ -38,7 +38,7 @@ t.test(
       text: 'x'.repeat(100),
       sentAtMs: nowMs,
     }
-    const { message } = await encrypt(ada.engine, adas, encodeContent(content))
+    const { message } = await encryptApplicationMessage(ada.engine, adas, encodeContent(content))
     const envelope = await sealEnvelope({
       ...recipient,
       deviceKeys: [bob.signer.publicKey],
@@ -66,7 +66,7 @@ t.test('the longest text fits an envelope for the maximum number of devices', as
     sentAtMs: 1_800_000_000_000,
     replyTo: id,
   })
-  const { message } = await encrypt(ada.engine, await world.newGroup(ada), content)
+  const { message } = await encryptApplicationMessage(ada.engine, await world.newGroup(ada), content)
   t.ok(encodeInner(message).length <= innerBytesMax(devicesMax))
 })
 
@@ -78,10 +78,10 @@ t.test('the sizes of Welcomes and commits stay within bounds as a group grows', 
   for (let members = 2; members <= 10; members++) {
     const device = await world.device(`member-${members}`)
     const own = await world.keyPackage(device)
-    const adding = await commit(ada.engine, group, { add: [own.package] })
+    const adding = await createPendingMlsCommit(ada.engine, group, { add: [own.package] })
     sizes[`welcome to ${members}`] = adding.welcome?.length ?? 0
     sizes[`add to ${members}`] = adding.commit.length
-    const renewal = await commit(ada.engine, adding.next, {})
+    const renewal = await createPendingMlsCommit(ada.engine, adding.next, {})
     sizes[`renewal in ${members}`] = renewal.commit.length
     group = renewal.next
     sizes[`state with ${members}`] = encodeGroup(group).length
@@ -104,7 +104,7 @@ t.test('the largest group can still be joined, and cannot grow further', async (
       Array.from({ length: batch }, (_, i) => world.device(`member-${members + i}`)),
     )
     const owns = await Promise.all(devices.map((device) => world.keyPackage(device)))
-    const adding = await commit(ada.engine, group, { add: owns.map((own) => own.package) })
+    const adding = await createPendingMlsCommit(ada.engine, group, { add: owns.map((own) => own.package) })
     group = adding.next
     const welcome = adding.welcome ?? new Uint8Array()
     t.ok(welcome.length < innerBytesMax(devicesMax), `${members + batch}: ${welcome.length} bytes`)
@@ -114,7 +114,7 @@ t.test('the largest group can still be joined, and cannot grow further', async (
     t.equal(describeGroup(joined.group).members.length, members + batch)
   }
   const own = await world.keyPackage(await world.device('one-more'))
-  await t.rejects(commit(ada.engine, group, { add: [own.package] }), { code: 'oversized' })
+  await t.rejects(createPendingMlsCommit(ada.engine, group, { add: [own.package] }), { code: 'oversized' })
 })
 
 t.test('bundles for a browser without Node.js modules', async (t) => {

@@ -7,11 +7,11 @@ import { createCommit, encodeMlsMessage, type GroupContext } from 'ts-mls'
 import { encodeGroupState } from 'ts-mls/clientState.js'
 import type { RatchetTree } from 'ts-mls/ratchetTree.js'
 import { treeHashRoot } from 'ts-mls/treeHash.js'
-import { commit } from '../../client/messaging/mls/committing.js'
-import { encodeGroup, type Group } from '../../client/messaging/mls/group.js'
+import { createPendingMlsCommit } from '../../client/messaging/mls/committing.js'
+import { encodeGroup, type MlsGroupHandle } from '../../client/messaging/mls/group.js'
 import { joinGroup } from '../../client/messaging/mls/joining.js'
 import { decodeKeyPackage } from '../../client/messaging/mls/key-packages.js'
-import { receive } from '../../client/messaging/mls/messages.js'
+import { decryptAndVerifyMessage } from '../../client/messaging/mls/messages.js'
 import { expectValidTree } from '../../client/messaging/mls/tree-checks.js'
 import { matches } from '../support/matches.js'
 import { encryptionKeyOf, withCopiedKey } from './copied-key.js'
@@ -28,11 +28,11 @@ async function grownGroup(world: World) {
   if (first === undefined) throw new Error('nobody')
   /** The members whose group state is kept up to date. The others exist only in the tree. */
   const acting = [0, 1, 4, 5]
-  const groups: (Group | undefined)[] = await world.groupOf([first, ...others])
-  const change = async (by: number, make: Parameters<typeof commit>[2]) => {
+  const groups: (MlsGroupHandle | undefined)[] = await world.groupOf([first, ...others])
+  const change = async (by: number, make: Parameters<typeof createPendingMlsCommit>[2]) => {
     const [device, group] = [devices[by], groups[by]]
     if (device === undefined || group === undefined) throw new Error('no member')
-    const made = await commit(device.engine, group, make)
+    const made = await createPendingMlsCommit(device.engine, group, make)
     for (const [i, other] of groups.entries()) {
       const receiver = devices[i]
       if (i === by || !acting.includes(i)) continue
@@ -46,7 +46,7 @@ async function grownGroup(world: World) {
   const filler = await world.device('filler')
   await change(1, { add: [(await world.keyPackage(filler)).package] })
   await change(4, {})
-  const { ratchetTree, groupContext } = (groups[0] as Group).mls
+  const { ratchetTree, groupContext } = (groups[0] as MlsGroupHandle).mls
   return { first, ratchetTree, groupContext, change }
 }
 
@@ -129,24 +129,24 @@ t.test("a device that has copied a member's key cannot be added to a group", asy
   const own = await world.keyPackage(mallory)
   const copied = await withCopiedKey(mallory.engine, own.package, encryptionKeyOf(adas, 1))
   const fault = /'mallory' has the encryption key of 'bob'/
-  await t.rejects(commit(ada.engine, adas, { add: [copied] }), { message: fault })
+  await t.rejects(createPendingMlsCommit(ada.engine, adas, { add: [copied] }), { message: fault })
 
   // A member with an older client, which lacks this check, adds mallory.
   const proposal = { proposalType: 'add', add: { keyPackage: decodeKeyPackage(copied) } } as const
   const context = { state: adas.mls, cipherSuite: ada.engine.suite }
   const earlier = await createCommit(context, { extraProposals: [proposal] })
-  const refused = await receive(bob.engine, bobs, encodeMlsMessage(earlier.commit))
+  const refused = await decryptAndVerifyMessage(bob.engine, bobs, encodeMlsMessage(earlier.commit))
   matches(t, refused, { kind: 'undecryptable', reason: fault })
 
-  const broken: Group = { mls: earlier.newState }
+  const broken: MlsGroupHandle = { mls: earlier.newState }
   await t.rejects(
-    commit(ada.engine, broken, { add: [(await world.keyPackage(dora)).package] }),
+    createPendingMlsCommit(ada.engine, broken, { add: [(await world.keyPackage(dora)).package] }),
     { message: fault },
     'whose fault it is is said to whoever was in such a group before',
   )
-  const mended = await commit(ada.engine, broken, { remove: [3] })
+  const mended = await createPendingMlsCommit(ada.engine, broken, { remove: [3] })
   const doras = await world.keyPackage(dora)
-  const added = await commit(ada.engine, mended.next, { add: [doras.package] })
+  const added = await createPendingMlsCommit(ada.engine, mended.next, { add: [doras.package] })
   t.equal(
     (await joinGroup(dora.engine, added.welcome ?? new Uint8Array(), doras)).inviter.name,
     'ada',

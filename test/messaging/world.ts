@@ -1,17 +1,17 @@
 /** Fixture of devices with certified names, as the MLS layer sees them, and of their groups. */
-import { commit } from '../../client/messaging/mls/committing.js'
-import { type Engine, openEngine } from '../../client/messaging/mls/engine.js'
+import { createPendingMlsCommit } from '../../client/messaging/mls/committing.js'
+import { type DeviceMlsEngine, createDeviceMlsEngine } from '../../client/messaging/mls/engine.js'
 import {
   createGroup,
   decodeGroup,
   encodeGroup,
-  type Group,
+  type MlsGroupHandle,
 } from '../../client/messaging/mls/group.js'
 import type { GroupMetadata } from '../../client/messaging/mls/group-metadata.js'
 import { joinGroup } from '../../client/messaging/mls/joining.js'
 import { makeKeyPackage, type OwnKeyPackage } from '../../client/messaging/mls/key-packages.js'
-import { encrypt, type ReceiveResult, receive } from '../../client/messaging/mls/messages.js'
-import { type SeededRandom as Seeded, seededRandom } from '../../client/mixnet/seeded-random.js'
+import { encryptApplicationMessage, type ReceiveResult, decryptAndVerifyMessage } from '../../client/messaging/mls/messages.js'
+import { type SeededRandom as Seeded, createSeededRandom } from '../../client/mixnet/seeded-random.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { asciiBytes, bytesToHex } from '../../proto/basics/bytes.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
@@ -27,7 +27,7 @@ export interface Device {
   readonly name: string
   readonly privateKey: Uint8Array
   readonly signer: Signer
-  readonly engine: Engine
+  readonly engine: DeviceMlsEngine
 }
 
 /** Creates devices and groups. Every device is certified for its name until it is revoked. */
@@ -38,14 +38,14 @@ export class World {
   certificationFault: Error | undefined
 
   constructor(seed: number) {
-    this.random = seededRandom(seed)
+    this.random = createSeededRandom(seed)
   }
 
   async device(name: string, signatures = nodeSignatures): Promise<Device> {
     const privateKey = p256PrivateKey(this.random.bytes(48))
     const signer = p256Signer(privateKey)
     this.#certified.add(`${name} ${bytesToHex(signer.publicKey)}`)
-    const engine = await openEngine({
+    const engine = await createDeviceMlsEngine({
       name,
       signer,
       signatures,
@@ -69,7 +69,7 @@ export class World {
     return { kind: 'group', title: 'Walks', creatorName: 'ada', sequencerNodeKey, ...more }
   }
 
-  newGroup(device: Device, more: Partial<GroupMetadata> = {}): Promise<Group> {
+  newGroup(device: Device, more: Partial<GroupMetadata> = {}): Promise<MlsGroupHandle> {
     return createGroup(
       device.engine,
       { groupId: this.random.bytes(32), ...this.facts(more) },
@@ -82,12 +82,12 @@ export class World {
   }
 
   /** Creates a group in which the first device adds all others in one commit. Returns each device's state. */
-  async groupOf(devices: readonly [Device, ...Device[]]): Promise<Group[]> {
+  async groupOf(devices: readonly [Device, ...Device[]]): Promise<MlsGroupHandle[]> {
     const [creator, ...others] = devices
     const packages = await Promise.all(others.map((device) => this.keyPackage(device)))
     const group = await this.newGroup(creator)
     const add = packages.map((one) => one.package)
-    const { next, welcome } = await commit(creator.engine, group, { add })
+    const { next, welcome } = await createPendingMlsCommit(creator.engine, group, { add })
     if (welcome === undefined) return [next]
     const joining = others.map(async ({ engine }, i) => {
       const { group } = await joinGroup(engine, welcome, packages[i] as OwnKeyPackage)
@@ -99,10 +99,10 @@ export class World {
 
 export async function encryptText(
   device: Device,
-  group: Group,
+  group: MlsGroupHandle,
   text: string,
-): Promise<[Group, Uint8Array]> {
-  const said = await encrypt(device.engine, group, asciiBytes(text))
+): Promise<[MlsGroupHandle, Uint8Array]> {
+  const said = await encryptApplicationMessage(device.engine, group, asciiBytes(text))
   return [said.group, said.message]
 }
 
@@ -112,11 +112,11 @@ export async function encryptText(
  */
 export async function receiveExpecting<Kind extends ReceiveResult['kind']>(
   device: Device,
-  group: Group,
+  group: MlsGroupHandle,
   message: Uint8Array,
   kind: Kind,
 ): Promise<Extract<ReceiveResult, { kind: Kind }>> {
-  const received = await receive(device.engine, group, message)
+  const received = await decryptAndVerifyMessage(device.engine, group, message)
   if (received.kind !== kind) throw new Error(`Not ${kind}: ${JSON.stringify(received)}`)
   return received as Extract<ReceiveResult, { kind: Kind }>
 }
@@ -126,6 +126,6 @@ export function textOf(content: Uint8Array): string {
 }
 
 /** Serialises and reloads a group, as a restart would. */
-export function restarted({ engine }: Device, group: Group): Group {
+export function restarted({ engine }: Device, group: MlsGroupHandle): MlsGroupHandle {
   return decodeGroup(engine, encodeGroup(group))
 }

@@ -38,7 +38,7 @@ function openTestShelf(
       return shelf.put({ ...one, isByStranger: false, ...changes }, nowMs, retentionMs)
     },
     async sweepAll(nowMs: number): Promise<number> {
-      for (let steps = 1; ; steps++) if (!(await shelf.sweep(nowMs))) return steps
+      for (let steps = 1; ; steps++) if (!(await shelf.sweepOneStep(nowMs))) return steps
     },
     rows: (table: string) =>
       database.sql.prepare<[], number>(`SELECT count(*) FROM ${table}`).pluck().get(),

@@ -122,13 +122,13 @@ t.test('removes contact tokens together with the devices that published them', a
   const packages = { packages: [new Uint8Array(9)], lifetimeSeconds: 60, replace: false }
   await box.mailboxes.publish('ada', laptop, packages, startMs)
   await box.mailboxes.leaveWords('ada', phone, [word])
-  await box.mailboxes.retainDevices('ada', [laptop, tablet])
+  await box.mailboxes.dropDataOfUnlistedDevices('ada', [laptop, tablet])
   t.strictSame(
     await box.mailboxes.leaveWords('ada', laptop, []),
     [word],
     'another one is still here',
   )
-  await box.mailboxes.retainDevices('ada', [tablet])
+  await box.mailboxes.dropDataOfUnlistedDevices('ada', [tablet])
   t.strictSame(await box.mailboxes.leaveWords('ada', tablet, []), [], 'it may be somebody else')
 })
 

@@ -12,7 +12,7 @@ import { readGenesisFile } from '../../node/membership/genesis-file.js'
 import { verifySnapshot } from '../../node/names/snapshot.js'
 import { verifyStore } from '../../node/names/verify-store.js'
 import { startNode } from '../../node/start-node.js'
-import { openStore } from '../../node/store/store.js'
+import { openNameStore } from '../../node/store/store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
@@ -51,7 +51,7 @@ for (const { name: version } of versions) {
     })
 
     t.test('has a store that verifies and is migrated', async (t) => {
-      const store = openStore(join(directory, 'names.sqlite'))
+      const store = openNameStore(join(directory, 'names.sqlite'))
       t.teardown(() => store.close())
       t.equal(verifyStoredChain(store.manifests(), nodeSignatures).length, expected.epoch + 1)
       const { faults, gaps } = verifyStore(store, nodeSignatures)

@@ -3,7 +3,7 @@ import t from 'tap'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { parseInvite } from '../../proto/invites/invite.js'
-import { openGenesis } from '../../proto/members/manifest.js'
+import { verifyGenesisAndStartChain } from '../../proto/members/manifest.js'
 import { openCertificate } from '../../proto/names/certificate.js'
 import {
   decodeResponse,
@@ -25,7 +25,7 @@ t.test('a client that has only the invite registers, and verifies what it looks 
   const hello = expectKind(await caller.ask({ kind: 'hello', versions: [1] }), 'hello')
   const [genesis] = hello.manifests
   if (genesis === undefined) throw new Error('Hello brings the genesis')
-  const chain = openGenesis(genesis, federationId, nodeSignatures)
+  const chain = verifyGenesisAndStartChain(genesis, federationId, nodeSignatures)
   t.equal(hello.self.mixnetAddress, node.address)
 
   const owner = newOwner()

@@ -8,18 +8,18 @@ import { dataPaths } from '../../node/keys/data-directory.js'
 import { createKeyFile, openKeyFile } from '../../node/keys/key-file.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { openVotingKeyFiles } from '../../node/keys/voting-keys.js'
-import { openFederation, verifyStoredChain } from '../../node/membership/federation.js'
-import { initialise } from '../../node/membership/new-data-directory.js'
-import { verifySnapshot, writeSnapshot } from '../../node/names/snapshot.js'
+import { federationFromVerifiedManifests, verifyStoredChain } from '../../node/membership/federation.js'
+import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
+import { verifySnapshot, encodeSnapshotWithHash } from '../../node/names/snapshot.js'
 import { DeferredOverlay } from '../../node/peers/peering.js'
 import { defaultSettings } from '../../node/settings.js'
 import { startNode } from '../../node/start-node.js'
-import { openStore } from '../../node/store/store.js'
+import { openNameStore } from '../../node/store/store.js'
 import { realTimers } from '../../node/timers.js'
-import { approve, decodeManifest, encodeManifest } from '../../proto/members/manifest.js'
+import { signManifestApproval, decodeManifest, encodeManifest } from '../../proto/members/manifest.js'
 import { openCertificate } from '../../proto/names/certificate.js'
-import { verifyClaim } from '../../proto/names/claim.js'
-import { syntheticCertificates } from '../../tools/bench/names.js'
+import { verifyClaimSignatures } from '../../proto/names/claim.js'
+import { createCertificateFactory } from '../../tools/bench/names.js'
 import { syntheticName } from '../../tools/bench/synthetic-names.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
@@ -30,9 +30,9 @@ import { Caller, expectKind, newOwner, nodeOptions, testClock } from './support/
 function drive(t: CleanUp, directory: string) {
   const paths = dataPaths(directory)
   const nodeKey = openKeyFile(paths.nodeKey, 'node key')
-  const store = openStore(paths.store, { nodeKey: nodeKey.publicKey })
+  const store = openNameStore(paths.store, { nodeKey: nodeKey.publicKey })
   t.teardown(() => store.close())
-  const federation = openFederation(store.manifests(), nodeKey, nodeSignatures)
+  const federation = federationFromVerifiedManifests(store.manifests(), nodeKey, nodeSignatures)
   const driver = createDriver({
     store,
     overlay: new DeferredOverlay(),
@@ -69,9 +69,9 @@ async function decideNextEpoch(t: CleanUp, directory: string): Promise<ClaimOutc
     policy: current.policy,
     members: [{ nodeKey: nodeKey.publicKey, votingKey: votingKey.publicKey, multiaddrs: [] }],
   })
-  const approvals = [approve(federationId, bytes, 0, nodeKey)]
+  const approvals = [signManifestApproval(federationId, bytes, 0, nodeKey)]
   const manifest = decodeManifest(bytes)
-  const claim = verifyClaim(
+  const claim = verifyClaimSignatures(
     { kind: 'manifest', manifest, approvals },
     federation.chain,
     nodeSignatures,
@@ -84,7 +84,7 @@ async function decideNextEpoch(t: CleanUp, directory: string): Promise<ClaimOutc
 t.test('erases the voting key of a closed epoch, and continues in the next', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
   const clock = testClock()
-  initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
   const options = nodeOptions(dataDirectory, { clock })
   const paths = dataPaths(dataDirectory)
   const firstKey = readFileSync(paths.votingKey(0))
@@ -108,7 +108,7 @@ t.test('erases the voting key of a closed epoch, and continues in the next', asy
   const hello = expectKind(await caller.ask({ kind: 'hello', versions: [1] }), 'hello')
   t.equal(hello.manifests.length, 2)
   matches(t, hello.self, { epoch: 1, state: 'serving' })
-  const look = openStore(paths.store, { readonly: true })
+  const look = openNameStore(paths.store, { readonly: true })
   t.teardown(() => look.close())
   const chain = verifyStoredChain(look.manifests(), nodeSignatures)
   for (const epoch of [0, 1]) {
@@ -127,9 +127,9 @@ t.test('erases the voting key of a closed epoch, and continues in the next', asy
 t.test('a stop interrupts a long epoch change, and the next start resumes it', async (t) => {
   const count = 20_000
   const dataDirectory = join(temporaryDirectory(t), 'data')
-  initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
   const { store, federation, close } = drive(t, dataDirectory)
-  const make = syntheticCertificates(federation.id, federation.nodeKey.publicKey)
+  const make = createCertificateFactory(federation.id, federation.nodeKey.publicKey)
   const certificates = Array.from({ length: count }, (_, i) => make(syntheticName(i)))
   const nothing = { batchNumbers: [], slots: [], dropped: [], manifests: [], closings: [] }
   store.commit({ ...nothing, evidence: [], certificates }, () => undefined)
@@ -149,7 +149,7 @@ t.test('a stop interrupts a long epoch change, and the next start resumes it', a
   matches(t, node.status(), { settled: true, epochChange: undefined, epoch: 1 })
   t.notOk(existsSync(paths.votingKey(0)))
   expectKind(await caller.claim('ada', newOwner(), { epoch: 1 }), 'register')
-  const look = openStore(paths.store, { readonly: true })
+  const look = openNameStore(paths.store, { readonly: true })
   t.teardown(() => look.close())
   const [closing] = look.closings(0)
   t.equal(closing?.cover.certified.length, count)
@@ -158,7 +158,7 @@ t.test('a stop interrupts a long epoch change, and the next start resumes it', a
 
 t.test('a node without the voting key of its epoch does not start', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
-  initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
   openVotingKeyFiles(dataPaths(dataDirectory)).erase(0)
   await t.rejects(startNode(nodeOptions(dataDirectory)), {
     name: 'FederationError',
@@ -168,12 +168,12 @@ t.test('a node without the voting key of its epoch does not start', async (t) =>
 
 t.test('exports contain no private key', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
-  initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
   await decideNextEpoch(t, dataDirectory)
   const paths = dataPaths(dataDirectory)
-  const store = openStore(paths.store, { readonly: true })
+  const store = openNameStore(paths.store, { readonly: true })
   t.teardown(() => store.close())
-  const snapshot = Buffer.concat([...writeSnapshot(store)])
+  const snapshot = Buffer.concat([...encodeSnapshotWithHash(store)])
   const database = readFileSync(paths.store)
   for (const path of [paths.nodeKey, paths.votingKey(1)]) {
     const seed = Buffer.from(JSON.parse(readFileSync(path, 'utf8')).seed, 'base64')

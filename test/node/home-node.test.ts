@@ -4,8 +4,8 @@ import type { NameLookupResult } from '../../cluster/ports.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { createHomeNode } from '../../node/mailboxes/home-node.js'
 import { defaultMailboxSettings } from '../../node/mailboxes/settings.js'
-import type { Arrival } from '../../node/mailboxes/store-message.js'
-import { openFederation } from '../../node/membership/federation.js'
+import type { QueuedMessageArrival } from '../../node/mailboxes/store-message.js'
+import { federationFromVerifiedManifests } from '../../node/membership/federation.js'
 import { createMessageRates } from '../../node/messages/message-rates.js'
 import { RefusedError } from '../../proto/errors.js'
 import { certify, claimName, testFederation } from '../support/federation.js'
@@ -26,11 +26,11 @@ function homeOf(
   options: TestMailboxesOptions,
 ) {
   const box = openTestMailboxes(t, options)
-  const told: Arrival[] = []
+  const told: QueuedMessageArrival[] = []
   const faults: unknown[] = []
   const clock = testClock()
   const home = createHomeNode({
-    federation: openFederation(federation.chain, nodeKey, nodeSignatures),
+    federation: federationFromVerifiedManifests(federation.chain, nodeKey, nodeSignatures),
     look: (name) => known[name] ?? { kind: 'absent', epoch: 0 },
     mailboxes: box.mailboxes,
     rates: createMessageRates({ ...defaultMailboxSettings, ...options.settings }),

@@ -8,7 +8,7 @@ import { RecentEntries } from '../../node/limits/recent-entries.js'
 import { createKeyedTokenBuckets, createTokenBucket } from '../../node/limits/token-buckets.js'
 import { replyBlockExpiry } from '../../node/mixnet/reply-block-expiry.js'
 import { ReplyRoutes } from '../../node/mixnet/reply-routes.js'
-import { challengeBytes, createChallenges } from '../../node/requests/challenge.js'
+import { challengeBytes, createChallengeIssuer } from '../../node/requests/challenge.js'
 import { ResponseCache } from '../../node/requests/response-cache.js'
 import { createUsedChallenges } from '../../node/requests/used-challenges.js'
 import { createDayTraffic } from '../../node/status/day-traffic.js'
@@ -66,7 +66,7 @@ t.test('reply routes', async (t) => {
     t.ok(routes.isHinted(tag('a'), hintedMs + 59_000))
     t.notOk(routes.isHinted(tag('a'), hintedMs + 60_000))
     t.notOk(routes.isHinted(tag('a'), hintedMs - 10_000))
-    routes.clearHint(tag('a'))
+    routes.clearFetchHint(tag('a'))
     t.notOk(routes.isHinted(tag('a'), hintedMs))
   })
 
@@ -134,22 +134,22 @@ t.test('reply routes', async (t) => {
   t.test('sends no expiry notice to a session without usable reply blocks', async (t) => {
     const routes = newRoutes({ replyBlocksEndMs: (cameMs: number) => cameMs + 50_000 })
     routes.login(tag('a'), 'ada', device(1), 10, startMs)
-    t.strictSame(routes.sweep(startMs + 92_000).expiring, [])
+    t.strictSame(routes.pruneAndListExpiringSessions(startMs + 92_000).expiring, [])
     routes.recordRequest(tag('a'), 10, startMs + 93_000)
-    matches(t, routes.sweep(startMs + 93_000).expiring, [{ senderTag: 'a', sessionSeconds: 7 }])
+    matches(t, routes.pruneAndListExpiringSessions(startMs + 93_000).expiring, [{ senderTag: 'a', sessionSeconds: 7 }])
   })
 
   t.test('a sweep removes expired sessions, and reports each expiring one once', async (t) => {
     const routes = newRoutes()
     routes.login(tag('a'), 'ada', device(1), 10, startMs)
     routes.login(tag('b'), 'bob', device(2), 10, startMs + 50_000)
-    t.strictSame(routes.sweep(startMs + 60_000), { ended: 0, expiring: [] })
-    t.strictSame(routes.sweep(startMs + 91_000), {
+    t.strictSame(routes.pruneAndListExpiringSessions(startMs + 60_000), { ended: 0, expiring: [] })
+    t.strictSame(routes.pruneAndListExpiringSessions(startMs + 91_000), {
       ended: 0,
       expiring: [{ senderTag: 'a', sessionSeconds: 9 }],
     })
-    t.strictSame(routes.sweep(startMs + 92_000).expiring, [])
-    t.equal(routes.sweep(startMs + 100_000).ended, 1)
+    t.strictSame(routes.pruneAndListExpiringSessions(startMs + 92_000).expiring, [])
+    t.equal(routes.pruneAndListExpiringSessions(startMs + 100_000).ended, 1)
     t.equal(routes.size, 1)
   })
 
@@ -167,7 +167,7 @@ t.test('reply routes', async (t) => {
     for (let i = 0; i < 3; i++) routes.login(tag(`t${i}`), 'ada', device(i), 10, startMs)
     const later = startMs + 95_000
     t.notOk(routes.login(tag('t3'), 'ada', device(3), 10, later))
-    t.equal(routes.sweep(later).expiring.length, 3)
+    t.equal(routes.pruneAndListExpiringSessions(later).expiring.length, 3)
     t.ok(routes.login(tag('t3'), 'ada', device(3), 10, startMs + 100_000))
   })
 
@@ -232,7 +232,7 @@ t.test('token buckets', async (t) => {
 })
 
 t.test('a challenge is bound to its sender and purpose, and expires', async (t) => {
-  const challenges = createChallenges(1_000)
+  const challenges = createChallengeIssuer(1_000)
   const issued = challenges.issue(tag('a'), 'login', startMs)
   const open = (challenge: Uint8Array, nowMs = startMs) =>
     challenges.open(challenge, tag('a'), 'login', nowMs)
@@ -244,7 +244,7 @@ t.test('a challenge is bound to its sender and purpose, and expires', async (t) 
   t.throws(() => open(issued, startMs + 1_001), bad, 'expired')
   t.throws(() => challenges.open(issued, tag('b'), 'login', startMs), bad, 'another sender')
   t.throws(() => challenges.open(issued, tag('a'), 'logout', startMs), bad, 'another purpose')
-  t.throws(() => createChallenges(1_000).open(issued, tag('a'), 'login', startMs), bad, 'a restart')
+  t.throws(() => createChallengeIssuer(1_000).open(issued, tag('a'), 'login', startMs), bad, 'a restart')
   for (let i = 0; i < issued.length; i++) {
     const forged = Uint8Array.from(issued)
     forged[i] = (forged[i] ?? 0) ^ 1

@@ -4,8 +4,8 @@ import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { setFirstVoucherDay } from '../../node/invitations/database.js'
-import { Invitations } from '../../node/invitations/invitations.js'
-import { dayOf } from '../../proto/basics/days.js'
+import { InvitationCodeStore } from '../../node/invitations/invitations.js'
+import { utcDayNumberOf } from '../../proto/basics/days.js'
 import { parseInvitationCode } from '../../proto/invites/invitation-code.js'
 import { labelBytes, testSigner, testTimeMs } from '../support/federation.js'
 import { type CleanUp, temporaryDirectory } from './support/directory.js'
@@ -17,7 +17,7 @@ if (!ann || !bob || !cay) throw new Error('three registrations')
 function openInvitations(t: CleanUp, path = join(temporaryDirectory(t), 'invitations.sqlite')) {
   const certified = { isThere: false, looks: 0 }
   const open = () => {
-    const invitations = new Invitations({
+    const invitations = new InvitationCodeStore({
       path,
       federationId: labelBytes('federation'),
       nodeKey: testSigner('node'),
@@ -44,7 +44,7 @@ t.test('copes with a clock that was temporarily far ahead', async (t) => {
   const [one, two, three] = codes
   if (!one || !two || !three) throw new Error('three codes')
   const aheadMs = testTimeMs + 365 * dayMs
-  const today = dayOf(testTimeMs)
+  const today = utcDayNumberOf(testTimeMs)
   const vouch = (code: Uint8Array, registrationId: Uint8Array, nowMs = testTimeMs) => {
     const { day, number } = invitations.vouch({ code, registrationId }, nowMs)
     return { day, number }
@@ -69,7 +69,7 @@ t.test('repeated requests make the node scan all names only once', async (t) => 
   const [code] = codes
   if (!code) throw new Error('a code')
   invitations.vouch({ code, registrationId: ann }, testTimeMs)
-  const ask = (of: Invitations) => of.vouch({ code, registrationId: bob }, testTimeMs)
+  const ask = (of: InvitationCodeStore) => of.vouch({ code, registrationId: bob }, testTimeMs)
   t.throws(() => ask(invitations), { message: /is being used right now/ })
   t.equal(certified.looks, 0, 'it would have heard of it')
   const again = open()
@@ -82,7 +82,7 @@ t.test('repeated requests make the node scan all names only once', async (t) => 
 
 t.test('reuses no voucher number after a restore, whenever the backup was made', async (t) => {
   const path = join(temporaryDirectory(t), 'invitations.sqlite')
-  const today = dayOf(testTimeMs)
+  const today = utcDayNumberOf(testTimeMs)
   const dayOfNext = (path: string) => {
     const { invitations } = openInvitations(t, path)
     return invitations.vouchForOperator(ann, testTimeMs).day

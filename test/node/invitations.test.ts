@@ -10,7 +10,7 @@ import { askOperatorJson } from '../../node/operator/client.js'
 import type { RunningNode } from '../../node/start-node.js'
 import { startNode } from '../../node/start-node.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { dayOf } from '../../proto/basics/days.js'
+import { utcDayNumberOf } from '../../proto/basics/days.js'
 import { parseInvitationCode } from '../../proto/invites/invitation-code.js'
 import { type Registration, signRegistration } from '../../proto/names/registration.js'
 import { registerSigningBytes } from '../../proto/requests/requests.js'
@@ -283,7 +283,7 @@ t.test('codes survive a restart, and no voucher number is reused after a restore
   const registration = ann.sign('ann')
   const { voucher } = expectKind(await ann.show(code, registration), 'vouch')
   await node.close()
-  setFirstVoucherDay(node.paths.invitations, dayOf(clock()) + 1)
+  setFirstVoucherDay(node.paths.invitations, utcDayNumberOf(clock()) + 1)
   const again = await startNode(nodeOptions(node.paths.directory, options))
   t.teardown(() => again.close())
   const back = new Newcomer(again, clock)
@@ -293,7 +293,7 @@ t.test('codes survive a restart, and no voucher number is reused after a restore
   const bob = new Newcomer(again, clock)
   const other = bob.sign('bob')
   matches(t, expectKind(await bob.show(next, other), 'vouch').voucher, {
-    day: dayOf(clock()) + 1,
+    day: utcDayNumberOf(clock()) + 1,
     number: 1,
   })
   matches(t, await bob.enter(next, other), { outcome: 'certified' })

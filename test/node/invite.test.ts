@@ -3,14 +3,14 @@ import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'no
 import { join } from 'node:path'
 import decodeQR from 'qr/decode.js'
 import t from 'tap'
-import { run } from '../../node/cli/program.js'
+import { runCommandLine } from '../../node/cli/program.js'
 import { formatInvite, inviteFilePath, parseInvite } from '../../proto/invites/invite.js'
-import { mixnetAddressOf } from '../../proto/invites/mixnet-address.js'
+import { formatMixnetAddress } from '../../proto/invites/mixnet-address.js'
 import { containing, matches } from '../support/matches.js'
 import { temporaryDirectory } from './support/directory.js'
 
 const key = (byte: number) => new Uint8Array(32).fill(byte)
-const address = mixnetAddressOf([key(1), key(2), key(3)])
+const address = formatMixnetAddress([key(1), key(2), key(3)])
 
 /** Prepares a stopped node that has been connected to the mixnet before. */
 async function stoppedNode(t: { teardown(run: () => void): void }) {
@@ -18,7 +18,7 @@ async function stoppedNode(t: { teardown(run: () => void): void }) {
   const data = join(directory, 'data')
   const tell = async (args: readonly string[], width?: number) => {
     const written = { data: '', notices: '' }
-    const code = await run([...args, '--data', data], {
+    const code = await runCommandLine([...args, '--data', data], {
       environment: {},
       width,
       stopRequested: () => new Promise(() => {}),

@@ -7,7 +7,7 @@ import { createNextVotingKey } from '../../node/keys/next-voting-key.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { openVotingKeyFiles } from '../../node/keys/voting-keys.js'
 import { createLoggers } from '../../node/loggers.js'
-import { initialise } from '../../node/membership/new-data-directory.js'
+import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
 import { startNode } from '../../node/start-node.js'
 import { extendFederation, testFederation } from '../support/federation.js'
 import { matches } from '../support/matches.js'
@@ -92,7 +92,7 @@ t.test('reports what is wrong with a key file', async (t) => {
 
 t.test('a node with encrypted keys starts only with the passphrase', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
-  const federationId = initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0, passphrase })
+  const federationId = foundSingleMemberFederation({ dataDirectory, admissionBits: 0, quarantineMs: 0, passphrase })
   const options = nodeOptions(dataDirectory)
   await t.rejects(startNode(options), { name: 'KeyFileError' })
   const node = await startNode({ ...options, passphrase })
@@ -102,7 +102,7 @@ t.test('a node with encrypted keys starts only with the passphrase', async (t) =
 
 t.test('warns if a passphrase is given but the keys are not encrypted', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
-  initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
   const lines: string[] = []
   const loggers = createLoggers('warn', { write: (line) => lines.push(line) })
   const node = await startNode({ ...nodeOptions(dataDirectory), loggers, passphrase })
@@ -113,17 +113,17 @@ t.test('warns if a passphrase is given but the keys are not encrypted', async (t
 t.test('init refuses to overwrite, and a node refuses keys that are not its own', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
   const policy = { admissionBits: 0, quarantineMs: 0 }
-  initialise({ dataDirectory, ...policy })
-  t.throws(() => initialise({ dataDirectory, ...policy }), { message: /already a node in/ })
+  foundSingleMemberFederation({ dataDirectory, ...policy })
+  t.throws(() => foundSingleMemberFederation({ dataDirectory, ...policy }), { message: /already a node in/ })
 
   const unfinished = join(temporaryDirectory(t), 'data')
-  t.throws(() => initialise({ dataDirectory: unfinished, admissionBits: 99, quarantineMs: 0 }), {
+  t.throws(() => foundSingleMemberFederation({ dataDirectory: unfinished, admissionBits: 99, quarantineMs: 0 }), {
     name: 'InitialiseError',
     message: /policy is not valid/,
   })
 
   const other = join(temporaryDirectory(t), 'data')
-  initialise({ dataDirectory: other, ...policy })
+  foundSingleMemberFederation({ dataDirectory: other, ...policy })
   const paths = dataPaths(dataDirectory)
   const foreign = dataPaths(other)
   writeFileSync(paths.votingKey(0), readFileSync(foreign.votingKey(0)))

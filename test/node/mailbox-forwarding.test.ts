@@ -6,7 +6,7 @@
 import t from 'tap'
 import { openMailboxes } from '../../node/mailboxes/mailboxes.js'
 import { defaultMailboxSettings } from '../../node/mailboxes/settings.js'
-import { deliveryState } from '../../node/messages/delivery-state.js'
+import { lookUpDeliveryState } from '../../node/messages/delivery-state.js'
 import { createMailboxForwarder } from '../../node/messages/mailbox-forwarding.js'
 import { defaultOutboxLimits, type OutboxLimits } from '../../node/relay/outbox.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -50,7 +50,7 @@ function openLeaving(t: CleanUp, limits?: OutboxLimits) {
   }
   async function pass(ms: number, stepMs = minuteMs) {
     for (const endMs = elapsedMs + ms; elapsedMs < endMs; elapsedMs += stepMs) {
-      while (await parts.mailboxes.sweep(world.nowMs));
+      while (await parts.mailboxes.sweepOneStep(world.nowMs));
       while (await parts.handingOn.step());
       await world.advance(stepMs)
     }
@@ -84,7 +84,7 @@ function openLeaving(t: CleanUp, limits?: OutboxLimits) {
     stateOf(label: string) {
       const { messageId } = relayed('ada', label)
       const knowing = { mailboxes: parts.mailboxes, relay: world.relay }
-      return deliveryState(knowing, 'ada', messageId, receiptKeyOf(label))
+      return lookUpDeliveryState(knowing, 'ada', messageId, receiptKeyOf(label))
     },
   }
 }
@@ -232,7 +232,7 @@ t.test('forwards nothing for names and devices that no longer exist', async (t) 
   world.connect('new')
   world.register('ada', [selfLabel])
   await store(['one'])
-  await mailboxes.retainDevices('ada', [])
+  await mailboxes.dropDataOfUnlistedDevices('ada', [])
   await move('new')
   await pass(hourMs)
   t.equal(stateOf('one'), 'expired')

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import t from 'tap'
-import { messageKey } from '../../node/mailboxes/message-traces.js'
+import { messageTraceKey } from '../../node/mailboxes/message-traces.js'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import { temporaryDirectory } from './support/directory.js'
 import { openTestMailboxes } from './support/mailboxes.js'
@@ -41,7 +41,7 @@ t.test('confirmed stores and acknowledgements survive kill -9', async (t) => {
   }
   const resting = box.database.sql.prepare('SELECT 1 FROM at_rest WHERE message_key = ?').pluck()
   const isKnown = (id: string) =>
-    waiting.has(id) || resting.get(messageKey('ada', hexToBytes(id))) !== undefined
+    waiting.has(id) || resting.get(messageTraceKey('ada', hexToBytes(id))) !== undefined
   const missing = [...answered.stored].filter((id) => !isKnown(id))
   t.strictSame(missing, [], 'every message that was answered as stored is there')
   t.strictSame(

@@ -135,7 +135,7 @@ t.test('devices that are no longer listed lose their queues and key packages', a
   const packages = { packages: [new Uint8Array(9)], lifetimeSeconds: 60, replace: false }
   for (const device of devices) await box.mailboxes.publish('ada', device, packages, startMs)
 
-  await box.mailboxes.retainDevices('ada', [laptop])
+  await box.mailboxes.dropDataOfUnlistedDevices('ada', [laptop])
   t.strictSame(box.fetch('ada', phone), { messages: [], waiting: 0, more: false })
   t.equal(box.fetch('ada', laptop).waiting, 200)
   t.strictSame(box.mailboxes.counts().keyPackageBytes, 9)
@@ -145,7 +145,7 @@ t.test('devices that are no longer listed lose their queues and key packages', a
 
   await box.store(messageTo('ada'), { devices: [phone] })
   t.equal(box.fetch('ada', phone).waiting, 1, 'listed again it gets what comes from then on')
-  await box.mailboxes.retainDevices('ada', [])
+  await box.mailboxes.dropDataOfUnlistedDevices('ada', [])
   await box.sweepAll()
   matches(t, box.mailboxes.counts(), { names: 0, waiting: 0, bytes: 0, keyPackageBytes: 0 })
   const [one] = messages
@@ -266,7 +266,7 @@ t.test(
     for (let sweep = 1; sweep <= 10; sweep++) {
       t.ok(box.holds('a secret'), `waiting writes go before sweep ${sweep}`)
       const waiting = box.database.write(() => {})
-      box.database.tidy()
+      box.database.reclaimSpaceOneStep()
       await waiting
     }
     t.notOk(box.holds('a secret'))
@@ -284,7 +284,7 @@ t.test('the first sweep empties the write-ahead log that a killed node left behi
   const isLeft = () => ends.some((end) => readFileSync(`${left}${end}`).includes('a secret'))
   t.ok(isLeft())
   const database = openMailboxDatabase(left)
-  database.tidy()
+  database.reclaimSpaceOneStep()
   t.notOk(isLeft())
   database.close()
 })

@@ -118,7 +118,7 @@ t.test('a recreated queue continues after the positions of the old one', async (
   await box.store(messageTo('ada'))
   await box.store(messageTo('ada'))
   const before = box.fetch('ada').messages.at(-1)?.place ?? 0
-  await box.mailboxes.retainDevices('ada', [laptop])
+  await box.mailboxes.dropDataOfUnlistedDevices('ada', [laptop])
   await box.store(messageTo('ada'), { nowMs: startMs + 10 })
   t.ok((box.fetch('ada').messages[0]?.place ?? 0) > before)
 })

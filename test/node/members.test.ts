@@ -9,11 +9,11 @@ import type { ClaimOutcome, Driver, Overlay, Timers } from '../../cluster/ports.
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { verifyStoredChain } from '../../node/membership/federation.js'
 import { defaultSettings } from '../../node/settings.js'
-import { openStore, type Store } from '../../node/store/store.js'
+import { openNameStore, type NameStore } from '../../node/store/store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { openCertificate } from '../../proto/names/certificate.js'
 import { signRegistration } from '../../proto/names/registration.js'
-import { verified } from '../../proto/signatures/signatures.js'
+import { markAsVerified } from '../../proto/signatures/signatures.js'
 import {
   claimContent,
   extendFederation,
@@ -71,7 +71,7 @@ class RestartingMember {
   /** The epochs whose voting keys are erased. This survives restarts. */
   readonly erased = new Set<number>()
   #life = 0
-  store: Store
+  store: NameStore
   driver: Driver
 
   constructor(world: World, index: number, path: string, overlay: Overlay) {
@@ -91,8 +91,8 @@ class RestartingMember {
     return member
   }
 
-  #open(): Store {
-    return openStore(this.#path, { nodeKey: this.#self.node.publicKey })
+  #open(): NameStore {
+    return openNameStore(this.#path, { nodeKey: this.#self.node.publicKey })
   }
 
   /** Restarts the member, which loses all pending work and all state that is not on disk. */
@@ -192,7 +192,7 @@ function begin(t: CleanUp, seed: number) {
         nonce: labelBytes(`${name} ${i % 2}`, 16),
       })
       const registration = signRegistration(content, owner, 0)
-      const claim = verified({ kind: 'registration', registration } as const)
+      const claim = markAsVerified({ kind: 'registration', registration } as const)
       world.at(random() * 2_000, () => member.driver.submit(claim, (one) => answers.push(one)))
     }
   }
@@ -255,7 +255,7 @@ for (const seed of [1, 2, 3]) {
       const [, one] = extendFederation(federation).chain
       if (one === undefined) throw new Error('a second manifest')
       const { manifest, approvals } = one
-      const claim = verified({ kind: 'manifest', manifest, approvals } as const)
+      const claim = markAsVerified({ kind: 'manifest', manifest, approvals } as const)
       // Every member submits the manifest. A restart loses the pending answer, but not the claim.
       for (const { id } of members) {
         world.at(700, () => memberOf(members, id).driver.submit(claim, () => undefined))

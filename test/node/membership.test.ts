@@ -4,23 +4,23 @@ import { join } from 'node:path'
 import t from 'tap'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { formatCard, parseCard, signCard } from '../../node/membership/card.js'
+import { memberCardToJson, parseAndVerifyMemberCard, signMemberCard } from '../../node/membership/card.js'
 import { verifyStoredChain } from '../../node/membership/federation.js'
 import {
   approveGenesis,
   genesisOfCards,
-  initialiseFounder,
+  createFounderKeysAndCard,
   joinAsFounder,
 } from '../../node/membership/found-from-cards.js'
 import {
   buildInitialPolicy,
-  initialise,
+  foundSingleMemberFederation,
   initialiseFollower,
 } from '../../node/membership/new-data-directory.js'
-import { formatProposal } from '../../node/membership/proposal-file.js'
+import { proposalToJson } from '../../node/membership/proposal-file.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import type { RunningNode } from '../../node/start-node.js'
-import { openStore } from '../../node/store/store.js'
+import { openNameStore } from '../../node/store/store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { decodeManifest, encodeManifest, type Member } from '../../proto/members/manifest.js'
 import { matches } from '../support/matches.js'
@@ -39,7 +39,7 @@ async function ask(node: RunningNode, what: string, given: object = {}) {
 /** Starts a new node that follows the federation, initialised with the manifest chain of `known`. */
 async function follower(several: TestNodeCluster, name: string, known: RunningNode) {
   const directory = join(several.root, name)
-  const store = openStore(known.paths.store, { readonly: true })
+  const store = openNameStore(known.paths.store, { readonly: true })
   const chain = verifyStoredChain(store.manifests(), nodeSignatures)
   store.close()
   initialiseFollower({ dataDirectory: directory, chain, role: 'member' })
@@ -161,12 +161,12 @@ t.test('refuses invalid proposals, each with its reason', async (t) => {
     message: /is already a member/,
   })
   const lonely = temporaryDirectory(t)
-  const card = initialiseFounder({
+  const card = createFounderKeysAndCard({
     dataDirectory: join(lonely, 'founder'),
     multiaddrs: [],
     issuedAtMs: Date.now(),
   })
-  await t.rejects(propose({ change: 'add', cards: [formatCard(card)] }), {
+  await t.rejects(propose({ change: 'add', cards: [memberCardToJson(card)] }), {
     message: /for another federation/,
   })
 
@@ -196,7 +196,7 @@ t.test('refuses invalid proposals, each with its reason', async (t) => {
   const honest = decodeManifest(new Uint8Array(Buffer.from(String(good.manifest), 'base64')))
   const changed = (members: readonly Member[]) => {
     const manifest = decodeManifest(encodeManifest({ ...honest, members }))
-    return { proposal: formatProposal({ manifest, approvals: [] }, before) }
+    return { proposal: proposalToJson({ manifest, approvals: [] }, before) }
   }
   const stolen = honest.members.map((one, i) =>
     i === 2 ? { ...one, votingKey: new Uint8Array(32).fill(7) } : one,
@@ -262,13 +262,13 @@ t.test('operators found a federation without sharing private keys', async (t) =>
   const passphrase = Buffer.from('horse')
   const cards = directories.map((dataDirectory, i) => {
     const multiaddrs = [`/ip4/127.0.0.1/tcp/${8_000 + i}`]
-    const card = initialiseFounder({
+    const card = createFounderKeysAndCard({
       dataDirectory,
       multiaddrs,
       passphrase,
       issuedAtMs: Date.now(),
     })
-    return parseCard(JSON.parse(JSON.stringify(formatCard(card))), nodeSignatures, 'card')
+    return parseAndVerifyMemberCard(JSON.parse(JSON.stringify(memberCardToJson(card))), nodeSignatures, 'card')
   })
   const policy = buildInitialPolicy({ admissionBits: 0, quarantineMs: 0 })
   t.throws(() => genesisOfCards(cards.slice(1), policy), {
@@ -277,7 +277,7 @@ t.test('operators found a federation without sharing private keys', async (t) =>
   let genesis = genesisOfCards(cards, policy)
   const [first = '', second = '', third = ''] = directories
   await t.rejects(several.start(first), { message: /no genesis yet.*rookery-node join/ })
-  t.throws(() => initialiseFounder({ dataDirectory: first, multiaddrs: [], issuedAtMs: 0 }), {
+  t.throws(() => createFounderKeysAndCard({ dataDirectory: first, multiaddrs: [], issuedAtMs: 0 }), {
     message: /Nothing was changed\. If this node is a founder .*: rookery-node join/,
   })
   genesis = approveGenesis(first, genesis, passphrase)
@@ -291,7 +291,7 @@ t.test('operators found a federation without sharing private keys', async (t) =>
     [0, 1, 2],
   )
   const lonely = join(several.root, 'lonely')
-  initialise({ dataDirectory: lonely, admissionBits: 0, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory: lonely, admissionBits: 0, quarantineMs: 0 })
   t.throws(() => approveGenesis(lonely, genesis, undefined), { message: /does not list/ })
   for (const directory of directories) joinAsFounder(directory, genesis)
   t.throws(() => joinAsFounder(first, genesis), { message: /already a node in/ })
@@ -300,9 +300,9 @@ t.test('operators found a federation without sharing private keys', async (t) =>
 
 t.test('refuses a tampered member card', async (t) => {
   const directory = join(temporaryDirectory(t), 'founder')
-  const card = initialiseFounder({ dataDirectory: directory, multiaddrs: [], issuedAtMs: 1 })
-  const good = formatCard(card) as Record<string, unknown>
-  t.strictSame(parseCard(good, nodeSignatures, 'The card').nodeKey, card.nodeKey)
+  const card = createFounderKeysAndCard({ dataDirectory: directory, multiaddrs: [], issuedAtMs: 1 })
+  const good = memberCardToJson(card) as Record<string, unknown>
+  t.strictSame(parseAndVerifyMemberCard(good, nodeSignatures, 'The card').nodeKey, card.nodeKey)
   const table: readonly [unknown, RegExp][] = [
     [undefined, /not a member card/],
     [{ ...good, version: 2 }, /not a member card/],
@@ -311,12 +311,12 @@ t.test('refuses a tampered member card', async (t) => {
     [{ ...good, nodeKey: '00'.repeat(32) }, /its nodeKey is not/],
   ]
   for (const [content, message] of table) {
-    t.throws(() => parseCard(content, nodeSignatures, 'The card'), {
+    t.throws(() => parseAndVerifyMemberCard(content, nodeSignatures, 'The card'), {
       name: 'MembershipError',
       message,
     })
   }
-  const forged = signCard(
+  const forged = signMemberCard(
     {
       federationId: undefined,
       epoch: 0,
@@ -326,7 +326,7 @@ t.test('refuses a tampered member card', async (t) => {
     },
     { publicKey: card.nodeKey, sign: () => new Uint8Array(64) },
   )
-  t.throws(() => parseCard(formatCard(forged), nodeSignatures, 'The card'), {
+  t.throws(() => parseAndVerifyMemberCard(memberCardToJson(forged), nodeSignatures, 'The card'), {
     message: /not signed/,
   })
 })

@@ -2,7 +2,7 @@
 import t from 'tap'
 import { withCoarseStats } from '../../node/http/coarse-stats.js'
 import { sampleFigures } from '../../node/http/figures.js'
-import { createMetrics } from '../../node/http/metrics.js'
+import { createPrometheusExporter } from '../../node/http/metrics.js'
 import {
   countsResponse,
   type HttpDataSource,
@@ -30,7 +30,7 @@ t.test('with few users, activity figures are rounded and delayed', async (t) => 
   const packets = () => ({ sent: seen.packets, received: 0 })
   const given = { status, health, packets } as unknown as HttpDataSource
   const facts = withCoarseStats(given, () => elapsedMs)
-  const metrics = createMetrics(facts)
+  const metrics = createPrometheusExporter(facts)
   const read = async () => {
     const text = await metrics.text()
     const figureOf = (name: string) =>

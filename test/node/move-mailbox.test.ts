@@ -9,10 +9,10 @@ import { createMail } from '../../client/messaging/mail/create-mail.js'
 import { openMailbox } from '../../client/messaging/mail/mailbox.js'
 import { mailboxTimings } from '../../client/messaging/mail/timings.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
-import { initialise } from '../../node/membership/new-data-directory.js'
+import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import { startNode } from '../../node/start-node.js'
-import { loginKeys } from '../../proto/names/registration.js'
+import { keysAllowedToLogIn } from '../../proto/names/registration.js'
 import { fastRetransmission } from '../client/rig.js'
 import { testEnvelope } from '../messaging/post-office.js'
 import { matches } from '../support/matches.js'
@@ -31,7 +31,7 @@ t.test('envelopes arrive before, during and after the move', async (t) => {
     elapsedMs: () => performance.now() + aheadMs,
   }
   const dataDirectory = join(temporaryDirectory(t), 'data')
-  initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
   const node = await startNode({
     dataDirectory,
     loggers: silentLoggers,
@@ -59,7 +59,7 @@ t.test('envelopes arrive before, during and after the move', async (t) => {
 
   const bob = await enter()
   const { certificate } = await bob.client.register('bob', { homeNodes: [node.nodeKey] })
-  const [key = new Uint8Array()] = loginKeys(certificate.registration)
+  const [key = new Uint8Array()] = keysAllowedToLogIn(certificate.registration)
   const device = await bob.keys.signer(key)
   if (device === undefined) throw new Error('its key was made here')
   const taken: number[] = []

@@ -8,8 +8,8 @@ import { systemClock } from '../../client/core/ports.js'
 import { createInMemoryStore } from '../../client/core/store-in-memory.js'
 import { openCarrier } from '../../client/mixnet/open-carrier.js'
 import { createMixnetAccess } from '../../node/cli/mixnet-options.js'
-import { run } from '../../node/cli/program.js'
-import { initialise } from '../../node/membership/new-data-directory.js'
+import { runCommandLine } from '../../node/cli/program.js'
+import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
 import type { NodeSettings } from '../../node/settings.js'
 import { startNode } from '../../node/start-node.js'
 import { type Localnet, startLocalnet } from '../../tools/localnet/index.js'
@@ -27,7 +27,7 @@ async function place(t: Parameters<typeof temporaryDirectory>[0]) {
   const [first, second] = mixnet.gateways
   if (first === undefined || second === undefined) throw new RangeError('two gateways')
   const directory = join(temporaryDirectory(t), 'data')
-  initialise({ dataDirectory: directory, admissionBits: 4, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory: directory, admissionBits: 4, quarantineMs: 0 })
   const { apiUrl } = mixnet
   let aheadMs = 0
   const clock = () => Date.now() + aheadMs
@@ -69,7 +69,7 @@ async function place(t: Parameters<typeof temporaryDirectory>[0]) {
 async function command(...args: readonly string[]) {
   const lines: string[] = []
   const notices: string[] = []
-  const code = await run(args, {
+  const code = await runCommandLine(args, {
     environment: {},
     data: (line) => lines.push(line),
     notice: (line) => notices.push(line),

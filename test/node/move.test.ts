@@ -7,7 +7,7 @@ import t from 'tap'
 import { createMemoryNetwork, type MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { CarrierError, type ServerTransport } from '../../client/mixnet/transport.js'
 import type { MoveProgress } from '../../node/addresses/connect-new-gateway.js'
-import { initialise } from '../../node/membership/new-data-directory.js'
+import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import type { NodeSettings } from '../../node/settings.js'
 import { type NodeOptions, type RunningNode, startNode } from '../../node/start-node.js'
@@ -36,7 +36,7 @@ const identitiesIn = (directory: string) =>
 /** Sets up a data directory, a clock that the test advances, and gateways that can fail independently. */
 function place(t: CleanUp) {
   const directory = join(temporaryDirectory(t), 'data')
-  initialise({ dataDirectory: directory, admissionBits: 0, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory: directory, admissionBits: 0, quarantineMs: 0 })
   const clock = testClock()
   const startMs = clock()
   const gateways = new Map<string, MemoryNetwork>()

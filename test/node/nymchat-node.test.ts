@@ -7,22 +7,22 @@ import { join } from 'node:path'
 import t from 'tap'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import type { SenderTag } from '../../client/mixnet/transport.js'
-import { recoverSigners } from '../../client/nymchat/server-key.js'
-import { initialise } from '../../node/membership/new-data-directory.js'
+import { recoverCandidateSigningKeys } from '../../client/nymchat/server-key.js'
+import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import { defaultSettings } from '../../node/settings.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { openBody, sealBody } from '../../proto/nymchat/encryption.js'
+import { verifyAndDecryptBody, encryptAndSignBody } from '../../proto/nymchat/encryption.js'
 import { clientFrames, type ReceivedReply } from '../../proto/nymchat/frames.js'
 import { parseJsonObject } from '../../proto/nymchat/json.js'
 import {
-  contentText,
+  serialiseSendContent,
   decodeStoredMessage,
   encodeStoredMessage,
   isStoredMessage,
   storedMessageId,
 } from '../../proto/nymchat/message.js'
-import { isSignedText, signText } from '../../proto/nymchat/signature.js'
+import { isSignedText, signTextAsDerHex } from '../../proto/nymchat/signature.js'
 import {
   p256PrivateKey,
   p256Signer,
@@ -49,7 +49,7 @@ async function town(t: CleanUp, more: TestNodeOptions = {}) {
   const network = more.network ?? createMemoryNetwork()
   const clock = testClock()
   const dataDirectory = join(temporaryDirectory(t), 'data')
-  initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
   const options = { network, clock, dataDirectory, identity: memoryIdentity(), ...more }
   let node = await startTestNode(t, options)
   return {
@@ -81,7 +81,7 @@ async function town(t: CleanUp, more: TestNodeOptions = {}) {
 /** Returns the key that signed all of these replies, if there is one. */
 function signerOf(replies: readonly ReceivedReply[]): Uint8Array | undefined {
   const [first, ...others] = replies.map(({ content, signature }) =>
-    recoverSigners(content, signature),
+    recoverCandidateSigningKeys(content, signature),
   )
   return first?.find((key) => others.every((keys) => keys.some((one) => equalBytes(one, key))))
 }
@@ -213,8 +213,8 @@ t.test('a node that stops while pushing a message does not lose it', async (t) =
   const network = createMemoryNetwork({ waitMsMax: 60_000 })
   const one = await town(t, { network, settings: { ...defaultSettings, stopMs: 50 } })
   const [alice, bob] = [await one.user('alice'), await one.user('bob')]
-  const content = contentText({ sender: 'alice', recipient: 'bob', body: 'late' })
-  const send = clientFrames.send(content, signText(alice.signer, content))
+  const content = serialiseSendContent({ sender: 'alice', recipient: 'bob', body: 'late' })
+  const send = clientFrames.send(content, signTextAsDerHex(alice.signer, content))
   network.interrupt()
   // Bypasses the transport, so that the resulting push waits for the interrupted mixnet.
   const handed = one.node.handle(Buffer.from(send), 'a tag' as SenderTag)
@@ -268,9 +268,9 @@ t.test('a native user and a nymCHAT user exchange messages', async (t) => {
   const found = expectKind(await caller.ask({ kind: 'lookup', name: 'bob' }), 'lookup')
   if (found.outcome !== 'found') throw new Error('bob is not found')
   const { ownerKey } = found.certificate.registration
-  const body = sealBody({ kind: 'chat', text: 'hello nymCHAT' }, ada, ownerKey, randomSecrets())
-  const content = contentText({ sender: 'ada', recipient: 'bob', body })
-  const signature = signText(ada, content)
+  const body = encryptAndSignBody({ kind: 'chat', text: 'hello nymCHAT' }, ada, ownerKey, randomSecrets())
+  const content = serialiseSendContent({ sender: 'ada', recipient: 'bob', body })
+  const signature = signTextAsDerHex(ada, content)
   const messageId = storedMessageId(content, signature)
   const receiptKey = new Uint8Array(randomBytes(32))
   const receiptHash = new Uint8Array(createHash('sha256').update(receiptKey).digest())
@@ -298,7 +298,7 @@ t.test('a native user and a nymCHAT user exchange messages', async (t) => {
   const read = decodeStoredMessage(got)
   matches(t, read, { sender: 'bob', recipient: 'ada' })
   t.ok(isSignedText(portableSignatures, bob.signer.publicKey, read.content, read.signature))
-  const said = openBody(
+  const said = verifyAndDecryptBody(
     read.fields.get('body'),
     bob.signer.publicKey,
     privateKey,
@@ -317,8 +317,8 @@ t.test(
       await one.user('mallory'),
     ]
     await bob.stop()
-    const content = contentText({ sender: 'alice', recipient: 'bob', body: 'forged' })
-    const forged = encodeStoredMessage(content, signText(mallory.signer, content))
+    const content = serialiseSendContent({ sender: 'alice', recipient: 'bob', body: 'forged' })
+    const forged = encodeStoredMessage(content, signTextAsDerHex(mallory.signer, content))
     const random = (length: number) => new Uint8Array(randomBytes(length))
     const letter = { recipient: 'bob', envelope: forged, receiptHash: random(32) }
     const caller = new Caller(one.node, one.clock)

@@ -4,10 +4,10 @@ import t from 'tap'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { initialise } from '../../node/membership/new-data-directory.js'
+import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
 import { verifySnapshot } from '../../node/names/snapshot.js'
-import { askOperator, askOperatorJson } from '../../node/operator/client.js'
-import { listenPrivately } from '../../node/operator/private-socket.js'
+import { requestOverOperatorSocket, askOperatorJson } from '../../node/operator/client.js'
+import { listenOnOwnerOnlySocket } from '../../node/operator/private-socket.js'
 import { startNode } from '../../node/start-node.js'
 import { matches } from '../support/matches.js'
 import { temporaryDirectory } from './support/directory.js'
@@ -27,7 +27,7 @@ t.test('a running node exports all of its certificates', async (t) => {
   await Promise.all(Array.from({ length: 150 }, (_, i) => caller.claim(`name${i}`, newOwner())))
   const socket = node.paths.operatorSocket
 
-  const snapshot = await askOperator(socket, 'export')
+  const snapshot = await requestOverOperatorSocket(socket, 'export')
   if (snapshot === undefined) throw new Error('the node runs')
   const facts = await verifySnapshot(snapshot, nodeSignatures, node.federationId)
   t.equal(facts.certificates, 150)
@@ -61,7 +61,7 @@ t.test('an operator client that disconnects mid-response does not disturb the no
 
 t.test('a node that is still connecting reports its status and exports its names', async (t) => {
   const directory = join(temporaryDirectory(t), 'data')
-  initialise({ dataDirectory: directory, admissionBits: 0, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory: directory, admissionBits: 0, quarantineMs: 0 })
   const { operatorSocket } = dataPaths(directory)
   const network = createMemoryNetwork()
   let connect = () => {}
@@ -87,7 +87,7 @@ t.test('a node that is still connecting reports its status and exports its names
     reachability: { gateway: null, reachableSince: null, roundTripMs: null, dayTraffic: undefined },
   })
   await t.rejects(askOperatorJson(operatorSocket, 'invite'), { message: /still connecting/ })
-  const snapshot = await askOperator(operatorSocket, 'export')
+  const snapshot = await requestOverOperatorSocket(operatorSocket, 'export')
   if (snapshot === undefined) throw new Error('the node runs')
   matches(t, await verifySnapshot(snapshot, nodeSignatures), { certificates: 0 })
   connect()
@@ -105,7 +105,7 @@ t.test(
   async (t) => {
     const path = join(temporaryDirectory(t), 'operator.sock')
     const server = createServer((socket) => t.teardown(() => socket.destroy()))
-    await listenPrivately(server, path)
+    await listenOnOwnerOnlySocket(server, path)
     t.teardown(() => server.close())
     await t.rejects(askOperatorJson(path, 'health', {}, undefined, 1_000), {
       name: 'BusyNodeError',
@@ -116,11 +116,11 @@ t.test(
 
 t.test('returns undefined if no node is running', async (t) => {
   const directory = temporaryDirectory(t)
-  t.equal(await askOperator(join(directory, 'operator.sock'), 'status'), undefined)
+  t.equal(await requestOverOperatorSocket(join(directory, 'operator.sock'), 'status'), undefined)
   const node = await startTestNode(t)
   await node.close()
   t.equal(await askOperatorJson(node.paths.operatorSocket, 'status'), undefined)
-  await t.rejects(askOperator(join(directory, 'x'.repeat(200)), 'status'), {
+  await t.rejects(requestOverOperatorSocket(join(directory, 'x'.repeat(200)), 'status'), {
     name: 'OperatorError',
   })
 })

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import t from 'tap'
-import { initialise } from '../../node/membership/new-data-directory.js'
+import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
@@ -35,7 +35,7 @@ function startUnheard(program: Program, args: readonly string[], stdout: 'closed
 t.test('a command exits silently on a closed pipe, and reports a full disk', async (t) => {
   const directory = temporaryDirectory(t)
   const data = join(directory, 'data')
-  initialise({ dataDirectory: data, admissionBits: 0, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory: data, admissionBits: 0, quarantineMs: 0 })
   const commands: [Program, ...string[]][] = [
     ['rookery-node', 'status', '--data', data],
     ['rookery-node', 'manifest', '--data', data],
@@ -64,7 +64,7 @@ t.test('a command exits silently on a closed pipe, and reports a full disk', asy
 
 t.test('a node keeps running when its log cannot be written, and shuts down cleanly', async (t) => {
   const data = join(temporaryDirectory(t), 'data')
-  initialise({ dataDirectory: data, admissionBits: 0, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory: data, admissionBits: 0, quarantineMs: 0 })
   for (const stdout of ['closed', 'full'] as const) {
     if (stdout === 'full' && !existsSync(fullDisk)) continue
     // The mixnet is unreachable, so the node logs a lot.

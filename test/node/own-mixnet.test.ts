@@ -12,7 +12,7 @@ import { nodeSignatures } from '../../node/keys/signatures.js'
 import type { MixnetAnswer } from '../../node/nym-api/mixnet-command.js'
 import { readHostInformation } from '../../node/nym-api/nym-node-client.js'
 import { type KnownNymNode, NymNodeLists } from '../../node/nym-api/nym-node-lists.js'
-import { isHealthy, NymNodeMonitor } from '../../node/nym-api/nym-node-monitor.js'
+import { answeredAtLeastHalfOfChecks, NymNodeMonitor } from '../../node/nym-api/nym-node-monitor.js'
 import { buildTopology, epochOrigin, type MixnetNode } from '../../node/nym-api/topology.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import type { RunningNode } from '../../node/start-node.js'
@@ -280,13 +280,13 @@ t.test('a failed mix loses its layer, and gets one again after it recovers', asy
   t.equal(changes, 4)
   net.faults.powerMix(0, false)
   await look(1)
-  t.ok(isHealthy(watch.of(mix.key)), 'one miss is nothing')
+  t.ok(answeredAtLeastHalfOfChecks(watch.of(mix.key)), 'one miss is nothing')
   await look(3)
-  t.notOk(isHealthy(watch.of(mix.key)))
+  t.notOk(answeredAtLeastHalfOfChecks(watch.of(mix.key)))
   t.match(watch.of(mix.key).fault, /Cannot reach a nym-node at 127\.0\.0\.1:\d+/)
   net.faults.powerMix(0, true)
   await look(4)
-  t.ok(isHealthy(watch.of(mix.key)))
+  t.ok(answeredAtLeastHalfOfChecks(watch.of(mix.key)))
   matches(t, watch.of(mix.key), { fault: undefined, packets: { received: 0, sent: 0 } })
   t.equal(changes, 6, 'everybody hears of it twice')
   t.equal(watch.measured.length, 4)

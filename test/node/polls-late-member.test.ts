@@ -4,8 +4,8 @@ import { nodeEd25519Signer } from '../../node/keys/signatures.js'
 import { excludePollsBeforeRestore } from '../../node/polls/database.js'
 import { PollKeys } from '../../node/polls/poll-keys.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { dayMs, dayOf } from '../../proto/basics/days.js'
-import { combineAnswers } from '../../proto/polls/blind-signatures.js'
+import { dayMs, utcDayNumberOf } from '../../proto/basics/days.js'
+import { combineBlindSignatureShares } from '../../proto/polls/blind-signatures.js'
 import { encodePollFile, encodePollHead, type PollFile } from '../../proto/polls/poll-file.js'
 import { labelBytes } from '../support/federation.js'
 import { matches } from '../support/matches.js'
@@ -55,9 +55,9 @@ t.test('a late member acknowledges tickets, and helps to sign for an absent memb
     others.map(async (one) => expectKind(await voter.sign(one, notes, 0), 'sign-ticket').signed),
   )
   const { signed } = expectKind(await voter.sign(first, notes), 'sign-ticket')
-  t.strictSame(combineAnswers(shares), signed, 'all shares give the absent member’s answer')
-  t.strictNotSame(combineAnswers(shares.slice(1)), signed, 'fewer do not')
-  t.equal(combineAnswers([...shares, new Uint8Array(96)]), undefined)
+  t.strictSame(combineBlindSignatureShares(shares), signed, 'all shares give the absent member’s answer')
+  t.strictNotSame(combineBlindSignatureShares(shares.slice(1)), signed, 'fewer do not')
+  t.equal(combineBlindSignatureShares([...shares, new Uint8Array(96)]), undefined)
 })
 
 t.test(
@@ -76,7 +76,7 @@ t.test(
   'a restored member does not join late, because it may already have acknowledged tickets',
   async (t) => {
     const { started, file, keep, late, voter } = await pollOfThree(t)
-    for (const { paths } of started) excludePollsBeforeRestore(paths.polls, dayOf(Date.now()))
+    for (const { paths } of started) excludePollsBeforeRestore(paths.polls, utcDayNumberOf(Date.now()))
     matches(t, refusal(await keep(file)), { sentence: /restored from a backup/ })
     matches(t, refusal(await voter.draw(late)), { code: 'no-ballot' })
   },

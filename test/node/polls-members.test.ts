@@ -1,7 +1,7 @@
 /** Tests polls in a federation: members that leave during a poll, and members that must not take part. */
 import { join } from 'node:path'
 import t from 'tap'
-import { makeBackup } from '../../node/backup/make-backup.js'
+import { createBackupFile } from '../../node/backup/make-backup.js'
 import { restoreBackup } from '../../node/backup/restore-backup.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
@@ -87,7 +87,7 @@ t.test(
     const quiet = { onProgress: () => undefined, signal: new AbortController().signal }
     const plain = { file, passphrase: undefined, ...quiet }
     const { paths } = node
-    await makeBackup({ ...plain, paths, replace: false, nowMs: Date.now(), costLog2: 4 })
+    await createBackupFile({ ...plain, paths, replace: false, nowMs: Date.now(), costLog2: 4 })
     await node.close()
     await restoreBackup({ ...plain, directory, onlyMember: true })
 

@@ -6,7 +6,7 @@ import { nodeSignatures } from '../../node/keys/signatures.js'
 import { excludePollsBeforeRestore } from '../../node/polls/database.js'
 import { type RunningNode, startNode } from '../../node/start-node.js'
 import { bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
-import { dayOf, formatDay } from '../../proto/basics/days.js'
+import { utcDayNumberOf, formatDayAsIsoDate } from '../../proto/basics/days.js'
 import { signRegistration } from '../../proto/names/registration.js'
 import { ballotId, ballotListSigningBytes, receiptSigningBytes } from '../../proto/polls/ballot.js'
 import { isValidTicket } from '../../proto/polls/poll-checks.js'
@@ -186,7 +186,7 @@ t.test('a restart between obtaining a ticket and voting changes nothing', async 
   await again.close()
 
   // Simulates a restore: issued tickets stay valid, and no name gets a second one.
-  excludePollsBeforeRestore(node.paths.polls, dayOf(clock()))
+  excludePollsBeforeRestore(node.paths.polls, utcDayNumberOf(clock()))
   const restored = await startTestNode(t, { ...options, dataDirectory: node.paths.directory })
   const last = new Caller(restored, clock)
   t.strictSame(await last.ask(body), receipt)
@@ -206,13 +206,13 @@ t.test("a name must have the poll's minimum age on its first day", async (t) => 
   clock.advance(3 * dayMs)
   const bob = await named(place, 'bob')
   clock.advance(5 * dayMs)
-  const file = await pollAt(place, { ageDays: 7, lastDay: dayOf(clock()) + 20 })
+  const file = await pollAt(place, { ageDays: 7, lastDay: utcDayNumberOf(clock()) + 20 })
   expectKind(await new Voter(file, ann).draw(caller), 'draw-ballot')
   clock.advance(9 * dayMs)
   const young = new Voter(file, bob)
   matches(t, refusal(await young.draw(caller)), {
     code: 'too-young',
-    sentence: new RegExp(`on ${formatDay(file.head.firstDay - 8)} or earlier can vote`),
+    sentence: new RegExp(`on ${formatDayAsIsoDate(file.head.firstDay - 8)} or earlier can vote`),
   })
 
   // An owner who retires and reclaims a name keeps its age. For a new owner, the age starts again.
@@ -242,7 +242,7 @@ t.test("a name must have the poll's minimum age on its first day", async (t) => 
 t.test('a too-young refusal names the last registration day that is eligible', async (t) => {
   const place = await oneNode(t)
   const { clock, caller } = place
-  const lastDay = dayOf(clock()) + 1
+  const lastDay = utcDayNumberOf(clock()) + 1
   clock.advance((lastDay + 1) * dayMs - 1 - clock())
   const ann = await named(place, 'ann')
   clock.advance(1)
@@ -252,7 +252,7 @@ t.test('a too-young refusal names the last registration day that is eligible', a
   expectKind(await new Voter(file, ann).draw(caller), 'draw-ballot')
   matches(t, refusal(await new Voter(file, bob).draw(caller)), {
     code: 'too-young',
-    sentence: new RegExp(`registered on ${formatDay(lastDay)} or earlier`),
+    sentence: new RegExp(`registered on ${formatDayAsIsoDate(lastDay)} or earlier`),
   })
 })
 
@@ -260,7 +260,7 @@ t.test('refuses invalid polls and polls beyond the quota', async (t) => {
   const place = await oneNode(t)
   const { node, clock, caller } = place
   const olga = await named(place, 'olga')
-  const today = dayOf(clock())
+  const today = utcDayNumberOf(clock())
   const ask = async (who: Person, content: Partial<PollHeadContent> = {}) =>
     refusal(
       await caller.ask({ kind: 'open-poll', ...signedHead(node, who, clock(), content), day: 0 }),
@@ -357,7 +357,7 @@ t.test(
 t.test('a pass has a key for each day', async (t) => {
   const place = await oneNode(t)
   const { caller, clock } = place
-  const today = dayOf(clock())
+  const today = utcDayNumberOf(clock())
   const file = await pollAt(place, { kind: 'pass', choices: [], lastDay: today + 30 })
   const ann = await named(place, 'ann')
   const here = new Map([[0, caller]])

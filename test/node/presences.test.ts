@@ -1,7 +1,7 @@
 /** Tests which presences of other nodes a node accepts and keeps. */
 import t from 'tap'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { Presences } from '../../node/peers/presences.js'
+import { PresenceTable } from '../../node/peers/presences.js'
 import { presenceTimeoutMs } from '../../node/settings.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { type PresenceContent, signPresence } from '../../proto/members/presence.js'
@@ -15,7 +15,7 @@ if (own === undefined || other === undefined || third === undefined) throw new R
 function rig() {
   const clock = testClock()
   let chain = federation.chain
-  const presences = new Presences({
+  const presences = new PresenceTable({
     federationId: federation.federationId,
     nodeKey: own?.node.publicKey ?? new Uint8Array(),
     chain: () => chain,

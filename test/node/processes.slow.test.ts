@@ -2,11 +2,11 @@
 
 import { join } from 'node:path'
 import t from 'tap'
-import { foundFederation } from '../../node/membership/found-locally.js'
+import { foundFederationIfMissing } from '../../node/membership/found-locally.js'
 import { writeGenesisFile } from '../../node/membership/genesis-file.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import type { PeerStatus } from '../../node/status/peer-status.js'
-import { freePorts } from '../../tools/cluster/free-ports.js'
+import { findFreePorts } from '../../tools/cluster/free-ports.js'
 import { startLocalnet } from '../../tools/localnet/index.js'
 import { matches } from '../support/matches.js'
 import { temporaryDirectory } from './support/directory.js'
@@ -31,9 +31,9 @@ t.test('four members and a mirror work together as separate processes', async (t
   t.teardown(() => network.close())
   const root = temporaryDirectory(t)
   const directories = [0, 1, 2, 3].map((i) => join(root, `n${i}`))
-  const ports = await freePorts(5)
+  const ports = await findFreePorts(5)
   const addresses = ports.slice(0, 4).map((port) => [`/ip4/127.0.0.1/tcp/${port}`])
-  const { genesis } = foundFederation({ directories, addresses, policy: freePolicy })
+  const { genesis } = foundFederationIfMissing({ directories, addresses, policy: freePolicy })
   const genesisFile = join(root, 'genesis.json')
   writeGenesisFile(genesisFile, [genesis])
   const mixnet = ['--mixnet', 'local', '--mixnet-api', network.apiUrl]

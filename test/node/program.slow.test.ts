@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSy
 import { type AddressInfo, createConnection, createServer } from 'node:net'
 import { join } from 'node:path'
 import t from 'tap'
-import { takeLock } from '../../node/store/lock.js'
+import { acquireExclusiveFileLock } from '../../node/store/lock.js'
 import { v8Options } from '../../node/v8-options.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { startLocalnet } from '../../tools/localnet/index.js'
@@ -191,7 +191,7 @@ t.test('init creates a data directory, and refuses to do so twice', async (t) =>
 t.test('reports a data directory that is locked by a process that does not answer', async (t) => {
   const data = join(temporaryDirectory(t), 'data')
   matches(t, await runInProcess(['init', '--data', data]), { code: 0 })
-  const lock = takeLock(join(data, 'lock'))
+  const lock = acquireExclusiveFileLock(join(data, 'lock'))
   const status = await runInProcess(['status', '--data', data])
   matches(t, status, {
     code: 3,
@@ -209,7 +209,7 @@ t.test('reports a data directory that is locked by a process that does not answe
     code: 1,
     stdout: /The node is not running/,
   })
-  takeLock(join(data, 'lock')).release()
+  acquireExclusiveFileLock(join(data, 'lock')).release()
 })
 
 t.test('help and version go to stdout', async (t) => {

@@ -1,6 +1,6 @@
 /** A node must refuse a proposal that lists another voting key for it: the holder of that key could vote in its place. */
 import t from 'tap'
-import { formatProposal } from '../../node/membership/proposal-file.js'
+import { proposalToJson } from '../../node/membership/proposal-file.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import { decodeManifest, encodeManifest } from '../../proto/members/manifest.js'
 import { testSigner } from '../support/federation.js'
@@ -20,7 +20,7 @@ t.test('a node refuses a proposal that lists a wrong voting key for the node its
       policy: current.policy,
     }),
   )
-  const proposal = formatProposal({ manifest, approvals: [] }, current)
+  const proposal = proposalToJson({ manifest, approvals: [] }, current)
   await t.rejects(askOperatorJson(node.paths.operatorSocket, 'approve', { proposal }), {
     message: /a wrong voting key for this node in epoch 1/,
   })

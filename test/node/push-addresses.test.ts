@@ -63,7 +63,7 @@ t.test('removes push tokens together with the devices that a name drops', async 
   await numbers.setDue(phone, { isDue: true })
   await numbers.leave(phone, { ...place, number: three }, startMs)
   t.equal(numbers.due().length, 1, 'what came is not forgotten with a new number')
-  await numbers.retainDevices('ada', [phone.device])
+  await numbers.deleteTokensOfOtherDevices('ada', [phone.device])
   t.strictSame([numbers.count, numbers.of(tablet)], [1, undefined])
   t.equal(numbers.hasExpired(startMs + keepMs + dayMs), true)
 })

@@ -2,7 +2,7 @@
 import { createECDH } from 'node:crypto'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
 import t from 'tap'
-import { sendPush } from '../../node/push/push-request.js'
+import { sendEmptyPushNotification } from '../../node/push/push-request.js'
 import type { CleanUp } from './support/directory.js'
 
 function newKey() {
@@ -45,7 +45,7 @@ t.test('a push request completes whatever the service responds', async (t) => {
   for (const [outcome, answer] of Object.entries(answers)) {
     const origin = await serviceWith(t, answer)
     const choice = { contact: 'mailto:operator@example.org', services: [origin] }
-    const rung = await sendPush(`${origin}/send`, key, choice, closing.signal)
+    const rung = await sendEmptyPushNotification(`${origin}/send`, key, choice, closing.signal)
     t.equal(rung, outcome.split(':')[0], outcome)
   }
   const kept = Object.getOwnPropertySymbols(closing.signal)
@@ -61,8 +61,8 @@ t.test('a push request is aborted when the node stops', async (t) => {
   const origin = await serviceWith(t, undefined)
   const choice = { contact: 'mailto:operator@example.org', services: [origin] }
   const closing = new AbortController()
-  const ringing = sendPush(`${origin}/send`, newKey(), choice, closing.signal)
+  const ringing = sendEmptyPushNotification(`${origin}/send`, newKey(), choice, closing.signal)
   setImmediate(() => closing.abort())
   t.equal(await ringing, 'failed')
-  t.equal(await sendPush(`${origin}/send`, newKey(), choice, closing.signal), 'failed')
+  t.equal(await sendEmptyPushNotification(`${origin}/send`, newKey(), choice, closing.signal), 'failed')
 })

@@ -1,7 +1,7 @@
 import Database from 'better-sqlite3'
 import t, { type Test } from 'tap'
 import { rangeSetOf } from '../../cluster/rules/range-set.js'
-import { hasTable, migrate } from '../../node/store/migrations.js'
+import { hasTable, migrateToLatestSchema } from '../../node/store/migrations.js'
 import { openRangeDigests, type RangeDigests } from '../../node/store/range-digests.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
@@ -43,7 +43,7 @@ function counted(database: Database.Database, bucketNamesMax = 1e-4) {
 function newDatabase(t: Test) {
   const database = new Database(':memory:')
   t.teardown(() => database.close())
-  migrate(database)
+  migrateToLatestSchema(database)
   const insert = database.prepare(`INSERT INTO certificates VALUES (?, 0, ?, ?, x'00', 0)`)
   const add = (to: RangeDigests, pairs: readonly CertifiedSlot[]) => {
     for (const { slot, id } of pairs) insert.run(bytesToHex(slot), slot, id)

@@ -5,7 +5,7 @@ import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import type { Frame, TransportEvents, TransportState } from '../../client/mixnet/transport.js'
 import { createLoggers } from '../../node/loggers.js'
 import { createLoopProbes } from '../../node/mixnet/loop-probes.js'
-import { Reachability } from '../../node/mixnet/reachability.js'
+import { ReachabilityMonitor } from '../../node/mixnet/reachability.js'
 import { sanitizeReason } from '../../node/mixnet/transport-reason.js'
 import { SimulatedClock } from '../messaging/simulated-clock.js'
 import { matches } from '../support/matches.js'
@@ -20,7 +20,7 @@ async function selfOnNetwork() {
   const lines: Record<string, unknown>[] = []
   const unknown: Frame[] = []
   const states: { readonly state: TransportState; readonly atMs: number }[] = []
-  const self = new Reachability({
+  const self = new ReachabilityMonitor({
     settings: { loopProbeMs: 3 * minuteMs, loopProbePatienceMs: 30_000 },
     timers: { now: () => clock.nowMs(), after: (ms, run) => clock.startTimer(ms, run) },
     elapsedMs: () => clock.elapsedMs(),

@@ -3,10 +3,10 @@ import { randomBytes } from 'node:crypto'
 import { existsSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { makeBackup } from '../../node/backup/make-backup.js'
+import { createBackupFile } from '../../node/backup/make-backup.js'
 import { defaultBlobStoreSettings } from '../../node/blobs/settings.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
-import { initialise } from '../../node/membership/new-data-directory.js'
+import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
 import { contactFileId } from '../../proto/requests/contact-file-id.js'
 import type { UploadChunkBody } from '../../proto/requests/files.js'
 import { encodeRequest, type ResponseBody } from '../../proto/requests/requests.js'
@@ -134,7 +134,7 @@ t.test('the devices learn when holders of their token have filled the quota', as
 
 t.test('files expire with the retention of the federation, and survive a restart', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
-  initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
   const file = dataPaths(dataDirectory).shelf
   t.notOk(existsSync(file), 'as of an earlier version')
   const first = await startHomeNodeOfAda(t, { dataDirectory })
@@ -163,10 +163,10 @@ t.test('files expire with the retention of the federation, and survive a restart
 
 t.test('backups do not include files', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
-  initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
   const { caller, clock } = await startHomeNodeOfAda(t, { dataDirectory })
   await caller.ask(pieceFor('ada'))
-  const made = await makeBackup({
+  const made = await createBackupFile({
     paths: dataPaths(dataDirectory),
     file: join(temporaryDirectory(t), 'backup'),
     passphrase: undefined,
@@ -183,7 +183,7 @@ t.test('backups do not include files', async (t) => {
 
 t.test('a lost blob database loses the files and nothing else', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
-  initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
   const { caller, clock, node } = await startHomeNodeOfAda(t, { dataDirectory })
   const one = pieceFor('ada')
   await caller.ask(one)

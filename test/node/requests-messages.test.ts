@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import t from 'tap'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import type { SenderTag } from '../../client/mixnet/transport.js'
-import { initialise } from '../../node/membership/new-data-directory.js'
+import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
 import { createRateLimits } from '../../node/requests/rate-limits.js'
 import type { SendBody } from '../../proto/requests/messages.js'
 import { decodeResponse, encodeRequest, type ResponseBody } from '../../proto/requests/requests.js'
@@ -316,7 +316,7 @@ t.test(
   'messages survive a restart, and an older data directory gets a message database',
   async (t) => {
     const dataDirectory = join(temporaryDirectory(t), 'data')
-    initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
+    foundSingleMemberFederation({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
     const file = join(dataDirectory, 'messages.sqlite')
     t.notOk(existsSync(file), 'as of an earlier version')
     const first = await startHomeNodeOfAda(t, { dataDirectory })

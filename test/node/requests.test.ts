@@ -17,8 +17,8 @@ import {
   requestBytesMax,
 } from '../../proto/limits.js'
 import { newestManifestOf } from '../../proto/members/manifest.js'
-import { signPresence, verifyPresence } from '../../proto/members/presence.js'
-import { readAbsence, verifyAbsence } from '../../proto/names/absence.js'
+import { signPresence, verifyPresenceSignature } from '../../proto/members/presence.js'
+import { readAbsence, verifyAbsenceSignature } from '../../proto/names/absence.js'
 import { signRegistration } from '../../proto/names/registration.js'
 import {
   decodeResponse,
@@ -75,7 +75,7 @@ t.test('answers Hello, Presence and Challenge requests', async (t) => {
   const { nodes } = expectKind(await caller.ask({ kind: 'presence' }), 'presence')
   const [self] = nodes
   if (self === undefined) throw new Error('a node knows itself')
-  verifyPresence(self, nodeSignatures)
+  verifyPresenceSignature(self, nodeSignatures)
   matches(t, self, { mixnetAddress: node.address, role: 'member', state: 'serving', namesCount: 0 })
 
   const challenge = expectKind(
@@ -179,7 +179,7 @@ t.test(
     const answer = await new Caller(node, clock).ask({ kind: 'lookup', name: 'nobody' }, id)
     const found = expectKind(answer, 'lookup')
     if (found.outcome !== 'absent') throw new Error(found.outcome)
-    const absence = verifyAbsence(
+    const absence = verifyAbsenceSignature(
       readAbsence({ absence: found.absence.bytes, signature: found.absence.signature }),
       nodeSignatures,
     )

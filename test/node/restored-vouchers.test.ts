@@ -1,18 +1,18 @@
 /** A member that signs two vouchers with one number looks dishonest, so a restore must not lead to that. */
 import { join } from 'node:path'
 import t from 'tap'
-import { makeBackup } from '../../node/backup/make-backup.js'
+import { createBackupFile } from '../../node/backup/make-backup.js'
 import { restoreBackup } from '../../node/backup/restore-backup.js'
-import { Invitations } from '../../node/invitations/invitations.js'
+import { InvitationCodeStore } from '../../node/invitations/invitations.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
-import { dayOf } from '../../proto/basics/days.js'
+import { utcDayNumberOf } from '../../proto/basics/days.js'
 import { labelBytes, testSigner, testTimeMs } from '../support/federation.js'
 import { temporaryDirectory } from './support/directory.js'
 import { startTestNode } from './support/node.js'
 
 /** Signs a voucher with the database of a data directory, and returns its day and number. */
 function vouchIn(directory: string, registration: string) {
-  const invitations = new Invitations({
+  const invitations = new InvitationCodeStore({
     path: dataPaths(directory).invitations,
     federationId: labelBytes('federation'),
     nodeKey: testSigner('node'),
@@ -39,9 +39,9 @@ t.test('a restored node does not reuse a voucher number from after its backup', 
     onProgress: () => undefined,
     signal: new AbortController().signal,
   }
-  await makeBackup({ ...options, paths, replace: false, nowMs: testTimeMs, costLog2: 4 })
+  await createBackupFile({ ...options, paths, replace: false, nowMs: testTimeMs, costLog2: 4 })
   await node.close()
-  const today = dayOf(testTimeMs)
+  const today = utcDayNumberOf(testTimeMs)
   t.strictSame(vouchIn(paths.directory, 'ann'), { day: today, number: 1 })
 
   // A restore reads the system clock. A fixed one keeps midnight out of this test.

@@ -7,11 +7,11 @@ import t from 'tap'
 import { openOverlay } from '../../cluster/overlay/open-overlay.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { foundFederation } from '../../node/membership/found-locally.js'
+import { foundFederationIfMissing } from '../../node/membership/found-locally.js'
 import { readGenesisFile, writeGenesisFile } from '../../node/membership/genesis-file.js'
-import { initialise, initialiseFollower } from '../../node/membership/new-data-directory.js'
+import { foundSingleMemberFederation, initialiseFollower } from '../../node/membership/new-data-directory.js'
 import { startNode } from '../../node/start-node.js'
-import { openGenesis } from '../../proto/members/manifest.js'
+import { verifyGenesisAndStartChain } from '../../proto/members/manifest.js'
 import { openCertificate } from '../../proto/names/certificate.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
@@ -24,33 +24,33 @@ t.test('founding a federation again reuses the existing genesis', async (t) => {
   const directories = [0, 1, 2, 3].map((i) => join(root, `n${i}`))
   const addresses = directories.map((_, i) => [`/ip4/127.0.0.1/tcp/${7_000 + i}`])
   const options = { directories, addresses, policy: freePolicy }
-  const { made, genesis } = foundFederation(options)
+  const { made, genesis } = foundFederationIfMissing(options)
   t.ok(made)
   const { manifest } = genesis
-  openGenesis(genesis, manifest.federationId, nodeSignatures)
+  verifyGenesisAndStartChain(genesis, manifest.federationId, nodeSignatures)
   matches(t, manifest, { epoch: 0, quorum: 3 })
   t.strictSame(
     manifest.members.map(({ multiaddrs }) => multiaddrs),
     addresses,
   )
   const keys = directories.map((one) => readFileSync(dataPaths(one).nodeKey, 'utf8'))
-  const again = foundFederation(options)
+  const again = foundFederationIfMissing(options)
   t.notOk(again.made, 'there already')
   t.strictSame(again.genesis.manifest.id, manifest.id)
   t.strictSame(
     directories.map((one) => readFileSync(dataPaths(one).nodeKey, 'utf8')),
     keys,
   )
-  t.throws(() => foundFederation({ ...options, directories: directories.slice(0, 2) }), {
+  t.throws(() => foundFederationIfMissing({ ...options, directories: directories.slice(0, 2) }), {
     message: /With two members, registrations stop/,
   })
-  t.throws(() => foundFederation({ ...options, directories: [...directories].reverse() }), {
+  t.throws(() => foundFederationIfMissing({ ...options, directories: [...directories].reverse() }), {
     message: /does not list .*n3 as member 0\. Nothing was changed/,
   })
   const lonely = join(root, 'lonely')
-  initialise({ dataDirectory: lonely, admissionBits: 0, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory: lonely, admissionBits: 0, quarantineMs: 0 })
   t.throws(
-    () => foundFederation({ ...options, directories: [...directories.slice(0, 3), lonely] }),
+    () => foundFederationIfMissing({ ...options, directories: [...directories.slice(0, 3), lonely] }),
     {
       message: /a different federation/,
     },
@@ -90,7 +90,7 @@ t.test('four members certify a name, and a mirror has it too', async (t) => {
   const claimed = await new Caller(first, Date.now).claim('ada', owner)
   const registered = expectKind(claimed, 'register')
   if (registered.outcome !== 'certified') throw new Error(registered.outcome)
-  const chain = openGenesis(several.founded.genesis, first.federationId, nodeSignatures)
+  const chain = verifyGenesisAndStartChain(several.founded.genesis, first.federationId, nodeSignatures)
   openCertificate(registered.certificate, chain, nodeSignatures)
   t.equal(registered.certificate.precommits.length, 3)
   for (const node of others) {
@@ -145,7 +145,7 @@ t.test(
     if (first === undefined) throw new RangeError('four nodes')
     const paths = dataPaths(first)
     const other = dataPaths(join(several.root, 'other'))
-    initialise({ dataDirectory: other.directory, admissionBits: 0, quarantineMs: 0 })
+    foundSingleMemberFederation({ dataDirectory: other.directory, admissionBits: 0, quarantineMs: 0 })
     writeFileSync(paths.votingKey(0), readFileSync(other.votingKey(0)))
     const silent = await several.start(first)
     const nodes = await Promise.all(others.map((one) => several.start(one)))
@@ -165,7 +165,7 @@ t.test('reports a listen address that is in use with a one-line error', async (t
   await once(other, 'listening')
   const { port } = other.address() as AddressInfo
   const dataDirectory = temporaryDirectory(t)
-  initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
   const listen = [`/ip4/127.0.0.1/tcp/${port}`]
   const overlay = { open: openOverlay, listen }
   await t.rejects(startNode({ ...nodeOptions(dataDirectory), overlay }), {

@@ -1,6 +1,6 @@
 import t from 'tap'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { verifySnapshot, writeSnapshot } from '../../node/names/snapshot.js'
+import { verifySnapshot, encodeSnapshotWithHash } from '../../node/names/snapshot.js'
 import { encodeCertificate } from '../../proto/names/certificate.js'
 import { certify, claimName, extendFederation, testFederation } from '../support/federation.js'
 import { matches } from '../support/matches.js'
@@ -14,7 +14,7 @@ const source = {
   manifests: () => [...federation.chain],
   certificates: () => certificates.values(),
 }
-const bytes = Buffer.concat([...writeSnapshot(source)])
+const bytes = Buffer.concat([...encodeSnapshotWithHash(source)])
 
 async function* chunks(whole: Uint8Array, length: number) {
   for (let at = 0; at < whole.length; at += length) yield whole.subarray(at, at + length)
@@ -30,7 +30,7 @@ t.test('a snapshot verifies, however it is chunked', async (t) => {
 })
 
 t.test('a snapshot without names verifies', async (t) => {
-  const empty = Buffer.concat([...writeSnapshot({ ...source, certificates: () => [].values() })])
+  const empty = Buffer.concat([...encodeSnapshotWithHash({ ...source, certificates: () => [].values() })])
   matches(t, await verify(empty), { certificates: 0 })
 })
 
@@ -52,7 +52,7 @@ t.test('reports an invalid manifest chain as such', async (t) => {
   const other = extendFederation(testFederation(1, undefined, 'other'))
   const manifests = () => [first.chain[0], ...other.chain.slice(1)]
   for (const certificates of [source.certificates, () => [].values()]) {
-    const whole = Buffer.concat([...writeSnapshot({ manifests, certificates })])
+    const whole = Buffer.concat([...encodeSnapshotWithHash({ manifests, certificates })])
     await t.rejects(verify(whole), { name: 'SnapshotError', message: /The chain of manifests/ })
   }
 })
@@ -61,7 +61,7 @@ t.test("detects a forged certificate even if the snapshot's hash is right", asyn
   const other = testFederation(1, undefined, 'other')
   const forged = encodeCertificate(certify(other, claimName(other, 'ada')))
   const whole = Buffer.concat([
-    ...writeSnapshot({ ...source, certificates: () => [...certificates, forged].values() }),
+    ...encodeSnapshotWithHash({ ...source, certificates: () => [...certificates, forged].values() }),
   ])
   await t.rejects(verify(whole), { name: 'SnapshotError', message: /Certificate 4 is not valid/ })
 })

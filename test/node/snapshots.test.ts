@@ -6,11 +6,11 @@ import t from 'tap'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { initialiseFollower } from '../../node/membership/new-data-directory.js'
 import { importSnapshot } from '../../node/names/import-snapshot.js'
-import { writeSnapshot } from '../../node/names/snapshot.js'
+import { encodeSnapshotWithHash } from '../../node/names/snapshot.js'
 import { verifyStore } from '../../node/names/verify-store.js'
-import { askOperator, askOperatorJson } from '../../node/operator/client.js'
-import { openStore, type Store } from '../../node/store/store.js'
-import { openGenesis } from '../../proto/members/manifest.js'
+import { requestOverOperatorSocket, askOperatorJson } from '../../node/operator/client.js'
+import { openNameStore, type NameStore } from '../../node/store/store.js'
+import { verifyGenesisAndStartChain } from '../../proto/members/manifest.js'
 import { signRegistration } from '../../proto/names/registration.js'
 import { matches } from '../support/matches.js'
 import { type CleanUp, temporaryDirectory } from './support/directory.js'
@@ -33,15 +33,15 @@ async function nodeWithNames(t: CleanUp, names: number) {
   const { id: previous } = claimed.certificate.registration
   const content = caller.content('ada', owner, { sequence: 1, action: 'update', previous })
   await caller.register(signRegistration(content, owner, 0), owner)
-  const chunks = await askOperator(node.paths.operatorSocket, 'export')
+  const chunks = await requestOverOperatorSocket(node.paths.operatorSocket, 'export')
   if (chunks === undefined) throw new Error('the node runs')
   const parts: Uint8Array[] = []
   for await (const chunk of chunks) parts.push(chunk)
   return { node, snapshot: new Uint8Array(Buffer.concat(parts)) }
 }
 
-function looking<Result>(path: string, look: (store: Store) => Result): Result {
-  const store = openStore(path, { readonly: true })
+function looking<Result>(path: string, look: (store: NameStore) => Result): Result {
+  const store = openNameStore(path, { readonly: true })
   try {
     return look(store)
   } finally {
@@ -107,7 +107,7 @@ t.test('a mirror starts from a snapshot', async (t) => {
   matches(t, again, { code: 0, stderr: /22 certificates, all verified\. Imported 0 of them/ })
   matches(t, await runProgram(['verify', '--data', mirror]), { code: 0 })
   const taken = looking(join(mirror, 'names.sqlite'), (store) =>
-    Buffer.concat([...writeSnapshot(store)]),
+    Buffer.concat([...encodeSnapshotWithHash(store)]),
   )
   t.strictSame(new Uint8Array(taken), snapshot, 'the same names to the byte')
 })
@@ -116,11 +116,11 @@ t.test('importing an invalid snapshot changes nothing', async (t) => {
   const { node, snapshot } = await nodeWithNames(t, 3)
   const [genesis] = looking(node.paths.store, (store) => store.manifests())
   if (genesis === undefined) throw new Error('a genesis')
-  const chain = openGenesis(genesis, node.federationId, nodeSignatures)
+  const chain = verifyGenesisAndStartChain(genesis, node.federationId, nodeSignatures)
   const directory = temporaryDirectory(t)
   const mirror = join(directory, 'mirror')
   initialiseFollower({ dataDirectory: mirror, chain, role: 'mirror' })
-  const store = openStore(join(mirror, 'names.sqlite'))
+  const store = openNameStore(join(mirror, 'names.sqlite'))
   t.teardown(() => store.close())
   const take = (bytes: Uint8Array, isMember = false) =>
     importSnapshot({
@@ -134,7 +134,7 @@ t.test('importing an invalid snapshot changes nothing', async (t) => {
   damaged[damaged.length - 60] = (damaged[damaged.length - 60] ?? 0) ^ 1
   const other = foundTestNodeCluster(t, 1)
   const foreign = looking(join(other.directories[0] ?? '', 'names.sqlite'), (one) =>
-    Buffer.concat([...writeSnapshot(one)]),
+    Buffer.concat([...encodeSnapshotWithHash(one)]),
   )
   const table: readonly [Uint8Array, RegExp][] = [
     [damaged, /damaged|is not valid/],
@@ -153,7 +153,7 @@ t.test('importing an invalid snapshot changes nothing', async (t) => {
 t.test('a member cannot skip closing an epoch by importing a snapshot', async (t) => {
   const several = foundTestNodeCluster(t, 1)
   const [directory = ''] = several.directories
-  const chain = openGenesis(
+  const chain = verifyGenesisAndStartChain(
     several.founded.genesis,
     several.founded.genesis.manifest.federationId,
     nodeSignatures,
@@ -163,8 +163,8 @@ t.test('a member cannot skip closing an epoch by importing a snapshot', async (t
   const node = await several.start(directory)
   const { operatorSocket } = node.paths
   matches(t, await askOperatorJson(operatorSocket, 'propose', { change: 'renew' }), { epoch: 1 })
-  const snapshot = looking(node.paths.store, (one) => Buffer.concat([...writeSnapshot(one)]))
-  const store = openStore(join(behind, 'names.sqlite'))
+  const snapshot = looking(node.paths.store, (one) => Buffer.concat([...encodeSnapshotWithHash(one)]))
+  const store = openNameStore(join(behind, 'names.sqlite'))
   t.teardown(() => store.close())
   const parts = { store, signatures: nodeSignatures, open: () => pieces(snapshot), nowMs: 1 }
   await t.rejects(importSnapshot({ ...parts, isMember: true }), {

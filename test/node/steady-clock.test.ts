@@ -9,15 +9,15 @@ import { nodeSignatures } from '../../node/keys/signatures.js'
 import { openMailboxDatabase } from '../../node/mailboxes/database.js'
 import { trustAheadAfterMs, trustBehindAfterMs } from '../../node/mailboxes/settings.js'
 import { openSteadyClock } from '../../node/mailboxes/steady-clock.js'
-import { openFederation } from '../../node/membership/federation.js'
+import { federationFromVerifiedManifests } from '../../node/membership/federation.js'
 import { createMessageService } from '../../node/messages/message-service.js'
 import { ReplyRoutes } from '../../node/mixnet/reply-routes.js'
 import { DeferredOverlay } from '../../node/peers/peering.js'
-import { Presences } from '../../node/peers/presences.js'
+import { PresenceTable } from '../../node/peers/presences.js'
 import { createSentTimes } from '../../node/relay/sent-times.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { type Presence, signPresence } from '../../proto/members/presence.js'
-import { loginKeys } from '../../proto/names/registration.js'
+import { keysAllowedToLogIn } from '../../proto/names/registration.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { createVirtualTime } from '../../tools/simulator/virtual-time.js'
 import { certify, claimName, testFederation, testPolicy } from '../support/federation.js'
@@ -74,7 +74,7 @@ function openMachine(t: Test) {
   /** Whether three other members with correct clocks are present. */
   let hasCompany = false
   const dateMs = () => startMs + time.nowMs + sleptMs
-  const presences = new Presences({
+  const presences = new PresenceTable({
     federationId: federation.federationId,
     nodeKey: nodeKey.publicKey,
     chain: () => federation.chain,
@@ -96,7 +96,7 @@ function openMachine(t: Test) {
       database,
       settings: unthrottledSettings.mailboxes,
       nodeKey: nodeKey.publicKey,
-      federation: openFederation(federation.chain, nodeKey, nodeSignatures),
+      federation: federationFromVerifiedManifests(federation.chain, nodeKey, nodeSignatures),
       names: { newest: () => ({ certificate, storedAtMs: startMs }) },
       look: () => known,
       routes: new ReplyRoutes({ ...unthrottledSettings, noticeSeconds: 600 }, startMs),
@@ -181,7 +181,7 @@ function openMachine(t: Test) {
         state: () => run.messages.mailboxes.stateOf('ada', messageId, receiptKey),
         storedAtMs() {
           const { mailboxes, lead } = run.messages
-          const [device = new Uint8Array()] = loginKeys(certificate.registration)
+          const [device = new Uint8Array()] = keysAllowedToLogIn(certificate.registration)
           const { messages } = mailboxes.fetch('ada', device, 0, 1_000_000, lead())
           return messages.find((one) => equalBytes(one.messageId, messageId))?.storedAtMs
         },
@@ -329,7 +329,7 @@ t.test('trusts the clock again when other members report the same time', async (
 
 t.test('key packages expire by their own dates, and a wrong clock removes none', async (t) => {
   const machine = openMachine(t)
-  const [device = new Uint8Array()] = loginKeys(certificate.registration)
+  const [device = new Uint8Array()] = keysAllowedToLogIn(certificate.registration)
   const body = { lifetimeSeconds: (30 * dayMs) / 1_000, replace: false }
   const { mailboxes, date } = machine.messages
   await mailboxes.publish('ada', device, { ...body, packages: [new Uint8Array(9)] }, date())

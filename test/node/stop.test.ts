@@ -5,7 +5,7 @@ import t from 'tap'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import { startNode } from '../../node/start-node.js'
-import { openStore } from '../../node/store/store.js'
+import { openNameStore } from '../../node/store/store.js'
 import { signRegistration } from '../../proto/names/registration.js'
 import { registerSigningBytes } from '../../proto/requests/requests.js'
 import { matches } from '../support/matches.js'
@@ -37,7 +37,7 @@ t.test('a stopping node answers what it accepted and refuses the rest', async (t
   await closed
   await node.close()
 
-  const store = openStore(node.paths.store, { readonly: true })
+  const store = openNameStore(node.paths.store, { readonly: true })
   t.strictSame(store.newest('ada')?.certificate.registration.id, registration.id)
   store.close()
 })

@@ -6,7 +6,7 @@ import fs from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
-import { openStore } from '../../node/store/store.js'
+import { openNameStore } from '../../node/store/store.js'
 import { newestManifestOf } from '../../proto/members/manifest.js'
 import { noWrites } from '../cluster/store-conformance.js'
 import { federation, ownNodeKey, richSlot } from '../cluster/store-samples.js'
@@ -32,12 +32,12 @@ function watchFlushes(t: Test, before: () => void = () => undefined): number[] {
 t.test('flushes durable writes before confirming them', async (t) => {
   const flushed = watchFlushes(t)
   const real = join(temporaryDirectory(t), 'names.sqlite')
-  openStore(real).close()
+  openNameStore(real).close()
   const link = join(temporaryDirectory(t), 'link.sqlite')
   fs.symlinkSync(real, link)
   for (const path of [real, link]) {
     flushed.length = 0
-    const store = openStore(path, { nodeKey: ownNodeKey })
+    const store = openNameStore(path, { nodeKey: ownNodeKey })
     const told: number[] = []
     const tell = () => told.push(flushed.length)
     if (path === real) {
@@ -65,7 +65,7 @@ t.test('a failed flush is a fault, and the write is not confirmed', async (t) =>
   watchFlushes(t, () => {
     if (isBroken) throw new Error('EIO: i/o error, fdatasync')
   })
-  const store = openStore(join(temporaryDirectory(t), 'names.sqlite'), { nodeKey: ownNodeKey })
+  const store = openNameStore(join(temporaryDirectory(t), 'names.sqlite'), { nodeKey: ownNodeKey })
   t.teardown(() => store.close())
   isBroken = true
   const tell = () => t.fail('told')

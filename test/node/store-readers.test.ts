@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import Database from 'better-sqlite3'
 import t, { type Test } from 'tap'
-import { openStore } from '../../node/store/store.js'
+import { openNameStore } from '../../node/store/store.js'
 import { until } from '../support/until.js'
 import { temporaryDirectory } from './support/directory.js'
 import { deviceKey, messageTo, openTestMailboxes } from './support/mailboxes.js'
@@ -63,11 +63,11 @@ t.test(
 
 t.test('a large write-ahead log is checkpointed in the background', async (t) => {
   const path = join(temporaryDirectory(t), 'names.sqlite')
-  const store = openStore(path)
+  const store = openNameStore(path)
   t.teardown(() => store.close())
   const leave = await startReader(t, path)
   fill(path, 40)
-  store.shrinkLog()
+  store.shrinkWriteAheadLog()
   t.ok(logBytes(path) > 40 * 2 ** 20)
   await leave()
   // The log must empty without another call or commit.
@@ -77,13 +77,13 @@ t.test('a large write-ahead log is checkpointed in the background', async (t) =>
 
 t.test('the write-ahead log of the name store shrinks after its reader has left', async (t) => {
   const path = join(temporaryDirectory(t), 'names.sqlite')
-  const store = openStore(path)
+  const store = openNameStore(path)
   t.teardown(() => store.close())
   const leave = await startReader(t, path)
   fill(path, 20)
-  store.shrinkLog()
+  store.shrinkWriteAheadLog()
   t.ok(logBytes(path) > 20 * 2 ** 20)
   await leave()
-  store.shrinkLog()
+  store.shrinkWriteAheadLog()
   t.equal(logBytes(path), 0)
 })

@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import Database from 'better-sqlite3'
 import t from 'tap'
-import type { Writes } from '../../cluster/ports.js'
+import type { TurnWrites } from '../../cluster/ports.js'
 import { emptySummary, rangeSetOf } from '../../cluster/rules/range-set.js'
-import { takeLock } from '../../node/store/lock.js'
-import { migrate, schemaVersion } from '../../node/store/migrations.js'
-import { openStore, type Store } from '../../node/store/store.js'
+import { acquireExclusiveFileLock } from '../../node/store/lock.js'
+import { migrateToLatestSchema, schemaVersion } from '../../node/store/migrations.js'
+import { openNameStore, type NameStore } from '../../node/store/store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import {
   type CertifiedManifest,
@@ -51,7 +51,7 @@ function rivalOf(name: string): Certificate {
   return certify(federation, signRegistration(content, owner, 0))
 }
 
-function commit(store: Store, batchNumber: number, certificates: readonly Certificate[]): void {
+function commit(store: NameStore, batchNumber: number, certificates: readonly Certificate[]): void {
   const storedAtMs = 1_000 + batchNumber
   write(store, {
     batchNumbers: [{ epoch: 0, member: 0, number: batchNumber, vote: undefined }],
@@ -59,14 +59,14 @@ function commit(store: Store, batchNumber: number, certificates: readonly Certif
   })
 }
 
-function write(store: Store, writes: Partial<Writes>): void {
+function write(store: NameStore, writes: Partial<TurnWrites>): void {
   store.commit({ ...noWrites, ...writes }, () => undefined)
 }
 
-function newStore(t: CleanUp): { path: string; store: Store; reopen: () => Store } {
+function newStore(t: CleanUp): { path: string; store: NameStore; reopen: () => NameStore } {
   const path = join(temporaryDirectory(t), 'names.sqlite')
   const open = () => {
-    const store = openStore(path, { cachedNamesMax: 2 })
+    const store = openNameStore(path, { cachedNamesMax: 2 })
     t.teardown(() => store.close())
     return store
   }
@@ -83,7 +83,7 @@ function newStore(t: CleanUp): { path: string; store: Store; reopen: () => Store
 
 storeConformance(t, 'SQLite', (nodeKey) => {
   const path = join(mkdtempSync(join(tmpdir(), 'rookery-node-')), 'names.sqlite')
-  const open = () => openStore(path, { nodeKey })
+  const open = () => openNameStore(path, { nodeKey })
   let store = open()
   return {
     store,
@@ -108,7 +108,7 @@ t.test('committed data is readable immediately and after a restart', async (t) =
   commit(store, 5, [update])
   commit(store, 6, [second])
 
-  const check = (one: Store) => {
+  const check = (one: NameStore) => {
     t.strictSame(one.manifests(), [genesis])
     t.strictSame(one.newest('ada'), { certificate: second, storedAtMs: 1_006 })
     t.strictSame(one.certificateAt('ada', 0), { certificate: claim, storedAtMs: 1_001 })
@@ -154,7 +154,7 @@ t.test('computing the names root incrementally gives the same result', async (t)
 t.test('range digests are written periodically, and a crash in between loses none', async (t) => {
   const path = join(temporaryDirectory(t), 'names.sqlite')
   const open = () => {
-    const store = openStore(path, { freshSlotsMax: 8 })
+    const store = openNameStore(path, { freshSlotsMax: 8 })
     t.teardown(() => store.close())
     return store
   }
@@ -168,7 +168,7 @@ t.test('range digests are written periodically, and a crash in between loses non
     commit(writer, 1 + i, certificates.slice(Math.max(0, i - 1), i + 1))
     if (i % 5 > 0) continue
     // The writer is still open, so the reader sees only what a crash would leave.
-    const reader = openStore(path, { readonly: true })
+    const reader = openNameStore(path, { readonly: true })
     const expected = rangeSetOf(registrations.slice(0, i + 1))
     t.strictSame(reader.namesRoot(), expected.summary('').digest)
     t.equal(reader.rangeSet().count, i + 1)
@@ -188,7 +188,7 @@ t.test('range digests are written periodically, and a crash in between loses non
 
 t.test('closing saves the bucket digests, unless a commit has failed', async (t) => {
   const path = join(temporaryDirectory(t), 'names.sqlite')
-  const open = () => openStore(path, { bucketNamesMax: 1e-4, freshSlotsMax: 8 })
+  const open = () => openNameStore(path, { bucketNamesMax: 1e-4, freshSlotsMax: 8 })
   const certificates = Array.from({ length: 30 }, (_, i) => lineage(`name${i}`, 1)).flat()
   const stored = certificates.slice(0, 20)
   const first = open()
@@ -215,7 +215,7 @@ t.test('closing saves the bucket digests, unless a commit has failed', async (t)
     `CREATE TRIGGER fails BEFORE INSERT ON bucket_digests BEGIN SELECT RAISE(ABORT, 'full'); END`,
   )
   t.doesNotThrow(() => third.close(), 'a full disk does not hinder a stop')
-  const last = openStore(path, { readonly: true })
+  const last = openNameStore(path, { readonly: true })
   t.teardown(() => last.close())
   const more = rangeSetOf(certificates.slice(0, 21).map(({ registration }) => registration))
   t.strictSame(last.namesRoot(), more.summary('').digest)
@@ -268,14 +268,14 @@ t.test('refuses a foreign database or one of a newer version without modifying i
     text,
     'This is not a database at all, and it is long enough to be looked at.'.repeat(20),
   )
-  t.throws(() => openStore(text), { name: 'StoreFault' })
+  t.throws(() => openNameStore(text), { name: 'StoreFault' })
 
   const foreign = join(directory, 'foreign.sqlite')
   const database = new Database(foreign)
   database.exec('CREATE TABLE theirs (x)')
   database.close()
   const before = readFileSync(foreign)
-  t.throws(() => openStore(foreign), { message: /belongs to another program/ })
+  t.throws(() => openNameStore(foreign), { message: /belongs to another program/ })
   t.strictSame(readFileSync(foreign), before, 'not one byte is changed')
 
   const { path, store } = newStore(t)
@@ -283,37 +283,37 @@ t.test('refuses a foreign database or one of a newer version without modifying i
   const newer = new Database(path)
   newer.pragma(`user_version = ${schemaVersion + 1}`)
   newer.close()
-  t.throws(() => openStore(path), { message: /newer version of Rookery/ })
-  t.throws(() => openStore(join(directory, 'missing'), { readonly: true }), { name: 'StoreFault' })
+  t.throws(() => openNameStore(path), { message: /newer version of Rookery/ })
+  t.throws(() => openNameStore(join(directory, 'missing'), { readonly: true }), { name: 'StoreFault' })
   t.notOk(existsSync(join(directory, 'missing')))
 })
 
 t.test('migrations run once, in order, and atomically', async (t) => {
   const path = join(temporaryDirectory(t), 'names.sqlite')
-  openStore(path).close()
+  openNameStore(path).close()
   const database = new Database(path)
   t.teardown(() => database.close())
   const sql = database
     .prepare<[], { sql: string }>("SELECT sql FROM sqlite_schema WHERE type = 'table'")
     .all()
   const mine = Array.from({ length: schemaVersion }, () => 'SELECT 1')
-  t.throws(() => migrate(database, [...mine, 'CREATE TABLE later (x) STRICT', 'nonsense']))
+  t.throws(() => migrateToLatestSchema(database, [...mine, 'CREATE TABLE later (x) STRICT', 'nonsense']))
   t.equal(database.pragma('user_version', { simple: true }), schemaVersion)
   t.strictSame(
     database.prepare("SELECT sql FROM sqlite_schema WHERE type = 'table'").all(),
     sql,
     'nothing of a failed migration stays',
   )
-  migrate(database, [...mine, 'CREATE TABLE later (x INTEGER) STRICT'])
+  migrateToLatestSchema(database, [...mine, 'CREATE TABLE later (x INTEGER) STRICT'])
   t.equal(database.pragma('user_version', { simple: true }), schemaVersion + 1)
   database.exec('INSERT INTO later VALUES (1)')
-  migrate(database, [...mine, 'CREATE TABLE later (x INTEGER) STRICT'])
+  migrateToLatestSchema(database, [...mine, 'CREATE TABLE later (x INTEGER) STRICT'])
 })
 
 t.test('a store that is being written can be read through another connection', async (t) => {
   const { path, store } = newStore(t)
   commit(store, 1, lineage('ada', 2))
-  const reader = openStore(path, { readonly: true })
+  const reader = openNameStore(path, { readonly: true })
   t.teardown(() => reader.close())
   const certificates = reader.certificates()
   t.notOk(certificates.next().done)
@@ -323,10 +323,10 @@ t.test('a store that is being written can be read through another connection', a
 
 t.test('the lock file is exclusive until its holder releases it', async (t) => {
   const path = join(temporaryDirectory(t), 'lock')
-  const lock = takeLock(path)
-  t.throws(() => takeLock(path), { name: 'LockedError', message: /another process/ })
+  const lock = acquireExclusiveFileLock(path)
+  t.throws(() => acquireExclusiveFileLock(path), { name: 'LockedError', message: /another process/ })
   lock.release()
-  takeLock(path).release()
+  acquireExclusiveFileLock(path).release()
 })
 
 /** The schema of the first release, exactly as its databases contain it. */
@@ -359,7 +359,7 @@ t.test(
     database.prepare('INSERT INTO batches VALUES (0, 41)').run()
     database.close()
 
-    const look = openStore(path, { readonly: true })
+    const look = openNameStore(path, { readonly: true })
     t.strictSame(look.manifests(), [genesis], 'readable before it is migrated')
     t.strictSame(look.counts(), { names: 1, certificates: 1 })
     const root = rangeSetOf([ada.registration]).summary('').digest
@@ -367,7 +367,7 @@ t.test(
     t.equal([...look.certificates()].length, 1)
     look.close()
 
-    const store = openStore(path)
+    const store = openNameStore(path)
     t.teardown(() => store.close())
     t.strictSame(store.manifests(), [genesis])
     t.strictSame(store.certificateAt('ada', 0), { certificate: ada, storedAtMs: 77 })
@@ -426,7 +426,7 @@ t.test(
 
 t.test('a corrupt slot is a fault', async (t) => {
   const path = join(temporaryDirectory(t), 'names.sqlite')
-  const store = openStore(path, { nodeKey: ownNodeKey })
+  const store = openNameStore(path, { nodeKey: ownNodeKey })
   t.teardown(() => store.close())
   write(store, { manifests: [storedFederation.chain[0]], slots: [richSlot] })
   const database = new Database(path)

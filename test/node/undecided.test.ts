@@ -7,15 +7,15 @@ import { createDriver } from '../../cluster/driver.js'
 import type { Driver } from '../../cluster/ports.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { openMailboxDatabase } from '../../node/mailboxes/database.js'
-import { createLiveFederation, openFederation } from '../../node/membership/federation.js'
+import { createLiveFederation, federationFromVerifiedManifests } from '../../node/membership/federation.js'
 import { createMessageService } from '../../node/messages/message-service.js'
 import { ReplyRoutes } from '../../node/mixnet/reply-routes.js'
 import { DeferredOverlay } from '../../node/peers/peering.js'
-import { createChallenges } from '../../node/requests/challenge.js'
+import { createChallengeIssuer } from '../../node/requests/challenge.js'
 import { FrameHandler } from '../../node/requests/handle-frame.js'
 import { createPendingRegistrations } from '../../node/requests/pending-registrations.js'
 import { createUsedChallenges } from '../../node/requests/used-challenges.js'
-import { openStore, type Store } from '../../node/store/store.js'
+import { openNameStore, type NameStore } from '../../node/store/store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { type Registration, signRegistration } from '../../proto/names/registration.js'
 import {
@@ -50,8 +50,8 @@ function neverAsked(): never {
  * Creates the request handler of one member of four that receives nothing from its peers. Timers fire only when the
  * test triggers them.
  */
-function memberDoor(t: CleanUp, prepare: (store: Store) => void = () => undefined, settings = {}) {
-  const store = openStore(join(temporaryDirectory(t), 'names.sqlite'), { nodeKey: ownNodeKey })
+function memberDoor(t: CleanUp, prepare: (store: NameStore) => void = () => undefined, settings = {}) {
+  const store = openNameStore(join(temporaryDirectory(t), 'names.sqlite'), { nodeKey: ownNodeKey })
   t.teardown(() => store.close())
   store.addManifest(federation.chain[0])
   prepare(store)
@@ -79,7 +79,7 @@ function memberDoor(t: CleanUp, prepare: (store: Store) => void = () => undefine
     nodeKey: ownNodeKey,
     settings: all.deciding,
   })
-  const opened = openFederation(store.manifests(), nodeKey, nodeSignatures)
+  const opened = federationFromVerifiedManifests(store.manifests(), nodeKey, nodeSignatures)
   const pushed: { senderTag: SenderTag; body: ResponseBody }[] = []
   const replyBlocks = { liveMs: 1 }
   const undecided = createPendingRegistrations({
@@ -136,7 +136,7 @@ function memberDoor(t: CleanUp, prepare: (store: Store) => void = () => undefine
       settings: all,
       names: store,
       undecided,
-      challenges: createChallenges(all.challengeMs),
+      challenges: createChallengeIssuer(all.challengeMs),
       takenChallenges: createUsedChallenges(all.challengeMs),
       presences: () => [],
       foreign: () => Promise.resolve(),

@@ -7,7 +7,7 @@ import t from 'tap'
 import type { EncodedCertificate } from '../../cluster/messages.js'
 import {
   type ClosableVerification,
-  createVerification,
+  createVerificationWorkerPool,
 } from '../../node/verification/verification.js'
 import { encodeCertificate } from '../../proto/names/certificate.js'
 import { certify, claimName, nextManifest, testFederation } from '../support/federation.js'
@@ -38,7 +38,7 @@ function withWorker(t: Tap, program: string): ClosableVerification {
   const folder = mkdtempSync(join(tmpdir(), 'rookery-worker-'))
   const path = join(folder, 'worker.mjs')
   writeFileSync(path, program)
-  const verification = createVerification({ worker: pathToFileURL(path) })
+  const verification = createVerificationWorkerPool({ worker: pathToFileURL(path) })
   t.teardown(async () => {
     await verification.close()
     rmSync(folder, { recursive: true })
@@ -51,7 +51,7 @@ type Tap = { teardown(run: () => unknown): unknown }
 t.test(
   'a worker verifies a large batch, with a separate result for each certificate',
   async (t) => {
-    const verification = createVerification({ threads: 2 })
+    const verification = createVerificationWorkerPool({ threads: 2 })
     t.teardown(() => verification.close())
     const [first, second] = good as [EncodedCertificate, EncodedCertificate]
     const sent = [
@@ -70,7 +70,7 @@ t.test(
 )
 
 t.test('verifies against the given manifest chain', async (t) => {
-  const verification = createVerification({ threads: 1 })
+  const verification = createVerificationWorkerPool({ threads: 1 })
   t.teardown(() => verification.close())
   const other = testFederation(4, undefined, 'another')
   t.strictSame(new Set(await open(verification, good, other.chain)), new Set([false]))
@@ -80,7 +80,7 @@ t.test('verifies against the given manifest chain', async (t) => {
 })
 
 t.test('leaves a small batch to the main thread without starting a worker', async (t) => {
-  const verification = createVerification()
+  const verification = createVerificationWorkerPool()
   t.teardown(() => verification.close())
   let isWithin = true
   const answer = new Promise((resolve) => {
@@ -95,7 +95,7 @@ t.test('leaves a small batch to the main thread without starting a worker', asyn
 })
 
 t.test('workers exit when idle, and restart on demand', async (t) => {
-  const verification = createVerification({ threads: 1, idleMs: 1 })
+  const verification = createVerificationWorkerPool({ threads: 1, idleMs: 1 })
   t.teardown(() => verification.close())
   for (let i = 0; i < 2; i++) {
     t.ok(await open(verification, good))

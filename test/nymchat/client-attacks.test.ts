@@ -1,20 +1,20 @@
 /** Tests the nymCHAT client against servers, senders and networks that lie, are silent or are late. */
 import t from 'tap'
 import type { NymchatClientDeps } from '../../client/nymchat/ports.js'
-import { createServerKey, recoverSigners } from '../../client/nymchat/server-key.js'
+import { createServerKey, recoverCandidateSigningKeys } from '../../client/nymchat/server-key.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
-import { sealBody } from '../../proto/nymchat/encryption.js'
+import { encryptAndSignBody } from '../../proto/nymchat/encryption.js'
 import {
   clientFrames,
-  foundText,
-  nonceText,
-  type Reply,
-  replyText,
+  serialiseUserFoundResponse,
+  serialiseChallengeContent,
+  type UnsignedServerReply,
+  serialiseServerReply,
 } from '../../proto/nymchat/frames.js'
-import { pythonJson } from '../../proto/nymchat/json.js'
-import { contentText } from '../../proto/nymchat/message.js'
+import { stringifyLikePython } from '../../proto/nymchat/json.js'
+import { serialiseSendContent } from '../../proto/nymchat/message.js'
 import { pemOfKey } from '../../proto/nymchat/public-key.js'
-import { signText } from '../../proto/nymchat/signature.js'
+import { signTextAsDerHex } from '../../proto/nymchat/signature.js'
 import { p256Signer } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { matches } from '../support/matches.js'
@@ -27,13 +27,13 @@ const bobSigner = p256Signer(bobKey)
 const aliceKey = new Uint8Array(32).fill(14)
 const aliceSigner = p256Signer(aliceKey)
 
-function by(signer: Signer, reply: Reply): string {
-  return replyText(reply, signText(signer, reply.content))
+function by(signer: Signer, reply: UnsignedServerReply): string {
+  return serialiseServerReply(reply, signTextAsDerHex(signer, reply.content))
 }
 
-const says = (action: Reply['action'], context: Reply['context'], content: string) =>
+const says = (action: UnsignedServerReply['action'], context: UnsignedServerReply['context'], content: string) =>
   by(serverSigner, { action, context, content })
-const nonce = nonceText('0a'.repeat(16))
+const nonce = serialiseChallengeContent('0a'.repeat(16))
 
 /** Returns a client for alice that has logged in and has received two signed replies from her server. */
 async function settledAlice(changes: Partial<NymchatClientDeps> = {}) {
@@ -50,16 +50,16 @@ async function settledAlice(changes: Partial<NymchatClientDeps> = {}) {
 }
 
 function messageOf(signer: Signer, text: string, attached?: string): string {
-  const body = sealBody({ kind: 'chat', text }, signer, aliceSigner.publicKey, randomSecrets())
-  const first = attached === undefined ? '' : `, "senderPublicKey": ${pythonJson(attached)}`
-  return `{"sender": "bob", "body": ${pythonJson(body)}${first}}`
+  const body = encryptAndSignBody({ kind: 'chat', text }, signer, aliceSigner.publicKey, randomSecrets())
+  const first = attached === undefined ? '' : `, "senderPublicKey": ${stringifyLikePython(attached)}`
+  return `{"sender": "bob", "body": ${stringifyLikePython(body)}${first}}`
 }
 
 t.test(
   'confirms received messages to the server after a delay, with one request for all',
   async (t) => {
     const { client, sent, messages, passTime } = await settledAlice({ firstContact: 'trust' })
-    t.equal(await client.confirmed(), true, 'nothing came')
+    t.equal(await client.waitForDeliveryConfirmation(), true, 'nothing came')
     t.strictSame(sent, [])
     const pem = pemOfKey(bobSigner.publicKey)
     for (const text of ['one', 'two']) {
@@ -68,13 +68,13 @@ t.test(
     await idle(client)
     t.equal(messages.length, 2)
     t.strictSame(sent, [], 'they may still count as on their way')
-    const confirmed = client.confirmed()
+    const confirmed = client.waitForDeliveryConfirmation()
     passTime()
     await until(() => sent.length === 1)
     t.strictSame(JSON.parse(sent[0]?.text ?? ''), { action: 'query', username: 'alice' })
     deliverFrame(client, says('queryResponse', 'query', 'No user found'))
     t.equal(await confirmed, true)
-    t.equal(await client.confirmed(), true)
+    t.equal(await client.waitForDeliveryConfirmation(), true)
   },
 )
 
@@ -88,19 +88,19 @@ t.test(
       await idle(client)
     }
     await come('one')
-    const unanswered = client.confirmed()
+    const unanswered = client.waitForDeliveryConfirmation()
     passTime()
     await until(() => sent.length === 1)
     await come('two')
     passTime()
     await idle(client)
-    const second = client.confirmed()
+    const second = client.waitForDeliveryConfirmation()
     passTime()
     await until(() => sent.length === 2)
     deliverFrame(client, says('queryResponse', 'query', 'No user found'))
     t.strictSame(await Promise.all([unanswered, second]), [true, true], 'the second question did')
     await come('three')
-    const left = client.confirmed()
+    const left = client.waitForDeliveryConfirmation()
     client.close()
     t.equal(await left, false)
   },
@@ -120,25 +120,25 @@ t.test('cannot be used as a signing oracle', async (t) => {
   deliverFrame(client, says('challenge', 'login', nonce), 'a sender tag')
   deliverFrame(
     client,
-    replyText({ action: 'challenge', context: 'login', content: nonce }, 'rubbish'),
+    serialiseServerReply({ action: 'challenge', context: 'login', content: nonce }, 'rubbish'),
   )
   await idle(client)
   t.equal(sent.length, 1, 'nor one that is not the server’s, or for something else')
-  const forged = contentText({ sender: 'alice', recipient: 'bob', body: 'x' })
-  deliverFrame(client, says('challenge', 'login', nonceText(forged)))
+  const forged = serialiseSendContent({ sender: 'alice', recipient: 'bob', body: 'x' })
+  deliverFrame(client, says('challenge', 'login', serialiseChallengeContent(forged)))
   await t.rejects(login, { code: 'refused' })
   t.equal(sent.length, 1, 'and nothing but 32 hex digits is signed')
 })
 
 t.test('pins keys only from answers to its own queries, and never replaces them', async (t) => {
   const { client, sent, contacts, problems } = await settledAlice()
-  const bobFound = foundText('bob', pemOfKey(bobSigner.publicKey))
+  const bobFound = serialiseUserFoundResponse('bob', pemOfKey(bobSigner.publicKey))
   deliverFrame(client, says('queryResponse', 'query', bobFound))
   await idle(client)
   t.equal(contacts.pinned.size, 0, 'nobody has asked')
   const asked = client.lookUp('bob')
   await until(() => sent.length === 1)
-  const other = foundText('carol', pemOfKey(thief.publicKey))
+  const other = serialiseUserFoundResponse('carol', pemOfKey(thief.publicKey))
   deliverFrame(client, says('queryResponse', 'query', other))
   deliverFrame(client, by(thief, { action: 'queryResponse', context: 'query', content: other }))
   deliverFrame(client, says('queryResponse', 'query', bobFound))
@@ -146,7 +146,7 @@ t.test('pins keys only from answers to its own queries, and never replaces them'
   t.strictSame([...contacts.pinned], ['bob'])
   const again = client.lookUp('bob')
   await until(() => sent.length === 2)
-  deliverFrame(client, says('queryResponse', 'query', foundText('bob', pemOfKey(thief.publicKey))))
+  deliverFrame(client, says('queryResponse', 'query', serialiseUserFoundResponse('bob', pemOfKey(thief.publicKey))))
   await t.rejects(again, { code: 'key-changed' })
   t.strictSame(await contacts.keyOf('bob'), bobSigner.publicKey)
   t.equal(problems.length, 3)
@@ -166,7 +166,7 @@ t.test('checks a first message against the key that the server has', async (t) =
   await deliver(forged, 'No user found')
   t.strictSame(problems.splice(0), [{ code: 'unknown-sender', sender: 'bob' }])
   t.equal(contacts.pinned.size, 0)
-  await deliver(forged, foundText('bob', pemOfKey(bobSigner.publicKey)))
+  await deliver(forged, serialiseUserFoundResponse('bob', pemOfKey(bobSigner.publicKey)))
   t.strictSame(problems.splice(0), [{ code: 'key-changed', sender: 'bob' }])
   t.strictSame(
     await contacts.keyOf('bob'),
@@ -228,10 +228,10 @@ t.test('with trust on first contact, an invalid message pins no key', async (t) 
 t.test('direct messages must be signed by their sender, for this recipient', async (t) => {
   const { client, sent, contacts, messages, problems } = await settledAlice()
   await contacts.pin('bob', bobSigner.publicKey)
-  const direct = (recipient: string, signer: Signer, saying: Parameters<typeof sealBody>[0]) => {
-    const body = sealBody(saying, bobSigner, aliceSigner.publicKey, randomSecrets())
-    const content = contentText({ sender: 'bob', recipient, body })
-    return clientFrames.direct(content, signText(signer, content))
+  const direct = (recipient: string, signer: Signer, saying: Parameters<typeof encryptAndSignBody>[0]) => {
+    const body = encryptAndSignBody(saying, bobSigner, aliceSigner.publicKey, randomSecrets())
+    const content = serialiseSendContent({ sender: 'bob', recipient, body })
+    return clientFrames.direct(content, signTextAsDerHex(signer, content))
   }
   const chat = (text: string) => ({ kind: 'chat', text }) as const
   deliverFrame(client, direct('alice', bobSigner, chat('straight')), 'a tag')
@@ -270,7 +270,7 @@ t.test(
       deliverFrame(client, says('queryResponse', 'query', content))
       sent.length = 0
     }
-    const changed = foundText('bob', pemOfKey(thief.publicKey))
+    const changed = serialiseUserFoundResponse('bob', pemOfKey(thief.publicKey))
     const refused = client.lookUp('bob')
     await answer(changed)
     await t.rejects(refused, { code: 'key-changed' })
@@ -301,7 +301,7 @@ t.test(
     const second = client.lookUp('carol')
     await until(() => sent.length === 2)
     deliverFrame(client, says('queryResponse', 'query', 'No user found'))
-    const found = foundText('carol', pemOfKey(thief.publicKey))
+    const found = serialiseUserFoundResponse('carol', pemOfKey(thief.publicKey))
     deliverFrame(client, says('queryResponse', 'query', found))
     t.strictSame(await second, thief.publicKey, 'the first no was for bob')
     const lost = client.lookUp('frank').catch((error: unknown) => error)
@@ -346,12 +346,12 @@ t.test(
 
 t.test("recovers the server's key from its signatures", async (t) => {
   const texts = ['one', 'two', 'three']
-  const signed = texts.map((text) => [text, signText(serverSigner, text)] as const)
+  const signed = texts.map((text) => [text, signTextAsDerHex(serverSigner, text)] as const)
   const told: (readonly Uint8Array[])[] = []
   const key = createServerKey(undefined, (keys) => told.push(keys))
   t.notOk(key.isKnown)
   for (const [text, signature] of signed) {
-    t.equal(recoverSigners(text, signature).length, 2)
+    t.equal(recoverCandidateSigningKeys(text, signature).length, 2)
     t.ok(key.mayHaveSigned(text, signature))
     key.learn(text, signature)
   }
@@ -360,10 +360,10 @@ t.test("recovers the server's key from its signatures", async (t) => {
     [2, 1],
   )
   t.ok(equalBytes(told[1]?.[0] ?? new Uint8Array(), serverSigner.publicKey))
-  t.notOk(key.mayHaveSigned('one', signText(thief, 'one')))
+  t.notOk(key.mayHaveSigned('one', signTextAsDerHex(thief, 'one')))
   t.notOk(key.mayHaveSigned('one', signed[1]?.[1]))
   for (const bad of [undefined, null, '', '00', bytesToHex(new Uint8Array(64))]) {
-    t.strictSame(recoverSigners('one', bad), [])
+    t.strictSame(recoverCandidateSigningKeys('one', bad), [])
   }
-  t.strictSame(recoverSigners('\ud800', signed[0]?.[1]), [])
+  t.strictSame(recoverCandidateSigningKeys('\ud800', signed[0]?.[1]), [])
 })

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import {
   createNymchatClient,
-  freshSecrets,
+  generateMessageSecrets,
   type NymchatClient,
 } from '../../client/nymchat/client.js'
 import { createInMemoryContacts } from '../../client/nymchat/in-memory-stores.js'
@@ -14,7 +14,7 @@ import type {
 } from '../../client/nymchat/ports.js'
 import { p256Signer, portableSignatures } from '../../proto/signatures/portable-signatures.js'
 
-export const randomSecrets = () => freshSecrets((length) => new Uint8Array(randomBytes(length)))
+export const randomSecrets = () => generateMessageSecrets((length) => new Uint8Array(randomBytes(length)))
 
 /** Returns an in-memory contact store that also records every name for which a key was pinned. */
 function watchedContacts() {

@@ -5,10 +5,10 @@
 import t, { type Test } from 'tap'
 import type { Certificate } from '../../proto/names/certificate.js'
 import { encodeRegistration, readRegistration } from '../../proto/names/registration.js'
-import { clientFrames, parseNonce, parseReply } from '../../proto/nymchat/frames.js'
+import { clientFrames, parseNonce, parseServerReply } from '../../proto/nymchat/frames.js'
 import { parseJsonObject } from '../../proto/nymchat/json.js'
 import { keyOfPem, pemOfKey } from '../../proto/nymchat/public-key.js'
-import { isSignedText, signText } from '../../proto/nymchat/signature.js'
+import { isSignedText, signTextAsDerHex } from '../../proto/nymchat/signature.js'
 import { p256Signer, portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { newNymchatSigner } from '../../tools/fuzz/nymchat-client.js'
@@ -54,13 +54,13 @@ function withoutOwn(text: string): string {
 /** Asserts that the content of every reply is signed with this server's key. */
 function expectSigned(t: Test, world: NymchatWorld, said: readonly SentFrame[]): void {
   for (const { text } of said) {
-    const { content, signature } = parseReply(text)
+    const { content, signature } = parseServerReply(text)
     t.ok(isSignedText(portableSignatures, world.replyKey.publicKey, content, signature), 'signed')
   }
 }
 
 function nonceIn(said: readonly SentFrame[]): string {
-  return parseNonce(parseReply(said[0]?.text ?? '').content)
+  return parseNonce(parseServerReply(said[0]?.text ?? '').content)
 }
 
 t.test(
@@ -84,7 +84,7 @@ t.test(
         const signer = signers.get(fields.get('username') as User)
         if (signer === undefined) throw new Error('an unknown user')
         const recorded = fields.get('signature') as string
-        message = message.replace(recorded, signText(signer, nonces.get(senderTag) ?? ''))
+        message = message.replace(recorded, signTextAsDerHex(signer, nonces.get(senderTag) ?? ''))
       }
       const said = await world.handleFrame(message, senderTag)
       if (action === 'register' || action === 'login') nonces.set(senderTag, nonceIn(said))
@@ -151,12 +151,12 @@ class Players {
       return clientFrames.register('race', pemOfKey(this.of(senderTag).publicKey))
     }
     if (what.includes('answers') && fields.get('username') === 'race') {
-      const signature = signText(this.of(senderTag), this.nonces.get(senderTag) ?? '')
+      const signature = signTextAsDerHex(this.of(senderTag), this.nonces.get(senderTag) ?? '')
       return clientFrames.registrationResponse('race', signature)
     }
     if (what.startsWith('bob answers alice')) {
       const content = fields.get('content') as string
-      return clientFrames.send(content, signText(this.of('bob'), content))
+      return clientFrames.send(content, signTextAsDerHex(this.of('bob'), content))
     }
     return request ?? ''
   }
@@ -173,7 +173,7 @@ t.test(
     const register = clientFrames.register('bob', pemOfKey(players.of('bob').publicKey))
     const nonce = nonceIn(await world.handleFrame(register, bobTag))
     await world.handleFrame(
-      clientFrames.registrationResponse('bob', signText(players.of('bob'), nonce)),
+      clientFrames.registrationResponse('bob', signTextAsDerHex(players.of('bob'), nonce)),
       bobTag,
     )
 

@@ -3,13 +3,13 @@
  * must be unaffected.
  */
 import t from 'tap'
-import { describeFuzz, fuzzNymchat } from '../../tools/fuzz/nymchat.js'
+import { formatFuzzSummary, fuzzNymchat } from '../../tools/fuzz/nymchat.js'
 
 t.test('survives 10,000 seeded random frames', async (t) => {
   const summary = await fuzzNymchat({ seed: 1, frames: 10_000 })
   t.equal(summary.frames, 10_000)
   t.equal(summary.checks, 100)
-  for (const line of describeFuzz(summary)) t.comment(line)
+  for (const line of formatFuzzSummary(summary)) t.comment(line)
   t.ok(summary.delivered > 100, 'messages of strangers came as far as their recipients')
   // The fuzzer must trigger each of these replies, which shows that its frames get past the first validation step.
   const reached: Readonly<Record<string, readonly string[]>> = {

@@ -16,23 +16,23 @@ import { base64Of, bytesOfBase64 } from '../../proto/nymchat/base64.js'
 import {
   decryptPayload,
   encryptPayload,
-  openBody,
-  sealBody,
+  verifyAndDecryptBody,
+  encryptAndSignBody,
 } from '../../proto/nymchat/encryption.js'
-import { clientFrames, parseNonce, parseReply, replyText } from '../../proto/nymchat/frames.js'
+import { clientFrames, parseNonce, parseServerReply, serialiseServerReply } from '../../proto/nymchat/frames.js'
 import {
-  isFalsy,
+  isFalsyInPython,
   type JsonObject,
   jsonObject,
   parseJson,
   parseJsonObject,
-  pythonJson,
+  stringifyLikePython,
 } from '../../proto/nymchat/json.js'
 import {
-  contentText,
+  serialiseSendContent,
   decodeStoredMessage,
   encodeStoredMessage,
-  forwardedText,
+  serialiseForwardedContent,
   storedMessageId,
 } from '../../proto/nymchat/message.js'
 import { keyOfPem, pemOfKey } from '../../proto/nymchat/public-key.js'
@@ -41,9 +41,9 @@ import {
   isSignedText,
   normaliseToLowS,
   signatureOfHex,
-  signText,
+  signTextAsDerHex,
 } from '../../proto/nymchat/signature.js'
-import { textOf, utf8Of } from '../../proto/nymchat/text.js'
+import { tryDecodeUtf8, tryEncodeUtf8 } from '../../proto/nymchat/text.js'
 import { p256Signer, portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { matches } from '../support/matches.js'
 import { privateKeyOf, transcript } from './vectors.js'
@@ -73,12 +73,12 @@ t.test('reproduces the recorded ciphertexts byte for byte, and decrypts them', a
       salt: hexToBytes(salt),
       iv: hexToBytes(encryptedBody.iv),
     })
-    t.equal(pythonJson(payload), vector.signedString)
+    t.equal(stringifyLikePython(payload), vector.signedString)
     t.ok(isSignedText(portableSignatures, senderKey, vector.signedString, vector.payloadSignature))
     const recorded = parseJsonObject(JSON.stringify(vector.encryptedPayload))
-    t.equal(pythonJson(recorded), vector.signedString, 'the order of members is kept')
+    t.equal(stringifyLikePython(recorded), vector.signedString, 'the order of members is kept')
     t.equal(bytesToHex(decryptPayload(recorded, recipientPrivateKey)), vector.plaintextUtf8Hex)
-    const [ours, theirs] = [signText(sender, vector.signedString), vector.payloadSignature].map(
+    const [ours, theirs] = [signTextAsDerHex(sender, vector.signedString), vector.payloadSignature].map(
       (signature) => normaliseToLowS(signatureOfHex(signature)),
     )
     t.strictSame(ours, theirs, 'RFC 6979, but for the sign of s')
@@ -102,7 +102,7 @@ t.test('verifies the recorded signatures, and rejects the invalid ones', async (
 })
 
 t.test('rejects signatures that are not canonical DER in hex', async (t) => {
-  const good = signText(sender, 'text')
+  const good = signTextAsDerHex(sender, 'text')
   const rs = bytesToHex(signatureOfHex(good))
   t.equal(hexOfSignature(signatureOfHex(good)), good)
   t.equal(hexOfSignature(signatureOfHex(good.toUpperCase())), good)
@@ -122,7 +122,7 @@ t.test('rejects signatures that are not canonical DER in hex', async (t) => {
     t.notOk(isSignedText(portableSignatures, senderKey, 'text', value))
   }
   t.notOk(isSignedText(portableSignatures, senderKey, 'te\ud800xt', good), 'a lone surrogate')
-  t.throws(() => signText(sender, '\udfff'), RangeError)
+  t.throws(() => signTextAsDerHex(sender, '\udfff'), RangeError)
 })
 
 t.test('the high-s and low-s forms of a signature normalise to the same value', async (t) => {
@@ -198,7 +198,7 @@ t.test('reads and writes JSON as Python does', async (t) => {
     ['"\\u00e9/"', '"é\\/"'],
   ]
   for (const [expected, text] of written) {
-    t.equal(pythonJson(parseJson(text ?? expected ?? '')), expected)
+    t.equal(stringifyLikePython(parseJson(text ?? expected ?? '')), expected)
   }
   const bad = [
     ...[
@@ -277,28 +277,28 @@ t.test(
 t.test('any JSON that JavaScript writes survives a round trip', async (t) => {
   const property = fc.property(fc.jsonValue({ maxDepth: 4 }), (value) => {
     const text = JSON.stringify(value)
-    const again = pythonJson(parseJson(text))
+    const again = stringifyLikePython(parseJson(text))
     return JSON.stringify(JSON.parse(again)) === JSON.stringify(JSON.parse(text))
   })
   t.doesNotThrow(() => fc.assert(property, { seed: 2, numRuns: 500 }))
 })
 
-t.test("isFalsy() matches Python's truthiness", async (t) => {
+t.test("isFalsyInPython() matches Python's truthiness", async (t) => {
   const values = ['null', 'false', '""', '0', '-0', '0.0', '0e5', '[]', '{}']
-  for (const text of values) t.ok(isFalsy(parseJson(text)), text)
-  t.ok(isFalsy(undefined))
+  for (const text of values) t.ok(isFalsyInPython(parseJson(text)), text)
+  t.ok(isFalsyInPython(undefined))
   for (const text of ['true', '" "', '1', '[0]', '{"":0}', '1e-300']) {
-    t.notOk(isFalsy(parseJson(text)), text)
+    t.notOk(isFalsyInPython(parseJson(text)), text)
   }
 })
 
 t.test('converts between text and UTF-8 strictly', async (t) => {
-  t.equal(textOf(utf8Of('hé ✓ 🔐') ?? Uint8Array.of()), 'hé ✓ 🔐')
-  t.equal(utf8Of('a\udc00'), undefined)
-  t.equal(utf8Of('\ud83da'), undefined)
-  t.equal(textOf(Uint8Array.of(0xff)), undefined)
-  t.equal(textOf(Uint8Array.of(0xef, 0xbb, 0xbf, 0x61)), undefined)
-  t.equal(textOf(Uint8Array.of(0xed, 0xa0, 0x80)), undefined)
+  t.equal(tryDecodeUtf8(tryEncodeUtf8('hé ✓ 🔐') ?? Uint8Array.of()), 'hé ✓ 🔐')
+  t.equal(tryEncodeUtf8('a\udc00'), undefined)
+  t.equal(tryEncodeUtf8('\ud83da'), undefined)
+  t.equal(tryDecodeUtf8(Uint8Array.of(0xff)), undefined)
+  t.equal(tryDecodeUtf8(Uint8Array.of(0xef, 0xbb, 0xbf, 0x61)), undefined)
+  t.equal(tryDecodeUtf8(Uint8Array.of(0xed, 0xa0, 0x80)), undefined)
 })
 
 const secrets = {
@@ -309,13 +309,13 @@ const secrets = {
 
 t.test('the recipient decrypts a body to what its sender wrote', async (t) => {
   const text = 'hé ✓ 🔐 "quoted"\n'
-  const body = sealBody({ kind: 'chat', text }, sender, recipientKey, secrets)
+  const body = encryptAndSignBody({ kind: 'chat', text }, sender, recipientKey, secrets)
   // Pass the body through JSON text, as on the wire.
-  const travelled = parseJsonObject(pythonJson(body))
+  const travelled = parseJsonObject(stringifyLikePython(body))
   const open = (one: JsonObject, key = senderKey, privateKey = recipientPrivateKey) =>
-    openBody(one, key, privateKey, portableSignatures)
+    verifyAndDecryptBody(one, key, privateKey, portableSignatures)
   t.strictSame(open(travelled), { kind: 'chat', text })
-  const greeting = sealBody({ kind: 'handshake', address: 'a.b@c' }, sender, recipientKey, secrets)
+  const greeting = encryptAndSignBody({ kind: 'handshake', address: 'a.b@c' }, sender, recipientKey, secrets)
   t.strictSame(open(greeting), { kind: 'handshake', address: 'a.b@c' })
   t.equal(
     refusedCode(() => open(travelled, recipientKey)),
@@ -330,7 +330,7 @@ t.test('the recipient decrypts a body to what its sender wrote', async (t) => {
     'malformed',
   )
   t.equal(
-    refusedCode(() => openBody('text', senderKey, recipientPrivateKey, portableSignatures)),
+    refusedCode(() => verifyAndDecryptBody('text', senderKey, recipientPrivateKey, portableSignatures)),
     'malformed',
   )
   const payload = travelled.get('encryptedPayload') as JsonObject
@@ -342,7 +342,7 @@ t.test('the recipient decrypts a body to what its sender wrote', async (t) => {
     'another order of members',
   )
   t.equal(
-    refusedCode(() => sealBody({ kind: 'chat', text }, sender, new Uint8Array(33), secrets)),
+    refusedCode(() => encryptAndSignBody({ kind: 'chat', text }, sender, new Uint8Array(33), secrets)),
     'malformed',
   )
 })
@@ -371,18 +371,18 @@ t.test('a modified payload does not decrypt, even with a valid signature', async
 t.test('encodes the signed, forwarded and stored forms of a message', async (t) => {
   const body = parseJson('{"z": 1, "2": "x", "1": [1.0]}')
   const parts = { sender: 'bob', recipient: 'alice', body }
-  const content = contentText({ ...parts, senderPublicKey: 'PEM\n' })
+  const content = serialiseSendContent({ ...parts, senderPublicKey: 'PEM\n' })
   t.equal(
     content,
     '{"sender": "bob", "recipient": "alice", "body": {"z": 1, "2": "x", "1": [1.0]}, ' +
       '"encrypted": true, "senderPublicKey": "PEM\\n"}',
   )
   t.equal(
-    forwardedText(parseJsonObject(content)),
+    serialiseForwardedContent(parseJsonObject(content)),
     '{"sender": "bob", "body": {"z": 1, "2": "x", "1": [1.0]}, "senderPublicKey": "PEM\\n"}',
   )
-  t.equal(forwardedText(parseJsonObject(contentText(parts))).includes('senderPublicKey'), false)
-  const signature = signText(sender, content)
+  t.equal(serialiseForwardedContent(parseJsonObject(serialiseSendContent(parts))).includes('senderPublicKey'), false)
+  const signature = signTextAsDerHex(sender, content)
   const envelope = encodeStoredMessage(content, signature)
   t.equal(envelope[0], 2)
   matches(t, decodeStoredMessage(envelope), {
@@ -398,7 +398,7 @@ t.test('encodes the signed, forwarded and stored forms of a message', async (t) 
     '{"content":"{}","signature":"00"}',
     '{"content":{},"signature":"00"}',
   ]) {
-    bad.push(Uint8Array.of(2, ...(utf8Of(text) ?? [])))
+    bad.push(Uint8Array.of(2, ...(tryEncodeUtf8(text) ?? [])))
   }
   for (const one of bad)
     t.equal(
@@ -416,12 +416,12 @@ t.test('encodes the signed, forwarded and stored forms of a message', async (t) 
 
 t.test('encodes and parses the frames of servers and clients', async (t) => {
   const reply = { action: 'challengeResponse', context: 'login', content: 'success' } as const
-  const text = replyText(reply, '3044')
+  const text = serialiseServerReply(reply, '3044')
   t.equal(
     text,
     '{"action": "challengeResponse", "content": "success", "context": "login", "signature": "3044"}',
   )
-  matches(t, parseReply(text), { ...reply, signature: '3044' })
+  matches(t, parseServerReply(text), { ...reply, signature: '3044' })
   for (const bad of [
     '{}',
     '[]',
@@ -430,7 +430,7 @@ t.test('encodes and parses the frames of servers and clients', async (t) => {
     '{"action":1}',
   ]) {
     t.equal(
-      refusedCode(() => parseReply(bad)),
+      refusedCode(() => parseServerReply(bad)),
       'malformed',
       bad,
     )

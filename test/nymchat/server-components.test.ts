@@ -22,8 +22,8 @@ import { NymchatRoutes } from '../../node/nymchat/routes.js'
 import { createSenderQueues } from '../../node/nymchat/sender-queues.js'
 import { withVerificationCache } from '../../node/nymchat/verification-cache.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
-import { type ProofOfWorkInput, workBits } from '../../proto/names/proof-of-work.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
+import { type ProofOfWorkInput, leadingZeroBitsOfWork } from '../../proto/names/proof-of-work.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import { newNymchatSigner } from '../../tools/fuzz/nymchat-client.js'
 import { temporaryDirectory } from '../node/support/directory.js'
 import { matches } from '../support/matches.js'
@@ -77,7 +77,7 @@ function worked(): ProofOfWorkInput {
     ownerKey: new Uint8Array(33),
     nonce: new Uint8Array(randomBytes(16)),
   }
-  return workBits(one, 0) === 0 ? one : worked()
+  return leadingZeroBitsOfWork(one, 0) === 0 ? one : worked()
 }
 
 let tags = 0
@@ -94,7 +94,7 @@ t.test(
     t.teardown(() => work.close())
     const several = [worked(), worked(), worked()]
     const counters = await Promise.all(several.map((one) => work.find(one, 10, newTag())))
-    for (const [i, one] of several.entries()) t.ok(workBits(one, counters[i] ?? 0) >= 10)
+    for (const [i, one] of several.entries()) t.ok(leadingZeroBitsOfWork(one, counters[i] ?? 0) >= 10)
     await t.rejects(work.find(worked(), nodeWorkBitsMax + 1, newTag()), { code: 'busy' })
     // The first search takes minutes, so the others stay queued.
     const waiting = Array.from({ length: 64 }, () => work.find(worked(), nodeWorkBitsMax, newTag()))
@@ -139,7 +139,7 @@ t.test('a failed thread rejects its queued searches, and a new thread is started
 
 t.test('caches a valid signature, and does not mistake other inputs for it', (t) => {
   let count = 0
-  const verifyP256: Signatures['verifyP256'] = (...checked) => {
+  const verifyP256: SignatureVerifier['verifyP256'] = (...checked) => {
     count += 1
     return nodeSignatures.verifyP256(...checked)
   }

@@ -5,13 +5,13 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { envelopeBytesMax } from '../../proto/limits.js'
 import { clientFrames } from '../../proto/nymchat/frames.js'
-import { contentText, encodeStoredMessage, storedMessageId } from '../../proto/nymchat/message.js'
-import { signText } from '../../proto/nymchat/signature.js'
+import { serialiseSendContent, encodeStoredMessage, storedMessageId } from '../../proto/nymchat/message.js'
+import { signTextAsDerHex } from '../../proto/nymchat/signature.js'
 import {
   NymchatClient,
   newNymchatSigner,
   newNymchatTag,
-  repliesTo,
+  parseRepliesSentToTag,
 } from '../../tools/fuzz/nymchat-client.js'
 import { testClock } from '../node/support/node.js'
 import { matches } from '../support/matches.js'
@@ -32,13 +32,13 @@ t.test('stores a message for an offline user, and delivers it after the next log
   t.strictSame(bodies(waited), ['one', 'two'])
   // A later frame from the tag that the messages were pushed to counts as confirmation that they arrived.
   clock.advance(minuteMs)
-  await bob.hand(clientFrames.query('alice'))
+  await bob.sendFrameAndCollectOutput(clientFrames.query('alice'))
   t.equal(world.mailbox.waitingFor('bob').length, 0)
   bob.tag = newNymchatTag()
   t.strictSame(await bob.login(), ['success'], 'and do not come again')
   // A frame right after the push confirms nothing, because the message may still be in transit.
   await alice.send('bob', 'three')
-  await bob.hand(clientFrames.query('alice'))
+  await bob.sendFrameAndCollectOutput(clientFrames.query('alice'))
   t.equal(world.mailbox.waitingFor('bob').length, 1)
   t.strictSame(await bob.login(), ['success'], 'the same tag has been given it')
 })
@@ -49,11 +49,11 @@ t.test('keeps a message that the transport does not accept', async (t) => {
   const [alice, bob] = [await registered('alice'), await registered('bob')]
   away.add(bob.tag)
   const said = await alice.send('bob', 'one')
-  t.strictSame(repliesTo(said, alice.tag)[0]?.content, 'success', 'it is kept')
+  t.strictSame(parseRepliesSentToTag(said, alice.tag)[0]?.content, 'success', 'it is kept')
   away.clear()
   const again = await alice.send('bob', 'two')
   t.strictSame(
-    repliesTo(again, bob.tag).map(({ content }) => JSON.parse(content).body),
+    parseRepliesSentToTag(again, bob.tag).map(({ content }) => JSON.parse(content).body),
     ['one', 'two'],
   )
   t.equal(world.mailbox.waitingFor('bob').length, 2)
@@ -77,7 +77,7 @@ t.test(
       second.map(({ senderTag }) => senderTag),
       [thief],
     )
-    t.equal(repliesTo(second, thief)[0]?.content, 'success')
+    t.equal(parseRepliesSentToTag(second, thief)[0]?.content, 'success')
     const answer = await bob.send('alice', 'secret')
     t.strictSame(
       answer.map(({ senderTag }) => senderTag),
@@ -91,13 +91,13 @@ t.test('a full mailbox drops nothing, and has space again once its owner is acti
   const { world, registered } = await open(t, { messagesMax: 3, clock })
   const [alice, bob] = [await registered('alice'), await registered('bob')]
   const send = async (text: string) =>
-    repliesTo(await alice.send('bob', text), alice.tag)[0]?.content
+    parseRepliesSentToTag(await alice.send('bob', text), alice.tag)[0]?.content
   for (const text of ['one', 'two', 'three']) t.equal(await send(text), 'success')
   // The server cannot know whether the tag that the messages were pushed to still reaches bob.
   clock.advance(minuteMs)
   t.equal(await send('flood'), 'error: mailbox of recipient is full')
   t.equal(world.mailbox.waitingFor('bob').length, 3)
-  await bob.hand(clientFrames.query('alice'))
+  await bob.sendFrameAndCollectOutput(clientFrames.query('alice'))
   t.equal(await send('four'), 'success')
 })
 
@@ -108,9 +108,9 @@ t.test('tells the sender that a mailbox is full', async (t) => {
   await registered('bob')
   clock.advance(26 * 60 * minuteMs)
   const first = await alice.send('bob', 'one')
-  t.equal(repliesTo(first, alice.tag)[0]?.content, 'success')
+  t.equal(parseRepliesSentToTag(first, alice.tag)[0]?.content, 'success')
   const second = await alice.send('bob', 'two')
-  t.equal(repliesTo(second, alice.tag)[0]?.content, 'error: mailbox of recipient is full')
+  t.equal(parseRepliesSentToTag(second, alice.tag)[0]?.content, 'error: mailbox of recipient is full')
 })
 
 t.test('a message too large to store is delivered directly or refused', async (t) => {
@@ -122,11 +122,11 @@ t.test('a message too large to store is delivered directly or refused', async (t
     said.map(({ senderTag }) => senderTag),
     [bob.tag, alice.tag],
   )
-  t.equal(repliesTo(said, alice.tag)[0]?.content, 'success')
+  t.equal(parseRepliesSentToTag(said, alice.tag)[0]?.content, 'success')
   clock.advance(26 * 60 * minuteMs)
   const later = await alice.send('bob', 'y'.repeat(envelopeBytesMax))
   t.strictSame(
-    repliesTo(later, alice.tag).map(({ content }) => content),
+    parseRepliesSentToTag(later, alice.tag).map(({ content }) => content),
     ['error: message too large'],
   )
 })
@@ -138,7 +138,7 @@ t.test('answers with an error if the mailbox refuses or fails', async (t) => {
   })
   const [alice] = [await registered('alice'), await registered('bob')]
   const refused = await alice.send('bob', 'x')
-  t.equal(repliesTo(refused, alice.tag)[0]?.content, 'error: message not accepted')
+  t.equal(parseRepliesSentToTag(refused, alice.tag)[0]?.content, 'error: message not accepted')
   t.strictSame(world.faults, [])
   thrown = new Error('disk')
   t.strictSame(await alice.send('bob', 'y'), [])
@@ -152,18 +152,18 @@ t.test('verifies messages again that reach the mailbox by another path', async (
     const letter = { recipient: 'bob', messageId: id, envelope, receiptHash: new Uint8Array(32) }
     await world.mailbox.store(letter)
     await world.server.arrived('bob')
-    return repliesTo(world.said(), bob.tag).map(({ content }) => content)
+    return parseRepliesSentToTag(world.said(), bob.tag).map(({ content }) => content)
   }
-  const content = contentText({ sender: 'alice', recipient: 'bob', body: 'x' })
-  const signature = signText(alice.signer, content)
+  const content = serialiseSendContent({ sender: 'alice', recipient: 'bob', body: 'x' })
+  const signature = signTextAsDerHex(alice.signer, content)
   const id = (n: number) => new Uint8Array(16).fill(n)
-  const others = contentText({ sender: 'alice', recipient: 'carol', body: 'x' })
-  const nobody = contentText({ sender: 'nobody', recipient: 'bob', body: 'x' })
+  const others = serialiseSendContent({ sender: 'alice', recipient: 'carol', body: 'x' })
+  const nobody = serialiseSendContent({ sender: 'nobody', recipient: 'bob', body: 'x' })
   const forged = [
-    encodeStoredMessage(content, signText(bob.signer, content)),
+    encodeStoredMessage(content, signTextAsDerHex(bob.signer, content)),
     encodeStoredMessage(content, '00'),
-    encodeStoredMessage(others, signText(alice.signer, others)),
-    encodeStoredMessage(nobody, signText(alice.signer, nobody)),
+    encodeStoredMessage(others, signTextAsDerHex(alice.signer, others)),
+    encodeStoredMessage(nobody, signTextAsDerHex(alice.signer, nobody)),
     Uint8Array.of(2, 0xff),
     Buffer.from('\x02{"content": "{}"}'),
   ]
@@ -193,7 +193,7 @@ t.test(
     const away = { ...stored, certificate: { ...stored.certificate, registration } }
     isAway = true
     const frame = alice.sending('bob', 'x')
-    const said = await alice.hand(frame)
+    const said = await alice.sendFrameAndCollectOutput(frame)
     t.strictSame(
       said.map(({ senderTag }) => senderTag),
       [bob.tag, alice.tag],
@@ -201,7 +201,7 @@ t.test(
     t.equal(world.mailbox.relayed.length, 1)
     t.equal(world.mailbox.relayed[0]?.envelope[0], 2)
     matches(t, world.mailbox.relayed[0], { recipient: 'bob', messageId: { length: 16 } })
-    const again = await alice.hand(frame)
+    const again = await alice.sendFrameAndCollectOutput(frame)
     t.strictSame(
       again.map(({ senderTag }) => senderTag),
       [alice.tag],
@@ -227,12 +227,12 @@ t.test('users at two nodes exchange messages', async (t) => {
     said.map(({ senderTag }) => senderTag),
     [alice.tag],
   )
-  t.equal(repliesTo(said, alice.tag)[0]?.content, 'success')
+  t.equal(parseRepliesSentToTag(said, alice.tag)[0]?.content, 'success')
   const [letter] = here.world.mailbox.relayed
   if (letter === undefined) throw new Error('not relayed')
   await there.world.mailbox.store(letter)
   await there.world.server.arrived('bob')
-  const heard = repliesTo(there.world.said(), bob.tag).map(({ content }) => content)
+  const heard = parseRepliesSentToTag(there.world.said(), bob.tag).map(({ content }) => content)
   t.strictSame(heard, ['{"sender": "alice", "body": "hello"}'])
   t.strictSame([...here.world.faults, ...there.world.faults], [])
 })
@@ -256,7 +256,7 @@ t.test('stops serving a name that lists devices, has a new key or is retired', a
   }
   become({ devices: [newNymchatSigner().publicKey] })
   t.strictSame(await bob.login(), ['error: user not found'], 'its mail is where devices find it')
-  const [answer] = repliesTo(await alice.send('bob', 'y'), alice.tag)
+  const [answer] = parseRepliesSentToTag(await alice.send('bob', 'y'), alice.tag)
   t.equal(answer?.content, 'error: recipient not found', 'nobody could read it')
   become({ ownerKey: newNymchatSigner().publicKey })
   t.strictSame(await bob.login(), ['error: invalid signature'])
@@ -304,7 +304,7 @@ t.test('answers the frames of one sender in order, and limits how many may wait'
   await Promise.all(names.map(hand))
   const missing = "error: missing 'username' field"
   t.strictSame(
-    repliesTo(world.said(), 'tag').map(({ content }) => content),
+    parseRepliesSentToTag(world.said(), 'tag').map(({ content }) => content),
     [missing, 'No user found', missing, 'No user found'],
   )
   t.equal(world.server.counts.dropped.flooding, 2)
@@ -332,8 +332,8 @@ t.test('makes no mailbox calls after it has stopped and settled', async (t) => {
     }),
   })
   const [alice, bob] = [await registered('alice'), await registered('bob')]
-  const content = contentText({ sender: 'alice', recipient: 'bob', body: 'late' })
-  const signature = signText(alice.signer, content)
+  const content = serialiseSendContent({ sender: 'alice', recipient: 'bob', body: 'late' })
+  const signature = signTextAsDerHex(alice.signer, content)
   const letter = {
     recipient: 'bob',
     messageId: storedMessageId(content, signature),
@@ -355,7 +355,7 @@ t.test('makes no mailbox calls after it has stopped and settled', async (t) => {
   await Promise.all([settled, arrived])
   await world.server.arrived('bob')
   t.equal(asked, before, 'what arrives later is not looked at')
-  t.strictSame(repliesTo(world.said(), bob.tag), [], 'and nothing was pushed')
+  t.strictSame(parseRepliesSentToTag(world.said(), bob.tag), [], 'and nothing was pushed')
   t.equal(world.mailbox.waitingFor('bob').length, 1, 'it waits for the next start')
   t.strictSame(world.faults, [])
 })
@@ -366,8 +366,8 @@ t.test('derives the id of a message from its content and signature', async (t) =
   await registered('bob')
   const ids = new Set<string>()
   for (const body of ['x', 'x', 'y']) {
-    const content = contentText({ sender: 'alice', recipient: 'bob', body })
-    ids.add(bytesToHex(storedMessageId(content, signText(alice.signer, content))))
+    const content = serialiseSendContent({ sender: 'alice', recipient: 'bob', body })
+    ids.add(bytesToHex(storedMessageId(content, signTextAsDerHex(alice.signer, content))))
   }
   t.equal(ids.size, 3, 'the same text signed again is another message')
   t.strictSame(world.faults, [])

@@ -1,17 +1,17 @@
 /** Tests invalid input, registration and routes of the nymCHAT server, beyond the recorded conversation. */
 import t from 'tap'
 import { RefusedError } from '../../proto/errors.js'
-import { findWork } from '../../proto/names/proof-of-work.js'
-import { nymchatNonce } from '../../proto/names/registration.js'
+import { searchProofOfWorkCounter } from '../../proto/names/proof-of-work.js'
+import { nymchatNonceOfRegistration } from '../../proto/names/registration.js'
 import { clientFrames, parseNonce } from '../../proto/nymchat/frames.js'
-import { contentText } from '../../proto/nymchat/message.js'
+import { serialiseSendContent } from '../../proto/nymchat/message.js'
 import { keyOfPem, pemOfKey } from '../../proto/nymchat/public-key.js'
-import { signatureOfHex, signText } from '../../proto/nymchat/signature.js'
+import { signatureOfHex, signTextAsDerHex } from '../../proto/nymchat/signature.js'
 import {
   NymchatClient,
   newNymchatSigner,
   newNymchatTag,
-  repliesTo,
+  parseRepliesSentToTag,
 } from '../../tools/fuzz/nymchat-client.js'
 import { testClock } from '../node/support/node.js'
 import { matches } from '../support/matches.js'
@@ -29,7 +29,7 @@ t.test('invalid input gets the documented reply or none, and affects no other us
       ours === undefined ? [] : [tag],
       `${what}: nobody else is told anything`,
     )
-    t.equal(repliesTo(said, tag)[0]?.content, ours, `${what}: ${why}`)
+    t.equal(parseRepliesSentToTag(said, tag)[0]?.content, ours, `${what}: ${why}`)
     const heard = await alice.send('bob', what)
     t.strictSame(
       heard.map(({ senderTag }) => senderTag),
@@ -49,14 +49,14 @@ t.test('handles each field of each action being missing or of any type', async (
   const { world, registered } = await open(t)
   const alice = await registered('alice')
   await registered('bob')
-  const content = contentText({ sender: 'alice', recipient: 'bob', body: 'x' })
+  const content = serialiseSendContent({ sender: 'alice', recipient: 'bob', body: 'x' })
   const good: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     register: { usernym: 'carol', publicKey: pemOfKey(newNymchatSigner().publicKey) },
     registrationResponse: { username: 'carol', signature: '00' },
     login: { usernym: 'alice' },
     loginResponse: { username: 'alice', signature: '00' },
     query: { username: 'alice' },
-    send: { content, signature: signText(alice.signer, content) },
+    send: { content, signature: signTextAsDerHex(alice.signer, content) },
   }
   const values = [
     ...['null', '""', '0', '5', '1e400', '1180591620717411303424', 'true', 'false', '[]', '{}'],
@@ -78,7 +78,7 @@ t.test('handles each field of each action being missing or of any type', async (
           .map(([name, one]) => `${JSON.stringify(name)}: ${JSON.stringify(one)}`)
         const own = value === undefined ? [] : [`${JSON.stringify(field)}: ${value}`]
         const tag = newNymchatTag()
-        const replies = repliesTo(
+        const replies = parseRepliesSentToTag(
           await world.handleFrame(`{${[...others, ...own].join(',')}}`, tag),
           tag,
         )
@@ -111,11 +111,11 @@ t.test('a registration contains what its owner signed, and is visible to all use
   const carol = new NymchatClient(world, 'carol')
   const pem = pemOfKey(carol.signer.publicKey)
   const nonce = parseNonce(await carol.ask(clientFrames.register('carol', pem)))
-  const signature = signText(carol.signer, nonce)
+  const signature = signTextAsDerHex(carol.signer, nonce)
   t.equal(await carol.ask(clientFrames.registrationResponse('other', signature)), 'success')
   const registration = world.newest('carol')?.certificate.registration
   if (registration === undefined) throw new Error('not certified')
-  t.equal(nymchatNonce(registration.bytes), nonce, 'the nonce commits to the registration')
+  t.equal(nymchatNonceOfRegistration(registration.bytes), nonce, 'the nonce commits to the registration')
   t.strictSame(registration.signature, signatureOfHex(signature))
   t.strictSame(registration.homeNodes, [world.federation.nodeKey.publicKey])
   t.strictSame(registration.devices, [])
@@ -149,7 +149,7 @@ t.test(
     const nonce = parseNonce(
       await carol.ask(clientFrames.register('carol', pemOfKey(carol.signer.publicKey))),
     )
-    const response = clientFrames.registrationResponse('carol', signText(carol.signer, nonce))
+    const response = clientFrames.registrationResponse('carol', signTextAsDerHex(carol.signer, nonce))
     const first = carol.ask(response)
     while (timeouts.length < 1) await new Promise(setImmediate)
     timeouts[0]?.()
@@ -171,7 +171,7 @@ t.test('refuses a registration while proof of work is busy, and allows a retry',
     work: {
       async find(worked, bits) {
         if (isBusy) throw new RefusedError('busy', 'Not now.')
-        const search = findWork(worked, bits)
+        const search = searchProofOfWorkCounter(worked, bits)
         for (;;) {
           const { done, value } = search.next()
           if (done) return value
@@ -183,7 +183,7 @@ t.test('refuses a registration while proof of work is busy, and allows a retry',
   const nonce = parseNonce(
     await carol.ask(clientFrames.register('carol', pemOfKey(carol.signer.publicKey))),
   )
-  const response = clientFrames.registrationResponse('carol', signText(carol.signer, nonce))
+  const response = clientFrames.registrationResponse('carol', signTextAsDerHex(carol.signer, nonce))
   t.equal(await carol.ask(response), 'error: too many registrations at once, try again later')
   isBusy = false
   t.equal(await carol.ask(response), 'success')
@@ -194,12 +194,12 @@ t.test("challenges expire, and only a sender's newest one is valid", async (t) =
   const { world, registered } = await open(t, { clock })
   const alice = await registered('alice')
   const nonce = parseNonce(await alice.ask(clientFrames.login('alice')))
-  const late = clientFrames.loginResponse('alice', signText(alice.signer, nonce))
+  const late = clientFrames.loginResponse('alice', signTextAsDerHex(alice.signer, nonce))
   clock.advance(11 * minuteMs)
   t.equal(await alice.ask(late), 'error: no pending login for sender')
   const older = parseNonce(await alice.ask(clientFrames.login('alice')))
   await alice.ask(clientFrames.login('alice'))
-  const response = clientFrames.loginResponse('alice', signText(alice.signer, older))
+  const response = clientFrames.loginResponse('alice', signTextAsDerHex(alice.signer, older))
   t.equal(await alice.ask(response), 'error: invalid signature')
   t.equal(await alice.ask(response), 'error: no pending login for sender', 'good for one answer')
   const stranger = new NymchatClient(world, 'alice')

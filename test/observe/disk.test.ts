@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url'
 import t from 'tap'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import { openMailboxDatabase } from '../../node/mailboxes/database.js'
-import { findRevealingColumns, scanDatabases } from '../../tools/observe/disk.js'
+import { findRevealingColumns, scanDatabasesForLinkableData } from '../../tools/observe/disk.js'
 import { temporaryDirectory } from '../node/support/directory.js'
 import { phone, startMs } from '../node/support/mailboxes.js'
 import { dayMs } from '../node/support/numbered-messages.js'
@@ -25,14 +25,14 @@ t.test('detects counts and exact times per name in the old tables', (t) => {
     .run('ada', phone, 8, new Uint8Array(9), startMs + 30 * dayMs + 12_345)
   sql.prepare('UPDATE queues SET seen_at_ms = ?').run(startMs + 12_345)
   sql.close()
-  t.strictSame(scanDatabases([path], names).exact, [
+  t.strictSame(scanDatabasesForLinkableData([path], names).exact, [
     'key_packages.expires_at_ms',
     'key_packages.position',
     'queues.last_place',
     'queues.seen_at_ms',
   ])
   openMailboxDatabase(path).close()
-  t.strictSame(scanDatabases([path], names).exact, [], 'and not in those of today')
+  t.strictSame(scanDatabasesForLinkableData([path], names).exact, [], 'and not in those of today')
   t.end()
 })
 

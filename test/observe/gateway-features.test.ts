@@ -3,9 +3,9 @@ import { x25519 } from '@noble/curves/ed25519.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import t from 'tap'
 import {
-  compareMinutes,
+  compareActiveAndIdleMinutes,
   type FrameObservation,
-  findLeaks,
+  findUndocumentedLeaks,
   isCurvePoint,
 } from '../../tools/observe/gateway-features.js'
 
@@ -26,7 +26,7 @@ function leaksOf(more: readonly FrameObservation[]): string[] {
     ] as const
     return { hasMessages, sightings: [...usual, ...(hasMessages ? more : [])] }
   })
-  return findLeaks(compareMinutes(minutes)).map(({ feature }) => feature)
+  return findUndocumentedLeaks(compareActiveAndIdleMinutes(minutes)).map(({ feature }) => feature)
 }
 
 t.test('each kind of leak is detected', async (t) => {

@@ -5,7 +5,7 @@
 import t from 'tap'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { encodeRequest, type RequestBody } from '../../proto/requests/requests.js'
-import { linkNames } from '../../tools/observe/link-names.js'
+import { inferContactPairs } from '../../tools/observe/link-names.js'
 import { ObservationCollector } from '../../tools/observe/observations.js'
 
 const fileId = new Uint8Array(32).fill(7)
@@ -43,7 +43,7 @@ t.test('each file is recorded once, and so is each downloader', async (t) => {
     { atMs: 30, name: 'ben' },
     { atMs: 50, name: 'ben' },
   ])
-  t.equal(linkNames(facts).named.size, 0, 'nobody says who that is')
+  t.equal(inferContactPairs(facts).named.size, 0, 'nobody says who that is')
 })
 
 t.test(
@@ -57,6 +57,6 @@ t.test(
       signature: new Uint8Array(64),
     }
     const { facts } = seen([10, 'a', left(0)], [20, 'b', taken(0)], [30, 'b', leaves])
-    t.strictSame([...linkNames(facts).named], ['ann ben'])
+    t.strictSame([...inferContactPairs(facts).named], ['ann ben'])
   },
 )

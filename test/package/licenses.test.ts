@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import t from 'tap'
-import { readSite } from '../../client/web/site-files.js'
+import { loadSiteFiles } from '../../client/web/site-files.js'
 import { repositoryFile } from '../support/vectors.js'
 
 /** Returns the title of each entry, and whether the entry contains the grant of a license. */
@@ -23,7 +23,7 @@ t.test('every entry of LICENSES.txt has the text of its license', async (t) => {
 })
 
 t.test('the chat site has the licenses of its own code and of its packages', async (t) => {
-  const file = readSite({ mixnet: { kind: 'nym' } }).get('LICENSES.txt')
+  const file = loadSiteFiles({ mixnet: { kind: 'nym' } }).get('LICENSES.txt')
   t.equal(file?.type, 'text/plain; charset=utf-8')
   const entries = entriesOf(Buffer.from(file?.content ?? []).toString())
   for (const name of [

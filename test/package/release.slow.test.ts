@@ -6,13 +6,13 @@ import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import t from 'tap'
 import tar from 'tar-stream'
-import { createArchive } from '../../tools/release/archive.js'
+import { packFolderAsTarGz } from '../../tools/release/archive.js'
 import { billOfMaterials } from '../../tools/release/bill-of-materials.js'
-import { changesOf } from '../../tools/release/changelog.js'
+import { changelogSectionOf } from '../../tools/release/changelog.js'
 import { clampImageTimes } from '../../tools/release/image.js'
 import { toPublishedManifest } from '../../tools/release/publishable.js'
 import { ReleaseError } from '../../tools/release/release-error.js'
-import { checkSources, copySources } from '../../tools/release/sources.js'
+import { assertSourcesMatchRelease, copyUnignoredFiles } from '../../tools/release/sources.js'
 import { temporaryDirectory } from '../node/support/directory.js'
 import { matches } from '../support/matches.js'
 import { root, run } from './install.js'
@@ -27,7 +27,7 @@ t.test(
       run('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...args], { cwd: root })
     const folder = join(root, 'release', version)
     const check = (changed = {}) =>
-      checkSources({ root, version, folder, isDraft: false, ...changed })
+      assertSourcesMatchRelease({ root, version, folder, isDraft: false, ...changed })
     const refuses = (reason: RegExp, changed = {}) =>
       t.rejects(check(changed), { constructor: ReleaseError, message: reason })
 
@@ -61,7 +61,7 @@ t.test('a release is built from the files that git does not ignore', async (t) =
   for (const name of ['kept', 'left', '.gitignore']) writeFileSync(join(root, name), 'left\n')
   await run('git', ['init', '--quiet'], { cwd: root })
   const copy = temporaryDirectory(t)
-  await copySources(root, copy)
+  await copyUnignoredFiles(root, copy)
   t.strictSame((await run('ls', ['-A', copy])).stdout, '.gitignore\nkept\n')
 })
 
@@ -72,7 +72,7 @@ t.test('archives and bills of materials are reproducible', async (t) => {
   for (const day of [10, 11]) {
     writeFileSync(file, 'the same')
     utimesSync(file, new Date(), new Date(Date.UTC(2026, 10, day)))
-    const archive = await createArchive(folder, 'site', 1_700_000_000)
+    const archive = await packFolderAsTarGz(folder, 'site', 1_700_000_000)
     made.push({ archive, bill: await billOfMaterials(root, 1_700_000_000) })
   }
   const [one, other] = made
@@ -87,9 +87,9 @@ t.test('archives and bills of materials are reproducible', async (t) => {
 t.test('the release notes are the changelog section of the version', async (t) => {
   const changelog =
     '# Changelog\n\n## 1.2.3\n\nNew.\n\n### Fixed\n\n- a\n\n## 1.2.2\n\n## 1.2\n\nold\n'
-  t.equal(changesOf(changelog, '1.2.3'), 'New.\n\n### Fixed\n\n- a\n')
-  t.equal(changesOf(changelog, '1.2.2'), undefined, 'nothing in it')
-  t.equal(changesOf(changelog, '1'), undefined)
+  t.equal(changelogSectionOf(changelog, '1.2.3'), 'New.\n\n### Fixed\n\n- a\n')
+  t.equal(changelogSectionOf(changelog, '1.2.2'), undefined, 'nothing in it')
+  t.equal(changelogSectionOf(changelog, '1'), undefined)
 })
 
 t.test('the published package.json can be renamed, and has no development fields', async (t) => {

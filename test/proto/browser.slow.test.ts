@@ -10,7 +10,7 @@ import t from 'tap'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { encodeCertifiedManifest } from '../../proto/members/manifest.js'
 import { encodeCertificate } from '../../proto/names/certificate.js'
-import { browserOptions, skip } from '../support/chromium.js'
+import { chromiumLaunchOptions, skip } from '../support/chromium.js'
 import { certify, claimName, testFederation } from '../support/federation.js'
 import { repositoryFile } from '../support/vectors.js'
 
@@ -59,7 +59,7 @@ const facts = JSON.stringify({
 const script = `(({ federationId, genesis, certificate }) => {
   const { hexToBytes, portableSignatures: signatures } = proto
   const manifest = proto.decodeCertifiedManifest(hexToBytes(genesis))
-  const chain = proto.openGenesis(manifest, hexToBytes(federationId), signatures)
+  const chain = proto.verifyGenesisAndStartChain(manifest, hexToBytes(federationId), signatures)
   const read = proto.decodeCertificate(hexToBytes(certificate))
   const opened = proto.openCertificate(read, chain, signatures)
   try {
@@ -75,9 +75,9 @@ const nymchatScript = `(() => {
   const [sender, recipient] = [alice, bob].map(proto.p256Signer)
   const secrets = { ephemeralPrivateKey: alice, salt: alice.slice(16), iv: alice.slice(20) }
   const saying = { kind: 'chat', text: 'hé ✓ 🔐' }
-  const body = proto.sealBody(saying, sender, recipient.publicKey, secrets)
-  const travelled = proto.parseJson(proto.pythonJson(body))
-  return proto.openBody(travelled, sender.publicKey, bob, proto.portableSignatures).text
+  const body = proto.encryptAndSignBody(saying, sender, recipient.publicKey, secrets)
+  const travelled = proto.parseJson(proto.stringifyLikePython(body))
+  return proto.verifyAndDecryptBody(travelled, sender.publicKey, bob, proto.portableSignatures).text
 })()`
 
 t.test(
@@ -104,7 +104,7 @@ t.test('a real browser verifies a certificate', { skip }, async (t) => {
     response.end('<!doctype html><title>proto</title>')
   })
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
-  const browser = await chromium.launch(browserOptions())
+  const browser = await chromium.launch(chromiumLaunchOptions())
   t.teardown(async () => {
     await browser.close()
     server.close()

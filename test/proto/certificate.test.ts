@@ -2,7 +2,7 @@ import t from 'tap'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import {
   type Certificate,
-  certifiedVote,
+  precommitVoteOf,
   decodeCertificate,
   encodeCertificate,
   openCertificate,
@@ -24,7 +24,7 @@ const one = testFederation(1, undefined, 'one')
 const four = testFederation(4, undefined, 'four')
 const alice = claimName(four, 'alice')
 const certificate = certify(four, alice)
-const vote = certifiedVote(certificate)
+const vote = precommitVoteOf(certificate)
 
 t.test('a certificate survives a round trip and verifies offline', async (t) => {
   for (const federation of [one, four]) {

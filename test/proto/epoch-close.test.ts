@@ -7,7 +7,7 @@ import {
   decodeEpochClose,
   encodeCloseContentPart,
   encodeEpochClose,
-  type Lock,
+  type SlotLock,
   signEpochClose,
   summariseCloseContent,
   verifyCloseContent,
@@ -30,7 +30,7 @@ const names = Array.from({ length: 6 }, (_, i) => claimName(four, `name-${i}`)).
   compareBytes(a.slot, b.slot),
 )
 
-function lockOn(registration: Registration, round: number, epoch = 0): Lock {
+function lockOn(registration: Registration, round: number, epoch = 0): SlotLock {
   const { federationId, slot, id } = registration
   const vote = { federationId, epoch, slot, round, phase: 'prevote' as Phase, value: id }
   return { registration, epoch, round, prevotes: testProofs(vote, four.members, [1, 2, 3]) }
@@ -80,7 +80,7 @@ t.test('a CLOSE must be signed by its member with the voting key of its epoch', 
 
 t.test('refuses CLOSE content that is invalid or does not match the signed roots', async (t) => {
   const known = verifyEpochClose(closing, four.chain, nodeSignatures)
-  const [first, ...rest] = locks as [Lock, ...Lock[]]
+  const [first, ...rest] = locks as [SlotLock, ...SlotLock[]]
   const others: [string, CloseContentPart][] = [
     ['a lock less', { certified, locks: rest }],
     ['a certified slot less', { certified: certified.slice(1), locks }],
@@ -149,7 +149,7 @@ t.test('an empty CLOSE is valid', async (t) => {
 
 t.test('a lock adopted from an earlier epoch verifies against that epoch', async (t) => {
   const later = extendFederation(four)
-  const [old] = locks as [Lock]
+  const [old] = locks as [SlotLock]
   t.ok(verifyLock(old, later.chain, nodeSignatures))
   const fresh = claimName(later, 'fresh')
   t.throws(() => verifyLock(lockOn(fresh, 0), later.chain, nodeSignatures), { code: 'malformed' })

@@ -3,11 +3,11 @@ import { nodeSignatures } from '../../node/keys/signatures.js'
 import { compareBytes } from '../../proto/basics/bytes.js'
 import {
   type CloseContentPart,
-  certifiedLeaf,
+  certifiedSlotLeafHash,
   type EpochClose,
-  type Lock,
-  lockEntry,
-  lockLeaf,
+  type SlotLock,
+  toHashedLockEntry,
+  lockLeafHash,
   signEpochClose,
   summariseCloseContent,
   verifyCloseContent,
@@ -24,7 +24,7 @@ import {
 import { signProposal } from '../../proto/decisions/proposal.js'
 import { buildSlotProofs } from '../../proto/decisions/sorted-tree.js'
 import type { Phase, ProvenVote, Vote } from '../../proto/decisions/votes.js'
-import { manifestSlot } from '../../proto/members/manifest.js'
+import { manifestSlotId } from '../../proto/members/manifest.js'
 import type { Registration } from '../../proto/names/registration.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import {
@@ -60,7 +60,7 @@ function proven(change: Partial<Vote> = {}, member = 2, siblings = 0): ProvenVot
   return { vote, proof }
 }
 
-function lockOn(registration: Registration, round: number, epoch = 0): Lock {
+function lockOn(registration: Registration, round: number, epoch = 0): SlotLock {
   const { federationId, slot, id } = registration
   const vote = { federationId, epoch, slot, round, phase: 'prevote' as Phase, value: id }
   return { registration, epoch, round, prevotes: testProofs(vote, four.members, [0, 1, 3]) }
@@ -204,12 +204,12 @@ t.test('an honest CLOSE can never be used as evidence', async (t) => {
     )
     refused(t, buildHiddenLockEvidence(closing, cover, vote), 'malformed', what)
     // An accuser may pick any entries that really are in the trees.
-    const entries = cover.locks.map(lockEntry)
+    const entries = cover.locks.map(toHashedLockEntry)
     const certifiedChoices = choices(
-      cover.certified.flatMap(({ slot }) => buildSlotProofs(slot, cover.certified, certifiedLeaf)),
+      cover.certified.flatMap(({ slot }) => buildSlotProofs(slot, cover.certified, certifiedSlotLeafHash)),
     )
     const lockChoices = choices(
-      entries.flatMap(({ slot }) => buildSlotProofs(slot, entries, lockLeaf)),
+      entries.flatMap(({ slot }) => buildSlotProofs(slot, entries, lockLeafHash)),
     )
     for (const certified of certifiedChoices) {
       for (const locks of lockChoices) {
@@ -230,7 +230,7 @@ t.test('an honest CLOSE can never be used as evidence', async (t) => {
     ['a prevote', proven({ phase: 'prevote' }), 'malformed'],
     ['of another member', proven({}, 1), 'malformed'],
     ['of another epoch', proven({ epoch: 1 }), 'malformed'],
-    ['for the next manifest', proven({ slot: manifestSlot(four.federationId, 1) }), 'malformed'],
+    ['for the next manifest', proven({ slot: manifestSlotId(four.federationId, 1) }), 'malformed'],
     [
       'forged',
       { ...proven(), proof: { ...proven().proof, signature: labelBytes('x', 64) } },

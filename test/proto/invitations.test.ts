@@ -1,27 +1,27 @@
 /** Tests the parts of names by invitation that can be verified offline: the policy flag, vouchers, codes and links. */
 
 import t from 'tap'
-import { dayOf } from '../../proto/basics/days.js'
+import { utcDayNumberOf } from '../../proto/basics/days.js'
 import {
   formatInvitationCode,
-  invitationHash,
+  hashInvitationSecret,
   parseInvitationCode,
 } from '../../proto/invites/invitation-code.js'
 import { formatInvite, parseInvite, withInvitationCode } from '../../proto/invites/invite.js'
-import { mixnetAddressOf } from '../../proto/invites/mixnet-address.js'
+import { formatMixnetAddress } from '../../proto/invites/mixnet-address.js'
 import { formatShortInvite } from '../../proto/invites/short-invite.js'
 import {
   describePolicyProblem,
-  type Policy,
+  type FederationPolicy,
   policyToWire,
   readPolicy,
 } from '../../proto/members/policy.js'
-import { decodeVoucher, encodeVoucher, verifyVoucher } from '../../proto/members/voucher.js'
+import { decodeVoucher, encodeVoucher, verifyVoucherSignature } from '../../proto/members/voucher.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { labelBytes } from '../support/federation.js'
 import { voucher } from './samples.js'
 
-const policy: Policy = {
+const policy: FederationPolicy = {
   names: { lengthMin: 2, lengthMax: 32, separators: '-._' },
   admissionBits: 18,
   quarantineMs: 30 * 86_400_000,
@@ -31,7 +31,7 @@ const policy: Policy = {
 t.test(
   'the invitation flag is encoded in an existing policy field that older versions accept',
   async (t) => {
-    const closed: Policy = { ...policy, isByInvitation: true }
+    const closed: FederationPolicy = { ...policy, isByInvitation: true }
     t.strictSame(readPolicy(policyToWire(policy)), policy)
     t.strictSame(readPolicy(policyToWire(closed)), closed)
     t.strictSame(
@@ -58,10 +58,10 @@ t.test(
 t.test('a voucher survives a round trip, and fails verification if altered', async (t) => {
   const read = decodeVoucher(encodeVoucher(voucher))
   t.strictSame(read, voucher)
-  verifyVoucher(read, portableSignatures)
+  verifyVoucherSignature(read, portableSignatures)
   const nodeKey = labelBytes('another node')
-  t.throws(() => verifyVoucher({ ...read, nodeKey }, portableSignatures), { code: 'bad-signature' })
-  t.equal(dayOf(86_400_000 * 20_778 - 1), 20_777)
+  t.throws(() => verifyVoucherSignature({ ...read, nodeKey }, portableSignatures), { code: 'bad-signature' })
+  t.equal(utcDayNumberOf(86_400_000 * 20_778 - 1), 20_777)
 })
 
 const secret = labelBytes('secret', 16)
@@ -86,12 +86,12 @@ t.test('parses a code as people type it, and detects typos', async (t) => {
   for (const wrong of [`${code.slice(0, 7)}${other}${code.slice(8)}`, code.slice(1), '', 'hello']) {
     t.equal(parseInvitationCode(wrong), undefined, wrong)
   }
-  t.notSame(invitationHash(secret), invitationHash(labelBytes('other', 16)))
+  t.notSame(hashInvitationSecret(secret), hashInvitationSecret(labelBytes('other', 16)))
 })
 
 const keyOf = (first: number) => Uint8Array.from({ length: 32 }, (_, i) => (first + i * 37) % 256)
 const addresses = [250, 9].map((first) =>
-  mixnetAddressOf([keyOf(first), keyOf(first + 1), keyOf(3)]),
+  formatMixnetAddress([keyOf(first), keyOf(first + 1), keyOf(3)]),
 )
 const invite = { federationId: labelBytes('federation'), addresses }
 const links = [formatInvite(invite), formatShortInvite(invite) ?? ''].map((one) =>

@@ -1,9 +1,9 @@
 /** Tests parsing invites as people share them: pasted from other programs, typed, or truncated. */
 import t from 'tap'
-import { formatInvite, type Invite, parseInvite } from '../../proto/invites/invite.js'
+import { formatInvite, type FederationInvite, parseInvite } from '../../proto/invites/invite.js'
 import {
-  mixnetAddressOf,
-  mixnetKeysOf,
+  formatMixnetAddress,
+  tryParseMixnetAddress,
   parsePastedAddress,
 } from '../../proto/invites/mixnet-address.js'
 import { formatShortInvite } from '../../proto/invites/short-invite.js'
@@ -12,7 +12,7 @@ const federationId = Uint8Array.from({ length: 32 }, (_, i) => i * 7 + 1)
 const keyOf = (first: number) => Uint8Array.from({ length: 32 }, (_, i) => (first + i * 37) % 256)
 /** The keys of the first address have 44 characters, and those of the others 43. */
 const addresses = [250, 9, 0].map((first) => {
-  return mixnetAddressOf([keyOf(first), keyOf(first + 1), keyOf(first)])
+  return formatMixnetAddress([keyOf(first), keyOf(first + 1), keyOf(first)])
 })
 const invites = [1, 2, 3].map((count) => ({ federationId, addresses: addresses.slice(0, count) }))
 
@@ -91,7 +91,7 @@ t.test(
 t.test('reports a truncated invite as cut off, wherever it ends', async (t) => {
   const [one, two] = invites.map(formatInvite) as [string, string]
   const told = /cut off|shortened/
-  for (const text of [one, formatShortInvite(invites[0] as Invite) ?? '']) {
+  for (const text of [one, formatShortInvite(invites[0] as FederationInvite) ?? '']) {
     // In the long form, a missing last character of a key may be undetectable.
     const lastTold = text === one ? text.length - 1 : text.length
     for (let length = 12; length < lastTold; length++) {
@@ -116,8 +116,8 @@ t.test('refuses very long input quickly, with a short error message', async (t) 
 
 t.test('parses typed and pasted mixnet addresses', async (t) => {
   for (const address of addresses) {
-    const keys = mixnetKeysOf(address)
-    t.equal(keys && mixnetAddressOf(keys), address)
+    const keys = tryParseMixnetAddress(address)
+    t.equal(keys && formatMixnetAddress(keys), address)
     for (const text of [` ${address}\n`, `"${address}"`, `‹${address}›`, inLines(address, 60)]) {
       t.equal(parsePastedAddress(text), address)
     }

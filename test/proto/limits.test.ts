@@ -6,7 +6,7 @@ import {
 } from '../../proto/decisions/epoch-close.js'
 import { encodeEvidence } from '../../proto/decisions/evidence.js'
 import { encodeProposalOffer, signProposal } from '../../proto/decisions/proposal.js'
-import { quorumOf } from '../../proto/decisions/quorum.js'
+import { quorumSizeOf } from '../../proto/decisions/quorum.js'
 import { encodeBatch, encodeVote, signBatch, type VoteProof } from '../../proto/decisions/votes.js'
 import * as limits from '../../proto/limits.js'
 import {
@@ -69,7 +69,7 @@ function largestProof(member: number, batchNumber: number): VoteProof {
 }
 
 const registration = largestRegistration(limits.nameLengthLimit, uint32Max)
-const proofs = many(quorumOf(limits.membersMax), (i) => largestProof(i, Number.MAX_SAFE_INTEGER))
+const proofs = many(quorumSizeOf(limits.membersMax), (i) => largestProof(i, Number.MAX_SAFE_INTEGER))
 const certificate: Certificate = {
   registration,
   epoch: uint32Max,
@@ -260,7 +260,7 @@ t.test('the largest value of each type fits its size limit, and the limit is tig
       day: limits.passDaysMax - 1,
       name: 'a'.repeat(limits.nameLengthLimit),
       blinded: new Uint8Array(limits.blsSignatureBytes).fill(1),
-      notes: many(quorumOf(limits.membersMax), (i) => ({ member: i + 20, signature })),
+      notes: many(quorumSizeOf(limits.membersMax), (i) => ({ member: i + 20, signature })),
     },
   })
   within(t, 'ticket that a quorum has noted', ticket, limits.smallRequestBytesMax, 2)

@@ -3,7 +3,7 @@ import { nodeSignatures } from '../../node/keys/signatures.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Vote } from '../../proto/decisions/votes.js'
 import {
-  approve,
+  signManifestApproval,
   type CertifiedManifest,
   decodeCertifiedManifest,
   decodeManifest,
@@ -12,11 +12,11 @@ import {
   encodeManifest,
   extendChain,
   type ManifestContent,
-  manifestOf,
-  manifestSlot,
+  manifestAtEpoch,
+  manifestSlotId,
   newestManifestOf,
-  openGenesis,
-  type Policy,
+  verifyGenesisAndStartChain,
+  type FederationPolicy,
 } from '../../proto/members/manifest.js'
 import {
   extendFederation,
@@ -38,10 +38,10 @@ const fifth = testMember('fifth')
 t.test('a genesis is pinned by its hash and must be signed by all members', async (t) => {
   const again = decodeCertifiedManifest(encodeCertifiedManifest(genesis))
   t.strictSame(again, genesis)
-  t.strictSame(openGenesis(again, federationId, nodeSignatures), chain)
+  t.strictSame(verifyGenesisAndStartChain(again, federationId, nodeSignatures), chain)
   t.strictSame(genesis.manifest.id, federationId)
   const open = (change: Partial<CertifiedManifest>, id = federationId) =>
-    openGenesis({ ...genesis, ...change }, id, nodeSignatures)
+    verifyGenesisAndStartChain({ ...genesis, ...change }, id, nodeSignatures)
   const [first, second, third, fourth] = genesis.approvals as [A, A, A, A]
   type A = (typeof genesis.approvals)[number]
   t.throws(() => open({}, labelBytes('other')), { code: 'wrong-federation' })
@@ -58,14 +58,14 @@ t.test('a genesis is pinned by its hash and must be signed by all members', asyn
   const vote: Vote = {
     federationId,
     epoch: 0,
-    slot: manifestSlot(federationId, 0),
+    slot: manifestSlotId(federationId, 0),
     round: 0,
     phase: 'precommit',
     value: federationId,
   }
   t.throws(() => open({ precommits: testProofs(vote, members, [0, 1, 2]) }), { code: 'malformed' })
   const later = nextManifest(four, members)
-  t.throws(() => openGenesis(later, federationId, nodeSignatures), { code: 'wrong-federation' })
+  t.throws(() => verifyGenesisAndStartChain(later, federationId, nodeSignatures), { code: 'wrong-federation' })
 })
 
 t.test(
@@ -76,9 +76,9 @@ t.test(
       federation = extendFederation(federation, next)
     }
     t.equal(newestManifestOf(federation.chain).manifest.epoch, 3)
-    t.equal(manifestOf(federation.chain, 1).quorum, 4)
-    t.strictSame(manifestOf(federation.chain, 2).previous, manifestOf(federation.chain, 1).id)
-    t.throws(() => manifestOf(federation.chain, 4), { code: 'unknown-epoch' })
+    t.equal(manifestAtEpoch(federation.chain, 1).quorum, 4)
+    t.strictSame(manifestAtEpoch(federation.chain, 2).previous, manifestAtEpoch(federation.chain, 1).id)
+    t.throws(() => manifestAtEpoch(federation.chain, 4), { code: 'unknown-epoch' })
     const strict = { ...testPolicy, admissionBits: 20 }
     const changed = nextManifest(federation, federation.members, { policy: strict })
     const again = decodeCertifiedManifest(encodeCertifiedManifest(changed))
@@ -104,7 +104,7 @@ t.test('a member without a voting key counts towards n but cannot vote', async (
   const vote: Vote = {
     federationId,
     epoch: 1,
-    slot: manifestSlot(federationId, 2),
+    slot: manifestSlotId(federationId, 2),
     round: 0,
     phase: 'precommit',
     value: late.manifest.id,
@@ -146,7 +146,7 @@ t.test('refuses a manifest that is not a valid successor', async (t) => {
         ...next,
         approvals: members
           .slice(0, 3)
-          .map((one, i) => approve(federationId, next.manifest.bytes, i, one.voting(0))),
+          .map((one, i) => signManifestApproval(federationId, next.manifest.bytes, i, one.voting(0))),
       },
       'bad-signature',
     ],
@@ -155,7 +155,7 @@ t.test('refuses a manifest that is not a valid successor', async (t) => {
       {
         ...next,
         approvals: [fifth, fifth, fifth].map((one, i) =>
-          approve(federationId, next.manifest.bytes, i, one.node),
+          signManifestApproval(federationId, next.manifest.bytes, i, one.node),
         ),
       },
       'bad-signature',
@@ -166,7 +166,7 @@ t.test('refuses a manifest that is not a valid successor', async (t) => {
       'precommits for the next slot',
       {
         ...next,
-        precommits: precommits({ slot: manifestSlot(federationId, 2), value: next.manifest.id }),
+        precommits: precommits({ slot: manifestSlotId(federationId, 2), value: next.manifest.id }),
       },
       'bad-signature',
     ],
@@ -194,7 +194,7 @@ function precommits(change: Partial<Vote>) {
   const vote: Vote = {
     federationId,
     epoch: 0,
-    slot: manifestSlot(federationId, 1),
+    slot: manifestSlotId(federationId, 1),
     round: 0,
     phase: 'precommit',
     value: undefined,
@@ -264,7 +264,7 @@ t.test('refuses malformed manifests', async (t) => {
 
 t.test('refuses invalid policies', async (t) => {
   const { names } = testPolicy
-  const policies: [Partial<Policy>, RegExp | undefined][] = [
+  const policies: [Partial<FederationPolicy>, RegExp | undefined][] = [
     [{}, undefined],
     [{ names: { lengthMin: 1, lengthMax: 64, separators: '' } }, undefined],
     [{ names: { ...names, separators: '-_' } }, undefined],
@@ -292,9 +292,9 @@ t.test('refuses invalid policies', async (t) => {
 
 t.test('the slot of a manifest depends on its federation and epoch', async (t) => {
   const slots = [
-    manifestSlot(federationId, 1),
-    manifestSlot(federationId, 2),
-    manifestSlot(labelBytes('x'), 1),
+    manifestSlotId(federationId, 1),
+    manifestSlotId(federationId, 2),
+    manifestSlotId(labelBytes('x'), 1),
   ]
   t.equal(new Set(slots.map(bytesToHex)).size, 3)
 })

@@ -7,16 +7,16 @@ import {
   leafHash,
   merklePath,
   merkleRoot,
-  merkleTree,
+  merkleRootAndPaths,
   rootFromPath,
 } from '../../proto/decisions/merkle.js'
 import {
   buildSlotProofs,
-  provesAbsence,
-  provesEntry,
-  summariseTree,
+  isValidAbsenceProof,
+  isValidInclusionProof,
+  treeRootAndCount,
 } from '../../proto/decisions/sorted-tree.js'
-import { domainBytes } from '../../proto/signatures/domains.js'
+import { domainSeparatedBytes } from '../../proto/signatures/domains.js'
 import { labelBytes } from '../support/federation.js'
 
 const sha256 = (...parts: Uint8Array[]) =>
@@ -52,7 +52,7 @@ t.test('roots match RFC 6962', async (t) => {
 t.test('every path in trees of 1 to 64 leaves verifies, and no altered path does', async (t) => {
   for (let count = 1; count <= 64; count++) {
     const leaves = Array.from({ length: count }, (_, i) => labelBytes(`leaf ${i}`))
-    const { root, paths } = merkleTree(leaves)
+    const { root, paths } = merkleRootAndPaths(leaves)
     t.strictSame(root, merkleRoot(leaves))
     let faults = 0
     for (const [index, leaf] of leaves.entries()) {
@@ -100,7 +100,7 @@ t.test('a leaf hash is bound to its domain and distinct from an inner node', asy
   const leaf = asciiBytes('leaf')
   t.strictSame(
     leafHash('vote-leaf', leaf),
-    sha256(Uint8Array.of(0), domainBytes('vote-leaf', leaf)),
+    sha256(Uint8Array.of(0), domainSeparatedBytes('vote-leaf', leaf)),
   )
   t.notSame(leafHash('vote-leaf', leaf), leafHash('lock-leaf', leaf))
 })
@@ -109,21 +109,21 @@ t.test('a sorted tree proves inclusion and absence', async (t) => {
   const leafOf = ({ slot }: { slot: Uint8Array }) => leafHash('certified-leaf', slot)
   for (let count = 0; count <= 9; count++) {
     const entries = Array.from({ length: count }, (_, i) => ({ slot: Uint8Array.of(2 * i + 1) }))
-    const tree = summariseTree(entries, leafOf)
+    const tree = treeRootAndCount(entries, leafOf)
     let faults = 0
     for (let value = 0; value <= 2 * count + 1; value++) {
       const slot = Uint8Array.of(value)
       const places = buildSlotProofs(slot, entries, leafOf)
       const held = value % 2 === 1 && value < 2 * count
-      if (provesAbsence(tree, places, slot, leafOf) === held) faults++
+      if (isValidAbsenceProof(tree, places, slot, leafOf) === held) faults++
       const [only] = places
-      if (held && !(only && places.length === 1 && provesEntry(tree, only, leafOf))) faults++
+      if (held && !(only && places.length === 1 && isValidInclusionProof(tree, only, leafOf))) faults++
       if (!held || only === undefined) continue
       // No choice of entries may prove the absence of a slot that is present.
       const all = entries.flatMap((entry) => buildSlotProofs(entry.slot, entries, leafOf))
       for (const a of all) {
-        if (provesAbsence(tree, [a], slot, leafOf)) faults++
-        for (const b of all) if (provesAbsence(tree, [a, b], slot, leafOf)) faults++
+        if (isValidAbsenceProof(tree, [a], slot, leafOf)) faults++
+        for (const b of all) if (isValidAbsenceProof(tree, [a, b], slot, leafOf)) faults++
       }
     }
     t.equal(faults, 0, `${count} entries`)

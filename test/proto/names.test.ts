@@ -2,7 +2,7 @@ import t from 'tap'
 import {
   defaultNameGrammar,
   describeNameFault,
-  expectName,
+  expectNameFitsGrammar,
   expectNormalName,
   type NameGrammar,
   normaliseName,
@@ -20,7 +20,7 @@ t.test('the default grammar accepts and rejects the expected names', async (t) =
     'a'.repeat(32),
     `${'a.'.repeat(15)}bc`,
   ]
-  for (const name of inside) t.equal(expectName(name, defaultNameGrammar), name)
+  for (const name of inside) t.equal(expectNameFitsGrammar(name, defaultNameGrammar), name)
   const outside: [string, RegExp][] = [
     ['', /at least 2 characters\. This one has 0/],
     ['a', /at least 2/],
@@ -40,7 +40,7 @@ t.test('the default grammar accepts and rejects the expected names', async (t) =
     ['--', /cannot start or end/],
   ]
   for (const [name, message] of outside) {
-    t.throws(() => expectName(name, defaultNameGrammar), { code: 'invalid-name', message }, name)
+    t.throws(() => expectNameFitsGrammar(name, defaultNameGrammar), { code: 'invalid-name', message }, name)
   }
 })
 

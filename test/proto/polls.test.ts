@@ -3,16 +3,16 @@ import { sha512 } from '@noble/hashes/sha2.js'
 import t from 'tap'
 import { asciiBytes, bytesToHex, concatBytes, hexToBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
-import { type Ballot, ballotId, encodeBallot, ticketMessage } from '../../proto/polls/ballot.js'
+import { type Ballot, ballotId, encodeBallot, ticketBytesToBlindSign } from '../../proto/polls/ballot.js'
 import {
   blind,
-  blindSigner,
+  blindSignerFromSeeds,
   isKeyProven,
   isSignedBy,
   isValidBlindSignature,
-  proveKey,
+  proveKeyPossession,
   signBlinded,
-  unblind,
+  combineAndUnblindSignatures,
 } from '../../proto/polls/blind-signatures.js'
 import { countBallots, countRules } from '../../proto/polls/counting.js'
 import { isValidBallot, isValidTicket, verifyPollFile } from '../../proto/polls/poll-checks.js'
@@ -44,7 +44,7 @@ t.test('blind signatures aggregate to a known signature', async (t) => {
   const secrets = [0, 1, 3].map((i) => {
     return BigInt(`0x${bytesToHex(sha512(asciiBytes(`member ${i}`)))}`) % group
   })
-  const signers = secrets.map((secret) => blindSigner(seedOf(secret)))
+  const signers = secrets.map((secret) => blindSignerFromSeeds(seedOf(secret)))
   const message = concatBytes(
     asciiBytes('rookery/1/token'),
     Uint8Array.of(0),
@@ -53,7 +53,7 @@ t.test('blind signatures aggregate to a known signature', async (t) => {
     sha256(asciiBytes('nonce')),
   )
   const blinded = blind(message, labelBytes('any', 48))
-  const signature = unblind(
+  const signature = combineAndUnblindSignatures(
     signers.map((one) => signBlinded(one, blinded.point)),
     blinded,
   )
@@ -68,12 +68,12 @@ t.test('blind signatures aggregate to a known signature', async (t) => {
 })
 
 t.test('a key needs its proof of possession, and a point must be in the subgroup', async (t) => {
-  const signer = blindSigner(labelBytes('signer', 48))
+  const signer = blindSignerFromSeeds(labelBytes('signer', 48))
   const context = asciiBytes('here')
-  const proof = proveKey(signer, context, labelBytes('random', 48))
+  const proof = proveKeyPossession(signer, context, labelBytes('random', 48))
   t.ok(isKeyProven(signer.publicKey, context, proof))
   t.notOk(isKeyProven(signer.publicKey, asciiBytes('there'), proof))
-  t.notOk(isKeyProven(blindSigner(labelBytes('other', 48)).publicKey, context, proof))
+  t.notOk(isKeyProven(blindSignerFromSeeds(labelBytes('other', 48)).publicKey, context, proof))
   t.notOk(isKeyProven(signer.publicKey, context, proof.with(79, (proof[79] ?? 0) ^ 1)))
 
   // The point at infinity, invalid encodings, and a curve point outside the subgroup (RFC 9380 would clear its
@@ -90,7 +90,7 @@ t.test('a key needs its proof of possession, and a point must be in the subgroup
 })
 
 t.test('identifies a lying member by its invalid blind signature', async (t) => {
-  const [honest, liar] = ['honest', 'liar'].map((name) => blindSigner(labelBytes(name, 48)))
+  const [honest, liar] = ['honest', 'liar'].map((name) => blindSignerFromSeeds(labelBytes(name, 48)))
   if (!honest || !liar) return
   const { point } = blind(asciiBytes('ticket'), labelBytes('blind', 48))
   t.ok(isValidBlindSignature(honest.publicKey, point, signBlinded(honest, point)))
@@ -177,7 +177,7 @@ t.test('a pass is valid only for its day', async (t) => {
   t.ok(isValidTicket(passes.file, ticket, quorum))
   t.notOk(isValidTicket(passes.file, { ...ticket, day: 3 }, quorum))
   t.notOk(isValidTicket(passes.file, { ...ticket, day: 7 }, quorum))
-  t.strictSame(ticketMessage(passes.file, ticket).length > 64, true)
+  t.strictSame(ticketBytesToBlindSign(passes.file, ticket).length > 64, true)
 })
 
 t.test("counts ballots by the members' lists, excluding late and double ones", async (t) => {

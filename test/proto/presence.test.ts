@@ -7,9 +7,9 @@ import {
   presenceToWire,
   readPresence,
   signPresence,
-  verifyPresence,
+  verifyPresenceSignature,
 } from '../../proto/members/presence.js'
-import { readAbsence, signAbsence, verifyAbsence } from '../../proto/names/absence.js'
+import { readAbsence, signAbsence, verifyAbsenceSignature } from '../../proto/names/absence.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import * as wire from '../../proto/wire.js'
 import { labelBytes, testSigner } from '../support/federation.js'
@@ -19,16 +19,16 @@ const thief = testSigner('thief')
 
 t.test('presences and absences must be signed by the node that they name', async (t) => {
   for (const signatures of [portableSignatures, nodeSignatures]) {
-    t.ok(verifyPresence(decodePresence(encodePresence(presence)), signatures))
-    t.ok(verifyAbsence(absence, signatures))
+    t.ok(verifyPresenceSignature(decodePresence(encodePresence(presence)), signatures))
+    t.ok(verifyAbsenceSignature(absence, signatures))
     const code = 'bad-signature'
-    t.throws(() => verifyPresence(signPresence(presence, thief), signatures), { code })
-    t.throws(() => verifyAbsence(signAbsence(absence, thief), signatures), { code })
+    t.throws(() => verifyPresenceSignature(signPresence(presence, thief), signatures), { code })
+    t.throws(() => verifyAbsenceSignature(signAbsence(absence, thief), signatures), { code })
     const older = { ...signPresence({ ...presence, issuedAtMs: 1 }, thief) }
     const moved = { ...older, signature: presence.signature }
-    t.throws(() => verifyPresence(moved, signatures), { code })
+    t.throws(() => verifyPresenceSignature(moved, signatures), { code })
     const swapped = { ...absence, signature: presence.signature }
-    t.throws(() => verifyAbsence(swapped, signatures), { code })
+    t.throws(() => verifyAbsenceSignature(swapped, signatures), { code })
   }
 })
 

@@ -8,16 +8,16 @@ import {
   proposalToWire,
   readProposal,
   signProposal,
-  verifyProposal,
+  verifyProposalSignature,
   verifyProposalOffer,
 } from '../../proto/decisions/proposal.js'
 import {
   type Claim,
   claimId,
-  claimSlot,
+  slotIdOfClaim,
   decodeClaim,
   encodeClaim,
-  verifyClaim,
+  verifyClaimSignatures,
 } from '../../proto/names/claim.js'
 import { signRegistration } from '../../proto/names/registration.js'
 import * as wire from '../../proto/wire.js'
@@ -127,7 +127,7 @@ t.test(
       ],
     ]
     for (const [what, proposal, code] of refused) {
-      t.throws(() => verifyProposal(proposal, four.chain, nodeSignatures), { code }, what)
+      t.throws(() => verifyProposalSignature(proposal, four.chain, nodeSignatures), { code }, what)
     }
     const two = { proposal: valid, prevotes: prevotes.slice(1) }
     t.throws(() => verifyProposalOffer(two, four.chain, nodeSignatures), { code: 'bad-signature' })
@@ -151,19 +151,19 @@ t.test('claims of both kinds survive a round trip, verify and yield their slot',
   for (const one of [claim, approved]) {
     const again = decodeClaim(encodeClaim(one))
     t.strictSame(again, one)
-    t.ok(verifyClaim(again, four.chain, nodeSignatures))
-    t.ok(verifyClaim(again, later.chain, nodeSignatures), 'also when the chain has gone on')
-    t.equal(claimSlot(again).length + claimId(again).length, 64)
+    t.ok(verifyClaimSignatures(again, four.chain, nodeSignatures))
+    t.ok(verifyClaimSignatures(again, later.chain, nodeSignatures), 'also when the chain has gone on')
+    t.equal(slotIdOfClaim(again).length + claimId(again).length, 64)
   }
-  t.throws(() => verifyClaim(claim, other.chain, nodeSignatures), { code: 'wrong-federation' })
-  t.throws(() => verifyClaim(approved, other.chain, nodeSignatures), { code: 'wrong-federation' })
+  t.throws(() => verifyClaimSignatures(claim, other.chain, nodeSignatures), { code: 'wrong-federation' })
+  t.throws(() => verifyClaimSignatures(approved, other.chain, nodeSignatures), { code: 'wrong-federation' })
   const few = { ...approved, approvals: next.approvals.slice(1) }
-  t.throws(() => verifyClaim(few, four.chain, nodeSignatures), { code: 'bad-signature' })
+  t.throws(() => verifyClaimSignatures(few, four.chain, nodeSignatures), { code: 'bad-signature' })
   const stolen: Claim = {
     kind: 'registration',
     registration: signRegistration(claimContent(four, 'alice'), testOwner('thief'), 0),
   }
-  t.throws(() => verifyClaim(stolen, four.chain, nodeSignatures), { code: 'bad-signature' })
+  t.throws(() => verifyClaimSignatures(stolen, four.chain, nodeSignatures), { code: 'bad-signature' })
   const genesis = { manifest: four.chain[0].manifest.bytes, approvals: [] }
   t.throws(() => decodeClaim(encode(wire.Claim, { manifest: genesis })), { code: 'malformed' })
   t.throws(() => decodeClaim(new Uint8Array()), { code: 'malformed' })

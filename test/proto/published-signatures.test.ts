@@ -6,12 +6,12 @@ import t from 'tap'
 import { loadBlsVerifier } from '../../client/platform/native/bls-verifier.js'
 import {
   blind,
-  blindSigner,
-  expectBlinded,
+  blindSignerFromSeeds,
+  expectValidBlindedPoint,
   isSignedBy,
   scalarSeedBytes,
   signBlinded,
-  unblind,
+  combineAndUnblindSignatures,
 } from '../../proto/polls/blind-signatures.js'
 import { labelBytes } from '../support/federation.js'
 
@@ -54,7 +54,7 @@ t.test('unblinded signatures match the published ones', async (t) => {
   const signers = signatures.signers.map(({ secret, publicKey }) => {
     // A seed is the secret minus 1, because secrets start at 1 and seeds at 0.
     const seed = (BigInt(`0x${secret}`) - 1n).toString(16).padStart(2 * scalarSeedBytes, '0')
-    const signer = blindSigner(hexToBytes(seed))
+    const signer = blindSignerFromSeeds(hexToBytes(seed))
     t.strictSame(signer.publicKey, hexToBytes(publicKey))
     return signer
   })
@@ -64,7 +64,7 @@ t.test('unblinded signatures match the published ones', async (t) => {
     const message = hexToBytes(one.message)
     const asked = signers.filter((_, i) => one.signers.includes(i))
     const blinded = blind(message, labelBytes('factor', scalarSeedBytes))
-    const signature = unblind(
+    const signature = combineAndUnblindSignatures(
       asked.map((signer) => signBlinded(signer, blinded.point)),
       blinded,
     )
@@ -81,5 +81,5 @@ t.test('unblinded signatures match the published ones', async (t) => {
 t.test('refuses the published invalid point', async (t) => {
   const noPoint = hexToBytes(signatures.noPoint)
   t.equal(noPoint.length, 96)
-  t.throws(() => expectBlinded(noPoint), { code: 'malformed' })
+  t.throws(() => expectValidBlindedPoint(noPoint), { code: 'malformed' })
 })

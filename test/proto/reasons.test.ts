@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import t from 'tap'
 import { ClientError, reasonOf } from '../../client/core/errors.js'
 import { RefusedError } from '../../proto/errors.js'
-import { describeReason, parseReason, reasonTemplates } from '../../proto/reasons.js'
+import { describeReason, reasonFromEnglishText, reasonTemplates } from '../../proto/reasons.js'
 import { repositoryFile } from '../support/vectors.js'
 
 // Stored rows and older nodes have these texts. Add a line for a new reason, and never change one.
@@ -17,7 +17,7 @@ const released = readFileSync(repositoryFile('test/fixtures/released-reasons.txt
 t.test('every released text keeps its code and its wording', async (t) => {
   t.strictSame(released.map(({ code }) => code).sort(), Object.keys(reasonTemplates).sort())
   for (const { code, text } of released) {
-    const reason = parseReason(text)
+    const reason = reasonFromEnglishText(text)
     t.equal(reason?.code, code)
     t.equal(reason && describeReason(reason), text)
   }
@@ -27,14 +27,14 @@ t.test('a parameter may contain any characters', async (t) => {
   const reason = { code: 'still-group-member', title: "$& {title}\n(it's)" } as const
   const text = "You are a member of the group '$& {title}\n(it's)'. Leave it first."
   t.equal(describeReason(reason), text)
-  t.strictSame(parseReason(text), reason)
+  t.strictSame(reasonFromEnglishText(text), reason)
 })
 
 t.test('a text that only resembles a reason has no code', async (t) => {
-  t.equal(parseReason('You are not in this group. Or are you?'), undefined)
-  t.equal(parseReason('Sorry. You are not in this group.'), undefined)
-  t.equal(parseReason('You are not in this group!'), undefined)
-  t.equal(parseReason("Confirmed by the home node of 'ann', not yet by 'bob'."), undefined)
+  t.equal(reasonFromEnglishText('You are not in this group. Or are you?'), undefined)
+  t.equal(reasonFromEnglishText('Sorry. You are not in this group.'), undefined)
+  t.equal(reasonFromEnglishText('You are not in this group!'), undefined)
+  t.equal(reasonFromEnglishText("Confirmed by the home node of 'ann', not yet by 'bob'."), undefined)
 })
 
 t.test('an error carries its reason beside its code and its English message', async (t) => {

@@ -5,16 +5,16 @@ import { encode } from '../../proto/codec.js'
 import {
   decodeSignedRegistration,
   encodeSignedRegistration,
-  loginKeys,
-  nameSlot,
-  nymchatNonce,
+  keysAllowedToLogIn,
+  nameSlotId,
+  nymchatNonceOfRegistration,
   type Registration,
   type RegistrationContent,
   readRegistration,
   registrationSigningBytes,
   registrationToWire,
   signRegistration,
-  verifyRegistration,
+  verifyOwnerSignature,
 } from '../../proto/names/registration.js'
 import * as wire from '../../proto/wire.js'
 import {
@@ -52,7 +52,7 @@ t.test('every valid kind of registration survives a round trip and verifies', as
   for (const [what, one] of valid) {
     const again = decodeSignedRegistration(encodeSignedRegistration(one))
     t.strictSame(again, one, what)
-    t.ok(verifyRegistration(again, nodeSignatures))
+    t.ok(verifyOwnerSignature(again, nodeSignatures))
   }
 })
 
@@ -149,10 +149,10 @@ t.test(
     t.notSame(again.signature, alice.signature)
     t.notSame(sign({ issuedAtMs: 1 }).id, alice.id)
     const slots = [
-      nameSlot(federation.federationId, 'alice', 0),
-      nameSlot(federation.federationId, 'alice', 1),
-      nameSlot(federation.federationId, 'alicf', 0),
-      nameSlot(labelBytes('other'), 'alice', 0),
+      nameSlotId(federation.federationId, 'alice', 0),
+      nameSlotId(federation.federationId, 'alice', 1),
+      nameSlotId(federation.federationId, 'alicf', 0),
+      nameSlotId(labelBytes('other'), 'alice', 0),
     ]
     t.equal(new Set(slots.map(String)).size, slots.length)
     t.strictSame(alice.slot, slots[0])
@@ -161,21 +161,21 @@ t.test(
 
 t.test('a nymCHAT client signs 32 hex digits that commit to the bytes', async (t) => {
   const one = sign({ scheme: 'nymchat' })
-  t.match(nymchatNonce(one.bytes), /^[0-9a-f]{32}$/)
-  t.strictSame(registrationSigningBytes(one.bytes, 'nymchat'), asciiBytes(nymchatNonce(one.bytes)))
+  t.match(nymchatNonceOfRegistration(one.bytes), /^[0-9a-f]{32}$/)
+  t.strictSame(registrationSigningBytes(one.bytes, 'nymchat'), asciiBytes(nymchatNonceOfRegistration(one.bytes)))
   t.equal(registrationSigningBytes(one.bytes, 'native')[0], 0xff, 'no text begins like this')
   const native = { ...one, signature: owner.sign(registrationSigningBytes(one.bytes, 'native')) }
-  t.throws(() => verifyRegistration(native, nodeSignatures), { code: 'bad-signature' })
+  t.throws(() => verifyOwnerSignature(native, nodeSignatures), { code: 'bad-signature' })
 })
 
 t.test('refuses signatures by other keys or over other bytes', async (t) => {
   const thief = signRegistration(claimContent(federation, 'alice'), testOwner('thief'), 0)
-  t.throws(() => verifyRegistration(thief, nodeSignatures), { code: 'bad-signature' })
+  t.throws(() => verifyOwnerSignature(thief, nodeSignatures), { code: 'bad-signature' })
   const moved = { ...sign({ issuedAtMs: 1 }), signature: alice.signature }
-  t.throws(() => verifyRegistration(moved, nodeSignatures), { code: 'bad-signature' })
+  t.throws(() => verifyOwnerSignature(moved, nodeSignatures), { code: 'bad-signature' })
 })
 
 t.test('the listed devices can log in, or the owner key if there are none', async (t) => {
-  t.strictSame(loginKeys(alice), [alice.ownerKey])
-  t.strictSame(loginKeys(sign({ devices: keys(2) })), keys(2))
+  t.strictSame(keysAllowedToLogIn(alice), [alice.ownerKey])
+  t.strictSame(keysAllowedToLogIn(sign({ devices: keys(2) })), keys(2))
 })

@@ -7,7 +7,7 @@ import {
   decodeResponse,
   encodeRequest,
   registerSigningBytes,
-  requestIdOf,
+  tryExtractRequestId,
   sessionSigningBytes,
 } from '../../proto/requests/requests.js'
 import * as wire from '../../proto/wire.js'
@@ -148,12 +148,12 @@ t.test('refuses malformed and unknown responses', async (t) => {
 })
 
 t.test('extracts the id from an otherwise malformed request', async (t) => {
-  t.strictSame(requestIdOf(request({})), id)
-  t.strictSame(requestIdOf(request({ lookup: { names: ['Alice'] } })), id)
-  t.equal(requestIdOf(request({ id: labelBytes('x', 15), ping: {} })), undefined)
-  t.equal(requestIdOf(new Uint8Array()), undefined)
-  t.equal(requestIdOf(Uint8Array.of(1, 0xff, 0xff)), undefined)
-  t.equal(requestIdOf(Uint8Array.from('{"action":"query"}', (c) => c.charCodeAt(0))), undefined)
+  t.strictSame(tryExtractRequestId(request({})), id)
+  t.strictSame(tryExtractRequestId(request({ lookup: { names: ['Alice'] } })), id)
+  t.equal(tryExtractRequestId(request({ id: labelBytes('x', 15), ping: {} })), undefined)
+  t.equal(tryExtractRequestId(new Uint8Array()), undefined)
+  t.equal(tryExtractRequestId(Uint8Array.of(1, 0xff, 0xff)), undefined)
+  t.equal(tryExtractRequestId(Uint8Array.from('{"action":"query"}', (c) => c.charCodeAt(0))), undefined)
 })
 
 t.test('the bytes signed for a challenge are unambiguous', async (t) => {

@@ -4,8 +4,8 @@
  */
 import { createHash } from 'node:crypto'
 import t from 'tap'
-import { concatBytes, plainBytes } from '../../proto/basics/bytes.js'
-import { decodeExact, encode } from '../../proto/codec.js'
+import { concatBytes, asPlainUint8Array } from '../../proto/basics/bytes.js'
+import { decodeCanonical, encode } from '../../proto/codec.js'
 import { sha256, sha256OfParts } from '../../proto/signatures/sha256.js'
 import * as wire from '../../proto/wire.js'
 
@@ -17,7 +17,7 @@ t.test('an encoding is unaffected by earlier and later ones', async (t) => {
   const encoded = lengths.map((length) => encode(wire.VoteProof, { path: pathOf(length) }))
   for (const [i, bytes] of encoded.entries()) {
     t.strictSame(bytes, wire.VoteProof.encode({ path: pathOf(lengths[i] ?? 0) }).finish())
-    t.strictSame(decodeExact(wire.VoteProof, bytes, 200_000, 'Proof').path, pathOf(lengths[i] ?? 0))
+    t.strictSame(decodeCanonical(wire.VoteProof, bytes, 200_000, 'Proof').path, pathOf(lengths[i] ?? 0))
   }
 })
 
@@ -32,8 +32,8 @@ t.test('a failed encoding does not affect the next', async (t) => {
   }
   t.throws(() => encode(wire.Certificate, { registration }), /Not there/)
   t.strictSame(encode(wire.VoteProof, proof), expected)
-  t.throws(() => decodeExact(wire.VoteProof, Uint8Array.of(0x0a, 9), 100, 'Proof'), /Proof/)
-  t.strictSame(decodeExact(wire.VoteProof, expected, 100, 'Proof').path, proof.path)
+  t.throws(() => decodeCanonical(wire.VoteProof, Uint8Array.of(0x0a, 9), 100, 'Proof'), /Proof/)
+  t.strictSame(decodeCanonical(wire.VoteProof, expected, 100, 'Proof').path, proof.path)
 })
 
 t.test('an encoding nested within another corrupts neither', async (t) => {
@@ -59,7 +59,7 @@ t.test('the hash of several parts equals the hash of their concatenation', async
   ]
   for (const length of [0, 31, 64, 508, 509, 510, 2_000, 64, 0]) {
     const whole = concatBytes(...parts(length))
-    const expected = plainBytes(createHash('sha256').update(whole).digest())
+    const expected = asPlainUint8Array(createHash('sha256').update(whole).digest())
     t.strictSame(sha256OfParts(...parts(length)), expected, `${length}`)
     t.strictSame(sha256(whole), expected)
   }

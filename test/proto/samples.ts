@@ -9,7 +9,7 @@ import {
   decodeEpochClose,
   encodeCloseContentPart,
   encodeEpochClose,
-  type Lock,
+  type SlotLock,
   signEpochClose,
   summariseCloseContent,
 } from '../../proto/decisions/epoch-close.js'
@@ -53,9 +53,9 @@ import {
   signVoucher,
   type Voucher,
 } from '../../proto/members/voucher.js'
-import { type Absence, signAbsence } from '../../proto/names/absence.js'
+import { type SignedNameAbsence, signAbsence } from '../../proto/names/absence.js'
 import {
-  certifiedVote,
+  precommitVoteOf,
   decodeCertificate,
   encodeCertificate,
 } from '../../proto/names/certificate.js'
@@ -128,7 +128,7 @@ export const registrations: Record<string, Registration> = {
 }
 const certificate = certify(four, alice, { siblings: 3 })
 
-const vote: Vote = certifiedVote(certificate)
+const vote: Vote = precommitVoteOf(certificate)
 const nil: Vote = { ...vote, round: 2, value: undefined }
 const votes: Vote[] = [vote, { ...vote, phase: 'prevote' }, nil]
 const { batch, proofs } = signBatch(votes, 0, 7, member.voting(0))
@@ -156,7 +156,7 @@ const manifestClaim: Claim = {
   approvals: nextManifest.approvals,
 }
 
-const lockOf = (registration: Registration): Lock => {
+const lockOf = (registration: Registration): SlotLock => {
   const { slot, id } = registration
   const one = { federationId, epoch: 0, slot, round: 1, phase: 'prevote' as Phase, value: id }
   return { registration, epoch: 0, round: 1, prevotes: testProofs(one, members, [0, 1, 2]) }
@@ -213,7 +213,7 @@ const starting = signPresence(
   member.node,
 )
 const requestId = labelBytes('request', 16)
-export const absence: Absence = signAbsence(
+export const absence: SignedNameAbsence = signAbsence(
   { federationId, epoch: 0, name: 'zoe', requestId, nodeKey },
   member.node,
 )

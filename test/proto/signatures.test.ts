@@ -9,10 +9,10 @@ import {
   p256Signer,
   portableSignatures,
 } from '../../proto/signatures/portable-signatures.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import { ed25519Cases, p256Cases } from './signature-cases.js'
 
-const implementations: [string, Signatures][] = [
+const implementations: [string, SignatureVerifier][] = [
   ['portable', portableSignatures],
   ['node', nodeSignatures],
 ]

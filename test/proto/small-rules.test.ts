@@ -2,13 +2,13 @@ import { createHash } from 'node:crypto'
 import t from 'tap'
 import { bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
-import { faultsTolerated, quorumOf } from '../../proto/decisions/quorum.js'
+import { faultsTolerated, quorumSizeOf } from '../../proto/decisions/quorum.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
-import { RefusedError, refusalCode, refusalKinds } from '../../proto/errors.js'
+import { RefusedError, refusalCodeFromWire, refusalKinds } from '../../proto/errors.js'
 import { formatInvite, parseInvite } from '../../proto/invites/invite.js'
-import { findWork, workBits } from '../../proto/names/proof-of-work.js'
-import { refusalOf } from '../../proto/requests/requests.js'
-import { domainBytes, domainHash } from '../../proto/signatures/domains.js'
+import { searchProofOfWorkCounter, leadingZeroBitsOfWork } from '../../proto/names/proof-of-work.js'
+import { toSendableRefusal } from '../../proto/requests/requests.js'
+import { domainSeparatedBytes, domainSeparatedHash } from '../../proto/signatures/domains.js'
 import * as wire from '../../proto/wire.js'
 import { labelBytes, testOwner } from '../support/federation.js'
 
@@ -31,10 +31,10 @@ t.test('computes the tolerated faults and the quorum for each federation size', 
   ]
   for (const [members, faults, quorum] of table) {
     t.equal(faultsTolerated(members), faults, `f of ${members}`)
-    t.equal(quorumOf(members), quorum, `q of ${members}`)
+    t.equal(quorumSizeOf(members), quorum, `q of ${members}`)
   }
   for (let n = 1; n <= 200; n++) {
-    const [q, f] = [quorumOf(n), faultsTolerated(n)]
+    const [q, f] = [quorumSizeOf(n), faultsTolerated(n)]
     if (2 * q - n <= f) t.fail(`two quorums of ${n} share only ${2 * q - n} members, ${f} may lie`)
     if (n !== 2 && q > n - f) t.fail(`${n} members cannot decide without their ${f} liars`)
   }
@@ -68,16 +68,16 @@ t.test('refusal codes match the protobuf schema', async (t) => {
     .map(([name, number]): [string, number] => [name.toLowerCase().replaceAll('_', '-'), number])
   const kinds = Object.entries(refusalKinds).map(([code, { wire: number }]) => [code, number])
   t.strictSame(kinds, names)
-  for (const [code, number] of names) t.equal(refusalCode(number), code)
-  t.equal(refusalCode(0), undefined)
-  t.equal(refusalCode(names.length + 1), undefined)
+  for (const [code, number] of names) t.equal(refusalCodeFromWire(number), code)
+  t.equal(refusalCodeFromWire(0), undefined)
+  t.equal(refusalCodeFromWire(names.length + 1), undefined)
 })
 
 t.test(
   'a refusal carries its code, and truncating its message never splits a character',
   async (t) => {
     const refused = new RefusedError('quarantined', 'Later.', 5_000)
-    t.strictSame(refusalOf(refused), {
+    t.strictSame(toSendableRefusal(refused), {
       code: 'quarantined',
       sentence: 'Later.',
       retry: true,
@@ -85,9 +85,9 @@ t.test(
     })
     t.equal(refused.gossip, 'ignore')
     t.equal(new RefusedError('malformed', '').gossip, 'reject')
-    const long = refusalOf(new RefusedError('malformed', `${'x'.repeat(499)}\u{1f600}`))
+    const long = toSendableRefusal(new RefusedError('malformed', `${'x'.repeat(499)}\u{1f600}`))
     t.equal(long.sentence, 'x'.repeat(499))
-    const odd = refusalOf(new RefusedError('malformed', 'a\u001b[1mb\nc\u202ed\u{1f600}é'))
+    const odd = toSendableRefusal(new RefusedError('malformed', 'a\u001b[1mb\nc\u202ed\u{1f600}é'))
     t.equal(odd.sentence, 'a?[1mb?c?d\u{1f600}é', 'what a terminal would obey is replaced')
   },
 )
@@ -165,32 +165,32 @@ t.test('proof of work follows the specification, also for counters above 2^32', 
     2 ** 40 + 7,
     2 ** 53 - 1,
   ]) {
-    t.equal(workBits(worked, counter), zeroBits(workHash(BigInt(counter))), `${counter}`)
+    t.equal(leadingZeroBitsOfWork(worked, counter), zeroBits(workHash(BigInt(counter))), `${counter}`)
   }
 })
 
 t.test('proof of work is searched in slices, from any starting counter', async (t) => {
   for (const first of [0, 2 ** 32 - 100, 2 ** 32 + 5]) {
-    const search = findWork(worked, 9, 16, first)
+    const search = searchProofOfWorkCounter(worked, 9, 16, first)
     let slices = 0
     let step = search.next()
     for (; !step.done; step = search.next()) slices++
     const counter = step.value
-    t.ok(workBits(worked, counter) >= 9)
+    t.ok(leadingZeroBitsOfWork(worked, counter) >= 9)
     t.equal(slices, Math.floor(counter / 16) - Math.floor(first / 16))
     for (let i = first; i < counter; i++) {
-      if (workBits(worked, i) >= 9) t.fail(`${i} was passed over`)
+      if (leadingZeroBitsOfWork(worked, i) >= 9) t.fail(`${i} was passed over`)
     }
   }
-  t.strictSame(findWork(worked, 0).next(), { done: true, value: 0 })
+  t.strictSame(searchProofOfWorkCounter(worked, 0).next(), { done: true, value: 0 })
 })
 
 t.test('signature domains separate different kinds of statement', async (t) => {
   t.strictSame(
-    domainBytes('vote-batch', Uint8Array.of(7)).slice(0, 11),
+    domainSeparatedBytes('vote-batch', Uint8Array.of(7)).slice(0, 11),
     Uint8Array.from([0xff, ...Buffer.from('rookery/1/')]),
   )
-  t.equal(domainBytes('vote-batch').at(-1), 0)
-  t.notSame(domainHash('login'), domainHash('logout'))
-  t.throws(() => domainBytes('unknown' as never), RangeError)
+  t.equal(domainSeparatedBytes('vote-batch').at(-1), 0)
+  t.notSame(domainSeparatedHash('login'), domainSeparatedHash('logout'))
+  t.throws(() => domainSeparatedBytes('unknown' as never), RangeError)
 })

@@ -3,15 +3,15 @@
  * version and implementation must derive from them, and messages that must be refused.
  */
 import { bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
-import { certifiedLeaf, lockEntry, lockLeaf } from '../../proto/decisions/epoch-close.js'
-import { leafHash, merkleTree } from '../../proto/decisions/merkle.js'
+import { certifiedSlotLeafHash, toHashedLockEntry, lockLeafHash } from '../../proto/decisions/epoch-close.js'
+import { leafHash, merkleRootAndPaths } from '../../proto/decisions/merkle.js'
 import { encodeVote } from '../../proto/decisions/votes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { formatInvite } from '../../proto/invites/invite.js'
-import { manifestSlot } from '../../proto/members/manifest.js'
-import { workBits } from '../../proto/names/proof-of-work.js'
-import { nymchatNonce, registrationSigningBytes } from '../../proto/names/registration.js'
-import { domainBytes } from '../../proto/signatures/domains.js'
+import { manifestSlotId } from '../../proto/members/manifest.js'
+import { leadingZeroBitsOfWork } from '../../proto/names/proof-of-work.js'
+import { nymchatNonceOfRegistration, registrationSigningBytes } from '../../proto/names/registration.js'
+import { domainSeparatedBytes } from '../../proto/signatures/domains.js'
 import {
   absence,
   codecs,
@@ -31,7 +31,7 @@ function statements(): Record<string, unknown> {
   const [genesis, next] = laterFederation.chain.map((one) => one.manifest)
   const { federationId } = federation
   const { batch, proofs, vote } = sampleVotes
-  const { paths, root } = merkleTree(
+  const { paths, root } = merkleRootAndPaths(
     batch.votes.map((one) => leafHash('vote-leaf', encodeVote(one))),
   )
   return {
@@ -40,7 +40,7 @@ function statements(): Record<string, unknown> {
     manifest: {
       bytes: hex(next?.bytes),
       id: hex(next?.id),
-      slot: hex(manifestSlot(federationId, 1)),
+      slot: hex(manifestSlotId(federationId, 1)),
     },
     registrations: Object.fromEntries(
       Object.entries(registrations).map(([name, one]) => [
@@ -53,8 +53,8 @@ function statements(): Record<string, unknown> {
           signature: hex(one.signature),
           previousSignature: hex(one.previousSignature),
           ownerKey: hex(one.ownerKey),
-          workBits: workBits(one, one.admissionCounter),
-          ...(one.scheme === 'nymchat' && { nymchatNonce: nymchatNonce(one.bytes) }),
+          workBits: leadingZeroBitsOfWork(one, one.admissionCounter),
+          ...(one.scheme === 'nymchat' && { nymchatNonce: nymchatNonceOfRegistration(one.bytes) }),
         },
       ]),
     ),
@@ -65,8 +65,8 @@ function statements(): Record<string, unknown> {
       signature: hex(proofs[0]?.signature),
     },
     closing: {
-      certifiedLeaves: cover.certified.map((one) => hex(certifiedLeaf(one))),
-      lockLeaves: cover.locks.map((one) => hex(lockLeaf(lockEntry(one)))),
+      certifiedLeaves: cover.certified.map((one) => hex(certifiedSlotLeafHash(one))),
+      lockLeaves: cover.locks.map((one) => hex(lockLeafHash(toHashedLockEntry(one)))),
     },
     presence: {
       bytes: hex(presence.bytes),
@@ -81,7 +81,7 @@ function statements(): Record<string, unknown> {
     challenges: Object.fromEntries(
       Object.entries(signed).map(([name, signature]) => [name, hex(signature)]),
     ),
-    domainOfVoteBatch: hex(domainBytes('vote-batch')),
+    domainOfVoteBatch: hex(domainSeparatedBytes('vote-batch')),
     invite: formatInvite({ federationId, addresses: ['DguTj1r8.9f2K@Gateway1'] }),
   }
 }

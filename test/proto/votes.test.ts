@@ -7,14 +7,14 @@ import {
   decodeVote,
   encodeBatch,
   encodeVote,
-  isProven,
+  isValidVoteProof,
   provenVotesOf,
   readProof,
   signBatch,
   type Vote,
   verifyBatch,
 } from '../../proto/decisions/votes.js'
-import { domainBytes } from '../../proto/signatures/domains.js'
+import { domainSeparatedBytes } from '../../proto/signatures/domains.js'
 import * as wire from '../../proto/wire.js'
 import { labelBytes, testSigner } from '../support/federation.js'
 
@@ -44,7 +44,7 @@ t.test(
         votes.map((one, i) => ({ vote: one, proof: proofs[i] })),
       )
       const faults = standing.filter(
-        ({ vote: one, proof }) => !isProven(one, proof, voting.publicKey, nodeSignatures),
+        ({ vote: one, proof }) => !isValidVoteProof(one, proof, voting.publicKey, nodeSignatures),
       )
       t.equal(faults.length, 0)
     }
@@ -77,7 +77,7 @@ t.test('an invalid vote does not invalidate the others in its batch', async (t) 
   ]
   const leaves = votes.map((one) => leafHash('vote-leaf', encodeVote(one)))
   const header = { federationId, epoch: 3, number: 5, leafCount: 4, root: merkleRoot(leaves) }
-  const signature = voting.sign(domainBytes('vote-batch', encode(wire.VoteBatchHeader, header)))
+  const signature = voting.sign(domainSeparatedBytes('vote-batch', encode(wire.VoteBatchHeader, header)))
   const batch = { federationId, epoch: 3, number: 5, member: 0, votes, signature }
   const standing = provenVotesOf(verifyBatch(batch, voting.publicKey, nodeSignatures))
   t.strictSame(
@@ -85,10 +85,10 @@ t.test('an invalid vote does not invalidate the others in its batch', async (t) 
     [votes[0], votes[3]],
   )
   for (const { vote: one, proof } of standing) {
-    t.ok(isProven(one, proof, voting.publicKey, nodeSignatures))
+    t.ok(isValidVoteProof(one, proof, voting.publicKey, nodeSignatures))
     for (const foreign of [votes[1], votes[2]] as [Vote, Vote]) {
       const leafIndex = votes.indexOf(foreign)
-      t.notOk(isProven(foreign, { ...proof, leafIndex }, voting.publicKey, nodeSignatures))
+      t.notOk(isValidVoteProof(foreign, { ...proof, leafIndex }, voting.publicKey, nodeSignatures))
     }
   }
 })

@@ -9,7 +9,7 @@ import type * as siteServer from '../../client/web/serve-site.js'
 import type * as siteFiles from '../../client/web/site-files.js'
 import { startLocalFederation } from '../client/local-federation.js'
 import { scryptCost } from '../support/cheap-home.js'
-import { browserOptions, skip as noBrowser } from '../support/chromium.js'
+import { chromiumLaunchOptions, skip as noBrowser } from '../support/chromium.js'
 import { until } from '../support/until.js'
 import { ChatUser } from '../web/chat-user.js'
 import { chatAcrossVersions } from './cross-version-chat.js'
@@ -29,7 +29,7 @@ const earlier = await earlierVersion('f24a687')
  * @returns Its URL.
  */
 async function servePage(t: Test, version: Version, configuration: siteFiles.SiteConfiguration) {
-  const { readSite } = await importFrom<typeof siteFiles>(version, 'client/web/site-files.js')
+  const { loadSiteFiles: readSite } = await importFrom<typeof siteFiles>(version, 'client/web/site-files.js')
   const { serveSite } = await importFrom<typeof siteServer>(version, 'client/web/serve-site.js')
   const site = await serveSite(readSite(configuration), { port: 0 })
   t.teardown(() => site.close())
@@ -94,7 +94,7 @@ t.test(
     const { node, apiUrl, close } = await startLocalFederation(1)
     t.teardown(close)
     const configuration = { invite: node.invite, mixnet: { kind: 'local', apiUrl } } as const
-    const browser = await chromium.launch(browserOptions())
+    const browser = await chromium.launch(chromiumLaunchOptions())
     t.teardown(() => browser.close())
     const start = async (version: Version, name: string) => {
       const url = await servePage(t, version, configuration)

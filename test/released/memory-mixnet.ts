@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net'
 import type { Test } from 'tap'
 import { WebSocketServer } from 'ws'
 import { createMemoryNetwork, type MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
-import { createApplication } from '../../tools/nym-client/application.js'
+import { serveApplicationSocket } from '../../tools/nym-client/application.js'
 import { IncomingQueue } from '../../tools/nym-client/incoming-queue.js'
 
 export interface MemoryMixnet {
@@ -31,7 +31,7 @@ export function startMemoryMixnet(t: Test): MemoryMixnet {
       // closed.
       socket.pause()
       previousLeft = previousLeft.then(() => {
-        const { left } = createApplication(socket, carrier, postbox)
+        const { left } = serveApplicationSocket(socket, carrier, postbox)
         socket.resume()
         return left
       })

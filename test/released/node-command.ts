@@ -21,7 +21,7 @@ export async function runNodeCommand(
   args: readonly string[],
   { stopRequested = new Promise(() => {}), onOutput }: NodeCommandOptions = {},
 ): Promise<CommandResult> {
-  const { run } = await importFrom<typeof program>(version, 'node/cli/program.js')
+  const { runCommandLine: run } = await importFrom<typeof program>(version, 'node/cli/program.js')
   const stdout: string[] = []
   const stderr: string[] = []
   const notice = (line: string) => void stderr.push(line)

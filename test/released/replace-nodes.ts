@@ -3,7 +3,7 @@ import type { Test } from 'tap'
 import type { Rookery } from '../../client/library/index.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { readDecidedRegistrations } from '../../tools/chaos/decided.js'
-import { Ledger } from '../../tools/chaos/ledger.js'
+import { ChaosLedger } from '../../tools/chaos/ledger.js'
 import { until } from '../support/until.js'
 import { currentVersion } from './earlier-version.js'
 import type { MixedFederation } from './mixed-federation.js'
@@ -18,7 +18,7 @@ export async function replaceNodes(
   users: readonly Rookery[],
   halfway: () => Promise<void>,
 ): Promise<void> {
-  const ledger = new Ledger()
+  const ledger = new ChaosLedger()
   const listening = new AbortController()
   const listeners = users.map((user) => listen(user, ledger, listening.signal))
   let rounds = 0
@@ -42,18 +42,18 @@ export async function replaceNodes(
   const stores = new Map(
     federation.nodes.map((node) => [node.name, readDecidedRegistrations(node.directory)]),
   )
-  t.strictSame(ledger.judge(stores).faults, [], 'no name is lost, and each message arrives once')
+  t.strictSame(ledger.checkNamesAndDeliveries(stores).faults, [], 'no name is lost, and each message arrives once')
   t.strictSame({ names: ledger.decided, messages: ledger.said }, { names: 9, messages: 36 })
 }
 
-async function listen(user: Rookery, ledger: Ledger, signal: AbortSignal): Promise<void> {
+async function listen(user: Rookery, ledger: ChaosLedger, signal: AbortSignal): Promise<void> {
   for await (const { sender, text } of user.messages({ signal })) {
     ledger.recordReceived({ from: sender, to: user.name ?? '', text })
   }
 }
 
 /** Each user sends one message, and one user registers another name. Recipients and the registering user rotate. */
-async function runRound(users: readonly Rookery[], round: number, ledger: Ledger): Promise<void> {
+async function runRound(users: readonly Rookery[], round: number, ledger: ChaosLedger): Promise<void> {
   const send = async (user: Rookery) => {
     const others = users.filter((other) => other !== user)
     const to = others[round % others.length]?.name ?? ''

@@ -14,7 +14,7 @@ import { clusterPaths } from '../../tools/cluster/cluster-plan.js'
 import { askCluster } from '../../tools/cluster/control-client.js'
 import { rookeryInProcess } from '../client/rookery-in-process.js'
 import { clusterUp } from '../support/attached-cluster.js'
-import { browserOptions, skip as noBrowser } from '../support/chromium.js'
+import { chromiumLaunchOptions, skip as noBrowser } from '../support/chromium.js'
 import { fillStorage, readPageStorage } from '../support/page-storage.js'
 import { repositoryFile } from '../support/vectors.js'
 import { ChatUser } from '../web/chat-user.js'
@@ -121,7 +121,7 @@ async function checkHomes(t: Test, version: StoredVersion, data: StoredData, api
 
 async function checkPages(t: Test, version: StoredVersion, data: StoredData, url: string) {
   const isNewer = version === 'f24a687'
-  const browser = await chromium.launch(browserOptions())
+  const browser = await chromium.launch(chromiumLaunchOptions())
   t.teardown(() => browser.close())
   const open = async (name: string, locale: string) => {
     const context = await browser.newContext({ locale })

@@ -7,10 +7,10 @@ import t, { type Test } from 'tap'
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
 import type { Rookery } from '../../client/library/index.js'
 import { openPageHome } from '../../client/library/page/home.js'
-import { currentHome } from '../../client/web/page/account/current-home.js'
+import { loadCurrentHomeName } from '../../client/web/page/account/current-home.js'
 import { Draft } from '../../client/web/page/account/drafts.js'
 import { EncryptedLocalStorage } from '../../client/web/page/account/encrypted-local-storage.js'
-import { isLocked, unlockSecret } from '../../client/web/page/account/home-secret.js'
+import { isPassphraseProtected, decryptHomeSecret } from '../../client/web/page/account/home-secret.js'
 import { loadPageValue } from '../../client/web/page/account/page-store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { parseInvite } from '../../proto/invites/invite.js'
@@ -29,12 +29,12 @@ async function loadBrowser(t: Test, data: StoredData, name: string): Promise<str
   await writeDatabases(storage.databases)
   for (const [key, value] of Object.entries(storage.localStorage)) localStorage.setItem(key, value)
   const { federationId } = parseInvite(data.text('invite.txt'))
-  return currentHome(bytesToHex(federationId).slice(0, 16))
+  return loadCurrentHomeName(bytesToHex(federationId).slice(0, 16))
 }
 
 /** Opens a user's stored data as the page does while it is offline. */
 async function openOffline(t: Test, home: string, passphrase = '') {
-  const secret = await unlockSecret(home, passphrase)
+  const secret = await decryptHomeSecret(home, passphrase)
   const place = await openPageHome({ name: home, passphrase: secret })
   const invite = parseInvite(place.setting('invite') ?? '')
   const rookery = await openInPlace({ place, invite, ways: undefined, options: {}, settings: {} })
@@ -86,7 +86,7 @@ async function checkSharedChats(t: Test, rookery: Rookery, contact: string): Pro
 t.test('reads browser storage without a passphrase', async (t) => {
   const home = await loadBrowser(t, unpack(t, 'f24a687'), 'paula')
   const storedIndex = await searchIndexRows()
-  t.equal(await isLocked(home), false)
+  t.equal(await isPassphraseProtected(home), false)
   const { rookery, notes } = await openOffline(t, home)
   t.equal(rookery.name, 'paula')
   await checkSharedChats(t, rookery, 'karl')
@@ -119,7 +119,7 @@ t.test('reads browser storage without a passphrase', async (t) => {
 t.test('reads browser storage with a passphrase', async (t) => {
   const data = unpack(t, 'f24a687')
   const home = await loadBrowser(t, data, 'karl')
-  t.equal(await isLocked(home), true)
+  t.equal(await isPassphraseProtected(home), true)
   const { rookery } = await openOffline(t, home, data.text('pass.txt'))
   t.equal(rookery.name, 'karl')
   await checkSharedChats(t, rookery, 'paula')

@@ -1,11 +1,11 @@
 /** Tests the simulator components on which the verdict of a world depends. */
 import t from 'tap'
 import { asciiBytes, bytesToHex } from '../../proto/basics/bytes.js'
-import { createCensus } from '../../tools/simulator/member-census.js'
+import { createMembershipTracker } from '../../tools/simulator/member-census.js'
 import { createNetwork } from '../../tools/simulator/network.js'
 import { createRandomStream } from '../../tools/simulator/random-streams.js'
-import { nodeSigner, ownerSigner, simulatedSignatures } from '../../tools/simulator/signatures.js'
-import { createTally } from '../../tools/simulator/tally.js'
+import { fakeEd25519Signer, fakeP256Signer, simulatedSignatures } from '../../tools/simulator/signatures.js'
+import { createWorldEventCounters } from '../../tools/simulator/tally.js'
 import { createVirtualTime } from '../../tools/simulator/virtual-time.js'
 import { createVoteLedger } from '../../tools/simulator/vote-ledger.js'
 import { createVotingKeyRing } from '../../tools/simulator/voting-keys.js'
@@ -38,7 +38,7 @@ t.test('stops a world that never ends', async (t) => {
 
 t.test('simulated signatures are valid only for their key, message and algorithm', async (t) => {
   const message = asciiBytes('statement')
-  const [node, other, owner] = [nodeSigner('a'), nodeSigner('b'), ownerSigner('a')]
+  const [node, other, owner] = [fakeEd25519Signer('a'), fakeEd25519Signer('b'), fakeP256Signer('a')]
   const signature = node.sign(message)
   t.ok(simulatedSignatures.verifyEd25519(node.publicKey, message, signature))
   t.notOk(simulatedSignatures.verifyEd25519(other.publicKey, message, signature))
@@ -73,7 +73,7 @@ t.test(
       {
         time,
         chance: createRandomStream(1, 'network'),
-        tally: createTally(),
+        tally: createWorldEventCounters(),
         nodes: 2,
         isUp: () => true,
         deliver: (from, to, { kind }) => heard.push(`${from}${to} ${kind}`),
@@ -107,7 +107,7 @@ t.test(
   async (t) => {
     const [genesis] = testFederation(4).chain
     const certifiable: string[] = []
-    const census = createCensus(genesis, (epoch) => ledger.recount(epoch))
+    const census = createMembershipTracker(genesis, (epoch) => ledger.recount(epoch))
     const ledger = createVoteLedger({
       census,
       onCertifiable: (_, value) => certifiable.push(value),

@@ -1,7 +1,7 @@
 /** Tests that the simulated disk conforms to `MemberStore`, and models durability, crashes and restores. */
 import t from 'tap'
-import type { Writes } from '../../cluster/ports.js'
-import { createDisk, type Disk } from '../../tools/simulator/disk.js'
+import type { TurnWrites } from '../../cluster/ports.js'
+import { createDisk, type SimulatedDisk } from '../../tools/simulator/disk.js'
 import { createRandomStream } from '../../tools/simulator/random-streams.js'
 import { createVirtualTime } from '../../tools/simulator/virtual-time.js'
 import { noWrites, storeConformance } from '../cluster/store-conformance.js'
@@ -37,14 +37,14 @@ storeConformance(t, 'simulated disk, slow', (nodeKey) => {
   return { store: disk, reopen: () => reopened(disk), close: () => {}, flush }
 })
 
-function reopened(disk: Disk): Disk {
+function reopened(disk: SimulatedDisk): SimulatedDisk {
   disk.crash(disk.unsynced)
   return disk
 }
 
 function slowDisk() {
   const time = createVirtualTime(1_000)
-  const durable: Writes[] = []
+  const durable: TurnWrites[] = []
   const disk = createDisk({
     nodeKey,
     genesis,
@@ -55,7 +55,7 @@ function slowDisk() {
   return { time, disk, durable }
 }
 
-const numbered = (number: number): Writes => ({
+const numbered = (number: number): TurnWrites => ({
   ...noWrites,
   batchNumbers: [{ epoch: 0, member: 0, number, vote: undefined }],
 })

@@ -6,8 +6,8 @@ import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { Vote } from '../../proto/decisions/votes.js'
 import { createDoubleVoteChecker } from '../../tools/simulator/double-vote-checker.js'
-import { createCensus } from '../../tools/simulator/member-census.js'
-import { createTally } from '../../tools/simulator/tally.js'
+import { createMembershipTracker } from '../../tools/simulator/member-census.js'
+import { createWorldEventCounters } from '../../tools/simulator/tally.js'
 import { createVirtualTime } from '../../tools/simulator/virtual-time.js'
 import type { MemberNode, WorldContext } from '../../tools/simulator/world-context.js'
 import {
@@ -36,13 +36,13 @@ function watched({ isBusy = false } = {}) {
   const time = createVirtualTime(1_000)
   const { driver, disk } = member
   const node = { index: 0, life: 1, driver, disk, isBusy } as MemberNode
-  const census = createCensus(genesis, () => undefined)
+  const census = createMembershipTracker(genesis, () => undefined)
   const nodes = [node, { index: liar, id: nodeIdOf(liar), liar: true } as MemberNode]
   const stage = {
     scenario: { nodes: [{ lies: [] }] },
     time,
     nodes,
-    tally: createTally(),
+    tally: createWorldEventCounters(),
     promises: { census },
   } as unknown as WorldContext
   const witness = createDoubleVoteChecker(stage)

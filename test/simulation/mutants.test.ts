@@ -5,8 +5,8 @@
 import t from 'tap'
 import { type PlantedFault, plantedFaults } from '../../cluster/rules/planted-faults.js'
 import { makeScenario } from '../../tools/simulator/make-scenario.js'
-import { shrink } from '../../tools/simulator/shrink.js'
-import { breaksPromise, isFailure, verdictOf } from '../../tools/simulator/verdict.js'
+import { shrinkFailingScenario } from '../../tools/simulator/shrink.js'
+import { breaksProtocolPromise, failsWithinFaultAssumption, simulateSeed } from '../../tools/simulator/verdict.js'
 import { playScenario } from '../../tools/simulator/world.js'
 
 const seedOf: Record<PlantedFault, number> = {
@@ -36,9 +36,9 @@ const seedOf: Record<PlantedFault, number> = {
 for (const planted of plantedFaults) {
   t.test(planted, async (t) => {
     const seed = seedOf[planted]
-    const caught = verdictOf(seed, {}, planted)
-    t.ok(breaksPromise(caught), `seed ${seed} notices: ${caught.broken?.sentence}`)
-    t.notOk(isFailure(verdictOf(seed, {})), `seed ${seed} passes without it`)
+    const caught = simulateSeed(seed, {}, planted)
+    t.ok(breaksProtocolPromise(caught), `seed ${seed} notices: ${caught.broken?.sentence}`)
+    t.notOk(failsWithinFaultAssumption(simulateSeed(seed, {})), `seed ${seed} passes without it`)
   })
 }
 
@@ -47,7 +47,7 @@ t.test('shrinks a failing world to the events that cause the failure', async (t)
   const whole = makeScenario(seedOf[planted])
   const { broken } = playScenario(whole, { planted })
   if (broken === undefined) throw new Error('This world fails')
-  const small = shrink(whole, broken.promise, planted)
+  const small = shrinkFailingScenario(whole, broken.promise, planted)
   t.equal(playScenario(small, { planted }).broken?.promise, broken.promise)
   t.ok(small.acts.length + small.owners.length <= whole.acts.length + whole.owners.length)
   t.ok(small.changes.length > 0, 'without a change nobody closes')

@@ -1,9 +1,9 @@
 /** The promises of polls hold in worlds with fixed seeds, and each planted fault is caught. */
 import t from 'tap'
-import { playPoll } from '../../tools/simulator/polls/play-poll.js'
+import { runPollScenario } from '../../tools/simulator/polls/play-poll.js'
 import { type PollFault, pollFaults } from '../../tools/simulator/polls/poll-faults.js'
 import { makePollScenario } from '../../tools/simulator/polls/poll-scenario.js'
-import { runPolls, shrinkPoll } from '../../tools/simulator/polls/run-polls.js'
+import { runPolls, shrinkFailingPollScenario } from '../../tools/simulator/polls/run-polls.js'
 
 const seedOf: Record<PollFault, number> = {
   'notes-two-tickets': 13,
@@ -31,18 +31,18 @@ t.test('the promises hold in 1,000 polls', async (t) => {
 for (const planted of pollFaults) {
   t.test(planted, async (t) => {
     const scenario = makePollScenario(seedOf[planted])
-    const caught = playPoll(scenario, { planted })
+    const caught = runPollScenario(scenario, { planted })
     t.ok(caught.broken, `seed ${scenario.seed} notices: ${caught.broken?.sentence}`)
-    t.notOk(playPoll(scenario).broken, `seed ${scenario.seed} passes without it`)
-    const small = shrinkPoll(caught, planted)
-    t.equal(playPoll(small, { planted }).broken?.promise, caught.broken?.promise, 'also shrunk')
+    t.notOk(runPollScenario(scenario).broken, `seed ${scenario.seed} passes without it`)
+    const small = shrinkFailingPollScenario(caught, planted)
+    t.equal(runPollScenario(small, { planted }).broken?.promise, caught.broken?.promise, 'also shrunk')
   })
 }
 
 t.test('the same seed gives the same poll trace', async (t) => {
   const traceOf = (seed: number) => {
     const lines: string[] = []
-    playPoll(makePollScenario(seed), { trace: (line) => lines.push(line) })
+    runPollScenario(makePollScenario(seed), { trace: (line) => lines.push(line) })
     return lines
   }
   for (const seed of [1, 2, 3, 4, 5]) t.strictSame(traceOf(seed), traceOf(seed))

@@ -6,18 +6,18 @@ import t, { type Test } from 'tap'
 import '../../node/keys/sha256.js'
 import { makeScenario, type ScenarioOptions } from '../../tools/simulator/make-scenario.js'
 import { runSeeds } from '../../tools/simulator/run-seeds.js'
-import { isFailure, type Verdict, verdictOf } from '../../tools/simulator/verdict.js'
+import { failsWithinFaultAssumption, type WorldVerdict, simulateSeed } from '../../tools/simulator/verdict.js'
 import { playScenario } from '../../tools/simulator/world.js'
 
 const from = 1_000
 
-function verdicts(from: number, seeds: number, wish: ScenarioOptions): Verdict[] {
-  return Array.from({ length: seeds }, (_, i) => verdictOf(from + i, wish))
+function verdicts(from: number, seeds: number, wish: ScenarioOptions): WorldVerdict[] {
+  return Array.from({ length: seeds }, (_, i) => simulateSeed(from + i, wish))
 }
 
-function expectKept(t: Test, all: readonly Verdict[], { members, family }: ScenarioOptions): void {
+function expectKept(t: Test, all: readonly WorldVerdict[], { members, family }: ScenarioOptions): void {
   const wish = `${members ? ` --members ${members}` : ''}${family ? ` --family ${family}` : ''}`
-  const failures = all.filter(isFailure).map(({ seed, broken }) => {
+  const failures = all.filter(failsWithinFaultAssumption).map(({ seed, broken }) => {
     const replay = `npm run simulate -- --seeds 1 --from ${seed}${wish} --trace`
     return `${broken?.promise}: ${broken?.sentence} ${replay}`
   })
@@ -47,7 +47,7 @@ t.test(
       1564899: 'ten members need more than 100,000 events',
     }
     for (const [seed, what] of Object.entries(worlds)) {
-      t.equal(verdictOf(Number(seed), {}).broken, undefined, what)
+      t.equal(simulateSeed(Number(seed), {}).broken, undefined, what)
     }
   },
 )
@@ -72,8 +72,8 @@ t.test('the same seed gives the same trace, on any thread', async (t) => {
   }
   for (const seed of [1, 2, 3, 4, 5]) t.strictSame(traceOf(seed), traceOf(seed))
   t.notSame(traceOf(1), traceOf(2))
-  const ofThreads: Verdict[] = []
-  const onVerdicts = (some: readonly Verdict[]) => ofThreads.push(...some) > 0
+  const ofThreads: WorldVerdict[] = []
+  const onVerdicts = (some: readonly WorldVerdict[]) => ofThreads.push(...some) > 0
   await runSeeds({ from: 1, seeds: 40, wish: {}, threads: 2, onVerdicts })
   t.strictSame(
     ofThreads.sort((a, b) => a.seed - b.seed),
@@ -86,5 +86,5 @@ t.test('worlds outside the fault assumption are counted separately, not as failu
   const outside = all.filter((one) => one.outside !== undefined)
   t.equal(outside.length, 56)
   t.match(outside[0]?.outside, /members of epoch \d+ are faulty/)
-  t.notOk(outside.some(isFailure), 'what breaks there is no failure')
+  t.notOk(outside.some(failsWithinFaultAssumption), 'what breaks there is no failure')
 })

@@ -5,7 +5,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import t from 'tap'
 import { serveSite } from '../../client/web/serve-site.js'
-import { readSite } from '../../client/web/site-files.js'
+import { loadSiteFiles } from '../../client/web/site-files.js'
 import { BrowserUser } from '../../tools/soak/browser-user.js'
 import type { PlannedMessage } from '../../tools/soak/plan.js'
 import { startCluster } from '../../tools/testing/index.js'
@@ -24,14 +24,14 @@ t.test('a simulated user on the page sends, receives and reports messages', { sk
   const cluster = await startCluster({ users: ['bob'] })
   t.teardown(() => cluster.close())
   const { invite, mixnet, users } = cluster
-  const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
+  const site = await serveSite(loadSiteFiles({ invite, mixnet }), { port: 0 })
   t.teardown(() => site.close())
   const user = { name: 'user-1', homes: [0], texts }
   const resident = await BrowserUser.open({ user, folder: t.testdir() }, site.url)
   t.teardown(() => resident.close())
   const { key } = await users.bob.groups.create(group.title, ['user-1'])
   await users.bob.groups.send(key, '3 by bob: la')
-  await until(resident, 'She is not in the group', () => resident.isIn(group))
+  await until(resident, 'She is not in the group', () => resident.seesAllGroupMembers(group))
   resident.startSending()
   await users.bob.send('user-1', '4 by bob: la')
   await until(resident, 'Some texts have not arrived', () => {

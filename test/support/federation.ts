@@ -6,7 +6,7 @@ import { sha256, sha512 } from '@noble/hashes/sha2.js'
 import { asciiBytes } from '../../proto/basics/bytes.js'
 import { signBatch, type Vote, type VoteProof } from '../../proto/decisions/votes.js'
 import {
-  approve,
+  signManifestApproval,
   type CertifiedManifest,
   decodeManifest,
   encodeManifest,
@@ -14,12 +14,12 @@ import {
   type Manifest,
   type ManifestChain,
   type ManifestContent,
-  manifestSlot,
+  manifestSlotId,
   newestManifestOf,
-  openGenesis,
-  type Policy,
+  verifyGenesisAndStartChain,
+  type FederationPolicy,
 } from '../../proto/members/manifest.js'
-import { type Certificate, certifiedVote } from '../../proto/names/certificate.js'
+import { type Certificate, precommitVoteOf } from '../../proto/names/certificate.js'
 import { defaultNameGrammar } from '../../proto/names/names.js'
 import {
   type Registration,
@@ -53,7 +53,7 @@ export function testOwner(label: string): Signer {
   return p256Signer(testOwnerKey(label))
 }
 
-export const testPolicy: Policy = {
+export const testPolicy: FederationPolicy = {
   names: defaultNameGrammar,
   admissionBits: 0,
   quarantineMs: 86_400_000,
@@ -96,7 +96,7 @@ function memberOf(member: TestMember, epoch: number) {
 /** Creates a federation of `memberCount` members in epoch 0. */
 export function testFederation(
   memberCount: number,
-  policy: Policy = testPolicy,
+  policy: FederationPolicy = testPolicy,
   label = 'test',
 ): TestFederation {
   const members = Array.from({ length: memberCount }, (_, i) => testMember(`${label} ${i}`))
@@ -108,9 +108,9 @@ export function testFederation(
   })
   const manifest = decodeManifest(bytes)
   const { federationId } = manifest
-  const approvals = members.map(({ node }, i) => approve(federationId, bytes, i, node))
+  const approvals = members.map(({ node }, i) => signManifestApproval(federationId, bytes, i, node))
   const genesis: CertifiedManifest = { manifest, approvals, round: 0, precommits: [] }
-  return { federationId, chain: openGenesis(genesis, federationId, portableSignatures), members }
+  return { federationId, chain: verifyGenesisAndStartChain(genesis, federationId, portableSignatures), members }
 }
 
 /** Returns proofs that the members in `voters` have cast this vote, each in a batch of its own. */
@@ -157,7 +157,7 @@ export function nextManifest(
   const voters = testVoters(chain)
   return {
     manifest,
-    approvals: voters.map((i) => approve(federationId, bytes, i, (members[i] as TestMember).node)),
+    approvals: voters.map((i) => signManifestApproval(federationId, bytes, i, (members[i] as TestMember).node)),
     round: 0,
     precommits: testProofs(manifestVote(newest, manifest), members, voters),
   }
@@ -167,7 +167,7 @@ function manifestVote(newest: Manifest, next: Manifest): Vote {
   return {
     federationId: newest.federationId,
     epoch: newest.epoch,
-    slot: manifestSlot(newest.federationId, next.epoch),
+    slot: manifestSlotId(newest.federationId, next.epoch),
     round: 0,
     phase: 'precommit',
     value: next.id,
@@ -223,6 +223,6 @@ export function certify(
 ): Certificate {
   const { epoch } = newestManifestOf(chain).manifest
   const certificate = { registration, epoch, round, precommits: [] }
-  const vote = certifiedVote(certificate)
+  const vote = precommitVoteOf(certificate)
   return { ...certificate, precommits: testProofs(vote, members, testVoters(chain), siblings) }
 }

@@ -5,22 +5,22 @@ import {
   type Ballot,
   ballotId,
   ballotListSigningBytes,
-  makeBallot,
-  type Ticket,
-  ticketMessage,
+  signBallot,
+  type PollTicket,
+  ticketBytesToBlindSign,
 } from '../../proto/polls/ballot.js'
 import {
   type BlindSigner,
   blind,
-  blindSigner,
-  proveKey,
+  blindSignerFromSeeds,
+  proveKeyPossession,
   signBlinded,
-  unblind,
+  combineAndUnblindSignatures,
 } from '../../proto/polls/blind-signatures.js'
 import {
   encodePollFile,
   encodePollHead,
-  keyContext,
+  keyProofContext,
   keysPerMember,
   type PollFile,
   type PollHeadContent,
@@ -68,13 +68,13 @@ export function testPoll(
   })
   const signers = federation.members.map((_, member) => {
     return Array.from({ length: keysPerMember(head) }, (_, day) => {
-      return blindSigner(labelBytes(`poll key ${member} ${day}`, 48))
+      return blindSignerFromSeeds(labelBytes(`poll key ${member} ${day}`, 48))
     })
   })
   const members = signers.map((own, member) => {
     const keys = own.map((signer, day) => {
       const key = signer.publicKey
-      const proof = proveKey(signer, keyContext(head, day), labelBytes(`proof ${member}`, 48))
+      const proof = proveKeyPossession(signer, keyProofContext(head, day), labelBytes(`proof ${member}`, 48))
       const signed = pollKeySigningBytes(head, day, { key, proof })
       const signature = federation.members[member]?.node.sign(signed) ?? new Uint8Array()
       return { key, proof, signature }
@@ -93,17 +93,17 @@ export function testPoll(
  * Creates a ticket.
  * @param by The members that sign it. They must form a quorum for the ticket to be valid.
  */
-export function testTicket(poll: TestPoll, label: string, by?: readonly number[], day = 0): Ticket {
+export function testTicket(poll: TestPoll, label: string, by?: readonly number[], day = 0): PollTicket {
   const { file, signers, quorum } = poll
   const members = by ?? Array.from({ length: quorum }, (_, i) => i)
   const { publicKey: key } = ticketSigner(label)
-  const blinded = blind(ticketMessage(file, { key, day }), labelBytes(`blind ${label}`, 48))
+  const blinded = blind(ticketBytesToBlindSign(file, { key, day }), labelBytes(`blind ${label}`, 48))
   const answers = members.map((member) => {
     const signer = signers[member]?.[day]
     if (signer === undefined) throw new RangeError(`No member ${member}`)
     return signBlinded(signer, blinded.point)
   })
-  return { key, day, signers: members, signature: unblind(answers, blinded) }
+  return { key, day, signers: members, signature: combineAndUnblindSignatures(answers, blinded) }
 }
 
 function ticketSigner(label: string) {
@@ -116,7 +116,7 @@ export function testBallot(
   choice: number,
   by?: readonly number[],
 ): Ballot {
-  return makeBallot(poll.file, testTicket(poll, label, by), choice, ticketSigner(label))
+  return signBallot(poll.file, testTicket(poll, label, by), choice, ticketSigner(label))
 }
 
 /**

@@ -2,7 +2,7 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
-import { selectFiles, takeNext } from '../../tools/test-runner/selection.js'
+import { selectFiles, takeNextPreferringSameFolder } from '../../tools/test-runner/selection.js'
 import { TestProcess } from '../../tools/test-runner/test-process.js'
 import { matches } from '../support/matches.js'
 
@@ -51,17 +51,17 @@ t.test('a file fails if it ends its process, or if its tests never end', async (
     `t.test('fine', async (t) => t.ok(1)); throw new Error('while loading')`,
   ]
   for (const body of bodies) {
-    const { counts } = await new TestProcess({ output }).runLast(write(body))
+    const { counts } = await new TestProcess({ output }).runFileAndExit(write(body))
     t.ok(counts.fail > 0, body)
   }
   const hanging = write(`t.test('hangs', () => new Promise(() => {}))`)
-  const result = await new TestProcess({ fileMs: 100, output }).runLast(hanging)
+  const result = await new TestProcess({ fileMs: 100, output }).runFileAndExit(hanging)
   matches(t, result, { counts: { fail: 1 }, lines: [/did not finish within/] })
 })
 
 t.test('a file fails if it leaves a handle open', async (t) => {
   const leaking = fileWriter(t)(`t.test('leaks', async (t) => t.ok(setInterval(() => {}, 1_000)))`)
-  const result = await new TestProcess({ output, exitMs: 100 }).runLast(leaking)
+  const result = await new TestProcess({ output, exitMs: 100 }).runFileAndExit(leaking)
   matches(t, result, { counts: { pass: 1, fail: 1 }, lines: [/left a timer or a handle open/] })
 })
 
@@ -81,8 +81,8 @@ t.test('files are selected by tier and by path', async (t) => {
 t.test('a job stays in its folder, then prefers a free one, and no file is lost', async (t) => {
   const queue = ['a/2.test.js', 'b/1.test.js', 'c/2.test.js']
   const others = ['a/1.test.js']
-  t.equal(takeNext(queue, 'c/1.test.js', others), 'c/2.test.js')
-  t.equal(takeNext(queue, 'c/2.test.js', others), 'b/1.test.js')
-  t.equal(takeNext(queue, 'b/1.test.js', others), 'a/2.test.js')
-  t.equal(takeNext(queue, 'a/2.test.js', others), undefined)
+  t.equal(takeNextPreferringSameFolder(queue, 'c/1.test.js', others), 'c/2.test.js')
+  t.equal(takeNextPreferringSameFolder(queue, 'c/2.test.js', others), 'b/1.test.js')
+  t.equal(takeNextPreferringSameFolder(queue, 'b/1.test.js', others), 'a/2.test.js')
+  t.equal(takeNextPreferringSameFolder(queue, 'a/2.test.js', others), undefined)
 })

@@ -4,7 +4,7 @@ import t from 'tap'
 import type { Rookery } from '../../client/library/rookery.js'
 import { openVault } from '../../client/store/vault.js'
 import type { Account } from '../../client/web/page/account/account.js'
-import { Chats } from '../../client/web/page/account/chats.js'
+import { ChatListStore } from '../../client/web/page/account/chats.js'
 import { EncryptedLocalStorage } from '../../client/web/page/account/encrypted-local-storage.js'
 import { openTogether } from '../../tools/testing/index.js'
 import { matches } from '../support/matches.js'
@@ -31,10 +31,10 @@ t.test("does not mistake the first message of a new group for a stranger's", asy
     onEvent: () => () => {},
     rookery: async () => rookery,
   } as unknown as Account
-  const chats = new Chats(account, new EncryptedLocalStorage(vault, emptyStorage()))
+  const chats = new ChatListStore(account, new EncryptedLocalStorage(vault, emptyStorage()))
   while (!chats.isRead.value) await new Promise(setImmediate)
   rookery = rookeryWith(['lake', 'hill'])
-  t.strictSame(await Promise.all(['#lake', '#hill'].map((key) => chats.standingOf(key))), [
+  t.strictSame(await Promise.all(['#lake', '#hill'].map((key) => chats.loadMembershipState(key))), [
     'open',
     'open',
   ])
@@ -44,7 +44,7 @@ t.test("does not mistake the first message of a new group for a stranger's", asy
     'none takes the place of another',
   )
   rookery = rookeryWith(['offer'], 'request')
-  t.equal(await chats.standingOf('#offer'), 'request')
+  t.equal(await chats.loadMembershipState('#offer'), 'request')
   chats.close()
 })
 
@@ -68,7 +68,7 @@ t.test(
     const notes = new EncryptedLocalStorage(vault, emptyStorage())
     notes.write('muted chats', '["@bob", "@gone"]')
     notes.write('pinned chats', '["@carol"]')
-    const chats = new Chats(account, notes)
+    const chats = new ChatListStore(account, notes)
     while (!chats.isRead.value) await new Promise(setImmediate)
     t.equal(chats.unread.value, 1)
     matches(t, chats.byKey.value.get('@bob'), { unread: 1, conversation: { isMuted: true } })

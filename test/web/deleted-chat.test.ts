@@ -35,7 +35,7 @@ t.test('never sends the queued messages of a deleted chat, but sends later ones'
   t.teardown(() => texts.close())
 
   texts.add('@carol', 'before anybody can be asked', undefined)
-  texts.discardAll('@carol')
+  texts.discardAllInConversation('@carol')
   come(rookery)
   for (const text of ['one', 'two', 'three']) texts.add('@bob', text, undefined)
   texts.add('@dora', 'hello', undefined)
@@ -43,7 +43,7 @@ t.test('never sends the queued messages of a deleted chat, but sends later ones'
   t.strictSame(sent, ['dora: hello'])
 
   isTrusted = true
-  texts.discardAll('@bob')
+  texts.discardAllInConversation('@bob')
   await settled()
   t.strictSame(sent, ['dora: hello'])
   t.strictSame(texts.all.value, [])

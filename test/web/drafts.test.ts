@@ -3,7 +3,7 @@ import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import type { Message, Rookery } from '../../client/library/index.js'
 import { openVault } from '../../client/store/vault.js'
-import { Drafts } from '../../client/web/page/account/drafts.js'
+import { DraftsByConversation } from '../../client/web/page/account/drafts.js'
 import { EncryptedLocalStorage } from '../../client/web/page/account/encrypted-local-storage.js'
 import { UnsavedEdits } from '../../client/web/page/account/unsaved-edits.js'
 import { matches } from '../support/matches.js'
@@ -14,19 +14,19 @@ const message = { id: '01', key: '@bob/ann/01', text: 'Hello', conversation: '@b
 
 t.test('drafts and edits in progress survive the page, encrypted', async (t) => {
   const storage = emptyStorage()
-  const first = new Drafts(new EncryptedLocalStorage(vault, storage)).of('@bob')
+  const first = new DraftsByConversation(new EncryptedLocalStorage(vault, storage)).of('@bob')
   first.text.value = 'a secret'
   first.words.value = 'Hello you'
   first.edited.value = { key: message.key, text: 'Hello', isLeft: false }
   t.notMatch(JSON.stringify(storage), /secret|Hello|bob/)
-  const next = new Drafts(new EncryptedLocalStorage(vault, storage)).of('@bob')
+  const next = new DraftsByConversation(new EncryptedLocalStorage(vault, storage)).of('@bob')
   t.equal(next.text.value, 'a secret')
   t.equal(next.words.value, 'Hello you')
   matches(t, next.edited.value, { key: message.key, text: 'Hello' })
 })
 
 t.test('keeps the typed text if the message being edited is deleted', async (t) => {
-  const drafts = new Drafts(new EncryptedLocalStorage(vault, emptyStorage()))
+  const drafts = new DraftsByConversation(new EncryptedLocalStorage(vault, emptyStorage()))
   const draft = drafts.of('@bob')
   draft.text.value = 'Tomorrow?'
   draft.answered.value = { id: '01', direction: 'in', sender: 'bob', text: 'Hello' }

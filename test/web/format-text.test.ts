@@ -6,21 +6,21 @@ import { settings } from '../../client/web/page/account/settings.js'
 import { english } from '../../client/web/page/i18n/english.js'
 import { german } from '../../client/web/page/i18n/german.js'
 import { loadPreferredLanguage } from '../../client/web/page/i18n/translations.js'
-import { updateToday } from '../../client/web/page/today.js'
+import { refreshTodaySignal } from '../../client/web/page/today.js'
 import { shortTimeText, systemMessageText } from '../../client/web/page/views/format-text.js'
 
 const dayMs = 86_400_000
 
 t.test('a time of today turns into a date on the next day', async (t) => {
   const writtenMs = Date.now()
-  updateToday(writtenMs)
+  refreshTodaySignal(writtenMs)
   const shown: string[] = []
   const stop = effect(() => {
     shown.push(shortTimeText(writtenMs))
   })
-  updateToday(writtenMs)
-  updateToday(writtenMs + dayMs)
-  updateToday(writtenMs + dayMs)
+  refreshTodaySignal(writtenMs)
+  refreshTodaySignal(writtenMs + dayMs)
+  refreshTodaySignal(writtenMs + dayMs)
   stop()
   t.equal(shown.length, 2, 'only a new day changes it')
   t.match(shown[0], /:/)

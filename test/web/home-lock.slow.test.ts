@@ -16,7 +16,7 @@ import {
   openPageHome,
 } from '../../client/library/page/home.js'
 import { tables } from '../../client/library/page/message-store.js'
-import { currentHome } from '../../client/web/page/account/current-home.js'
+import { loadCurrentHomeName } from '../../client/web/page/account/current-home.js'
 import { EncryptedLocalStorage } from '../../client/web/page/account/encrypted-local-storage.js'
 import { cleanUpHomes } from '../../client/web/page/account/home-cleanup.js'
 import {
@@ -25,12 +25,12 @@ import {
 } from '../../client/web/page/account/home-lock.js'
 import { replaceCurrentHome } from '../../client/web/page/account/home-restore.js'
 import {
-  isLocked,
+  isPassphraseProtected,
   loadOrCreateSecret,
   savePlainSecret,
-  sealSecret,
+  encryptHomeSecret,
   secretScryptCost,
-  unlockSecret,
+  decryptHomeSecret,
   wasSecretStoredPlain,
 } from '../../client/web/page/account/home-secret.js'
 import {
@@ -45,7 +45,7 @@ import { emptyStorage, interruptAfter } from './page-interruption.js'
 
 const federation = '0123456789abcdef'
 const passphrase = 'otter lantern mosaic'
-const seal = (secret: string) => sealSecret(secret, passphrase, secretScryptCost)
+const seal = (secret: string) => encryptHomeSecret(secret, passphrase, secretScryptCost)
 
 function newBrowser(): void {
   globalThis.indexedDB = new BrowserDatabases()
@@ -58,9 +58,9 @@ async function open({ home, secret }: HomeCredentials): Promise<HomeStorage> {
 
 /** Finds the current storage and its secret, as the page does when it starts. */
 async function openedHere(id = federation, typed = passphrase): Promise<HomeCredentials> {
-  const home = await currentHome(id)
-  const secret = (await isLocked(home))
-    ? await unlockSecret(home, typed)
+  const home = await loadCurrentHomeName(id)
+  const secret = (await isPassphraseProtected(home))
+    ? await decryptHomeSecret(home, typed)
     : await loadOrCreateSecret(home)
   return { home, secret }
 }
@@ -157,7 +157,7 @@ for (const kind of ['closed', 'full'] as const) {
       interruption.end()
       const opened = await isWhole(t, content, `after ${steps} steps`)
       const isNew = opened.home !== former.home
-      t.equal((await isLocked(opened.home)) ?? false, isNew, 'only the new one is locked')
+      t.equal((await isPassphraseProtected(opened.home)) ?? false, isNew, 'only the new one is locked')
       if (isNew) lockedSteps += 1
       if (locked instanceof Error && kind === 'full') {
         t.equal(locked.name, 'QuotaExceededError', 'it says why')

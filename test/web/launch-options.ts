@@ -1,5 +1,5 @@
 import type { LaunchOptions } from 'playwright-core'
-import { browserOptions } from '../support/chromium.js'
+import { chromiumLaunchOptions } from '../support/chromium.js'
 
 /** Even without a screen, Chromium renders its address bar for each context, which takes a second of processor time. */
 const addressBarFeatures = ['InitialWebUI', 'WebUIOmniboxAimPopup', 'WebUIOmniboxPopup']
@@ -21,8 +21,8 @@ const playwrightFeatures = [
   'ThirdPartyStoragePartitioning',
 ]
 
-/** Returns `browserOptions` for a browser that opens contexts cheaply. */
+/** Returns `chromiumLaunchOptions` for a browser that opens contexts cheaply. */
 export function launchOptions(...args: readonly string[]): LaunchOptions {
   const disabled = [...addressBarFeatures, ...playwrightFeatures]
-  return browserOptions(`--disable-features=${disabled.join()}`, ...args)
+  return chromiumLaunchOptions(`--disable-features=${disabled.join()}`, ...args)
 }

@@ -1,27 +1,27 @@
 /** Tests what the page shows about a message: the delivery state of its latest version, and its reactions. */
 import t from 'tap'
 import type { Message } from '../../client/library/index.js'
-import { deliveryProgressOf, hasUploadFailed } from '../../client/web/page/views/message-state.js'
-import { groupReactions } from '../../client/web/page/views/reactions.js'
+import { shownTextDeliveryProgress, hasUploadFailed } from '../../client/web/page/views/message-state.js'
+import { groupReactionsByEmoji } from '../../client/web/page/views/reactions.js'
 import { matches } from '../support/matches.js'
 
 const message = { conversation: '@bob', state: 'delivered', deliveries: {} } as unknown as Message
 
 t.test('an edit does not count as delivered because the original was', async (t) => {
-  t.equal(deliveryProgressOf(message, undefined).state, 'delivered')
+  t.equal(shownTextDeliveryProgress(message, undefined).state, 'delivered')
   const edited = { atMs: 1, earlier: [], state: 'sent', deliveries: {} } as const
-  t.equal(deliveryProgressOf({ ...message, edited }, undefined).state, 'sent')
+  t.equal(shownTextDeliveryProgress({ ...message, edited }, undefined).state, 'sent')
   const edit = { number: 1, conversation: '@bob', key: 'a', text: 'b' }
-  t.equal(deliveryProgressOf({ ...message, edited }, edit).state, 'waiting')
-  const failed = deliveryProgressOf(message, { ...edit, problem: new Error('No room') })
+  t.equal(shownTextDeliveryProgress({ ...message, edited }, edit).state, 'waiting')
+  const failed = shownTextDeliveryProgress(message, { ...edit, problem: new Error('No room') })
   matches(t, failed, { state: 'failed', deliveries: { '@bob': { reason: 'No room' } } })
 })
 
 t.test('a picture does not count as delivered because its caption was', async (t) => {
-  const waiting = deliveryProgressOf({ ...message, upload: { state: 'waiting' } }, undefined)
+  const waiting = shownTextDeliveryProgress({ ...message, upload: { state: 'waiting' } }, undefined)
   t.equal(waiting.state, 'waiting')
   const upload = { state: 'failed', reason: 'Stopped.' } as const
-  matches(t, deliveryProgressOf({ ...message, upload }, undefined), {
+  matches(t, shownTextDeliveryProgress({ ...message, upload }, undefined), {
     state: 'failed',
     deliveries: { '@bob': { reason: 'Stopped.' } },
   })
@@ -33,12 +33,12 @@ t.test('reactions keep their order when users add or withdraw theirs', async (t)
   const bob = { name: 'bob', emoji: '👍' }
   const carol = { name: 'carol', emoji: '❤️' }
   const ours = { name: 'dora', emoji: '👍' }
-  t.strictSame(groupReactions([bob, carol, ours], 'dora'), [
+  t.strictSame(groupReactionsByEmoji([bob, carol, ours], 'dora'), [
     { emoji: '❤️', names: ['carol'], isOurs: false },
     { emoji: '👍', names: ['dora', 'bob'], isOurs: true },
   ])
   t.strictSame(
-    groupReactions([bob, carol], 'dora').map(({ emoji }) => emoji),
+    groupReactionsByEmoji([bob, carol], 'dora').map(({ emoji }) => emoji),
     ['❤️', '👍'],
   )
 })

@@ -1,9 +1,9 @@
 /** Tests the content of notifications, which the browser both shows and stores on disk. */
 import { signal } from '@preact/signals'
 import t, { type Test } from 'tap'
-import type { Chats } from '../../client/web/page/account/chats.js'
+import type { ChatListStore } from '../../client/web/page/account/chats.js'
 import { settings } from '../../client/web/page/account/settings.js'
-import { closeNotificationOf, notify } from '../../client/web/page/notifications.js'
+import { closeRemovedMessageNotification, notifyOfMessageIfHidden } from '../../client/web/page/notifications.js'
 import { replaceGlobal } from './replace-global.js'
 
 const message = {
@@ -42,22 +42,22 @@ function shownFromNow(t: Test): Shown[] {
   return shown
 }
 
-function chatsThat(isMuted: boolean): Chats {
-  return { isRead: signal(false), isMuted: () => isMuted } as unknown as Chats
+function chatsThat(isMuted: boolean): ChatListStore {
+  return { isRead: signal(false), isMuted: () => isMuted } as unknown as ChatListStore
 }
 
 t.test('a muted chat causes no notification', async (t) => {
   const shown = shownFromNow(t)
-  await notify(message, chatsThat(true), false)
+  await notifyOfMessageIfHidden(message, chatsThat(true), false)
   t.strictSame(shown, [])
 })
 
 t.test('with a passphrase lock, a notification shows neither sender nor text', async (t) => {
   const shown = shownFromNow(t)
   const chats = chatsThat(false)
-  await notify(message, chats, false)
+  await notifyOfMessageIfHidden(message, chats, false)
   t.match(JSON.stringify(shown.splice(0)), /bob.*under the mat/)
-  await notify(message, chats, true)
+  await notifyOfMessageIfHidden(message, chats, true)
   t.equal(shown.length, 1, 'it tells that there is something')
   t.notMatch(JSON.stringify(shown), /bob|mat/)
 })
@@ -66,16 +66,16 @@ t.test('a notification closes when the message that it quotes is gone', async (t
   const shown = shownFromNow(t)
   const chats = chatsThat(false)
   const titles = () => shown.map(([title]) => title)
-  await notify(message, chats, false)
-  await notify(
+  await notifyOfMessageIfHidden(message, chats, false)
+  await notifyOfMessageIfHidden(
     { ...message, key: '@eve/eve/01', conversation: '@eve', sender: 'eve' },
     chats,
     false,
   )
-  await closeNotificationOf({ conversation: '@bob', key: '@bob/bob/00' })
+  await closeRemovedMessageNotification({ conversation: '@bob', key: '@bob/bob/00' })
   t.strictSame(titles(), ['bob', 'eve'], 'another message is gone')
-  await closeNotificationOf(message)
+  await closeRemovedMessageNotification(message)
   t.strictSame(titles(), ['eve'])
-  await closeNotificationOf({ conversation: '@eve' })
+  await closeRemovedMessageNotification({ conversation: '@eve' })
   t.strictSame(titles(), [])
 })

@@ -5,7 +5,7 @@ import t from 'tap'
 import { decodePixels } from '../../client/library/chats/pixels.js'
 import { decodePicture } from '../../client/library/page/decode-picture.js'
 import { pictureSizeOf } from '../../client/messaging/files/picture-size.js'
-import { pictureOf, previewOf } from '../../client/web/page/picture-types.js'
+import { decodablePictureBlobOf, decodablePreviewBlobOf } from '../../client/web/page/picture-types.js'
 import { smallJpeg } from '../support/small-jpeg.js'
 import { repositoryFile } from '../support/vectors.js'
 
@@ -58,7 +58,7 @@ const stills: Record<string, (width: number, height: number) => Uint8Array<Array
   'extended WebP': (width, height) => webp(canvas(width, height)),
 }
 
-const isShown = (...parts: Uint8Array<ArrayBuffer>[]) => pictureOf(parts) !== undefined
+const isShown = (...parts: Uint8Array<ArrayBuffer>[]) => decodablePictureBlobOf(parts) !== undefined
 const photo = (ending: string) =>
   bytes(readFileSync(repositoryFile(`test/fixtures/photos/lake.${ending}`)))
 
@@ -66,14 +66,14 @@ t.test('the output of real encoders is measured and shown', async (t) => {
   const drawing = bytes(png.PNG.sync.write(new png.PNG({ width: 30, height: 20 })))
   t.strictSame(pictureSizeOf(drawing), { type: 'image/png', pixels: 600, frames: 1 })
   t.strictSame(pictureSizeOf(smallJpeg(0, 48)), { type: 'image/jpeg', pixels: 2_304, frames: 1 })
-  t.equal(pictureOf([photo('webp')])?.type, 'image/webp')
+  t.equal(decodablePictureBlobOf([photo('webp')])?.type, 'image/webp')
 })
 
 t.test('each limit is exact to one row of pixels, in every format', async (t) => {
   const padding = new Uint8Array(300_000)
   for (const [format, still] of Object.entries(stills)) {
     const decoded = (extra: number) => [
-      previewOf(still(256, 256 + extra)) !== undefined,
+      decodablePreviewBlobOf(still(256, 256 + extra)) !== undefined,
       isShown(still(4_096, 4_096 + extra)),
       isShown(still(8_192, 8_192 + extra), padding),
     ]
@@ -86,7 +86,7 @@ t.test('a photo of 64 megapixels is shown, although its header is in a later chu
   const thumbnail = segment('\xe1', bytes(smallJpeg(), new Uint8Array(60_000)))
   const whole = jpeg(...times(5, thumbnail), jpegFrame(9_248, 6_936), jpegScan)
   t.equal(pictureSizeOf(whole)?.pixels, 9_248 * 6_936)
-  t.equal(pictureOf([whole.slice(0, 24_560), whole.slice(24_560)])?.size, whole.length)
+  t.equal(decodablePictureBlobOf([whole.slice(0, 24_560), whole.slice(24_560)])?.size, whole.length)
 })
 
 t.test('a small header does not hide a large one', async (t) => {

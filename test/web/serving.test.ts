@@ -7,13 +7,13 @@ import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import t, { type Test } from 'tap'
 import { createCommandContext } from '../../client/cli/command-context.js'
-import { shareHome } from '../../client/cli/share-home.js'
+import { serveHomeToOtherProcesses } from '../../client/cli/share-home.js'
 import { openHome } from '../../client/store/home.js'
-import type { Configuration } from '../../client/web/page/configuration.js'
+import type { PageConfiguration } from '../../client/web/page/configuration.js'
 import { serveSite } from '../../client/web/serve-site.js'
-import { readSite, type SiteConfiguration } from '../../client/web/site-files.js'
+import { loadSiteFiles, type SiteConfiguration } from '../../client/web/site-files.js'
 import { formatInvite } from '../../proto/invites/invite.js'
-import { mixnetAddressOf } from '../../proto/invites/mixnet-address.js'
+import { formatMixnetAddress } from '../../proto/invites/mixnet-address.js'
 import { start } from '../client/rookery.js'
 import { matches } from '../support/matches.js'
 import { silentTerminal } from '../support/silent-terminal.js'
@@ -23,7 +23,7 @@ const apiUrl = 'http://127.0.0.1:8900/api'
 const local = { kind: 'local', apiUrl } as const
 const filled = (byte: number) => new Uint8Array(32).fill(byte)
 const inviteOf = (federation: number) => {
-  const addresses = [1, 2].map((node) => mixnetAddressOf([filled(node), filled(3), filled(4)]))
+  const addresses = [1, 2].map((node) => formatMixnetAddress([filled(node), filled(3), filled(4)]))
   return formatInvite({ federationId: filled(federation), addresses })
 }
 const invite = inviteOf(7)
@@ -53,7 +53,7 @@ function ask(url: string, { method = 'GET', headers = {} }: Asked = {}): Promise
 }
 
 async function served(t: Test, configuration: SiteConfiguration, port = 0): Promise<string> {
-  const server = await serveSite(readSite(configuration), { port })
+  const server = await serveSite(loadSiteFiles(configuration), { port })
   t.teardown(() => server.close())
   return server.url
 }
@@ -84,9 +84,9 @@ t.test('serves every file completely, with its content type and security policy'
         "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self' https: wss: ws: http: http://127.0.0.1:8900",
     })
   }
-  const told: Configuration = JSON.parse((await ask(`${url}configuration.json`)).body)
+  const told: PageConfiguration = JSON.parse((await ask(`${url}configuration.json`)).body)
   t.strictSame(told, configuration)
-  for (const [path, file] of readSite(configuration)) {
+  for (const [path, file] of loadSiteFiles(configuration)) {
     const { status, headers, body } = await ask(url + path)
     matches(
       t,
@@ -101,7 +101,7 @@ t.test('serves every file completely, with its content type and security policy'
 t.test(
   'on the public network, the worker may use http only for the nym-api that it was given',
   async (t) => {
-    const policyOf = (mixnet) => readSite({ mixnet }).get('worker.js')?.policy
+    const policyOf = (mixnet) => loadSiteFiles({ mixnet }).get('worker.js')?.policy
     t.match(policyOf({ kind: 'nym' }), /connect-src 'self' https: wss: ws:( https:\/\/\S+)+$/)
     const apiUrl = 'http://127.0.0.1:8900/api'
     t.match(
@@ -183,7 +183,7 @@ t.test(
     })
     const activeName = () => Promise.reject(new Error('Nobody speaks here'))
     const opened = { home, client: undefined, connectMs: 0, activeName, close: async () => {} }
-    const shared = await shareHome(running, { opened, holder: 'rookery serve' })
+    const shared = await serveHomeToOtherProcesses(running, { opened, holder: 'rookery serve' })
     matches(t, await told(words), { ...wanted, stderr: '' }, 'by the process that has it open')
     await shared.close()
     home.close()
@@ -248,7 +248,7 @@ t.test('--export writes what would be served, with headers and hashes', async (t
   const site = join(folder, 'new', 'site')
   const words = ['web', '--export', site, '--invite', invite, '--mixnet', 'nym']
   matches(t, await run(words), { exitCode: 0, stdout: /Next: / })
-  const files = readSite({ invite, mixnet: { kind: 'nym' } })
+  const files = loadSiteFiles({ invite, mixnet: { kind: 'nym' } })
   const forHosts = ['SHA256SUMS', '_headers', 'nginx.conf']
   t.strictSame(readdirSync(site).sort(), [...files.keys(), ...forHosts].sort())
   const hashes = readFileSync(join(site, 'SHA256SUMS'), 'utf8').trimEnd().split('\n')

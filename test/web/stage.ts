@@ -7,7 +7,7 @@ import { type Browser, chromium } from 'playwright-core'
 import type { Test } from 'tap'
 import { openRookery, type Rookery } from '../../client/library/index.js'
 import { type SiteServer, serveSite } from '../../client/web/serve-site.js'
-import { readSite } from '../../client/web/site-files.js'
+import { loadSiteFiles } from '../../client/web/site-files.js'
 import { Cluster } from '../../tools/cluster/cluster.js'
 import { temporaryFolder } from '../client/local-federation.js'
 import { launchOptions } from './launch-options.js'
@@ -52,7 +52,7 @@ export async function runStories(
   await cluster.startAll()
   const { invite = '' } = cluster
   const mixnet = { kind: 'local', apiUrl: cluster.mixnet.apiUrl } as const
-  const files = readSite({ invite, mixnet })
+  const files = loadSiteFiles({ invite, mixnet })
   const cameraFile = join(folder.path, 'camera.mjpeg')
   const browser = await launchBrowser(
     t,

@@ -3,7 +3,7 @@ import { mock } from 'node:test'
 import t, { type Test } from 'tap'
 import { settings } from '../../client/web/page/account/settings.js'
 import { PageTraffic } from '../../client/web/page/account/traffic.js'
-import { updateToday } from '../../client/web/page/today.js'
+import { refreshTodaySignal } from '../../client/web/page/today.js'
 import { emptyStorage } from './page-interruption.js'
 import { replaceGlobal } from './replace-global.js'
 
@@ -47,7 +47,7 @@ t.test(
     const traffic = new PageTraffic(publicNetwork)
     traffic.trackUserActivity()
     t.equal(traffic.control.pace, undefined)
-    traffic.startCover()
+    traffic.startCoverTraffic()
     t.equal(traffic.control.mode, 'maximum')
     settings.value = { ...initialSettings, trafficMode: 'balanced' }
     t.equal(traffic.control.mode, 'balanced')
@@ -64,7 +64,7 @@ t.test('input counts as activity, and a hidden page sends no cover traffic', asy
     document.dispatchEvent(new Event(type))
     return reports().length
   }
-  traffic.startCover()
+  traffic.startCoverTraffic()
   traffic.trackUserActivity()
   t.equal(traffic.control.pace, undefined, 'it was opened in the background')
   document.visibilityState = 'visible'
@@ -92,7 +92,7 @@ t.test('the data used today survives a reload, and is reset at local midnight', 
   t.equal(reloaded.bytesToday.value, 1_123)
 
   mock.timers.tick(1_000)
-  updateToday()
+  refreshTodaySignal()
   t.strictSame([reloaded.bytesToday.value, new PageTraffic(publicNetwork).bytesToday.value], [0, 0])
   reloaded.control.addBytes({ sentBytes: 0, receivedBytes: 7 })
   t.equal(new PageTraffic(publicNetwork).bytesToday.value, 7)

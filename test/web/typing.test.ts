@@ -1,6 +1,6 @@
 /** Tests how the page interprets typed input. */
 import t from 'tap'
-import { foldForSearch, isSearchable } from '../../client/web/page/account/search-matching.js'
+import { foldForSearch, isQueryLongEnough } from '../../client/web/page/account/search-matching.js'
 import { findChatLink } from '../../client/web/page/links.js'
 import { isGuessable } from '../../client/web/page/passphrase-strength.js'
 import {
@@ -44,8 +44,8 @@ t.test('search ignores case, accents and character width', async (t) => {
   ] as const
   for (const [typed, said] of other)
     t.notOk(foldForSearch(said).includes(foldForSearch(typed)), typed)
-  for (const typed of ['猫', 'あ', '봄', '🎉', '☕', 'ab', ' ab ']) t.ok(isSearchable(typed), typed)
-  for (const typed of ['', ' ', 'a', ' a ', 'é', 'я', '7']) t.notOk(isSearchable(typed), typed)
+  for (const typed of ['猫', 'あ', '봄', '🎉', '☕', 'ab', ' ab ']) t.ok(isQueryLongEnough(typed), typed)
+  for (const typed of ['', ' ', 'a', ' a ', 'é', 'я', '7']) t.notOk(isQueryLongEnough(typed), typed)
 })
 
 t.test('extracts a name from typed or pasted input', async (t) => {

@@ -8,7 +8,7 @@ import 'fake-indexeddb/auto'
 import '../library/page-locks.js'
 import type { Message, Rookery } from '../../client/library/index.js'
 import { openPageHome } from '../../client/library/page/home.js'
-import { currentHome } from '../../client/web/page/account/current-home.js'
+import { loadCurrentHomeName } from '../../client/web/page/account/current-home.js'
 import { EncryptedLocalStorage } from '../../client/web/page/account/encrypted-local-storage.js'
 import {
   type HomeCredentials,
@@ -16,7 +16,7 @@ import {
 } from '../../client/web/page/account/home-lock.js'
 import {
   loadOrCreateSecret,
-  sealSecret,
+  encryptHomeSecret,
   secretScryptCost,
 } from '../../client/web/page/account/home-secret.js'
 import { pageValuesWithPrefix } from '../../client/web/page/account/page-store.js'
@@ -55,14 +55,14 @@ async function settled(files: UnsentFiles): Promise<void> {
 }
 
 t.test('a queued file survives locking the storage, and is sent once', async (t) => {
-  const home = await currentHome(federation)
+  const home = await loadCurrentHomeName(federation)
   const former: HomeCredentials = { home, secret: await loadOrCreateSecret(home) }
   const first = await openFiles(former, nobody)
   await first.add('@bob', picture, facts)
   const number = await first.hold('@bob', picture.subarray(9), { name: '', text: '' })
   await first.hold('@bob', picture.subarray(1), { name: '', text: '' }, number)
   first.close()
-  const seal = (secret: string) => sealSecret(secret, 'otter lantern mosaic', secretScryptCost)
+  const seal = (secret: string) => encryptHomeSecret(secret, 'otter lantern mosaic', secretScryptCost)
   const locked = await lockWithPassphrase(federation, former, seal)
 
   const saved: Message[] = []
@@ -86,14 +86,14 @@ t.test('a queued file survives locking the storage, and is sent once', async (t)
   t.equal(sent.length, 1, 'the home had it')
   const [held] = third.all.value
   matches(t, held, { number, isHeld: true })
-  t.strictSame(await third.contentOf({ number }), picture.subarray(1), 'with all that was said')
+  t.strictSame(await third.loadDecryptedContent({ number }), picture.subarray(1), 'with all that was said')
   await third.discard({ number })
   t.strictSame(await pageValuesWithPrefix('unsent file '), [], 'nothing is left of them')
   third.close()
 })
 
 t.test('without free space nothing is sent, and nothing is left behind', async (t) => {
-  const home = await currentHome(federation)
+  const home = await loadCurrentHomeName(federation)
   const opened: HomeCredentials = {
     home: `${home}-2`,
     secret: await loadOrCreateSecret(`${home}-2`),

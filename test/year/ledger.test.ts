@@ -8,11 +8,11 @@ import { describeReason } from '../../proto/reasons.js'
 import { type ChangeProgress, changeMsMax, GroupChanges } from '../../tools/year/group-changes.js'
 import { describeExcessRows, findWorkGrowth } from '../../tools/year/growth.js'
 import {
-  describeDifference,
-  type Fault,
+  describeDifferingDeviceViews,
+  type SimulationFault,
   findDeliveryFault,
   isValidTransition,
-  Ledger,
+  DeliveryLedger,
   type ReportedState,
 } from '../../tools/year/ledger.js'
 import {
@@ -22,7 +22,7 @@ import {
   noticeMs,
 } from '../../tools/year/rights.js'
 import { dayMs, minuteMs } from '../../tools/year/simulated-time.js'
-import { observeChanges, trace } from '../../tools/year/traces.js'
+import { checkRowChangesAgainstRights, trace } from '../../tools/year/traces.js'
 import { matches } from '../support/matches.js'
 
 const told = (
@@ -197,8 +197,8 @@ t.test('detects unnecessary growth of rows, timers and work', (t) => {
 })
 
 t.test('a device that was offline is checked when it is back', (t) => {
-  const faults: Fault[] = []
-  const ledger = new Ledger((fault) => faults.push(fault))
+  const faults: SimulationFault[] = []
+  const ledger = new DeliveryLedger((fault) => faults.push(fault))
   const written = { device: 'alice-1', conversation: '@bob', atMs: 0 }
   const texts = ['lost', 'late', 'deleted', 'too old']
   for (const text of texts) {
@@ -209,7 +209,7 @@ t.test('a device that was offline is checked when it is back', (t) => {
   const expected = ['bob-1', 'bob-2']
   const look = (back: readonly string[]) => {
     ledger.check(() => at(2, 'bob-1'))
-    ledger.checkLate(({ text }) =>
+    ledger.checkDeliveryToLateDevices(({ text }) =>
       text === 'too old' && back.length > 1 ? { expected: [], back: [] } : { expected, back },
     )
   }
@@ -224,8 +224,8 @@ t.test('a device that was offline is checked when it is back', (t) => {
 })
 
 t.test('the ledger reports each fault once, even for messages that were settled long ago', (t) => {
-  const faults: Fault[] = []
-  const ledger = new Ledger((fault) => faults.push(fault))
+  const faults: SimulationFault[] = []
+  const ledger = new DeliveryLedger((fault) => faults.push(fault))
   const written = { from: 'alice', device: 'alice-1', conversation: '@bob', atMs: 0 }
   for (const text of ['one', 'two', 'three']) ledger.write({ ...written, text }, ['bob'])
   ledger.show('one', 'bob', 'bob-2')
@@ -253,7 +253,7 @@ t.test('the ledger reports each fault once, even for messages that were settled 
 
 t.test('devices that show a message differently are named', async (t) => {
   t.equal(
-    describeDifference(
+    describeDifferingDeviceViews(
       new Map([
         ['a', 'hi'],
         ['b', 'hi'],
@@ -262,7 +262,7 @@ t.test('devices that show a message differently are named', async (t) => {
     undefined,
   )
   t.equal(
-    describeDifference(
+    describeDifferingDeviceViews(
       new Map([
         ['a', 'hi'],
         ['b', 'ho'],
@@ -276,9 +276,9 @@ const removedAtMs = 10 * dayMs
 
 /** Returns a ledger in which carol was removed from the group `walks`. */
 function afterRemoval() {
-  const faults: Fault[] = []
-  const ledger = new Ledger((fault) => faults.push(fault))
-  ledger.rights.admit('walks', ['alice', 'bob', 'carol'])
+  const faults: SimulationFault[] = []
+  const ledger = new DeliveryLedger((fault) => faults.push(fault))
+  ledger.rights.recordMembersAdded('walks', ['alice', 'bob', 'carol'])
   ledger.remove('walks', 'carol', removedAtMs)
   const kinds = () => faults.splice(0).map(({ kind }) => kind)
   return { ledger, rights: ledger.rights, kinds }
@@ -324,7 +324,7 @@ t.test('a message must not be shown to a non-member', async (t) => {
   const show = (conversation: string, reader: string, writer: DeviceMoment) => {
     const text = `text ${++count}`
     const facts = { text, from: 'alice', device: writer.device, conversation, atMs: 0 }
-    ledger.write({ ...facts, revoked: rights.knownTo(writer) }, ['bob'])
+    ledger.write({ ...facts, revoked: rights.revocationsKnownTo(writer) }, ['bob'])
     ledger.show(text, reader, `${reader}-1`, deviceSubject(`${reader}-1`))
     return kinds()
   }
@@ -334,13 +334,13 @@ t.test('a message must not be shown to a non-member', async (t) => {
   t.strictSame(show('@bob', 'dave', witness('alice-1')), fault, 'a direct conversation')
   t.strictSame(show('walks', 'carol', witness('alice-1', noticeMs)), [], 'alice has not heard yet')
   t.strictSame(show('walks', 'carol', witness('alice-1', noticeMs + 1)), fault, 'she must have')
-  observeChanges(rights, [removalNote], 'alice', witness('alice-1'))
+  checkRowChangesAgainstRights(rights, [removalNote], 'alice', witness('alice-1'))
   t.strictSame(show('walks', 'carol', witness('alice-1')), fault, 'she has')
 
-  observeChanges(rights, [savedGroup({ continuedIn: 'next' })], 'alice', witness('alice-1'))
+  checkRowChangesAgainstRights(rights, [savedGroup({ continuedIn: 'next' })], 'alice', witness('alice-1'))
   t.strictSame(show('next', 'bob', witness('alice-1')), [], 'a successor has the same members')
   t.strictSame(show('next', 'carol', witness('alice-1')), fault, 'and the same former members')
-  rights.admit('next', ['carol'])
+  rights.recordMembersAdded('next', ['carol'])
   t.strictSame(show('next', 'carol', witness('alice-1')), [], 'carol was invited again')
 
   rights.revoke(deviceSubject('bob-1'), removedAtMs, lossNoticeMs)
@@ -352,10 +352,10 @@ t.test('a message must not be shown to a non-member', async (t) => {
 t.test('a former member may only send marked messages, for 15 minutes', async (t) => {
   const accepts = (laterMs: number, row: Partial<HistoryRow>, notices = [removalNote]) => {
     const { rights, kinds } = afterRemoval()
-    const subject = rights.memberSubject('walks', 'carol')
+    const subject = rights.membershipRightOf('walks', 'carol')
     const traces = [trace.text('carol', 'Pay')]
-    rights.forbid({ description: 'a text', traces, sentAtMs: removedAtMs + laterMs, subject })
-    observeChanges(
+    rights.trackForgery({ description: 'a text', traces, sentAtMs: removedAtMs + laterMs, subject })
+    checkRowChangesAgainstRights(
       rights,
       [...notices, saved({ text: 'Pay', ...row })],
       'bob',
@@ -389,17 +389,17 @@ t.test('every unauthorised change is a fault, once on each device', async (t) =>
   ]
   for (const [forbidden, change] of cases) {
     const { rights, kinds } = afterRemoval()
-    rights.forbid({ description: 'a change', traces: [forbidden], sentAtMs: 0 })
+    rights.trackForgery({ description: 'a change', traces: [forbidden], sentAtMs: 0 })
     const unrelated = [saved({ text: 'Hello' }), savedGroup({ standing: 'left' })]
-    observeChanges(rights, unrelated, 'bob', witness('bob-1'))
+    checkRowChangesAgainstRights(rights, unrelated, 'bob', witness('bob-1'))
     t.strictSame(kinds(), [])
-    observeChanges(rights, [change, change], 'bob', witness('bob-1'))
+    checkRowChangesAgainstRights(rights, [change, change], 'bob', witness('bob-1'))
     t.strictSame(kinds(), ['forgery accepted'], forbidden)
   }
 })
 
 t.test('an unconfirmed change must eventually be applied or refused', async (t) => {
-  const faults: Fault[] = []
+  const faults: SimulationFault[] = []
   const changes = new GroupChanges((fault) => faults.push(fault))
   const isMade = ({ members }: Conversation) => members.includes('dave')
   const request = () =>

@@ -1,12 +1,12 @@
 /** Tests that the year simulation detects messages that disappear too early, or never. */
 import t from 'tap'
-import { messageOf } from '../../client/messaging/conversations/history.js'
+import { messageFromRow } from '../../client/messaging/conversations/history.js'
 import type { HistoryRow } from '../../client/messaging/store/rows/history-rows.js'
 import { createInMemoryMessageStore } from '../../client/messaging/store/store-in-memory.js'
 import type { SimulationContext } from '../../tools/year/contact-decisions.js'
 import type { Device } from '../../tools/year/device.js'
 import { LifetimeChecker } from '../../tools/year/disappearing-messages.js'
-import { Ledger } from '../../tools/year/ledger.js'
+import { DeliveryLedger } from '../../tools/year/ledger.js'
 
 const dayMs = 86_400_000
 const facts = { conversation: '@bob', kind: 'text', direction: 'out', sender: 'alice' } as const
@@ -30,13 +30,13 @@ async function written(lifetimeMs = dayMs) {
   const device = { id: 'alice-1', name: 'alice', memory, openedAtMs: 0 } as unknown as Device
   const life = {
     town: { time },
-    ledger: new Ledger(() => {}),
+    ledger: new DeliveryLedger(() => {}),
     fault: ({ kind }: { readonly kind: string }) => faults.push(kind),
   }
   const lifetimes = new LifetimeChecker(life as unknown as SimulationContext)
   lifetimes.set(device, '@bob', lifetimeMs)
-  lifetimes.recordSend(device, messageOf(row), lifetimeMs)
-  lifetimes.told(device, messageOf({ ...row, deliveries: { bob: { state: 'stored' } } }))
+  lifetimes.recordSend(device, messageFromRow(row), lifetimeMs)
+  lifetimes.told(device, messageFromRow({ ...row, deliveries: { bob: { state: 'stored' } } }))
   return { faults, time, device, lifetimes }
 }
 
@@ -77,7 +77,7 @@ t.test(
     )
     if (laptop === undefined || drawer === undefined) throw new Error('No devices.')
     const of = { conversation: '@alice', key: '@alice/alice/1' }
-    const text = { ...messageOf(row), ...of, direction: 'in' } as const
+    const text = { ...messageFromRow(row), ...of, direction: 'in' } as const
     const answer = { ...text, key: '@alice/bob/2', sender: 'bob', text: 'bob 2' }
     lifetimes.show(laptop, text)
     time.elapsedMs = dayMs

@@ -7,18 +7,18 @@ import process from 'node:process'
 import { countResultFiles } from '../../client/core/polls/count-result.js'
 import { loadBlsVerifier } from '../../client/platform/native/bls-verifier.js'
 import { nodeEd25519Signer, nodeSignatures } from '../../node/keys/signatures.js'
-import { encodeBallot, makeBallot, ticketMessage } from '../../proto/polls/ballot.js'
+import { encodeBallot, signBallot, ticketBytesToBlindSign } from '../../proto/polls/ballot.js'
 import {
   blind,
   isSignedBy,
   isValidBlindSignature,
   signBlinded,
-  unblind,
+  combineAndUnblindSignatures,
 } from '../../proto/polls/blind-signatures.js'
 import { isValidBallot } from '../../proto/polls/poll-checks.js'
 import { writePollResult } from '../../proto/polls/result-file.js'
-import { type Row, row } from './measure.js'
-import { pollMembers, pollQuorum, samplePoll, seedBytes } from './sample-poll.js'
+import { type Row, createResultRow } from './measure.js'
+import { pollMembers, pollQuorum, createSamplePoll, seedBytes } from './sample-poll.js'
 
 const ballots = 10_000
 const recountSecondsMax = 60
@@ -29,8 +29,8 @@ const warmUpCalls = 10
 export async function benchBallots(): Promise<Row[]> {
   const { check, fault } = loadBlsVerifier()
   if (fault !== undefined) throw fault
-  const poll = samplePoll()
-  const steps = votingSteps(poll, check)
+  const poll = createSamplePoll()
+  const steps = votingStepsToTime(poll, check)
   const figures = steps.map(({ run }) => {
     for (let i = 0; i < warmUpCalls; i++) run()
     const elapsedMs = startProcessorTimer()
@@ -46,15 +46,15 @@ export async function benchBallots(): Promise<Row[]> {
   if (counted.count.counted.size !== ballots) throw new Error('A ballot is missing.')
   const [ballot] = result.ballots
   return [
-    ...steps.map(({ what }, i) => row(what, figures[i] ?? Number.NaN, 'ms')),
-    row('Size of a ballot', ballot === undefined ? 0 : encodeBallot(ballot).length, 'bytes'),
-    row(`Size of a poll's file, ${pollMembers} members`, poll.file.bytes.length, 'bytes'),
-    row(
+    ...steps.map(({ what }, i) => createResultRow(what, figures[i] ?? Number.NaN, 'ms')),
+    createResultRow('Size of a ballot', ballot === undefined ? 0 : encodeBallot(ballot).length, 'bytes'),
+    createResultRow(`Size of a poll's file, ${pollMembers} members`, poll.file.bytes.length, 'bytes'),
+    createResultRow(
       `Size of a result with ${ballots.toLocaleString('en-US')} ballots`,
       text.length / 1e6,
       'MB',
     ),
-    row('  to check and count it', countedMs / 1_000, 's', {
+    createResultRow('  to check and count it', countedMs / 1_000, 's', {
       target: { of: 'value', atMost: recountSecondsMax },
     }),
   ]
@@ -72,26 +72,26 @@ function startProcessorTimer(): () => number {
   }
 }
 
-interface Step {
+interface TimedVotingStep {
   readonly what: string
   readonly run: () => void
 }
 
-function votingSteps(
-  { file, signers }: ReturnType<typeof samplePoll>,
+function votingStepsToTime(
+  { file, signers }: ReturnType<typeof createSamplePoll>,
   check: typeof isSignedBy,
-): readonly Step[] {
+): readonly TimedVotingStep[] {
   const own = nodeEd25519Signer(seedBytes(32))
   const [first] = signers
   if (first === undefined) throw new RangeError('There are members')
-  const message = ticketMessage(file, { key: own.publicKey, day: 0 })
+  const message = ticketBytesToBlindSign(file, { key: own.publicKey, day: 0 })
   const blinded = blind(message, seedBytes(48))
   const answers = signers.slice(0, pollQuorum).map((one) => signBlinded(one, blinded.point))
   const [answer = new Uint8Array()] = answers
   const signerIndexes = answers.map((_, member) => member)
-  const signature = unblind(answers, blinded)
+  const signature = combineAndUnblindSignatures(answers, blinded)
   const ticket = { key: own.publicKey, day: 0, signers: signerIndexes, signature }
-  const ballot = makeBallot(file, ticket, 0, own)
+  const ballot = signBallot(file, ticket, 0, own)
   const assertValidBallot = (by: typeof isSignedBy) => {
     if (!isValidBallot(file, ballot, pollQuorum, nodeSignatures, by)) throw new Error('It holds')
   }
@@ -102,8 +102,8 @@ function votingSteps(
       what: 'Voter checks one answer',
       run: () => void isValidBlindSignature(first.publicKey, blinded.point, answer),
     },
-    { what: `Voter adds up ${pollQuorum} answers`, run: () => void unblind(answers, blinded) },
-    { what: 'Voter signs the ballot', run: () => void makeBallot(file, ticket, 0, own) },
+    { what: `Voter adds up ${pollQuorum} answers`, run: () => void combineAndUnblindSignatures(answers, blinded) },
+    { what: 'Voter signs the ballot', run: () => void signBallot(file, ticket, 0, own) },
     { what: 'Ballot is checked by a node', run: () => assertValidBallot(check) },
     { what: 'Ballot is checked by a page', run: () => assertValidBallot(isSignedBy) },
   ]

@@ -4,8 +4,8 @@
  */
 import { copyFileSync } from 'node:fs'
 import { dataPaths } from '../../node/keys/data-directory.js'
-import { createProcessCluster, type MemberProcess, until } from './cluster-processes.js'
-import { type Row, row } from './measure.js'
+import { createProcessCluster, type MemberProcess, pollUntil } from './cluster-processes.js'
+import { type Row, createResultRow } from './measure.js'
 import { createSignedNames } from './signed-names.js'
 
 const totalNames = 100_000
@@ -32,7 +32,7 @@ export async function benchCatchUp(): Promise<Row[]> {
     const measureCatchUp = async () => {
       const member = await cluster.start(lateMember)
       const started = performance.now()
-      await until(async () => (await member.ask('status', {})).certificates === totalNames)
+      await pollUntil(async () => (await member.ask('status', {})).certificates === totalNames)
       const seconds = (performance.now() - started) / 1_000
       const cpuUs = ((await member.ask('cpuMs', {})) * 1_000) / totalNames
       const bytes = await member.ask('receivedBytes', {})
@@ -50,22 +50,22 @@ export async function benchCatchUp(): Promise<Row[]> {
       beside: { what: 'bytes of what is missing', value: count * names.certificateBytes },
     })
     return [
-      row('1,000 names missed of 100,000: verified and stored after', some.seconds, 's', {
+      createResultRow('1,000 names missed of 100,000: verified and stored after', some.seconds, 's', {
         target: { of: 'value', atMost: 2 },
       }),
-      row('  received for them', some.bytes, 'bytes', {
+      createResultRow('  received for them', some.bytes, 'bytes', {
         ...missing(missedNames),
         target: { of: 'ratio', atMost: 3 },
       }),
-      row('100,000 names missed: verified and stored after', everything.seconds, 's', {
+      createResultRow('100,000 names missed: verified and stored after', everything.seconds, 's', {
         beside: {
           what: 's for their P-256 signatures alone on two cores',
           value: signatureSeconds,
         },
         target: { of: 'value', atMost: 30 },
       }),
-      row('  received for them', everything.bytes, 'bytes', missing(totalNames)),
-      row('  CPU of that member, on all threads, for one of them', everything.cpuUs, 'us'),
+      createResultRow('  received for them', everything.bytes, 'bytes', missing(totalNames)),
+      createResultRow('  CPU of that member, on all threads, for one of them', everything.cpuUs, 'us'),
     ]
   } finally {
     await cluster.close()

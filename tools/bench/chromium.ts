@@ -11,6 +11,6 @@ const browserArguments: readonly string[] = [
 ]
 
 /** Returns the options for `launch` of playwright-core. */
-export function browserOptions(...more: readonly string[]): LaunchOptions {
+export function chromiumLaunchOptions(...more: readonly string[]): LaunchOptions {
   return { executablePath: browserPath, args: [...browserArguments, ...more] }
 }

@@ -6,7 +6,7 @@ import { signRegistration } from '../../proto/names/registration.js'
 import { p256PrivateKey } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 
-export interface Claim {
+export interface RegistrationWithOwner {
   readonly owner: Signer
   readonly registration: Registration
 }
@@ -15,11 +15,11 @@ export interface Claim {
  * Returns `count` signed claims for the names `prefix` + index. They carry no proof of work, because the benchmarks
  * measure the node and not the price of a name.
  */
-export function makeClaims(
+export function makeSignedNameClaims(
   count: number,
   prefix: string,
   { federationId, nodeKey }: { readonly federationId: Uint8Array; readonly nodeKey: Uint8Array },
-): Claim[] {
+): RegistrationWithOwner[] {
   return Array.from({ length: count }, (_, i) => {
     const owner = nodeP256Signer(p256PrivateKey(randomBytes(48)))
     const registration = signRegistration(

@@ -4,13 +4,13 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { defaultPolicy } from '../../node/membership/default-policy.js'
-import { foundFederation } from '../../node/membership/found-locally.js'
+import { foundFederationIfMissing } from '../../node/membership/found-locally.js'
 import { initialiseFollower } from '../../node/membership/new-data-directory.js'
 import { v8Options } from '../../node/v8-options.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
-import { freePorts } from '../cluster/free-ports.js'
+import { findFreePorts } from '../cluster/free-ports.js'
 import type { MemberRequestName, MemberRequests } from './member-process.js'
-import { temporaryFolder } from './temporary-folder.js'
+import { createTemporaryFolder } from './temporary-folder.js'
 
 const program = fileURLToPath(new URL('member-process.js', import.meta.url))
 
@@ -35,18 +35,18 @@ export interface ClusterProcesses {
 }
 
 export async function createProcessCluster(members: number): Promise<ClusterProcesses> {
-  const folder = temporaryFolder()
+  const folder = createTemporaryFolder()
   const directories = Array.from({ length: members }, (_, i) => join(folder.path, `node-${i + 1}`))
-  const ports = await freePorts(members)
+  const ports = await findFreePorts(members)
   const addresses = ports.map((port) => `/ip4/127.0.0.1/tcp/${port}`)
-  const { genesis } = foundFederation({
+  const { genesis } = foundFederationIfMissing({
     directories,
     addresses: addresses.map((one) => [one]),
     policy: { ...defaultPolicy, admissionBits: 0, quarantineMs: 0 },
   })
   const running = new Set<MemberProcess>()
   const run = async (directory: string, listen: string) => {
-    const member = await startMember(directory, listen)
+    const member = await forkMemberProcess(directory, listen)
     running.add(member)
     return member
   }
@@ -57,7 +57,7 @@ export async function createProcessCluster(members: number): Promise<ClusterProc
     start,
     async startAll() {
       const started = await Promise.all(directories.map((_, i) => start(i)))
-      await until(async () => {
+      await pollUntil(async () => {
         const all = await Promise.all(started.map((one) => one.ask('status', {})))
         return all.every(({ peers }) => peers === members - 1)
       })
@@ -79,7 +79,7 @@ export async function createProcessCluster(members: number): Promise<ClusterProc
  * Polls `condition` until it returns true.
  * @throws Error if that takes longer than `msMax`
  */
-export async function until(
+export async function pollUntil(
   condition: () => Promise<boolean>,
   { everyMs = 50, msMax = 300_000 } = {},
 ): Promise<void> {
@@ -95,7 +95,7 @@ process.once('exit', () => {
   for (const child of children) child.kill('SIGKILL')
 })
 
-async function startMember(directory: string, listen: string): Promise<MemberProcess> {
+async function forkMemberProcess(directory: string, listen: string): Promise<MemberProcess> {
   const child = fork(program, [directory, listen], {
     serialization: 'advanced',
     execArgv: [...v8Options],
@@ -106,7 +106,7 @@ async function startMember(directory: string, listen: string): Promise<MemberPro
   unexpectedExit.catch(() => undefined)
   await Promise.race([once(child, 'message'), unexpectedExit])
   let isStopping = false
-  const ask = createRequester(child, unexpectedExit)
+  const ask = createChildRequestSender(child, unexpectedExit)
   return {
     ask,
     async stop() {
@@ -118,7 +118,7 @@ async function startMember(directory: string, listen: string): Promise<MemberPro
   }
 }
 
-function createRequester(
+function createChildRequestSender(
   child: ChildProcess,
   unexpectedExit: Promise<never>,
 ): MemberProcess['ask'] {

@@ -1,6 +1,6 @@
 /** Benchmarks a federation without a mixnet: four members as four processes that share this machine's cores. */
-import { createProcessCluster, type MemberProcess, until } from './cluster-processes.js'
-import { quantile, type Row, row } from './measure.js'
+import { createProcessCluster, type MemberProcess, pollUntil } from './cluster-processes.js'
+import { quantile, type Row, createResultRow } from './measure.js'
 
 const members = 4
 const sustainedRegistrations = 6_000
@@ -18,32 +18,32 @@ export async function benchCluster(): Promise<Row[]> {
   const cluster = await createProcessCluster(members)
   try {
     const processes = await cluster.startAll()
-    const load = await sustainedLoad(processes)
+    const load = await measureSustainedLoad(processes)
     // Idle latency is measured after the load, because compilation takes much of the time of the first few thousand
     // registrations.
-    const idle = await idleLatencies(processes)
+    const idle = await measureIdleRegistrations(processes)
     const race = await raceForNames(processes)
     return [
-      row('Cluster of 4, certified registrations', load.perSecond, 'per s', {
+      createResultRow('Cluster of 4, certified registrations', load.perSecond, 'per s', {
         beside: {
           what: 'P-256 verifications with key import per s on two cores, by 4 members',
           value: load.verifications / members,
         },
         target: { of: 'ratio', atLeast: 0.25 },
       }),
-      row('  CPU of one member for one of them', load.cpuUs, 'us'),
-      row('  latency under that load, p50', quantile(load.latenciesMs, 0.5), 'ms'),
-      row('Cluster of 4, idle: submit to certificate, p50', quantile(idle.latenciesMs, 0.5), 'ms', {
+      createResultRow('  CPU of one member for one of them', load.cpuUs, 'us'),
+      createResultRow('  latency under that load, p50', quantile(load.latenciesMs, 0.5), 'ms'),
+      createResultRow('Cluster of 4, idle: submit to certificate, p50', quantile(idle.latenciesMs, 0.5), 'ms', {
         target: { of: 'value', atMost: 10 },
       }),
-      row('  the same, p99', quantile(idle.latenciesMs, 0.99), 'ms', {
+      createResultRow('  the same, p99', quantile(idle.latenciesMs, 0.99), 'ms', {
         target: { of: 'value', atMost: 60 },
       }),
-      row('  CPU of all members for one of them', idle.cpuMs, 'ms'),
-      row('100 clients race for each of 100 names, p99', quantile(race.latenciesMs, 0.99), 'ms', {
+      createResultRow('  CPU of all members for one of them', idle.cpuMs, 'ms'),
+      createResultRow('100 clients race for each of 100 names, p99', quantile(race.latenciesMs, 0.99), 'ms', {
         target: { of: 'value', atMost: 3_000 },
       }),
-      row('  names with one winner', race.winners, `of ${racedNames}`, {
+      createResultRow('  names with one winner', race.winners, `of ${racedNames}`, {
         target: { of: 'value', atLeast: racedNames },
       }),
     ]
@@ -60,19 +60,19 @@ async function verificationsOnTwoCores(processes: readonly MemberProcess[]): Pro
 }
 
 /** Measures the latency of sequential registrations at one member. */
-async function idleLatencies(processes: readonly MemberProcess[]) {
+async function measureIdleRegistrations(processes: readonly MemberProcess[]) {
   const [first] = processes
   if (first === undefined) throw new RangeError('No members')
   await first.ask('prepare', { prefix: 'idle', count: idleWarmUpCount + idleCount, owners: 1 })
   const submit = (from: number, count: number) =>
     first.ask('submit', { prefix: 'idle', from, count, width: 1 })
   await submit(0, idleWarmUpCount)
-  const cpuBefore = await cpuMs(processes)
+  const cpuBefore = await totalCpuMsOf(processes)
   const { latenciesMs } = await submit(idleWarmUpCount, idleCount)
-  return { latenciesMs, cpuMs: ((await cpuMs(processes)) - cpuBefore) / idleCount }
+  return { latenciesMs, cpuMs: ((await totalCpuMsOf(processes)) - cpuBefore) / idleCount }
 }
 
-async function sustainedLoad(processes: readonly MemberProcess[]) {
+async function measureSustainedLoad(processes: readonly MemberProcess[]) {
   const each = sustainedRegistrations / processes.length
   const warm = each / 4
   await askAll(processes, (one, i) =>
@@ -84,12 +84,12 @@ async function sustainedLoad(processes: readonly MemberProcess[]) {
     )
   await submit(0, warm)
   const verificationsBefore = await verificationsOnTwoCores(processes)
-  const cpuBefore = await cpuMs(processes)
+  const cpuBefore = await totalCpuMsOf(processes)
   const started = performance.now()
   const results = await submit(warm, each)
   const seconds = (performance.now() - started) / 1_000
   const cpuUs =
-    (((await cpuMs(processes)) - cpuBefore) * 1_000) / sustainedRegistrations / processes.length
+    (((await totalCpuMsOf(processes)) - cpuBefore) * 1_000) / sustainedRegistrations / processes.length
   const verificationsAfter = await verificationsOnTwoCores(processes)
   for (const { outcomes } of results) {
     if (outcomes.certified !== each) throw new Error(`Not certified: ${JSON.stringify(outcomes)}`)
@@ -120,13 +120,13 @@ async function raceForNames(processes: readonly MemberProcess[]) {
 
 /** Waits until all members have the same names root, and so the same names with the same owners. */
 async function waitForEqualRoots(processes: readonly MemberProcess[]): Promise<void> {
-  await until(async () => {
+  await pollUntil(async () => {
     const roots = await askAll(processes, (one) => one.ask('root', {}))
     return new Set(roots).size === 1
   })
 }
 
-async function cpuMs(processes: readonly MemberProcess[]): Promise<number> {
+async function totalCpuMsOf(processes: readonly MemberProcess[]): Promise<number> {
   const each = await askAll(processes, (one) => one.ask('cpuMs', {}))
   return each.reduce((sum, one) => sum + one, 0)
 }

@@ -3,11 +3,11 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { chromium } from 'playwright-core'
 import { startLocalNode } from '../cluster/local-node.js'
-import { loadNode } from '../cluster/operator-requests.js'
+import { registerSyntheticNames } from '../cluster/operator-requests.js'
 import { startLocalnet } from '../localnet/index.js'
-import { browserOptions } from './chromium.js'
-import { quantile, type Row, row, timed } from './measure.js'
-import { temporaryFolder } from './temporary-folder.js'
+import { chromiumLaunchOptions } from './chromium.js'
+import { quantile, type Row, createResultRow, timed } from './measure.js'
+import { createTemporaryFolder } from './temporary-folder.js'
 
 const names = 100_000
 const namesPerSecond = 2_000
@@ -16,7 +16,7 @@ const visits = 5
 const watchedMs = 30_000
 
 export async function benchDashboard(): Promise<Row[]> {
-  const folder = temporaryFolder()
+  const folder = createTemporaryFolder()
   const mixnet = await startLocalnet({ meanDelayMs: 0 })
   const dataDirectory = join(folder.path, 'node')
   const node = await startLocalNode({
@@ -27,11 +27,11 @@ export async function benchDashboard(): Promise<Row[]> {
     args: ['--http', '0', '--fault-injection'],
   })
   const url = String(node.child.ready.dashboard)
-  const browser = await chromium.launch(browserOptions())
+  const browser = await chromium.launch(chromiumLaunchOptions())
   try {
     const loadOptions = { count: names, seconds: names / namesPerSecond }
     const { signal } = new AbortController()
-    const { certified } = await loadNode(dataDirectory, loadOptions, () => undefined, signal)
+    const { certified } = await registerSyntheticNames(dataDirectory, loadOptions, () => undefined, signal)
     const scraping: number[] = []
     for (let i = 0; i < scrapes; i++) {
       const metrics = await timed(fetch(`${url}metrics`).then((response) => response.text()))
@@ -50,19 +50,19 @@ export async function benchDashboard(): Promise<Row[]> {
       )
       await page.close()
     }
-    const alone = await cpuPercent(url)
+    const alone = await measureIdleCpuPercent(url)
     const page = await browser.newPage()
     await page.goto(url)
     await page.getByText('The node is running').waitFor()
-    const watched = await cpuPercent(url)
+    const watched = await measureIdleCpuPercent(url)
     return [
-      row(`Metrics of a node with ${certified} names, p50`, quantile(scraping, 0.5), 'ms', {
+      createResultRow(`Metrics of a node with ${certified} names, p50`, quantile(scraping, 0.5), 'ms', {
         target: { of: 'value', atMost: 20 },
       }),
-      row('First paint of the dashboard, p50', quantile(paints, 0.5), 'ms', {
+      createResultRow('First paint of the dashboard, p50', quantile(paints, 0.5), 'ms', {
         target: { of: 'value', atMost: 1_000 },
       }),
-      row('Processor of a node, by an open dashboard', watched - alone, '%', {
+      createResultRow('Processor of a node, by an open dashboard', watched - alone, '%', {
         target: { of: 'value', atMost: 1 },
       }),
     ]
@@ -75,13 +75,13 @@ export async function benchDashboard(): Promise<Row[]> {
 }
 
 /** Returns the node's processor use over `watchedMs`, in percent of one core, while it gets no other requests. */
-async function cpuPercent(url: string): Promise<number> {
-  const before = await cpuSeconds(url)
+async function measureIdleCpuPercent(url: string): Promise<number> {
+  const before = await fetchCpuSecondsMetric(url)
   await pause(watchedMs)
-  return (100 * ((await cpuSeconds(url)) - before)) / (watchedMs / 1_000)
+  return (100 * ((await fetchCpuSecondsMetric(url)) - before)) / (watchedMs / 1_000)
 }
 
-async function cpuSeconds(url: string): Promise<number> {
+async function fetchCpuSecondsMetric(url: string): Promise<number> {
   const text = await (await fetch(`${url}metrics`)).text()
   return Number(/^process_cpu_seconds_total (\S+)/m.exec(text)?.[1])
 }

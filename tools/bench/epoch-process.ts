@@ -9,7 +9,7 @@ import { PackedPairs } from '../../cluster/wire/packed-pairs.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { DeferredOverlay } from '../../node/peers/peering.js'
 import { defaultSettings } from '../../node/settings.js'
-import { openStore } from '../../node/store/store.js'
+import { openNameStore } from '../../node/store/store.js'
 import { realTimers } from '../../node/timers.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { signEpochClose } from '../../proto/decisions/epoch-close.js'
@@ -17,7 +17,7 @@ import {
   memberIndexes,
   nextManifest,
   nodeSignerOf,
-  scatterIndex,
+  permuteIndex,
   syntheticName,
   votingSignerOf,
 } from './synthetic-names.js'
@@ -36,16 +36,16 @@ export interface EpochFigures {
 
 const [path = ''] = process.argv.slice(2)
 const { publicKey: nodeKey } = nodeSignerOf(0)
-const store = openStore(path, { nodeKey })
+const store = openNameStore(path, { nodeKey })
 const { names } = store.counts()
 const [genesis] = store.manifests()
 if (genesis === undefined) throw new Error('A store of synthetic names')
 const others = memberIndexes.slice(1)
 const idOf = (member: number) => bytesToHex(nodeSignerOf(member).publicKey)
-const certified = allCertified()
+const certified = packAllCertifiedNames()
 
 /** Returns all certified names in the packed form in which the other members' epoch closes arrive from the network. */
-function allCertified(): PackedPairs {
+function packAllCertifiedNames(): PackedPairs {
   const pairs = new PackedPairs()
   for (let after: Uint8Array | undefined; ; ) {
     const page = store.certifiedAfter(after, 10_000)
@@ -92,7 +92,7 @@ async function lookUpUntil(driver: Driver, condition: () => boolean): Promise<nu
   for (let last = started; !condition(); ) {
     await new Promise((resolve) => setImmediate(resolve))
     lookups += 1
-    const known = driver.look(syntheticName(scatterIndex(lookups % names, names)))
+    const known = driver.look(syntheticName(permuteIndex(lookups % names, names)))
     if (known.kind !== 'certificate') throw new Error(`A name is ${known.kind}`)
     const now = performance.now()
     longestMs = Math.max(longestMs, now - last)

@@ -11,10 +11,10 @@ import { fileURLToPath } from 'node:url'
 import { openRookery, type Rookery } from '../../client/library/index.js'
 import type { AttachedFile } from '../../client/messaging/content/attached-file.js'
 import { startLocalNode } from '../cluster/local-node.js'
-import { quantile, type Row, row, timed } from './measure.js'
+import { quantile, type Row, createResultRow, timed } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
 import type { ReadersRequest } from './readers-process.js'
-import { temporaryFolder } from './temporary-folder.js'
+import { createTemporaryFolder } from './temporary-folder.js'
 
 const averageHopDelayMs = 15
 const pictureBytes = 300_000
@@ -26,7 +26,7 @@ const readersProgram = fileURLToPath(new URL('readers-process.js', import.meta.u
 export async function benchFiles(): Promise<Row[]> {
   const closers: (() => Promise<void> | void)[] = []
   try {
-    const folder = temporaryFolder()
+    const folder = createTemporaryFolder()
     closers.push(() => folder.remove())
     const mixnet = await startMixnetProcess()
     closers.push(() => mixnet.stop())
@@ -63,14 +63,14 @@ export async function benchFiles(): Promise<Row[]> {
     const seconds = (ms: number) => Math.round(ms / 100) / 10
     const within = (atMost: number) => ({ target: { of: 'value', atMost } }) as const
     const meanwhile = (textsMs: readonly number[]) => [
-      row('  a text meanwhile, until stored, p50', quantile(textsMs, 0.5), 'ms', within(1_000)),
-      row('  the same, longest', quantile(textsMs, 1), 'ms'),
+      createResultRow('  a text meanwhile, until stored, p50', quantile(textsMs, 0.5), 'ms', within(1_000)),
+      createResultRow('  the same, longest', quantile(textsMs, 1), 'ms'),
     ]
     return [
-      row('Picture of 300 KB, until its reader has it', seconds(picture.ms), 's', within(10)),
-      row('File of 10 MB, until its reader has it', seconds(large.value.ms), 's', within(240)),
+      createResultRow('Picture of 300 KB, until its reader has it', seconds(picture.ms), 's', within(10)),
+      createResultRow('File of 10 MB, until its reader has it', seconds(large.value.ms), 's', within(240)),
       ...meanwhile(large.textsMs),
-      row(`${readers} people open the picture, until all have it`, seconds(crowd.ms), 's'),
+      createResultRow(`${readers} people open the picture, until all have it`, seconds(crowd.ms), 's'),
       ...meanwhile(crowd.textsMs),
     ]
   } finally {
@@ -86,14 +86,14 @@ async function timeFileTransfer(
 ): Promise<{ file: AttachedFile; ms: number }> {
   const content = randomBytes(size)
   const { value, ms } = await timed(
-    Promise.all([receiveFile(to, content), from.sendFile('bob', content)]),
+    Promise.all([receiveAndVerifyFile(to, content), from.sendFile('bob', content)]),
   )
   const [file, { upload }] = value
   if (upload !== undefined) throw new Error(upload.reason ?? 'It has not arrived.')
   return { file, ms }
 }
 
-async function receiveFile(rookery: Rookery, content: Buffer): Promise<AttachedFile> {
+async function receiveAndVerifyFile(rookery: Rookery, content: Buffer): Promise<AttachedFile> {
   for await (const { key, file } of rookery.messages()) {
     if (file?.size !== content.length) continue
     const parts: Uint8Array[] = []

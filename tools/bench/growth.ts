@@ -4,19 +4,19 @@ import process from 'node:process'
 import { chromium } from 'playwright-core'
 import type { Rookery } from '../../client/library/index.js'
 import { serveSite } from '../../client/web/serve-site.js'
-import { readSite } from '../../client/web/site-files.js'
+import { loadSiteFiles } from '../../client/web/site-files.js'
 import { freshSlotsDefault } from '../../node/store/range-digests.js'
-import { openStore } from '../../node/store/store.js'
+import { openNameStore } from '../../node/store/store.js'
 import { startCluster } from '../testing/index.js'
-import { openUsers } from '../testing/open-together.js'
-import { browserOptions } from './chromium.js'
-import { createProcessCluster, type MemberProcess, until } from './cluster-processes.js'
+import { openRegisteredUsers } from '../testing/open-together.js'
+import { chromiumLaunchOptions } from './chromium.js'
+import { createProcessCluster, type MemberProcess, pollUntil } from './cluster-processes.js'
 import { writeLongBackup } from './long-backup.js'
-import { type Row, row } from './measure.js'
-import { fillWithSyntheticNames, syntheticCertificates } from './names.js'
+import { type Row, createResultRow } from './measure.js'
+import { fillWithSyntheticNames, createCertificateFactory } from './names.js'
 import { createStoreWithGenesis, syntheticName } from './synthetic-names.js'
-import { temporaryFolder } from './temporary-folder.js'
-import { openRestored } from './web.js'
+import { createTemporaryFolder } from './temporary-folder.js'
+import { openPageFromBackup } from './web.js'
 
 const nameCounts = [100_000, 1_000_000] as const
 /** The number of names with `--large`. It takes a quarter of an hour and 8 GB of disk. */
@@ -38,7 +38,7 @@ const claimsAtOnce = 100
 export async function benchGrowth({ large }: { readonly large: boolean }): Promise<Row[]> {
   const counts = large ? [...nameCounts, namesLarge] : nameCounts
   const names = await measureAtSizes(counts, (count) => `${count} names`, microsecondsToStore)
-  const searches = await measureAtSizes(messageCounts, (count) => `${count} texts`, measureSearch)
+  const searches = await measureAtSizes(messageCounts, (count) => `${count} texts`, measureBrowserSearchCpuMs)
   const groups = await measureAtSizes(groupSizes, (count) => `${count} people`, measureGroupMessage)
   const members = await measureAtSizes(
     memberCounts,
@@ -50,34 +50,34 @@ export async function benchGrowth({ large }: { readonly large: boolean }): Promi
     growthRow(
       'The search that makes the index, processor time of the page',
       'ms',
-      pickFigure(searches, 'indexMs'),
+      selectFigureAtEachSize(searches, 'indexMs'),
     ),
     growthRow(
       'The first search after the page is opened again',
       'ms',
-      pickFigure(searches, 'firstMs'),
+      selectFigureAtEachSize(searches, 'firstMs'),
     ),
-    growthRow('A later search', 'ms', pickFigure(searches, 'laterMs')),
+    growthRow('A later search', 'ms', selectFigureAtEachSize(searches, 'laterMs')),
     growthRow('A text to a group until nodes have it, processor time with the node', 'ms', groups),
     growthRow(
       'One registration, processor time of all members',
       'ms',
-      pickFigure(members, 'cpuMs'),
+      selectFigureAtEachSize(members, 'cpuMs'),
     ),
     growthRow(
       'One registration, messages between all members',
       'messages',
-      pickFigure(members, 'messages'),
+      selectFigureAtEachSize(members, 'messages'),
     ),
     growthRow(
       `${claimsAtOnce} claims at once, certified`,
       'per s',
-      pickFigure(members, 'perSecond'),
+      selectFigureAtEachSize(members, 'perSecond'),
     ),
   ]
 }
 
-interface Sized<Value> {
+interface ValueAtSize<Value> {
   readonly size: string
   readonly value: Value
 }
@@ -87,8 +87,8 @@ async function measureAtSizes<Value>(
   counts: readonly number[],
   sizeOf: (count: string) => string,
   measure: (count: number) => Promise<Value>,
-): Promise<Sized<Value>[]> {
-  const sized: Sized<Value>[] = []
+): Promise<ValueAtSize<Value>[]> {
+  const sized: ValueAtSize<Value>[] = []
   for (const count of counts) {
     const size = sizeOf(count.toLocaleString('en-US'))
     process.stderr.write(`  ${size} …\n`)
@@ -97,18 +97,18 @@ async function measureAtSizes<Value>(
   return sized
 }
 
-function pickFigure<Name extends string>(
-  all: readonly Sized<Readonly<Record<Name, number>>>[],
+function selectFigureAtEachSize<Name extends string>(
+  all: readonly ValueAtSize<Readonly<Record<Name, number>>>[],
   name: Name,
-): Sized<number>[] {
+): ValueAtSize<number>[] {
   return all.map(({ size, value }) => ({ size, value: value[name] }))
 }
 
-function growthRow(what: string, unit: string, sizes: readonly Sized<number>[]): Row {
-  return row(what, sizes[0]?.value ?? Number.NaN, unit, { sizes })
+function growthRow(what: string, unit: string, sizes: readonly ValueAtSize<number>[]): Row {
+  return createResultRow(what, sizes[0]?.value ?? Number.NaN, unit, { sizes })
 }
 
-function cpuMs(): number {
+function processCpuMs(): number {
   const { user, system } = process.cpuUsage()
   return (user + system) / 1_000
 }
@@ -118,13 +118,13 @@ function cpuMs(): number {
  * periodic writing of the digests that nodes compare.
  */
 async function microsecondsToStore(count: number): Promise<number> {
-  const folder = temporaryFolder()
+  const folder = createTemporaryFolder()
   try {
     const path = join(folder.path, 'names.sqlite')
     const { federationId, nodeKey } = createStoreWithGenesis(path)
     await fillWithSyntheticNames(path, federationId, nodeKey, count)
-    const make = syntheticCertificates(federationId, nodeKey)
-    const store = openStore(path, { nodeKey })
+    const make = createCertificateFactory(federationId, nodeKey)
+    const store = openNameStore(path, { nodeKey })
     store.namesRoot()
     const nothing = { batchNumbers: [], slots: [], dropped: [], manifests: [], closings: [] }
     let ms = 0
@@ -132,9 +132,9 @@ async function microsecondsToStore(count: number): Promise<number> {
       const certificates = Array.from({ length: perCommit }, (_, i) =>
         make(syntheticName(count + from + i)),
       )
-      const before = cpuMs()
+      const before = processCpuMs()
       store.commit({ ...nothing, evidence: [], certificates }, () => undefined)
-      ms += cpuMs() - before
+      ms += processCpuMs() - before
     }
     store.close()
     return (ms * 1_000) / timedNames
@@ -147,19 +147,19 @@ async function microsecondsToStore(count: number): Promise<number> {
  * Searches for the oldest messages of a conversation in Chromium, and returns the page's processor time until each is
  * found.
  */
-async function measureSearch(
+async function measureBrowserSearchCpuMs(
   count: number,
 ): Promise<Record<'indexMs' | 'firstMs' | 'laterMs', number>> {
-  const folder = temporaryFolder()
+  const folder = createTemporaryFolder()
   const cluster = await startCluster({ users: ['ann', 'jon'] })
   const { invite, mixnet, users } = cluster
-  const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
-  const browser = await chromium.launch(browserOptions())
+  const site = await serveSite(loadSiteFiles({ invite, mixnet }), { port: 0 })
+  const browser = await chromium.launch(chromiumLaunchOptions())
   try {
     const backup = join(folder.path, 'ann.backup')
     const passphrase = 'bench'
     await writeLongBackup(users.ann, 'jon', backup, { passphrase, texts: count })
-    const page = await openRestored(browser, site.url, backup, passphrase)
+    const page = await openPageFromBackup(browser, site.url, backup, passphrase)
     await page.locator('.reach.online').waitFor()
     const devTools = await page.context().newCDPSession(page)
     await devTools.send('Performance.enable')
@@ -205,20 +205,20 @@ async function measureSearch(
  */
 async function measureGroupMessage(count: number): Promise<number> {
   const names = Array.from({ length: count }, (_, i) => `person${i}`)
-  const users = await openUsers(['ann', ...names], 60_000)
+  const users = await openRegisteredUsers(['ann', ...names], 60_000)
   const ann = users.get('ann')
   if (ann === undefined) throw new Error('Nobody writes')
   try {
     for (const name of names) await users.get(name)?.close()
     const { key: group } = await ann.groups.create('Many', names)
-    await until(async () => {
+    await pollUntil(async () => {
       const made = (await ann.conversations()).find(({ key }) => key === group)
       return made?.members.length === count && made.changesWaiting === 0
     })
     await sendToGroup(ann, group, 'The first one finds everybody.')
-    const before = cpuMs()
+    const before = processCpuMs()
     for (let i = 0; i < groupMessages; i++) await sendToGroup(ann, group, `Text ${i}`)
-    return (cpuMs() - before) / groupMessages
+    return (processCpuMs() - before) / groupMessages
   } finally {
     await ann.close()
   }
@@ -226,7 +226,7 @@ async function measureGroupMessage(count: number): Promise<number> {
 
 async function sendToGroup(ann: Rookery, group: string, text: string): Promise<void> {
   const { key } = await ann.groups.send(group, text)
-  await until(async () => (await ann.message(key))?.state === 'stored')
+  await pollUntil(async () => (await ann.message(key))?.state === 'stored')
 }
 
 /** Measures registrations at one member: first sequential ones, then many at once. */
@@ -241,15 +241,15 @@ async function measureRegistration(
     const prefix = 'growth'
     await first.ask('prepare', { prefix, count: registrationsWarm + registrations, owners: 1 })
     await first.ask('submit', { prefix, from: 0, count: registrationsWarm, width: 1 })
-    const before = await totalUsage(all)
+    const before = await totalCpuAndPeerMessages(all)
     await first.ask('submit', { prefix, from: registrationsWarm, count: registrations, width: 1 })
     const certificates = registrationsWarm + registrations
     // The other members learn of the last registration a little later.
-    await until(async () => {
+    await pollUntil(async () => {
       const states = await Promise.all(all.map((one) => one.ask('status', {})))
       return states.every((one) => one.certificates === certificates)
     })
-    const after = await totalUsage(all)
+    const after = await totalCpuAndPeerMessages(all)
     const many = { prefix: 'at-once', count: claimsAtOnce }
     await first.ask('prepare', { ...many, owners: 1 })
     const { perSecond, outcomes } = await first.ask('submit', {
@@ -269,7 +269,7 @@ async function measureRegistration(
   }
 }
 
-async function totalUsage(
+async function totalCpuAndPeerMessages(
   all: readonly MemberProcess[],
 ): Promise<{ cpuMs: number; messages: number }> {
   const sum = (values: readonly number[]) => values.reduce((a, b) => a + b, 0)

@@ -3,7 +3,7 @@
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import { createLoggers } from '../../node/loggers.js'
-import { initialise } from '../../node/membership/new-data-directory.js'
+import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
 import { type NodeOptions, type RunningNode, startNode } from '../../node/start-node.js'
 import {
   decodeResponse,
@@ -12,7 +12,7 @@ import {
   type ResponseBody,
 } from '../../proto/requests/requests.js'
 import { unlimitedSettings } from '../testing/memory-node.js'
-import { temporaryFolder } from './temporary-folder.js'
+import { createTemporaryFolder } from './temporary-folder.js'
 
 export interface InProcessNode {
   readonly node: RunningNode
@@ -31,9 +31,9 @@ export interface InProcessNode {
 export async function startInProcessNode(
   openCarrier?: NodeOptions['openCarrier'],
 ): Promise<InProcessNode> {
-  const folder = temporaryFolder()
+  const folder = createTemporaryFolder()
   const dataDirectory = folder.path
-  initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
   const network = createMemoryNetwork()
   const node = await startNode({
     dataDirectory,

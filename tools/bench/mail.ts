@@ -9,10 +9,10 @@ import type { Messenger } from '../../client/messaging/messenger.js'
 import type { DeliveryState } from '../../client/messaging/store/rows/history-rows.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import { startLocalNode } from '../cluster/local-node.js'
-import { claimName, openPerson, openPersonMessenger, type Person } from '../people/person.js'
-import { quantile, type Row, row, throughput } from './measure.js'
+import { ensureNameRegistered, openConnectedUser, openPersonMessenger, type ConnectedUser } from '../people/person.js'
+import { quantile, type Row, createResultRow, runAndTimeConcurrentJobs } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
-import { temporaryFolder } from './temporary-folder.js'
+import { createTemporaryFolder } from './temporary-folder.js'
 
 const messageCount = 60
 const envelopeBytes = 1_400
@@ -21,7 +21,7 @@ const receiptDelayMs = 0
 export async function benchMail(): Promise<Row[]> {
   const closers: (() => Promise<void> | void)[] = []
   try {
-    const folder = temporaryFolder()
+    const folder = createTemporaryFolder()
     closers.push(() => folder.remove())
     const mixnet = await startMixnetProcess('--mean-delay-ms', '0')
     closers.push(() => mixnet.stop())
@@ -41,7 +41,7 @@ export async function benchMail(): Promise<Row[]> {
       gateways: gateways.map(({ identity }) => identity),
     }
     const registerPerson = async (name: string, gateway: number, isCareless = false) => {
-      const person = await openPerson({
+      const person = await openConnectedUser({
         surroundings,
         name,
         gateway,
@@ -49,44 +49,44 @@ export async function benchMail(): Promise<Row[]> {
         folder: join(folder.path, name),
       })
       closers.push(() => person.close())
-      await claimName(person, homeNodes)
+      await ensureNameRegistered(person, homeNodes)
       return person
     }
     const ann = await registerPerson('ann', 0)
     await ann.client.register('quiet', { homeNodes })
     const sends = await measureSendTimes(ann, 'quiet')
     const bob = await registerPerson('bob', 1)
-    const conversation = await measureConversation(ann, bob, closers)
+    const conversation = await timeStorageAndDelivery(ann, bob, closers)
     const carla = await registerPerson('carla', 0, true)
     const dan = await registerPerson('dan', 1, true)
-    const beside = await measureConversation(carla, dan, closers)
+    const beside = await timeStorageAndDelivery(carla, dan, closers)
     const comparedWith = (ms: number, atMost: number) => ({
       beside: { what: 'ms where nodes see who writes to whom', value: ms },
       target: { of: 'ratio', atMost } as const,
     })
     return [
-      row('Send of one envelope until stored, p50', quantile(sends, 0.5), 'ms', {
+      createResultRow('Send of one envelope until stored, p50', quantile(sends, 0.5), 'ms', {
         target: { of: 'value', atMost: 100 },
       }),
-      row('  the same, p90', quantile(sends, 0.9), 'ms'),
-      row('First text to somebody, until stored', conversation.firstMs, 'ms', {
+      createResultRow('  the same, p90', quantile(sends, 0.9), 'ms'),
+      createResultRow('First text to somebody, until stored', conversation.firstMs, 'ms', {
         beside: { what: 'ms where nodes see who writes to whom', value: beside.firstMs },
         target: { of: 'value', atMost: beside.firstMs + 2_000 },
       }),
-      row(
+      createResultRow(
         'Text written until stored, p50',
         quantile(conversation.stored, 0.5),
         'ms',
         comparedWith(quantile(beside.stored, 0.5), 1.5),
       ),
-      row('  the same, p90', quantile(conversation.stored, 0.9), 'ms'),
-      row(
+      createResultRow('  the same, p90', quantile(conversation.stored, 0.9), 'ms'),
+      createResultRow(
         'Text written until its receipt is here, p50',
         quantile(conversation.delivered, 0.5),
         'ms',
         comparedWith(quantile(beside.delivered, 0.5), 1.5),
       ),
-      row('  the same, p90', quantile(conversation.delivered, 0.9), 'ms'),
+      createResultRow('  the same, p90', quantile(conversation.delivered, 0.9), 'ms'),
     ]
   } finally {
     for (const close of closers.reverse()) await close()
@@ -94,7 +94,7 @@ export async function benchMail(): Promise<Row[]> {
 }
 
 /** Times the send request alone, in ms. The envelopes are random bytes that no recipient reads. */
-async function measureSendTimes({ client }: Person, recipient: string): Promise<number[]> {
+async function measureSendTimes({ client }: ConnectedUser, recipient: string): Promise<number[]> {
   const context = contextOf(client)
   const mail = createMail(context)
   const post = async () => {
@@ -109,14 +109,14 @@ async function measureSendTimes({ client }: Person, recipient: string): Promise<
     )
     if (posted.outcome !== 'stored') throw new Error('not stored')
   }
-  await throughput(10, 1, post)
-  return (await throughput(messageCount, 1, post)).latenciesMs
+  await runAndTimeConcurrentJobs(10, 1, post)
+  return (await runAndTimeConcurrentJobs(messageCount, 1, post)).latenciesMs
 }
 
 type Closers = (() => Promise<void> | void)[]
 
 async function openBenchMessenger(
-  person: Person,
+  person: ConnectedUser,
   closers: Closers,
   onEvent?: (event: MessengerEvent) => void,
 ): Promise<Messenger> {
@@ -131,8 +131,8 @@ async function openBenchMessenger(
 /**
  * Times messages until they are stored and until they are delivered. Each is sent after the previous one was delivered.
  */
-async function measureConversation(one: Person, other: Person, closers: Closers) {
-  const states = watchStates()
+async function timeStorageAndDelivery(one: ConnectedUser, other: ConnectedUser, closers: Closers) {
+  const states = recordDeliveryStateTimes()
   const sender = await openBenchMessenger(one, closers, states.take)
   const reader = await openBenchMessenger(other, closers)
   await reader.fetch()
@@ -158,7 +158,7 @@ async function measureConversation(one: Person, other: Person, closers: Closers)
 }
 
 /** Records when each message reaches each delivery state, by `performance.now`. */
-function watchStates() {
+function recordDeliveryStateTimes() {
   const seen = new Map<string, Map<DeliveryState, number>>()
   let wake: (() => void)[] = []
   return {

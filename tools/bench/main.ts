@@ -20,7 +20,7 @@ import {
   formatTable,
   meetsTarget,
   type Row,
-  ratioOf,
+  ratioToReference,
 } from './measure.js'
 import { benchMessages } from './messages.js'
 import { benchNames } from './names.js'
@@ -28,15 +28,15 @@ import { benchNode } from './node.js'
 import { benchNymchat } from './nymchat.js'
 import { benchOrbitDb } from './orbitdb.js'
 import { benchOutage } from './outage.js'
-import { benchPublic, publicParts } from './public/index.js'
-import { benchRules } from './rules.js'
-import { benchService } from './service.js'
+import { benchOnPublicLikeMixnet, publicParts } from './public/index.js'
+import { benchConsensusRules } from './rules.js'
+import { benchNameServiceOverMixnet } from './service.js'
 import { benchSphinx } from './sphinx.js'
 import { benchTransport } from './transport.js'
 import { benchWeb } from './web.js'
 
 const sections = {
-  rules: benchRules,
+  rules: benchConsensusRules,
   sphinx: benchSphinx,
   carrier: benchTransport,
   node: benchNode,
@@ -44,11 +44,11 @@ const sections = {
   nymchat: benchNymchat,
   names: benchNames,
   ballots: benchBallots,
-  service: benchService,
+  service: benchNameServiceOverMixnet,
   mail: benchMail,
   files: benchFiles,
   outage: benchOutage,
-  public: benchPublic,
+  public: benchOnPublicLikeMixnet,
   web: benchWeb,
   dashboard: benchDashboard,
   cluster: benchCluster,
@@ -110,7 +110,7 @@ const others = rows.filter(({ sizes }) => sizes === undefined)
 if (others.length > 0) process.stdout.write(`\n${formatTable(others)}\n`)
 if (growthRows.length > 0) process.stdout.write(`\n${formatGrowthTable(growthRows)}\n`)
 if (options.json !== undefined) {
-  const figures = rows.map((one) => ({ ...one, ratio: ratioOf(one), met: meetsTarget(one) }))
+  const figures = rows.map((one) => ({ ...one, ratio: ratioToReference(one), met: meetsTarget(one) }))
   writeFileSync(
     options.json,
     `${JSON.stringify({ machine: machineInfo, rows: figures }, undefined, 2)}\n`,

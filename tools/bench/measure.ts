@@ -9,7 +9,7 @@ export interface Row {
   readonly unit: string
   /** A reference figure from the same run, with which the value is compared. */
   readonly beside?: { readonly what: string; readonly value: number }
-  readonly target?: Target
+  readonly target?: TargetBounds
   /** The same figure at several sizes. The first entry is `value`. */
   readonly sizes?: readonly { readonly size: string; readonly value: number }[]
   /** The machine's one-minute load average when the row was created. */
@@ -20,13 +20,13 @@ export interface Row {
  * The bounds that a figure should meet. They apply to the value itself, or to its ratio to the reference figure
  * `beside`.
  */
-export interface Target {
+export interface TargetBounds {
   readonly of: 'value' | 'ratio'
   readonly atMost?: number
   readonly atLeast?: number
 }
 
-export function row(
+export function createResultRow(
   what: string,
   value: number,
   unit: string,
@@ -35,7 +35,7 @@ export function row(
   return { what, value, unit, ...more, load: Math.round((loadavg()[0] ?? 0) * 10) / 10 }
 }
 
-export function ratioOf({ value, beside }: Row): number | undefined {
+export function ratioToReference({ value, beside }: Row): number | undefined {
   return beside === undefined ? undefined : value / beside.value
 }
 
@@ -43,7 +43,7 @@ export function ratioOf({ value, beside }: Row): number | undefined {
 export function meetsTarget(one: Row): boolean | undefined {
   const { target } = one
   if (target === undefined) return undefined
-  const figure = target.of === 'ratio' ? (ratioOf(one) ?? Number.NaN) : one.value
+  const figure = target.of === 'ratio' ? (ratioToReference(one) ?? Number.NaN) : one.value
   return figure <= (target.atMost ?? Infinity) && figure >= (target.atLeast ?? -Infinity)
 }
 
@@ -67,7 +67,7 @@ export function quantile(values: readonly number[], q: number): number {
  * Calls the functions in alternation for many rounds, so that noise affects them equally.
  * @returns the median time of one call of each function, in microseconds
  */
-export function pairedMicroseconds(
+export function timeInterleavedMicroseconds(
   functions: readonly (() => void)[],
   { rounds = 40, callsPerRound = 50 } = {},
 ): number[] {
@@ -95,7 +95,7 @@ export async function timed<Value>(work: Promise<Value>): Promise<{ value: Value
  * Runs `count` jobs, `concurrency` at a time.
  * @returns the jobs per second, and the duration of each job in ms
  */
-export async function throughput(
+export async function runAndTimeConcurrentJobs(
   count: number,
   concurrency: number,
   job: (index: number) => Promise<void>,
@@ -116,13 +116,13 @@ export async function throughput(
 /** Formats the rows as a human-readable table. */
 export function formatTable(rows: readonly Row[]): string {
   const lines = rows.map((one) => {
-    const ratio = ratioOf(one)
+    const ratio = ratioToReference(one)
     return [
       one.what,
-      `${format(one.value)} ${one.unit}`,
-      one.beside === undefined ? '' : `${format(one.beside.value)} ${one.beside.what}`,
+      `${formatRoundedNumber(one.value)} ${one.unit}`,
+      one.beside === undefined ? '' : `${formatRoundedNumber(one.beside.value)} ${one.beside.what}`,
       ratio === undefined ? '' : `${ratio.toFixed(2)} x`,
-      targetText(one),
+      formatTargetBound(one),
       one.load.toFixed(1),
     ]
   })
@@ -136,7 +136,7 @@ export function formatTable(rows: readonly Row[]): string {
 export function formatGrowthTable(rows: readonly Row[]): string {
   const lines = rows.map(({ what, unit, sizes = [], load }) => {
     const [small = '', ...larger] = sizes.map(
-      ({ size, value }) => `${size}: ${format(value)} ${unit}`,
+      ({ size, value }) => `${size}: ${formatRoundedNumber(value)} ${unit}`,
     )
     return [what, small, larger.join('; '), load.toFixed(1)]
   })
@@ -155,18 +155,18 @@ function alignColumns(table: readonly (readonly string[])[]): string {
     .join('\n')
 }
 
-function targetText(one: Row): string {
+function formatTargetBound(one: Row): string {
   const { target } = one
   if (target === undefined) return ''
   const bound =
     target.atMost === undefined
-      ? `>= ${format(target.atLeast ?? 0)}`
-      : `<= ${format(target.atMost)}`
+      ? `>= ${formatRoundedNumber(target.atLeast ?? 0)}`
+      : `<= ${formatRoundedNumber(target.atMost)}`
   const unit = target.of === 'ratio' ? ' x' : ''
   return `${bound}${unit}: ${meetsTarget(one) ? 'met' : 'MISSED'}`
 }
 
-function format(value: number): string {
+function formatRoundedNumber(value: number): string {
   if (value >= 1000) return Math.round(value).toLocaleString('en-US')
   return value >= 100 ? value.toFixed(0) : value.toPrecision(3)
 }

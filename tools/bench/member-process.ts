@@ -10,18 +10,18 @@ import type { ClaimOutcome } from '../../cluster/ports.js'
 import { validateClaim } from '../../cluster/slots/signature-checks.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { openStores } from '../../node/open-stores.js'
+import { lockDirectoryAndOpenStores } from '../../node/open-stores.js'
 import { DeferredOverlay } from '../../node/peers/peering.js'
-import { registerOutcomeOf } from '../../node/requests/register.js'
+import { certifiedOrTakenOutcome } from '../../node/requests/register.js'
 import { defaultSettings } from '../../node/settings.js'
-import { Shutdown } from '../../node/shutdown.js'
+import { ShutdownSequence } from '../../node/shutdown.js'
 import { realTimers } from '../../node/timers.js'
-import { createVerification } from '../../node/verification/verification.js'
+import { createVerificationWorkerPool } from '../../node/verification/verification.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { newestManifestOf } from '../../proto/members/manifest.js'
 import type { Registration } from '../../proto/names/registration.js'
-import { type Claim, makeClaims } from './claims.js'
-import { throughput } from './measure.js'
+import { type RegistrationWithOwner, makeSignedNameClaims } from './claims.js'
+import { runAndTimeConcurrentJobs } from './measure.js'
 
 /** The requests that a member process accepts, each with its parameters (`ask`) and its result (`answer`). */
 export interface MemberRequests {
@@ -49,12 +49,12 @@ export interface MemberRequests {
 export type MemberRequestName = keyof MemberRequests
 
 const [directory = '', listen = ''] = process.argv.slice(2)
-const shutdown = new Shutdown()
-const data = openStores(dataPaths(directory), defaultSettings, shutdown)
+const shutdown = new ShutdownSequence()
+const data = lockDirectoryAndOpenStores(dataPaths(directory), defaultSettings, shutdown)
 const { store, federation, votingKeys, nodeSeed } = data
 const nodeKey = federation.nodeKey.publicKey
 const late = new DeferredOverlay()
-const verification = createVerification()
+const verification = createVerificationWorkerPool()
 const driver = createDriver({
   store,
   overlay: late,
@@ -88,7 +88,7 @@ for (const peer of overlay.peers()) driver.connected(peer)
  */
 const requestsPerTurn = 64
 const pendingArrivals: (() => void)[] = []
-const prepared = new Map<string, readonly Claim[]>()
+const prepared = new Map<string, readonly RegistrationWithOwner[]>()
 
 const handlers: {
   [Ask in MemberRequestName]: (
@@ -97,17 +97,17 @@ const handlers: {
 } = {
   prepare({ prefix, count, owners }) {
     const target = { federationId: federation.id, nodeKey }
-    const claims = Array.from({ length: owners }, () => makeClaims(count, prefix, target)).flat()
+    const claims = Array.from({ length: owners }, () => makeSignedNameClaims(count, prefix, target)).flat()
     prepared.set(prefix, claims)
     return claims.length
   },
   async submit({ prefix, from, count, width }) {
     const claims = prepared.get(prefix)?.slice(from, from + count) ?? []
     const outcomes: Record<string, number> = {}
-    const { perSecond, latenciesMs } = await throughput(claims.length, width, async (i) => {
+    const { perSecond, latenciesMs } = await runAndTimeConcurrentJobs(claims.length, width, async (i) => {
       const claim = claims[i]
       if (claim === undefined) throw new Error('That many claims were not prepared')
-      const { outcome } = await submit(claim.registration)
+      const { outcome } = await submitRegistration(claim.registration)
       outcomes[outcome] = (outcomes[outcome] ?? 0) + 1
     })
     return { perSecond, latenciesMs, outcomes }
@@ -142,10 +142,10 @@ const handlers: {
  * Submits a claim as the node's request handler does: a certified name is answered at once, and any other claim is
  * verified at the member that receives it.
  */
-async function submit(registration: Registration): Promise<ClaimOutcome> {
+async function submitRegistration(registration: Registration): Promise<ClaimOutcome> {
   await waitForArrival()
   const decided = store.certificateAt(registration.name, registration.sequence)
-  if (decided !== undefined) return registerOutcomeOf(registration, decided)
+  if (decided !== undefined) return certifiedOrTakenOutcome(registration, decided)
   const parts = { chain: driver.chain, signatures: nodeSignatures }
   const claim = validateClaim({ kind: 'registration', registration }, undefined, parts)
   return new Promise((resolve) => driver.submit(claim, resolve))
@@ -157,13 +157,13 @@ async function submit(registration: Registration): Promise<ClaimOutcome> {
  */
 function waitForArrival(): Promise<void> {
   return new Promise((arrive) => {
-    if (pendingArrivals.push(arrive) === 1) setImmediate(releaseArrivals)
+    if (pendingArrivals.push(arrive) === 1) setImmediate(releaseQueuedRequestsInTurns)
   })
 }
 
-function releaseArrivals(): void {
+function releaseQueuedRequestsInTurns(): void {
   for (const arrive of pendingArrivals.splice(0, requestsPerTurn)) arrive()
-  if (pendingArrivals.length > 0) setImmediate(releaseArrivals)
+  if (pendingArrivals.length > 0) setImmediate(releaseQueuedRequestsInTurns)
 }
 
 function verificationsPerSecond(ms: number): number {

@@ -16,9 +16,9 @@ import {
   registerSigningBytes,
   sessionSigningBytes,
 } from '../../proto/requests/requests.js'
-import { type Claim, makeClaims } from './claims.js'
+import { type RegistrationWithOwner, makeSignedNameClaims } from './claims.js'
 import { type InProcessNode, nextRequestId, startInProcessNode } from './in-process-node.js'
-import { quantile, type Row, row, throughput, timed } from './measure.js'
+import { quantile, type Row, createResultRow, runAndTimeConcurrentJobs, timed } from './measure.js'
 import { benchReplyBlocks } from './reply-blocks.js'
 
 const users = 64
@@ -30,25 +30,25 @@ const tagOf = (user: number) => `user-${user}` as SenderTag
 export async function benchMessages(): Promise<Row[]> {
   const bench = await startInProcessNode()
   try {
-    const claims = makeClaims(users, 'user', bench.node)
+    const claims = makeSignedNameClaims(users, 'user', bench.node)
     await registerAll(bench, claims)
     const accepted = await acceptedPerSecond(bench, users * messagesPerUser)
     await logInAll(bench, claims)
     const delivered = await deliveredPerSecond(bench)
-    const [few, many] = await fetchLatencies(bench, [10, 100_000])
+    const [few, many] = await timeFetchesByMailboxSize(bench, [10, 100_000])
     return [
-      row('Messages accepted by a node in process, 256 in flight', accepted.perSecond, 'per s', {
+      createResultRow('Messages accepted by a node in process, 256 in flight', accepted.perSecond, 'per s', {
         target: { of: 'value', atLeast: 2_000 },
       }),
-      row('  the same, until stored, p50', quantile(accepted.latenciesMs, 0.5), 'ms'),
-      row('Messages delivered: fetched and acknowledged', delivered, 'per s', {
+      createResultRow('  the same, until stored, p50', quantile(accepted.latenciesMs, 0.5), 'ms'),
+      createResultRow('Messages delivered: fetched and acknowledged', delivered, 'per s', {
         target: { of: 'value', atLeast: 2_000 },
       }),
-      row('Fetch of ten, while 100,000 wait, p50', many ?? Number.NaN, 'ms', {
+      createResultRow('Fetch of ten, while 100,000 wait, p50', many ?? Number.NaN, 'ms', {
         beside: { what: 'ms while ten wait', value: few ?? Number.NaN },
         target: { of: 'ratio', atMost: 2 },
       }),
-      row('Memory of an idle user who is logged in', bytesPerUser(100_000), 'bytes', {
+      createResultRow('Memory of an idle user who is logged in', bytesPerUser(100_000), 'bytes', {
         target: { of: 'value', atMost: 1_024 },
       }),
       ...(await benchReplyBlocks()),
@@ -58,7 +58,7 @@ export async function benchMessages(): Promise<Row[]> {
   }
 }
 
-function sendRequest(recipient: string): RequestBody {
+function buildSendRequestBody(recipient: string): RequestBody {
   const [messageId, receiptHash] = [randomBytes(16), randomBytes(32)]
   return { kind: 'send', recipient, messageId, envelope, receiptHash }
 }
@@ -69,10 +69,10 @@ function sendRequest(recipient: string): RequestBody {
  */
 async function acceptedPerSecond({ node }: InProcessNode, count: number) {
   const frames = Array.from({ length: count }, (_, i) =>
-    encodeRequest({ id: nextRequestId(), body: sendRequest(`user${i % users}`) }),
+    encodeRequest({ id: nextRequestId(), body: buildSendRequestBody(`user${i % users}`) }),
   )
   const answers: Uint8Array[] = []
-  const figures = await throughput(count, 256, async (i) => {
+  const figures = await runAndTimeConcurrentJobs(count, 256, async (i) => {
     const answer = await node.handle(frames[i] ?? new Uint8Array(), tagOf(i % 500))
     answers.push(answer ?? new Uint8Array())
   })
@@ -90,7 +90,7 @@ async function deliveredPerSecond(bench: InProcessNode): Promise<number> {
     Array.from({ length: users }, async (_, user) => {
       let count = 0
       for (let after = 0, more = true; more; ) {
-        const page = await fetchPage(bench, tagOf(user), { after, bytesMax: 64 * 1_400 })
+        const page = await fetchMailboxPage(bench, tagOf(user), { after, bytesMax: 64 * 1_400 })
         const messageIds = page.messages.map(({ messageId }) => messageId)
         await bench.ask({ kind: 'acknowledge', messageIds }, tagOf(user))
         count += messageIds.length
@@ -109,18 +109,18 @@ async function deliveredPerSecond(bench: InProcessNode): Promise<number> {
  * Times one user's fetch of ten messages, at each of the given mailbox sizes.
  * @returns the median for each size, in ms
  */
-async function fetchLatencies(bench: InProcessNode, sizes: readonly number[]): Promise<number[]> {
+async function timeFetchesByMailboxSize(bench: InProcessNode, sizes: readonly number[]): Promise<number[]> {
   const figures: number[] = []
   let waiting = 0
   for (const size of sizes) {
-    await throughput(size - waiting, 256, async (i) => {
-      await bench.ask(sendRequest('user0'), tagOf(1_000 + (i % 500)))
+    await runAndTimeConcurrentJobs(size - waiting, 256, async (i) => {
+      await bench.ask(buildSendRequestBody('user0'), tagOf(1_000 + (i % 500)))
     })
     waiting = size
     const latenciesMs: number[] = []
     for (let i = 0; i < 300; i++) {
       const bytesMax = 10 * 1_400
-      const { ms, value } = await timed(fetchPage(bench, tagOf(0), { after: 0, bytesMax }))
+      const { ms, value } = await timed(fetchMailboxPage(bench, tagOf(0), { after: 0, bytesMax }))
       if (value.messages.length !== 10 || value.waiting !== size) throw new Error('a wrong page')
       latenciesMs.push(ms)
     }
@@ -129,7 +129,7 @@ async function fetchLatencies(bench: InProcessNode, sizes: readonly number[]): P
   return figures
 }
 
-async function fetchPage(
+async function fetchMailboxPage(
   { ask }: InProcessNode,
   tag: SenderTag,
   from: { readonly after: number; readonly bytesMax: number },
@@ -139,10 +139,10 @@ async function fetchPage(
   return answer
 }
 
-async function registerAll({ node, ask }: InProcessNode, claims: readonly Claim[]): Promise<void> {
+async function registerAll({ node, ask }: InProcessNode, claims: readonly RegistrationWithOwner[]): Promise<void> {
   const { federationId, nodeKey } = node
-  await throughput(claims.length, 32, async (user) => {
-    const { owner, registration } = claims[user] as Claim
+  await runAndTimeConcurrentJobs(claims.length, 32, async (user) => {
+    const { owner, registration } = claims[user] as RegistrationWithOwner
     const asked = await ask({ kind: 'challenge', purpose: 'register' }, tagOf(user))
     if (asked.kind !== 'challenge') throw new Error('no challenge')
     const { challenge } = asked
@@ -154,7 +154,7 @@ async function registerAll({ node, ask }: InProcessNode, claims: readonly Claim[
   })
 }
 
-async function logInAll({ node, ask }: InProcessNode, claims: readonly Claim[]): Promise<void> {
+async function logInAll({ node, ask }: InProcessNode, claims: readonly RegistrationWithOwner[]): Promise<void> {
   const { federationId, nodeKey } = node
   for (const [user, { owner }] of claims.entries()) {
     const asked = await ask({ kind: 'challenge', purpose: 'login' }, tagOf(user))

@@ -1,7 +1,7 @@
 /** Runs the local mixnet in a separate process, as users run it. */
 import { join } from 'node:path'
-import { startProgram } from '../cluster/child-program.js'
-import { temporaryFolder } from './temporary-folder.js'
+import { startProgramUntilReady } from '../cluster/child-program.js'
+import { createTemporaryFolder } from './temporary-folder.js'
 
 export interface MixnetProcess {
   readonly apiUrl: string
@@ -14,8 +14,8 @@ export interface MixnetProcess {
  * @param args further options for that command
  */
 export async function startMixnetProcess(...args: string[]): Promise<MixnetProcess> {
-  const folder = temporaryFolder()
-  const child = await startProgram({
+  const folder = createTemporaryFolder()
+  const child = await startProgramUntilReady({
     program: 'rookery-cluster',
     args: ['mixnet', '--api-port', '0', '--json', ...args],
     logFile: join(folder.path, 'mixnet.log'),

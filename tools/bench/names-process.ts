@@ -7,15 +7,15 @@ import { createDriver } from '../../cluster/driver.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { DeferredOverlay } from '../../node/peers/peering.js'
 import { defaultSettings } from '../../node/settings.js'
-import { openStore } from '../../node/store/store.js'
+import { openNameStore } from '../../node/store/store.js'
 import { realTimers } from '../../node/timers.js'
 import { quantile } from './measure.js'
-import { scatterIndex, syntheticName } from './synthetic-names.js'
+import { permuteIndex, syntheticName } from './synthetic-names.js'
 
 const [path = '', countArgument] = process.argv.slice(2)
 const count = Number(countArgument)
 const started = performance.now()
-const store = openStore(path)
+const store = openNameStore(path)
 const [genesis] = store.manifests()
 const nodeKey = genesis?.manifest.members[0]?.nodeKey ?? new Uint8Array()
 const driver = createDriver({
@@ -40,7 +40,7 @@ if (certificates !== count) throw new Error(`${certificates} names`)
 const lookups: number[] = []
 for (let i = 0; i < 50_000; i++) {
   // The order is scattered, so that most names are not cached in memory.
-  const name = syntheticName(scatterIndex(i, count))
+  const name = syntheticName(permuteIndex(i, count))
   const before = performance.now()
   const known = driver.look(name)
   lookups.push(performance.now() - before)

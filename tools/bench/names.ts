@@ -7,21 +7,21 @@ import process from 'node:process'
 import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import type { WrittenCertificate } from '../../cluster/ports.js'
-import { openStore } from '../../node/store/store.js'
+import { openNameStore } from '../../node/store/store.js'
 import { v8Options } from '../../node/v8-options.js'
 import { signBatch } from '../../proto/decisions/votes.js'
 import { hashBytes, signatureBytes } from '../../proto/limits.js'
 import {
   type Certificate,
-  certifiedVote,
+  precommitVoteOf,
   encodeCertificate,
 } from '../../proto/names/certificate.js'
-import { nameSlot, signRegistration } from '../../proto/names/registration.js'
+import { nameSlotId, signRegistration } from '../../proto/names/registration.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import type { EpochFigures } from './epoch-process.js'
-import { type Row, row } from './measure.js'
-import { createStoreWithGenesis, scatterIndex, syntheticName } from './synthetic-names.js'
-import { temporaryFolder } from './temporary-folder.js'
+import { type Row, createResultRow } from './measure.js'
+import { createStoreWithGenesis, permuteIndex, syntheticName } from './synthetic-names.js'
+import { createTemporaryFolder } from './temporary-folder.js'
 
 const nameCount = 1_000_000
 /**
@@ -30,36 +30,36 @@ const nameCount = 1_000_000
 const perCommit = 2_000
 
 export async function benchNames(): Promise<Row[]> {
-  const folder = temporaryFolder()
+  const folder = createTemporaryFolder()
   try {
     const path = join(folder.path, 'names.sqlite')
     const { federationId, nodeKey } = createStoreWithGenesis(path)
     const written = await fillWithSyntheticNames(path, federationId, nodeKey)
     const bytes = statSync(path).size
-    const figures = await runInChildProcess<Figures>('names-process.js', path, String(nameCount))
+    const figures = await runInChildProcess<NameStoreFigures>('names-process.js', path, String(nameCount))
     const change = await runInChildProcess<EpochFigures>('epoch-process.js', path)
     const target = (of: { atMost?: number; atLeast?: number }) =>
       ({ target: { of: 'value', ...of } }) as const
     return [
-      row('Node with 1,000,000 names, stored per second', written, 'per s'),
-      row('  store, a name', bytes / nameCount, 'bytes', target({ atMost: 1_536 })),
-      row('  start', figures.startMs, 'ms'),
-      row('  lookup, p50', figures.lookupP50Ms, 'ms', target({ atMost: 0.1 })),
-      row('  lookup, p99', figures.lookupP99Ms, 'ms'),
-      row('  of it for the names root', figures.rootMs, 'ms'),
-      row('  memory', figures.memoryMiB, 'MiB', target({ atMost: 512 })),
-      row('  change of the epoch, until it votes again', change.changeMs / 1_000, 's'),
-      row('    longest time that a lookup waits', change.waitMs, 'ms', target({ atMost: 500 })),
-      row('    memory', change.memoryMiB, 'MiB', target({ atMost: 512 })),
-      row('    until it stops in the middle of it', change.stopMs, 'ms', target({ atMost: 1_000 })),
-      row('    start after that', change.startMs, 'ms'),
+      createResultRow('Node with 1,000,000 names, stored per second', written, 'per s'),
+      createResultRow('  store, a name', bytes / nameCount, 'bytes', target({ atMost: 1_536 })),
+      createResultRow('  start', figures.startMs, 'ms'),
+      createResultRow('  lookup, p50', figures.lookupP50Ms, 'ms', target({ atMost: 0.1 })),
+      createResultRow('  lookup, p99', figures.lookupP99Ms, 'ms'),
+      createResultRow('  of it for the names root', figures.rootMs, 'ms'),
+      createResultRow('  memory', figures.memoryMiB, 'MiB', target({ atMost: 512 })),
+      createResultRow('  change of the epoch, until it votes again', change.changeMs / 1_000, 's'),
+      createResultRow('    longest time that a lookup waits', change.waitMs, 'ms', target({ atMost: 500 })),
+      createResultRow('    memory', change.memoryMiB, 'MiB', target({ atMost: 512 })),
+      createResultRow('    until it stops in the middle of it', change.stopMs, 'ms', target({ atMost: 1_000 })),
+      createResultRow('    start after that', change.startMs, 'ms'),
     ]
   } finally {
     folder.remove()
   }
 }
 
-interface Figures {
+interface NameStoreFigures {
   readonly startMs: number
   readonly lookupP50Ms: number
   readonly lookupP99Ms: number
@@ -91,15 +91,15 @@ export async function fillWithSyntheticNames(
   nodeKey: Uint8Array,
   count = nameCount,
 ): Promise<number> {
-  const store = openStore(path, { nodeKey })
-  const make = syntheticCertificates(federationId, nodeKey)
+  const store = openNameStore(path, { nodeKey })
+  const make = createCertificateFactory(federationId, nodeKey)
   const nothing = { batchNumbers: [], slots: [], dropped: [], manifests: [], closings: [] }
   let ms = 0
   try {
     for (let from = 0; from < count; from += perCommit) {
       const size = Math.min(perCommit, count - from)
       const certificates = Array.from({ length: size }, (_, i) =>
-        make(syntheticName(scatterIndex(from + i, count))),
+        make(syntheticName(permuteIndex(from + i, count))),
       )
       const started = performance.now()
       store.commit({ ...nothing, evidence: [], certificates }, () => undefined)
@@ -118,7 +118,7 @@ export async function fillWithSyntheticNames(
  * Returns a function that creates certificates shaped like those of four members under load, with batches of 64 votes.
  * It copies one template and overwrites the name and all random fields, so the signatures are not valid.
  */
-export function syntheticCertificates(
+export function createCertificateFactory(
   federationId: Uint8Array,
   nodeKey: Uint8Array,
 ): (name: string) => WrittenCertificate {
@@ -145,7 +145,7 @@ export function syntheticCertificates(
   )
   const bare: Certificate = { registration, epoch: 0, round: 0, precommits: [] }
   const votes = Array.from({ length: 64 }, (_, i) => ({
-    ...certifiedVote(bare),
+    ...precommitVoteOf(bare),
     slot: new Uint8Array(hashBytes).fill(i),
   }))
   const precommits = [0, 1, 2].flatMap((member) => {
@@ -165,7 +165,7 @@ export function syntheticCertificates(
     const encoded = Buffer.from(template)
     encoded.write(name, nameAt)
     for (const at of randomOffsets) randomFillSync(encoded, at, hashBytes)
-    const slot = nameSlot(federationId, name, 0)
+    const slot = nameSlotId(federationId, name, 0)
     const id = Uint8Array.from(
       encoded.subarray(randomOffsets[1], (randomOffsets[1] ?? 0) + hashBytes),
     )

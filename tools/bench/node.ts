@@ -9,9 +9,9 @@ import {
   encodeRequest,
   registerSigningBytes,
 } from '../../proto/requests/requests.js'
-import { makeClaims } from './claims.js'
+import { makeSignedNameClaims } from './claims.js'
 import { type InProcessNode, nextRequestId, startInProcessNode } from './in-process-node.js'
-import { pairedMicroseconds, quantile, type Row, row, throughput } from './measure.js'
+import { timeInterleavedMicroseconds, quantile, type Row, createResultRow, runAndTimeConcurrentJobs } from './measure.js'
 
 const senders = Array.from({ length: 64 }, (_, i) => `sender-${i}` as SenderTag)
 const senderOf = (i: number): SenderTag => senders[i % senders.length] ?? ('sender' as SenderTag)
@@ -23,15 +23,15 @@ export async function benchNode(): Promise<Row[]> {
     const registrations = await registrationsPerSecond(bench, 4_000)
     const lookups = await lookupsPerSecond(bench, 40_000)
     return [
-      row('Node in process, lookups', lookups, 'per s', {
+      createResultRow('Node in process, lookups', lookups, 'per s', {
         target: { of: 'value', atLeast: 20_000 },
       }),
-      row('Node in process, registrations, 256 in flight', registrations.perSecond, 'per s', {
+      createResultRow('Node in process, registrations, 256 in flight', registrations.perSecond, 'per s', {
         beside: { what: 'P-256 verifications with key import per s', value: verifications },
         target: { of: 'ratio', atLeast: 0.2 },
       }),
-      row('  the same, p99', quantile(registrations.latenciesMs, 0.99), 'ms'),
-      row('Memory of an idle route', bytesPerRoute(100_000), 'bytes', {
+      createResultRow('  the same, p99', quantile(registrations.latenciesMs, 0.99), 'ms'),
+      createResultRow('Memory of an idle route', bytesPerRoute(100_000), 'bytes', {
         target: { of: 'value', atMost: (64 * 2 ** 20) / 100_000 },
       }),
     ]
@@ -51,7 +51,7 @@ function importedVerificationUs(): number {
   const signature = createSign('sha256')
     .update(message)
     .sign({ key: privateKey, dsaEncoding: 'ieee-p1363' })
-  const [us = 0] = pairedMicroseconds([
+  const [us = 0] = timeInterleavedMicroseconds([
     () => {
       const key = createPublicKey({ key: jwk, format: 'jwk' })
       verify('sha256', message, { key, dsaEncoding: 'ieee-p1363' }, signature)
@@ -67,8 +67,8 @@ function importedVerificationUs(): number {
 async function registrationsPerSecond({ node, ask }: InProcessNode, count: number) {
   const { federationId, nodeKey } = node
   const register = async (prefix: string, size: number) => {
-    const claims = makeClaims(size, prefix, node)
-    return throughput(size, 256, async (i) => {
+    const claims = makeSignedNameClaims(size, prefix, node)
+    return runAndTimeConcurrentJobs(size, 256, async (i) => {
       const claim = claims[i]
       if (claim === undefined) throw new Error('no claim')
       const { owner, registration } = claim
@@ -95,7 +95,7 @@ async function lookupsPerSecond({ node }: InProcessNode, count: number): Promise
       encodeRequest({ id: nextRequestId(), body: { kind: 'lookup', name: `name${i % 4_000}` } }),
     )
     const answers: Uint8Array[] = []
-    const { perSecond } = await throughput(size, 64, async (i) => {
+    const { perSecond } = await runAndTimeConcurrentJobs(size, 64, async (i) => {
       const answer = await node.handle(requests[i] ?? new Uint8Array(), senderOf(i))
       answers.push(answer ?? new Uint8Array())
     })

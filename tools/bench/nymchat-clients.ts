@@ -2,12 +2,12 @@
 import { randomBytes } from 'node:crypto'
 import type { ClientTransport, TransportEvents } from '../../client/mixnet/transport.js'
 import { nodeP256Signer } from '../../node/keys/signatures.js'
-import { clientFrames, parseNonce, parseReply } from '../../proto/nymchat/frames.js'
+import { clientFrames, parseNonce, parseServerReply } from '../../proto/nymchat/frames.js'
 import { pemOfKey } from '../../proto/nymchat/public-key.js'
-import { signText } from '../../proto/nymchat/signature.js'
+import { signTextAsDerHex } from '../../proto/nymchat/signature.js'
 import { p256PrivateKey } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import { throughput } from './measure.js'
+import { runAndTimeConcurrentJobs } from './measure.js'
 
 /** A figure for each operation: either a count or a rate per second. */
 export interface NymchatRates {
@@ -28,7 +28,7 @@ export async function openNymchatBenchClient(
 ): Promise<NymchatBenchClient> {
   const waiting: ((content: string) => void)[] = []
   const carrier = await open({
-    onFrame: ({ bytes }) => waiting.shift()?.(parseReply(Buffer.from(bytes).toString()).content),
+    onFrame: ({ bytes }) => waiting.shift()?.(parseServerReply(Buffer.from(bytes).toString()).content),
   })
   return {
     async ask(frame) {
@@ -41,19 +41,19 @@ export async function openNymchatBenchClient(
   }
 }
 
-interface Owner {
+interface OwnerKey {
   readonly signer: Signer
   readonly pem: string
 }
 
-function newOwner(): Owner {
+function generateOwnerKey(): OwnerKey {
   const signer = nodeP256Signer(p256PrivateKey(new Uint8Array(randomBytes(48))))
   return { signer, pem: pemOfKey(signer.publicKey) }
 }
 
-async function register(client: NymchatBenchClient, name: string, owner: Owner): Promise<void> {
+async function register(client: NymchatBenchClient, name: string, owner: OwnerKey): Promise<void> {
   const nonce = parseNonce(await client.ask(clientFrames.register(name, owner.pem)))
-  const response = clientFrames.registrationResponse(name, signText(owner.signer, nonce))
+  const response = clientFrames.registrationResponse(name, signTextAsDerHex(owner.signer, nonce))
   const outcome = await client.ask(response)
   if (outcome !== 'success') throw new Error(outcome)
 }
@@ -76,13 +76,13 @@ export async function measureNymchatRates(
     idle.push(client)
   }
   const runRegistrations = (prefix: string, count: number) => {
-    const owners = Array.from({ length: count }, newOwner)
-    return throughput(count, clients.length, (i) =>
-      withIdleClient((client) => register(client, `${prefix}${i}`, owners[i] ?? newOwner())),
+    const owners = Array.from({ length: count }, generateOwnerKey)
+    return runAndTimeConcurrentJobs(count, clients.length, (i) =>
+      withIdleClient((client) => register(client, `${prefix}${i}`, owners[i] ?? generateOwnerKey())),
     )
   }
   const runLookups = (count: number) =>
-    throughput(count, clients.length * lookupsAtOnce, (i) =>
+    runAndTimeConcurrentJobs(count, clients.length * lookupsAtOnce, (i) =>
       withIdleClient(async (client) => {
         const content = await client.ask(clientFrames.query(`name${i % counts.registrations}`))
         if (!content.includes('PUBLIC KEY')) throw new Error(content)

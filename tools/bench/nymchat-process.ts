@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net'
 import process from 'node:process'
 import { WebSocketServer } from 'ws'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
-import { createApplication } from '../nym-client/application.js'
+import { serveApplicationSocket } from '../nym-client/application.js'
 import { IncomingQueue } from '../nym-client/incoming-queue.js'
 import {
   measureNymchatRates,
@@ -30,10 +30,10 @@ const network = createMemoryNetwork()
 const postbox = new IncomingQueue()
 const transport = await network.open({ onFrame: (frame) => postbox.put(frame) })
 const websockets = new WebSocketServer({ host: '127.0.0.1', port: 0 })
-websockets.on('connection', (websocket) => createApplication(websocket, transport, postbox))
+websockets.on('connection', (websocket) => serveApplicationSocket(websocket, transport, postbox))
 await once(websockets, 'listening')
 
-async function measure({ server, clients: count, counts }: MeasureRequest): Promise<NymchatRates> {
+async function openClientsAndMeasureRates({ server, clients: count, counts }: MeasureRequest): Promise<NymchatRates> {
   const open = () => openNymchatBenchClient(server, (events) => network.open(events))
   const clients = await Promise.all(Array.from({ length: count }, open))
   return measureNymchatRates(clients, counts, 1)
@@ -44,7 +44,7 @@ function sendToParent(message: StandInMessage): void {
 }
 
 process.on('message', (request: MeasureRequest) => {
-  measure(request).then(
+  openClientsAndMeasureRates(request).then(
     (rates) => sendToParent({ rates }),
     (error: unknown) => sendToParent({ error: String(error) }),
   )

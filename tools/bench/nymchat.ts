@@ -16,7 +16,7 @@ import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { startLocalNode } from '../cluster/local-node.js'
 import { startInProcessNode } from './in-process-node.js'
-import { type Row, row } from './measure.js'
+import { type Row, createResultRow } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
 import {
   measureNymchatRates,
@@ -24,7 +24,7 @@ import {
   openNymchatBenchClient,
 } from './nymchat-clients.js'
 import type { MeasureRequest, StandInMessage } from './nymchat-process.js'
-import { temporaryFolder } from './temporary-folder.js'
+import { createTemporaryFolder } from './temporary-folder.js'
 
 const program = fileURLToPath(new URL('nymchat-process.js', import.meta.url))
 
@@ -39,21 +39,21 @@ export async function benchNymchat(): Promise<Row[]> {
     beside: { what: 'per s, the real server at its best', value: realServer[what] },
   })
   return [
-    row('nymCHAT lookups, websocket, no mixnet, 256 clients', standIn.lookups, 'per s', {
+    createResultRow('nymCHAT lookups, websocket, no mixnet, 256 clients', standIn.lookups, 'per s', {
       ...beside('lookups'),
       target,
     }),
-    row('nymCHAT registrations, the same, no proof of work', standIn.registrations, 'per s', {
+    createResultRow('nymCHAT registrations, the same, no proof of work', standIn.registrations, 'per s', {
       ...beside('registrations'),
       target,
     }),
-    row(
+    createResultRow(
       'nymCHAT lookups, local mixnet, 2 clients, 8 each',
       mixnet.lookups,
       'per s',
       beside('lookups'),
     ),
-    row(
+    createResultRow(
       'nymCHAT registrations, the same, no proof of work',
       mixnet.registrations,
       'per s',
@@ -67,12 +67,12 @@ async function measureThroughMemory(): Promise<NymchatRates> {
   const killAtExit = () => standIn.kill('SIGKILL')
   process.once('exit', killAtExit)
   try {
-    const { url } = await expectMessage(standIn, 'url')
+    const { url } = await waitForChildMessageWith(standIn, 'url')
     const bench = await startInProcessNode((events) => openNymClientTransport({ url }, events))
     try {
       const counts = { lookups: 10_000, registrations: 2_000 }
       standIn.send({ server: bench.node.address, clients: 256, counts } satisfies MeasureRequest)
-      return (await expectMessage(standIn, 'rates')).rates
+      return (await waitForChildMessageWith(standIn, 'rates')).rates
     } finally {
       await bench.close()
     }
@@ -88,7 +88,7 @@ type MessageWith<What extends string> = Extract<StandInMessage, Readonly<Record<
  * Waits for the stand-in's next message, which must have the field `what`.
  * @throws Error if a different message arrives, or the process ends
  */
-async function expectMessage<What extends 'url' | 'rates'>(
+async function waitForChildMessageWith<What extends 'url' | 'rates'>(
   standIn: ChildProcess,
   what: What,
 ): Promise<MessageWith<What>> {
@@ -101,7 +101,7 @@ async function expectMessage<What extends 'url' | 'rates'>(
 async function measureThroughMixnet(): Promise<NymchatRates> {
   const closers: (() => Promise<void> | void)[] = []
   try {
-    const folder = temporaryFolder()
+    const folder = createTemporaryFolder()
     closers.push(() => folder.remove())
     const { apiUrl, stop } = await startMixnetProcess('--mean-delay-ms', '0')
     closers.push(stop)

@@ -8,10 +8,10 @@ import { cpSync } from 'node:fs'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { dataPaths } from '../../node/keys/data-directory.js'
-import { createProcessCluster, until } from './cluster-processes.js'
-import { type Row, row } from './measure.js'
+import { createProcessCluster, pollUntil } from './cluster-processes.js'
+import { type Row, createResultRow } from './measure.js'
 import { createSignedNames } from './signed-names.js'
-import { temporaryFolder } from './temporary-folder.js'
+import { createTemporaryFolder } from './temporary-folder.js'
 
 /**
  * The number of records. A node's one-time costs (its connection and its verification threads) are spread over them.
@@ -24,7 +24,7 @@ export async function benchOrbitDb(): Promise<Row[]> {
   if (theirs === undefined) return []
   const ours = await mirrorPerSecond()
   return [
-    row(`${records} names to a mirror that comes late`, ours, 'per s', {
+    createResultRow(`${records} names to a mirror that comes late`, ours, 'per s', {
       beside: { what: 'records per s of OrbitDB to a late replica', value: theirs },
       target: { of: 'ratio', atLeast: 10 },
     }),
@@ -33,7 +33,7 @@ export async function benchOrbitDb(): Promise<Row[]> {
 
 /** Returns the records per second that OrbitDB replicates, or undefined if its packages cannot be installed. */
 function orbitDbPerSecond(): number | undefined {
-  const folder = temporaryFolder()
+  const folder = createTemporaryFolder()
   try {
     cpSync(source, folder.path, { recursive: true })
     const run = (command: string, args: string[]) =>
@@ -69,7 +69,7 @@ async function mirrorPerSecond(): Promise<number> {
     await cluster.startAll()
     const mirror = await cluster.follow()
     const started = performance.now()
-    await until(async () => (await mirror.ask('status', {})).certificates === records, {
+    await pollUntil(async () => (await mirror.ask('status', {})).certificates === records, {
       everyMs: 20,
     })
     return records / ((performance.now() - started) / 1_000)

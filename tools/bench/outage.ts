@@ -1,15 +1,15 @@
 /** Times a user's commands while one home node is down. A command that needs no home node must not wait for one. */
 import { join } from 'node:path'
 import { Cluster } from '../cluster/cluster.js'
-import { type Newcomer, openNewcomer, registeredHomeNodesOf } from '../people/newcomer.js'
-import { type Row, row } from './measure.js'
-import { temporaryFolder } from './temporary-folder.js'
+import { type CommandLineUser, initCommandLineUser, registeredHomeNodesOf } from '../people/newcomer.js'
+import { type Row, createResultRow } from './measure.js'
+import { createTemporaryFolder } from './temporary-folder.js'
 
 const members = 4
 const secondsMax = 10
 
 export async function benchOutage(): Promise<Row[]> {
-  const folder = temporaryFolder()
+  const folder = createTemporaryFolder()
   const cluster = await Cluster.open({
     directory: join(folder.path, 'c'),
     wishes: { members },
@@ -22,7 +22,7 @@ export async function benchOutage(): Promise<Row[]> {
     await cluster.startAll()
     const { invite = '', apiUrls: apiUrl } = cluster
     const registerUser = async (name: string) => {
-      const newcomer = await openNewcomer({ name, invite, apiUrl, folder: join(folder.path, name) })
+      const newcomer = await initCommandLineUser({ name, invite, apiUrl, folder: join(folder.path, name) })
       return { newcomer, homes: registeredHomeNodesOf(await newcomer.expect(0, 'register', name)) }
     }
     const [ann, jon, eve] = [
@@ -49,7 +49,7 @@ export async function benchOutage(): Promise<Row[]> {
     await dead?.kill()
     const times = await timeCommands(ann.newcomer, commands)
     return commands.map(({ what }, i) =>
-      row(`${what}, one home node dead`, times[i] ?? Number.NaN, 's', {
+      createResultRow(`${what}, one home node dead`, times[i] ?? Number.NaN, 's', {
         beside: { what: 's while all are alive', value: alive[i] ?? Number.NaN },
         target: { of: 'value', atMost: secondsMax },
       }),
@@ -65,7 +65,7 @@ export async function benchOutage(): Promise<Row[]> {
  * @returns the duration of each in seconds, including the start and exit of its process
  */
 async function timeCommands(
-  newcomer: Newcomer,
+  newcomer: CommandLineUser,
   commands: readonly { readonly words: readonly string[] }[],
 ): Promise<number[]> {
   const seconds: number[] = []

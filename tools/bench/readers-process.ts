@@ -10,7 +10,7 @@ import type { AttachedFile } from '../../client/messaging/content/attached-file.
 import { ChunkFetcher } from '../../client/messaging/files/chunk-fetcher.js'
 import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { throughput } from './measure.js'
+import { runAndTimeConcurrentJobs } from './measure.js'
 
 export interface ReadersRequest {
   readonly invite: string
@@ -35,7 +35,7 @@ async function download(client: Client, file: AttachedFile): Promise<void> {
     others: async () => [],
     onWaiting: () => {},
   })
-  await throughput(
+  await runAndTimeConcurrentJobs(
     file.pieces,
     chunksAtOnce,
     async (number) => void (await downloader.take(number)),

@@ -3,12 +3,12 @@
  * blocks (SURBs) in WASM memory, which the node's own heap figures do not include.
  */
 import { BroadcastChannel, Worker } from 'node:worker_threads'
-import { clientOverride } from '../../client/mixnet/client-override.js'
+import { buildNymConfigOverride } from '../../client/mixnet/client-override.js'
 import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { localAckWaitMs } from '../../client/mixnet/settings.js'
 import type { FromWorker, WorkerStart } from '../../client/mixnet/worker-messages.js'
 import { replyBlocksKept } from '../../proto/limits.js'
-import { type Row, row } from './measure.js'
+import { type Row, createResultRow } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
 
 /** The number of users who log in before the measurement, so that the client's one-time allocations are not counted. */
@@ -30,7 +30,7 @@ export async function benchReplyBlocks(): Promise<Row[]> {
     try {
       const { bytes, users } = await bytesPerUser(mixnet.apiUrl, answerer)
       const what = `  beside it, in the Nym client: ${replyBlocksKept} SURBs each, of ${users} users`
-      return [row(what, bytes, 'bytes')]
+      return [createResultRow(what, bytes, 'bytes')]
     } finally {
       await answerer.close()
     }
@@ -47,7 +47,7 @@ async function bytesPerUser(apiUrl: string, answerer: MeasuredClient) {
     const last = answerer.tags.size + usersMax
     let next = answerer.tags.size
     const logInLoop = async () => {
-      while (next < last && performance.now() < untilMs) await logIn(apiUrl, answerer, next++)
+      while (next < last && performance.now() < untilMs) await sendLoginReplyBlocks(apiUrl, answerer, next++)
     }
     await Promise.all(Array.from({ length: concurrentLogins }, logInLoop))
     return answerer.memoryBytes()
@@ -59,7 +59,7 @@ async function bytesPerUser(apiUrl: string, answerer: MeasuredClient) {
 }
 
 /** Sends as many reply blocks as a login would, and disconnects. The node's Nym client keeps the reply blocks. */
-async function logIn(apiUrl: string, answerer: MeasuredClient, user: number): Promise<void> {
+async function sendLoginReplyBlocks(apiUrl: string, answerer: MeasuredClient, user: number): Promise<void> {
   const asker = await openNymWasmTransport({ apiUrl, ...tuning }, { onFrame() {} })
   const received = answerer.hears(user)
   await asker.send(answerer.address, new Uint8Array(200).fill(user), replyBlocksKept)
@@ -80,7 +80,7 @@ async function openMeasuredClient(apiUrl: string) {
     attempt: 0,
     identity: undefined,
     isForgotten: false,
-    clientOverride: clientOverride(tuning, { isUser: false }),
+    clientOverride: buildNymConfigOverride(tuning, { isUser: false }),
   }
   const worker = new Worker(new URL('./measured-nym-worker.js', import.meta.url), {
     workerData: { start },

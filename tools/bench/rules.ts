@@ -9,12 +9,12 @@ import {
   valueOfClaim,
 } from '../../cluster/rules/slot.js'
 import { openSlot } from '../../cluster/rules/slot-opening.js'
-import { step } from '../../cluster/rules/step.js'
-import { faultsTolerated, quorumOf } from '../../proto/decisions/quorum.js'
+import { applyInputAndRules } from '../../cluster/rules/step.js'
+import { faultsTolerated, quorumSizeOf } from '../../proto/decisions/quorum.js'
 import type { VoteProof } from '../../proto/decisions/votes.js'
-import { verified } from '../../proto/signatures/signatures.js'
-import { makeClaims } from './claims.js'
-import { quantile, type Row, row } from './measure.js'
+import { markAsVerified } from '../../proto/signatures/signatures.js'
+import { makeSignedNameClaims } from './claims.js'
+import { quantile, type Row, createResultRow } from './measure.js'
 
 const members = 4
 const slots = 2_000
@@ -30,7 +30,7 @@ const context: StepContext = {
   epoch: {
     number: 0,
     members,
-    quorum: quorumOf(members),
+    quorum: quorumSizeOf(members),
     faults: faultsTolerated(members),
     self: 0,
     votes: true,
@@ -39,30 +39,30 @@ const context: StepContext = {
   isTimely: () => true,
 }
 
-export async function benchRules(): Promise<Row[]> {
-  const claims = makeClaims(slots, 'bench', {
+export async function benchConsensusRules(): Promise<Row[]> {
+  const claims = makeSignedNameClaims(slots, 'bench', {
     federationId: randomBytes(32),
     nodeKey: randomBytes(32),
   })
   const scripts = claims.map(({ registration }): SlotScript => {
-    const claim = verified({ kind: 'registration', registration } as const)
-    return { claim, inputs: [...votesFor(claim, 'prevote'), ...votesFor(claim, 'precommit')] }
+    const claim = markAsVerified({ kind: 'registration', registration } as const)
+    return { claim, inputs: [...voteInputsFromAllMembers(claim, 'prevote'), ...voteInputsFromAllMembers(claim, 'precommit')] }
   })
   const perSecond: number[] = []
   for (let round = -2; round < rounds; round++) {
     const started = process.hrtime.bigint()
-    for (const script of scripts) decide(script)
+    for (const script of scripts) feedSlotUntilDecided(script)
     const elapsedNs = Number(process.hrtime.bigint() - started)
     if (round >= 0) perSecond.push((slots / elapsedNs) * 1e9)
   }
   return [
-    row('Rules alone, uncontested slots, per member', quantile(perSecond, 0.5), '/s', {
+    createResultRow('Rules alone, uncontested slots, per member', quantile(perSecond, 0.5), '/s', {
       target: { of: 'value', atLeast: 20_000 },
     }),
   ]
 }
 
-function votesFor(claim: SlotScript['claim'], phase: KnownVote['phase']): SlotInput[] {
+function voteInputsFromAllMembers(claim: SlotScript['claim'], phase: KnownVote['phase']): SlotInput[] {
   return Array.from({ length: members }, (_, member) => {
     const proof: VoteProof = {
       member,
@@ -81,10 +81,10 @@ function votesFor(claim: SlotScript['claim'], phase: KnownVote['phase']): SlotIn
  * Feeds the inputs to a new slot until it is decided.
  * @throws Error if the slot is not decided, because the measurement would then be meaningless
  */
-function decide({ claim, inputs }: SlotScript): void {
-  let slot: Slot = step(openSlot(claim, 0), { kind: 'wake' }, context).slot
+function feedSlotUntilDecided({ claim, inputs }: SlotScript): void {
+  let slot: Slot = applyInputAndRules(openSlot(claim, 0), { kind: 'wake' }, context).slot
   for (const input of inputs) {
-    const output = step(slot, input, context)
+    const output = applyInputAndRules(slot, input, context)
     if (output.decided !== undefined) return
     slot = output.slot
   }

@@ -3,9 +3,9 @@ import { randomBytes } from 'node:crypto'
 import { SecretKey } from '@chainsafe/blst'
 import { nodeEd25519Signer, nodeP256Signer } from '../../node/keys/signatures.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { quorumOf } from '../../proto/decisions/quorum.js'
+import { quorumSizeOf } from '../../proto/decisions/quorum.js'
 import {
-  approve,
+  signManifestApproval,
   type CertifiedManifest,
   decodeManifest,
   encodeManifest,
@@ -15,14 +15,14 @@ import {
   type Ballot,
   ballotId,
   ballotListSigningBytes,
-  makeBallot,
-  ticketMessage,
+  signBallot,
+  ticketBytesToBlindSign,
 } from '../../proto/polls/ballot.js'
-import { type BlindSigner, blindSigner, proveKey } from '../../proto/polls/blind-signatures.js'
+import { type BlindSigner, blindSignerFromSeeds, proveKeyPossession } from '../../proto/polls/blind-signatures.js'
 import {
   encodePollFile,
   encodePollHead,
-  keyContext,
+  keyProofContext,
   type PollFile,
   pollKeySigningBytes,
   pollSigningBytes,
@@ -32,7 +32,7 @@ import { p256PrivateKey } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 
 export const pollMembers = 4
-export const pollQuorum = quorumOf(pollMembers)
+export const pollQuorum = quorumSizeOf(pollMembers)
 
 const groupOrder = BigInt('0x73eda753299d7d483339d80809a1d80553bda402fffe5bfeffffffff00000001')
 const day = 20_800
@@ -46,9 +46,9 @@ export interface SamplePoll {
 
 export const seedBytes = (length: number): Uint8Array => new Uint8Array(randomBytes(length))
 
-export function samplePoll(): SamplePoll {
+export function createSamplePoll(): SamplePoll {
   const nodes = Array.from({ length: pollMembers }, () => nodeEd25519Signer(seedBytes(32)))
-  const genesis = genesisOf(nodes)
+  const genesis = createGenesisManifest(nodes)
   const organiser = nodeP256Signer(p256PrivateKey(seedBytes(48)))
   const head = encodePollHead({
     federationId: genesis.manifest.federationId,
@@ -63,10 +63,10 @@ export function samplePoll(): SamplePoll {
     ageDays: 7,
     random: seedBytes(32),
   })
-  const signers = nodes.map(() => blindSigner(seedBytes(48)))
+  const signers = nodes.map(() => blindSignerFromSeeds(seedBytes(48)))
   const members = signers.map((signer, member) => {
     const { publicKey: key } = signer
-    const proof = proveKey(signer, keyContext(head, 0), seedBytes(48))
+    const proof = proveKeyPossession(signer, keyProofContext(head, 0), seedBytes(48))
     const signature = nodes[member]?.sign(pollKeySigningBytes(head, 0, { key, proof }))
     return { member, keys: [{ key, proof, signature: signature ?? new Uint8Array() }] }
   })
@@ -76,7 +76,7 @@ export function samplePoll(): SamplePoll {
     file,
     signers,
     result(count) {
-      const ballots = ballotsFor(file, signers, count)
+      const ballots = createValidBallots(file, signers, count)
       const ids = ballots.map(ballotId)
       const lists = nodes.map((node, member) => {
         return { member, ids, signature: node.sign(ballotListSigningBytes(file, ids)) }
@@ -86,7 +86,7 @@ export function samplePoll(): SamplePoll {
   }
 }
 
-function genesisOf(nodes: readonly Signer[]): CertifiedManifest {
+function createGenesisManifest(nodes: readonly Signer[]): CertifiedManifest {
   const bytes = encodeManifest({
     epoch: 0,
     members: nodes.map(({ publicKey }, i) => ({
@@ -98,7 +98,7 @@ function genesisOf(nodes: readonly Signer[]): CertifiedManifest {
     random: seedBytes(32),
   })
   const manifest = decodeManifest(bytes)
-  const approvals = nodes.map((node, i) => approve(manifest.federationId, bytes, i, node))
+  const approvals = nodes.map((node, i) => signManifestApproval(manifest.federationId, bytes, i, node))
   return { manifest, approvals, round: 0, precommits: [] }
 }
 
@@ -106,16 +106,16 @@ function genesisOf(nodes: readonly Signer[]): CertifiedManifest {
  * Creates `count` valid ballots, sorted by id. A ticket is an ordinary signature under the sum of the members' secrets,
  * so it is signed directly here, without the cost of blinding.
  */
-function ballotsFor(file: PollFile, signers: readonly BlindSigner[], count: number): Ballot[] {
+function createValidBallots(file: PollFile, signers: readonly BlindSigner[], count: number): Ballot[] {
   const quorum = signers.slice(0, pollQuorum)
   const sum = quorum.reduce((before, { secret }) => (before + secret) % groupOrder, 0n)
   const secret = SecretKey.fromHex(sum.toString(16).padStart(64, '0'))
   const ballots = Array.from({ length: count }, (_, i) => {
     const own = nodeEd25519Signer(seedBytes(32))
-    const message = ticketMessage(file, { key: own.publicKey, day: 0 })
+    const message = ticketBytesToBlindSign(file, { key: own.publicKey, day: 0 })
     const signature = secret.sign(message).toBytes()
     const ticket = { key: own.publicKey, day: 0, signers: quorum.map((_, member) => member) }
-    return makeBallot(file, { ...ticket, signature }, i % 2, own)
+    return signBallot(file, { ...ticket, signature }, i % 2, own)
   })
   const byId = new Map(ballots.map((one) => [bytesToHex(ballotId(one)), one]))
   return [...byId].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, one]) => one)

@@ -7,10 +7,10 @@ import { type Client, connect } from '../../client/core/connect.js'
 import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { startLocalNode } from '../cluster/local-node.js'
-import { quantile, type Row, row, throughput } from './measure.js'
+import { quantile, type Row, createResultRow, runAndTimeConcurrentJobs } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
-import { benchShaping } from './shaping.js'
-import { temporaryFolder } from './temporary-folder.js'
+import { benchTrafficShaping } from './shaping.js'
+import { createTemporaryFolder } from './temporary-folder.js'
 import { measureBareRoundTrips } from './transport.js'
 
 /**
@@ -18,36 +18,36 @@ import { measureBareRoundTrips } from './transport.js'
  */
 const registeredNames = Array.from({ length: 16 }, (_, i) => `held-${i}`)
 
-export async function benchService(): Promise<Row[]> {
-  const undelayed = await withService(0, async (open, apiUrl) => {
+export async function benchNameServiceOverMixnet(): Promise<Row[]> {
+  const undelayed = await withMixnetAndNode(0, async (open, apiUrl) => {
     const bare = await measureBareRoundTrips(apiUrl, 400, 8)
     const clients = await Promise.all([open(), open()])
     for (const name of registeredNames) await clients[0]?.register(name)
     const alone = await measureLookups(clients.slice(0, 1), 60, 1)
     const crowd = await measureLookups(clients, 400, 8)
-    const registrations = await throughput(60, 8, async (i) => {
+    const registrations = await runAndTimeConcurrentJobs(60, 8, async (i) => {
       await clients[i % clients.length]?.register(`bench-${i}`)
     })
     return { bare, alone, crowd, registrations }
   })
-  const delayed = await withService(15, async (open) => {
+  const delayed = await withMixnetAndNode(15, async (open) => {
     const client = await open()
     for (const name of registeredNames) await client.register(name)
     return measureLookups([client], 40, 1)
   })
-  const shaping = await benchShaping()
+  const shaping = await benchTrafficShaping()
   return [
-    row('Lookup through the mixnet, no mix delay, p50', undelayed.alone.p50, 'ms', {
+    createResultRow('Lookup through the mixnet, no mix delay, p50', undelayed.alone.p50, 'ms', {
       target: { of: 'value', atMost: 25 },
     }),
-    row('Lookup through the mixnet, 15 ms a hop, p50', delayed.p50, 'ms', {
+    createResultRow('Lookup through the mixnet, 15 ms a hop, p50', delayed.p50, 'ms', {
       target: { of: 'value', atMost: 200 },
     }),
-    row('Lookups through one node, 2 clients', undelayed.crowd.perSecond, 'per s', {
+    createResultRow('Lookups through one node, 2 clients', undelayed.crowd.perSecond, 'per s', {
       beside: { what: 'bare exchanges per s of the SDK on this mixnet', value: undelayed.bare },
       target: { of: 'value', atLeast: 100 },
     }),
-    row('Registrations through one node, 2 clients', undelayed.registrations.perSecond, 'per s'),
+    createResultRow('Registrations through one node, 2 clients', undelayed.registrations.perSecond, 'per s'),
     shaping,
   ]
 }
@@ -57,13 +57,13 @@ type Open = () => Promise<Client>
 /**
  * Starts a mixnet and a node that requires no proof of work, and calls `measure` with a function that opens clients.
  */
-async function withService<Figures>(
+async function withMixnetAndNode<Figures>(
   hopDelayMs: number,
   measure: (open: Open, apiUrl: string) => Promise<Figures>,
 ): Promise<Figures> {
   const closers: (() => Promise<void> | void)[] = []
   try {
-    const folder = temporaryFolder()
+    const folder = createTemporaryFolder()
     closers.push(() => folder.remove())
     const mixnet = await startMixnetProcess(...(hopDelayMs === 0 ? ['--mean-delay-ms', '0'] : []))
     closers.push(() => mixnet.stop())
@@ -95,7 +95,7 @@ async function withService<Figures>(
 /** Times lookups, each verified by its client, after a warm-up of a tenth of `count`. */
 async function measureLookups(clients: readonly Client[], count: number, concurrency: number) {
   const runLookups = (size: number) =>
-    throughput(size, concurrency, async (i) => {
+    runAndTimeConcurrentJobs(size, concurrency, async (i) => {
       const found = await clients[i % clients.length]?.lookup(
         registeredNames[i % registeredNames.length] ?? '',
       )

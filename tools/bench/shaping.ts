@@ -6,7 +6,7 @@ import { type Client, connect } from '../../client/core/connect.js'
 import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { startInProcessNode } from './in-process-node.js'
-import { type Row, row } from './measure.js'
+import { type Row, createResultRow } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
 
 const clientsCount = 6
@@ -22,10 +22,10 @@ const measuringMs = 20_000
 /** The warm-up time. A client that has just connected has sent a burst of packets. */
 const warmUpMs = 10_000
 
-export async function benchShaping(): Promise<Row> {
+export async function benchTrafficShaping(): Promise<Row> {
   const unshaped = await lookupsPerSecond(false)
   const shaped = await lookupsPerSecond(true)
-  return row('Lookups of 6 clients with an even flow, a tenth as fast', unshaped, 'per s', {
+  return createResultRow('Lookups of 6 clients with an even flow, a tenth as fast', unshaped, 'per s', {
     beside: { what: 'per s by a node with the SDK’s default shaping', value: shaped },
     target: { of: 'ratio', atLeast: 3 },
   })
@@ -49,8 +49,8 @@ async function lookupsPerSecond(coverTraffic: boolean): Promise<number> {
       clients.push(client)
       await client.register(`client-${i}`)
     }
-    await countLookups(clients, warmUpMs)
-    return (await countLookups(clients, measuringMs)) / (measuringMs / 1_000)
+    await countLookupsAnsweredWithin(clients, warmUpMs)
+    return (await countLookupsAnsweredWithin(clients, measuringMs)) / (measuringMs / 1_000)
   } finally {
     await Promise.all(clients.map((client) => client.close()))
     await node.close()
@@ -62,7 +62,7 @@ async function lookupsPerSecond(coverTraffic: boolean): Promise<number> {
  * Counts the lookups answered within `ms`. A lookup still in flight at the end counts by the fraction that fell within
  * that time.
  */
-async function countLookups(clients: readonly Client[], ms: number): Promise<number> {
+async function countLookupsAnsweredWithin(clients: readonly Client[], ms: number): Promise<number> {
   const untilMs = performance.now() + ms
   const counts = clients.map(async (client, i) => {
     let count = 0

@@ -1,14 +1,14 @@
 /** Creates certified names as members decide them under load: in batches of 48 votes, with real signatures. */
 
 import { dataPaths } from '../../node/keys/data-directory.js'
-import { openStores } from '../../node/open-stores.js'
+import { lockDirectoryAndOpenStores } from '../../node/open-stores.js'
 import { defaultSettings } from '../../node/settings.js'
-import { Shutdown } from '../../node/shutdown.js'
-import { openStore } from '../../node/store/store.js'
+import { ShutdownSequence } from '../../node/shutdown.js'
+import { openNameStore } from '../../node/store/store.js'
 import { signBatch } from '../../proto/decisions/votes.js'
-import { certifiedVote, encodeCertificate } from '../../proto/names/certificate.js'
+import { precommitVoteOf, encodeCertificate } from '../../proto/names/certificate.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import { makeClaims } from './claims.js'
+import { makeSignedNameClaims } from './claims.js'
 
 const batchSize = 48
 const noWrites = {
@@ -37,9 +37,9 @@ export interface SignedNames {
  */
 export async function createSignedNames(directories: readonly string[]): Promise<SignedNames> {
   const signers: Signer[] = []
-  const shutdown = new Shutdown()
+  const shutdown = new ShutdownSequence()
   const [first] = directories.map((directory) => {
-    const data = openStores(dataPaths(directory), defaultSettings, shutdown)
+    const data = lockDirectoryAndOpenStores(dataPaths(directory), defaultSettings, shutdown)
     const signer = data.votingKeys.signer(0)
     if (signer !== undefined) signers.push(signer)
     return data.federation
@@ -50,14 +50,14 @@ export async function createSignedNames(directories: readonly string[]): Promise
   let batchNumber = 0
   let certificateBytes = 0
 
-  function nextBatch(count: number) {
+  function createNextCertificateBatch(count: number) {
     batchNumber += 1
-    const claims = makeClaims(count, `name${batchNumber}x`, target)
+    const claims = makeSignedNameClaims(count, `name${batchNumber}x`, target)
     const bare = claims.map(({ registration }) => {
       return { registration, epoch: 0, round: 0, precommits: [] }
     })
     const proofs = signers.map((signer, member) => {
-      return signBatch(bare.map(certifiedVote), member, batchNumber, signer).proofs
+      return signBatch(bare.map(precommitVoteOf), member, batchNumber, signer).proofs
     })
     return bare.map((one, i) => {
       const certificate = { ...one, precommits: proofs.flatMap((ofMember) => ofMember[i] ?? []) }
@@ -67,9 +67,9 @@ export async function createSignedNames(directories: readonly string[]): Promise
 
   return {
     fill(path, count) {
-      const store = openStore(path)
+      const store = openNameStore(path)
       for (let left = count; left > 0; left -= batchSize) {
-        const certificates = nextBatch(Math.min(left, batchSize))
+        const certificates = createNextCertificateBatch(Math.min(left, batchSize))
         const [one] = certificates
         if (one !== undefined) certificateBytes = encodeCertificate(one.certificate).length
         store.commit({ ...noWrites, certificates }, () => undefined)
@@ -77,7 +77,7 @@ export async function createSignedNames(directories: readonly string[]): Promise
       store.close()
     },
     own(member, path) {
-      const store = openStore(path)
+      const store = openNameStore(path)
       const batchNumbers = [{ epoch: 0, member, number: batchNumber, vote: undefined }]
       store.commit({ ...noWrites, batchNumbers }, () => undefined)
       store.close()

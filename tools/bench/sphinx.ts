@@ -8,7 +8,7 @@ import {
   importPrivateKey,
   importPublicKey,
 } from '../localnet/sphinx/keys.js'
-import { pairedMicroseconds, type Row, row } from './measure.js'
+import { timeInterleavedMicroseconds, type Row, createResultRow } from './measure.js'
 
 export async function benchSphinx(): Promise<Row[]> {
   const pairs = Array.from({ length: 4 }, generateEncryptionKeyPair)
@@ -42,17 +42,17 @@ export async function benchSphinx(): Promise<Row[]> {
     diffieHellman({ privateKey: first.privateKey, publicKey })
     diffieHellman({ privateKey: importPrivateKey(scalar), publicKey })
   }
-  const [regularUs = 0, ackUs = 0, floorUs = 0] = pairedMicroseconds([
+  const [regularUs = 0, ackUs = 0, floorUs = 0] = timeInterleavedMicroseconds([
     () => processHop(first.privateKey, regular),
     () => processHop(first.privateKey, ack),
     floor,
   ])
   const beside = { what: 'us: two X25519, one private and one public JWK import', value: floorUs }
   return [
-    row('Sphinx, forward hop, regular packet', regularUs, 'us', {
+    createResultRow('Sphinx, forward hop, regular packet', regularUs, 'us', {
       beside,
       target: { of: 'ratio', atMost: 2.2 },
     }),
-    row('Sphinx, forward hop, ack', ackUs, 'us', { beside }),
+    createResultRow('Sphinx, forward hop, ack', ackUs, 'us', { beside }),
   ]
 }

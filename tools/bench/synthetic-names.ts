@@ -1,14 +1,14 @@
 /** Synthetic names, keys and manifests for the store of a federation with four members. */
 import { createHash } from 'node:crypto'
 import { nodeEd25519Signer } from '../../node/keys/signatures.js'
-import { openStore } from '../../node/store/store.js'
+import { openNameStore } from '../../node/store/store.js'
 import { signBatch } from '../../proto/decisions/votes.js'
 import {
-  approve,
+  signManifestApproval,
   type CertifiedManifest,
   decodeManifest,
   encodeManifest,
-  manifestSlot,
+  manifestSlotId,
 } from '../../proto/members/manifest.js'
 import { defaultNameGrammar } from '../../proto/names/names.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
@@ -22,22 +22,22 @@ export function syntheticName(index: number): string {
 }
 
 /** Maps an index to a scattered one. If `count` is a round number, each index below it occurs exactly once. */
-export function scatterIndex(index: number, count: number): number {
+export function permuteIndex(index: number, count: number): number {
   return (index * 618_033) % count
 }
 
 export const memberIndexes = [0, 1, 2, 3] as const
 
 /** Derives a key from a label, so that every process gets the same one. These keys are not secret. */
-function signerOf(label: string): Signer {
+function deriveSignerFromLabel(label: string): Signer {
   return nodeEd25519Signer(createHash('sha256').update(label).digest())
 }
 
-export const nodeSignerOf = (member: number) => signerOf(`node ${member}`)
+export const nodeSignerOf = (member: number) => deriveSignerFromLabel(`node ${member}`)
 export const votingSignerOf = (member: number, epoch: number) =>
-  signerOf(`voting ${member} of ${epoch}`)
+  deriveSignerFromLabel(`voting ${member} of ${epoch}`)
 
-function membersIn(epoch: number) {
+function manifestMembersOfEpoch(epoch: number) {
   return memberIndexes.map((member) => ({
     nodeKey: nodeSignerOf(member).publicKey,
     multiaddrs: [],
@@ -53,11 +53,11 @@ export function createStoreWithGenesis(path: string): {
   readonly nodeKey: Uint8Array
 } {
   const random = new Uint8Array(32).fill(1)
-  const bytes = encodeManifest({ epoch: 0, members: membersIn(0), policy, random })
+  const bytes = encodeManifest({ epoch: 0, members: manifestMembersOfEpoch(0), policy, random })
   const manifest = decodeManifest(bytes)
   const { federationId } = manifest
-  const approvals = memberIndexes.map((i) => approve(federationId, bytes, i, nodeSignerOf(i)))
-  const store = openStore(path)
+  const approvals = memberIndexes.map((i) => signManifestApproval(federationId, bytes, i, nodeSignerOf(i)))
+  const store = openNameStore(path)
   store.addManifest({ manifest, approvals, round: 0, precommits: [] })
   store.close()
   return { federationId, nodeKey: nodeSignerOf(0).publicKey }
@@ -67,14 +67,14 @@ export function createStoreWithGenesis(path: string): {
 export function nextManifest({ manifest: before }: CertifiedManifest): CertifiedManifest {
   const { federationId, epoch, id: previous } = before
   const content = { federationId, epoch: epoch + 1, previous, policy }
-  const bytes = encodeManifest({ ...content, members: membersIn(epoch + 1) })
+  const bytes = encodeManifest({ ...content, members: manifestMembersOfEpoch(epoch + 1) })
   const manifest = decodeManifest(bytes)
-  const slot = manifestSlot(federationId, epoch + 1)
+  const slot = manifestSlotId(federationId, epoch + 1)
   const vote = { federationId, epoch, slot, round: 0, value: manifest.id } as const
   const deciding = memberIndexes.slice(0, before.quorum)
   return {
     manifest,
-    approvals: deciding.map((i) => approve(federationId, bytes, i, nodeSignerOf(i))),
+    approvals: deciding.map((i) => signManifestApproval(federationId, bytes, i, nodeSignerOf(i))),
     round: 0,
     precommits: deciding.flatMap((i) => {
       const precommit = { ...vote, phase: 'precommit' } as const

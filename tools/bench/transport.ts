@@ -2,7 +2,7 @@
 
 import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import type { Frame, ServerTransport, TransportEvents } from '../../client/mixnet/transport.js'
-import { quantile, type Row, row, throughput, timed } from './measure.js'
+import { quantile, type Row, createResultRow, runAndTimeConcurrentJobs, timed } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
 
 export async function benchTransport(): Promise<Row[]> {
@@ -17,12 +17,12 @@ export async function benchTransport(): Promise<Row[]> {
     const roundTrips = await measureRoundTripTimes(open, 100)
     const perSecond = await messagesPerSecond(open, 400)
     return [
-      row('Carrier, connect, p50', quantile(connects, 0.5), 'ms', {
+      createResultRow('Carrier, connect, p50', quantile(connects, 0.5), 'ms', {
         target: { of: 'value', atMost: 1000 },
       }),
-      row('Carrier, question and SURB reply, p50', quantile(roundTrips, 0.5), 'ms'),
-      row('Carrier, question and SURB reply, p90', quantile(roundTrips, 0.9), 'ms'),
-      row('Carrier, 200-byte messages, one sender', perSecond, 'messages/s'),
+      createResultRow('Carrier, question and SURB reply, p50', quantile(roundTrips, 0.5), 'ms'),
+      createResultRow('Carrier, question and SURB reply, p90', quantile(roundTrips, 0.9), 'ms'),
+      createResultRow('Carrier, 200-byte messages, one sender', perSecond, 'messages/s'),
     ]
   } finally {
     await mixnet.stop()
@@ -45,10 +45,10 @@ export async function measureBareRoundTrips(apiUrl: string, count: number, concu
     },
   })
   const waiting = new Map<number, () => void>()
-  const onFrame = ({ bytes }: Frame): void => waiting.get(indexOf(bytes))?.()
+  const onFrame = ({ bytes }: Frame): void => waiting.get(readLeadingUint32(bytes))?.()
   const askers = await Promise.all([open({ onFrame }), open({ onFrame })])
   const exchange = (size: number, first: number) =>
-    throughput(size, concurrency, async (i) => {
+    runAndTimeConcurrentJobs(size, concurrency, async (i) => {
       const request = new Uint8Array(40)
       new DataView(request.buffer).setUint32(0, first + i)
       const answered = new Promise<void>((resolve) => waiting.set(first + i, resolve))
@@ -62,7 +62,7 @@ export async function measureBareRoundTrips(apiUrl: string, count: number, concu
   return perSecond
 }
 
-function indexOf(bytes: Uint8Array): number {
+function readLeadingUint32(bytes: Uint8Array): number {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.length).getUint32(0)
 }
 

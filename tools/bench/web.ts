@@ -3,12 +3,12 @@ import { join } from 'node:path'
 import { brotliCompressSync } from 'node:zlib'
 import { type Browser, chromium, type Page, type Response } from 'playwright-core'
 import { serveSite } from '../../client/web/serve-site.js'
-import { readSite } from '../../client/web/site-files.js'
+import { loadSiteFiles } from '../../client/web/site-files.js'
 import { startCluster } from '../testing/index.js'
-import { browserOptions } from './chromium.js'
+import { chromiumLaunchOptions } from './chromium.js'
 import { writeLongBackup } from './long-backup.js'
-import { quantile, type Row, row, timed } from './measure.js'
-import { temporaryFolder } from './temporary-folder.js'
+import { quantile, type Row, createResultRow, timed } from './measure.js'
+import { createTemporaryFolder } from './temporary-folder.js'
 
 const timedMessages = 30
 const visits = 5
@@ -17,14 +17,14 @@ const scrolledMessages = 1_000
 const passphrase = 'bench'
 
 export async function benchWeb(): Promise<Row[]> {
-  const folder = temporaryFolder()
+  const folder = createTemporaryFolder()
   const cluster = await startCluster({ users: ['ann', 'jon'] })
   const { invite, mixnet, users } = cluster
-  const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
-  const browser = await chromium.launch(browserOptions())
+  const site = await serveSite(loadSiteFiles({ invite, mixnet }), { port: 0 })
+  const browser = await chromium.launch(chromiumLaunchOptions())
   try {
-    const eve = await register(browser, site.url, 'eve')
-    const bob = await register(browser, site.url, 'bob')
+    const eve = await openPageAndRegister(browser, site.url, 'eve')
+    const bob = await openPageAndRegister(browser, site.url, 'bob')
     const arrivals = await timeDeliveries(eve, bob)
     const localEchoes = await timeLocalEchoes(eve)
     const again = await measureReloads(eve)
@@ -32,9 +32,9 @@ export async function benchWeb(): Promise<Row[]> {
     const backup = join(folder.path, 'ann.backup')
     await writeLongBackup(users.ann, 'jon', backup, { passphrase, texts: messages })
     const long = await openLongChat(browser, site.url, backup)
-    const pauses = await measureScrolling(long.page)
+    const pauses = await measureScrollFrameGapsMs(long.page)
     return [
-      row(
+      createResultRow(
         'Scripts until the chat page is connected, as Brotli',
         again.compressedBytes / 1_000,
         'KB',
@@ -42,23 +42,23 @@ export async function benchWeb(): Promise<Row[]> {
           target: { of: 'value', atMost: 250 },
         },
       ),
-      row('First paint', again.paintMs, 'ms', { target: { of: 'value', atMost: 1_000 } }),
-      row('From opening to connected, p50', again.onlineMs, 'ms', {
+      createResultRow('First paint', again.paintMs, 'ms', { target: { of: 'value', atMost: 1_000 } }),
+      createResultRow('From opening to connected, p50', again.onlineMs, 'ms', {
         target: { of: 'value', atMost: 3_000 },
       }),
-      row('From opening to typing a name, p50', quantile(firstVisits, 0.5), 'ms', {
+      createResultRow('From opening to typing a name, p50', quantile(firstVisits, 0.5), 'ms', {
         target: { of: 'value', atMost: 2_000 },
       }),
-      row('From Enter to the own text on the screen, p50', quantile(localEchoes, 0.5), 'ms', {
+      createResultRow('From Enter to the own text on the screen, p50', quantile(localEchoes, 0.5), 'ms', {
         target: { of: 'value', atMost: 50 },
       }),
-      row('Text from browser to browser, p50', quantile(arrivals, 0.5), 'ms', {
+      createResultRow('Text from browser to browser, p50', quantile(arrivals, 0.5), 'ms', {
         target: { of: 'value', atMost: 250 },
       }),
-      row(`A conversation of ${messages} messages opens`, long.ms, 'ms', {
+      createResultRow(`A conversation of ${messages} messages opens`, long.ms, 'ms', {
         target: { of: 'value', atMost: 1_000 },
       }),
-      row(`Longest pause while ${scrolledMessages} texts scroll by`, Math.max(...pauses), 'ms', {
+      createResultRow(`Longest pause while ${scrolledMessages} texts scroll by`, Math.max(...pauses), 'ms', {
         target: { of: 'value', atMost: 100 },
       }),
     ]
@@ -70,7 +70,7 @@ export async function benchWeb(): Promise<Row[]> {
   }
 }
 
-async function register(browser: Browser, url: string, name: string): Promise<Page> {
+async function openPageAndRegister(browser: Browser, url: string, name: string): Promise<Page> {
   const page = await (await browser.newContext()).newPage()
   page.setDefaultTimeout(120_000)
   await page.goto(url)
@@ -196,7 +196,7 @@ async function measureReloads(page: Page): Promise<ReloadFigures> {
 }
 
 /** Opens a page and restores a backup in it. The backup's only conversation must be with jon. */
-export async function openRestored(
+export async function openPageFromBackup(
   browser: Browser,
   url: string,
   backup: string,
@@ -222,7 +222,7 @@ async function openLongChat(
   url: string,
   backup: string,
 ): Promise<{ page: Page; ms: number }> {
-  const page = await openRestored(browser, url, backup, passphrase)
+  const page = await openPageFromBackup(browser, url, backup, passphrase)
   const link = page.getByRole('link', { name: /^jon/ })
   const { ms } = await timed(link.click().then(() => page.locator('.message').last().waitFor()))
   return { page, ms }
@@ -232,7 +232,7 @@ async function openLongChat(
  * Scrolls up with the mouse wheel until `scrolledMessages` messages have been in view.
  * @returns the intervals between frames, in ms
  */
-async function measureScrolling(page: Page): Promise<readonly number[]> {
+async function measureScrollFrameGapsMs(page: Page): Promise<readonly number[]> {
   await page.locator('.reach.online').waitFor()
   await page.locator('.log').hover()
   await page.evaluate(() => {

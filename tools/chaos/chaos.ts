@@ -7,10 +7,10 @@ import { openRookery, type Rookery } from '../../client/library/index.js'
 import { Cluster } from '../cluster/cluster.js'
 import { clusterPaths } from '../cluster/cluster-plan.js'
 import { isNodeHealthy } from '../cluster/node-status.js'
-import { loadNode } from '../cluster/operator-requests.js'
+import { registerSyntheticNames } from '../cluster/operator-requests.js'
 import { readDecidedRegistrations } from './decided.js'
-import { type Disturbance, disturbances, mountSmallDisk } from './disturbances.js'
-import { type Decided, Ledger } from './ledger.js'
+import { type InjectedFault, disturbances, mountSmallDisk } from './disturbances.js'
+import { type DecidedRegistration, ChaosLedger } from './ledger.js'
 
 export interface ChaosOptions {
   readonly directory: string
@@ -75,10 +75,10 @@ export async function runChaos(options: ChaosOptions): Promise<ChaosResult> {
 }
 
 class ChaosRun {
-  readonly #ledger = new Ledger()
+  readonly #ledger = new ChaosLedger()
   readonly #done = new AbortController()
   readonly #counts: Record<string, number> = {}
-  readonly #activeFaults = new Set<Disturbance>()
+  readonly #activeFaults = new Set<InjectedFault>()
   readonly #users = new Map<string, Rookery>()
 
   constructor(
@@ -98,14 +98,14 @@ class ChaosRun {
     const workload = Promise.all([
       ...people.map((name) => this.#keepSending(name)),
       ...cluster.names.map((name) => this.#keepRegistering(name)),
-      this.#keepSampling(),
+      this.#keepRecordingDecidedNames(),
     ])
     // Avoids an unhandled rejection. The error is thrown below, where `workload` is awaited.
     workload.catch(() => undefined)
     try {
       // If any task of the workload fails, the race rejects and ends the run.
       while (performance.now() < untilMs) {
-        await this.#disturb()
+        await this.#injectRandomFault()
         await Promise.race([
           pause(this.#randomDuration(faultGapMs), undefined, { signal }),
           workload,
@@ -118,8 +118,8 @@ class ChaosRun {
     await workload
     const healedMs = await this.#waitUntilHealthy()
     await this.#waitForDeliveries()
-    const stores = new Map(cluster.names.map((name) => [name, this.#readDecided(name)]))
-    const { passed, faults } = this.#ledger.judge(stores)
+    const stores = new Map(cluster.names.map((name) => [name, this.#readRegistrationsAtNode(name)]))
+    const { passed, faults } = this.#ledger.checkNamesAndDeliveries(stores)
     await Promise.all([...this.#users.values()].map((user) => user.close()))
     const { decided: names, said: texts } = this.#ledger
     return { passed, faults, names, texts, disturbances: this.#counts, healedMs }
@@ -134,10 +134,10 @@ class ChaosRun {
     })
     this.#users.set(name, user)
     await user.register(name)
-    void this.#listen(name, user)
+    void this.#recordIncomingMessages(name, user)
   }
 
-  async #listen(name: string, user: Rookery): Promise<void> {
+  async #recordIncomingMessages(name: string, user: Rookery): Promise<void> {
     for await (const { sender, text } of user.messages()) {
       this.#ledger.recordReceived({ from: sender, to: name, text })
     }
@@ -163,7 +163,7 @@ class ChaosRun {
     const directory = this.cluster.paths.node(name)
     const loadOptions = { count: registrationsPerSecond * loadSeconds, seconds: loadSeconds }
     while (this.#isRunning) {
-      const workload = loadNode(directory, loadOptions, () => undefined, this.#done.signal)
+      const workload = registerSyntheticNames(directory, loadOptions, () => undefined, this.#done.signal)
       await Promise.race([workload.catch(() => undefined), this.#finished])
       await pause(1_000)
     }
@@ -179,16 +179,16 @@ class ChaosRun {
   }
 
   /** Periodically reads the decided registrations of a random running node into the ledger. */
-  async #keepSampling(): Promise<void> {
+  async #keepRecordingDecidedNames(): Promise<void> {
     while (this.#isRunning) {
       const [node] = [...this.cluster.running].sort(() => this.options.random() - 0.5)
       if (node !== undefined)
-        for (const one of this.#readDecided(node.name)) this.#ledger.recordDecided(one)
+        for (const one of this.#readRegistrationsAtNode(node.name)) this.#ledger.recordDecided(one)
       await Promise.race([pause(sampleIntervalMs), this.#finished])
     }
   }
 
-  #readDecided(name: string): Decided[] {
+  #readRegistrationsAtNode(name: string): DecidedRegistration[] {
     return readDecidedRegistrations(this.cluster.paths.node(name))
   }
 
@@ -196,7 +196,7 @@ class ChaosRun {
     return least + this.options.random() * more
   }
 
-  async #disturb(): Promise<void> {
+  async #injectRandomFault(): Promise<void> {
     if (this.#activeFaults.size >= concurrentFaultsMax) return
     const { options, cluster, smallDisk } = this
     const kinds = Object.keys(disturbances)
@@ -214,7 +214,7 @@ class ChaosRun {
    * Heals a fault. If that fails, for example because the node is down for another reason, `#waitUntilHealthy` repairs
    * it at the end.
    */
-  async #heal(one: Disturbance): Promise<void> {
+  async #heal(one: InjectedFault): Promise<void> {
     if (!this.#activeFaults.delete(one)) return
     await one.heal().catch(() => undefined)
   }

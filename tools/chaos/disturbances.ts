@@ -7,10 +7,10 @@ import { join } from 'node:path'
 import process from 'node:process'
 import type { Cluster } from '../cluster/cluster.js'
 import { injectMixnetFault } from '../cluster/mixnet-faults.js'
-import { setClock } from '../cluster/operator-requests.js'
+import { setClockOffset } from '../cluster/operator-requests.js'
 import type { SupervisedNode } from '../cluster/supervised-node.js'
 
-export interface Disturbance {
+export interface InjectedFault {
   /** A short description of the fault. */
   readonly what: string
   readonly heal: () => Promise<unknown>
@@ -24,7 +24,7 @@ export interface DisturbanceDeps {
   readonly smallDisk: string | undefined
 }
 
-type StartDisturbance = (deps: DisturbanceDeps) => Promise<Disturbance | undefined>
+type StartDisturbance = (deps: DisturbanceDeps) => Promise<InjectedFault | undefined>
 
 const clockStepsMs = [-40 * 60_000, -90_000, 90_000, 25 * 3_600_000]
 
@@ -92,12 +92,12 @@ export const disturbances: Readonly<Record<string, StartDisturbance>> = {
     const aheadMs = clockStepsMs[Math.floor(random() * clockStepsMs.length)] ?? 0
     if (node === undefined) return undefined
     const directory = cluster.paths.node(node.name)
-    await setClock(directory, aheadMs)
+    await setClockOffset(directory, aheadMs)
     const minutes = Math.round(Math.abs(aheadMs) / 60_000)
     return {
       what: `the clock of ${node.name} jumps ${minutes} min ${aheadMs < 0 ? 'back' : 'ahead'}`,
       // Errors are ignored, because a node that was restarted in the meantime has the right time again.
-      heal: () => setClock(directory, 0).catch(() => undefined),
+      heal: () => setClockOffset(directory, 0).catch(() => undefined),
     }
   },
 

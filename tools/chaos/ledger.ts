@@ -4,7 +4,7 @@
  */
 
 /** A decided registration. */
-export interface Decided {
+export interface DecidedRegistration {
   readonly name: string
   readonly sequence: number
   /** The registration's id, in hex. */
@@ -18,13 +18,13 @@ export interface LedgerMessage {
   readonly text: string
 }
 
-export interface Judgement {
+export interface LedgerCheckResult {
   readonly passed: number
   /** One readable sentence for each failed check. */
   readonly faults: readonly string[]
 }
 
-export class Ledger {
+export class ChaosLedger {
   /** The ids of decided registrations, by name and sequence number. */
   readonly #decided = new Map<string, string>()
   readonly #contradictions = new Set<string>()
@@ -44,7 +44,7 @@ export class Ledger {
     return this.#sent.filter((one) => !this.#receivedCounts.has(keyOf(one))).length
   }
 
-  recordDecided({ name, sequence, id }: Decided): void {
+  recordDecided({ name, sequence, id }: DecidedRegistration): void {
     const slot = `${name}, change ${sequence}`
     const known = this.#decided.get(slot)
     if (known === undefined) this.#decided.set(slot, id)
@@ -63,7 +63,7 @@ export class Ledger {
    * Checks that no name has two owners, that every node has every name, and that every message arrived exactly once.
    * @param stores the registrations that each node has at the end, by node name
    */
-  judge(stores: ReadonlyMap<string, readonly Decided[]>): Judgement {
+  checkNamesAndDeliveries(stores: ReadonlyMap<string, readonly DecidedRegistration[]>): LedgerCheckResult {
     const faults: string[] = [...this.#contradictions].map((slot) => `Two owners: ${slot}.`)
     for (const [node, all] of stores) {
       const stored = new Map(all.map((one) => [`${one.name}, change ${one.sequence}`, one.id]))

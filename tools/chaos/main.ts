@@ -46,9 +46,9 @@ const interrupted = createInterruptSignal()
 const printNotice = (text: string): void => void process.stderr.write(`${text}\n`)
 const directory = openWorkDirectory(options.data)
 process.once('exit', () => directory.leave())
-process.exit(await run())
+process.exit(await runChaosCommand())
 
-async function run(): Promise<number> {
+async function runChaosCommand(): Promise<number> {
   const seed = options.seed ?? randomSeed()
   const reporter = createNarrator(printNotice)
   reporter.say(`${options.minutes} minutes of chaos, --seed ${seed}`)
@@ -60,7 +60,7 @@ async function run(): Promise<number> {
       signal: interrupted,
       tell: (what) => reporter.tell('', what),
     })
-    return printResult(result)
+    return printResultAndGetExitCode(result)
   } catch (error) {
     printNotice(
       interrupted.aborted ? 'Interrupted.' : String(error instanceof Error ? error.message : error),
@@ -69,7 +69,7 @@ async function run(): Promise<number> {
   }
 }
 
-function printResult({
+function printResultAndGetExitCode({
   passed,
   faults,
   names,

@@ -8,7 +8,7 @@ import { closeSync, openSync, writeSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { v8Options } from '../../node/v8-options.js'
-import { forwardPassphrase } from './forward-passphrase.js'
+import { preparePassphraseForwarding } from './forward-passphrase.js'
 
 const fileOf = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
@@ -62,10 +62,10 @@ process.prependOnceListener('exit', () => {
  * @throws Error with the end of the child's output, if it exits or times out before its ready line
  * @throws the signal's reason if the start is aborted, after the child has ended
  */
-export async function startProgram(options: ChildOptions): Promise<ChildProgram> {
+export async function startProgramUntilReady(options: ChildOptions): Promise<ChildProgram> {
   const { program, logFile, readyMsMax = 60_000, stopMsMax = 15_000, signal } = options
   signal?.throwIfAborted()
-  const { args, stdio, give } = forwardPassphrase(options.args)
+  const { args, stdio, give } = preparePassphraseForwarding(options.args)
   const own = programs[program]
   const command = options.entry === undefined ? own : [...own.slice(0, -1), options.entry]
   const log = openSync(logFile, 'a')
@@ -85,7 +85,7 @@ export async function startProgram(options: ChildOptions): Promise<ChildProgram>
   })
   liveChildren.add(child)
   ended.then(() => liveChildren.delete(child))
-  const outputTail = captureOutput(child, log)
+  const outputTail = logOutputAndKeepTail(child, log)
   const end = async (signalName: NodeJS.Signals): Promise<void> => {
     if (child.exitCode === null && child.signalCode === null) child.kill(signalName)
     const deadline = setTimeout(() => child.kill('SIGKILL'), stopMsMax)
@@ -113,7 +113,7 @@ const outputTailCharactersMax = 2_000
  * Copies the child's output to its log. Returns a function that gives the end of that output, for error messages.
  * @param log the file descriptor of the log
  */
-function captureOutput(child: ChildProcess, log: number): () => string {
+function logOutputAndKeepTail(child: ChildProcess, log: number): () => string {
   let outputTail = ''
   for (const stream of [child.stdout, child.stderr]) {
     stream?.on('data', (chunk: Buffer) => {

@@ -9,7 +9,7 @@ import { expectTcpMultiaddr, MultiaddrError } from '../../node/peers/multiaddrs.
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { membersMax } from '../../proto/limits.js'
 import { ClusterError, usageError } from './cluster-error.js'
-import { freePorts } from './free-ports.js'
+import { findFreePorts } from './free-ports.js'
 
 export interface PlannedNode {
   /** The node's name, such as `node-1` or `mirror-1`. It is also the name of its folder. */
@@ -58,7 +58,7 @@ export function clusterPaths(directory: string): ClusterPaths {
 /**
  * Formats a path as the user would type it: relative if it is below the working directory, and quoted for the shell.
  */
-export function displayPath(path: string): string {
+export function formatPathForShell(path: string): string {
   const short = relative(process.cwd(), path)
   return quoteForShell(short.startsWith('..') ? path : short || '.')
 }
@@ -83,7 +83,7 @@ export function readPlan({ plan: path }: ClusterPaths): ClusterPlan | undefined 
     return { nodes }
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause)
-    throw new ClusterError(`${displayPath(path)} cannot be used: ${reason}.`, 1, { cause })
+    throw new ClusterError(`${formatPathForShell(path)} cannot be used: ${reason}.`, 1, { cause })
   }
 }
 
@@ -128,7 +128,7 @@ export async function loadOrCreatePlan(
   else assertNoForeignNodeData(paths)
   const members = existing ? membersOf(existing) : await planMembers(layout)
   const known = existing ? mirrorsOf(existing) : []
-  const nodes = [...members, ...known, ...(await planMirrors(layout.mirrors ?? 0, members, known))]
+  const nodes = [...members, ...known, ...(await planMissingMirrors(layout.mirrors ?? 0, members, known))]
   const plan = { nodes }
   if (nodes.length === existing?.nodes.length) return existing
   mkdirSync(paths.directory, { recursive: true, mode: 0o700 })
@@ -198,7 +198,7 @@ function assertMatchesPlan(
 ): void {
   const members = membersOf(existing)
   const mirrors = mirrorsOf(existing)
-  const shown = displayPath(paths.directory)
+  const shown = formatPathForShell(paths.directory)
   if (layout.members !== undefined && layout.members !== members.length) {
     throw usageError(
       `${shown} has a federation with ${members.length} nodes, not ${layout.members}. ` +
@@ -211,7 +211,7 @@ function assertMatchesPlan(
         'you can add mirrors, but not remove them.',
     )
   }
-  const addresses = layout.addresses ?? addressesFrom(layout.basePort, members.length)
+  const addresses = layout.addresses ?? consecutiveLoopbackAddresses(layout.basePort, members.length)
   const offending = addresses?.find((address, i) => address !== members[i]?.multiaddr)
   if (offending !== undefined) {
     throw usageError(
@@ -228,17 +228,17 @@ function assertMatchesPlan(
 function assertNoForeignNodeData({ directory }: ClusterPaths): void {
   if (!existsSync(directory)) return
   const offending = readdirSync(directory).find(
-    (name) => nodeDataNames.test(name) && !isEmpty(join(directory, name)),
+    (name) => nodeDataNames.test(name) && !isEmptyDirectory(join(directory, name)),
   )
   if (offending === undefined) return
   throw usageError(
-    `${displayPath(directory)} has ${offending} and no cluster.json: it was not created by rookery-cluster. ` +
+    `${formatPathForShell(directory)} has ${offending} and no cluster.json: it was not created by rookery-cluster. ` +
       'Nothing was changed. Choose another --data.',
   )
 }
 
 /** Returns whether the path is an empty directory, such as the mount point of a new volume. */
-function isEmpty(path: string): boolean {
+function isEmptyDirectory(path: string): boolean {
   return statSync(path).isDirectory() && readdirSync(path).length === 0
 }
 
@@ -246,19 +246,19 @@ async function planMembers(layout: ClusterLayout): Promise<PlannedNode[]> {
   const count = layout.members ?? membersDefault
   const addresses =
     layout.addresses ??
-    addressesFrom(layout.basePort, count) ??
-    (await freePorts(count)).map(loopback)
+    consecutiveLoopbackAddresses(layout.basePort, count) ??
+    (await findFreePorts(count)).map(loopback)
   return addresses.map((multiaddr, i) => ({ name: `node-${i + 1}`, role: 'member', multiaddr }))
 }
 
-async function planMirrors(
+async function planMissingMirrors(
   requested: number,
   members: readonly PlannedNode[],
   known: readonly PlannedNode[],
 ): Promise<PlannedNode[]> {
   const missing = Math.max(0, requested - known.length)
   const taken = [...members, ...known].flatMap(({ multiaddr }) => portOf(multiaddr) ?? [])
-  const ports = missing === 0 ? [] : await freePorts(missing, taken)
+  const ports = missing === 0 ? [] : await findFreePorts(missing, taken)
   return ports.map((port, i) => ({
     name: `mirror-${known.length + i + 1}`,
     role: 'mirror',
@@ -266,7 +266,7 @@ async function planMirrors(
   }))
 }
 
-function addressesFrom(basePort: number | undefined, count: number): string[] | undefined {
+function consecutiveLoopbackAddresses(basePort: number | undefined, count: number): string[] | undefined {
   if (basePort === undefined) return undefined
   return Array.from({ length: count }, (_, i) => loopback(basePort + i))
 }

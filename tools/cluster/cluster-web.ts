@@ -3,9 +3,9 @@
  * separate names, for each port.
  */
 import { PortError, type SiteServer, serveSite } from '../../client/web/serve-site.js'
-import { readSite } from '../../client/web/site-files.js'
-import { type ClusterPaths, displayPath } from './cluster-plan.js'
-import { persistentPort } from './free-ports.js'
+import { loadSiteFiles } from '../../client/web/site-files.js'
+import { type ClusterPaths, formatPathForShell } from './cluster-plan.js'
+import { loadOrAllocatePort } from './free-ports.js'
 
 export interface ClusterWebOptions {
   readonly invite: string
@@ -24,12 +24,12 @@ export async function serveClusterWeb(
   { webPort: file }: ClusterPaths,
   { invite, mixnetKind, apiUrls, tell: onProblem }: ClusterWebOptions,
 ): Promise<SiteServer | undefined> {
-  const files = readSite({ invite, mixnet: { kind: mixnetKind, apiUrl: apiUrls } })
+  const files = loadSiteFiles({ invite, mixnet: { kind: mixnetKind, apiUrl: apiUrls } })
   try {
-    return await serveSite(files, { port: await persistentPort(file) })
+    return await serveSite(files, { port: await loadOrAllocatePort(file) })
   } catch (error) {
     if (!(error instanceof PortError)) throw error
-    const advice = `To use another port, delete ${displayPath(file)} and restart the cluster.`
+    const advice = `To use another port, delete ${formatPathForShell(file)} and restart the cluster.`
     onProblem(`The chat page is not served. ${error.message} ${advice}`)
     return undefined
   }

@@ -3,11 +3,11 @@ import { mkdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { SiteServer } from '../../client/web/serve-site.js'
-import type { Lock } from '../../node/store/lock.js'
+import type { ExclusiveFileLock } from '../../node/store/lock.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { formatInvite, parseInvite } from '../../proto/invites/invite.js'
 import { inviteAddressesMax } from '../../proto/limits.js'
-import { type ChildProgram, startProgram } from './child-program.js'
+import { type ChildProgram, startProgramUntilReady } from './child-program.js'
 import { ClusterError, exitCodes } from './cluster-error.js'
 import {
   assertLoopbackOnly,
@@ -16,30 +16,30 @@ import {
   type ClusterPaths,
   type ClusterPlan,
   clusterPaths,
-  displayPath,
+  formatPathForShell,
   loadOrCreatePlan,
   type PlannedNode,
   portOf,
 } from './cluster-plan.js'
-import { type HandleRequest, serveControl } from './control-server.js'
+import { type HandleRequest, listenOnControlSocket } from './control-server.js'
 import { lockClusterDirectory, waitForPreviousCluster } from './directory-lock.js'
-import { isPortFree, persistentPort, persistentPorts } from './free-ports.js'
+import { isPortFree, loadOrAllocatePort, loadOrAllocatePorts } from './free-ports.js'
 import {
-  createMirrors,
+  createMissingMirrors,
   type FoundingOptions,
   initialiseCluster,
   localAdmissionBits,
 } from './initialise-cluster.js'
-import { runLoad } from './load.js'
+import { runRegistrationLoad } from './load.js'
 import {
   cutOffFrom,
   formatGroups,
   type PartitionGroups,
-  parseGroups,
+  parsePartitionGroups,
   resolveNodeName,
 } from './node-names.js'
 import { fetchNodeStatus, type NodeOverview } from './node-status.js'
-import { addNymNodes, blockPeers } from './operator-requests.js'
+import { addNymNodes, setBlockedPeers } from './operator-requests.js'
 import { type NodeVariant, SupervisedNode } from './supervised-node.js'
 
 export interface ClusterOptions {
@@ -153,18 +153,18 @@ export class Cluster {
       try {
         const wishes = { admissionBitsDefault: localAdmissionBits, ...founding }
         initialiseCluster(paths, plan, wishes)
-        createMirrors(paths, plan, founding)
+        createMissingMirrors(paths, plan, founding)
       } catch (error) {
         await starting.then(({ child }) => child.stop()).catch(() => {})
         throw error
       }
       const mixnet = await starting
-      const dashboardPort = options.dashboard ? await dashboardPortOf(paths) : undefined
+      const dashboardPort = options.dashboard ? await storedDashboardPortOrZero(paths) : undefined
       const ports = { dashboard: dashboardPort, nymApi: apiPorts }
       const cluster = new Cluster(options, paths, plan, mixnet, lock, ports)
       try {
         signal.throwIfAborted()
-        cluster.#closeControl = await serveControl(paths.controlSocket, cluster.#handle)
+        cluster.#closeControl = await listenOnControlSocket(paths.controlSocket, cluster.#handle)
       } catch (error) {
         await mixnet.child.stop()
         throw error
@@ -181,7 +181,7 @@ export class Cluster {
     paths: ClusterPaths,
     plan: ClusterPlan,
     mixnet: RunningMixnet,
-    private readonly lock: Lock,
+    private readonly lock: ExclusiveFileLock,
     private readonly ports: {
       readonly dashboard: number | undefined
       readonly nymApi: ReadonlyMap<string, number>
@@ -194,16 +194,16 @@ export class Cluster {
       this.#end = resolve
     })
     this.nodes = plan.nodes.map((node, i) => {
-      return this.#supervise(node, { isLast: i === plan.nodes.length - 1 })
+      return this.#createSupervisedNode(node, { isLast: i === plan.nodes.length - 1 })
     })
     mixnet.child.ended.then((how) => {
       if (this.#stopping !== undefined) return
       options.onEvent('mixnet', `ended by itself (${how})`)
-      this.#end(`The mixnet ended by itself (${how}); see ${displayPath(paths.log('mixnet'))}.`)
+      this.#end(`The mixnet ended by itself (${how}); see ${formatPathForShell(paths.log('mixnet'))}.`)
     })
   }
 
-  #supervise(
+  #createSupervisedNode(
     { name, role, multiaddr }: PlannedNode,
     { isLast }: { readonly isLast: boolean },
   ): SupervisedNode {
@@ -213,7 +213,7 @@ export class Cluster {
       name,
       role,
       readyMsMax,
-      variant: this.#variantOf(name, { isLast }),
+      variant: this.#programVariantForNode(name, { isLast }),
       args: () => [
         ...['start', '--json', '--data', this.paths.node(name)],
         ...['--mixnet', this.mixnetKind, '--mixnet-api', this.#apiUrlsFor(name).join()],
@@ -230,7 +230,7 @@ export class Cluster {
     })
   }
 
-  #variantOf(name: string, { isLast }: { readonly isLast: boolean }): NodeVariant | undefined {
+  #programVariantForNode(name: string, { isLast }: { readonly isLast: boolean }): NodeVariant | undefined {
     const { recordsIn, cheating } = this.#options
     if (cheating !== undefined && isLast) return { program: 'dishonest-node', args: cheating }
     if (recordsIn === undefined) return undefined
@@ -322,7 +322,7 @@ export class Cluster {
    * Serves the chat page with the current invite until the cluster closes.
    * @returns the page's URL, or undefined if no node has been ready yet or if `onProblem` was called with a reason
    */
-  async serveWeb(onProblem: (reason: string) => void): Promise<string | undefined> {
+  async serveChatPage(onProblem: (reason: string) => void): Promise<string | undefined> {
     const { paths, invite, apiUrls, mixnetKind } = this
     if (invite === undefined) return undefined
     // Loaded on demand, because many users of `Cluster` do not need the page.
@@ -365,7 +365,7 @@ export class Cluster {
 
   /** Partitions the network: nodes in different groups can no longer reach each other, in either direction. */
   async partition(texts: readonly string[]): Promise<PartitionGroups> {
-    const groups = parseGroups(texts, this.names)
+    const groups = parsePartitionGroups(texts, this.names)
     this.#groups = groups
     await this.#applyPartition()
     this.#options.onEvent('network', `cut: ${formatGroups(groups)}`)
@@ -385,7 +385,7 @@ export class Cluster {
     await Promise.all(
       this.running.map(({ name }) => {
         const others = cutOffFrom(name, this.#groups).flatMap((other) => keyOf.get(other) ?? [])
-        return blockPeers(this.paths.node(name), others)
+        return setBlockedPeers(this.paths.node(name), others)
       }),
     )
   }
@@ -438,22 +438,22 @@ export class Cluster {
       case 'status':
         return { ...(await this.overview()) }
       case 'down':
-        return this.#down()
+        return this.#handleDownRequest()
       case 'heal':
         await this.heal()
         return { partition: null }
       case 'partition':
         return { partition: await this.partition(request.groups) }
       case 'load':
-        return runLoad(this, request, progress, signal)
+        return runRegistrationLoad(this, request, progress, signal)
       case 'kill':
       case 'start':
       case 'stop':
-        return this.#changeNode(request.ask, request.node)
+        return this.#startStopOrKillNode(request.ask, request.node)
     }
   }
 
-  async #changeNode(ask: 'kill' | 'start' | 'stop', text: string) {
+  async #startStopOrKillNode(ask: 'kill' | 'start' | 'stop', text: string) {
     const node = this.node(text)
     const { pid } = node
     if (ask === 'start') await this.#start(node)
@@ -462,7 +462,7 @@ export class Cluster {
     return { node: node.name, state: node.state, pid: node.pid ?? pid, event: node.lastEvent.text }
   }
 
-  async #down() {
+  async #handleDownRequest() {
     const names = this.running.map(({ name }) => name)
     await this.stop()
     this.#end(undefined)
@@ -475,11 +475,11 @@ export class Cluster {
 
   /** Stops the nodes and then the mixnet cleanly. The control socket keeps answering. */
   stop(): Promise<void> {
-    this.#stopping ??= this.#stop()
+    this.#stopping ??= this.#stopNodesThenMixnet()
     return this.#stopping
   }
 
-  async #stop(): Promise<void> {
+  async #stopNodesThenMixnet(): Promise<void> {
     const active = this.nodes.filter(({ state }) => state === 'running' || state === 'starting')
     await Promise.all(active.map((node) => node.stop()))
     await this.mixnet.child.stop()
@@ -502,12 +502,12 @@ function nymApiPortsOf(
 ): Promise<ReadonlyMap<string, number>> {
   const taken = nodes.flatMap(({ multiaddr }) => portOf(multiaddr) ?? [])
   const names = nodes.map(({ name }) => name)
-  return persistentPorts(paths.nymApiPorts, names, taken)
+  return loadOrAllocatePorts(paths.nymApiPorts, names, taken)
 }
 
 /** Returns the dashboard's stored port, or 0 (any free port) if another program has taken that one. */
-async function dashboardPortOf(paths: ClusterPaths): Promise<number> {
-  const kept = await persistentPort(paths.dashboardPort)
+async function storedDashboardPortOrZero(paths: ClusterPaths): Promise<number> {
+  const kept = await loadOrAllocatePort(paths.dashboardPort)
   return (await isPortFree(kept)) ? kept : 0
 }
 
@@ -517,7 +517,7 @@ async function startMixnet(
   apiUrls: readonly string[],
 ): Promise<RunningMixnet> {
   mkdirSync(paths.mixnet, { recursive: true, mode: 0o700 })
-  const child = await startProgram({
+  const child = await startProgramUntilReady({
     program: 'rookery-cluster',
     args: [
       ...['mixnet', '--json', '--data', paths.mixnet, '--api-port', '0'],

@@ -6,7 +6,7 @@ import { MembershipError } from '../../node/membership/members-count.js'
 import { SocketPathError } from '../../node/operator/protocol.js'
 import { ClusterError, type ExitCode, exitCodes } from './cluster-error.js'
 
-export async function runCommand(run: () => Promise<ExitCode>): Promise<void> {
+export async function runAndSetExitCode(run: () => Promise<ExitCode>): Promise<void> {
   try {
     process.exitCode = await run()
   } catch (error) {
@@ -14,7 +14,7 @@ export async function runCommand(run: () => Promise<ExitCode>): Promise<void> {
     if (!(error instanceof Error) || error instanceof TypeError || error instanceof RangeError) {
       throw error
     }
-    printNotice(`rookery-cluster: ${error.message}`)
+    printToStderr(`rookery-cluster: ${error.message}`)
     process.exitCode = exitCodeOf(error)
   }
 }
@@ -29,11 +29,11 @@ function exitCodeOf(error: Error): ExitCode {
 }
 
 /** Prints a line for people to stderr. */
-export function printNotice(line: string): void {
+export function printToStderr(line: string): void {
   process.stderr.write(`${line}\n`)
 }
 
 /** Prints a line of data to stdout. */
-export function printData(line: string): void {
+export function printToStdout(line: string): void {
   process.stdout.write(`${line}\n`)
 }

@@ -1,10 +1,10 @@
 /** Sends requests to a running cluster over its control socket. */
 import { existsSync } from 'node:fs'
 import { createInterface } from 'node:readline'
-import { connectPrivately } from '../../node/operator/private-socket.js'
+import { connectIfListening } from '../../node/operator/private-socket.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { ClusterError, exitCodes } from './cluster-error.js'
-import { type ClusterPaths, displayPath, readPlan } from './cluster-plan.js'
+import { type ClusterPaths, formatPathForShell, readPlan } from './cluster-plan.js'
 import { type ClusterRequest, parseAnswer } from './control-protocol.js'
 
 type JsonObject = Readonly<Record<string, unknown>>
@@ -20,7 +20,7 @@ export async function askCluster(
   request: ClusterRequest,
   onProgress: (report: JsonObject) => void = () => {},
 ): Promise<JsonObject> {
-  const socket = await connectPrivately(paths.controlSocket)
+  const socket = await connectIfListening(paths.controlSocket)
   if (socket === undefined) throw notRunningError(paths)
   socket.on('error', () => {})
   socket.write(`${JSON.stringify(request)}\n`)
@@ -35,7 +35,7 @@ export async function askCluster(
 
 function notRunningError(paths: ClusterPaths): ClusterError {
   const { directory } = paths
-  const shown = displayPath(directory)
+  const shown = formatPathForShell(directory)
   const start = `rookery-cluster up --data ${shown}`
   const plan = existsSync(directory) ? readPlan(paths) : undefined
   const message =

@@ -1,7 +1,7 @@
 /** Serves the control socket of a running cluster. */
 import { rmSync } from 'node:fs'
 import { createServer, type Socket } from 'node:net'
-import { listenPrivately } from '../../node/operator/private-socket.js'
+import { listenOnOwnerOnlySocket } from '../../node/operator/private-socket.js'
 import { usableSocketPath } from '../../node/operator/protocol.js'
 import { ClusterError, exitCodes } from './cluster-error.js'
 import {
@@ -34,19 +34,19 @@ const connectionsMax = 32
  * @returns a function that closes the server once pending requests are answered
  * @throws SocketPathError, or a system error
  */
-export async function serveControl(
+export async function listenOnControlSocket(
   path: string,
   handle: HandleRequest,
 ): Promise<() => Promise<void>> {
   const usable = usableSocketPath(path)
   rmSync(usable, { force: true })
-  const sockets = new Map<Socket, Connection>()
+  const sockets = new Map<Socket, ControlRequestProgress>()
   const server = createServer((socket) => {
     sockets.set(socket, serveConnection(socket, handle))
     socket.on('close', () => sockets.delete(socket))
   })
   server.maxConnections = connectionsMax
-  await listenPrivately(server, usable)
+  await listenOnOwnerOnlySocket(server, usable)
   return async () => {
     const closed = new Promise<void>((resolve) => server.close(() => resolve()))
     for (const [socket, { hasAsked, answered }] of sockets) {
@@ -58,12 +58,12 @@ export async function serveControl(
   }
 }
 
-interface Connection {
+interface ControlRequestProgress {
   readonly hasAsked: () => boolean
   readonly answered: Promise<void>
 }
 
-function serveConnection(socket: Socket, handle: HandleRequest): Connection {
+function serveConnection(socket: Socket, handle: HandleRequest): ControlRequestProgress {
   let asked = false
   const line = readLine(socket).then((one) => {
     asked = true
@@ -91,13 +91,13 @@ async function answerRequest(
       const request = parseRequest(line)
       send({ done: await handle(request, (progress) => send({ progress }), disconnected.signal) })
     } catch (error) {
-      send({ failed: failureOf(error) })
+      send({ failed: toFailureResponse(error) })
     }
   }
   socket.end()
 }
 
-function failureOf(error: unknown) {
+function toFailureResponse(error: unknown) {
   if (error instanceof ClusterError) return { sentence: error.message, exitCode: error.exitCode }
   const sentence = error instanceof Error ? error.message : String(error)
   return { sentence, exitCode: exitCodes.failed }

@@ -5,10 +5,10 @@
 import { existsSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
 import { dataPaths } from '../../node/keys/data-directory.js'
-import { type Lock, LockedError, takeLock } from '../../node/store/lock.js'
+import { type ExclusiveFileLock, LockedError, acquireExclusiveFileLock } from '../../node/store/lock.js'
 import { DirectoryInUseError, lockDirectory } from '../localnet/store/directory-lock.js'
 import { ClusterError } from './cluster-error.js'
-import { type ClusterPaths, type ClusterPlan, displayPath } from './cluster-plan.js'
+import { type ClusterPaths, type ClusterPlan, formatPathForShell } from './cluster-plan.js'
 import { askCluster } from './control-client.js'
 
 /** The longest wait, which is longer than a child process may take to stop. */
@@ -27,10 +27,10 @@ export interface HandoverOptions {
 export async function lockClusterDirectory(
   paths: ClusterPaths,
   options: HandoverOptions,
-): Promise<Lock> {
+): Promise<ExclusiveFileLock> {
   return retryWhileHeld(options, async () => {
     try {
-      return takeLock(paths.lock)
+      return acquireExclusiveFileLock(paths.lock)
     } catch (error) {
       if (!(error instanceof LockedError)) throw error
     }
@@ -53,13 +53,13 @@ export async function waitForPreviousCluster(
   for (const { name } of nodes) {
     const { lock } = dataPaths(paths.node(name))
     await retryWhileHeld(options, async () =>
-      existsSync(lock) ? probeLock(() => takeLock(lock)) : undefined,
+      existsSync(lock) ? checkWhetherLockIsHeld(() => acquireExclusiveFileLock(lock)) : undefined,
     )
   }
   const { mixnet } = paths
   await retryWhileHeld(options, async () =>
     existsSync(mixnet)
-      ? probeLock(async () => ({ release: await lockDirectory(mixnet) }))
+      ? checkWhetherLockIsHeld(async () => ({ release: await lockDirectory(mixnet) }))
       : undefined,
   )
 }
@@ -73,7 +73,7 @@ class LockHeld {
   ) {}
 }
 
-async function probeLock(
+async function checkWhetherLockIsHeld(
   take: () => { release(): unknown } | Promise<{ release(): unknown }>,
 ): Promise<undefined | LockHeld> {
   try {
@@ -104,7 +104,7 @@ function alreadyRunningError(
   paths: ClusterPaths,
   holderStatus: Readonly<Record<string, unknown>> | undefined,
 ): ClusterError {
-  const shown = displayPath(paths.directory)
+  const shown = formatPathForShell(paths.directory)
   const holder =
     holderStatus === undefined
       ? 'another process, which is just starting or stopping'

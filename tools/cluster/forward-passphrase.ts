@@ -22,7 +22,7 @@ export interface PassphraseForwarding {
  * Prepares the forwarding for one child. After spawning it, call `give` to write the passphrase to its pipe.
  * @param args the child's arguments
  */
-export function forwardPassphrase(args: readonly string[]): PassphraseForwarding {
+export function preparePassphraseForwarding(args: readonly string[]): PassphraseForwarding {
   const joined = args.findIndex((arg) => arg.startsWith(`${flag}=`))
   const at = joined === -1 ? args.indexOf(flag) + 1 : joined
   const file = joined === -1 ? args[at] : args[at]?.slice(flag.length + 1)

@@ -16,7 +16,7 @@ const attemptsMax = 1_000
  * @param avoid ports that are reserved for something else
  * @throws ClusterError if there are not enough
  */
-export async function freePorts(count: number, avoid: readonly number[] = []): Promise<number[]> {
+export async function findFreePorts(count: number, avoid: readonly number[] = []): Promise<number[]> {
   const found: number[] = []
   let port = randomInt(portMin, portMax)
   for (let attempt = 0; found.length < count; attempt++) {
@@ -30,10 +30,10 @@ export async function freePorts(count: number, avoid: readonly number[] = []): P
 }
 
 /** Returns the port stored in a file. If the file has none yet, a free port is chosen and stored. */
-export async function persistentPort(file: string): Promise<number> {
+export async function loadOrAllocatePort(file: string): Promise<number> {
   const kept = existsSync(file) ? Number(readFileSync(file, 'utf8')) : 0
   if (Number.isInteger(kept) && kept > 0 && kept < 65_536) return kept
-  const [port = 0] = await freePorts(1)
+  const [port = 0] = await findFreePorts(1)
   writeDurably(file, `${port}\n`, { replace: true })
   return port
 }
@@ -43,27 +43,27 @@ export async function persistentPort(file: string): Promise<number> {
  * program has taken its port.
  * @param avoid ports that are reserved for something else
  */
-export async function persistentPorts(
+export async function loadOrAllocatePorts(
   file: string,
   names: readonly string[],
   avoid: readonly number[],
 ): Promise<ReadonlyMap<string, number>> {
   const ports = new Map<string, number>()
-  for (const [name, port] of Object.entries(storedPorts(file))) {
+  for (const [name, port] of Object.entries(readStoredPorts(file))) {
     const isPort = Number.isInteger(port) && port > 0 && port < 65_536
     const isReusable = names.includes(name) && isPort && !avoid.includes(port)
     if (isReusable && (await isPortFree(port))) ports.set(name, port)
   }
   const missing = names.filter((name) => !ports.has(name))
   if (missing.length === 0) return ports
-  const fresh = await freePorts(missing.length, [...avoid, ...ports.values()])
+  const fresh = await findFreePorts(missing.length, [...avoid, ...ports.values()])
   for (const [i, name] of missing.entries()) ports.set(name, fresh[i] ?? 0)
   writeDurably(file, `${JSON.stringify(Object.fromEntries(ports))}\n`, { replace: true })
   return ports
 }
 
 /** Returns the ports in a file, or none if the file is missing or damaged. */
-function storedPorts(file: string): Readonly<Record<string, number>> {
+function readStoredPorts(file: string): Readonly<Record<string, number>> {
   try {
     return JSON.parse(readFileSync(file, 'utf8')) ?? {}
   } catch {

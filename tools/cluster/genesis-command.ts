@@ -1,22 +1,22 @@
 import { existsSync } from 'node:fs'
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { parseCard } from '../../node/membership/card.js'
+import { parseAndVerifyMemberCard } from '../../node/membership/card.js'
 import { genesisOfCards } from '../../node/membership/found-from-cards.js'
 import { readCardFile, writeGenesisFile } from '../../node/membership/genesis-file.js'
 import { buildInitialPolicy } from '../../node/membership/new-data-directory.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { type ExitCode, exitCodes, usageError } from './cluster-error.js'
-import { displayPath, loadOrCreatePlan, membersDefault, membersOf } from './cluster-plan.js'
-import { printData, printNotice, runCommand } from './command-output.js'
-import { foundingPolicy, initialiseCluster } from './initialise-cluster.js'
+import { formatPathForShell, loadOrCreatePlan, membersDefault, membersOf } from './cluster-plan.js'
+import { printToStdout, printToStderr, runAndSetExitCode } from './command-output.js'
+import { genesisPolicyFromOptions, initialiseCluster } from './initialise-cluster.js'
 import {
   dataOption,
   exitCodesText,
   foundingOptions,
   jsonOption,
   parseFoundingOptions,
-  pathsOf,
+  clusterPathsFromDataOption,
 } from './shared-options.js'
 
 const options = {
@@ -83,13 +83,13 @@ export const genesisCommand: CommandModule<object, GenesisArguments> = {
       .parserConfiguration({ 'duplicate-arguments-array': true })
       .epilogue(exitCodesText)
       .strict(),
-  handler: (args) => runCommand(() => genesis(args)),
+  handler: (args) => runAndSetExitCode(() => runGenesisCommand(args)),
 }
 
-async function genesis(args: ArgumentsCamelCase<GenesisArguments>): Promise<ExitCode> {
+async function runGenesisCommand(args: ArgumentsCamelCase<GenesisArguments>): Promise<ExitCode> {
   const founding = parseFoundingOptions(args)
   if (args.member !== undefined) return createGenesisFromCards(args.member, args)
-  const paths = pathsOf(args)
+  const paths = clusterPathsFromDataOption(args)
   const plan = await loadOrCreatePlan(paths, {
     members: args.nodes ?? args.address?.length,
     basePort: args.basePort,
@@ -103,12 +103,12 @@ async function genesis(args: ArgumentsCamelCase<GenesisArguments>): Promise<Exit
     data: paths.node(name),
   }))
   if (args.json) {
-    printData(JSON.stringify({ federationId, made, genesis: paths.genesis, nodes }))
+    printToStdout(JSON.stringify({ federationId, made, genesis: paths.genesis, nodes }))
     return exitCodes.done
   }
-  printData(federationId)
-  const shown = displayPath(paths.directory)
-  printNotice(
+  printToStdout(federationId)
+  const shown = formatPathForShell(paths.directory)
+  printToStderr(
     made
       ? `Created a federation of ${nodes.length} in ${shown}. Start it: rookery-cluster up --data ${shown}`
       : `${shown} already has this federation of ${nodes.length}. Nothing was changed.`,
@@ -123,20 +123,20 @@ function createGenesisFromCards(
 ): ExitCode {
   const { out, json } = args
   if (typeof out !== 'string' || out === '') throw usageError('--out must be one file.')
-  const cards = files.map((file) => parseCard(readCardFile(file), nodeSignatures, file))
+  const cards = files.map((file) => parseAndVerifyMemberCard(readCardFile(file), nodeSignatures, file))
   const genesis = genesisOfCards(
     cards,
-    buildInitialPolicy(foundingPolicy(parseFoundingOptions(args))),
+    buildInitialPolicy(genesisPolicyFromOptions(parseFoundingOptions(args))),
   )
   if (existsSync(out)) throw usageError(`${out} already exists. Nothing was changed.`)
   writeGenesisFile(out, [genesis])
   const federationId = bytesToHex(genesis.manifest.federationId)
-  printData(
+  printToStdout(
     json ? JSON.stringify({ federationId, genesis: out, members: cards.length }) : federationId,
   )
   const next = `rookery-node approve ${out} --data DIR`
   if (!json)
-    printNotice(
+    printToStderr(
       `Created a genesis for ${cards.length} members. Each of them must approve it: ${next}`,
     )
   return exitCodes.done

@@ -5,11 +5,11 @@ import { parseCliOptions, readPassphrase } from '../../node/cli/options.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { defaultPolicy } from '../../node/membership/default-policy.js'
-import { foundFederation } from '../../node/membership/found-locally.js'
+import { foundFederationIfMissing } from '../../node/membership/found-locally.js'
 import { readGenesisFile, writeGenesisFile } from '../../node/membership/genesis-file.js'
 import { buildInitialPolicy, initialiseFollower } from '../../node/membership/new-data-directory.js'
 import { usableSocketPath } from '../../node/operator/protocol.js'
-import type { CertifiedManifest, Policy } from '../../proto/members/manifest.js'
+import type { CertifiedManifest, FederationPolicy } from '../../proto/members/manifest.js'
 import { usageError } from './cluster-error.js'
 import { type ClusterPaths, type ClusterPlan, membersOf, mirrorsOf } from './cluster-plan.js'
 
@@ -41,10 +41,10 @@ export function initialiseCluster(
 ): { readonly made: boolean; readonly genesis: CertifiedManifest } {
   const members = membersOf(plan)
   for (const { name } of members) usableSocketPath(dataPaths(paths.node(name)).operatorSocket)
-  const { made, genesis } = foundFederation({
+  const { made, genesis } = foundFederationIfMissing({
     directories: members.map(({ name }) => paths.node(name)),
     addresses: members.map(({ multiaddr }) => [multiaddr]),
-    policy: buildInitialPolicy(foundingPolicy(options)),
+    policy: buildInitialPolicy(genesisPolicyFromOptions(options)),
     passphrase: readOptionalPassphrase(options.passphraseFile),
   })
   assertPolicyMatches(genesis.manifest.policy, options)
@@ -54,7 +54,7 @@ export function initialiseCluster(
 }
 
 /** Returns the requested policy, with defaults for anything not given. */
-export function foundingPolicy(options: FoundingOptions) {
+export function genesisPolicyFromOptions(options: FoundingOptions) {
   const { admissionBits, admissionBitsDefault, quarantineDays } = options
   return {
     admissionBits: admissionBits ?? admissionBitsDefault ?? defaultPolicy.admissionBits,
@@ -65,7 +65,7 @@ export function foundingPolicy(options: FoundingOptions) {
 
 /** Checks that the options given explicitly match the policy of the existing federation. */
 function assertPolicyMatches(
-  policy: Policy,
+  policy: FederationPolicy,
   { admissionBits, quarantineDays }: FoundingOptions,
 ): void {
   if (admissionBits !== undefined && admissionBits !== policy.admissionBits) {
@@ -87,7 +87,7 @@ function assertPolicyMatches(
  * Creates the planned mirrors that do not exist yet.
  * @throws InitialiseError, GenesisFileError
  */
-export function createMirrors(
+export function createMissingMirrors(
   paths: ClusterPaths,
   plan: ClusterPlan,
   { passphraseFile }: FoundingOptions,

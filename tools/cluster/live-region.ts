@@ -11,13 +11,13 @@ export interface LiveRegion {
 }
 
 /** The part of a terminal stream that is needed here. */
-export interface Screen {
+export interface TerminalOutput {
   readonly columns?: number
   readonly rows?: number
   write(text: string): unknown
 }
 
-export function createLiveRegion(screen: Screen): LiveRegion {
+export function createLiveRegion(screen: TerminalOutput): LiveRegion {
   let drawn: readonly string[] = []
   // Moves the cursor up to the region's first line, and erases everything below it.
   const clear = (): string => (drawn.length === 0 ? '' : `\u001b[${drawn.length}A\u001b[J`)

@@ -1,14 +1,14 @@
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
 import { type ExitCode, exitCodes } from './cluster-error.js'
-import { displayPath } from './cluster-plan.js'
-import { printData, printNotice, runCommand } from './command-output.js'
+import { formatPathForShell } from './cluster-plan.js'
+import { printToStdout, printToStderr, runAndSetExitCode } from './command-output.js'
 import { askCluster } from './control-client.js'
 import {
   assertNumberOption,
   dataOption,
   exitCodesText,
   jsonOption,
-  pathsOf,
+  clusterPathsFromDataOption,
 } from './shared-options.js'
 
 const options = {
@@ -50,21 +50,21 @@ export const loadCommand: CommandModule<object, LoadArguments> = {
       .example('$0 load --rate 50 --for 10', 'Register five hundred names')
       .epilogue(exitCodesText)
       .strict(),
-  handler: (args) => runCommand(() => loadNodes(args)),
+  handler: (args) => runAndSetExitCode(() => runLoadCommand(args)),
 }
 
-async function loadNodes(args: ArgumentsCamelCase<LoadArguments>): Promise<ExitCode> {
+async function runLoadCommand(args: ArgumentsCamelCase<LoadArguments>): Promise<ExitCode> {
   assertNumberOption(args.rate, '--rate', { min: 1, max: 100_000 })
   assertNumberOption(args.for, '--for', { min: 1, max: 86_400 })
   const { node } = args
   const request = { ask: 'load', rate: args.rate, seconds: args.for, node } as const
-  const summary = await askCluster(pathsOf(args), request, (progress) => {
-    if (args.json) printData(JSON.stringify({ progress }))
-    else printNotice(progressLine(progress))
+  const summary = await askCluster(clusterPathsFromDataOption(args), request, (progress) => {
+    if (args.json) printToStdout(JSON.stringify({ progress }))
+    else printToStderr(progressLine(progress))
   })
-  if (args.json) printData(JSON.stringify(summary))
+  if (args.json) printToStdout(JSON.stringify(summary))
   else
-    for (const line of summaryLines(summary, displayPath(pathsOf(args).directory))) printData(line)
+    for (const line of summaryLines(summary, formatPathForShell(clusterPathsFromDataOption(args).directory))) printToStdout(line)
   return summary.isWell === true ? exitCodes.done : exitCodes.notWell
 }
 

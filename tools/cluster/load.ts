@@ -6,7 +6,7 @@ import type { ClusterPaths } from './cluster-plan.js'
 import type { LoadOptions } from './control-protocol.js'
 import { cutOffFrom, type PartitionGroups } from './node-names.js'
 import { fetchNodeStatus } from './node-status.js'
-import { emptyLoadCounts, type LoadCounts, loadNode } from './operator-requests.js'
+import { emptyLoadCounts, type LoadCounts, registerSyntheticNames } from './operator-requests.js'
 import type { SupervisedNode } from './supervised-node.js'
 
 type JsonObject = Readonly<Record<string, unknown>>
@@ -32,7 +32,7 @@ export interface LoadedCluster {
  * until all running nodes have the same names.
  * @throws ClusterError if no target node is running, OperatorError if a node refuses
  */
-export async function runLoad(
+export async function runRegistrationLoad(
   cluster: LoadedCluster,
   { rate, seconds, node }: LoadOptions,
   progress: (report: JsonObject) => void,
@@ -40,24 +40,24 @@ export async function runLoad(
 ): Promise<JsonObject> {
   if (!(rate >= 1 && seconds >= 1)) throw usageError('--rate and --for must be at least 1.')
   assertAffordableRate(cluster.paths, rate)
-  const targets = targetsOf(cluster, node)
+  const targets = selectNodesToLoad(cluster, node)
   const startedMs = performance.now()
   const soFar = new Map<SupervisedNode, LoadCounts>()
   const progressTimer = setInterval(() => {
     if (soFar.size === 0) return
     const second = Math.round((performance.now() - startedMs) / 1_000)
-    progress({ second, ...sumOf([...soFar.values()]) })
+    progress({ second, ...sumLoadCounts([...soFar.values()]) })
   }, progressIntervalMs)
   const total = Math.round(rate * seconds)
   let loaded: LoadCounts[]
   try {
     loaded = await Promise.all(
       targets.map(async (target, i) => {
-        const count = shareOf(total, targets.length, i)
+        const count = evenShareAtIndex(total, targets.length, i)
         if (count === 0) return emptyLoadCounts
         const loadOptions = { count, seconds }
         const onProgress = (counts: LoadCounts) => soFar.set(target, counts)
-        return loadNode(cluster.paths.node(target.name), loadOptions, onProgress, signal).catch(
+        return registerSyntheticNames(cluster.paths.node(target.name), loadOptions, onProgress, signal).catch(
           (error: unknown) => {
             signal.throwIfAborted()
             const last = soFar.get(target)
@@ -72,8 +72,8 @@ export async function runLoad(
     clearInterval(progressTimer)
   }
   const tookMs = performance.now() - startedMs
-  const sum = sumOf(loaded)
-  const compared = reachableNodes(cluster, targets)
+  const sum = sumLoadCounts(loaded)
+  const compared = nodesReachableFromTargets(cluster, targets)
   const same = await waitForSameNames(compared, cluster.paths, signal)
   return {
     ...sum,
@@ -101,7 +101,7 @@ function assertAffordableRate({ genesis: path }: ClusterPaths, rate: number): vo
   )
 }
 
-function targetsOf(cluster: LoadedCluster, node: string | undefined): readonly SupervisedNode[] {
+function selectNodesToLoad(cluster: LoadedCluster, node: string | undefined): readonly SupervisedNode[] {
   if (node !== undefined) {
     const target = cluster.node(node)
     if (target.state === 'running') return [target]
@@ -113,11 +113,11 @@ function targetsOf(cluster: LoadedCluster, node: string | undefined): readonly S
 }
 
 /** Returns one target's share of `total`. The shares are even, and the first targets take the remainder. */
-function shareOf(total: number, count: number, index: number): number {
+function evenShareAtIndex(total: number, count: number, index: number): number {
   return Math.floor(total / count) + (index < total % count ? 1 : 0)
 }
 
-function sumOf(all: readonly LoadCounts[]) {
+function sumLoadCounts(all: readonly LoadCounts[]) {
   const sum = (key: 'submitted' | 'certified' | 'refused') =>
     all.reduce((total, one) => total + one[key], 0)
   return { submitted: sum('submitted'), certified: sum('certified'), refused: sum('refused') }
@@ -131,7 +131,7 @@ function largest(values: readonly number[]): number | undefined {
  * Returns the running nodes that can have received the submitted names. During a partition, these are the nodes in the
  * same group as a target.
  */
-function reachableNodes({ running, groups }: LoadedCluster, targets: readonly SupervisedNode[]) {
+function nodesReachableFromTargets({ running, groups }: LoadedCluster, targets: readonly SupervisedNode[]) {
   return running.filter(({ name }) => {
     const unreachable = cutOffFrom(name, groups)
     return targets.some((target) => !unreachable.includes(target.name))

@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { defaultPolicy } from '../../node/membership/default-policy.js'
-import { initialise } from '../../node/membership/new-data-directory.js'
-import { type ChildProgram, startProgram } from './child-program.js'
+import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
+import { type ChildProgram, startProgramUntilReady } from './child-program.js'
 
 export interface LocalNodeOptions {
   /** The node's data directory. It is initialised if it has no store yet. */
@@ -27,9 +27,9 @@ export async function startLocalNode(options: LocalNodeOptions): Promise<LocalNo
   const { dataDirectory, apiUrl, logFile, args = [], signal } = options
   if (!existsSync(dataPaths(dataDirectory).store)) {
     const { admissionBits = defaultPolicy.admissionBits } = options
-    initialise({ dataDirectory, admissionBits, quarantineMs: defaultPolicy.quarantineMs })
+    foundSingleMemberFederation({ dataDirectory, admissionBits, quarantineMs: defaultPolicy.quarantineMs })
   }
-  const child = await startProgram({
+  const child = await startProgramUntilReady({
     program: 'rookery-node',
     args: [
       ...['start', '--json', '--data', dataDirectory],

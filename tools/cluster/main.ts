@@ -2,8 +2,8 @@
 import yargs, { type Argv } from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import {
-  completionCommand,
-  completionHint,
+  createCompletionCommand,
+  completionHelpHint,
   isCompletionRequest,
 } from '../../client/platform/command-line/completion.js'
 import { rewriteHelpAndVersion } from '../../client/platform/command-line/help-and-version.js'
@@ -47,7 +47,7 @@ const commands = new Map<string, (parser: Argv) => Promise<unknown>>([
     'completion',
     async (parser) =>
       parser.command(
-        completionCommand(
+        createCompletionCommand(
           name,
           (script) => void process.stdout.write(script),
           'Print the tab completion script',
@@ -78,7 +78,7 @@ const parser = disableHelpCache(yargs([...argv]))
   .alias('help', 'h')
   .version(programVersion)
   .alias('version', 'v')
-  .epilogue(completionHint(name))
+  .epilogue(completionHelpHint(name))
   .wrap(Math.min(100, process.stdout.columns ?? 80))
   .fail((message, error, parser) => {
     // Commands report their own failures, so anything that arrives here is a wrong command line or a bug.

@@ -1,7 +1,7 @@
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
 import { FileError } from '../../client/platform/files/errors.js'
 import { expandTilde } from '../../client/platform/files/folders.js'
-import { readText } from '../../client/platform/files/text-file.js'
+import { readTextFile } from '../../client/platform/files/text-file.js'
 import { ignoreOutputErrors } from '../../node/cli/output-errors.js'
 import {
   ListenError,
@@ -13,7 +13,7 @@ import {
 } from '../localnet/index.js'
 import { ClusterError, usageError } from './cluster-error.js'
 import { likePublicOption } from './shared-options.js'
-import { stopSignal } from './stop-signal.js'
+import { listenForStopSignal } from './stop-signal.js'
 
 const options = {
   data: {
@@ -115,7 +115,7 @@ const flagOf: Readonly<Record<keyof LocalnetOptions, string>> = {
 }
 
 async function runMixnet(args: ArgumentsCamelCase<MixnetArguments>): Promise<void> {
-  const stopped = stopSignal()
+  const stopped = listenForStopSignal()
   ignoreOutputErrors()
   let net: Localnet
   try {
@@ -137,7 +137,7 @@ async function runMixnet(args: ArgumentsCamelCase<MixnetArguments>): Promise<voi
     return
   }
   for (const notice of net.notices) process.stderr.write(`rookery-cluster: ${notice}\n`)
-  process.stdout.write(args.json ? `${JSON.stringify(describe(net))}\n` : formatReadyText(net))
+  process.stdout.write(args.json ? `${JSON.stringify(mixnetSummaryOf(net))}\n` : formatReadyText(net))
   await stopped.signal
   await net.close()
 }
@@ -158,7 +158,7 @@ function toOptions(args: ArgumentsCamelCase<MixnetArguments>): LocalnetOptions {
     ...(args.bandwidthSeconds === undefined ? {} : { bandwidthSeconds: args.bandwidthSeconds }),
     ...(args.epochSeconds === undefined ? {} : { epochSeconds: args.epochSeconds }),
     ...(args.rotationEpochs === undefined ? {} : { rotationEpochs: args.rotationEpochs }),
-    ...tlsOptions(args),
+    ...readTlsOptions(args),
   }
 }
 
@@ -166,7 +166,7 @@ function toOptions(args: ArgumentsCamelCase<MixnetArguments>): LocalnetOptions {
  * Reads the TLS options.
  * @throws ClusterError if only some are given, or a file cannot be read
  */
-function tlsOptions(args: ArgumentsCamelCase<MixnetArguments>): Pick<LocalnetOptions, 'tls'> {
+function readTlsOptions(args: ArgumentsCamelCase<MixnetArguments>): Pick<LocalnetOptions, 'tls'> {
   const { tlsCertificate, tlsKey, tlsHostname: hostname } = args
   const given = [tlsCertificate, tlsKey, hostname].filter((value) => value !== undefined)
   if (given.length === 0) return {}
@@ -186,14 +186,14 @@ const pemBytesMax = 1_048_576
  */
 function readPem(flag: string, file: string): string {
   try {
-    return readText(expandTilde(file), { what: flag, bytesMax: pemBytesMax })
+    return readTextFile(expandTilde(file), { what: flag, bytesMax: pemBytesMax })
   } catch (error) {
     if (!(error instanceof FileError)) throw error
     throw usageError(error.message)
   }
 }
 
-function describe({ apiUrl, countersUrl, gateways, nymNodes, seed }: Localnet) {
+function mixnetSummaryOf({ apiUrl, countersUrl, gateways, nymNodes, seed }: Localnet) {
   return { apiUrl, countersUrl, gateways, ...(nymNodes.length > 0 && { nymNodes }), seed }
 }
 

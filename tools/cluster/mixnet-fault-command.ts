@@ -1,6 +1,6 @@
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
 import { type ExitCode, exitCodes } from './cluster-error.js'
-import { printData, printNotice, runCommand } from './command-output.js'
+import { printToStdout, printToStderr, runAndSetExitCode } from './command-output.js'
 import { type FaultJson, injectMixnetFault } from './mixnet-faults.js'
 import { jsonOption } from './shared-options.js'
 
@@ -29,7 +29,7 @@ const positionals = {
 
 type FaultArguments = ArgumentsCamelCase<InferredOptionTypes<typeof options>>
 
-interface Fault {
+interface FaultCommandDefinition {
   /** The subcommand with its arguments, in the syntax of yargs. */
   readonly command: string
   readonly describe: string
@@ -38,7 +38,7 @@ interface Fault {
 }
 
 /** The faults of a real network that can be simulated. The mixnet itself validates their arguments. */
-const faults: readonly Fault[] = [
+const faults: readonly FaultCommandDefinition[] = [
   {
     command: 'end-bandwidth <gateway>',
     describe: 'Use up the bandwidth of all its clients, as at midnight',
@@ -148,7 +148,7 @@ export const mixnetFaultCommand: CommandModule = {
   handler: () => {},
 }
 
-function faultCommand({ command, describe, tell }: Fault): CommandModule<object, FaultArguments> {
+function faultCommand({ command, describe, tell }: FaultCommandDefinition): CommandModule<object, FaultArguments> {
   const [fault = '', ...names] = command.replaceAll(/[<>[\]]/g, '').split(' ')
   return {
     command,
@@ -160,23 +160,23 @@ function faultCommand({ command, describe, tell }: Fault): CommandModule<object,
       return parser as Argv<FaultArguments>
     },
     handler: (args) =>
-      runCommand(async () => {
+      runAndSetExitCode(async () => {
         const given = names.flatMap((name) =>
           args[name] === undefined ? [] : [[name, args[name]]],
         )
         const parameters = Object.fromEntries(
-          given.map(([name, value]) => [name, parseSwitch(value)]),
+          given.map(([name, value]) => [name, onOffToBoolean(value)]),
         )
         const result = await injectMixnetFault(args.api, { fault, ...parameters })
-        if (args.json) printData(JSON.stringify(result))
-        else printNotice(tell(result))
+        if (args.json) printToStdout(JSON.stringify(result))
+        else printToStderr(tell(result))
         return exitCodes.done satisfies ExitCode
       }),
   }
 }
 
 /** Converts `on` and `off` to booleans, and returns any other argument unchanged. */
-function parseSwitch(value: unknown): unknown {
+function onOffToBoolean(value: unknown): unknown {
   if (value === 'on' || value === 'off') return value === 'on'
   return value
 }

@@ -1,10 +1,10 @@
 import type { ArgumentsCamelCase, Argv, CommandModule } from 'yargs'
 import { lastOptionValue } from '../../client/platform/command-line/repeated-option.js'
 import { type ExitCode, exitCodes } from './cluster-error.js'
-import { printData, printNotice, runCommand } from './command-output.js'
+import { printToStdout, printToStderr, runAndSetExitCode } from './command-output.js'
 import { askCluster } from './control-client.js'
 import { formatGroups } from './node-names.js'
-import { dataOption, exitCodesText, jsonOption, pathsOf } from './shared-options.js'
+import { dataOption, exitCodesText, jsonOption, clusterPathsFromDataOption } from './shared-options.js'
 
 const options = { ...dataOption, ...jsonOption } as const
 
@@ -20,7 +20,7 @@ interface NodeArguments extends CommonArguments {
 type NodeAction = 'kill' | 'start' | 'stop'
 
 /** Creates one of the commands `rookery-cluster kill|start|stop NODE`. */
-function nodeCommand(ask: NodeAction, describe: string): CommandModule<object, NodeArguments> {
+function createNodeActionCommand(ask: NodeAction, describe: string): CommandModule<object, NodeArguments> {
   return {
     command: `${ask} <node>`,
     describe,
@@ -34,21 +34,21 @@ function nodeCommand(ask: NodeAction, describe: string): CommandModule<object, N
         })
         .epilogue(exitCodesText)
         .strict(),
-    handler: (args) => runCommand(() => changeNode(ask, args)),
+    handler: (args) => runAndSetExitCode(() => runNodeActionCommand(ask, args)),
   }
 }
 
-export const killCommand = nodeCommand('kill', 'Kill a node (SIGKILL)')
-export const startCommand = nodeCommand('start', 'Start a node that was killed or stopped')
-export const stopCommand = nodeCommand('stop', 'Stop a node')
+export const killCommand = createNodeActionCommand('kill', 'Kill a node (SIGKILL)')
+export const startCommand = createNodeActionCommand('start', 'Start a node that was killed or stopped')
+export const stopCommand = createNodeActionCommand('stop', 'Stop a node')
 
-async function changeNode(
+async function runNodeActionCommand(
   ask: NodeAction,
   args: ArgumentsCamelCase<NodeArguments>,
 ): Promise<ExitCode> {
-  const answer = await askCluster(pathsOf(args), { ask, node: String(args.node) })
-  if (args.json) printData(JSON.stringify(answer))
-  else printNotice(`${answer.node} (process ${answer.pid}): ${answer.event}.`)
+  const answer = await askCluster(clusterPathsFromDataOption(args), { ask, node: String(args.node) })
+  if (args.json) printToStdout(JSON.stringify(answer))
+  else printToStderr(`${answer.node} (process ${answer.pid}): ${answer.event}.`)
   return exitCodes.done
 }
 
@@ -83,14 +83,14 @@ export const partitionCommand: CommandModule<object, PartitionArguments> = {
       .example('$0 partition 1,2 3,4', 'Cut four members into halves, so that neither can decide')
       .epilogue(exitCodesText)
       .strict(),
-  handler: (args) => runCommand(() => partition(args)),
+  handler: (args) => runAndSetExitCode(() => runPartitionCommand(args)),
 }
 
-async function partition(args: ArgumentsCamelCase<PartitionArguments>): Promise<ExitCode> {
+async function runPartitionCommand(args: ArgumentsCamelCase<PartitionArguments>): Promise<ExitCode> {
   const groups = args.groups.map(String)
-  const answer = await askCluster(pathsOf(args), { ask: 'partition', groups })
-  if (args.json) printData(JSON.stringify(answer))
-  else printNotice(`The network is cut: ${formatGroups(answer.partition as string[][])}.`)
+  const answer = await askCluster(clusterPathsFromDataOption(args), { ask: 'partition', groups })
+  if (args.json) printToStdout(JSON.stringify(answer))
+  else printToStderr(`The network is cut: ${formatGroups(answer.partition as string[][])}.`)
   return exitCodes.done
 }
 
@@ -100,10 +100,10 @@ export const healCommand: CommandModule<object, CommonArguments> = {
   describe: 'End the partition',
   builder: (parser: Argv<object>) => parser.options(options).epilogue(exitCodesText).strict(),
   handler: (args) =>
-    runCommand(async () => {
-      const answer = await askCluster(pathsOf(args), { ask: 'heal' })
-      if (args.json) printData(JSON.stringify(answer))
-      else printNotice('All nodes can reach each other again.')
+    runAndSetExitCode(async () => {
+      const answer = await askCluster(clusterPathsFromDataOption(args), { ask: 'heal' })
+      if (args.json) printToStdout(JSON.stringify(answer))
+      else printToStderr('All nodes can reach each other again.')
       return exitCodes.done
     }),
 }

@@ -44,11 +44,11 @@ export async function fetchNodeStatus(directory: string): Promise<JsonObject | u
 /** Returns whether a node is running and serving, reaches a quorum, and has the same names as the other members. */
 export function isNodeHealthy({ state, status }: Pick<NodeOverview, 'state' | 'status'>): boolean {
   const serves = state === 'running' && status?.state === 'serving'
-  return serves && isSynced(status) !== false && reachesQuorum(status)
+  return serves && isSynced(status) !== false && isConnectedToQuorum(status)
 }
 
 /** Returns whether the node and the members that it is connected to form a quorum. */
-export function reachesQuorum({ role, quorum, peers }: JsonObject): boolean {
+export function isConnectedToQuorum({ role, quorum, peers }: JsonObject): boolean {
   if (typeof quorum !== 'number' || !Array.isArray(peers)) return true
   const members = peers.filter(
     (peer) => isRecord(peer) && typeof peer.member === 'number' && peer.connected === true,
@@ -68,7 +68,7 @@ export function isSynced(status: JsonObject | undefined): boolean | undefined {
  * Converts a node's overview to a table row.
  * @param others the number of other nodes in the cluster
  */
-export function rowOf(node: NodeOverview, others: number, nowMs: number): Row {
+export function nodeTableRowOf(node: NodeOverview, others: number, nowMs: number): Row {
   const { name, pid, state, status, event, eventAtMs } = node
   const count = (key: string): number | undefined => {
     const value = status?.[key]
@@ -79,9 +79,9 @@ export function rowOf(node: NodeOverview, others: number, nowMs: number): Row {
     name,
     pid,
     state,
-    role: roleOf(node),
+    role: formatRoleAndVoting(node),
     epoch: count('epoch'),
-    peers: peersOf(status, others),
+    peers: formatConnectedPeerCount(status, others),
     synced: synced === undefined ? undefined : synced ? 'yes' : 'no',
     names: count('names'),
     undecided: count('undecided'),
@@ -90,11 +90,11 @@ export function rowOf(node: NodeOverview, others: number, nowMs: number): Row {
   }
 }
 
-function roleOf({ role, status }: NodeOverview): string {
+function formatRoleAndVoting({ role, status }: NodeOverview): string {
   return role === 'member' && typeof status?.voting === 'string' ? 'member, not voting' : role
 }
 
-function peersOf(status: JsonObject | undefined, others: number): string | undefined {
+function formatConnectedPeerCount(status: JsonObject | undefined, others: number): string | undefined {
   const { peers } = status ?? {}
   if (!Array.isArray(peers)) return undefined
   const connected = peers.filter((peer) => isRecord(peer) && peer.connected === true)

@@ -6,7 +6,7 @@ import {
   type NymClientWebsocket,
   startNymClientWebsocket,
 } from '../nym-client/nym-client-websocket.js'
-import { stopSignal } from './stop-signal.js'
+import { listenForStopSignal } from './stop-signal.js'
 
 const options = {
   api: {
@@ -54,7 +54,7 @@ async function runNymClient(args: ArgumentsCamelCase<NymClientArguments>): Promi
     return
   }
   process.stderr.write(`nym-client: connecting to ${args.api}\n`)
-  const stopped = stopSignal()
+  const stopped = listenForStopSignal()
   ignoreOutputErrors()
   let giveUp: (reason: string) => void = () => {}
   const lost = new Promise<string>((resolve) => {

@@ -10,7 +10,7 @@ import { isRecord } from './control-protocol.js'
  * @param nodeKeys the peers' node keys, in hex
  * @throws OperatorError if the node refuses, ClusterError if it is not running
  */
-export async function blockPeers(directory: string, nodeKeys: readonly string[]): Promise<void> {
+export async function setBlockedPeers(directory: string, nodeKeys: readonly string[]): Promise<void> {
   const { operatorSocket } = dataPaths(directory)
   const answer = await askOperatorJson(operatorSocket, 'block', { nodes: nodeKeys })
   if (answer === undefined) throw notRunningError(directory)
@@ -37,7 +37,7 @@ export async function addNymNodes(
  * Offsets a node's clock by `aheadMs`.
  * @throws OperatorError if the node refuses, ClusterError if it is not running
  */
-export async function setClock(directory: string, aheadMs: number): Promise<void> {
+export async function setClockOffset(directory: string, aheadMs: number): Promise<void> {
   const { operatorSocket } = dataPaths(directory)
   const answer = await askOperatorJson(operatorSocket, 'clock', { aheadMs })
   if (answer === undefined) throw notRunningError(directory)
@@ -67,7 +67,7 @@ export const emptyLoadCounts: LoadCounts = {
  * @param count the total number of names
  * @throws OperatorError if the node refuses or stops, ClusterError if it is not running
  */
-export async function loadNode(
+export async function registerSyntheticNames(
   directory: string,
   { count, seconds }: { readonly count: number; readonly seconds: number },
   progress: (loaded: LoadCounts) => void,
@@ -89,15 +89,15 @@ function parseLoadCounts(report: unknown): LoadCounts {
   const { submitted, certified, taken, refused, latencyMs } = isRecord(report) ? report : {}
   const latency = isRecord(latencyMs) ? latencyMs : {}
   return {
-    submitted: numberOf(submitted) ?? 0,
-    certified: numberOf(certified) ?? 0,
-    refused: (numberOf(refused) ?? 0) + (numberOf(taken) ?? 0),
-    p50Ms: numberOf(latency.p50),
-    p99Ms: numberOf(latency.p99),
+    submitted: numberOrUndefined(submitted) ?? 0,
+    certified: numberOrUndefined(certified) ?? 0,
+    refused: (numberOrUndefined(refused) ?? 0) + (numberOrUndefined(taken) ?? 0),
+    p50Ms: numberOrUndefined(latency.p50),
+    p99Ms: numberOrUndefined(latency.p99),
   }
 }
 
-function numberOf(value: unknown): number | undefined {
+function numberOrUndefined(value: unknown): number | undefined {
   return typeof value === 'number' ? value : undefined
 }
 

@@ -50,7 +50,7 @@ export const exitCodesText =
   'Exit codes: 0 done, 1 failed, 2 wrong input (nothing was changed), 3 the cluster is not running, ' +
   '4 unhealthy (status, load).'
 
-export function pathsOf({ data }: { readonly data: string }): ClusterPaths {
+export function clusterPathsFromDataOption({ data }: { readonly data: string }): ClusterPaths {
   if (typeof data !== 'string' || data === '') throw usageError('--data must be one directory.')
   return clusterPaths(resolve(expandTilde(data)))
 }

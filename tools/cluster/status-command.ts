@@ -1,13 +1,13 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
-import { LockedError, takeLock } from '../../node/store/lock.js'
+import { LockedError, acquireExclusiveFileLock } from '../../node/store/lock.js'
 import type { ClusterOverview } from './cluster.js'
 import { ClusterError, type ExitCode, exitCodes } from './cluster-error.js'
-import { type ClusterPaths, displayPath } from './cluster-plan.js'
-import { printData, printNotice, runCommand } from './command-output.js'
+import { type ClusterPaths, formatPathForShell } from './cluster-plan.js'
+import { printToStdout, printToStderr, runAndSetExitCode } from './command-output.js'
 import { askCluster } from './control-client.js'
 import { isNodeHealthy } from './node-status.js'
-import { dataOption, exitCodesText, jsonOption, pathsOf } from './shared-options.js'
+import { dataOption, exitCodesText, jsonOption, clusterPathsFromDataOption } from './shared-options.js'
 import { overviewLines } from './up-display.js'
 
 const options = { ...dataOption, ...jsonOption } as const
@@ -25,17 +25,17 @@ export const statusCommand: CommandModule<object, Arguments> = {
       .options(options)
       .epilogue(exitCodesText)
       .strict(),
-  handler: (args) => runCommand(() => status(args)),
+  handler: (args) => runAndSetExitCode(() => runStatusCommand(args)),
 }
 
-async function status(args: ArgumentsCamelCase<Arguments>): Promise<ExitCode> {
-  const overview = (await askCluster(pathsOf(args), {
+async function runStatusCommand(args: ArgumentsCamelCase<Arguments>): Promise<ExitCode> {
+  const overview = (await askCluster(clusterPathsFromDataOption(args), {
     ask: 'status',
   })) as unknown as ClusterOverview
-  if (args.json) printData(JSON.stringify(overview))
+  if (args.json) printToStdout(JSON.stringify(overview))
   else {
-    for (const line of overviewLines(overview)) printData(line)
-    printData(`\ninvite  ${overview.invite ?? 'none until a node has connected to the mixnet'}`)
+    for (const line of overviewLines(overview)) printToStdout(line)
+    printToStdout(`\ninvite  ${overview.invite ?? 'none until a node has connected to the mixnet'}`)
   }
   return overview.nodes.every(isNodeHealthy) ? exitCodes.done : exitCodes.notWell
 }
@@ -45,15 +45,15 @@ export const downCommand: CommandModule<object, Arguments> = {
   command: 'down',
   describe: 'Stop a running cluster; keeps its data',
   builder: (parser: Argv<object>) => parser.options(options).epilogue(exitCodesText).strict(),
-  handler: (args) => runCommand(() => down(args)),
+  handler: (args) => runAndSetExitCode(() => runDownCommand(args)),
 }
 
-async function down(args: ArgumentsCamelCase<Arguments>): Promise<ExitCode> {
-  const paths = pathsOf(args)
+async function runDownCommand(args: ArgumentsCamelCase<Arguments>): Promise<ExitCode> {
+  const paths = clusterPathsFromDataOption(args)
   const answer = await askCluster(paths, { ask: 'down' })
   await waitForUnlock(paths)
-  if (args.json) printData(JSON.stringify(answer))
-  else printNotice(`Stopped. The data is still in ${displayPath(paths.directory)}.`)
+  if (args.json) printToStdout(JSON.stringify(answer))
+  else printToStderr(`Stopped. The data is still in ${formatPathForShell(paths.directory)}.`)
   return exitCodes.done
 }
 
@@ -64,7 +64,7 @@ async function waitForUnlock({ lock }: ClusterPaths): Promise<void> {
   const deadline = performance.now() + unlockMsMax
   while (performance.now() < deadline) {
     try {
-      takeLock(lock).release()
+      acquireExclusiveFileLock(lock).release()
       return
     } catch (error) {
       if (!(error instanceof LockedError)) throw error

@@ -3,7 +3,7 @@
  * effect and ends the process at once. A second SIGHUP does not, because closing a terminal sends it twice: from the
  * shell and from the system.
  */
-export function stopSignal(): { readonly signal: Promise<void>; cancel(): void } {
+export function listenForStopSignal(): { readonly signal: Promise<void>; cancel(): void } {
   const signals = ['SIGINT', 'SIGTERM'] as const
   let stop = () => {}
   const signal = new Promise<void>((resolve) => {

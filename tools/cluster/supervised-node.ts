@@ -1,5 +1,5 @@
 /** One node of a cluster, run as a child process that can be started, stopped and killed repeatedly. */
-import { type ChildProgram, startProgram } from './child-program.js'
+import { type ChildProgram, startProgramUntilReady } from './child-program.js'
 import { ClusterError, exitCodes } from './cluster-error.js'
 
 export type RunState = 'stopped' | 'starting' | 'running' | 'stopping' | 'killed' | 'failed'
@@ -76,13 +76,13 @@ export class SupervisedNode {
    */
   async start(signal?: AbortSignal): Promise<ReadyNode> {
     if (this.#state === 'running' || this.#state === 'starting' || this.#state === 'stopping') {
-      throw this.#stateError(`is already ${this.#state}`)
+      throw this.#createWrongStateError(`is already ${this.#state}`)
     }
     const abort = new AbortController()
     // A killed process may still be exiting. It is detached here, so that its exit does not affect the new one's state.
     const previousExit = this.#child?.ended
     this.#child = undefined
-    const starting = this.#run(
+    const starting = this.#spawnAndAwaitReady(
       previousExit,
       signal ? AbortSignal.any([signal, abort.signal]) : abort.signal,
     )
@@ -94,14 +94,14 @@ export class SupervisedNode {
     }
   }
 
-  async #run(previousExit: Promise<unknown> | undefined, signal: AbortSignal): Promise<ReadyNode> {
+  async #spawnAndAwaitReady(previousExit: Promise<unknown> | undefined, signal: AbortSignal): Promise<ReadyNode> {
     const { variant, args, logFile, readyMsMax } = this.#options
     const startedMs = performance.now()
     this.#setState('starting', 'starting')
     let child: ChildProgram
     await previousExit
     try {
-      child = await startProgram({
+      child = await startProgramUntilReady({
         program: variant?.program ?? 'rookery-node',
         args: [...(variant?.args ?? []), ...args()],
         logFile,
@@ -126,13 +126,13 @@ export class SupervisedNode {
     }
     this.#ready = ready
     child.ended.then((exitStatus) => {
-      if (this.#child === child) this.#onEnded(exitStatus)
+      if (this.#child === child) this.#handleProcessExit(exitStatus)
     })
     this.#setState('running', `ready after ${formatSeconds(performance.now() - startedMs)}`)
     return ready
   }
 
-  #onEnded(exitStatus: number | NodeJS.Signals): void {
+  #handleProcessExit(exitStatus: number | NodeJS.Signals): void {
     const wanted = this.#state
     this.#child = undefined
     if (wanted === 'stopping') this.#setState('stopped', 'stopped')
@@ -158,7 +158,7 @@ export class SupervisedNode {
   async kill(): Promise<void> {
     if (this.#state === 'starting') return this.#abortStart()
     const child = this.#child
-    if (child === undefined) throw this.#stateError('is not running')
+    if (child === undefined) throw this.#createWrongStateError('is not running')
     this.#setState('killed', 'being killed')
     await child.kill()
   }
@@ -170,10 +170,10 @@ export class SupervisedNode {
 
   #requireRunningChild(): ChildProgram {
     if (this.#child !== undefined && this.#state === 'running') return this.#child
-    throw this.#stateError('is not running')
+    throw this.#createWrongStateError('is not running')
   }
 
-  #stateError(what: string): ClusterError {
+  #createWrongStateError(what: string): ClusterError {
     const pid = this.#child === undefined ? '' : `, as process ${this.#child.pid}`
     return new ClusterError(`${this.name} ${what}${pid}.`, exitCodes.usage)
   }

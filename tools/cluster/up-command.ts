@@ -10,10 +10,10 @@ import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { clusterProgram } from './child-program.js'
 import { Cluster } from './cluster.js'
 import { ClusterError, type ExitCode, exitCodes, usageError } from './cluster-error.js'
-import { type ClusterPaths, displayPath } from './cluster-plan.js'
-import { printData, printNotice, runCommand } from './command-output.js'
+import { type ClusterPaths, formatPathForShell } from './cluster-plan.js'
+import { printToStdout, printToStderr, runAndSetExitCode } from './command-output.js'
 import { isRecord } from './control-protocol.js'
-import { forwardPassphrase } from './forward-passphrase.js'
+import { preparePassphraseForwarding } from './forward-passphrase.js'
 import { createInterruptSignal } from './interruption.js'
 import {
   assertNumberOption,
@@ -23,9 +23,9 @@ import {
   jsonOption,
   likePublicOption,
   parseFoundingOptions,
-  pathsOf,
+  clusterPathsFromDataOption,
 } from './shared-options.js'
-import { lineDisplay, tableDisplay, type UpDisplay } from './up-display.js'
+import { createLinePerEventDisplay, createLiveTableDisplay, type UpDisplay } from './up-display.js'
 import { waitForShutdown } from './wait-for-shutdown.js'
 
 const nymHopDelayMs = 15
@@ -86,7 +86,7 @@ export const upCommand: CommandModule<object, UpArguments> = {
       .strict()
       .group(['data', 'nodes', 'mirrors', 'mean-delay-ms', 'loss', 'like-public'], 'Cluster:')
       .group(['admission-bits', 'quarantine-days', 'passphrase-file'], 'For a new federation:'),
-  handler: (args) => runCommand(() => (args.detach ? detach(args) : up(args))),
+  handler: (args) => runAndSetExitCode(() => (args.detach ? rerunInBackground(args) : runUpCommand(args))),
 }
 
 function parseUpOptions(args: ArgumentsCamelCase<UpArguments>) {
@@ -96,7 +96,7 @@ function parseUpOptions(args: ArgumentsCamelCase<UpArguments>) {
     throw usageError("--mean-delay-ms does not work with --like-public, which uses Nym's default.")
   }
   return {
-    paths: pathsOf(args),
+    paths: clusterPathsFromDataOption(args),
     founding: parseFoundingOptions(args),
     wishes: { members: args.nodes, mirrors: args.mirrors },
     meanDelayMs: args.meanDelayMs,
@@ -105,11 +105,11 @@ function parseUpOptions(args: ArgumentsCamelCase<UpArguments>) {
   }
 }
 
-async function up(args: ArgumentsCamelCase<UpArguments>): Promise<ExitCode> {
+async function runUpCommand(args: ArgumentsCamelCase<UpArguments>): Promise<ExitCode> {
   const { paths, ...wishes } = parseUpOptions(args)
   const interrupted = createInterruptSignal()
   ignoreOutputErrors()
-  const display = displayFor(args.json)
+  const display = chooseDisplay(args.json)
   try {
     const cluster = await Cluster.open({
       ...wishes,
@@ -123,7 +123,7 @@ async function up(args: ArgumentsCamelCase<UpArguments>): Promise<ExitCode> {
       const { over } = cluster
       // If the mixnet ends or `down` arrives while the nodes start, the shutdown does not wait for them.
       const isUp = await Promise.race([cluster.startAll().then(() => true), over.then(() => false)])
-      if (isUp) printReady(cluster, await cluster.serveWeb(display.say), args.json, display)
+      if (isUp) printInviteAndAddresses(cluster, await cluster.serveChatPage(display.say), args.json, display)
       const reason = await waitForShutdown(cluster, interrupted)
       if (reason !== undefined) throw new ClusterError(reason)
     } finally {
@@ -138,16 +138,16 @@ async function up(args: ArgumentsCamelCase<UpArguments>): Promise<ExitCode> {
   return exitCodes.done
 }
 
-function displayFor(json: boolean): UpDisplay {
-  if (json) return lineDisplay(printNotice)
-  return process.stdout.isTTY ? tableDisplay(process.stdout) : lineDisplay(printData)
+function chooseDisplay(json: boolean): UpDisplay {
+  if (json) return createLinePerEventDisplay(printToStderr)
+  return process.stdout.isTTY ? createLiveTableDisplay(process.stdout) : createLinePerEventDisplay(printToStdout)
 }
 
 /**
  * Prints the invite and the cluster's addresses.
  * @throws ClusterError if no node has started
  */
-function printReady(
+function printInviteAndAddresses(
   cluster: Cluster,
   web: string | undefined,
   json: boolean,
@@ -156,7 +156,7 @@ function printReady(
   const { nodes, running, invite, mixnet, paths, dashboard, apiUrls, mixnetKind } = cluster
   if (running.length === 0) {
     throw new ClusterError(
-      `No node started. See the logs in ${displayPath(dirname(paths.log('node-1')))}.`,
+      `No node started. See the logs in ${formatPathForShell(dirname(paths.log('node-1')))}.`,
     )
   }
   const { apiUrl, countersUrl } = mixnet
@@ -165,10 +165,10 @@ function printReady(
     const ready = { ready: true, pid: process.pid, data: paths.directory, invite }
     const counts = { nodes: count('member'), mirrors: count('mirror'), running: running.length }
     const mixnetInfo = { kind: mixnetKind, apiUrl, apiUrls, countersUrl }
-    printData(JSON.stringify({ ...ready, ...counts, mixnet: mixnetInfo, web, dashboard }))
+    printToStdout(JSON.stringify({ ...ready, ...counts, mixnet: mixnetInfo, web, dashboard }))
     return
   }
-  const shown = displayPath(paths.directory)
+  const shown = formatPathForShell(paths.directory)
   display.say(
     [
       ...(web === undefined ? [] : [`Chat in your browser: ${web}`]),
@@ -181,12 +181,12 @@ function printReady(
 }
 
 /** Runs this command again in the background, without a terminal, and waits for its ready line. */
-async function detach(args: ArgumentsCamelCase<UpArguments>): Promise<ExitCode> {
+async function rerunInBackground(args: ArgumentsCamelCase<UpArguments>): Promise<ExitCode> {
   const { paths } = parseUpOptions(args)
   mkdirSync(dirname(paths.log('cluster')), { recursive: true, mode: 0o700 })
   const log = openSync(paths.log('cluster'), 'a', 0o600)
   const logOffset = statSync(paths.log('cluster')).size
-  const { args: childArgs, stdio, give } = forwardPassphrase(argumentsOf(args))
+  const { args: childArgs, stdio, give } = preparePassphraseForwarding(optionsToArgv(args))
   const child = spawn(process.execPath, [clusterProgram, 'up', '--json', ...childArgs], {
     stdio: ['ignore', 'pipe', log, ...stdio],
     detached: true,
@@ -213,41 +213,41 @@ async function detach(args: ArgumentsCamelCase<UpArguments>): Promise<ExitCode> 
     const [code] = await ended
     if (interrupted.aborted) throw new ClusterError('Interrupted. Nothing is left running.')
     const reason = readFileSync(paths.log('cluster')).subarray(logOffset).toString().trimEnd()
-    throw new ClusterError(withoutProgramPrefix(reason.split('\n').at(-1) ?? ''), codeOf(code))
+    throw new ClusterError(withoutProgramPrefix(reason.split('\n').at(-1) ?? ''), knownExitCodeOrFailed(code))
   }
-  if (args.json) printData(line)
-  else printDetached(line, paths)
+  if (args.json) printToStdout(line)
+  else printBackgroundReadyInfo(line, paths)
   return exitCodes.done
 }
 
-function printDetached(line: string, paths: ClusterPaths): void {
+function printBackgroundReadyInfo(line: string, paths: ClusterPaths): void {
   const ready: unknown = JSON.parse(line)
   if (!isRecord(ready)) throw new TypeError('The ready line is no object')
-  const shown = displayPath(paths.directory)
-  printData(String(ready.invite))
+  const shown = formatPathForShell(paths.directory)
+  printToStdout(String(ready.invite))
   const nodes = countWithNoun(Number(ready.running), 'node runs', 'nodes run')
-  printNotice(`${nodes} in the background, in ${shown}, as process ${ready.pid}.`)
+  printToStderr(`${nodes} in the background, in ${shown}, as process ${ready.pid}.`)
   if (isRecord(ready.mixnet) && ready.mixnet.kind === 'nym') {
-    printNotice(`Options for clients: --mixnet nym --mixnet-api ${String(ready.mixnet.apiUrls)}`)
+    printToStderr(`Options for clients: --mixnet nym --mixnet-api ${String(ready.mixnet.apiUrls)}`)
   }
   const chat = `Chat in your browser: ${ready.web}`
-  printNotice(
-    ready.web === undefined ? `No chat page: see ${displayPath(paths.log('cluster'))}.` : chat,
+  printToStderr(
+    ready.web === undefined ? `No chat page: see ${formatPathForShell(paths.log('cluster'))}.` : chat,
   )
-  if (ready.dashboard !== undefined) printNotice(`Dashboard of node-1: ${ready.dashboard}`)
-  printNotice(
+  if (ready.dashboard !== undefined) printToStderr(`Dashboard of node-1: ${ready.dashboard}`)
+  printToStderr(
     `Status: rookery-cluster status --data ${shown}   Stop: rookery-cluster down --data ${shown}`,
   )
 }
 
 const withoutProgramPrefix = (text: string): string => text.replace(/^rookery-cluster: /, '')
 
-function codeOf(code: number | null): ExitCode {
+function knownExitCodeOrFailed(code: number | null): ExitCode {
   return Object.values(exitCodes).find((one) => one === code) ?? exitCodes.failed
 }
 
 /** Converts the parsed options back to command-line arguments. */
-function argumentsOf(args: ArgumentsCamelCase<UpArguments>): string[] {
+function optionsToArgv(args: ArgumentsCamelCase<UpArguments>): string[] {
   const given: readonly (readonly [string, string | number | boolean | undefined])[] = [
     ['data', args.data],
     ['nodes', args.nodes],

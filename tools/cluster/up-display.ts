@@ -1,10 +1,10 @@
 /** The output of `up` while a cluster runs: either a table that is redrawn, or one line for each event. */
 
 import type { Cluster, ClusterOverview } from './cluster.js'
-import { displayPath } from './cluster-plan.js'
-import { createLiveRegion, type Screen } from './live-region.js'
+import { formatPathForShell } from './cluster-plan.js'
+import { createLiveRegion, type TerminalOutput } from './live-region.js'
 import { formatGroups } from './node-names.js'
-import { type NodeOverview, reachesQuorum, rowOf } from './node-status.js'
+import { type NodeOverview, isConnectedToQuorum, nodeTableRowOf } from './node-status.js'
 import { tableLines } from './table.js'
 
 export interface UpDisplay {
@@ -19,7 +19,7 @@ export interface UpDisplay {
 const redrawMs = 1_000
 
 /** Returns the display for a terminal: a table that is redrawn every second and at each event. */
-export function tableDisplay(screen: Screen): UpDisplay {
+export function createLiveTableDisplay(screen: TerminalOutput): UpDisplay {
   const lines = createLiveRegion(screen)
   let shown: Cluster | undefined
   let isFetching = false
@@ -47,7 +47,7 @@ export function tableDisplay(screen: Screen): UpDisplay {
 }
 
 /** Returns the display for pipes and files: a line for each event, and for each change of a node's health. */
-export function lineDisplay(write: (line: string) => void): UpDisplay {
+export function createLinePerEventDisplay(write: (line: string) => void): UpDisplay {
   const startedMs = performance.now()
   const printEvent = (source: string, text: string): void => {
     const atSeconds = ((performance.now() - startedMs) / 1_000).toFixed(1)
@@ -62,7 +62,7 @@ export function lineDisplay(write: (line: string) => void): UpDisplay {
     const { nodes } = await shown.overview()
     isFetching = false
     for (const node of nodes) {
-      const health = healthOf(node)
+      const health = describeHealthIfRunning(node)
       if (health !== undefined && reportedHealth.get(node.name) !== health)
         printEvent(node.name, health)
       if (health === undefined) reportedHealth.delete(node.name)
@@ -83,13 +83,13 @@ export function lineDisplay(write: (line: string) => void): UpDisplay {
 }
 
 /** Describes a node's health. Returns undefined if it is not running, because its events already report that. */
-function healthOf({ role, state, status }: NodeOverview): string | undefined {
+function describeHealthIfRunning({ role, state, status }: NodeOverview): string | undefined {
   if (state !== 'running') return undefined
   if (status === undefined) return 'does not answer status requests'
   const synced = status.synced === false ? ', not synced' : ''
   const isNotVoting = role === 'member' && typeof status.voting === 'string'
   const voting = isNotVoting ? `, not voting: ${status.voting}` : ''
-  const alone = reachesQuorum(status) ? '' : ', reaches too few members to decide'
+  const alone = isConnectedToQuorum(status) ? '' : ', reaches too few members to decide'
   return `${status.state}${synced}${alone}${voting}`
 }
 
@@ -97,19 +97,19 @@ function healthOf({ role, state, status }: NodeOverview): string | undefined {
 export function overviewLines(overview: ClusterOverview, width?: number): string[] {
   const { nodes, partition, mixnet, web, dashboard, data, pid } = overview
   const nowMs = Date.now()
-  const rows = nodes.map((node) => rowOf(node, nodes.length - 1, nowMs))
+  const rows = nodes.map((node) => nodeTableRowOf(node, nodes.length - 1, nowMs))
   return [
-    `cluster  ${displayPath(data)}, process ${pid}; mixnet ${mixnet.apiUrl}`,
+    `cluster  ${formatPathForShell(data)}, process ${pid}; mixnet ${mixnet.apiUrl}`,
     `network  ${partition === null ? 'whole' : `cut: ${formatGroups(partition)}`}`,
     ...(web === undefined ? [] : [`chat     ${web}`]),
     ...(dashboard === undefined ? [] : [`nodes    ${dashboard}`]),
     '',
     ...tableLines(rows, width),
-    ...nodes.flatMap(warningsOf),
+    ...nodes.flatMap(formatNodeWarnings),
   ]
 }
 
-function warningsOf({ name, status }: NodeOverview): string[] {
+function formatNodeWarnings({ name, status }: NodeOverview): string[] {
   const { warnings } = status ?? {}
   if (!Array.isArray(warnings)) return []
   return warnings

@@ -5,9 +5,9 @@ import type { Messenger } from '../../client/messaging/messenger.js'
 import type { Timings } from '../../client/messaging/runtime/timings.js'
 import type { DeliveryState } from '../../client/messaging/store/rows/history-rows.js'
 import {
-  openPerson,
+  openConnectedUser,
   openPersonMessenger,
-  type Person,
+  type ConnectedUser,
   type PersonOptions,
 } from '../people/person.js'
 
@@ -22,19 +22,19 @@ const timings: Partial<Timings> = {
 /** The timeout of each wait. It allows for a slow machine; anything that takes longer is not going to happen. */
 const timeoutMs = 240_000
 
-export class Actor {
-  readonly person: Person
+export class DemoUser {
+  readonly person: ConnectedUser
   /** The warnings of this user's messenger. A demo without failures has none. */
   readonly warnings: string[] = []
   readonly #options: PersonOptions
   #messenger: Messenger | undefined
   #waiting = new Set<() => void>()
 
-  static async open(options: PersonOptions): Promise<Actor> {
-    return new Actor(options, await openPerson(options))
+  static async open(options: PersonOptions): Promise<DemoUser> {
+    return new DemoUser(options, await openConnectedUser(options))
   }
 
-  private constructor(options: PersonOptions, person: Person) {
+  private constructor(options: PersonOptions, person: ConnectedUser) {
     this.#options = options
     this.person = person
   }
@@ -118,7 +118,7 @@ export class Actor {
   }
 
   /** Waits for a message with this text, and accepts the conversation if a stranger started it. */
-  async untilMessage(conversation: string, text: string): Promise<Message> {
+  async waitForMessageAndAccept(conversation: string, text: string): Promise<Message> {
     const message = await this.until(`'${text}' comes`, async () => {
       const all = await this.messenger.history(conversation, { limit: 200 })
       return all.find((one) => one.kind === 'text' && one.text === text)
@@ -127,7 +127,7 @@ export class Actor {
     return message
   }
 
-  async untilGroup(title: string): Promise<Conversation> {
+  async waitForGroupAndAccept(title: string): Promise<Conversation> {
     const group = await this.until(`the group '${title}' is there`, () =>
       this.messenger.conversations().find((one) => one.title === title),
     )
@@ -136,7 +136,7 @@ export class Actor {
   }
 
   /** Counts how often each text occurs in a conversation. */
-  async countTexts(conversation: string): Promise<ReadonlyMap<string, number>> {
+  async countOccurrencesByText(conversation: string): Promise<ReadonlyMap<string, number>> {
     const counts = new Map<string, number>()
     for (const { kind, text } of await this.messenger.history(conversation, { limit: 200 })) {
       if (kind === 'text') counts.set(text, (counts.get(text) ?? 0) + 1)

@@ -10,13 +10,13 @@ import type { SupervisedNode } from '../cluster/supervised-node.js'
 import {
   type CommandResult,
   inboxTextsOf,
-  type Newcomer,
-  openNewcomer,
+  type CommandLineUser,
+  initCommandLineUser,
 } from '../people/newcomer.js'
 import { startFlood } from './flood.js'
 import { runOperatorCommand } from './operator.js'
 import type { StoryOptions } from './run-story.js'
-import { until, untilNodes } from './waiting.js'
+import { pollUntil, waitForAllNodeStatuses } from './waiting.js'
 
 export const storyMembers = 4
 
@@ -31,13 +31,13 @@ const strangers = 2
 /** The longest wait for the node to start refusing the strangers. */
 const floodMs = 20_000
 
-interface Community extends StoryOptions {
+interface CommunityStoryContext extends StoryOptions {
   /** The open clients, which are closed at the end. */
   readonly open: Rookery[]
 }
 
 export async function runCommunityStory(options: StoryOptions): Promise<CommunityFigures> {
-  const community: Community = { ...options, open: [] }
+  const community: CommunityStoryContext = { ...options, open: [] }
   const { cluster, narrator } = options
   try {
     await cluster.startAll()
@@ -45,11 +45,11 @@ export async function runCommunityStory(options: StoryOptions): Promise<Communit
     const ann = await openClient(community, inviteOf(community))
     await ann.register('ann')
     narrator.tell('ann', 'is there from the start')
-    await requireInvitations(community)
+    await switchToInvitationOnly(community)
     const eve = await showStrangerRefused(community)
-    const [first = '', second = ''] = await printInvitations(community)
+    const [first = '', second = ''] = await createInvitationLinks(community)
     const ben = await registerInvitedFriend(community, { ann, eve, link: first })
-    const figures = await withstandFlood(community, ann, ben)
+    const figures = await showFloodResistance(community, ann, ben)
     await admitByGroupLink(community, { ann, link: second })
     return figures
   } finally {
@@ -63,7 +63,7 @@ function inviteOf({ cluster }: StoryOptions): string {
 }
 
 /** Opens a client that stays online, as the chat page does. */
-async function openClient(community: Community, invite: string): Promise<Rookery> {
+async function openClient(community: CommunityStoryContext, invite: string): Promise<Rookery> {
   const { cluster, meanDelayMs, interrupted, open } = community
   const rookery = await openRookery({
     memory: true,
@@ -79,21 +79,21 @@ async function openClient(community: Community, invite: string): Promise<Rookery
 
 /** Creates a user of the command line. */
 function openCommandLineUser(
-  community: Community,
+  community: CommunityStoryContext,
   name: string,
   invite: string,
-): Promise<Newcomer> {
+): Promise<CommandLineUser> {
   const { cluster, directory, interrupted } = community
   const folder = join(directory, name)
-  return openNewcomer({ name, folder, invite, apiUrl: cluster.apiUrls, signal: interrupted })
+  return initCommandLineUser({ name, folder, invite, apiUrl: cluster.apiUrls, signal: interrupted })
 }
 
-async function requireInvitations(community: Community): Promise<void> {
+async function switchToInvitationOnly(community: CommunityStoryContext): Promise<void> {
   const { cluster, narrator, directory, interrupted } = community
   const [first, ...others] = cluster.nodes as [SupervisedNode, ...SupervisedNode[]]
   const runAt = ({ name }: SupervisedNode, ...argv: string[]) =>
     runOperatorCommand(cluster.paths.node(name), argv, interrupted)
-  await untilNodes(community, 'all members are ready for a change', ({ peers }) => {
+  await waitForAllNodeStatuses(community, 'all members are ready for a change', ({ peers }) => {
     return Array.isArray(peers) && peers.every(({ announcesKey }) => announcesKey === true)
   })
   const file = join(directory, 'policy.json')
@@ -105,30 +105,30 @@ async function requireInvitations(community: Community): Promise<void> {
     narrator.tell(node.name, `rookery-node approve: ${ofNeeded(approved)}`)
     if (approved.outcome !== 'incomplete') break
   }
-  await untilNodes(community, 'the new policy holds', ({ epoch, settled }) => {
+  await waitForAllNodeStatuses(community, 'the new policy holds', ({ epoch, settled }) => {
     return epoch === 1 && settled === true
   })
   narrator.tell('nodes', 'new names now need an invitation; existing names stay')
 }
 
-async function showStrangerRefused(community: Community): Promise<Newcomer> {
+async function showStrangerRefused(community: CommunityStoryContext): Promise<CommandLineUser> {
   const eve = await openCommandLineUser(community, 'eve', inviteOf(community))
   const refused = await eve.expect(1, 'register', 'eve')
   community.narrator.tell(
     'eve',
-    `a stranger, types rookery register eve: "${refusalReason(refused)}"`,
+    `a stranger, types rookery register eve: "${notInvitedMessageOf(refused)}"`,
   )
   return eve
 }
 
-function refusalReason({ answer }: CommandResult): string {
+function notInvitedMessageOf({ answer }: CommandResult): string {
   const { error } = answer as { readonly error?: { readonly code: string; message: string } }
   if (error?.code === 'not-invited') return error.message
   throw new Error(`Refused for another reason: ${JSON.stringify(answer)}`)
 }
 
 /** Creates two invitations and returns their links. */
-async function printInvitations(community: Community): Promise<readonly string[]> {
+async function createInvitationLinks(community: CommunityStoryContext): Promise<readonly string[]> {
   const { cluster, narrator, interrupted } = community
   const { invitations } = await runOperatorCommand(
     cluster.paths.node('node-1'),
@@ -139,16 +139,16 @@ async function printInvitations(community: Community): Promise<readonly string[]
   return (invitations as readonly { readonly link: string }[]).map(({ link }) => link)
 }
 
-interface Invited {
+interface InvitationStepContext {
   readonly ann: Rookery
-  readonly eve: Newcomer
+  readonly eve: CommandLineUser
   readonly link: string
 }
 
 /** Registers ben with an invitation. He gets only one home node, so that the strangers need not flood three. */
 async function registerInvitedFriend(
-  community: Community,
-  { ann, eve, link }: Invited,
+  community: CommunityStoryContext,
+  { ann, eve, link }: InvitationStepContext,
 ): Promise<Rookery> {
   const { narrator } = community
   const ben = await openClient(community, link)
@@ -156,21 +156,21 @@ async function registerInvitedFriend(
   await ben.register('ben', { homeNodes })
   narrator.tell('ben', 'a friend, opens one of them and takes his name; his mailbox is at node-2')
   const refused = await eve.expect(1, 'register', 'eve', '--invitation', link)
-  narrator.tell('eve', `tries the same link: "${refusalReason(refused)}"`)
+  narrator.tell('eve', `tries the same link: "${notInvitedMessageOf(refused)}"`)
   await ben.send('ann', 'Thanks for the link!')
-  await untilMessage(ann, '@ben', 'Thanks for the link!')
+  await waitForMessage(ann, '@ben', 'Thanks for the link!')
   narrator.tell('ben', '"Thanks for the link!": ann has it, and is his contact now')
   return ben
 }
 
-function homeOfBen({ cluster }: Community) {
+function homeOfBen({ cluster }: CommunityStoryContext) {
   const { ready } = cluster.node('node-2')
   if (ready === undefined) throw new Error('node-2 has not started.')
   return ready
 }
 
-async function withstandFlood(
-  community: Community,
+async function showFloodResistance(
+  community: CommunityStoryContext,
   ann: Rookery,
   ben: Rookery,
 ): Promise<CommunityFigures> {
@@ -193,7 +193,7 @@ async function withstandFlood(
     }
     const friendMs = Math.round(ms)
     narrator.tell('ann', `"Tea at five?" to ben, while they go on: ${value.state}, ${friendMs} ms`)
-    await untilMessage(ben, '@ann', 'Tea at five?')
+    await waitForMessage(ben, '@ann', 'Tea at five?')
     const chats = await ben.conversations()
     if (chats.length !== 1) throw new Error('Ben sees strangers who have said nothing.')
     narrator.tell('ben', 'reads it, and sees nothing of the strangers')
@@ -208,7 +208,7 @@ interface JoinScene {
   readonly link: string
 }
 
-async function admitByGroupLink(community: Community, { ann, link }: JoinScene): Promise<void> {
+async function admitByGroupLink(community: CommunityStoryContext, { ann, link }: JoinScene): Promise<void> {
   const { narrator } = community
   const { key, title } = await ann.groups.create('Sunday walk', ['ben'])
   const groupLink = (await ann.groups.changeLink(key)) ?? ''
@@ -218,7 +218,7 @@ async function admitByGroupLink(community: Community, { ann, link }: JoinScene):
   narrator.tell('carl', 'joins with the second invitation')
   await carl.expect(0, 'group', 'join', groupLink)
   narrator.tell('carl', 'rookery group join LINK: knocks')
-  await until('carl is seen at the door of the group', async () => {
+  await pollUntil('carl is seen at the door of the group', async () => {
     const group = (await ann.groups.list()).find((one) => one.key === key)
     return group?.knocks?.some(({ name }) => name === 'carl') ?? false
   })
@@ -226,14 +226,14 @@ async function admitByGroupLink(community: Community, { ann, link }: JoinScene):
   narrator.tell('ann', 'sees "carl wants to join", and chooses "Approve"')
   const welcome = 'Welcome, carl! To the lake?'
   await ann.groups.send(key, welcome)
-  await until('carl reads in the group', async () =>
+  await pollUntil('carl reads in the group', async () =>
     inboxTextsOf(await carl.expect(0, 'inbox')).includes(welcome),
   )
   narrator.tell('carl', `rookery inbox: "${welcome}"`)
 }
 
-function untilMessage(reader: Rookery, conversation: string, text: string): Promise<void> {
-  return until(`'${text}' comes`, async () => {
+function waitForMessage(reader: Rookery, conversation: string, text: string): Promise<void> {
+  return pollUntil(`'${text}' comes`, async () => {
     const chats = await reader.conversations()
     if (!chats.some(({ key }) => key === conversation)) return false
     return (await reader.history(conversation)).some((one) => one.text === text)

@@ -3,9 +3,9 @@
  * users.
  */
 import { runCommunityStory, storyMembers } from './community-story.js'
-import { runStory } from './run-story.js'
+import { runStoryAndExit } from './run-story.js'
 
-await runStory({
+await runStoryAndExit({
   scriptName: 'npm run demo:community --',
   about:
     'Four nodes accept names by invitation only. A friend joins with a link, a stranger cannot, a flood of messages ' +

@@ -5,16 +5,16 @@
 import type { Frame } from '../../client/mixnet/transport.js'
 import { exitOnOutputError } from '../../node/cli/output-errors.js'
 import { processTerminal } from '../../node/cli/process-terminal.js'
-import { run } from '../../node/cli/program.js'
+import { runCommandLine } from '../../node/cli/program.js'
 import type { NodeOptions } from '../../node/start-node.js'
 import { RefusedError } from '../../proto/errors.js'
 import { decodeRequest, encodeResponse, type Request } from '../../proto/requests/requests.js'
 
 exitOnOutputError('dishonest-node')
 const [name = '', choice = '', ...args] = process.argv.slice(2)
-process.exitCode = await run(args, processTerminal, withCheating)
+process.exitCode = await runCommandLine(args, processTerminal, withVoteCensorship)
 
-function withCheating(options: NodeOptions): NodeOptions {
+function withVoteCensorship(options: NodeOptions): NodeOptions {
   const { openCarrier } = options
   return {
     ...options,

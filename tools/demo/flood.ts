@@ -4,7 +4,7 @@ import { type Client, contextOf } from '../../client/core/connect.js'
 import { deadlineIn } from '../../client/core/deadlines.js'
 import { ClientError } from '../../client/core/errors.js'
 
-export interface Flood {
+export interface RunningMessageFlood {
   /** The number of envelopes that the node has accepted so far. */
   readonly taken: number
   /**
@@ -27,7 +27,7 @@ const inFlightPerStranger = 8
 const envelopeBytes = 1_400
 const answerMsMax = 20_000
 
-export function startFlood(strangers: readonly Client[], { name, address }: FloodTarget): Flood {
+export function startFlood(strangers: readonly Client[], { name, address }: FloodTarget): RunningMessageFlood {
   const stopping = new AbortController()
   let taken = 0
   let onRefused = () => {}

@@ -4,9 +4,9 @@
  */
 import { join } from 'node:path'
 import { hexToBytes } from '../../proto/basics/bytes.js'
-import { loginKeys } from '../../proto/names/registration.js'
-import { claimName, type PersonEnvironment } from '../people/person.js'
-import { Actor } from './actor.js'
+import { keysAllowedToLogIn } from '../../proto/names/registration.js'
+import { ensureNameRegistered, type PersonEnvironment } from '../people/person.js'
+import { DemoUser } from './actor.js'
 import type { StoryOptions } from './run-story.js'
 
 export interface MessagesFigures {
@@ -27,16 +27,16 @@ export const storyMembers = 4
 const homeNodeNumbers = { ann: [1], bob: [3, 4], carol: [3] } as const
 type Role = keyof typeof homeNodeNumbers
 
-interface Cast extends Readonly<Record<Role, Actor>> {
+interface StoryUsers extends Readonly<Record<Role, DemoUser>> {
   /** Bob's second device, which joins in the last step. */
-  phone?: Actor
+  phone?: DemoUser
 }
 
 export async function runMessagesStory(options: StoryOptions): Promise<MessagesFigures> {
   const { cluster, narrator } = options
   await cluster.startAll()
   narrator.tell('nodes', `${cluster.running.length}, one federation; each name has its mailboxes`)
-  const cast = await openCast(options)
+  const cast = await openStoryUsers(options)
   const all = () => [cast.ann, cast.bob, cast.carol, ...(cast.phone ? [cast.phone] : [])]
   try {
     const offline = await showOfflineDelivery(options, cast)
@@ -58,11 +58,11 @@ function environmentOf({ cluster, meanDelayMs }: StoryOptions): PersonEnvironmen
   return { apiUrl: apiUrls, gateways: mixnet.gateways, invite, meanDelayMs }
 }
 
-async function openCast(options: StoryOptions): Promise<Cast> {
+async function openStoryUsers(options: StoryOptions): Promise<StoryUsers> {
   const { cluster, narrator, directory, interrupted } = options
   const surroundings = environmentOf(options)
   const open = async (name: Role, gateway: number) => {
-    const actor = await Actor.open({
+    const actor = await DemoUser.open({
       surroundings,
       name,
       gateway,
@@ -72,7 +72,7 @@ async function openCast(options: StoryOptions): Promise<Cast> {
     const homes = homeNodeNumbers[name].map(
       (number) => cluster.node(`${number}`).ready?.nodeKey ?? '',
     )
-    await claimName(actor.person, homes.map(hexToBytes))
+    await ensureNameRegistered(actor.person, homes.map(hexToBytes))
     await actor.comeOnline()
     return actor
   }
@@ -86,7 +86,7 @@ async function openCast(options: StoryOptions): Promise<Cast> {
 
 const msSince = (since: number): number => Math.round(performance.now() - since)
 
-async function showOfflineDelivery({ narrator }: StoryOptions, { ann, bob }: Cast) {
+async function showOfflineDelivery({ narrator }: StoryOptions, { ann, bob }: StoryUsers) {
   await bob.goOffline()
   narrator.tell('bob', 'goes offline')
   const sentMs = performance.now()
@@ -101,8 +101,8 @@ async function showOfflineDelivery({ narrator }: StoryOptions, { ann, bob }: Cas
   narrator.tell('', `"${second.text}": stored after ${msSince(secondSentMs)} ms`)
   const backMs = performance.now()
   await bob.comeOnline()
-  await bob.untilMessage('@ann', first.text)
-  await bob.untilMessage('@ann', second.text)
+  await bob.waitForMessageAndAccept('@ann', first.text)
+  await bob.waitForMessageAndAccept('@ann', second.text)
   narrator.tell('bob', `comes back and receives both after ${msSince(backMs)} ms`)
   await ann.untilState(first, ['delivered'])
   await ann.untilState(second, ['delivered'])
@@ -112,15 +112,15 @@ async function showOfflineDelivery({ narrator }: StoryOptions, { ann, bob }: Cas
     `delivered: his encrypted receipts arrived ${deliveredMs} ms after he came back`,
   )
   const answer = await bob.messenger.send('ann', 'Here I am.')
-  await ann.untilMessage('@bob', answer.text)
+  await ann.waitForMessageAndAccept('@bob', answer.text)
   await bob.untilState(answer, ['delivered'])
   narrator.tell('bob', `"${answer.text}": delivered`)
   return { storedMs, deliveredMs }
 }
 
-async function showNodeOutage({ cluster, narrator }: StoryOptions, { ann, bob, carol }: Cast) {
+async function showNodeOutage({ cluster, narrator }: StoryOptions, { ann, bob, carol }: StoryUsers) {
   const hello = await ann.messenger.send('carol', 'Hello Carol, I am Ann.')
-  await carol.untilMessage('@ann', hello.text)
+  await carol.waitForMessageAndAccept('@ann', hello.text)
   await ann.untilState(hello, ['delivered'])
   narrator.tell('ann', `"${hello.text}" to carol: delivered`)
   const node = cluster.node('3')
@@ -129,7 +129,7 @@ async function showNodeOutage({ cluster, narrator }: StoryOptions, { ann, bob, c
   const writtenMs = performance.now()
   const toBob = await ann.messenger.send('bob', 'Is your node down?')
   const toCarol = await ann.messenger.send('carol', 'And yours?')
-  await bob.untilMessage('@ann', toBob.text)
+  await bob.waitForMessageAndAccept('@ann', toBob.text)
   await ann.untilState(toBob, ['delivered'])
   const secondHomeMs = msSince(writtenMs)
   narrator.tell('ann', `"${toBob.text}" to bob: delivered by node-4 after ${secondHomeMs} ms`)
@@ -139,7 +139,7 @@ async function showNodeOutage({ cluster, narrator }: StoryOptions, { ann, bob, c
   await cluster.startNode(node.name)
   narrator.tell(node.name, 'is restarted')
   await carol.messenger.fetch()
-  await carol.untilMessage('@ann', toCarol.text)
+  await carol.waitForMessageAndAccept('@ann', toCarol.text)
   await ann.untilState(toCarol, ['delivered'])
   const relayedMs = msSince(backMs)
   narrator.tell('carol', 'checks her mailbox and receives it; ann sees: delivered')
@@ -148,11 +148,11 @@ async function showNodeOutage({ cluster, narrator }: StoryOptions, { ann, bob, c
 
 async function showGroupChat(
   { narrator }: StoryOptions,
-  { ann, bob, carol }: Cast,
+  { ann, bob, carol }: StoryUsers,
 ): Promise<number> {
   const startedMs = performance.now()
   const key = await ann.messenger.createGroup('picnic', ['bob', 'carol'])
-  await Promise.all([bob.untilGroup('picnic'), carol.untilGroup('picnic')])
+  await Promise.all([bob.waitForGroupAndAccept('picnic'), carol.waitForGroupAndAccept('picnic')])
   const groupMs = msSince(startedMs)
   narrator.tell(
     'ann',
@@ -165,7 +165,7 @@ async function showGroupChat(
   ] as const) {
     const sent = await sender.messenger.sendGroup(key, text)
     const others = [ann, bob, carol].filter((one) => one !== sender)
-    await Promise.all(others.map((one) => one.untilMessage(key, text)))
+    await Promise.all(others.map((one) => one.waitForMessageAndAccept(key, text)))
     await sender.untilState(sent, ['delivered'])
     narrator.tell(sender.name, `"${text}": delivered to both`)
   }
@@ -180,18 +180,18 @@ async function showGroupChat(
   )
   narrator.tell('carol', 'leaves; the others get new keys')
   const after = await bob.messenger.sendGroup(key, 'Ann, just us two then.')
-  await ann.untilMessage(key, after.text)
+  await ann.waitForMessageAndAccept(key, after.text)
   await bob.untilState(after, ['delivered'])
-  const seen = await carol.countTexts(key)
+  const seen = await carol.countOccurrencesByText(key)
   if (seen.has(after.text)) throw new Error('Carol reads what was said after she left.')
   narrator.tell('bob', `"${after.text}": delivered to ann; carol cannot read it`)
   return groupMs
 }
 
-async function showSecondDevice(options: StoryOptions, cast: Cast): Promise<number> {
+async function showSecondDevice(options: StoryOptions, cast: StoryUsers): Promise<number> {
   const { narrator, directory, interrupted } = options
   const { ann, bob } = cast
-  const phone = await Actor.open({
+  const phone = await DemoUser.open({
     surroundings: environmentOf(options),
     name: 'bob',
     gateway: 0,
@@ -203,7 +203,7 @@ async function showSecondDevice(options: StoryOptions, cast: Cast): Promise<numb
   const startedMs = performance.now()
   const known = await bob.person.home.memory.loadCertificate('bob')
   if (known === undefined) throw new Error('Bob holds no certificate.')
-  const devices = [...loginKeys(known.registration), publicKey]
+  const devices = [...keysAllowedToLogIn(known.registration), publicKey]
   await bob.person.client.update('bob', { devices })
   await phone.comeOnline()
   await bob.messenger.syncDevices()
@@ -215,14 +215,14 @@ async function showSecondDevice(options: StoryOptions, cast: Cast): Promise<numb
   const deviceMs = msSince(startedMs)
   narrator.tell('phone', `is in his chats after ${deviceMs} ms`)
   const later = await ann.messenger.send('bob', 'Is this your phone?')
-  await Promise.all([bob.untilMessage('@ann', later.text), phone.untilMessage('@ann', later.text)])
+  await Promise.all([bob.waitForMessageAndAccept('@ann', later.text), phone.waitForMessageAndAccept('@ann', later.text)])
   await ann.untilState(later, ['delivered'])
   const answer = await phone.messenger.send('ann', 'It is.')
-  await ann.untilMessage('@bob', answer.text)
-  await bob.untilMessage('@ann', answer.text)
+  await ann.waitForMessageAndAccept('@bob', answer.text)
+  await bob.waitForMessageAndAccept('@ann', answer.text)
   narrator.tell('ann', `"${later.text}" arrives on both of his devices`)
   narrator.tell('phone', `"${answer.text}": arrives at ann and on his other device`)
-  const seen = await phone.countTexts('@ann')
+  const seen = await phone.countOccurrencesByText('@ann')
   if (seen.has('Are you there?')) throw new Error('The phone reads what was said before it came.')
   narrator.tell('', `earlier messages stay on the old device: the phone has ${seen.size} messages`)
   return deviceMs
@@ -233,11 +233,11 @@ async function showSecondDevice(options: StoryOptions, cast: Cast): Promise<numb
  * @returns the number of messages
  * @throws Error for a duplicate
  */
-async function assertNoDuplicates(actors: readonly Actor[]): Promise<number> {
+async function assertNoDuplicates(actors: readonly DemoUser[]): Promise<number> {
   let texts = 0
   for (const actor of actors) {
     for (const { key } of actor.messenger.conversations()) {
-      for (const [text, count] of await actor.countTexts(key)) {
+      for (const [text, count] of await actor.countOccurrencesByText(key)) {
         if (count !== 1) throw new Error(`${actor.name} has '${text}' ${count} times.`)
         texts++
       }

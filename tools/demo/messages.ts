@@ -1,9 +1,9 @@
 /** `npm run demo`: users of four nodes exchange messages while users go offline and a node fails. */
 
 import { runMessagesStory, storyMembers } from './messages-story.js'
-import { runStory } from './run-story.js'
+import { runStoryAndExit } from './run-story.js'
 
-await runStory({
+await runStoryAndExit({
   scriptName: 'npm run demo --',
   about:
     'Three people write to each other: one is offline, a node fails, they create a group, one adds a device. ' +

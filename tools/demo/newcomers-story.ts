@@ -6,8 +6,8 @@ import { join } from 'node:path'
 import type { SupervisedNode } from '../cluster/supervised-node.js'
 import {
   inboxTextsOf,
-  type Newcomer,
-  openNewcomer,
+  type CommandLineUser,
+  initCommandLineUser,
   registeredHomeNodesOf,
 } from '../people/newcomer.js'
 import type { StoryOptions } from './run-story.js'
@@ -16,18 +16,18 @@ export const storyMembers = 4
 
 export interface NewcomersFigures {
   /** The durations of the commands before the node is killed, including the start of their processes. */
-  readonly before: Times
-  readonly after: Times
+  readonly before: CommandDurations
+  readonly after: CommandDurations
   readonly homes: Readonly<Record<string, number>>
 }
 
-interface Times {
+interface CommandDurations {
   readonly sendMs: number
   readonly inboxMs: number
 }
 
-interface Person {
-  readonly newcomer: Newcomer
+interface UserWithHomeNodes {
+  readonly newcomer: CommandLineUser
   /** The node keys of the user's home nodes, in hex. */
   readonly homes: readonly string[]
 }
@@ -60,11 +60,11 @@ export async function runNewcomersStory(options: StoryOptions): Promise<Newcomer
   }
 }
 
-async function registerUser(options: StoryOptions, name: string): Promise<Person> {
+async function registerUser(options: StoryOptions, name: string): Promise<UserWithHomeNodes> {
   const { cluster, narrator, directory, interrupted } = options
   const { invite, apiUrls } = cluster
   if (invite === undefined) throw new Error('No node has started.')
-  const newcomer = await openNewcomer({
+  const newcomer = await initCommandLineUser({
     name,
     invite,
     apiUrl: apiUrls,
@@ -72,30 +72,30 @@ async function registerUser(options: StoryOptions, name: string): Promise<Person
     folder: join(directory, name),
   })
   const homes = registeredHomeNodesOf(await newcomer.expect(0, 'register', name))
-  const names = homes.map((key) => nodeOf(options, key).name).join(', ')
+  const names = homes.map((key) => findNodeByKey(options, key).name).join(', ')
   narrator.tell(name, `init, register: '${name}' is registered, with home nodes ${names}`)
   return { newcomer, homes }
 }
 
-function nodeOf({ cluster }: StoryOptions, key: string): SupervisedNode {
+function findNodeByKey({ cluster }: StoryOptions, key: string): SupervisedNode {
   const node = cluster.nodes.find(({ ready }) => ready?.nodeKey === key)
   if (node === undefined) throw new Error(`No node has the key ${key}.`)
   return node
 }
 
-function commonHomeNode(options: StoryOptions, one: Person, other: Person): SupervisedNode {
+function commonHomeNode(options: StoryOptions, one: UserWithHomeNodes, other: UserWithHomeNodes): SupervisedNode {
   const key = one.homes.find((home) => other.homes.includes(home))
   if (key === undefined) throw new Error('They have no home node in common.')
-  return nodeOf(options, key)
+  return findNodeByKey(options, key)
 }
 
 /** Sends one message with `send`, and checks that the recipient's `inbox` shows it. */
 async function sendAndReceive(
   { narrator }: StoryOptions,
-  from: Newcomer,
-  to: Newcomer,
+  from: CommandLineUser,
+  to: CommandLineUser,
   text: string,
-): Promise<Times> {
+): Promise<CommandDurations> {
   const sent = await from.expect(0, 'send', to.name, text)
   narrator.tell(
     from.name,

@@ -3,9 +3,9 @@
  * messages.
  */
 import { runNewcomersStory, storyMembers } from './newcomers-story.js'
-import { runStory } from './run-story.js'
+import { runStoryAndExit } from './run-story.js'
 
-await runStory({
+await runStoryAndExit({
   scriptName: 'npm run demo:newcomers --',
   about:
     'Two people use only init, register, send and inbox, while one of their home nodes is killed. ' +

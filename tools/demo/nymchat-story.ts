@@ -32,7 +32,7 @@ export interface NymchatFigures {
 /** The smallest federation that has more than one node. */
 export const storyMembers = 3
 
-interface Cast {
+interface StoryUsers {
   readonly alice: NymchatUser
   readonly bob: NymchatUser
 }
@@ -45,16 +45,16 @@ export async function runNymchatStory(options: StoryOptions): Promise<NymchatFig
   const { cluster, narrator } = options
   await cluster.startAll()
   narrator.tell('nodes', `${cluster.running.length}, one federation; each is a nymCHAT server, too`)
-  const cast = await openCast(options)
+  const cast = await openStoryUsers(options)
   try {
-    const { registerMs, loginMs } = await register(options, cast)
+    const { registerMs, loginMs } = await timeRegistrationAndLogin(options, cast)
     const certified = await verifyAtThirdNode(options, cast)
-    const lookupMs = await lookUp(options, cast)
-    const messageMs = await exchangeMessages(options, cast)
+    const lookupMs = await measureLookupMs(options, cast)
+    const messageMs = await measureMessageDeliveryMs(options, cast)
     const waitedMs = await deliverAfterOffline(options, cast)
     const { alice, bob } = cast
-    const messages = { alice: textsOf(alice), bob: textsOf(bob) }
-    const repeated = countRepeats([alice, bob])
+    const messages = { alice: textsAssertingNoDuplicates(alice), bob: textsAssertingNoDuplicates(bob) }
+    const repeated = countRepeatedDeliveries([alice, bob])
     narrator.tell(
       'end',
       `alice has read ${messages.alice.length} message, bob ${messages.bob.length}: each once`,
@@ -67,7 +67,7 @@ export async function runNymchatStory(options: StoryOptions): Promise<NymchatFig
   }
 }
 
-async function openCast({ cluster, narrator, directory, interrupted }: StoryOptions) {
+async function openStoryUsers({ cluster, narrator, directory, interrupted }: StoryOptions) {
   const { apiUrl, gateways } = cluster.mixnet
   const open = async (name: string, number: number) => {
     const user = new NymchatUser({
@@ -78,14 +78,14 @@ async function openCast({ cluster, narrator, directory, interrupted }: StoryOpti
       server: cluster.node(`${number}`).ready?.address ?? '',
       gateway: gateways[number % gateways.length],
     })
-    const address = await user.comeOnline()
+    const address = await user.connectAndGetAddress()
     narrator.tell(name, `a nym-client at ${shortAddress(address)}; its server is node-${number}`)
     return user
   }
   return { alice: await open('alice', 1), bob: await open('bob', 2) }
 }
 
-async function register({ narrator }: StoryOptions, { alice, bob }: Cast) {
+async function timeRegistrationAndLogin({ narrator }: StoryOptions, { alice, bob }: StoryUsers) {
   const registered = await narrator.timed(() => alice.client.register())
   await bob.client.register()
   const how = 'the nonce commits to it, the node does the work, the members decide'
@@ -97,7 +97,7 @@ async function register({ narrator }: StoryOptions, { alice, bob }: Cast) {
 }
 
 /** Lets a Rookery client verify, at the third node, the name that was registered at the first. */
-async function verifyAtThirdNode(options: StoryOptions, { alice }: Cast): Promise<boolean> {
+async function verifyAtThirdNode(options: StoryOptions, { alice }: StoryUsers): Promise<boolean> {
   const { cluster, narrator, meanDelayMs, interrupted: signal } = options
   const { mixnet, apiUrls } = cluster
   const surroundings = { mixnet, apiUrls, meanDelayMs, signal }
@@ -114,7 +114,7 @@ async function verifyAtThirdNode(options: StoryOptions, { alice }: Cast): Promis
   }
 }
 
-async function lookUp({ narrator }: StoryOptions, { alice, bob }: Cast): Promise<number> {
+async function measureLookupMs({ narrator }: StoryOptions, { alice, bob }: StoryUsers): Promise<number> {
   const found = await narrator.timed(() => alice.client.lookUp('bob'))
   const key = found.value
   if (key === undefined || !equalBytes(key, bob.publicKey)) throw new Error("not bob's key")
@@ -124,34 +124,34 @@ async function lookUp({ narrator }: StoryOptions, { alice, bob }: Cast): Promise
   return found.ms
 }
 
-async function exchangeMessages({ narrator }: StoryOptions, { alice, bob }: Cast): Promise<number> {
+async function measureMessageDeliveryMs({ narrator }: StoryOptions, { alice, bob }: StoryUsers): Promise<number> {
   const { ms } = await narrator.timed(async () => {
     await alice.client.send('bob', chat('Hello from another node.'))
-    await bob.untilMessages(1)
+    await bob.waitForMessageCount(1)
   })
   narrator.tell(
     'send',
     `alice to bob, ${formatMs(ms)}: node-1 relays it to his home, that pushes it`,
   )
   await bob.client.send('alice', chat('And hello back.'))
-  await alice.untilMessages(1)
+  await alice.waitForMessageCount(1)
   narrator.tell('', 'bob to alice')
   return ms
 }
 
 async function deliverAfterOffline(
   { narrator }: StoryOptions,
-  { alice, bob }: Cast,
+  { alice, bob }: StoryUsers,
 ): Promise<number> {
   await bob.go()
   const before = bob.messages.length
   await alice.client.send('bob', chat('You are away.'))
   await alice.client.send('bob', chat('It will wait.'))
   narrator.tell('away', 'bob and his nym-client have ended; alice writes twice, success both times')
-  const address = await bob.comeOnline()
+  const address = await bob.connectAndGetAddress()
   const { ms } = await narrator.timed(async () => {
     await bob.client.login()
-    await bob.untilMessages(before + 2)
+    await bob.waitForMessageCount(before + 2)
   })
   const [last] = bob.messages.slice(-1)
   if (last === undefined || !last.isVerified) throw new Error('what waited is not verified')
@@ -163,7 +163,7 @@ async function deliverAfterOffline(
  * Returns the messages that a user has read, and checks that none occurs twice. A repeated delivery must show up as a
  * problem and not as a message.
  */
-function textsOf(user: NymchatUser): string[] {
+function textsAssertingNoDuplicates(user: NymchatUser): string[] {
   const texts = user.messages.map(({ sender, text }) => `${sender}: ${text}`)
   if (new Set(texts).size !== texts.length) throw new Error(`${user.name} has read something twice`)
   return texts
@@ -173,7 +173,7 @@ function textsOf(user: NymchatUser): string[] {
  * Counts the repeated deliveries.
  * @throws Error if a user had any other problem with an incoming message
  */
-function countRepeats(users: readonly NymchatUser[]): number {
+function countRepeatedDeliveries(users: readonly NymchatUser[]): number {
   const problems = users.flatMap((user) => user.problems)
   const other = problems.find(({ code }) => code !== 'repeated')
   if (other !== undefined) throw new Error(`Something came that is ${other.code}.`)

@@ -11,7 +11,7 @@ import { systemClock } from '../../client/core/ports.js'
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import {
   createNymchatClient,
-  freshSecrets,
+  generateMessageSecrets,
   type NymchatClient,
 } from '../../client/nymchat/client.js'
 import {
@@ -21,7 +21,7 @@ import {
 import type { NymchatMessage, NymchatProblem } from '../../client/nymchat/ports.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
-import { type ChildProgram, startProgram } from '../cluster/child-program.js'
+import { type ChildProgram, startProgramUntilReady } from '../cluster/child-program.js'
 
 export interface NymchatUserOptions {
   readonly name: string
@@ -67,9 +67,9 @@ export class NymchatUser {
    * Starts the nym-client and the nymCHAT client.
    * @returns the user's new mixnet address
    */
-  async comeOnline(): Promise<string> {
+  async connectAndGetAddress(): Promise<string> {
     const { apiUrl, gateway, directory, signal } = this.#options
-    const nymClient = await startProgram({
+    const nymClient = await startProgramUntilReady({
       program: 'rookery-cluster',
       args: [
         ...['nym-client', '--json', '--port', '0', '--api', apiUrl],
@@ -123,7 +123,7 @@ export class NymchatUser {
         },
       },
       signatures: nodeSignatures,
-      secrets: () => freshSecrets(random),
+      secrets: () => generateMessageSecrets(random),
       clock: systemClock,
       timeoutMs,
       firstContact: 'look-up',
@@ -146,7 +146,7 @@ export class NymchatUser {
    * Waits until `count` messages have arrived in total.
    * @throws Error on timeout
    */
-  async untilMessages(count: number): Promise<void> {
+  async waitForMessageCount(count: number): Promise<void> {
     if (this.messages.length >= count) return
     let listener = () => {}
     let timer: NodeJS.Timeout | undefined

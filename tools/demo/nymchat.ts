@@ -3,9 +3,9 @@
  * local mixnet.
  */
 import { runNymchatStory, storyMembers } from './nymchat-story.js'
-import { runStory } from './run-story.js'
+import { runStoryAndExit } from './run-story.js'
 
-await runStory({
+await runStoryAndExit({
   scriptName: 'npm run demo:nymchat --',
   about:
     'Two nymCHAT clients use two Rookery nodes: register, login, query, send messages, one goes offline and ' +

@@ -40,7 +40,7 @@ export interface StoryOptions {
 }
 
 /** Runs a demo to its end, and exits the process. */
-export async function runStory(program: StoryProgram): Promise<never> {
+export async function runStoryAndExit(program: StoryProgram): Promise<never> {
   const { json, meanDelayMs, people } = await parseOptions(program)
   const interrupted = createInterruptSignal()
   const printNotice = (text: string): void => {

@@ -11,7 +11,7 @@ import {
   verifyPass,
 } from '../../client/library/index.js'
 import { injectMixnetFault } from '../cluster/mixnet-faults.js'
-import { setClock } from '../cluster/operator-requests.js'
+import { setClockOffset } from '../cluster/operator-requests.js'
 import type { StoryOptions } from './run-story.js'
 
 export const storyMembers = 4
@@ -40,10 +40,10 @@ export async function runVoteStory(options: StoryOptions): Promise<VoteFigures> 
   await cluster.startAll()
   narrator.tell('nodes', `${cluster.running.length}, one federation`)
   narrator.tell('node-4', `cheats: no ballot for ${censoredName}, and no votes for "${choices[0]}"`)
-  const link = await createPoll(options)
-  const chosen = await voteAll(options, link, people)
-  await showPasses(options)
-  const figures = await countVotes(options, link, chosen)
+  const link = await createPollAndGetLink(options)
+  const chosen = await castVotesAndCountByChoice(options, link, people)
+  await demonstrateOneTimePasses(options)
+  const figures = await closePollAndCountVotes(options, link, chosen)
   return { voters: people, ...figures }
 }
 
@@ -69,7 +69,7 @@ async function withClient<Value>(
   }
 }
 
-async function createPoll(options: StoryOptions): Promise<string> {
+async function createPollAndGetLink(options: StoryOptions): Promise<string> {
   const question = 'Where do we meet?'
   return withClient(options, 'olga', async ({ polls }) => {
     // The poll runs until tomorrow, so that it does not end if midnight passes during the demo.
@@ -84,7 +84,7 @@ async function createPoll(options: StoryOptions): Promise<string> {
  * Lets all users vote.
  * @returns the number of votes cast for each choice
  */
-async function voteAll(options: StoryOptions, link: string, people: number): Promise<number[]> {
+async function castVotesAndCountByChoice(options: StoryOptions, link: string, people: number): Promise<number[]> {
   const { narrator } = options
   const chosen = choices.map(() => 0)
   const names = [censoredName, ...Array.from({ length: people - 1 }, (_, i) => `voter-${i + 2}`)]
@@ -93,7 +93,7 @@ async function voteAll(options: StoryOptions, link: string, people: number): Pro
   const voteInTurn = async (): Promise<void> => {
     for (const [i, name] of queue) {
       const choice = i % choices.length
-      await withClient(options, name, (rookery) => vote(options, rookery, { link, name, choice }))
+      await withClient(options, name, (rookery) => castVoteNow(options, rookery, { link, name, choice }))
       chosen[choice] = (chosen[choice] ?? 0) + 1
       cast += 1
       if (cast % 10 === 0) narrator.tell('voters', `${cast} of ${people} have voted`)
@@ -104,16 +104,16 @@ async function voteAll(options: StoryOptions, link: string, people: number): Pro
   return chosen
 }
 
-interface Vote {
+interface PlannedVote {
   readonly link: string
   readonly name: string
   readonly choice: number
 }
 
-async function vote(
+async function castVoteNow(
   { narrator }: StoryOptions,
   { polls }: Rookery,
-  { link, name, choice }: Vote,
+  { link, name, choice }: PlannedVote,
 ): Promise<void> {
   // Casts the vote at once. Normally it is sent at some time in the following hours, which the demo cannot wait for.
   const { own } = await polls.vote(link, choice, { isNow: true })
@@ -128,15 +128,15 @@ async function vote(
  * that is days ahead of them. The mixes keep their own clocks. They must not rotate their keys when the nodes, as
  * nym-api, report later epochs, because the clients would keep using the old keys.
  */
-async function advanceClocks({ cluster, narrator }: StoryOptions): Promise<void> {
+async function advanceClocksPastPollEnd({ cluster, narrator }: StoryOptions): Promise<void> {
   await injectMixnetFault(cluster.mixnet.countersUrl, { fault: 'keep-epochs' })
   const { now } = Date
   Date.now = () => now() + clockJumpMs
-  for (const { name } of cluster.nodes) await setClock(cluster.paths.node(name), clockJumpMs)
+  for (const { name } of cluster.nodes) await setClockOffset(cluster.paths.node(name), clockJumpMs)
   narrator.tell('nodes', 'two days later, by all clocks: the poll is over')
 }
 
-async function countVotes(
+async function closePollAndCountVotes(
   options: StoryOptions,
   link: string,
   chosen: readonly number[],
@@ -144,7 +144,7 @@ async function countVotes(
   const { narrator } = options
   const { count, file } = await withClient(options, undefined, async ({ polls }) => {
     await polls.open(link)
-    await advanceClocks(options)
+    await advanceClocksPastPollEnd(options)
     return countWithRetries(polls, link)
   })
   const shown = choices.map((one, i) => `${one}: ${count.votes[i]}`).join(', ')
@@ -171,7 +171,7 @@ async function countWithRetries(polls: Rookery['polls'], link: string): Promise<
   }
 }
 
-async function showPasses(options: StoryOptions): Promise<void> {
+async function demonstrateOneTimePasses(options: StoryOptions): Promise<void> {
   const { narrator } = options
   const seen = new Set<string>()
   /** Plays the service, which verifies a pass offline and admits each pass id only once. */

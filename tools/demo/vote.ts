@@ -2,10 +2,10 @@
  * `npm run demo:vote`: a community votes in secret although one member node cheats, and a service admits users without
  * learning who they are.
  */
-import { runStory } from './run-story.js'
+import { runStoryAndExit } from './run-story.js'
 import { cheating, runVoteStory, storyMembers } from './vote-story.js'
 
-await runStory({
+await runStoryAndExit({
   scriptName: 'npm run demo:vote --',
   about:
     'People vote at four nodes. One node cheats: it gives one person no ballot and rejects votes for one choice. An outsider ' +

@@ -12,12 +12,12 @@ type JsonObject = Readonly<Record<string, unknown>>
  * Waits until the status of every node satisfies `condition`.
  * @throws Error on timeout
  */
-export function untilNodes(
+export function waitForAllNodeStatuses(
   { cluster }: Pick<StoryOptions, 'cluster'>,
   what: string,
   condition: (status: JsonObject) => boolean,
 ): Promise<void> {
-  return until(what, async () => {
+  return pollUntil(what, async () => {
     const { nodes } = await cluster.overview()
     return nodes.every(({ status }) => status !== undefined && condition(status))
   })
@@ -27,7 +27,7 @@ export function untilNodes(
  * Polls `condition` until it returns true.
  * @throws Error on timeout, with `what` in its message
  */
-export async function until(what: string, condition: () => Promise<boolean>): Promise<void> {
+export async function pollUntil(what: string, condition: () => Promise<boolean>): Promise<void> {
   const endMs = performance.now() + timeoutMs
   while (!(await condition())) {
     if (performance.now() > endMs) throw new Error(`Timed out waiting until ${what}.`)

@@ -4,7 +4,7 @@
  */
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
-import { describeFuzz, fuzzNymchat } from './nymchat.js'
+import { formatFuzzSummary, fuzzNymchat } from './nymchat.js'
 
 const progressFrames = 10_000
 
@@ -36,7 +36,7 @@ try {
       if (done % progressFrames === 0) process.stderr.write(`${done} frames\n`)
     },
   })
-  process.stdout.write(`${describeFuzz(summary).join('\n')}\n`)
+  process.stdout.write(`${formatFuzzSummary(summary).join('\n')}\n`)
 } catch (error) {
   process.stderr.write(`${(error as Error).message}\n`)
   process.exitCode = 1

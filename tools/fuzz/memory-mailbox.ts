@@ -4,7 +4,7 @@ import type { NymchatEnvelope, NymchatMailbox, WaitingMessage } from '../../node
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 
-interface Box {
+interface MailboxState {
   lastPlace: number
   readonly known: Set<string>
   waiting: WaitingMessage[]
@@ -26,10 +26,10 @@ export function createMemoryMailbox(
   isHome: (name: string) => boolean,
   messagesMax = 1_000,
 ): MemoryMailbox {
-  const boxes = new Map<string, Box>()
+  const boxes = new Map<string, MailboxState>()
   const relayed: NymchatEnvelope[] = []
 
-  function boxOf(name: string): Box {
+  function getOrCreateMailbox(name: string): MailboxState {
     const box = boxes.get(name) ?? { lastPlace: 0, known: new Set<string>(), waiting: [] }
     boxes.set(name, box)
     return box
@@ -43,7 +43,7 @@ export function createMemoryMailbox(
         relayed.push(incoming)
         return 'queued'
       }
-      const box = boxOf(recipient)
+      const box = getOrCreateMailbox(recipient)
       const key = bytesToHex(messageId)
       if (box.known.has(key)) return 'stored'
       if (box.waiting.length >= messagesMax) {
@@ -55,7 +55,7 @@ export function createMemoryMailbox(
       return 'stored'
     },
     async waiting(name, _device, after, bytesMax) {
-      const beyond = boxOf(name).waiting.filter(({ place }) => place > after)
+      const beyond = getOrCreateMailbox(name).waiting.filter(({ place }) => place > after)
       const messages: WaitingMessage[] = []
       let bytes = 0
       for (const message of beyond) {
@@ -67,9 +67,9 @@ export function createMemoryMailbox(
     },
     async acknowledge(name, _device, messageIds) {
       const done = new Set(messageIds.map(bytesToHex))
-      const box = boxOf(name)
+      const box = getOrCreateMailbox(name)
       box.waiting = box.waiting.filter(({ messageId }) => !done.has(bytesToHex(messageId)))
     },
-    waitingFor: (name) => boxOf(name).waiting.map(({ envelope }) => envelope),
+    waitingFor: (name) => getOrCreateMailbox(name).waiting.map(({ envelope }) => envelope),
   }
 }

@@ -6,13 +6,13 @@ import { nodeP256Signer } from '../../node/keys/signatures.js'
 import {
   clientFrames,
   parseNonce,
-  parseReply,
+  parseServerReply,
   type ReceivedReply,
 } from '../../proto/nymchat/frames.js'
 import type { JsonValue } from '../../proto/nymchat/json.js'
-import { contentText } from '../../proto/nymchat/message.js'
+import { serialiseSendContent } from '../../proto/nymchat/message.js'
 import { pemOfKey } from '../../proto/nymchat/public-key.js'
-import { signText } from '../../proto/nymchat/signature.js'
+import { signTextAsDerHex } from '../../proto/nymchat/signature.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import type { NymchatWorld, SentFrame } from './nymchat-world.js'
 
@@ -55,7 +55,7 @@ export class NymchatClient {
    * Passes a frame to the server.
    * @returns all frames that the server sent as a result, to any tag
    */
-  hand(frame: string): Promise<SentFrame[]> {
+  sendFrameAndCollectOutput(frame: string): Promise<SentFrame[]> {
     return this.#world.handleFrame(frame, this.tag)
   }
 
@@ -64,7 +64,7 @@ export class NymchatClient {
    * @returns the content of the answer, without any messages that follow it
    */
   async ask(frame: string): Promise<string> {
-    const [first] = repliesTo(await this.hand(frame), this.tag)
+    const [first] = parseRepliesSentToTag(await this.sendFrameAndCollectOutput(frame), this.tag)
     if (first === undefined) throw new Error('no answer')
     return first.content
   }
@@ -74,7 +74,7 @@ export class NymchatClient {
       clientFrames.register(this.name, pemOfKey(this.signer.publicKey)),
     )
     if (!content.startsWith('{')) return content
-    const signature = signText(this.signer, parseNonce(content))
+    const signature = signTextAsDerHex(this.signer, parseNonce(content))
     return this.ask(clientFrames.registrationResponse(this.name, signature))
   }
 
@@ -85,22 +85,22 @@ export class NymchatClient {
   async login(): Promise<string[]> {
     const content = await this.ask(clientFrames.login(this.name))
     if (!content.startsWith('{')) return [content]
-    const signature = signText(this.signer, parseNonce(content))
-    const sent = await this.hand(clientFrames.loginResponse(this.name, signature))
-    return repliesTo(sent, this.tag).map((reply) => reply.content)
+    const signature = signTextAsDerHex(this.signer, parseNonce(content))
+    const sent = await this.sendFrameAndCollectOutput(clientFrames.loginResponse(this.name, signature))
+    return parseRepliesSentToTag(sent, this.tag).map((reply) => reply.content)
   }
 
   sending(recipient: string, body: JsonValue): string {
-    const content = contentText({ sender: this.name, recipient, body })
-    return clientFrames.send(content, signText(this.signer, content))
+    const content = serialiseSendContent({ sender: this.name, recipient, body })
+    return clientFrames.send(content, signTextAsDerHex(this.signer, content))
   }
 
   send(recipient: string, body: JsonValue): Promise<SentFrame[]> {
-    return this.hand(this.sending(recipient, body))
+    return this.sendFrameAndCollectOutput(this.sending(recipient, body))
   }
 }
 
 /** Parses the frames that the server sent to one tag. */
-export function repliesTo(sent: readonly SentFrame[], tag: string): ReceivedReply[] {
-  return sent.filter(({ senderTag }) => senderTag === tag).map(({ text }) => parseReply(text))
+export function parseRepliesSentToTag(sent: readonly SentFrame[], tag: string): ReceivedReply[] {
+  return sent.filter(({ senderTag }) => senderTag === tag).map(({ text }) => parseServerReply(text))
 }

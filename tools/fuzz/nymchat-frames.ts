@@ -3,11 +3,11 @@
  * docs/protocol/nymchat.md, "A node as server".
  */
 import { clientFrames } from '../../proto/nymchat/frames.js'
-import { contentText } from '../../proto/nymchat/message.js'
+import { serialiseSendContent } from '../../proto/nymchat/message.js'
 import { pemOfKey } from '../../proto/nymchat/public-key.js'
-import { signText } from '../../proto/nymchat/signature.js'
+import { signTextAsDerHex } from '../../proto/nymchat/signature.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import type { Chance } from '../simulator/random-streams.js'
+import type { RandomStream } from '../simulator/random-streams.js'
 import { FuzzValues, fields } from './nymchat-values.js'
 
 export interface FuzzFrame {
@@ -30,7 +30,7 @@ export interface FuzzOwner {
 }
 
 export interface FuzzSources {
-  readonly chance: Chance
+  readonly chance: RandomStream
   /** The keys of the fuzzing senders. */
   readonly signers: readonly Signer[]
   /** The senders that have registered names. There must be at least one. */
@@ -67,11 +67,11 @@ export class FuzzFrames {
     this.#names = [...sources.names, ...owners.map(({ name }) => name)]
     this.#values = new FuzzValues(chance, signers, this.#names)
     const kinds: readonly [string, number, (from: FuzzSender) => string | Uint8Array][] = [
-      ['plausible', 20, (sender) => this.#plausible(sender)],
+      ['plausible', 20, (sender) => this.#wellFormedRequest(sender)],
       ['answered', 10, (sender) => this.#challengeAnswer(sender)],
       ['signed', 10, () => this.#signedByOwner()],
-      ['wrong types', 35, () => this.#wrongTypes()],
-      ['damaged', 15, (sender) => this.#damaged(sender)],
+      ['wrong types', 35, () => this.#frameWithWrongFieldTypes()],
+      ['damaged', 15, (sender) => this.#corruptedFrame(sender)],
       ['replayed', 5, () => chance.pick(['{}', ...overheard(), ...this.#signed])],
       ['no JSON object', 3, () => this.#values.value()],
       ['noise', 3, () => randomNoise(chance)],
@@ -89,30 +89,30 @@ export class FuzzFrames {
     return { kind, bytes: typeof frame === 'string' ? Buffer.from(frame) : frame }
   }
 
-  #anyName(): string {
+  #pickKnownOrFreshName(): string {
     const { chance } = this.#sources
     return chance.happens(0.2) ? `fresh-${chance.below(freshNames)}` : chance.pick(this.#names)
   }
 
   /** Returns a well-formed client request, signed with a key that may or may not own the name. */
-  #plausible(sender: FuzzSender): string {
+  #wellFormedRequest(sender: FuzzSender): string {
     const { chance, signers } = this.#sources
     const signer = chance.happens(0.5) ? sender.signer : chance.pick(signers)
-    const name = this.#anyName()
+    const name = this.#pickKnownOrFreshName()
     switch (chance.below(6)) {
       case 0:
         return clientFrames.register(name, pemOfKey(signer.publicKey))
       case 1:
-        return clientFrames.registrationResponse(name, signText(signer, 'ab'.repeat(16)))
+        return clientFrames.registrationResponse(name, signTextAsDerHex(signer, 'ab'.repeat(16)))
       case 2:
         return clientFrames.login(name)
       case 3:
-        return clientFrames.loginResponse(name, signText(signer, 'ab'.repeat(16)))
+        return clientFrames.loginResponse(name, signTextAsDerHex(signer, 'ab'.repeat(16)))
       case 4:
         return clientFrames.query(name)
       default: {
-        const text = contentText({ sender: name, recipient: this.#anyName(), body: 'x' })
-        return clientFrames.send(text, signText(signer, text))
+        const text = serialiseSendContent({ sender: name, recipient: this.#pickKnownOrFreshName(), body: 'x' })
+        return clientFrames.send(text, signTextAsDerHex(signer, text))
       }
     }
   }
@@ -125,9 +125,9 @@ export class FuzzFrames {
     const { chance, owners } = this.#sources
     const value = () => this.#values.value()
     const owner = chance.pick(owners)
-    const recipient = JSON.stringify(this.#anyName())
+    const recipient = JSON.stringify(this.#pickKnownOrFreshName())
     const text = `{"sender": "${owner.name}", "recipient": ${chance.happens(0.9) ? recipient : value()}, "body": ${value()}}`
-    const frame = clientFrames.send(text, signText(owner.signer, text))
+    const frame = clientFrames.send(text, signTextAsDerHex(owner.signer, text))
     this.#signed.push(frame)
     if (this.#signed.length > repeatsMax) this.#signed.shift()
     return frame
@@ -141,17 +141,17 @@ export class FuzzFrames {
     if (challenge === undefined && chance.happens(0.8)) {
       const { publicKey } = signer
       return chance.happens(0.5)
-        ? clientFrames.register(this.#anyName(), pemOfKey(publicKey))
+        ? clientFrames.register(this.#pickKnownOrFreshName(), pemOfKey(publicKey))
         : clientFrames.login(chance.pick(owners).name)
     }
     const { context, nonce } = challenge ?? { context: 'login', nonce: 'ab'.repeat(16) }
-    const signature = signText(chance.happens(0.8) ? signer : chance.pick(signers), nonce)
+    const signature = signTextAsDerHex(chance.happens(0.8) ? signer : chance.pick(signers), nonce)
     const isRegistration = (context === 'registration') === chance.happens(0.9)
     const frame = isRegistration ? clientFrames.registrationResponse : clientFrames.loginResponse
     return frame(chance.pick(this.#names), signature)
   }
 
-  #wrongTypes(): string {
+  #frameWithWrongFieldTypes(): string {
     const { chance } = this.#sources
     const members = [`"action": ${JSON.stringify(chance.pick(actions))}`]
     for (const field of chance.some(fields, 4)) {
@@ -161,9 +161,9 @@ export class FuzzFrames {
   }
 
   /** Returns a frame with some bytes changed, and sometimes truncated or concatenated. */
-  #damaged(sender: FuzzSender): Uint8Array {
+  #corruptedFrame(sender: FuzzSender): Uint8Array {
     const { chance, overheard } = this.#sources
-    const whole = [this.#plausible(sender), this.#wrongTypes(), ...overheard(), ...this.#signed]
+    const whole = [this.#wellFormedRequest(sender), this.#frameWithWrongFieldTypes(), ...overheard(), ...this.#signed]
     const bytes = Buffer.from(chance.pick(whole))
     for (let i = 0; i < 1 + chance.below(4); i++)
       bytes[chance.below(bytes.length)] = chance.below(256)
@@ -172,7 +172,7 @@ export class FuzzFrames {
   }
 }
 
-function deeplyNestedFrame(chance: Chance): string {
+function deeplyNestedFrame(chance: RandomStream): string {
   const depth = 1 + chance.below(chance.pick([10, 100, 100_000]))
   const [open, close] = chance.pick([
     ['[', ']'],
@@ -182,11 +182,11 @@ function deeplyNestedFrame(chance: Chance): string {
   return chance.pick([nested, `{"action": "query", "username": ${nested}}`])
 }
 
-function oversizedFrame(chance: Chance): string {
+function oversizedFrame(chance: RandomStream): string {
   const length = chance.pick([65_536, 900_000, 1_048_576, 1_100_000])
   return clientFrames.query('x'.repeat(length))
 }
 
-function randomNoise(chance: Chance): Uint8Array {
+function randomNoise(chance: RandomStream): Uint8Array {
   return Uint8Array.from({ length: chance.below(200) }, () => chance.below(256))
 }

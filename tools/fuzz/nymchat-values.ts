@@ -1,14 +1,14 @@
 /** Generates, from a seed, JSON values that no nymCHAT client would send. */
 import { pemOfKey } from '../../proto/nymchat/public-key.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import type { Chance } from '../simulator/random-streams.js'
+import type { RandomStream } from '../simulator/random-streams.js'
 
 export const fields = [
   ...['usernym', 'username', 'publicKey', 'signature', 'content', 'action', 'target'],
 ]
 
 export class FuzzValues {
-  readonly #chance: Chance
+  readonly #chance: RandomStream
   readonly #signers: readonly Signer[]
   readonly #names: readonly string[]
 
@@ -16,7 +16,7 @@ export class FuzzValues {
    * @param signers the signers whose public keys appear in some values
    * @param names the names that appear in some values
    */
-  constructor(chance: Chance, signers: readonly Signer[], names: readonly string[]) {
+  constructor(chance: RandomStream, signers: readonly Signer[], names: readonly string[]) {
     this.#chance = chance
     this.#signers = signers
     this.#names = names
@@ -50,23 +50,23 @@ export class FuzzValues {
       case 9:
         return JSON.stringify('x'.repeat(chance.below(2_000)))
       case 10:
-        return JSON.stringify(this.#content())
+        return JSON.stringify(this.#randomContentField())
       case 11:
-        return `[${this.#many(inner)}]`
+        return `[${this.#randomCommaSeparatedItems(inner)}]`
       case 12:
-        return `{${this.#many(() => `${JSON.stringify(chance.pick(fields))}:${inner()}`)}}`
+        return `{${this.#randomCommaSeparatedItems(() => `${JSON.stringify(chance.pick(fields))}:${inner()}`)}}`
       default:
         return `{"":${inner()},"":${inner()}}`
     }
   }
 
   /** Returns up to three generated items, separated by commas. */
-  #many(one: () => string): string {
+  #randomCommaSeparatedItems(one: () => string): string {
     return Array.from({ length: this.#chance.below(4) }, one).join(',')
   }
 
   /** Returns a valid or invalid `content` field of a message. */
-  #content(): string {
+  #randomContentField(): string {
     const chance = this.#chance
     if (chance.happens(0.3))
       return chance.pick(['[]', '5', 'null', '{}', 'hello', '{"sender":', '"'])

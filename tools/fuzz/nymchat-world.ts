@@ -10,7 +10,7 @@ import type { Driver, StoredCertificate, Timers } from '../../cluster/ports.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { cacheP256Point, nodeSignatures } from '../../node/keys/signatures.js'
 import { createLiveFederation, type Federation } from '../../node/membership/federation.js'
-import { initialise } from '../../node/membership/new-data-directory.js'
+import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
 import {
   defaultNymchatSettings,
   type NymchatDeps,
@@ -20,13 +20,13 @@ import {
 import { createProofOfWorkSolver } from '../../node/nymchat/proof-of-work.js'
 import { openReplyKey } from '../../node/nymchat/reply-key.js'
 import { createNymchatServer, type NymchatServer } from '../../node/nymchat/server.js'
-import { openStores } from '../../node/open-stores.js'
+import { lockDirectoryAndOpenStores } from '../../node/open-stores.js'
 import { defaultSettings } from '../../node/settings.js'
-import { Shutdown } from '../../node/shutdown.js'
+import { ShutdownSequence } from '../../node/shutdown.js'
 import { realTimers } from '../../node/timers.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import { temporaryFolder } from '../bench/temporary-folder.js'
+import { createTemporaryFolder } from '../bench/temporary-folder.js'
 import { createMemoryMailbox, type MemoryMailbox } from './memory-mailbox.js'
 
 export interface SentFrame {
@@ -69,13 +69,13 @@ export interface WorldOptions {
 
 export async function openNymchatWorld(options: WorldOptions = {}): Promise<NymchatWorld> {
   const { clock = Date.now, admissionBits = 0, takes = () => true } = options
-  const shutdown = new Shutdown()
-  const folder = temporaryFolder()
+  const shutdown = new ShutdownSequence()
+  const folder = createTemporaryFolder()
   shutdown.add(() => folder.remove())
   const dataDirectory = join(folder.path, 'data')
-  initialise({ dataDirectory, admissionBits, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory, admissionBits, quarantineMs: 0 })
   const paths = dataPaths(dataDirectory)
-  const { store, federation: opened, votingKeys } = openStores(paths, defaultSettings, shutdown)
+  const { store, federation: opened, votingKeys } = lockDirectoryAndOpenStores(paths, defaultSettings, shutdown)
   const faults: unknown[] = []
   const onFault = (fault: unknown) => faults.push(fault)
   const timers = realTimers(clock)

@@ -7,7 +7,7 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import {
   clientFrames,
   parseNonce,
-  parseReply,
+  parseServerReply,
   type ReceivedReply,
 } from '../../proto/nymchat/frames.js'
 import { parseJsonObject } from '../../proto/nymchat/json.js'
@@ -47,18 +47,18 @@ export async function fuzzNymchat(options: FuzzOptions): Promise<FuzzSummary> {
   // small.
   const world = await openNymchatWorld({ settings: { confirmMs: 0 } })
   try {
-    return await fuzz(world, options)
+    return await sendRandomFramesAndCheck(world, options)
   } finally {
     await world.close()
   }
 }
 
-async function fuzz(world: NymchatWorld, { seed, frames, onProgress }: FuzzOptions) {
+async function sendRandomFramesAndCheck(world: NymchatWorld, { seed, frames, onProgress }: FuzzOptions) {
   const chance = createRandomStream(seed, 'nymchat frames')
   const overheard: string[] = []
   const users = new HonestUsers(world, overheard)
   await users.start()
-  const { senders, owners, signers } = await openStrangers(world)
+  const { senders, owners, signers } = await createFuzzSenders(world)
   const fuzzed = new FuzzFrames({
     chance,
     signers,
@@ -72,15 +72,15 @@ async function fuzz(world: NymchatWorld, { seed, frames, onProgress }: FuzzOptio
   for (let i = 1; i <= frames; i++) {
     const sender = chance.pick(senders)
     const { kind, bytes } = fuzzed.next(sender)
-    const what = `frame ${i} of seed ${seed} (${kind}): ${preview(bytes)}`
-    const replies = verifyReplies(await world.handleFrame(bytes, sender.tag), what, world)
-    const [answer, ...more] = replies.filter(({ reply }) => !isMessage(reply))
+    const what = `frame ${i} of seed ${seed} (${kind}): ${truncatedHex(bytes)}`
+    const replies = parseAndVerifyReplies(await world.handleFrame(bytes, sender.tag), what, world)
+    const [answer, ...more] = replies.filter(({ reply }) => !isIncomingMessage(reply))
     if (more.length > 0) throw new Error(`More than one answer: ${what}`)
     if (answer !== undefined && answer.senderTag !== sender.tag) {
       throw new Error(`Somebody else was answered: ${what}`)
     }
-    const messages = replies.filter(({ reply }) => isMessage(reply))
-    for (const one of messages) users.assertLegitimate(one, senders, what)
+    const messages = replies.filter(({ reply }) => isIncomingMessage(reply))
+    for (const one of messages) users.assertPushIsLegitimate(one, senders, what)
     delivered += messages.length
     if (answer !== undefined) trackChallenge(sender, answer.reply)
     countOutcome(outcomes, kind, answer?.reply.content)
@@ -93,7 +93,7 @@ async function fuzz(world: NymchatWorld, { seed, frames, onProgress }: FuzzOptio
 }
 
 /** Creates twenty senders who share five keys, and registers names for three of the keys. */
-async function openStrangers(world: NymchatWorld) {
+async function createFuzzSenders(world: NymchatWorld) {
   const signers = Array.from({ length: 5 }, newNymchatSigner)
   const senders = Array.from({ length: 4 }, () => signers)
     .flat()
@@ -117,14 +117,14 @@ interface ParsedReply {
 }
 
 /** Parses the frames that the server sent, and checks that it has signed each and reported no fault. */
-function verifyReplies(
+function parseAndVerifyReplies(
   sent: readonly SentFrame[],
   what: string,
   world: NymchatWorld,
 ): ParsedReply[] {
   if (world.faults.length > 0) throw new Error(`A fault: ${String(world.faults[0])}; ${what}`)
   return sent.map(({ senderTag, text }) => {
-    const reply = parseReply(text)
+    const reply = parseServerReply(text)
     const { content, signature } = reply
     if (!isSignedText(nodeSignatures, world.replyKey.publicKey, content, signature)) {
       throw new Error(`A wrong signature: ${what}`)
@@ -133,11 +133,11 @@ function verifyReplies(
   })
 }
 
-function isMessage({ action }: ReceivedReply): boolean {
+function isIncomingMessage({ action }: ReceivedReply): boolean {
   return action === 'incomingMessage'
 }
 
-function preview(bytes: Uint8Array): string {
+function truncatedHex(bytes: Uint8Array): string {
   return bytes.length <= 200 ? bytesToHex(bytes) : `${bytesToHex(bytes.subarray(0, 200))}..`
 }
 
@@ -177,7 +177,7 @@ class HonestUsers {
    * and no other tag may receive anything.
    * @throws Error otherwise
    */
-  assertLegitimate(
+  assertPushIsLegitimate(
     { senderTag, reply }: ParsedReply,
     strangers: readonly FuzzSender[],
     what: string,
@@ -199,7 +199,7 @@ class HonestUsers {
     const text = `round ${round}`
     const frame = alice.sending('bob', text)
     const forwarded = `{"sender": "alice", "body": "${text}"}`
-    const replies = (await alice.hand(frame)).map(({ senderTag }) => senderTag)
+    const replies = (await alice.sendFrameAndCollectOutput(frame)).map(({ senderTag }) => senderTag)
     assertEqual(replies.join(), [bob.tag, alice.tag].join(), `${text}: bob hears alice`)
     this.#overheard.push(frame)
     if (this.#overheard.length > overheardMax) this.#overheard.shift()
@@ -221,7 +221,7 @@ function assertEqual(got: string | undefined, expected: string, what: string): v
 }
 
 /** Formats a summary for people: each kind of frame with its outcomes, most frequent first. */
-export function describeFuzz({ frames, checks, delivered, outcomes }: FuzzSummary): string[] {
+export function formatFuzzSummary({ frames, checks, delivered, outcomes }: FuzzSummary): string[] {
   const lines = [
     `${frames} frames, ${delivered} messages delivered, ${checks} checks passed that other users noticed nothing`,
   ]

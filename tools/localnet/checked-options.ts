@@ -49,7 +49,7 @@ const nodeCountMax = 64
  * Validates the options and fills in the defaults.
  * @throws OptionError
  */
-export function checkOptions(options: LocalnetOptions): CheckedOptions {
+export function validateAndFillDefaults(options: LocalnetOptions): CheckedOptions {
   const profile = options.likePublic ? publicProfile : instantProfile
   const { loss = profile.loss, meanDelayMs, host = '127.0.0.1', bandwidthSeconds } = options
   const limits = { ...defaultLimits, ...profile.limits, ...options.limits }
@@ -76,16 +76,16 @@ export function checkOptions(options: LocalnetOptions): CheckedOptions {
     linkMs: profile.linkMs,
     accessMs: profile.accessMs,
     seed: options.seed ?? randomBytes(8).toString('hex'),
-    epochs: checkEpochs(options),
-    tls: options.tls === undefined ? undefined : checkTls(options.tls),
+    epochs: validateEpochLengths(options),
+    tls: options.tls === undefined ? undefined : createValidatedTlsContext(options.tls),
     bandwidthMs: bandwidthSeconds === undefined ? undefined : bandwidthSeconds * 1000,
-    nymApi: options.nymApi === undefined ? undefined : checkUrls(options.nymApi),
+    nymApi: options.nymApi === undefined ? undefined : validateNymApiUrls(options.nymApi),
     dataDirectory: options.dataDirectory,
     limits,
   }
 }
 
-function checkUrls(urls: readonly string[]): readonly string[] {
+function validateNymApiUrls(urls: readonly string[]): readonly string[] {
   const isUrl = (url: string) => URL.canParse(url) && /^https?:/.test(url)
   if (urls.length > 0 && urls.every(isUrl)) return urls
   throw new OptionError('nymApi', 'must be one or more URLs http://… or https://…')
@@ -95,7 +95,7 @@ function checkUrls(urls: readonly string[]): readonly string[] {
 const epochSecondsMax = 1_209_600
 const rotationEpochsMax = 10_000
 
-function checkEpochs({ epochSeconds = 3600, rotationEpochs = 24 }: LocalnetOptions): EpochLengths {
+function validateEpochLengths({ epochSeconds = 3600, rotationEpochs = 24 }: LocalnetOptions): EpochLengths {
   if (!(epochSeconds >= 1 && epochSeconds <= epochSecondsMax)) {
     throw new OptionError('epochSeconds', `must be a number from 1 to ${epochSecondsMax}`)
   }
@@ -106,7 +106,7 @@ function checkEpochs({ epochSeconds = 3600, rotationEpochs = 24 }: LocalnetOptio
   return { epochMs: Math.round(epochSeconds * 1000), rotationEpochs }
 }
 
-function checkTls({ certificate, key, hostname }: TlsOptions) {
+function createValidatedTlsContext({ certificate, key, hostname }: TlsOptions) {
   if (!/^[a-z0-9.-]+$/i.test(hostname)) {
     throw new OptionError('tls', 'must name the host that the certificate is for')
   }

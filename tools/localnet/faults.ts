@@ -1,4 +1,4 @@
-import type { Epochs } from './network/epochs.js'
+import type { EpochSchedule } from './network/epochs.js'
 import type { GatewayNode, RunningNode } from './running-node.js'
 import type { NetworkStorage } from './store/storage.js'
 
@@ -57,7 +57,7 @@ export interface FaultDeps {
   gatewayAt(index: number): GatewayNode
   readonly mixes: readonly RunningNode[]
   urlOf(node: RunningNode): string
-  readonly epochs: Epochs
+  readonly epochs: EpochSchedule
   readonly router: { loss: number }
   readonly api: { isAway: boolean }
   readonly storage: NetworkStorage
@@ -65,15 +65,15 @@ export interface FaultDeps {
   readonly isApiExternal: boolean
 }
 
-export function createFaults(deps: FaultDeps): LocalnetFaults {
+export function createFaultInjectors(deps: FaultDeps): LocalnetFaults {
   const { gatewayAt, mixes, urlOf, epochs, router, api, storage } = deps
   const assertOwnApi = () => {
     if (deps.isApiExternal) throw new RangeError('the nym-api of this mixnet is another program')
   }
   return {
-    endBandwidth: (index) => gatewayAt(index).gateway.door.endBandwidth(),
+    endBandwidth: (index) => gatewayAt(index).gateway.door.expireAllBandwidth(),
     charge: (index, isOn) => gatewayAt(index).gateway.door.charge(isOn),
-    forgetClients: (index) => gatewayAt(index).gateway.door.forgetClients(),
+    forgetClients: (index) => gatewayAt(index).gateway.door.wipeClientsAndMessages(),
     setClock(index, aheadSeconds) {
       if (!Number.isFinite(aheadSeconds)) throw new RangeError('aheadSeconds must be a number')
       gatewayAt(index).gateway.clock.aheadMs = aheadSeconds * 1000

@@ -3,26 +3,26 @@ import { networkInterfaces } from 'node:os'
 import { base58 } from '@scure/base'
 import type { NetworkView } from '../../proto/nym-api/documents.js'
 import type { AdvertisedAddress } from './api/advertised-address.js'
-import { createApi } from './api/api.js'
+import { createNymApiServer } from './api/api.js'
 import type { DocumentServer } from './api/document-server.js'
 import { handleFaultRequest } from './api/fault-requests.js'
 import { createNodeInformationServer } from './api/node-information.js'
-import { type CheckedOptions, checkOptions, OptionError } from './checked-options.js'
-import { createFaults, type FaultDeps, type LocalnetFaults } from './faults.js'
-import { Epochs } from './network/epochs.js'
-import { followEpochs } from './network/follow-epochs.js'
-import { ListenError, listen } from './network/listen.js'
+import { type CheckedOptions, validateAndFillDefaults, OptionError } from './checked-options.js'
+import { createFaultInjectors, type FaultDeps, type LocalnetFaults } from './faults.js'
+import { EpochSchedule } from './network/epochs.js'
+import { followExternalEpochSchedule } from './network/follow-epochs.js'
+import { ListenError, listenAndGetPort } from './network/listen.js'
 import { Router } from './network/router.js'
 import { seededRandom } from './network/seeded-random.js'
 import type { LocalnetOptions } from './options.js'
 import { openingRoundTrips } from './profiles.js'
 import {
   type GatewayNode,
-  listNode,
+  nymApiEntryOf,
   type NodeReport,
   type RunningNode,
-  reportNode,
-  startNode,
+  buildNodeReport,
+  createAndAttachNode,
 } from './running-node.js'
 import { countGateways, countMixes, growNetwork, type NetworkState } from './store/network-state.js'
 import { type NetworkStorage, openStorage } from './store/storage.js'
@@ -75,14 +75,14 @@ const defaultCount = 2
  * @throws OptionError, ListenError or StorageError, in which case nothing is left running
  */
 export async function startLocalnet(options: LocalnetOptions = {}): Promise<Localnet> {
-  const checked = checkOptions(options)
+  const checked = validateAndFillDefaults(options)
   const clock = () => Date.now()
   const storage = await openStorage(checked.dataDirectory, checked.limits)
   const closers: (() => Promise<void>)[] = [() => storage.close()]
   try {
     return await startComponents(checked, storage, clock, closers)
   } catch (error) {
-    await closeAll(closers)
+    await runClosersInReverse(closers)
     throw error
   }
 }
@@ -94,8 +94,8 @@ async function startComponents(
   closers: (() => Promise<void>)[],
 ): Promise<Localnet> {
   const { state } = storage
-  resizeNetwork(state, options)
-  const epochs = new Epochs(clock, options.epochs, state.epochs)
+  growNetworkToOptions(state, options)
+  const epochs = new EpochSchedule(clock, options.epochs, state.epochs)
   state.epochs = epochs.origin
   // Save the keys before any client can register, since a crash would otherwise lose them. The ports are saved below.
   await storage.saveState()
@@ -109,24 +109,24 @@ async function startComponents(
   closers.push(async () => router.close())
   const nodes: RunningNode[] = []
   if (options.nymApi !== undefined) {
-    const followed = followEpochs(options.nymApi, epochs, storage)
+    const followed = followExternalEpochSchedule(options.nymApi, epochs, storage)
     closers.push(() => followed.close())
     const running = () => (followed.areKnown ? nodes : [])
     await startNodeInformationServers(state, running, epochs, options, closers)
   }
   const environment = { router, storage, options, epochs, clock }
-  for (const node of state.nodes) nodes.push(await startNode(node, environment))
+  for (const node of state.nodes) nodes.push(await createAndAttachNode(node, environment))
   const gateways = nodes.filter((node): node is GatewayNode => node.gateway !== undefined)
   await startGateways(gateways, options, closers)
 
   const counters = (): LocalnetCounters => ({
     inTransit: router.inTransit(),
-    nodes: nodes.map(reportNode),
+    nodes: nodes.map(buildNodeReport),
   })
   const nymApi = { isAway: false }
   const mixes = nodes.filter(({ gateway }) => gateway === undefined)
   const isApiExternal = options.nymApi !== undefined
-  const controls = createControls({
+  const controls = createGatewayAndFaultControls({
     options,
     storage,
     gateways,
@@ -138,10 +138,10 @@ async function startComponents(
   })
   const view = (reached: AdvertisedAddress) =>
     buildNetworkView(nodes, epochs, reached, options, clock())
-  const api = createApi({
+  const api = createNymApiServer({
     view,
     elsewhere: options.nymApi,
-    announced: options.host === anyAddress ? announcedHost(options.host) : undefined,
+    announced: options.host === anyAddress ? hostToAnnounceToNymApi(options.host) : undefined,
     counters,
     delayMs: openingRoundTrips * options.accessMs,
     isAway: () => nymApi.isAway,
@@ -149,24 +149,24 @@ async function startComponents(
     limits: options.limits,
   })
   const notices: string[] = []
-  state.apiPort = await listenApi(api, options, state.apiPort, notices)
+  state.apiPort = await listenOnChosenOrSavedPort(api, options, state.apiPort, notices)
   closers.push(() => api.close())
   await storage.saveState()
   const { seed, host } = options
-  const origin = `http://${urlHost(host)}:${state.apiPort}`
+  const origin = `http://${localUrlHostFor(host)}:${state.apiPort}`
   let closing: Promise<void> | undefined
   return {
     apiUrl: `${origin}/api`,
     countersUrl: `${origin}/counters`,
     nymNodes: isApiExternal
-      ? state.nodes.map(({ mixPort }) => `${urlHost(announcedHost(host))}:${mixPort}`)
+      ? state.nodes.map(({ mixPort }) => `${localUrlHostFor(hostToAnnounceToNymApi(host))}:${mixPort}`)
       : [],
     seed,
     notices,
     counters,
     ...controls,
     close() {
-      closing ??= closeAll(closers)
+      closing ??= runClosersInReverse(closers)
       return closing
     },
   }
@@ -190,7 +190,7 @@ async function startGateways(
 }
 
 /** Creates the methods that stop and start gateways and inject faults into a running network. */
-function createControls({
+function createGatewayAndFaultControls({
   options,
   gateways,
   ...parts
@@ -204,7 +204,7 @@ function createControls({
     throw new RangeError(`there is no gateway ${index}, only 0 to ${gateways.length - 1}`)
   }
   const urlOf = ({ state }: RunningNode): string =>
-    `ws://${urlHost(options.host)}:${state.gatewayPort}`
+    `ws://${localUrlHostFor(options.host)}:${state.gatewayPort}`
   return {
     gateways: gateways.map((node) => ({
       identity: base58.encode(node.state.signing.rawPublicKey),
@@ -212,7 +212,7 @@ function createControls({
         return urlOf(node)
       },
     })),
-    faults: createFaults({ ...parts, gatewayAt, urlOf }),
+    faults: createFaultInjectors({ ...parts, gatewayAt, urlOf }),
     stopGateway: async (index) => gatewayAt(index).gateway.door.stop(),
     async startGateway(index) {
       const { gateway, state } = gatewayAt(index)
@@ -223,7 +223,7 @@ function createControls({
 
 function buildNetworkView(
   nodes: readonly RunningNode[],
-  epochs: Epochs,
+  epochs: EpochSchedule,
   reached: AdvertisedAddress,
   { tls }: CheckedOptions,
   nowMs: number,
@@ -234,7 +234,7 @@ function buildNetworkView(
     epoch,
     origin: epochs.origin,
     nowMs,
-    nodes: listed.map((node) => listNode(node, epoch, reached, tls?.hostname)),
+    nodes: listed.map((node) => nymApiEntryOf(node, epoch, reached, tls?.hostname)),
   }
 }
 
@@ -242,7 +242,7 @@ function buildNetworkView(
 async function startNodeInformationServers(
   state: NetworkState,
   nodes: () => readonly RunningNode[],
-  epochs: Epochs,
+  epochs: EpochSchedule,
   { host, tls, limits }: CheckedOptions,
   closers: (() => Promise<void>)[],
 ): Promise<void> {
@@ -250,7 +250,7 @@ async function startNodeInformationServers(
     const information = createNodeInformationServer({
       node: () =>
         nodes().find((one) => one.state === node && one.isRunning() && !one.listing.isHidden),
-      host: announcedHost(host),
+      host: hostToAnnounceToNymApi(host),
       hostname: tls?.hostname,
       epoch: () => epochs.current(),
       limits,
@@ -280,7 +280,7 @@ async function listenOnMixPort(
   const first = savedPort < mixPorts.to ? savedPort : anyPort()
   for (let attempt = 0, port = first; ; attempt++) {
     try {
-      return await listen(server, host, port, 'a node')
+      return await listenAndGetPort(server, host, port, 'a node')
     } catch (error) {
       const isInUse = error instanceof ListenError && error.isInUse
       if (!isInUse || attempt === mixPortAttempts) throw error
@@ -293,7 +293,7 @@ async function listenOnMixPort(
  * Adds nodes until the network has the requested size. A saved network never shrinks, because clients are registered at
  * its gateways.
  */
-function resizeNetwork(state: NetworkState, options: CheckedOptions): void {
+function growNetworkToOptions(state: NetworkState, options: CheckedOptions): void {
   const saved = { gateways: countGateways(state), mixes: countMixes(state, 1) }
   const gateways = options.gateways ?? Math.max(saved.gateways, defaultCount)
   const mixes = options.mixesPerLayer ?? Math.max(saved.mixes, defaultCount)
@@ -312,13 +312,13 @@ function resizeNetwork(state: NetworkState, options: CheckedOptions): void {
  * one.
  * @returns the port
  */
-async function listenApi(
+async function listenOnChosenOrSavedPort(
   { server }: DocumentServer,
   { host, apiPort }: CheckedOptions,
   savedPort: number,
   notices: string[],
 ): Promise<number> {
-  const open = (port: number) => listen(server, host, port, 'the API')
+  const open = (port: number) => listenAndGetPort(server, host, port, 'the API')
   if (apiPort > 0 || savedPort === 0) return open(apiPort)
   try {
     return await open(savedPort)
@@ -343,7 +343,7 @@ function throwSavedPortError(error: unknown): never {
 }
 
 /** Runs the closers in reverse order of starting. If one fails, the others still run. */
-async function closeAll(closers: (() => Promise<void>)[]): Promise<void> {
+async function runClosersInReverse(closers: (() => Promise<void>)[]): Promise<void> {
   const failures: unknown[] = []
   for (const close of closers.splice(0).reverse()) {
     await close().catch((error: unknown) => failures.push(error))
@@ -352,8 +352,8 @@ async function closeAll(closers: (() => Promise<void>)[]): Promise<void> {
 }
 
 /** Returns the host part of a URL by which this machine reaches a server that listens on `host`. */
-function urlHost(host: string): string {
-  const plain = plainHost(host)
+function localUrlHostFor(host: string): string {
+  const plain = wildcardToLoopback(host)
   return plain.includes(':') ? `[${plain}]` : plain
 }
 
@@ -363,14 +363,14 @@ const anyAddress = '0.0.0.0'
  * Returns the address that nodes announce to an external nym-api. If they listen on all interfaces, it is one that
  * other machines can reach.
  */
-function announcedHost(host: string): string {
-  if (host !== anyAddress) return plainHost(host)
+function hostToAnnounceToNymApi(host: string): string {
+  if (host !== anyAddress) return wildcardToLoopback(host)
   const addresses = Object.values(networkInterfaces()).flat()
   const outer = addresses.find((one) => one?.family === 'IPv4' && !one.internal)
-  return outer?.address ?? plainHost(host)
+  return outer?.address ?? wildcardToLoopback(host)
 }
 
-function plainHost(host: string): string {
+function wildcardToLoopback(host: string): string {
   if (host === anyAddress) return '127.0.0.1'
   return host === '::' ? '::1' : host
 }

@@ -1,7 +1,7 @@
 /** Profiles for the delay and loss of a network's links. They exclude the delays that senders ask of the mixes. */
 import type { SessionLimits } from './gateway/session-deps.js'
 
-export interface Profile {
+export interface NetworkConditions {
   /** The mean delay of a link between two nodes. */
   readonly linkMs: number
   /** The round trip between a client and its gateway or nym-api. */
@@ -11,13 +11,13 @@ export interface Profile {
   readonly limits: Partial<SessionLimits>
 }
 
-export const instantProfile: Profile = { linkMs: 0, accessMs: 0, loss: 0, limits: {} }
+export const instantProfile: NetworkConditions = { linkMs: 0, accessMs: 0, loss: 0, limits: {} }
 
 /**
  * A model of the public Nym network. One way has two access links (50 ms together), four links between nodes (140 ms) and
  * three mixes (45 ms with Nym's default), so a round trip takes 470 ms. Three of the links lose packets, 1.5 % in total.
  */
-export const publicProfile: Profile = {
+export const publicProfile: NetworkConditions = {
   linkMs: 35,
   accessMs: 50,
   loss: 0.005,

@@ -1,6 +1,6 @@
 import { base58 } from '@scure/base'
 import type { ListedNode } from '../../proto/nym-api/documents.js'
-import type { Epoch } from '../../proto/nym-api/epochs.js'
+import type { NymEpoch } from '../../proto/nym-api/epochs.js'
 import type { AdvertisedAddress } from './api/advertised-address.js'
 import type { CheckedOptions } from './checked-options.js'
 import { Gateway } from './gateway/gateway.js'
@@ -12,7 +12,7 @@ import {
   type NodeCounters,
   type NodeCounts,
 } from './network/counters.js'
-import type { Epochs } from './network/epochs.js'
+import type { EpochSchedule } from './network/epochs.js'
 import { MixKeys } from './network/mix-keys.js'
 import { createMixNode } from './network/mix-node.js'
 import type { PacketInTransit, Router } from './network/router.js'
@@ -70,12 +70,12 @@ export interface NodeEnvironment {
   readonly router: Router
   readonly storage: NetworkStorage
   readonly options: CheckedOptions
-  readonly epochs: Epochs
+  readonly epochs: EpochSchedule
   readonly clock: Clock
 }
 
 /** Creates a node and attaches it to the router. A gateway does not listen for clients yet. */
-export async function startNode(
+export async function createAndAttachNode(
   state: NodeState,
   environment: NodeEnvironment,
 ): Promise<RunningNode> {
@@ -96,7 +96,7 @@ export async function startNode(
   const deliver = (final: FinalHop, transit: PacketInTransit) => {
     const isAck = transit.packet.length === packetBytes.ack
     if (!isAck && deliveries.toLose.includes(deliveries.count++)) counters.dropped('lost')
-    else server.deliver(final, transit)
+    else server.deliverOrQueueAndAck(final, transit)
   }
   router.attach(state.mixPort, createMixNode({ ...parts, isRunning, deliver }))
   return { state, counters, keys, listing, isRunning, gateway }
@@ -127,7 +127,7 @@ async function createGateway(
   return { door: server, store, clock: clockOffset, deliveries: { count: 0, toLose: [] } }
 }
 
-export function reportNode({ state, counters, gateway }: RunningNode): NodeReport {
+export function buildNodeReport({ state, counters, gateway }: RunningNode): NodeReport {
   const identity = base58.encode(state.signing.rawPublicKey)
   const common = { id: state.id, role: state.kind, identity, ...counters.snapshot() }
   if (gateway === undefined) return { ...common, layer: state.layer }
@@ -138,7 +138,7 @@ export function reportNode({ state, counters, gateway }: RunningNode): NodeRepor
     traffic: gateway.door.traffic.total(),
     clients: {
       registered: gateway.store.clientCount(),
-      connected: gateway.door.connectedClients(),
+      connected: gateway.door.connectedClientCount(),
       waitingMessages: messages,
       waitingBytes: bytes,
     },
@@ -149,9 +149,9 @@ export function reportNode({ state, counters, gateway }: RunningNode): NodeRepor
  * Returns a node's entry in the lists of nym-api.
  * @param tlsHostname The host name of the TLS certificate, if there is one.
  */
-export function listNode(
+export function nymApiEntryOf(
   { state, keys, listing }: RunningNode,
-  epoch: Epoch,
+  epoch: NymEpoch,
   { ip, hostname }: AdvertisedAddress,
   tlsHostname: string | undefined,
 ): ListedNode {

@@ -18,7 +18,7 @@ import type { IncomingQueue } from './incoming-queue.js'
 import { formatWaitMsMax, frameBytesMax, pendingRequestsMax, unreadBytesMax } from './limits.js'
 
 /** The connection to the application at the other end of the websocket. */
-export interface Application {
+export interface ApplicationConnection {
   /** Resolves when the application has disconnected. */
   readonly left: Promise<void>
   cutOff(): void
@@ -29,11 +29,11 @@ const malformedRequestCode = 4
 const otherErrorCode = 255
 
 /** Serves one application until it disconnects: handles its requests in order, and pushes messages as they arrive. */
-export function createApplication(
+export function serveApplicationSocket(
   websocket: WebSocket,
   carrier: ServerTransport,
   queue: IncomingQueue,
-): Application {
+): ApplicationConnection {
   // As in the native client, messages are pushed in the format (text or binary) of the last request. Queued messages
   // are held back until the first request shows the format, or until `formatWaitMsMax` has passed.
   let usesText: boolean | undefined
@@ -98,13 +98,13 @@ async function handleFrame(
       return { kind: 'error', code: otherErrorCode, message: text }
     }
     const request = isBinary ? decodeRequest(frame) : parseTextRequest(frame.toString('utf8'))
-    return await perform(request, carrier)
+    return await performRequest(request, carrier)
   } catch (error) {
     return errorResponseOf(error)
   }
 }
 
-async function perform(
+async function performRequest(
   request: NymClientRequest,
   carrier: ServerTransport,
 ): Promise<NymClientResponse | undefined> {
@@ -113,17 +113,17 @@ async function perform(
       return { kind: 'selfAddress', address: carrier.address }
     case 'send':
       await carrier.send(request.recipient, request.message, 0)
-      return queueLength(request.connectionId)
+      return emptyQueueLengthResponse(request.connectionId)
     case 'sendAnonymous': {
       const replySurbs = Math.min(request.replySurbs, replySurbsMax)
       await carrier.send(request.recipient, request.message, replySurbs)
-      return queueLength(request.connectionId)
+      return emptyQueueLengthResponse(request.connectionId)
     }
     case 'reply':
       await carrier.reply(request.senderTag as SenderTag, request.message)
-      return queueLength(request.connectionId)
+      return emptyQueueLengthResponse(request.connectionId)
     case 'laneQueueLength':
-      return queueLength(request.connectionId)
+      return emptyQueueLengthResponse(request.connectionId)
     case 'closedConnection':
       return undefined
   }
@@ -133,7 +133,7 @@ async function perform(
  * Returns the queue length, which is always 0: there are no lanes here, and an accepted message has already left the
  * queue. Only a request with a connection id gets this response.
  */
-function queueLength(connectionId: bigint | undefined): NymClientResponse | undefined {
+function emptyQueueLengthResponse(connectionId: bigint | undefined): NymClientResponse | undefined {
   if (connectionId === undefined) return undefined
   return { kind: 'laneQueueLength', lane: connectionId, queueLength: 0n }
 }

@@ -4,8 +4,8 @@ import { WebSocketServer } from 'ws'
 import { fileIdentityStore } from '../../client/mixnet/file-identity-store.js'
 import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import type { ServerTransport, TransportState } from '../../client/mixnet/transport.js'
-import { listen } from '../localnet/network/listen.js'
-import { type Application, createApplication } from './application.js'
+import { listenAndGetPort } from '../localnet/network/listen.js'
+import { type ApplicationConnection, serveApplicationSocket } from './application.js'
 import { type DroppedCounts, IncomingQueue } from './incoming-queue.js'
 import { incomingBytesMax, messageBytesMax } from './limits.js'
 
@@ -55,7 +55,7 @@ export async function startNymClientWebsocket(
   const listener = createWebsocketServer(carrier, queue)
   let port: number
   try {
-    port = await listen(listener.server, host, options.port ?? defaultPort, 'the nym-client')
+    port = await listenAndGetPort(listener.server, host, options.port ?? defaultPort, 'the nym-client')
   } catch (error) {
     await carrier.close()
     throw error
@@ -97,7 +97,7 @@ function openCarrier(
  * connections.
  */
 function createWebsocketServer(carrier: ServerTransport, queue: IncomingQueue) {
-  let application: Application | undefined
+  let application: ApplicationConnection | undefined
   const websockets = new WebSocketServer({
     noServer: true,
     maxPayload: incomingBytesMax,
@@ -115,7 +115,7 @@ function createWebsocketServer(carrier: ServerTransport, queue: IncomingQueue) {
       return
     }
     websockets.handleUpgrade(request, socket, head, (websocket) => {
-      const connected = createApplication(websocket, carrier, queue)
+      const connected = serveApplicationSocket(websocket, carrier, queue)
       application = connected
       void connected.left.then(() => {
         if (application === connected) application = undefined

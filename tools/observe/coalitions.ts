@@ -1,5 +1,5 @@
 /** Evaluates the timing attacks for each single node and each coalition of three nodes. All functions are pure. */
-import { type LinkedNames, linkNames } from './link-names.js'
+import { type LinkedNames, inferContactPairs } from './link-names.js'
 import type { ActivityCounts, SimulationResult } from './messaging-simulation.js'
 import type { UsagePattern } from './simulated-users.js'
 import {
@@ -37,7 +37,7 @@ export function evaluateTimingAttacks(
     combinations(nodes, size)
       .map((coalition) => runTimingAttack(play, mergeTimingData(coalition), names, truth))
       .reduce((a, b) => (b.right > a.right ? b : a))
-  const known: LinkedNames = linkNames(nodes.flatMap(({ facts }) => facts))
+  const known: LinkedNames = inferContactPairs(nodes.flatMap(({ facts }) => facts))
   return {
     ...done,
     habit,

@@ -35,7 +35,7 @@ export class CommandUser {
   async expect(expected: readonly ExitCode[], ...argv: readonly string[]): Promise<ExitCode> {
     const { time, folder, openCarrier } = this.#deps
     let output = ''
-    const terminal = this.#terminal((text) => {
+    const terminal = this.#createFakeTerminal((text) => {
       output += text
     })
     const exitCode = await time.outcome(
@@ -51,7 +51,7 @@ export class CommandUser {
     throw new Error(`rookery ${argv.join(' ')}: ${exitCode} ${output}`)
   }
 
-  #terminal(onOutput: (text: string) => void): Terminal {
+  #createFakeTerminal(onOutput: (text: string) => void): Terminal {
     return {
       folder: this.#deps.folder,
       write: onOutput,

@@ -6,9 +6,9 @@ import { once } from 'node:events'
 import { mkdirSync } from 'node:fs'
 import { ackBytes } from '../../client/mixnet/stream/frame-router.js'
 import { type TrafficMode, trafficModes } from '../../client/mixnet/traffic-modes.js'
-import { type GatewayEvent, watchGateways } from '../localnet/gateway/gateway-events.js'
+import { type GatewayEvent, subscribeToGatewayEvents } from '../localnet/gateway/gateway-events.js'
 import { startLocalnet } from '../localnet/index.js'
-import { compareMinutes, type FeatureFindings, type FrameObservation } from './gateway-features.js'
+import { compareActiveAndIdleMinutes, type FeatureFindings, type FrameObservation } from './gateway-features.js'
 import type { GatewayUsersOptions, UserMinute } from './gateway-users.js'
 
 export interface GatewayFindings {
@@ -16,7 +16,7 @@ export interface GatewayFindings {
   readonly features: readonly FeatureFindings[]
 }
 
-export async function observeGateway({
+export async function runGatewayTrafficAnalysis({
   signal,
   ...options
 }: Pick<GatewayUsersOptions, 'directory' | 'minutes' | 'seed'> & {
@@ -25,7 +25,7 @@ export async function observeGateway({
   mkdirSync(options.directory, { recursive: true, mode: 0o700 })
   const network = await startLocalnet({ gateways: 1, loss: 0.005, seed: String(options.seed) })
   const framesByClient = new Map<string, FrameObservation[]>()
-  const stopWatching = watchGateways((event) => {
+  const stopWatching = subscribeToGatewayEvents((event) => {
     const sightings = framesByClient.get(event.client) ?? []
     sightings.push(toFrameObservation(event))
     framesByClient.set(event.client, sightings)
@@ -53,7 +53,7 @@ export async function observeGateway({
     })
     return trafficModes.map((mode) => ({
       mode,
-      features: compareMinutes(played.filter((minute) => minute.mode === mode).map(withSightings)),
+      features: compareActiveAndIdleMinutes(played.filter((minute) => minute.mode === mode).map(withSightings)),
     }))
   } finally {
     stopWatching()

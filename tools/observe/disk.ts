@@ -4,13 +4,13 @@
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { messageIdBytes, ownerKeyBytes } from '../../proto/limits.js'
-import type { Fact } from './link-names.js'
+import type { ObservedUserAction } from './link-names.js'
 
 type Row = Readonly<Record<string, unknown>>
 
 export interface DiskFindings {
   /** The names and identifiers that each row links together. */
-  readonly facts: readonly Fact[]
+  readonly facts: readonly ObservedUserAction[]
   /** The columns that reveal an activity count or an exact time for a named user. */
   readonly exact: readonly string[]
 }
@@ -19,8 +19,8 @@ export interface DiskFindings {
  * Scans all tables of a node's databases.
  * @param names The usernames to look for.
  */
-export function scanDatabases(files: readonly string[], names: ReadonlySet<string>): DiskFindings {
-  const facts: Fact[] = []
+export function scanDatabasesForLinkableData(files: readonly string[], names: ReadonlySet<string>): DiskFindings {
+  const facts: ObservedUserAction[] = []
   const exact = new Set<string>()
   for (const file of files) {
     const sql = openSqlite(file, { readonly: true })
@@ -109,17 +109,17 @@ function isCounterOrExactTime(cell: unknown): boolean {
 }
 
 /** Returns the links that a row establishes. A row without a username links nothing to a user. */
-export function factOfRow(cells: readonly unknown[], names: ReadonlySet<string>): Fact[] {
+export function factOfRow(cells: readonly unknown[], names: ReadonlySet<string>): ObservedUserAction[] {
   const texts = cells.filter((cell) => typeof cell === 'string')
   const [first, ...others] = texts.filter((text) => names.has(text))
   if (first === undefined) return []
-  const marks = cells.filter((cell) => cell instanceof Uint8Array).flatMap(identifiersOf)
+  const marks = cells.filter((cell) => cell instanceof Uint8Array).flatMap(guessIdentifiersByLength)
   if (others.length === 0) return marks.length === 0 ? [] : [{ marks, asked: [first] }]
   // Names in the same row are linked, no matter who caused the row to be written.
   return [{ marks: [...marks, `holder of ${first}`], own: first, asked: others }]
 }
 
-function identifiersOf(bytes: Uint8Array): string[] {
+function guessIdentifiersByLength(bytes: Uint8Array): string[] {
   if (bytes.length === ownerKeyBytes) return [`device ${bytesToHex(bytes)}`]
   return bytes.length === messageIdBytes ? [`message ${bytesToHex(bytes)}`] : []
 }

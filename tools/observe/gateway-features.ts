@@ -12,7 +12,7 @@ export interface FrameObservation {
   readonly head?: Uint8Array
 }
 
-export interface Minute {
+export interface ObservedMinute {
   readonly hasMessages: boolean
   readonly sightings: readonly FrameObservation[]
 }
@@ -42,10 +42,10 @@ const hiddenFeatures: Readonly<Record<string, Feature>> = {
   logins: (all) => count(all, 'login'),
   'packets sent': (all) => count(all, 'sent'),
   'unevenness of the gaps': (all) => {
-    const gaps = gapsOf(all)
+    const gaps = gapsBetweenSentFramesMs(all)
     return gaps.length === 0 ? 0 : Math.sqrt(mean(gaps.map((gap) => gap ** 2))) / mean(gaps)
   },
-  'longest gap, ms': (all) => Math.max(0, ...gapsOf(all)),
+  'longest gap, ms': (all) => Math.max(0, ...gapsBetweenSentFramesMs(all)),
   'sizes and Sphinx versions': (all) =>
     new Set(all.map(({ kind, form }) => `${kind} ${form}`)).size,
   'received packets that may be no replies': (all) =>
@@ -56,7 +56,7 @@ const documentedFeatures: Readonly<Record<string, Feature>> = {
   'acks minus received packets': (all) => count(all, 'ack') - count(all, 'message'),
 }
 
-export function compareMinutes(minutes: readonly Minute[]): FeatureFindings[] {
+export function compareActiveAndIdleMinutes(minutes: readonly ObservedMinute[]): FeatureFindings[] {
   return Object.entries({ ...hiddenFeatures, ...documentedFeatures }).map(([feature, measure]) => {
     const valuesOf = (hasMessages: boolean): number[] =>
       minutes
@@ -75,7 +75,7 @@ export function compareMinutes(minutes: readonly Minute[]): FeatureFindings[] {
 }
 
 /** Returns the features that reveal the messages although the manual does not document that. */
-export function findLeaks(findings: readonly FeatureFindings[]): FeatureFindings[] {
+export function findUndocumentedLeaks(findings: readonly FeatureFindings[]): FeatureFindings[] {
   return findings.filter(({ isAdmitted, chance }) => !isAdmitted && chance < significanceLevel)
 }
 
@@ -101,7 +101,7 @@ function permutationPValue(
   return asLarge / total
 }
 
-function gapsOf(sightings: readonly FrameObservation[]): number[] {
+function gapsBetweenSentFramesMs(sightings: readonly FrameObservation[]): number[] {
   const times = sightings.filter(({ kind }) => kind === 'sent').map(({ atMs }) => atMs)
   return times.slice(1).map((atMs, i) => atMs - (times[i] ?? 0))
 }

@@ -10,7 +10,7 @@ import { contextOf } from '../../client/core/connect.js'
 import { TrafficControl, type TrafficMode } from '../../client/mixnet/traffic-modes.js'
 import { openNode } from '../../node/library.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { claimName, openPerson, openPersonMessenger } from '../people/person.js'
+import { ensureNameRegistered, openConnectedUser, openPersonMessenger } from '../people/person.js'
 import { createSeededRandom } from '../year/seeded-random.js'
 
 export interface GatewayUsersOptions {
@@ -53,14 +53,14 @@ const node = await openNode({
 async function openUser(name: string, mode: TrafficMode) {
   const trafficControl = new TrafficControl(mode)
   const surroundings = { apiUrl, gateways, invite: node.invite, meanDelayMs }
-  const person = await openPerson({
+  const person = await openConnectedUser({
     surroundings,
     name,
     folder: join(directory, name),
     gateway: 0,
     trafficControl,
   })
-  await claimName(
+  await ensureNameRegistered(
     person,
     contextOf(person.client).federation.newest.members.map(({ nodeKey }) => nodeKey),
   )

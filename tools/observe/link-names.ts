@@ -3,7 +3,7 @@
  */
 
 /** One action of a user, as a node observes it. */
-export interface Fact {
+export interface ObservedUserAction {
   /**
    * The identifiers by which the node can recognize the user again: sender tags, device keys, and ids of messages and
    * files.
@@ -29,12 +29,12 @@ export interface LinkedNames {
   readonly crowdedMarks: readonly string[]
 }
 
-export function pairOf(a: string, b: string): NamePair {
+export function sortedNamePair(a: string, b: string): NamePair {
   return a < b ? `${a} ${b}` : `${b} ${a}`
 }
 
-export function linkNames(facts: readonly Fact[]): LinkedNames {
-  const representativeOf = mergeIdentifiers(facts)
+export function inferContactPairs(facts: readonly ObservedUserAction[]): LinkedNames {
+  const representativeOf = clusterIdentifiersByUser(facts)
   const named = new Set<NamePair>()
   const nameless = new Set<NamePair>()
   const ownOfGroup = new Map<string, Set<string>>()
@@ -71,14 +71,14 @@ export function linkNames(facts: readonly Fact[]): LinkedNames {
 }
 
 function pairsBetween(some: ReadonlySet<string>, others: ReadonlySet<string>): NamePair[] {
-  return [...some].flatMap((a) => [...others].flatMap((b) => (a === b ? [] : [pairOf(a, b)])))
+  return [...some].flatMap((a) => [...others].flatMap((b) => (a === b ? [] : [sortedNamePair(a, b)])))
 }
 
 /**
  * Merges identifiers that occur together (union-find). Returns a function that maps all identifiers of one user to the
  * same representative.
  */
-function mergeIdentifiers(facts: readonly Fact[]): (mark: string) => string {
+function clusterIdentifiersByUser(facts: readonly ObservedUserAction[]): (mark: string) => string {
   const parents = new Map<string, string>()
   const find = (mark: string): string => {
     const parent = parents.get(mark)

@@ -9,7 +9,7 @@ import { formatTable } from '../../node/cli/table.js'
 import { createInterruptSignal, interruptedExitCode } from '../cluster/interruption.js'
 import { randomSeed, withRunOptions } from '../soak/options.js'
 import { createSeededRandomInt } from '../soak/plan.js'
-import { scratchFolder } from '../soak/scratch.js'
+import { ramDiskOrTempDirectory } from '../soak/scratch.js'
 import { formatFault } from '../soak/verdict.js'
 import { createNarrator } from '../start/narrator.js'
 import { openWorkDirectory } from '../start/work-directory.js'
@@ -19,10 +19,10 @@ import {
   secondsAttackShareMax,
   type TimingFindings,
 } from './coalitions.js'
-import { type GatewayFindings, observeGateway } from './curious-gateway.js'
-import { type FeatureFindings, findLeaks, significanceLevel } from './gateway-features.js'
-import { type NodeFindings, type Observation, observe } from './observe.js'
-import { observeTimes, observeVotes } from './run-simulations.js'
+import { type GatewayFindings, runGatewayTrafficAnalysis } from './curious-gateway.js'
+import { type FeatureFindings, findUndocumentedLeaks, significanceLevel } from './gateway-features.js'
+import { type NodeFindings, type ObservedSoakResult, runSoakAndAnalyseNodes } from './observe.js'
+import { runTimingAttackSimulations, runVoteAttackSimulation } from './run-simulations.js'
 import { usagePatterns } from './simulated-users.js'
 import type { AttackScore } from './timing-attacks.js'
 import { type VoteAttackFindings, type VoteFindings, voteAttacksOverLimit } from './vote-attacks.js'
@@ -91,17 +91,17 @@ const interrupted = createInterruptSignal()
 const log = (text: string): void => {
   process.stderr.write(`${text}\n`)
 }
-const workDirectory = openWorkDirectory(options.data, scratchFolder())
+const workDirectory = openWorkDirectory(options.data, ramDiskOrTempDirectory())
 process.once('exit', () => workDirectory.leave())
-process.exit(await run())
+process.exit(await runPrivacyChecks())
 
-async function run(): Promise<number> {
+async function runPrivacyChecks(): Promise<number> {
   const { json, only, seed = randomSeed() } = options
   try {
     const isSelected = (part: (typeof checkNames)[number]) => only === undefined || only === part
     const named = isSelected('names') ? await runNamesCheck(seed) : undefined
     const guessed = isSelected('times') ? await runTimingCheck(seed) : undefined
-    const votes = isSelected('votes') ? await observeVotes(simulationOptions(seed)) : undefined
+    const votes = isSelected('votes') ? await runVoteAttackSimulation(simulationOptions(seed)) : undefined
     const gateway = isSelected('gateway') ? await runGatewayCheck(seed) : undefined
     const isNamed = named?.nodes.some(
       ({ named, crowdedMarks, exact }) => named.size + crowdedMarks.length + exact.length,
@@ -142,11 +142,11 @@ async function run(): Promise<number> {
   }
 }
 
-async function runNamesCheck(seed: string): Promise<Observation> {
+async function runNamesCheck(seed: string): Promise<ObservedSoakResult> {
   const { users, messages, loss, meanDelayMs, careless } = options
   const progress = createNarrator(log)
   progress.say(`${messages} messages among ${users} users, --seed ${seed}`)
-  const seen = await observe({
+  const seen = await runSoakAndAnalyseNodes({
     directory: workDirectory.path,
     users,
     messages,
@@ -166,7 +166,7 @@ function runTimingCheck(seed: string): Promise<TimingFindings[]> {
   const { users, hours, texts } = options
   const all = Object.keys(usagePatterns) as (keyof typeof usagePatterns)[]
   log(`${hours} hours of ${users} users, who write ${texts} texts an hour each, --seed ${seed}`)
-  return observeTimes({ ...simulationOptions(seed), habits: all })
+  return runTimingAttackSimulations({ ...simulationOptions(seed), habits: all })
 }
 
 function runGatewayCheck(seed: string): Promise<GatewayFindings[]> {
@@ -174,7 +174,7 @@ function runGatewayCheck(seed: string): Promise<GatewayFindings[]> {
     `A gateway watches two users of each traffic mode for ${watchedMinutes} minutes, --seed ${seed}`,
   )
   const directory = join(workDirectory.path, 'gateway')
-  return observeGateway({
+  return runGatewayTrafficAnalysis({
     directory,
     minutes: watchedMinutes,
     seed: simulationOptions(seed).seed,
@@ -187,7 +187,7 @@ function runGatewayCheck(seed: string): Promise<GatewayFindings[]> {
  * which has no cover traffic. If it misses them there, its features prove nothing.
  */
 function isGatewayFault({ mode, features }: GatewayFindings): boolean {
-  return findLeaks(features).length > 0 !== (mode === 'save-data')
+  return findUndocumentedLeaks(features).length > 0 !== (mode === 'save-data')
 }
 
 function formatGatewayResult({ mode, features }: GatewayFindings): string[] {
@@ -223,7 +223,7 @@ function simulationOptions(seed: string) {
   }
 }
 
-function namesResultToJson({ truth, nodes, run }: Observation) {
+function namesResultToJson({ truth, nodes, run }: ObservedSoakResult) {
   return {
     contacts: truth.size,
     faults: run.faults.length,
@@ -236,7 +236,7 @@ function namesResultToJson({ truth, nodes, run }: Observation) {
   }
 }
 
-function formatNamesResult({ truth, nodes }: Observation): string[] {
+function formatNamesResult({ truth, nodes }: ObservedSoakResult): string[] {
   const lines = formatTable<NodeFindings>(
     [
       ['node', ({ node }) => node],

@@ -3,11 +3,11 @@
  * nodes record everything that they receive.
  */
 import { randomBytes } from 'node:crypto'
-import { userNames } from '../soak/plan.js'
+import { generateUserNames } from '../soak/plan.js'
 import { createSeededRandom, type SeededRandom } from '../year/seeded-random.js'
 import { hourMs, minuteMs, type SimulatedTime } from '../year/simulated-time.js'
 import { startSimulatedFederation } from '../year/town.js'
-import { type NamePair, pairOf } from './link-names.js'
+import { type NamePair, sortedNamePair } from './link-names.js'
 import { type NodeObservations, ObservationCollector } from './observations.js'
 import { withRecording } from './recording.js'
 import {
@@ -63,16 +63,16 @@ export async function simulateMessaging(options: SimulationOptions): Promise<Sim
       if (isRecording) collectors[number - 1]?.take(entry)
     }),
   )
-  const names = userNames(users)
+  const names = generateUserNames(users)
   const people = await userFactories[habit](town, names)
   tell(`${habit}: ${users} people are there`)
   for (const { write, friends } of people) for (const to of friends) await write(to, 'hello')
-  await settle(time)
+  await advancePastSetupTraffic(time)
   for (const { read } of people) await read?.()
   for (const { write, friends } of people) for (const to of friends) await write(to, 'hello again')
-  await settle(time)
-  for (const reader of collectors) reader.forgetTimes()
-  const done = await runActivity(people, {
+  await advancePastSetupTraffic(time)
+  for (const reader of collectors) reader.discardTimingData()
+  const done = await runRandomUserActions(people, {
     hours,
     texts,
     time,
@@ -87,7 +87,7 @@ export async function simulateMessaging(options: SimulationOptions): Promise<Sim
 }
 
 /** Advances the clock until the delayed traffic from establishing contacts has ended. */
-async function settle(time: SimulatedTime): Promise<void> {
+async function advancePastSetupTraffic(time: SimulatedTime): Promise<void> {
   for (let i = 0; i < 9; i++) {
     await time.leap(10 * minuteMs)
     await time.pass(20_000)
@@ -106,7 +106,7 @@ interface ActivityOptions {
  * Runs the users' actions at times that are chosen at random in advance. No user replies to another, so any timing
  * correlation is caused by the clients.
  */
-async function runActivity(
+async function runRandomUserActions(
   people: readonly SimulatedUser[],
   { hours, texts, time, tell, chance }: ActivityOptions,
 ): Promise<ActivityCounts> {
@@ -153,8 +153,8 @@ function randomFile(chance: SeededRandom): Uint8Array {
 
 function trueContactsOf(habit: UsagePattern, people: readonly SimulatedUser[]): Set<NamePair> {
   const pairs = (some: readonly string[]) =>
-    some.flatMap((a, i) => some.slice(i + 1).map((b) => pairOf(a, b)))
+    some.flatMap((a, i) => some.slice(i + 1).map((b) => sortedNamePair(a, b)))
   const names = people.map(({ name }) => name)
   if (habit === 'groups') return new Set(splitIntoGroups(names).flatMap(pairs))
-  return new Set(people.flatMap(({ name, friends }) => friends.map((one) => pairOf(name, one))))
+  return new Set(people.flatMap(({ name, friends }) => friends.map((one) => sortedNamePair(name, one))))
 }

@@ -2,7 +2,7 @@
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { decodeRequest, protocolVersion, type RequestBody } from '../../proto/requests/requests.js'
-import type { Fact } from './link-names.js'
+import type { ObservedUserAction } from './link-names.js'
 import type { RecordingEntry } from './recording.js'
 
 /** A timestamped event that was caused by a user or concerns one. */
@@ -17,7 +17,7 @@ export interface ObservedBallot {
 }
 
 export interface NodeObservations {
-  readonly facts: readonly Fact[]
+  readonly facts: readonly ObservedUserAction[]
   /** The envelopes by message id, each with its recipient and the time at which the node first saw it. */
   readonly letters: ReadonlyMap<string, UserEvent>
   /**
@@ -53,7 +53,7 @@ export function collectObservations(entries: readonly RecordingEntry[]): NodeObs
 
 /** Collects observations incrementally while a node runs, without keeping the frames. */
 export class ObservationCollector implements NodeObservations {
-  readonly facts: Fact[] = []
+  readonly facts: ObservedUserAction[] = []
   letters = new Map<string, UserEvent>()
   copies: UserEvent[] = []
   logins: UserEvent[] = []
@@ -83,7 +83,7 @@ export class ObservationCollector implements NodeObservations {
     if (tag !== undefined) this.requests += 1
     const body = tryDecodeBody(bytes)
     if (body === undefined) return
-    this.#addFact(factOf(body, tag))
+    this.#addUserActionIfNew(observedActionOfRequest(body, tag))
     this.#recordRequestTime(body, atMs, tag === undefined ? undefined : this.#names.get(tag))
     this.#recordFileTime(body, atMs, tag)
     if (body.kind === 'login' && tag !== undefined) this.#names.set(tag, body.name)
@@ -92,7 +92,7 @@ export class ObservationCollector implements NodeObservations {
   /**
    * Discards the timing data so far, so that attacks do not use it. The links between names and identifiers are kept.
    */
-  forgetTimes(): void {
+  discardTimingData(): void {
     this.letters = new Map()
     this.copies = []
     this.logins = []
@@ -110,19 +110,19 @@ export class ObservationCollector implements NodeObservations {
     const { kind, recipient, messageId } = message as Record<string, unknown>
     if (kind !== 'relayed') return
     const id = messageId instanceof Uint8Array ? bytesToHex(messageId) : String(messageId)
-    this.#addFact({ marks: [`message ${id}`], asked: [String(recipient)] })
-    this.#addEnvelope(id, { atMs, name: String(recipient) })
+    this.#addUserActionIfNew({ marks: [`message ${id}`], asked: [String(recipient)] })
+    this.#addEnvelopeIfNew(id, { atMs, name: String(recipient) })
   }
 
   /** Stores a fact unless it is already known. Requests are retried, and the pings of each minute add nothing. */
-  #addFact(fact: Fact): void {
+  #addUserActionIfNew(fact: ObservedUserAction): void {
     const key = JSON.stringify(fact)
     if (this.#factKeys.has(key)) return
     this.#factKeys.add(key)
     this.facts.push(fact)
   }
 
-  #addEnvelope(id: string, envelope: UserEvent): boolean {
+  #addEnvelopeIfNew(id: string, envelope: UserEvent): boolean {
     if (this.letters.has(id)) return false
     this.letters.set(id, envelope)
     return true
@@ -136,7 +136,7 @@ export class ObservationCollector implements NodeObservations {
     switch (body.kind) {
       case 'send': {
         const { recipient: name, messageId } = body
-        const isNew = this.#addEnvelope(bytesToHex(messageId), { atMs, name })
+        const isNew = this.#addEnvelopeIfNew(bytesToHex(messageId), { atMs, name })
         if (isNew && own === name) this.copies.push({ atMs, name })
         return
       }
@@ -196,7 +196,7 @@ const deviceIdentifier = (key: Uint8Array) => `device ${bytesToHex(key)}`
 const messageIdentifier = (id: Uint8Array) => `message ${bytesToHex(id)}`
 const fileIdentifier = (id: Uint8Array) => `file ${bytesToHex(id)}`
 
-function factOf(body: RequestBody, tag: string | undefined): Fact {
+function observedActionOfRequest(body: RequestBody, tag: string | undefined): ObservedUserAction {
   const marks = tag === undefined ? [] : [`tag ${tag}`]
   switch (body.kind) {
     case 'register': {

@@ -3,10 +3,10 @@ import { mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Cluster } from '../cluster/cluster.js'
 import type { NodeOverview } from '../cluster/node-status.js'
-import { type SoakPlan, userNames } from '../soak/plan.js'
-import { type SoakOptions, type SoakResult, soak } from '../soak/soak.js'
-import { type DiskFindings, scanDatabases } from './disk.js'
-import { type LinkedNames, linkNames, type NamePair, pairOf } from './link-names.js'
+import { type SoakPlan, generateUserNames } from '../soak/plan.js'
+import { type SoakOptions, type SoakResult, runSoakTest } from '../soak/soak.js'
+import { type DiskFindings, scanDatabasesForLinkableData } from './disk.js'
+import { type LinkedNames, inferContactPairs, type NamePair, sortedNamePair } from './link-names.js'
 import { collectObservations, type NodeObservations } from './observations.js'
 import { readRecording } from './recording.js'
 
@@ -26,7 +26,7 @@ export interface NodeFindings extends LinkedNames {
   }
 }
 
-export interface Observation {
+export interface ObservedSoakResult {
   /**
    * The true contacts according to the plan, which the nodes do not know: pairs who write to each other or share a
    * group.
@@ -36,17 +36,17 @@ export interface Observation {
   readonly run: SoakResult
 }
 
-export async function observe(options: ObserveOptions): Promise<Observation> {
+export async function runSoakAndAnalyseNodes(options: ObserveOptions): Promise<ObservedSoakResult> {
   const recordsIn = join(options.directory, 'records')
   mkdirSync(recordsIn, { recursive: true, mode: 0o700 })
   let nodeData: readonly NodeData[] = []
   const beforeEnd = async (cluster: Cluster) => {
-    nodeData = await collectNodeData(cluster, recordsIn, new Set(userNames(options.users)))
+    nodeData = await collectNodeData(cluster, recordsIn, new Set(generateUserNames(options.users)))
   }
-  const run = await soak({ ...options, recordsIn, beforeEnd, isLively: true })
-  const truth = contactsOf(run.plan)
+  const run = await runSoakTest({ ...options, recordsIn, beforeEnd, isLively: true })
+  const truth = plannedContactPairsOf(run.plan)
   const nodes = nodeData.map(({ node, seen, disk, counted }) => ({
-    ...linkNames([...seen.facts, ...disk.facts]),
+    ...inferContactPairs([...seen.facts, ...disk.facts]),
     node,
     exact: disk.exact,
     filesTaken: seen.takes.length,
@@ -62,7 +62,7 @@ interface NodeData {
   readonly counted: readonly [number, number]
 }
 
-function databasesIn(data: string): readonly string[] {
+function sqliteFilesIn(data: string): readonly string[] {
   const files = readdirSync(data).filter((name) => name.endsWith('.sqlite'))
   return files.map((name) => join(data, name))
 }
@@ -75,7 +75,7 @@ async function collectNodeData(
   const before = await cluster.overview()
   const seen = before.nodes.map(({ name, data }) => ({
     seen: collectObservations(readRecording(join(recordsIn, `${name}.jsonl`))),
-    disk: scanDatabases(databasesIn(data), names),
+    disk: scanDatabasesForLinkableData(sqliteFilesIn(data), names),
   }))
   const after = await cluster.overview()
   return before.nodes.map((node, i) => ({
@@ -91,12 +91,12 @@ function requestCountOf(node: NodeOverview | undefined): number {
   return requests.requests
 }
 
-export function contactsOf({ users, groups }: SoakPlan): Set<NamePair> {
+export function plannedContactPairsOf({ users, groups }: SoakPlan): Set<NamePair> {
   const written = users.flatMap(({ name, texts }) =>
-    texts.flatMap(({ kind, to }) => (kind === 'pair' ? [pairOf(name, to)] : [])),
+    texts.flatMap(({ kind, to }) => (kind === 'pair' ? [sortedNamePair(name, to)] : [])),
   )
   const together = groups.flatMap(({ members }) =>
-    members.flatMap((a, i) => members.slice(i + 1).map((b) => pairOf(a, b))),
+    members.flatMap((a, i) => members.slice(i + 1).map((b) => sortedNamePair(a, b))),
   )
   return new Set([...written, ...together])
 }

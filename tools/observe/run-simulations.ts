@@ -26,7 +26,7 @@ const program = fileURLToPath(new URL('./village-process.js', import.meta.url))
  * Runs one simulation for each usage pattern, in parallel, and returns the results of the timing attacks.
  * @throws Error if a simulation fails
  */
-export function observeTimes({
+export function runTimingAttackSimulations({
   habits,
   signal,
   directory,
@@ -43,7 +43,7 @@ export function observeTimes({
  * Runs the voting simulation, and returns the results of the attacks on it.
  * @throws Error if the simulation fails
  */
-export function observeVotes({
+export function runVoteAttackSimulation({
   signal,
   ...options
 }: Omit<TimingCheckOptions, 'habits'>): Promise<VoteFindings> {

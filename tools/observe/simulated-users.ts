@@ -59,7 +59,7 @@ export const userFactories: Readonly<
     for (const [i, name] of names.entries()) {
       const device = await registerUser(town, name)
       await device.close()
-      people.push({ name, friends: neighbours(names, i), ...commandLineActions(town, device) })
+      people.push({ name, friends: ringNeighboursOf(names, i), ...commandLineActions(town, device) })
     }
     return people
   },
@@ -155,7 +155,7 @@ async function createUsersWithTwoDevices(
     const look = () => second.do(async (rookery) => (await rookery.messenger()).attend())
     people.push({
       name,
-      friends: neighbours(names, i),
+      friends: ringNeighboursOf(names, i),
       ...runningClientActions(first),
       ...(looks && { read: look }),
       async close() {
@@ -168,7 +168,7 @@ async function createUsersWithTwoDevices(
 }
 
 /** Returns a user's two contacts: the neighbours on a ring of all names. */
-function neighbours(names: readonly string[], at: number): string[] {
+function ringNeighboursOf(names: readonly string[], at: number): string[] {
   const { length } = names
   return [names[(at + 1) % length] ?? '', names[(at + length - 1) % length] ?? '']
 }

@@ -3,7 +3,7 @@
  * receives a message is probably its sender. All functions are pure.
  */
 
-import { type NamePair, pairOf } from './link-names.js'
+import { type NamePair, sortedNamePair } from './link-names.js'
 import type { NodeObservations, UserEvent } from './observations.js'
 
 export interface AttackScore {
@@ -157,7 +157,7 @@ export function runTimingAttack(
   const triggerEvents = sortByTime(triggers(seen))
   const untilMs = (triggerEvents[0]?.atMs ?? 0) + forMs
   const early = (all: readonly UserEvent[]) => all.filter(({ atMs }) => atMs <= untilMs)
-  const scores = scorePairs(
+  const scores = scorePairsByTiming(
     mergeRepeatedEvents(early(triggerEvents)),
     early(sortByTime(beside(seen))),
     window,
@@ -197,17 +197,17 @@ function mergeRepeatedEvents(all: readonly UserEvent[]): UserEvent[] {
  * the fewer there are, the more each gets. The points that a recipient would get by chance, given its share of all
  * envelopes, are subtracted.
  */
-function scorePairs(
+function scorePairsByTiming(
   triggers: readonly UserEvent[],
   letters: readonly UserEvent[],
   { beforeMs, afterMs, fadeMs = Number.POSITIVE_INFINITY }: CorrelationWindow,
 ): ReadonlyMap<NamePair, number> {
   const scores = new Map<NamePair, number>()
   const add = (a: string, b: string, points: number) => {
-    const pair = pairOf(a, b)
+    const pair = sortedNamePair(a, b)
     scores.set(pair, (scores.get(pair) ?? 0) + points)
   }
-  const shares = sharesOf(letters)
+  const shares = envelopeShareByRecipient(letters)
   const points = new Map<string, number>()
   let first = 0
   for (const { atMs, name } of triggers) {
@@ -234,7 +234,7 @@ function scorePairs(
   return scores
 }
 
-function sharesOf(letters: readonly UserEvent[]): ReadonlyMap<string, number> {
+function envelopeShareByRecipient(letters: readonly UserEvent[]): ReadonlyMap<string, number> {
   const shares = new Map<string, number>()
   for (const { name } of letters) shares.set(name, (shares.get(name) ?? 0) + 1 / letters.length)
   return shares

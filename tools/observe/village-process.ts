@@ -4,14 +4,14 @@
  */
 import process from 'node:process'
 import { seedGlobalRandomness } from '../year/seeded-random.js'
-import { simulateTime } from '../year/simulated-time.js'
+import { installSimulatedTime } from '../year/simulated-time.js'
 import { pauseClockDuringDiskIo } from './disk-time.js'
 import type { SimulationProcessOptions } from './run-simulations.js'
 
 const options: SimulationProcessOptions = JSON.parse(process.argv[2] ?? '')
 // This must run before the imports below, which use whatever clock, timers, file functions and randomness they find
 // when they load.
-const time = simulateTime()
+const time = installSimulatedTime()
 pauseClockDuringDiskIo(time)
 seedGlobalRandomness(options.seed)
 const { cacheSignatureChecks: rememberSignatures } = await import('../year/known-signatures.js')

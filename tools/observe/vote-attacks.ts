@@ -3,7 +3,7 @@
  * are pure.
  */
 import { combinations } from './coalitions.js'
-import { linkNames } from './link-names.js'
+import { inferContactPairs } from './link-names.js'
 import type { NodeObservations, ObservedBallot, UserEvent } from './observations.js'
 import type { AttackScore } from './timing-attacks.js'
 
@@ -39,35 +39,35 @@ type VoteAttack = (
 /** The attacks by name. Each returns a guessed choice for each voter. */
 const voteAttacks: Readonly<Record<string, VoteAttack>> = {
   'who draws first votes first': (draws, ballots) =>
-    new Map(draws.flatMap(({ name }, i) => pairOf(name, ballots[i]))),
+    new Map(draws.flatMap(({ name }, i) => voteGuessIfBallotSeen(name, ballots[i]))),
   'a ballot is of who drew last': (draws, ballots) => {
     const left = [...draws]
     return new Map(
       ballots.flatMap((ballot) => {
         const at = left.findLastIndex(({ atMs }) => atMs <= ballot.atMs)
         const [drawn] = left.splice(at, at === -1 ? 0 : 1)
-        return drawn === undefined ? [] : pairOf(drawn.name, ballot)
+        return drawn === undefined ? [] : voteGuessIfBallotSeen(drawn.name, ballot)
       }),
     )
   },
 }
 
-function pairOf(name: string, ballot: ObservedBallot | undefined): [string, number][] {
+function voteGuessIfBallotSeen(name: string, ballot: ObservedBallot | undefined): [string, number][] {
   return ballot === undefined ? [] : [[name, ballot.choice]]
 }
 
 export function evaluateVoteAttacks({ truth, nodes }: VotingResult): VoteFindings {
   const best = (attack: VoteAttack) =>
     combinations(nodes, 3)
-      .map((coalition) => guessVotes(attack, coalition, truth))
+      .map((coalition) => runAndScoreVoteAttack(attack, coalition, truth))
       .reduce((a, b) => (b.right > a.right ? b : a))
   return {
-    named: linkNames(nodes.flatMap(({ facts }) => facts)).named.size,
+    named: inferContactPairs(nodes.flatMap(({ facts }) => facts)).named.size,
     plays: Object.entries(voteAttacks).map(([play, attack]) => ({ play, three: best(attack) })),
   }
 }
 
-function guessVotes(
+function runAndScoreVoteAttack(
   attack: VoteAttack,
   nodes: readonly NodeObservations[],
   truth: ReadonlyMap<string, number>,
@@ -75,8 +75,8 @@ function guessVotes(
   const draws = new Map<string, UserEvent>()
   const ballots = new Map<string, ObservedBallot>()
   for (const node of nodes) {
-    for (const one of node.draws) keepFirst(draws, one.name, one)
-    for (const [key, one] of node.ballots) keepFirst(ballots, key, one)
+    for (const one of node.draws) keepEarliestByKey(draws, one.name, one)
+    for (const [key, one] of node.ballots) keepEarliestByKey(ballots, key, one)
   }
   const guessed = attack(sortByTime(draws), sortByTime(ballots))
   const right = [...guessed].filter(([name, choice]) => truth.get(name) === choice).length
@@ -87,7 +87,7 @@ function guessVotes(
   return { pairs: truth.size, right, wrong: guessed.size - right, chance }
 }
 
-function keepFirst<Seen extends { readonly atMs: number }>(
+function keepEarliestByKey<Seen extends { readonly atMs: number }>(
   all: Map<string, Seen>,
   key: string,
   one: Seen,

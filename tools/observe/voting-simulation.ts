@@ -1,5 +1,5 @@
 /** Simulates users who vote at random times within some hours, while the nodes record everything that they receive. */
-import { userNames } from '../soak/plan.js'
+import { generateUserNames } from '../soak/plan.js'
 import { createSeededRandom } from '../year/seeded-random.js'
 import { hourMs } from '../year/simulated-time.js'
 import { startSimulatedFederation } from '../year/town.js'
@@ -25,7 +25,7 @@ export async function simulateVoting({
   const town = await startSimulatedFederation(directory, nodeCount, time, (node, number) =>
     withRecording(node, (entry) => collectors[number - 1]?.take(entry)),
   )
-  const people = userNames(users).map((name) => ({ name, device: town.device(name, 'sqlite') }))
+  const people = generateUserNames(users).map((name) => ({ name, device: town.device(name, 'sqlite') }))
   for (const { name, device } of people) {
     await device.open()
     await device.do((rookery) => rookery.register(name))

@@ -5,11 +5,11 @@
 
 import { exitOnOutputError } from '../../node/cli/output-errors.js'
 import { processTerminal } from '../../node/cli/process-terminal.js'
-import { run } from '../../node/cli/program.js'
+import { runCommandLine } from '../../node/cli/program.js'
 import { createRecordingWriter, withRecording } from './recording.js'
 
 exitOnOutputError('watched-node')
 const [file = '', ...args] = process.argv.slice(2)
-process.exitCode = await run(args, processTerminal, (options) =>
+process.exitCode = await runCommandLine(args, processTerminal, (options) =>
   withRecording(options, createRecordingWriter(file)),
 )

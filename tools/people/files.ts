@@ -4,14 +4,14 @@ import { deadlineIn } from '../../client/core/deadlines.js'
 import { FileTransfers } from '../../client/messaging/files/file-transfers.js'
 import { createRecipientDirectory } from '../../client/messaging/mail/recipient-directory.js'
 import type { Messenger } from '../../client/messaging/messenger.js'
-import { ownDevice, type Person, timeoutMs } from './person.js'
+import { ownDeviceKeyFor, type ConnectedUser, timeoutMs } from './person.js'
 
 /**
  * Opens the user's file transfers, and resumes those that an earlier run left unfinished. The caller must close the
  * result before the messenger.
  */
 export async function openFileTransfers(
-  { name, home, client }: Person,
+  { name, home, client }: ConnectedUser,
   messenger: Messenger,
 ): Promise<FileTransfers> {
   const context = contextOf(client)
@@ -20,7 +20,7 @@ export async function openFileTransfers(
   const files = await FileTransfers.open({
     name,
     messenger,
-    memory: await home.messages(name, await ownDevice(home, client, name)),
+    memory: await home.messages(name, await ownDeviceKeyFor(home, client, name)),
     context,
     clock,
     random,

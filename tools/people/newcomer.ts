@@ -35,7 +35,7 @@ export interface CommandResult {
   readonly stderr: string
 }
 
-export interface Newcomer {
+export interface CommandLineUser {
   readonly name: string
   /** Runs one command, and resolves whatever its exit code is. */
   type(...argv: readonly string[]): Promise<CommandResult>
@@ -47,7 +47,7 @@ export interface Newcomer {
 }
 
 /** Creates the user's data directory with `rookery init`. */
-export async function openNewcomer(options: NewcomerOptions): Promise<Newcomer> {
+export async function initCommandLineUser(options: NewcomerOptions): Promise<CommandLineUser> {
   const {
     name,
     folder,
@@ -78,7 +78,7 @@ export async function openNewcomer(options: NewcomerOptions): Promise<Newcomer> 
       })
     })
   }
-  const newcomer: Newcomer = {
+  const newcomer: CommandLineUser = {
     name,
     type,
     async expect(exitCode, ...argv) {

@@ -48,7 +48,7 @@ export interface PersonOptions {
 }
 
 /** A connected user who has no messenger open yet. */
-export interface Person {
+export interface ConnectedUser {
   readonly name: string
   readonly home: Home
   readonly client: Client
@@ -69,7 +69,7 @@ const scryptCost = { costLog2: 10, blockSize: 8, parallelism: 1 }
 /** The timeout of requests. It is long, because a machine that runs fifty clients can be slow. */
 export const timeoutMs = 180_000
 
-export async function openPerson(options: PersonOptions): Promise<Person> {
+export async function openConnectedUser(options: PersonOptions): Promise<ConnectedUser> {
   const { surroundings, name, folder, gateway, isCareless = false, signal } = options
   const { apiUrl, gateways, invite, meanDelayMs } = surroundings
   const home = openHome({ folder, create: true, passphrase: async () => name, scryptCost })
@@ -114,8 +114,8 @@ export async function openPerson(options: PersonOptions): Promise<Person> {
  * Registers the user's name, unless that is already done.
  * @param homeNodes node keys, in order of preference
  */
-export async function claimName(
-  { name, home, client }: Person,
+export async function ensureNameRegistered(
+  { name, home, client }: ConnectedUser,
   homeNodes: readonly Uint8Array[],
 ): Promise<Registration> {
   const known = await home.memory.loadCertificate(name)
@@ -129,10 +129,10 @@ export async function claimName(
  * @throws ClientError `not-owner` if the name lists no key from this data directory
  */
 export async function openPersonMessenger(
-  { name, home, client }: Person,
+  { name, home, client }: ConnectedUser,
   { timings, onEvent }: PersonMessengerOptions,
 ): Promise<Messenger> {
-  const device = await ownDevice(home, client, name)
+  const device = await ownDeviceKeyFor(home, client, name)
   const [signer, opener] = [await home.keys.signer(device), await home.keys.opener(device)]
   if (signer === undefined || opener === undefined) throw new RangeError('The key was here')
   const context = contextOf(client)
@@ -156,7 +156,7 @@ export async function openPersonMessenger(
  * Returns the device key with which this data directory logs in under the name.
  * @throws ClientError `not-owner`
  */
-export async function ownDevice(home: Home, client: Client, name: string): Promise<Uint8Array> {
+export async function ownDeviceKeyFor(home: Home, client: Client, name: string): Promise<Uint8Array> {
   const device = await findDeviceKey(home, name, client, { timeoutMs })
   if (device !== undefined) return device
   throw new ClientError('not-owner', `'${name}' does not list a device of this home.`)

@@ -12,7 +12,7 @@ const readableByAll = 0o644
  * @param name the name of the archive's only folder
  * @param seconds the modification time of every file, in seconds since 1970
  */
-export async function createArchive(
+export async function packFolderAsTarGz(
   folder: string,
   name: string,
   seconds: number,

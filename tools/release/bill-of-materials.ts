@@ -18,7 +18,7 @@ interface Dependency {
   readonly dependsOn: readonly string[]
 }
 
-interface Bill {
+interface BillOfMaterials {
   readonly metadata: { readonly component: Component }
   readonly components: readonly Component[]
   readonly dependencies: readonly Dependency[]
@@ -31,7 +31,7 @@ interface Bill {
  */
 export async function billOfMaterials(source: string, seconds: number): Promise<string> {
   const args = ['sbom', '--sbom-format', 'cyclonedx', '--package-lock-only']
-  const all = JSON.parse(await runNpmIn(source, args)) as Bill
+  const all = JSON.parse(await runNpmIn(source, args)) as BillOfMaterials
   const bundled = new Set(JSON.parse(readFileSync(join(source, 'dist/bundled.json'), 'utf8')))
   const isShipped = ({ name, version, properties = [] }: Component) =>
     bundled.has(`${name}@${version}`) || !properties.some((one) => one.name === developmentProperty)
@@ -51,12 +51,12 @@ export async function billOfMaterials(source: string, seconds: number): Promise<
   const metadata = { ...all.metadata, timestamp, component: { ...release, name: 'rookery' } }
   const bill = { ...all, metadata, components, dependencies }
   // npm generates a random serial number. This one is derived from the content, to be reproducible.
-  const serialNumber = `urn:uuid:${uuidOf(JSON.stringify({ ...bill, serialNumber: '' }))}`
+  const serialNumber = `urn:uuid:${deriveUuidFromText(JSON.stringify({ ...bill, serialNumber: '' }))}`
   return `${JSON.stringify({ ...bill, serialNumber }, undefined, 2)}\n`
 }
 
 /** Derives a UUID from a hash of the text. It has version 8, which RFC 9562 reserves for custom schemes. */
-function uuidOf(text: string): string {
+function deriveUuidFromText(text: string): string {
   const hex = createHash('sha256').update(text).digest('hex')
   const parts = [
     hex.slice(0, 8),

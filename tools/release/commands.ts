@@ -12,7 +12,7 @@ const run = promisify(execFile)
  * Runs a program in a folder, and returns its stdout.
  * @throws ReleaseError with the end of its output, if it fails or is not installed
  */
-export async function runIn(
+export async function runInFolderForStdout(
   folder: string,
   program: string,
   args: readonly string[],
@@ -31,5 +31,5 @@ export async function runIn(
 /** Runs the npm that started this program, or else the one on the PATH. */
 export function runNpmIn(folder: string, args: readonly string[]): Promise<string> {
   const script = process.env.npm_execpath
-  return script ? runIn(folder, process.execPath, [script, ...args]) : runIn(folder, 'npm', args)
+  return script ? runInFolderForStdout(folder, process.execPath, [script, ...args]) : runInFolderForStdout(folder, 'npm', args)
 }

@@ -9,7 +9,7 @@ import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import tar from 'tar-stream'
 import { compress } from './archive.js'
-import { runIn } from './commands.js'
+import { runInFolderForStdout } from './commands.js'
 import { ReleaseError } from './release-error.js'
 
 export const architectures = ['amd64', 'arm64'] as const
@@ -27,9 +27,9 @@ export interface ImageOptions {
 }
 
 /** Returns the architecture of the Docker engine, or undefined if no engine answers. */
-export async function engineArchitecture(folder: string): Promise<string | undefined> {
+export async function dockerEngineArchitecture(folder: string): Promise<string | undefined> {
   const args = ['version', '--format', '{{.Server.Arch}}']
-  return runIn(folder, 'docker', args).then(
+  return runInFolderForStdout(folder, 'docker', args).then(
     (output) => output.trim(),
     () => undefined,
   )
@@ -39,12 +39,12 @@ export async function engineArchitecture(folder: string): Promise<string | undef
  * Builds one image and writes it to `file`.
  * @throws ReleaseError with Docker's error output
  */
-export async function makeImage(options: ImageOptions): Promise<void> {
+export async function buildDockerImageFile(options: ImageOptions): Promise<void> {
   const { source, version, seconds, architecture, file } = options
   // A unique temporary tag, because the user may already have an image of this version.
   const built = `rookery-release:${version}-${architecture}-${process.pid}`
   const environment = { ROOKERY_IMAGE: built, DOCKER_DEFAULT_PLATFORM: `linux/${architecture}` }
-  const docker = (...args: string[]) => runIn(source, 'docker', args, environment)
+  const docker = (...args: string[]) => runInFolderForStdout(source, 'docker', args, environment)
   const saved = `${file}.saved`
   try {
     // Builds with Compose, as users do, which also works where Docker lacks a builder plugin. It reads NODE_IMAGE and
@@ -58,7 +58,7 @@ export async function makeImage(options: ImageOptions): Promise<void> {
   }
 }
 
-interface Configuration {
+interface DockerImageConfig {
   readonly created?: string
   readonly history?: readonly { readonly created?: string }[]
   readonly rootfs: { readonly diff_ids: readonly string[] }
@@ -74,7 +74,7 @@ export async function clampImageTimes(
   name: string,
   seconds: number,
 ): Promise<Buffer> {
-  const files = await readTar(createReadStream(saved))
+  const files = await readTarFilesByName(createReadStream(saved))
   const read = (path: string): Buffer => {
     const found = files.get(path)
     if (found === undefined) throw new ReleaseError(`docker save left out ${path}.`)
@@ -89,7 +89,7 @@ export async function clampImageTimes(
     created !== undefined && new Date(created).getTime() > seconds * 1_000 ? limit : created
   const { config, architecture, os, variant, ...given } = JSON.parse(
     read(image.Config).toString(),
-  ) as Configuration & Readonly<Record<string, unknown>>
+  ) as DockerImageConfig & Readonly<Record<string, unknown>>
   // Only these fields are kept, because builders also record the machine and container in which they ran.
   const configuration = JSON.stringify({
     architecture,
@@ -98,10 +98,10 @@ export async function clampImageTimes(
     config,
     created: atMost(given.created ?? limit),
     history: given.history?.map((one) => ({ ...one, created: atMost(one.created) })),
-    rootfs: { type: 'layers', diff_ids: layers.map((layer) => `sha256:${sha256(layer)}`) },
+    rootfs: { type: 'layers', diff_ids: layers.map((layer) => `sha256:${sha256Hex(layer)}`) },
   })
-  const paths = layers.map((layer) => `${sha256(layer)}.tar`)
-  const configurationPath = `${sha256(configuration)}.json`
+  const paths = layers.map((layer) => `${sha256Hex(layer)}.tar`)
+  const configurationPath = `${sha256Hex(configuration)}.json`
   const manifest = [{ Config: configurationPath, RepoTags: [name], Layers: paths }]
   const contents = new Map<string, Buffer | string>([
     ...layers.map((layer, i) => [paths[i] ?? '', layer] as const),
@@ -116,7 +116,7 @@ export async function clampImageTimes(
   return packed
 }
 
-async function readTar(from: Readable): Promise<ReadonlyMap<string, Buffer>> {
+async function readTarFilesByName(from: Readable): Promise<ReadonlyMap<string, Buffer>> {
   const found = new Map<string, Buffer>()
   const links = new Map<string, string>()
   for await (const entry of from.pipe(tar.extract())) {
@@ -138,7 +138,7 @@ async function readTar(from: Readable): Promise<ReadonlyMap<string, Buffer>> {
  */
 async function clampLayerTimes(layer: Buffer, seconds: number): Promise<Buffer> {
   const latest = new Date(seconds * 1_000)
-  if (!(await hasNewer(layer, latest))) return layer
+  if (!(await hasEntryNewerThan(layer, latest))) return layer
   const pack = tar.pack()
   const packed = buffer(pack)
   for await (const entry of Readable.from([layer]).pipe(tar.extract())) {
@@ -154,7 +154,7 @@ async function clampLayerTimes(layer: Buffer, seconds: number): Promise<Buffer> 
   return packed
 }
 
-async function hasNewer(layer: Buffer, latest: Date): Promise<boolean> {
+async function hasEntryNewerThan(layer: Buffer, latest: Date): Promise<boolean> {
   for await (const entry of Readable.from([layer]).pipe(tar.extract())) {
     if (entry.header.mtime !== undefined && entry.header.mtime > latest) return true
     entry.resume()
@@ -162,6 +162,6 @@ async function hasNewer(layer: Buffer, latest: Date): Promise<boolean> {
   return false
 }
 
-function sha256(content: Uint8Array | string): string {
+function sha256Hex(content: Uint8Array | string): string {
   return createHash('sha256').update(content).digest('hex')
 }

@@ -13,14 +13,14 @@ import {
 import { join } from 'node:path'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
-import { createArchive } from './archive.js'
+import { packFolderAsTarGz } from './archive.js'
 import { billOfMaterials } from './bill-of-materials.js'
-import { changesOf } from './changelog.js'
-import { runIn, runNpmIn } from './commands.js'
-import { type Architecture, architectures, engineArchitecture, makeImage } from './image.js'
+import { changelogSectionOf } from './changelog.js'
+import { runInFolderForStdout, runNpmIn } from './commands.js'
+import { type Architecture, architectures, dockerEngineArchitecture, buildDockerImageFile } from './image.js'
 import { toPublishedManifest } from './publishable.js'
 import { ReleaseError } from './release-error.js'
-import { checkSources, commitSeconds, copySources, type ReleaseTarget } from './sources.js'
+import { assertSourcesMatchRelease, commitTimestampSeconds, copyUnignoredFiles, type ReleaseTarget } from './sources.js'
 
 export interface ReleaseOptions extends ReleaseTarget {
   /** The package's name on npm. */
@@ -37,8 +37,8 @@ export interface ReleaseOptions extends ReleaseTarget {
  */
 export async function makeRelease(options: ReleaseOptions): Promise<ReadonlyMap<string, string>> {
   const { root, version, folder, isDraft, tell } = options
-  await checkSources(options)
-  const changes = changesOf(readFileSync(join(root, 'CHANGELOG.md'), 'utf8'), version)
+  await assertSourcesMatchRelease(options)
+  const changes = changelogSectionOf(readFileSync(join(root, 'CHANGELOG.md'), 'utf8'), version)
   if (changes === undefined && !isDraft) {
     const where = `CHANGELOG.md has nothing under '## ${version}'`
     throw new ReleaseError(`${where}. Add what is new.`)
@@ -50,17 +50,17 @@ export async function makeRelease(options: ReleaseOptions): Promise<ReadonlyMap<
   process.once('exit', tidy)
   try {
     tell('copies the sources')
-    const seconds = await commitSeconds(root)
-    await copySources(root, source)
+    const seconds = await commitTimestampSeconds(root)
+    await copyUnignoredFiles(root, source)
     // The names of bundle files depend on the paths of their inputs, so node_modules must be at the same path as in a
     // clone.
     symlinkSync(join(root, 'node_modules'), join(source, 'node_modules'), 'junction')
     mkdirSync(outputFolder)
     writeFileSync(join(outputFolder, 'CHANGES.txt'), changes ?? 'A draft.\n')
-    const omitted = await makeImages(options, source, outputFolder, seconds)
+    const omitted = await buildImagesAndListOmitted(options, source, outputFolder, seconds)
     tell('builds the package')
     const epoch = { SOURCE_DATE_EPOCH: String(seconds) }
-    await runIn(source, process.execPath, ['tools/build.mjs', '--package'], epoch)
+    await runInFolderForStdout(source, process.execPath, ['tools/build.mjs', '--package'], epoch)
     tell('lists what is in it')
     const bill = await billOfMaterials(source, seconds)
     writeFileSync(join(outputFolder, `rookery-${version}.cdx.json`), bill)
@@ -73,11 +73,11 @@ export async function makeRelease(options: ReleaseOptions): Promise<ReadonlyMap<
     const page = `rookery-web-${version}`
     writeFileSync(
       join(outputFolder, `${page}.tar.gz`),
-      await createArchive(await exportChatPage(source), page, seconds),
+      await packFolderAsTarGz(await exportChatPage(source), page, seconds),
     )
     tell('packs the package')
-    await packInto(outputFolder, source, options.name)
-    writeFileSync(join(outputFolder, 'SHA256SUMS'), checksumsOf(outputFolder))
+    await packNpmTarballInto(outputFolder, source, options.name)
+    writeFileSync(join(outputFolder, 'SHA256SUMS'), sha256SumsFileOf(outputFolder))
     mkdirSync(folder, { recursive: true })
     for (const file of readdirSync(outputFolder))
       copyFileSync(join(outputFolder, file), join(folder, file))
@@ -88,13 +88,13 @@ export async function makeRelease(options: ReleaseOptions): Promise<ReadonlyMap<
   }
 }
 
-async function makeImages(
+async function buildImagesAndListOmitted(
   { images, version, tell }: ReleaseOptions,
   source: string,
   outputFolder: string,
   seconds: number,
 ): Promise<ReadonlyMap<string, string>> {
-  const own = images.length > 0 ? await engineArchitecture(source) : undefined
+  const own = images.length > 0 ? await dockerEngineArchitecture(source) : undefined
   const omitted = new Map<string, string>()
   for (const architecture of architectures) {
     const image = `the image for ${architecture}`
@@ -105,7 +105,7 @@ async function makeImages(
     }
     tell(`builds ${image}`)
     const file = join(outputFolder, `rookery-${version}-image-${architecture}.tar.gz`)
-    await makeImage({ source, version, seconds, architecture, file }).catch((error: Error) => {
+    await buildDockerImageFile({ source, version, seconds, architecture, file }).catch((error: Error) => {
       if (architecture === own || !(error instanceof ReleaseError)) throw error
       // This is not fatal, because the base image for another architecture may be unavailable.
       omitted.set(image, error.message.split('\n').at(-1) ?? '')
@@ -120,7 +120,7 @@ async function makeImages(
  */
 async function exportChatPage(source: string): Promise<string> {
   const importBuilt = (file: string) => import(pathToFileURL(join(source, 'dist', file)).href)
-  const { readSite }: typeof import('../../client/web/site-files.js') = await importBuilt(
+  const { loadSiteFiles: readSite }: typeof import('../../client/web/site-files.js') = await importBuilt(
     'client/web/site-files.js',
   )
   const { exportSite }: typeof import('../../client/web/export-site.js') = await importBuilt(
@@ -131,7 +131,7 @@ async function exportChatPage(source: string): Promise<string> {
   return folder
 }
 
-async function packInto(outputFolder: string, source: string, name: string): Promise<void> {
+async function packNpmTarballInto(outputFolder: string, source: string, name: string): Promise<void> {
   const file = join(source, 'package.json')
   const manifest = toPublishedManifest(JSON.parse(readFileSync(file, 'utf8')), name)
   writeFileSync(file, `${JSON.stringify(manifest, undefined, 2)}\n`)
@@ -139,7 +139,7 @@ async function packInto(outputFolder: string, source: string, name: string): Pro
 }
 
 /** Returns the SHA-256 sums of a folder's files, in the format of `sha256sum --check`. */
-function checksumsOf(folder: string): string {
+function sha256SumsFileOf(folder: string): string {
   const sums = readdirSync(folder)
     .sort()
     .map((name) => {

@@ -1,7 +1,7 @@
 /** Checks and copies the sources of a release: the files that git knows, which must match a commit. */
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { runIn } from './commands.js'
+import { runInFolderForStdout } from './commands.js'
 import { ReleaseError } from './release-error.js'
 
 const shownFiles = 5
@@ -20,7 +20,7 @@ export interface ReleaseTarget {
  * Checks that the working tree is the requested version.
  * @throws ReleaseError if it is not, or if the output folder has files that would be overwritten
  */
-export async function checkSources({
+export async function assertSourcesMatchRelease({
   root,
   version,
   folder,
@@ -40,15 +40,15 @@ export async function checkSources({
     throw new ReleaseError(`${folder} is not empty. Delete it, or name another one with --out.`)
   }
   if (isDraft) return
-  const changed = (await runIn(root, 'git', ['status', '--porcelain'])).trimEnd().split('\n')
+  const changed = (await runInFolderForStdout(root, 'git', ['status', '--porcelain'])).trimEnd().split('\n')
   if (changed[0] !== '') {
     const files = changed.slice(0, shownFiles).map((line) => line.slice(3))
     const others = changed.length > shownFiles ? ', …' : ''
     throw new ReleaseError(`Commit these changes first, or undo them: ${files.join(', ')}${others}`)
   }
-  const commitOf = (what: string) => runIn(root, 'git', ['rev-list', '-n', '1', what])
+  const commitOf = (what: string) => runInFolderForStdout(root, 'git', ['rev-list', '-n', '1', what])
   const tag = `v${version}`
-  if ((await runIn(root, 'git', ['tag', '--list', tag])).trim() === '') return
+  if ((await runInFolderForStdout(root, 'git', ['tag', '--list', tag])).trim() === '') return
   if ((await commitOf(`refs/tags/${tag}`)) !== (await commitOf('HEAD'))) {
     throw new ReleaseError(
       `${tag} is already another commit. Check it out, or choose a new version.`,
@@ -57,13 +57,13 @@ export async function checkSources({
 }
 
 /** Returns the commit's time in seconds since 1970. It is the only timestamp in a release. */
-export async function commitSeconds(root: string): Promise<number> {
-  return Number(await runIn(root, 'git', ['log', '-1', '--format=%ct']))
+export async function commitTimestampSeconds(root: string): Promise<number> {
+  return Number(await runInFolderForStdout(root, 'git', ['log', '-1', '--format=%ct']))
 }
 
-export async function copySources(root: string, to: string): Promise<void> {
+export async function copyUnignoredFiles(root: string, to: string): Promise<void> {
   const which = ['--cached', '--others', '--exclude-standard']
-  const listed = await runIn(root, 'git', ['ls-files', '-z', ...which])
+  const listed = await runInFolderForStdout(root, 'git', ['ls-files', '-z', ...which])
   for (const file of listed.split('\0').sort()) {
     if (file === '' || !existsSync(join(root, file))) continue
     mkdirSync(dirname(join(to, file)), { recursive: true })

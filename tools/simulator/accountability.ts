@@ -7,13 +7,13 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { CloseContent, EpochClose } from '../../proto/decisions/epoch-close.js'
 import { type Evidence, verifyEvidence } from '../../proto/decisions/evidence.js'
 import type { Proposal } from '../../proto/decisions/proposal.js'
-import { manifestSlot } from '../../proto/members/manifest.js'
-import type { Census } from './member-census.js'
+import { manifestSlotId } from '../../proto/members/manifest.js'
+import type { MembershipAndFaultTracker } from './member-census.js'
 import { simulatedSignatures } from './signatures.js'
 import type { CastVote, VoteLedger } from './vote-ledger.js'
 
 export interface ConductDeps {
-  readonly census: Census
+  readonly census: MembershipAndFaultTracker
   readonly ledger: Pick<VoteLedger, 'precommits'>
   /** Called with the reason when accountability is violated. */
   readonly onBroken: (reason: string) => void
@@ -43,7 +43,7 @@ export function createAccountabilityChecker({
    * Checks that an epoch is closed only once, and that the CLOSE has a certificate or lock for each slot that the
    * member precommitted.
    */
-  function closed(closing: EpochClose, cover: CloseContent | undefined): void {
+  function checkEpochClose(closing: EpochClose, cover: CloseContent | undefined): void {
     const { epoch, member } = closing
     const key = `${epoch} ${member}`
     const earlier = closings.get(key)?.closing
@@ -67,7 +67,7 @@ export function createAccountabilityChecker({
     cover: CloseContent,
   ): void {
     const { epoch, member, federationId } = closing
-    if (slot === bytesToHex(manifestSlot(federationId, epoch + 1))) return
+    if (slot === bytesToHex(manifestSlotId(federationId, epoch + 1))) return
     if ([...cover.certified].some((one) => bytesToHex(one.slot) === slot)) return
     const lock = cover.locks.find((one) => bytesToHex(one.registration.slot) === slot)
     if (lock !== undefined && lock.epoch === epoch && lock.round >= round) return
@@ -90,7 +90,7 @@ export function createAccountabilityChecker({
       if (earlier === undefined || earlier === bytesToHex(bytes)) return
       onBroken(`Honest member ${member} can be exposed: two proposals for ${epoch}/${round}.`)
     },
-    closed,
+    closed: checkEpochClose,
     exposes(evidence) {
       const { nodeKey, epoch, kind } = verifyEvidence(evidence, census.chain, simulatedSignatures)
       if (census.isFaulty(bytesToHex(nodeKey))) return

@@ -10,7 +10,7 @@ import { createLiarContext, type LiarContext } from './liar-context.js'
 import { falsifyEpochClose } from './lying-epoch-closes.js'
 import { createLyingGatherer, type LyingGatherer } from './lying-gatherer.js'
 import { proposeAgainstVote, sendConflictingProposal } from './lying-proposals.js'
-import { echoVote, sendFalseBatchNumber, sendFarVote, sendVotesDishonestly } from './lying-votes.js'
+import { voteForSameValue, sendFalseBatchNumber, sendFarVote, sendVotesDishonestly } from './lying-votes.js'
 import type { Lie } from './scenario.js'
 import type { MemberNode, WorldContext } from './world-context.js'
 
@@ -23,7 +23,7 @@ const rememberedMax = 150
 const unsolicitedMeanMs = 250
 const unsolicitedMax = 60
 
-export interface Liar {
+export interface LiarTrafficHooks {
   wrapOverlay(overlay: Overlay, node: MemberNode): Overlay
   /**
    * Intercepts an incoming message.
@@ -32,7 +32,7 @@ export interface Liar {
   hear(from: NodeId, message: PeerMessage): boolean
 }
 
-export function createLiar(world: WorldContext, index: number, lies: readonly Lie[]): Liar {
+export function createLiarTrafficHooks(world: WorldContext, index: number, lies: readonly Lie[]): LiarTrafficHooks {
   const liar = createLiarContext(world, index, lies)
   const { chance, has } = liar
   const remembered: PeerMessage[] = []
@@ -52,9 +52,9 @@ export function createLiar(world: WorldContext, index: number, lies: readonly Li
     }
     if (has('echoed-votes')) {
       if (message.kind === 'batch')
-        for (const vote of message.batch.votes) echoVote(liar, vote, from)
+        for (const vote of message.batch.votes) voteForSameValue(liar, vote, from)
       if (message.kind === 'votes' && chance.happens(0.2)) {
-        for (const { vote } of message.votes) echoVote(liar, vote, from)
+        for (const { vote } of message.votes) voteForSameValue(liar, vote, from)
       }
     }
     if (has('false-batch-numbers') && message.kind === 'want-batch-number') {
@@ -68,15 +68,15 @@ export function createLiar(world: WorldContext, index: number, lies: readonly Li
     return gatherer.hear(message) && (!has('silence') || chance.happens(0.9))
   }
 
-  function scheduleUnsolicited(left: number): void {
+  function scheduleUnsolicitedLies(left: number): void {
     if (left === 0) return
     world.time.after(chance.exponential(unsolicitedMeanMs), () => {
-      if (liar.self?.driver !== undefined) sendUnsolicited(liar, remembered)
-      scheduleUnsolicited(left - 1)
+      if (liar.self?.driver !== undefined) sendUnsolicitedLies(liar, remembered)
+      scheduleUnsolicitedLies(left - 1)
     })
   }
 
-  scheduleUnsolicited(unsolicitedMax)
+  scheduleUnsolicitedLies(unsolicitedMax)
   return {
     wrapOverlay(overlay, node) {
       liar.become(node, overlay)
@@ -111,7 +111,7 @@ function tamperWithOutgoing(
   const audience = to === undefined ? liar.others() : [to]
   if (has('silence')) {
     liar.lied('silence')
-  } else if (isDecision(message) && has('hidden-certificates')) {
+  } else if (isCertificateMessage(message) && has('hidden-certificates')) {
     liar.lied('hidden-certificates')
   } else if (to !== undefined && gatherer.tell(message, to)) {
     return
@@ -138,11 +138,11 @@ function tamperWithOutgoing(
   } else sendUnchanged()
 }
 
-function isDecision({ kind }: PeerMessage): boolean {
+function isCertificateMessage({ kind }: PeerMessage): boolean {
   return kind === 'certificate' || kind === 'certificates'
 }
 
-function sendUnsolicited(liar: LiarContext, remembered: readonly PeerMessage[]): void {
+function sendUnsolicitedLies(liar: LiarContext, remembered: readonly PeerMessage[]): void {
   const { stage: world, chance, has, self } = liar
   if (has('replays') && remembered.length > 0) {
     liar.lied('replays')

@@ -4,8 +4,8 @@
  */
 import type { Hex } from '../../cluster/rules/slot.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
-import { type Claim, claimId, claimSlot } from '../../proto/names/claim.js'
-import { nameSlot, type Registration } from '../../proto/names/registration.js'
+import { type Claim, claimId, slotIdOfClaim } from '../../proto/names/claim.js'
+import { nameSlotId, type Registration } from '../../proto/names/registration.js'
 
 export interface ClaimRegistry {
   add(claim: Claim): void
@@ -27,7 +27,7 @@ export function createClaimRegistry(nowMs: () => number): ClaimRegistry {
   const times = new Map<Hex, number>()
   const bySlot = new Map<Hex, Hex[]>()
 
-  function successionFault(registration: Registration, before: Registration): string | undefined {
+  function whySuccessionIsInvalid(registration: Registration, before: Registration): string | undefined {
     if (before.action === 'retire') {
       return registration.action === 'claim' ? undefined : 'only a claim follows a retirement'
     }
@@ -40,7 +40,7 @@ export function createClaimRegistry(nowMs: () => number): ClaimRegistry {
     add(claim) {
       const value = bytesToHex(claimId(claim))
       if (claims.has(value)) return
-      const slot = bytesToHex(claimSlot(claim))
+      const slot = bytesToHex(slotIdOfClaim(claim))
       claims.set(value, claim)
       times.set(value, nowMs())
       bySlot.set(slot, [...(bySlot.get(slot) ?? []), value])
@@ -52,16 +52,16 @@ export function createClaimRegistry(nowMs: () => number): ClaimRegistry {
     fault(slot, value, decided) {
       const claim = claims.get(value)
       if (claim === undefined) return 'nobody has claimed it'
-      if (bytesToHex(claimSlot(claim)) !== slot) return 'it was claimed for another slot'
+      if (bytesToHex(slotIdOfClaim(claim)) !== slot) return 'it was claimed for another slot'
       if (claim.kind === 'manifest' || claim.registration.sequence === 0) return undefined
       const { federationId, name, sequence, previous } = claim.registration
-      const before = decided(bytesToHex(nameSlot(federationId, name, sequence - 1)))
+      const before = decided(bytesToHex(nameSlotId(federationId, name, sequence - 1)))
       if (before === undefined || previous === undefined || bytesToHex(previous) !== before) {
         return 'it supersedes nothing that was certified'
       }
       const superseded = claims.get(before)
       if (superseded?.kind !== 'registration') return 'what it supersedes was claimed by nobody'
-      return successionFault(claim.registration, superseded.registration)
+      return whySuccessionIsInvalid(claim.registration, superseded.registration)
     },
   }
 }

@@ -4,14 +4,14 @@ import type { DriverSettings, NodeId, Overlay } from '../../cluster/ports.js'
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
-import { createLiar, type Liar } from './adversary.js'
+import { createLiarTrafficHooks, type LiarTrafficHooks } from './adversary.js'
 import { describeMessage } from './describe.js'
 import type { DoubleVoteChecker } from './double-vote-checker.js'
-import { stealLater } from './key-thief.js'
+import { scheduleKeyTheft } from './key-thief.js'
 import { createMemberNode } from './member-node.js'
-import { createNetwork, type Network } from './network.js'
+import { createNetwork, type SimulatedNetwork } from './network.js'
 import { keyOfNode } from './node-identity.js'
-import type { Tally } from './tally.js'
+import type { WorldEventCounters } from './tally.js'
 import type { MemberNode } from './world-context.js'
 import { randomStreamOf, type WorldContext } from './world-context.js'
 
@@ -28,7 +28,7 @@ const settings: DriverSettings = {
  * Returns the driver settings for a seed. A world has few names, so two worlds in three lower the number of names per
  * turn. An epoch change then takes several turns, and other events can happen between them.
  */
-function settingsOf(seed: number): DriverSettings {
+function driverSettingsForSeed(seed: number): DriverSettings {
   const namesOfTurn = seed % 3
   return namesOfTurn === 0 ? settings : { ...settings, namesOfTurn, namesOfPage: 2 }
 }
@@ -37,7 +37,7 @@ function settingsOf(seed: number): DriverSettings {
 const connectMs = 5
 
 export interface WorldNodes {
-  readonly network: Network
+  readonly network: SimulatedNetwork
   start(node: MemberNode): void
   /** Notifies two nodes that they are connected, in each direction that works. */
   introduce(one: MemberNode, other: MemberNode): void
@@ -55,7 +55,7 @@ export interface PopulationDeps {
 export function createNodes(deps: PopulationDeps): WorldNodes {
   const { stage: world, nodes, witness } = deps
   const { scenario, time, tally } = world
-  const liars = new Map<number, Liar>()
+  const liars = new Map<number, LiarTrafficHooks>()
   const ids = scenario.nodes.map((_, index) => bytesToHex(keyOfNode(index).publicKey))
   const network = createNetwork(
     {
@@ -78,30 +78,30 @@ export function createNodes(deps: PopulationDeps): WorldNodes {
     receiver.driver.receive(sender.id, message)
   }
 
-  function introduce(one: MemberNode, other: MemberNode): void {
+  function scheduleMutualConnect(one: MemberNode, other: MemberNode): void {
     if (one === other) return
     time.after(connectMs, () => {
-      if (network.reaches(one.index, other.index)) one.driver?.connected(other.id)
-      if (network.reaches(other.index, one.index)) other.driver?.connected(one.id)
+      if (network.canReach(one.index, other.index)) one.driver?.connected(other.id)
+      if (network.canReach(other.index, one.index)) other.driver?.connected(one.id)
     })
   }
 
   for (const [index, plan] of scenario.nodes.entries()) {
-    const liar = plan.lies && createLiar(world, index, plan.lies)
+    const liar = plan.lies && createLiarTrafficHooks(world, index, plan.lies)
     if (liar !== undefined) liars.set(index, liar)
     const node = createMemberNode({
       stage: world,
       index,
       plan,
-      settings: settingsOf(scenario.seed),
+      settings: driverSettingsForSeed(scenario.seed),
       genesis: deps.genesis,
       planted: deps.planted,
-      overlay: overlayOf({ network, ids, tally }, index),
+      overlay: createOverlayForNode({ network, ids, tally }, index),
       wrapOverlay: (overlay, self) => liar?.wrapOverlay(overlay, self) ?? overlay,
       onClosing: (closer) => {
         // With this planted fault the member keeps its key to go on voting. The fault must be detected by those votes,
         // not by theft.
-        if (deps.planted !== 'votes-after-close') stealLater(world, closer)
+        if (deps.planted !== 'votes-after-close') scheduleKeyTheft(world, closer)
       },
     })
     nodes.push(node)
@@ -111,19 +111,19 @@ export function createNodes(deps: PopulationDeps): WorldNodes {
 
   return {
     network,
-    introduce,
+    introduce: scheduleMutualConnect,
     start(node) {
       node.start()
-      for (const other of nodes) introduce(node, other)
+      for (const other of nodes) scheduleMutualConnect(node, other)
       // A node that crashed between its CLOSE and erasing its key must erase the key when it restarts.
-      if (deps.planted !== 'votes-after-close') stealLater(world, node)
+      if (deps.planted !== 'votes-after-close') scheduleKeyTheft(world, node)
     },
   }
 }
 
 /** Returns one node's overlay: its connection to the others. */
-function overlayOf(
-  { network, ids, tally }: { network: Network; ids: readonly NodeId[]; tally: Tally },
+function createOverlayForNode(
+  { network, ids, tally }: { network: SimulatedNetwork; ids: readonly NodeId[]; tally: WorldEventCounters },
   index: number,
 ): Overlay {
   const others = [...ids.keys()].filter((other) => other !== index)
@@ -139,6 +139,6 @@ function overlayOf(
       if (other !== undefined) network.send(index, other, Object.freeze(message))
     },
     peers: () =>
-      others.filter((other) => network.reaches(index, other)).flatMap((other) => ids[other] ?? []),
+      others.filter((other) => network.canReach(index, other)).flatMap((other) => ids[other] ?? []),
   }
 }

@@ -5,7 +5,7 @@
 import type { Hex } from '../../cluster/rules/slot.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import type { Manifest } from '../../proto/members/manifest.js'
-import { nameSlot, type Registration } from '../../proto/names/registration.js'
+import { nameSlotId, type Registration } from '../../proto/names/registration.js'
 import type { ClaimRegistry } from './claim-registry.js'
 import type { VoucherIssuer } from './voucher-issuer.js'
 
@@ -56,7 +56,7 @@ export class DecisionChecker {
     return this.#bySlot.get(slot)?.value
   }
 
-  onCertifiable(slot: Hex, value: Hex, epoch: number, round: number): void {
+  recordAndCheckDecision(slot: Hex, value: Hex, epoch: number, round: number): void {
     const { registry, onBroken, onDecided } = this.#deps
     const known = this.#bySlot.get(slot)
     if (known !== undefined) {
@@ -91,7 +91,7 @@ export class DecisionChecker {
     if (claim?.kind !== 'registration' || claim.registration.action !== 'claim') return
     const { federationId, name, sequence, ownerKey } = claim.registration
     if (sequence === 0) return
-    const retiredSlot = bytesToHex(nameSlot(federationId, name, sequence - 1))
+    const retiredSlot = bytesToHex(nameSlotId(federationId, name, sequence - 1))
     const retirement = this.valueOf(retiredSlot) ?? ''
     const retired = registry.claim(retirement)
     if (retired?.kind !== 'registration') return
@@ -144,7 +144,7 @@ export class DecisionChecker {
       const rival = registry.rivals(slot).find((value) => value !== decision.value)
       const claim = rival === undefined ? undefined : registry.claim(rival)
       if (rival === undefined || claim?.kind !== 'registration') continue
-      if (claim.registration.epoch <= epoch) this.onCertifiable(slot, rival, epoch, 0)
+      if (claim.registration.epoch <= epoch) this.recordAndCheckDecision(slot, rival, epoch, 0)
     }
   }
 }

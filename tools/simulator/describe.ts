@@ -3,7 +3,7 @@ import type { PeerMessage } from '../../cluster/messages.js'
 import type { ClaimOutcome, NameLookupResult } from '../../cluster/ports.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Vote } from '../../proto/decisions/votes.js'
-import { type Claim, claimId, claimSlot } from '../../proto/names/claim.js'
+import { type Claim, claimId, slotIdOfClaim } from '../../proto/names/claim.js'
 
 export function shortId(bytes: Uint8Array | undefined): string {
   return bytes === undefined ? 'nil' : bytesToHex(bytes.subarray(0, 3))
@@ -15,7 +15,7 @@ export function describeClaim(claim: Claim): string {
       ? `manifest ${claim.manifest.epoch}`
       : `${claim.registration.action} ${claim.registration.name}/${claim.registration.sequence} ` +
         `(epoch ${claim.registration.epoch})`
-  return `${what} ${shortId(claimId(claim))} for slot ${shortId(claimSlot(claim))}`
+  return `${what} ${shortId(claimId(claim))} for slot ${shortId(slotIdOfClaim(claim))}`
 }
 
 function describeVote({ slot, epoch, round, phase, value }: Vote): string {
@@ -90,7 +90,7 @@ export function describeMessage(message: PeerMessage): string {
   }
 }
 
-export function describeAnswer(answer: ClaimOutcome): string {
+export function describeClaimOutcome(answer: ClaimOutcome): string {
   switch (answer.outcome) {
     case 'refused':
       return `refused: ${answer.refusal.code}`
@@ -103,7 +103,7 @@ export function describeAnswer(answer: ClaimOutcome): string {
   }
 }
 
-export function describeKnown(known: NameLookupResult): string {
+export function describeLookupResult(known: NameLookupResult): string {
   switch (known.kind) {
     case 'certificate':
       return `certificate of sequence ${known.certificate.registration.sequence}${known.settled ? '' : ', not settled'}`

@@ -3,14 +3,14 @@ import type {
   BatchNumber,
   CloseWithContent,
   StoredCertificate,
-  Writes,
+  TurnWrites,
 } from '../../cluster/ports.js'
 import type { RangeSet } from '../../cluster/rules/range-set.js'
 import type { Hex, Slot } from '../../cluster/rules/slot.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import type { Evidence } from '../../proto/decisions/evidence.js'
-import { type CertifiedManifest, manifestSlot } from '../../proto/members/manifest.js'
+import { type CertifiedManifest, manifestSlotId } from '../../proto/members/manifest.js'
 import type { Voucher } from '../../proto/members/voucher.js'
 
 export interface DiskImage {
@@ -67,18 +67,18 @@ export function copyImage(image: DiskImage): DiskImage {
  * @param nodeKey The node that owns the disk. Only its own votes and proposals are stored.
  * @throws Error for a manifest out of order, or a second value for a certified slot
  */
-export function applyWrites(image: DiskImage, writes: Writes, nodeKey: Uint8Array): void {
+export function applyWrites(image: DiskImage, writes: TurnWrites, nodeKey: Uint8Array): void {
   assertConsistent(image, writes)
   for (const one of writes.batchNumbers) {
-    const key = batchKey(one.epoch, one.member)
+    const key = batchNumberMapKey(one.epoch, one.member)
     if (one.number > (image.batchNumbers.get(key)?.number ?? 0)) image.batchNumbers.set(key, one)
   }
   for (const manifest of writes.manifests) {
     image.manifests = [...image.manifests, manifest]
     const { federationId, epoch } = manifest.manifest
-    image.slots.delete(bytesToHex(manifestSlot(federationId, epoch)))
+    image.slots.delete(bytesToHex(manifestSlotId(federationId, epoch)))
   }
-  for (const slot of writes.slots) image.slots.set(slot.key, asStored(slot, image, nodeKey))
+  for (const slot of writes.slots) image.slots.set(slot.key, slotWithOwnStatementsOnly(slot, image, nodeKey))
   for (const key of writes.dropped) image.slots.delete(key)
   for (const { certificate, storedAtMs } of writes.certificates) {
     const stored = { certificate, storedAtMs }
@@ -89,10 +89,10 @@ export function applyWrites(image: DiskImage, writes: Writes, nodeKey: Uint8Arra
       image.sorted = undefined
       image.ranges = undefined
     }
-    if (before === undefined || isEarlier(stored, before)) image.certificates.set(key, stored)
+    if (before === undefined || isSameDecisionStoredEarlier(stored, before)) image.certificates.set(key, stored)
   }
   for (const { epoch, member, from, certified } of writes.coverPages ?? []) {
-    const key = batchKey(epoch, member)
+    const key = batchNumberMapKey(epoch, member)
     const before = image.coverPages.get(key) ?? []
     if (before.length < from) throw new Error(`A page from ${from} after ${before.length} names`)
     image.coverPages.set(key, [...before.slice(0, from), ...certified])
@@ -107,7 +107,7 @@ export function applyWrites(image: DiskImage, writes: Writes, nodeKey: Uint8Arra
   image.vouchers.push(...(writes.vouchers?.taken ?? []))
 }
 
-function assertConsistent(image: DiskImage, { manifests, certificates }: Writes): void {
+function assertConsistent(image: DiskImage, { manifests, certificates }: TurnWrites): void {
   for (const [i, { manifest }] of manifests.entries()) {
     const next = image.manifests.length + i
     if (manifest.epoch !== next) throw new Error(`Manifest ${manifest.epoch} instead of ${next}`)
@@ -119,7 +119,7 @@ function assertConsistent(image: DiskImage, { manifests, certificates }: Writes)
   }
 }
 
-export function batchKey(epoch: number, member: number): string {
+export function batchNumberMapKey(epoch: number, member: number): string {
   return `${epoch}/${member}`
 }
 
@@ -137,7 +137,7 @@ export function memberIndex(
   return index === -1 ? undefined : index
 }
 
-function asStored(slot: Slot, image: DiskImage, nodeKey: Uint8Array): Slot {
+function slotWithOwnStatementsOnly(slot: Slot, image: DiskImage, nodeKey: Uint8Array): Slot {
   const self = memberIndex(image.manifests, slot.epoch, nodeKey)
   return {
     ...slot,
@@ -148,7 +148,7 @@ function asStored(slot: Slot, image: DiskImage, nodeKey: Uint8Array): Slot {
 }
 
 /** Whether `one` is the same decision as `other` with an earlier storage time. The disk keeps the earlier time. */
-function isEarlier(one: StoredCertificate, other: StoredCertificate): boolean {
+function isSameDecisionStoredEarlier(one: StoredCertificate, other: StoredCertificate): boolean {
   const same = equalBytes(one.certificate.registration.id, other.certificate.registration.id)
   return same && one.storedAtMs < other.storedAtMs
 }

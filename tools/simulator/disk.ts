@@ -2,13 +2,13 @@
  * An in-memory member store that behaves like a disk: a commit becomes durable only after a delay, and a crash before
  * that may keep or lose it.
  */
-import type { MemberStore, StoredCertificate, Writes } from '../../cluster/ports.js'
+import type { MemberStore, StoredCertificate, TurnWrites } from '../../cluster/ports.js'
 import { type RangeSet, rangeSetOf } from '../../cluster/rules/range-set.js'
 import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
 import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import { encodeCertificate } from '../../proto/names/certificate.js'
-import { applyWrites, batchKey, copyImage, createImage, type DiskImage } from './disk-image.js'
+import { applyWrites, batchNumberMapKey, copyImage, createImage, type DiskImage } from './disk-image.js'
 
 export interface DiskDeps {
   readonly nodeKey: Uint8Array
@@ -18,10 +18,10 @@ export interface DiskDeps {
   readonly syncMs: () => number | undefined
   readonly after: (ms: number, run: () => void) => () => void
   /** Called for each commit that becomes durable, before the driver is notified. */
-  readonly onDurable: (writes: Writes) => void
+  readonly onDurable: (writes: TurnWrites) => void
 }
 
-export interface Disk extends MemberStore {
+export interface SimulatedDisk extends MemberStore {
   /** The state that would survive a power failure. */
   readonly durable: DiskImage
   /** The number of commits that are not durable yet. */
@@ -38,21 +38,21 @@ export interface Disk extends MemberStore {
 }
 
 interface PendingCommit {
-  readonly writes: Writes
+  readonly writes: TurnWrites
   /**
    * Undefined for a commit that may be lost. Such a commit is synced together with the next one that must be durable.
    */
   readonly onDurable: (() => void) | undefined
 }
 
-export function createDisk(deps: DiskDeps): Disk {
+export function createDisk(deps: DiskDeps): SimulatedDisk {
   const { nodeKey } = deps
   let durable = createImage(deps.genesis)
   let visible = createImage(deps.genesis)
   let pending: PendingCommit[] = []
   let cancelSync: (() => void) | undefined
 
-  function commit(writes: Writes, onDurable: () => void): void {
+  function commit(writes: TurnWrites, onDurable: () => void): void {
     applyWrites(visible, writes, nodeKey)
     if (writes.mayBeLost === true) {
       pending.push({ writes, onDurable: undefined })
@@ -60,21 +60,21 @@ export function createDisk(deps: DiskDeps): Disk {
       return
     }
     pending.push({ writes, onDurable })
-    if (cancelSync === undefined) startSync()
+    if (cancelSync === undefined) scheduleNextSync()
   }
 
   /** Starts the next sync. Commits become durable one at a time, in order. */
-  function startSync(): void {
+  function scheduleNextSync(): void {
     const ms = deps.syncMs()
     if (ms !== undefined) {
-      cancelSync = deps.after(ms, sync)
+      cancelSync = deps.after(ms, completeNextSync)
       return
     }
     cancelSync = () => {}
-    sync()
+    completeNextSync()
   }
 
-  function sync(): void {
+  function completeNextSync(): void {
     cancelSync = undefined
     const firstRequired = pending.findIndex((one) => one.onDurable !== undefined)
     const synced = pending.splice(0, firstRequired + 1)
@@ -82,7 +82,7 @@ export function createDisk(deps: DiskDeps): Disk {
       applyWrites(durable, writes, nodeKey)
       deps.onDurable(writes)
     }
-    if (pending.some((one) => one.onDurable !== undefined)) startSync()
+    if (pending.some((one) => one.onDurable !== undefined)) scheduleNextSync()
     synced.at(-1)?.onDurable?.()
   }
 
@@ -116,13 +116,13 @@ export function createDisk(deps: DiskDeps): Disk {
 /** Returns the store's read methods, which always read the current image. */
 function createReadMethods(
   image: () => DiskImage,
-): Omit<MemberStore, 'commit'> & Pick<Disk, 'certifiedSlots'> {
+): Omit<MemberStore, 'commit'> & Pick<SimulatedDisk, 'certifiedSlots'> {
   const ranges: RangeSet = {
     get count() {
       return image().certificates.size
     },
-    summary: (prefix) => rangesOf(image()).summary(prefix),
-    pairs: (prefix) => rangesOf(image()).pairs(prefix),
+    summary: (prefix) => cachedRangeSetOf(image()).summary(prefix),
+    pairs: (prefix) => cachedRangeSetOf(image()).pairs(prefix),
   }
   return {
     certificateAt: (name, sequence) =>
@@ -153,14 +153,14 @@ function createReadMethods(
     slots: () => [...image().slots.values()],
     closings: (epoch) => image().closings.get(epoch) ?? [],
     coverPages(epoch, member, length) {
-      const pages = image().coverPages.get(batchKey(epoch, member)) ?? []
+      const pages = image().coverPages.get(batchNumberMapKey(epoch, member)) ?? []
       if (pages.length < length) throw new Error(`A cover of ${length} names has ${pages.length}`)
       return pages.slice(0, length)
     },
     settled: () => image().settled,
     evidence: () => [...image().evidence],
     vouchers: () => [...image().vouchers],
-    batchNumber: (epoch, member) => image().batchNumbers.get(batchKey(epoch, member)),
+    batchNumber: (epoch, member) => image().batchNumbers.get(batchNumberMapKey(epoch, member)),
   }
 }
 
@@ -178,7 +178,7 @@ function sortedSlots(image: DiskImage): readonly CertifiedSlot[] {
   return image.sorted
 }
 
-function rangesOf(image: DiskImage): RangeSet {
+function cachedRangeSetOf(image: DiskImage): RangeSet {
   image.ranges ??= rangeSetOf(sortedSlots(image))
   return image.ranges
 }

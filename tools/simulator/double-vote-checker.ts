@@ -46,7 +46,7 @@ export function createDoubleVoteChecker(world: WorldContext): DoubleVoteChecker 
     return open?.epoch === epoch && rounds.newest(node, key, epoch) === round
   }
 
-  function heard(node: MemberNode, message: PeerMessage): void {
+  function recordReceivedMessage(node: MemberNode, message: PeerMessage): void {
     if (!hasLiars) return
     rounds.heard(node, message)
     if (message.kind !== 'batch' || !isByLiar(world, message.batch)) return
@@ -58,12 +58,12 @@ export function createDoubleVoteChecker(world: WorldContext): DoubleVoteChecker 
         const isTaken =
           !node.isBusy && node.disk.unsynced === 0 && node.driver?.status.waiting === 0
         if (node.life === incarnation && isTaken && keepsVotesOfRound(node, vote))
-          recordVote(node, vote, member)
+          recordVoteAndDetectConflict(node, vote, member)
       })
     }
   }
 
-  function recordVote(node: MemberNode, vote: Vote, member: number): void {
+  function recordVoteAndDetectConflict(node: MemberNode, vote: Vote, member: number): void {
     const { slot, epoch, round, phase } = vote
     const voteKey = `${node.index} ${node.life} ${bytesToHex(slot)} ${epoch} ${round} ${phase} ${member}`
     const value = vote.value && bytesToHex(vote.value)
@@ -75,11 +75,11 @@ export function createDoubleVoteChecker(world: WorldContext): DoubleVoteChecker 
   }
 
   return {
-    heard,
+    heard: recordReceivedMessage,
     unexposed() {
       for (const [node, liars] of caught) {
         if (node.restored) continue
-        const exposed = new Set(node.disk.evidence().map(exposedBy))
+        const exposed = new Set(node.disk.evidence().map(exposedMemberKeyOf))
         for (const liar of liars) {
           if (!exposed.has(liar)) {
             return `Node ${node.index} was given two votes of one turn and has not exposed ${liar}.`
@@ -130,13 +130,13 @@ class ReceivedRounds {
   }
 
   #recordRound({ index }: MemberNode, slot: Uint8Array, { epoch, round }: RoundId): void {
-    const epochs = this.#byBytes.get(slot) ?? this.#epochsOf(slot)
+    const epochs = this.#byBytes.get(slot) ?? this.#roundsByEpochAndNode(slot)
     const rounds = epochs[epoch] ?? []
     rounds[index] = Math.max(round, rounds[index] ?? 0)
     epochs[epoch] = rounds
   }
 
-  #epochsOf(slot: Uint8Array): number[][] {
+  #roundsByEpochAndNode(slot: Uint8Array): number[][] {
     const key = bytesToHex(slot)
     const epochs = this.#newest.get(key) ?? []
     this.#newest.set(key, epochs)
@@ -160,7 +160,7 @@ function isByLiar(world: WorldContext, batch: VoteBatch): boolean {
 }
 
 /** Returns the member that the evidence exposes, as "epoch/member". */
-function exposedBy(evidence: Evidence): string {
+function exposedMemberKeyOf(evidence: Evidence): string {
   switch (evidence.kind) {
     case 'votes': {
       const { vote, proof } = evidence.first

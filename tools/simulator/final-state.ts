@@ -7,10 +7,10 @@ import type { Hex } from '../../cluster/rules/slot.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { isReturningOwner } from './decisions.js'
 import { shortId } from './describe.js'
-import type { Actor, MemberNode, WorldContext } from './world-context.js'
+import type { AwaitedActor, MemberNode, WorldContext } from './world-context.js'
 
 /** Returns the honest members of the newest epoch, excluding those that were restored from a backup. */
-export function honestMembers({ nodes, promises }: WorldContext): MemberNode[] {
+export function honestUnrestoredMembers({ nodes, promises }: WorldContext): MemberNode[] {
   const { members } = promises.census.newest
   return members.flatMap(({ nodeKey }) =>
     nodes.filter(
@@ -25,12 +25,12 @@ export function honestMembers({ nodes, promises }: WorldContext): MemberNode[] {
  */
 export function findUnfinishedWork(
   world: WorldContext,
-  actors: readonly Actor[],
+  actors: readonly AwaitedActor[],
 ): string | undefined {
   const waiting = actors.find(({ finished }) => !finished)
   if (waiting !== undefined) return `${waiting.waitingFor} is not decided`
   const { epoch } = world.promises.census.newest
-  for (const node of honestMembers(world)) {
+  for (const node of honestUnrestoredMembers(world)) {
     const why = findUnfinishedMemberWork(world, node, epoch)
     if (why !== undefined) return `node ${node.index}: ${why}`
   }
@@ -76,7 +76,7 @@ function mayStayOpen({ vouching, promises }: WorldContext, slot: Hex): boolean {
  */
 function findMissingCertificate(world: WorldContext): string | undefined {
   const wanted = new Map(world.promises.seen)
-  const members = honestMembers(world)
+  const members = honestUnrestoredMembers(world)
   for (const { disk } of members) {
     for (const { slot, id } of disk.certifiedSlots()) wanted.set(bytesToHex(slot), bytesToHex(id))
   }

@@ -4,16 +4,16 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { signProposal } from '../../proto/decisions/proposal.js'
 import type { Vote, VoteProof } from '../../proto/decisions/votes.js'
 import { signatureBytes } from '../../proto/limits.js'
-import { manifestSlot } from '../../proto/members/manifest.js'
+import { manifestSlotId } from '../../proto/members/manifest.js'
 import type { Claim } from '../../proto/names/claim.js'
-import { voteAs } from './liar-votes.js'
+import { signVoteAs } from './liar-votes.js'
 import { impostorClaim } from './owners.js'
-import type { Chance } from './random-streams.js'
+import type { RandomStream } from './random-streams.js'
 import type { MemberNode, WorldContext } from './world-context.js'
 
 export function forgeMessage(
   world: WorldContext,
-  chance: Chance,
+  chance: RandomStream,
   node: MemberNode,
 ): PeerMessage | undefined {
   const claim = pickRegistrationClaim(world, chance)
@@ -23,7 +23,7 @@ export function forgeMessage(
 
 type Forgery = (
   world: WorldContext,
-  chance: Chance,
+  chance: RandomStream,
   node: MemberNode,
   claim: Claim & { kind: 'registration' },
 ) => PeerMessage | undefined
@@ -41,7 +41,7 @@ const forgeries: readonly Forgery[] = [
 
 function pickRegistrationClaim(
   world: WorldContext,
-  chance: Chance,
+  chance: RandomStream,
 ): (Claim & { kind: 'registration' }) | undefined {
   const { registry } = world.promises
   const slots = [...registry.slots()]
@@ -50,7 +50,7 @@ function pickRegistrationClaim(
   return claim?.kind === 'registration' ? claim : undefined
 }
 
-function voteFor(
+function firstRoundPrevoteFor(
   world: WorldContext,
   { registration }: { registration: { slot: Uint8Array; id: Uint8Array } },
 ): Vote {
@@ -63,7 +63,7 @@ function voteFor(
 /** Returns a fake quorum, in which the liar's own signature is attributed to each member. */
 function forgeQuorum(world: WorldContext, node: MemberNode, vote: Vote): VoteProof[] {
   const { quorum } = world.promises.census.newest
-  const signature = voteAs(world, node, vote)?.signature ?? new Uint8Array(signatureBytes)
+  const signature = signVoteAs(world, node, vote)?.signature ?? new Uint8Array(signatureBytes)
   return Array.from({ length: quorum }, (_, member) => ({
     member,
     batchNumber: 1,
@@ -76,11 +76,11 @@ function forgeQuorum(world: WorldContext, node: MemberNode, vote: Vote): VotePro
 
 function forgeCertificate(
   world: WorldContext,
-  _: Chance,
+  _: RandomStream,
   node: MemberNode,
   claim: Claim & { kind: 'registration' },
 ) {
-  const vote = { ...voteFor(world, claim), phase: 'precommit' as const }
+  const vote = { ...firstRoundPrevoteFor(world, claim), phase: 'precommit' as const }
   const precommits = forgeQuorum(world, node, vote)
   const { registration } = claim
   return {
@@ -91,11 +91,11 @@ function forgeCertificate(
 
 function forgePolka(
   world: WorldContext,
-  _: Chance,
+  _: RandomStream,
   node: MemberNode,
   claim: Claim & { kind: 'registration' },
 ) {
-  const vote = voteFor(world, claim)
+  const vote = firstRoundPrevoteFor(world, claim)
   const { slot, id } = claim.registration
   const prevotes = forgeQuorum(world, node, vote)
   return { kind: 'polka' as const, slot, value: id, epoch: vote.epoch, round: 3, prevotes }
@@ -103,7 +103,7 @@ function forgePolka(
 
 function forgeProposal(
   world: WorldContext,
-  chance: Chance,
+  chance: RandomStream,
   node: MemberNode,
   claim: Claim & { kind: 'registration' },
 ) {
@@ -115,7 +115,7 @@ function forgeProposal(
   const round = 1 + chance.below(2 * members.length)
   const content = { federationId: world.federationId, epoch, slot, round, value: id }
   const validRound = chance.happens(0.7) ? { epoch, round: round - 1 } : undefined
-  const prevotes = validRound ? forgeQuorum(world, node, voteFor(world, claim)) : []
+  const prevotes = validRound ? forgeQuorum(world, node, firstRoundPrevoteFor(world, claim)) : []
   const signed = signProposal({ ...content, validRound }, member, signer)
   return { kind: 'proposal' as const, offer: { proposal: signed, prevotes, claim } }
 }
@@ -123,21 +123,21 @@ function forgeProposal(
 /** Forges a vote batch that names a random member but is signed by the liar. */
 function forgeVoteBatch(
   world: WorldContext,
-  chance: Chance,
+  chance: RandomStream,
   node: MemberNode,
   claim: Claim & { kind: 'registration' },
 ) {
-  const vote = voteFor(world, claim)
-  const batch = voteAs(world, node, vote)
+  const vote = firstRoundPrevoteFor(world, claim)
+  const batch = signVoteAs(world, node, vote)
   if (batch === undefined) return undefined
   const member = chance.below(world.promises.census.newest.members.length)
   return { kind: 'batch' as const, batch: { ...batch, member } }
 }
 
 /** Forges a certificate for the next manifest, whose precommits are all signed by the liar. */
-function forgeManifest(world: WorldContext, chance: Chance, node: MemberNode) {
+function forgeManifest(world: WorldContext, chance: RandomStream, node: MemberNode) {
   const { registry, census } = world.promises
-  const slot = bytesToHex(manifestSlot(world.federationId, census.newest.epoch + 1))
+  const slot = bytesToHex(manifestSlotId(world.federationId, census.newest.epoch + 1))
   const rivals = registry.rivals(slot)
   if (rivals.length === 0) return undefined
   const claim = registry.claim(chance.pick(rivals))
@@ -148,7 +148,7 @@ function forgeManifest(world: WorldContext, chance: Chance, node: MemberNode) {
     epoch,
     round: 0,
     phase: 'precommit',
-    slot: manifestSlot(world.federationId, epoch + 1),
+    slot: manifestSlotId(world.federationId, epoch + 1),
     value: claim.manifest.id,
   }
   const { manifest: next, approvals } = claim
@@ -162,12 +162,12 @@ function forgeManifest(world: WorldContext, chance: Chance, node: MemberNode) {
 /** Forges evidence against a random member: two conflicting votes that the liar has signed instead. */
 function forgeEvidence(
   world: WorldContext,
-  chance: Chance,
+  chance: RandomStream,
   node: MemberNode,
   claim: Claim & { kind: 'registration' },
 ) {
-  const vote = voteFor(world, claim)
-  const signature = voteAs(world, node, vote)?.signature
+  const vote = firstRoundPrevoteFor(world, claim)
+  const signature = signVoteAs(world, node, vote)?.signature
   if (signature === undefined) return undefined
   const member = chance.below(world.promises.census.newest.members.length)
   const proof = { member, batchNumber: 1, leafCount: 1, leafIndex: 0, path: [], signature }
@@ -178,7 +178,7 @@ function forgeEvidence(
 
 function forgeClaim(
   world: WorldContext,
-  chance: Chance,
+  chance: RandomStream,
   _: MemberNode,
   { registration }: Claim & { kind: 'registration' },
 ) {
@@ -186,7 +186,7 @@ function forgeClaim(
 }
 
 /** Forges a CLOSE in another member's name. */
-function forgeEpochClose(world: WorldContext, chance: Chance, node: MemberNode) {
+function forgeEpochClose(world: WorldContext, chance: RandomStream, node: MemberNode) {
   const { census } = world.promises
   const epoch = Math.max(0, census.newest.epoch - chance.below(2))
   const covered = world.nodes

@@ -1,8 +1,8 @@
 /** Creates the first manifest of a world, approved by all its members. */
 import { sha256 } from '@noble/hashes/sha2.js'
-import { uint32Bytes } from '../../proto/basics/bytes.js'
+import { uint32BigEndianBytes } from '../../proto/basics/bytes.js'
 import {
-  approve,
+  signManifestApproval,
   type CertifiedManifest,
   decodeManifest,
   encodeManifest,
@@ -33,9 +33,9 @@ export function genesisOf({
       retentionMs: 0,
       ...(invitations?.isFromStart && { isByInvitation: true }),
     },
-    random: sha256(uint32Bytes(seed >>> 0)),
+    random: sha256(uint32BigEndianBytes(seed >>> 0)),
   })
   const manifest = decodeManifest(bytes)
-  const approvals = keys.map((key, i) => approve(manifest.federationId, bytes, i, key))
+  const approvals = keys.map((key, i) => signManifestApproval(manifest.federationId, bytes, i, key))
   return { manifest, approvals, round: 0, precommits: [] }
 }

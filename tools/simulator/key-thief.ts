@@ -7,12 +7,12 @@ const graceMs = 1
 /**
  * Schedules a theft attempt. Call it whenever a CLOSE has become durable on a node, and whenever a node has started.
  */
-export function stealLater(world: WorldContext, node: MemberNode): void {
-  world.time.after(graceMs, () => steal(world, node))
+export function scheduleKeyTheft(world: WorldContext, node: MemberNode): void {
+  world.time.after(graceMs, () => stealUnerasedVotingKeys(world, node))
 }
 
 /** Steals the keys that a running, honest node still holds although its CLOSE of their epoch is durable. */
-function steal({ promises, trace }: WorldContext, node: MemberNode): void {
+function stealUnerasedVotingKeys({ promises, trace }: WorldContext, node: MemberNode): void {
   if (node.driver === undefined || node.liar) return
   for (const epoch of node.keys.held()) {
     const member = promises.census.memberOf(epoch, node.id)

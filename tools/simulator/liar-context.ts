@@ -3,15 +3,15 @@ import type { PeerMessage } from '../../cluster/messages.js'
 import type { NodeId, Overlay } from '../../cluster/ports.js'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import type { Vote, VoteBatch } from '../../proto/decisions/votes.js'
-import { voteAs } from './liar-votes.js'
-import type { Chance } from './random-streams.js'
+import { signVoteAs } from './liar-votes.js'
+import type { RandomStream } from './random-streams.js'
 import type { Lie } from './scenario.js'
 import type { MemberNode } from './world-context.js'
 import { randomStreamOf, type WorldContext } from './world-context.js'
 
 export interface LiarContext {
   readonly stage: WorldContext
-  readonly chance: Chance
+  readonly chance: RandomStream
   readonly lies: readonly Lie[]
   /** The liar's node. Undefined until it has started for the first time. */
   readonly self: MemberNode | undefined
@@ -43,7 +43,7 @@ export function createLiarContext(
   let out: Overlay | undefined
   let self: MemberNode | undefined
 
-  function others(): NodeId[] {
+  function otherNodeIds(): NodeId[] {
     return world.nodes.filter((node) => node.index !== index).map(({ id }) => id)
   }
 
@@ -51,7 +51,7 @@ export function createLiarContext(
     stage: world,
     chance,
     lies,
-    others,
+    others: otherNodeIds,
     get self() {
       return self
     },
@@ -62,7 +62,7 @@ export function createLiarContext(
       for (const one of to) out?.send(one, message)
     },
     half() {
-      const all = others()
+      const all = otherNodeIds()
       return chance.some(all, Math.ceil(all.length / 2))
     },
     memberIn: (epoch) => self && census.memberOf(epoch, self.id),
@@ -72,7 +72,7 @@ export function createLiarContext(
       const nil = rivals.length === 0 || (value !== undefined && chance.happens(0.2))
       return nil ? undefined : hexToBytes(chance.pick(rivals))
     },
-    sign: (vote) => self && voteAs(world, self, vote),
+    sign: (vote) => self && signVoteAs(world, self, vote),
     become(node, overlay) {
       self = node
       out = overlay

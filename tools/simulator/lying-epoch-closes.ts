@@ -1,7 +1,7 @@
 /** The ways in which a liar falsifies its own CLOSE. See docs/protocol/epochs.md, "Epoch close". */
 import { sha256 } from '@noble/hashes/sha2.js'
 import type { PeerMessage } from '../../cluster/messages.js'
-import { compareBytes, uint32Bytes } from '../../proto/basics/bytes.js'
+import { compareBytes, uint32BigEndianBytes } from '../../proto/basics/bytes.js'
 import {
   type CloseContent,
   type EpochClose,
@@ -10,7 +10,7 @@ import {
 } from '../../proto/decisions/epoch-close.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import type { LiarContext } from './liar-context.js'
-import type { Chance } from './random-streams.js'
+import type { RandomStream } from './random-streams.js'
 
 type ClosingMessage = PeerMessage & { kind: 'closing' }
 
@@ -55,9 +55,9 @@ function signWithContent(closing: EpochClose, cover: CloseContent, signer: Signe
 /** Adds a certified slot that does not exist to the content of a CLOSE. */
 function withNonexistentCertificate(
   { certified, locks }: CloseContent,
-  chance: Chance,
+  chance: RandomStream,
 ): CloseContent {
-  const slot = sha256(uint32Bytes(chance.below(1_000_000)))
+  const slot = sha256(uint32BigEndianBytes(chance.below(1_000_000)))
   const phantom = { slot, id: sha256(slot) }
   const all = [...certified, phantom].sort((a, b) => compareBytes(a.slot, b.slot))
   return { certified: all, locks }

@@ -6,9 +6,9 @@ import type { MessageOf, PeerMessage } from '../../cluster/messages.js'
 import type { NodeId } from '../../cluster/ports.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { provenVotesOf, type Vote, type VoteProof } from '../../proto/decisions/votes.js'
-import { verified } from '../../proto/signatures/signatures.js'
+import { markAsVerified } from '../../proto/signatures/signatures.js'
 import type { LiarContext } from './liar-context.js'
-import { voteAs } from './liar-votes.js'
+import { signVoteAs } from './liar-votes.js'
 
 export interface LyingGatherer {
   /**
@@ -57,7 +57,7 @@ export function createLyingGatherer(liar: LiarContext): LyingGatherer {
   }
 
   /** Sends two conflicting votes for the same round and phase to the gatherer, where no other member sees them. */
-  function interceptVotes(message: MessageOf<'batch'>, to: NodeId): boolean {
+  function equivocateToGatherer(message: MessageOf<'batch'>, to: NodeId): boolean {
     if (!has('two-votes-for-one') || chance.happens(0.4)) return false
     lied('two-votes-for-one')
     const others = message.batch.votes.flatMap((vote) => {
@@ -71,13 +71,13 @@ export function createLyingGatherer(liar: LiarContext): LyingGatherer {
   return {
     tell(message, to) {
       if (message.kind === 'claim') return interceptClaim(message, to)
-      if (message.kind === 'batch') return interceptVotes(message, to)
+      if (message.kind === 'batch') return equivocateToGatherer(message, to)
       return message.kind === 'polka' && interceptPolka(message, to)
     },
     hear(message) {
       if (message.kind !== 'batch' || divided.size === 0) return true
       const { votes } = message.batch
-      for (const { vote, proof } of provenVotesOf(verified(message.batch))) {
+      for (const { vote, proof } of provenVotesOf(markAsVerified(message.batch))) {
         if (divided.has(bytesToHex(vote.slot))) quorums.add(vote, proof)
       }
       // Hide votes for other values from the liar's driver, which would broadcast the rival claim.
@@ -119,20 +119,20 @@ class CollectedVotes {
     proofs.set(proof.member, proof)
     if (!isNew || proofs.size < quorum) return
     const all = [...proofs.values()].sort((a, b) => a.member - b.member).slice(0, quorum)
-    this.#sendQuorum(vote, vote.value, all)
+    this.#sendQuorumToRandomHalf(vote, vote.value, all)
   }
 
   #votesOfAllLiars(vote: Vote): Map<number, VoteProof> {
     const { stage: world } = this.#liar
     const proofs = world.nodes.flatMap((node) => {
-      const batch = node.liar ? voteAs(world, node, vote) : undefined
-      return batch === undefined ? [] : provenVotesOf(verified(batch)).map(({ proof }) => proof)
+      const batch = node.liar ? signVoteAs(world, node, vote) : undefined
+      return batch === undefined ? [] : provenVotesOf(markAsVerified(batch)).map(({ proof }) => proof)
     })
     return new Map(proofs.map((proof) => [proof.member, proof]))
   }
 
   /** Sends a polka or certificate to a random half of the other nodes, regardless of how they have voted. */
-  #sendQuorum({ slot, epoch, round, phase }: Vote, value: Uint8Array, proofs: VoteProof[]): void {
+  #sendQuorumToRandomHalf({ slot, epoch, round, phase }: Vote, value: Uint8Array, proofs: VoteProof[]): void {
     const liar = this.#liar
     if (phase === 'prevote') {
       const polka = { kind: 'polka', slot, value, epoch, round, prevotes: proofs } as const

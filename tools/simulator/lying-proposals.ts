@@ -1,6 +1,6 @@
 /** A liar's proposals: two for the same round, or always against the value that the others vote for. */
 import type { PeerMessage } from '../../cluster/messages.js'
-import { proposerOf } from '../../cluster/rules/proposer.js'
+import { proposerIndexOf } from '../../cluster/rules/proposer.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { signProposal } from '../../proto/decisions/proposal.js'
 import type { Vote } from '../../proto/decisions/votes.js'
@@ -45,7 +45,7 @@ export function proposeAgainstVote(liar: LiarContext, vote: Vote, proposed: Set<
   const signer = liar.self?.keys.signer(epoch)
   if (targetRound < 1 || member === undefined || signer === undefined) return
   const key = `${bytesToHex(slot)} ${epoch} ${targetRound}`
-  if (proposed.has(key) || proposerOf(slot, targetRound, members) !== member) return
+  if (proposed.has(key) || proposerIndexOf(slot, targetRound, members) !== member) return
   const value = liar.otherValue(vote)
   if (value === undefined) return
   proposed.add(key)

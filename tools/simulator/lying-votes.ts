@@ -44,7 +44,7 @@ function sendConflictingVotes(
 }
 
 /** Votes for whatever another member has voted for, and sends that vote to that member or to half of the nodes. */
-export function echoVote(liar: LiarContext, vote: Vote, from: NodeId): void {
+export function voteForSameValue(liar: LiarContext, vote: Vote, from: NodeId): void {
   const { chance } = liar
   if (liar.self === undefined || vote.value === undefined || !chance.happens(0.5)) return
   const phases = chance.happens(0.5) ? (['prevote', 'precommit'] as const) : ([vote.phase] as const)

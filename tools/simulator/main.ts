@@ -6,14 +6,14 @@ import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import { plantedFaults } from '../../cluster/rules/planted-faults.js'
 import { families, makeScenario, type ScenarioOptions } from './make-scenario.js'
-import { playPoll } from './polls/play-poll.js'
+import { runPollScenario } from './polls/play-poll.js'
 import { isPollFault, pollFaults } from './polls/poll-faults.js'
 import { makePollScenario } from './polls/poll-scenario.js'
-import { runPolls, shrinkPoll } from './polls/run-polls.js'
-import { measureGrowth } from './registration-cost.js'
+import { runPolls, shrinkFailingPollScenario } from './polls/run-polls.js'
+import { measureRegistrationCost } from './registration-cost.js'
 import { runSeeds } from './run-seeds.js'
-import { shrink } from './shrink.js'
-import { createSummary, type Summary } from './summary.js'
+import { shrinkFailingScenario } from './shrink.js'
+import { createSummary, type VerdictStatistics } from './summary.js'
 import { playScenario } from './world.js'
 
 const progressMs = 5_000
@@ -65,11 +65,11 @@ let progressPrintedAt = startedAt
 /** Whether only polls are simulated. They have their own worlds and rules. */
 const isPollsOnly = family === 'polls' || isPollFault(plant)
 const isEveryFamily = family === undefined && plant === undefined
-if (options.growth) printGrowth()
+if (options.growth) printCostByFederationSize()
 else {
   const isKept = [
-    isPollsOnly || (await simulateNames()),
-    !(isPollsOnly || isEveryFamily) || simulatePolls(),
+    isPollsOnly || (await checkNameWorldsPass()),
+    !(isPollsOnly || isEveryFamily) || checkPollWorldsPass(),
   ]
   process.exitCode = isKept.every(Boolean) ? 0 : 1
 }
@@ -78,10 +78,10 @@ else {
  * Prints the cost of a registration for several federation sizes, summed over all members and excluding the network
  * stack.
  */
-function printGrowth(): void {
+function printCostByFederationSize(): void {
   console.log('members  messages  bytes    processor ms')
   for (const count of [4, 16, 31]) {
-    const growth = measureGrowth({ members: count, registrations: 10 })
+    const growth = measureRegistrationCost({ members: count, registrations: 10 })
     const { messages, bytes, processorMs } = growth
     const row = [
       String(count).padEnd(8),
@@ -97,7 +97,7 @@ function printGrowth(): void {
  * Simulates the worlds in which members decide names.
  * @returns whether all promises were kept
  */
-async function simulateNames(): Promise<boolean> {
+async function checkNameWorldsPass(): Promise<boolean> {
   const scenarioOptions: ScenarioOptions = {
     members,
     family: family === 'polls' || family === 'names' ? undefined : family,
@@ -123,7 +123,7 @@ async function simulateNames(): Promise<boolean> {
   if (trace) {
     const scenario = makeScenario(first?.seed ?? from, scenarioOptions)
     const tracedScenario = first?.broken
-      ? shrink(scenario, first.broken.promise, planted)
+      ? shrinkFailingScenario(scenario, first.broken.promise, planted)
       : scenario
     printScenario(tracedScenario, first)
     playScenario(tracedScenario, { planted, trace: (line) => console.log(line) })
@@ -135,7 +135,7 @@ async function simulateNames(): Promise<boolean> {
  * Simulates the worlds of polls.
  * @returns whether all promises were kept
  */
-function simulatePolls(): boolean {
+function checkPollWorldsPass(): boolean {
   const planted = isPollFault(plant) ? plant : undefined
   const { failures, lines } = runPolls(from, seeds, { members, planted })
   for (const line of lines) console.log(line)
@@ -144,14 +144,14 @@ function simulatePolls(): boolean {
   }
   const [first] = failures
   if (trace && (isPollsOnly || first !== undefined)) {
-    const tracedScenario = first ? shrinkPoll(first, planted) : makePollScenario(from, members)
+    const tracedScenario = first ? shrinkFailingPollScenario(first, planted) : makePollScenario(from, members)
     printScenario(tracedScenario, first)
-    playPoll(tracedScenario, { planted, trace: (line) => console.log(line) })
+    runPollScenario(tracedScenario, { planted, trace: (line) => console.log(line) })
   }
   return failures.length === 0
 }
 
-function printProgress({ worlds, failures }: Summary): void {
+function printProgress({ worlds, failures }: VerdictStatistics): void {
   if (performance.now() - progressPrintedAt < progressMs) return
   progressPrintedAt = performance.now()
   const rate = (worlds / (progressPrintedAt - startedAt)) * 1_000
@@ -160,14 +160,14 @@ function printProgress({ worlds, failures }: Summary): void {
   )
 }
 
-interface Failure {
+interface FailedSeed {
   readonly seed: number
   readonly family: string
   readonly members: number
   readonly broken: { readonly promise: string; readonly sentence: string } | undefined
 }
 
-function printFailure({ seed, family: failed, members: count, broken }: Failure): void {
+function printFailure({ seed, family: failed, members: count, broken }: FailedSeed): void {
   const options = [
     `--seeds 1 --from ${seed}`,
     ...(members === undefined ? [] : [`--members ${members}`]),

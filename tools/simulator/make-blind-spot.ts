@@ -2,7 +2,7 @@
  * Generates "blind spots": patterns of message loss that break agreement if a rule is missing. Either precommits are
  * lost, so that members lock without deciding, or some members miss the others' decisions until the epoch is over.
  */
-import type { Chance } from './random-streams.js'
+import type { RandomStream } from './random-streams.js'
 import type { ScenarioEvent } from './scenario.js'
 import type { DroppedKind } from './targeted-drops.js'
 
@@ -30,7 +30,7 @@ const allNameKinds: readonly DroppedKind[] = [
  * @param changeMs The time at which a membership change is submitted, or undefined if there is none.
  */
 export function makeBlindSpot(
-  chance: Chance,
+  chance: RandomStream,
   members: number,
   nodeCount: number,
   changeMs: number | undefined,
@@ -77,7 +77,7 @@ export function makeBlindSpot(
   return { acts, sides: [informed, uninformed], claimsUntilMs, untilMs: forMs, rivalsLater: false }
 }
 
-function lookUpsAround(chance: Chance, changeMs: number): ScenarioEvent[] {
+function lookUpsAround(chance: RandomStream, changeMs: number): ScenarioEvent[] {
   return Array.from({ length: 1 + chance.below(8) }, () => ({
     kind: 'look-up' as const,
     name: 'ann',

@@ -2,7 +2,7 @@
  * Generates membership changes that happen during other activity. They cover docs/protocol/epochs.md, and the cases
  * that broke earlier drafts of the protocol.
  */
-import type { Chance } from './random-streams.js'
+import type { RandomStream } from './random-streams.js'
 import type { Change, ChangePlan, ScenarioEvent } from './scenario.js'
 
 export interface MembershipPlan {
@@ -65,8 +65,8 @@ const changeTemplates: readonly ChangeTemplate[] = [
 ]
 
 /** Plans a scenario's membership changes. Returns undefined unless the scenario is about them (`wanted`). */
-export function planChanges(
-  chance: Chance,
+export function planMembershipChanges(
+  chance: RandomStream,
   wanted: boolean,
   members: number | undefined,
 ): MembershipPlan | undefined {
@@ -96,7 +96,7 @@ export function planChanges(
     untilMs,
     firstMs,
     keepsHonest: isHonest ? Array.from({ length: template.members }, (_, i) => i) : [0, 1],
-    acts: absenceEvents(chance, template, firstMs, untilMs),
+    acts: planOneNodeAbsence(chance, template, firstMs, untilMs),
   }
 }
 
@@ -108,8 +108,8 @@ function unchangedMembersTemplate(members: number): ChangeTemplate {
  * Makes one node miss what the others do: it is down through all epochs, or partitioned off around a change, or
  * neither.
  */
-function absenceEvents(
-  chance: Chance,
+function planOneNodeAbsence(
+  chance: RandomStream,
   template: ChangeTemplate,
   firstMs: number,
   untilMs: number,

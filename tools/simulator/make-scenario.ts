@@ -1,9 +1,9 @@
 /** Generates a scenario from a seed: the nodes, the requests of owners and operators, and the faults. */
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
 import { type BlindSpot, makeBlindSpot } from './make-blind-spot.js'
-import { planChanges } from './make-changes.js'
+import { planMembershipChanges } from './make-changes.js'
 import type { LinkQuality } from './network.js'
-import { type Chance, createRandomStream } from './random-streams.js'
+import { type RandomStream, createRandomStream } from './random-streams.js'
 import {
   type ChangePlan,
   gatheringLies,
@@ -43,8 +43,8 @@ const names = ['ann', 'bert', 'carla'] as const
 
 export function makeScenario(seed: number, options: ScenarioOptions = {}): Scenario {
   const chance = createRandomStream(seed, 'scenario')
-  const family = options.family ?? pickFamily(chance)
-  const plan = planChanges(chance, family === 'change', options.members)
+  const family = options.family ?? pickScenarioFamily(chance)
+  const plan = planMembershipChanges(chance, family === 'change', options.members)
   const isGathering = family === 'gathering'
   const members = plan?.members ?? options.members ?? chance.pick(isGathering ? largeSizes : sizes)
   const nodeCount = plan?.nodes ?? (family === 'restore' ? members + 1 : members)
@@ -68,14 +68,14 @@ export function makeScenario(seed: number, options: ScenarioOptions = {}): Scena
     liars,
     blind,
   }
-  const restored = family === 'restore' ? planRestore(parameters) : undefined
+  const restored = family === 'restore' ? planRestoreFromBackup(parameters) : undefined
   const reclaimChance = createRandomStream(seed, 'regrets')
   const nodes = nodePlans(parameters, createRandomStream(seed, 'versions'))
-  const quality = linkQuality(calm || quiet, chance)
+  const quality = randomLinkQuality(calm || quiet, chance)
   // The quarantine must be even, because the encoding of a policy gives odd values another meaning
   // (proto/members/policy.ts).
   const quarantineMs = 2 * Math.floor(chance.between(300, 900) / 2)
-  const owners = ownerPlans(parameters).map((plan) => withReclaim(plan, reclaimChance))
+  const owners = ownerPlans(parameters).map((plan) => maybeReclaimAfterRetiring(plan, reclaimChance))
   const invited = createRandomStream(seed, 'invitations')
   const invitations = invitationPlan(invited, owners)
   const changes = plan?.changes ?? restored?.changes ?? []
@@ -96,13 +96,13 @@ export function makeScenario(seed: number, options: ScenarioOptions = {}): Scena
       ...(blind?.acts ?? []),
       ...(restored?.acts ?? []),
       ...planLookUps(parameters),
-      ...(invitations === undefined ? [] : lostVouchers(invited, parameters)),
+      ...(invitations === undefined ? [] : planVoucherDrops(invited, parameters)),
     ],
   }
 }
 
 interface ScenarioParameters {
-  readonly chance: Chance
+  readonly chance: RandomStream
   readonly family: Family
   readonly members: number
   readonly nodeCount: number
@@ -113,7 +113,7 @@ interface ScenarioParameters {
   readonly blind: BlindSpot | undefined
 }
 
-function pickFamily(chance: Chance): Family {
+function pickScenarioFamily(chance: RandomStream): Family {
   const draw = chance.below(100)
   if (draw < 36) return 'contest'
   if (draw < 48) return 'life'
@@ -127,7 +127,7 @@ function pickFamily(chance: Chance): Family {
  * in worlds outside the fault assumption.
  */
 function chooseLiars(
-  chance: Chance,
+  chance: RandomStream,
   family: Family,
   members: number,
   keepsHonest: readonly number[],
@@ -168,7 +168,7 @@ const contrarianLies: readonly Lie[] = [
 /** Gives most liars additional lies about gathered votes. */
 function withGatheringLies(
   liars: ReadonlyMap<number, readonly Lie[]>,
-  chance: Chance,
+  chance: RandomStream,
 ): ReadonlyMap<number, readonly Lie[]> {
   return new Map(
     [...liars].map(([index, others]) => {
@@ -179,13 +179,13 @@ function withGatheringLies(
 }
 
 /** Makes most owners who retire a name claim it again. */
-function withReclaim(plan: OwnerPlan, chance: Chance): OwnerPlan {
+function maybeReclaimAfterRetiring(plan: OwnerPlan, chance: RandomStream): OwnerPlan {
   if (plan.steps.at(-1) !== 'retire' || chance.happens(0.3)) return plan
   return { ...plan, steps: [...plan.steps, 'claim', 'update'] }
 }
 
 /** Makes names require an invitation in about a third of all worlds, from the start or from a policy change on. */
-function invitationPlan(chance: Chance, owners: readonly OwnerPlan[]): InvitationPlan | undefined {
+function invitationPlan(chance: RandomStream, owners: readonly OwnerPlan[]): InvitationPlan | undefined {
   if (!chance.happens(0.35)) return undefined
   return {
     isFromStart: chance.happens(0.8),
@@ -195,8 +195,8 @@ function invitationPlan(chance: Chance, owners: readonly OwnerPlan[]): Invitatio
 }
 
 /** Drops vouchers on their way to some or all nodes, so that claims arrive without them. */
-function lostVouchers(
-  chance: Chance,
+function planVoucherDrops(
+  chance: RandomStream,
   { nodeCount, stormMs, calm }: ScenarioParameters,
 ): ScenarioEvent[] {
   if (calm || chance.happens(0.5)) return []
@@ -209,7 +209,7 @@ function lostVouchers(
 /** In some worlds, replaces the changes that keep the same members with ones that switch invitations on or off. */
 function withInvitationToggles(
   changes: readonly ChangePlan[],
-  chance: Chance,
+  chance: RandomStream,
 ): readonly ChangePlan[] {
   const togglesInvitations = chance.happens(0.4)
   return changes.map((plan) => {
@@ -231,7 +231,7 @@ function withCurrentVersion(plan: NodePlan): NodePlan {
  */
 function nodePlans(
   { chance, nodeCount, liars, calm }: ScenarioParameters,
-  versions: Chance,
+  versions: RandomStream,
 ): NodePlan[] {
   const isMixed = versions.happens(0.35)
   return Array.from({ length: nodeCount }, (_, index) => ({
@@ -243,7 +243,7 @@ function nodePlans(
   }))
 }
 
-function linkQuality(calm: boolean, chance: Chance): LinkQuality {
+function randomLinkQuality(calm: boolean, chance: RandomStream): LinkQuality {
   const delayMinMs = chance.between(1, 15)
   const delayMeanMs = chance.between(3, 25)
   if (calm) return { delayMinMs, delayMeanMs, loss: 0, repetition: 0 }
@@ -261,7 +261,7 @@ function ownerPlans(parameters: ScenarioParameters): OwnerPlan[] {
   return names.slice(0, nameCount).flatMap((name) => planOwnersOfName(parameters, name))
 }
 
-function rivalCount({ chance, family, blind }: ScenarioParameters): number {
+function pickRivalOwnerCount({ chance, family, blind }: ScenarioParameters): number {
   if (family === 'calm-contest') return 3
   if (family === 'gathering') return 1 + chance.below(2)
   return blind === undefined ? 1 + chance.below(3) : 2 + chance.below(2)
@@ -272,7 +272,7 @@ function rivalCount({ chance, family, blind }: ScenarioParameters): number {
  */
 function planOwnersOfName(parameters: ScenarioParameters, name: string): OwnerPlan[] {
   const { chance, family, stormMs, nodeCount, blind } = parameters
-  const rivals = rivalCount(parameters)
+  const rivals = pickRivalOwnerCount(parameters)
   const startMs = chance.between(20, blind?.claimsUntilMs ?? stormMs * 0.7)
   /** The sides of the blind spot, over which the rivals spread their claims. */
   const sides = blind?.sides ?? []
@@ -315,7 +315,7 @@ function planOwnersOfName(parameters: ScenarioParameters, name: string): OwnerPl
   return owners
 }
 
-function pickOwnerSteps(chance: Chance): OwnerStep[] {
+function pickOwnerSteps(chance: RandomStream): OwnerStep[] {
   const between = Array.from({ length: chance.below(3) }, () =>
     chance.pick(['update', 'rotate'] as const),
   )
@@ -345,7 +345,7 @@ function randomFaultEvents(parameters: ScenarioParameters): ScenarioEvent[] {
 }
 
 /** Plans the restore of a member from an old backup. In many worlds it then rejoins under a new key. */
-function planRestore({
+function planRestoreFromBackup({
   chance,
   members,
   stormMs,

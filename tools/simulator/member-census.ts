@@ -17,7 +17,7 @@ export function memberCountOf(set: MemberSet): number {
   return size
 }
 
-export interface Census {
+export interface MembershipAndFaultTracker {
   /** All manifests that have been decided. */
   readonly chain: ManifestChain
   readonly newest: Manifest
@@ -40,17 +40,17 @@ export interface Census {
 }
 
 /** @param onSuspect Called with an epoch whose set of suspects may have grown. */
-export function createCensus(
+export function createMembershipTracker(
   genesis: CertifiedManifest,
   onSuspect: (epoch: number) => void,
-): Census {
+): MembershipAndFaultTracker {
   const chain: [CertifiedManifest, ...CertifiedManifest[]] = [genesis]
   const distrusted = new Map<Hex, number>()
   const stolen = new Map<number, MemberSet>()
-  const indexes = [indexesOf(genesis.manifest)]
+  const indexes = [memberIndexesByNodeKey(genesis.manifest)]
   let outside: string | undefined
 
-  function faulty(epoch: number): MemberSet {
+  function faultyMembersInEpoch(epoch: number): MemberSet {
     let set = 0
     for (const [node, member] of indexes[epoch] ?? []) {
       if (epoch >= (distrusted.get(node) ?? Number.POSITIVE_INFINITY)) set |= 1 << member
@@ -60,7 +60,7 @@ export function createCensus(
 
   function checkFaultAssumption(epoch: number): void {
     const members = chain[epoch]?.manifest.members.length ?? 0
-    const count = memberCountOf(faulty(epoch))
+    const count = memberCountOf(faultyMembersInEpoch(epoch))
     const tolerated = faultsTolerated(members)
     if (count <= tolerated) return
     outside ??= `${count} of ${members} members of epoch ${epoch} are faulty, ${tolerated} may be`
@@ -77,7 +77,7 @@ export function createCensus(
       const known = chain[epoch]
       if (known !== undefined) return bytesToHex(known.manifest.id) === bytesToHex(id)
       chain[epoch] = next
-      indexes[epoch] = indexesOf(next.manifest)
+      indexes[epoch] = memberIndexesByNodeKey(next.manifest)
       checkFaultAssumption(epoch)
       return true
     },
@@ -94,13 +94,13 @@ export function createCensus(
       stolen.set(epoch, (stolen.get(epoch) ?? 0) | (1 << member))
       onSuspect(epoch)
     },
-    suspects: (epoch) => faulty(epoch) | (stolen.get(epoch) ?? 0),
+    suspects: (epoch) => faultyMembersInEpoch(epoch) | (stolen.get(epoch) ?? 0),
     get outside() {
       return outside
     },
   }
 }
 
-function indexesOf({ members }: Manifest): ReadonlyMap<Hex, number> {
+function memberIndexesByNodeKey({ members }: Manifest): ReadonlyMap<Hex, number> {
   return new Map(members.map(({ nodeKey }, index) => [bytesToHex(nodeKey), index]))
 }

@@ -6,9 +6,9 @@ import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import { createDisk, type Disk } from './disk.js'
+import { createDisk, type SimulatedDisk } from './disk.js'
 import { keyOfNode, nameOfNode, worldStartMs } from './node-identity.js'
-import type { Chance } from './random-streams.js'
+import type { RandomStream } from './random-streams.js'
 import type { NodePlan } from './scenario.js'
 import { simulatedSignatures } from './signatures.js'
 import { createVotingKeyRing, type VotingKeyRing } from './voting-keys.js'
@@ -44,13 +44,13 @@ export function createMemberNode(deps: MemberNodeDeps): MemberNode {
 class SimulatedNode implements MemberNode {
   readonly #deps: MemberNodeDeps
   /** The random streams for the duration of disk syncs and of the turns during an epoch change. */
-  readonly #diskChance: Chance
-  readonly #turnChance: Chance
+  readonly #diskChance: RandomStream
+  readonly #turnChance: RandomStream
   readonly index: number
   readonly id: NodeId
   readonly key: Signer
   readonly keys: VotingKeyRing
-  readonly disk: Disk
+  readonly disk: SimulatedDisk
   readonly liar: boolean
   restored = false
   slowDisk = false
@@ -109,8 +109,8 @@ class SimulatedNode implements MemberNode {
     world.trace(() => `${name} starts`)
     this.#driver = createDriver({
       store: this.disk,
-      overlay: this.#overlayOf(this.#incarnation),
-      timers: this.#timersOf(this.#incarnation),
+      overlay: this.#overlayForIncarnation(this.#incarnation),
+      timers: this.#timersForIncarnation(this.#incarnation),
       keys: this.keys,
       signatures: simulatedSignatures,
       nodeKey: this.key.publicKey,
@@ -134,7 +134,7 @@ class SimulatedNode implements MemberNode {
     this.disk.crash(kept)
   }
 
-  #timersOf(incarnation: number): Timers {
+  #timersForIncarnation(incarnation: number): Timers {
     const { plan, settings, stage: world } = this.#deps
     const { time } = world
     const ifStillRunning = (run: () => void) => () => {
@@ -155,7 +155,7 @@ class SimulatedNode implements MemberNode {
     }
   }
 
-  #overlayOf(incarnation: number): Overlay {
+  #overlayForIncarnation(incarnation: number): Overlay {
     const { overlay, wrapOverlay, stage: world } = this.#deps
     const guardedSend = (message: PeerMessage, send: () => void) => {
       if (incarnation !== this.#incarnation) return

@@ -5,7 +5,7 @@ import { type PlantedFault, plantedFaults } from '../../cluster/rules/planted-fa
 import { pollFaults } from './polls/poll-faults.js'
 import { findPollFault } from './polls/run-polls.js'
 import { runSeeds } from './run-seeds.js'
-import { breaksPromise, isFailure, type Verdict, verdictOf } from './verdict.js'
+import { breaksProtocolPromise, failsWithinFaultAssumption, type WorldVerdict, simulateSeed } from './verdict.js'
 
 const { from, seeds, threads } = await yargs(hideBin(process.argv))
   .scriptName('simulate:mutants')
@@ -28,8 +28,8 @@ for (const planted of pollFaults) {
 process.exitCode = missed > 0 ? 1 : 0
 
 /** Returns the failure with the lowest seed. The search is not guided: it uses the same worlds as a normal run. */
-async function findDetectingWorld(planted: PlantedFault): Promise<Verdict | undefined> {
-  let lowest: Verdict | undefined
+async function findDetectingWorld(planted: PlantedFault): Promise<WorldVerdict | undefined> {
+  let lowest: WorldVerdict | undefined
   await runSeeds({
     from,
     seeds,
@@ -37,10 +37,10 @@ async function findDetectingWorld(planted: PlantedFault): Promise<Verdict | unde
     planted,
     wish: {},
     onVerdicts(verdicts) {
-      for (const one of verdicts.filter(breaksPromise)) {
+      for (const one of verdicts.filter(breaksProtocolPromise)) {
         if (lowest !== undefined && one.seed > lowest.seed) continue
         // A world that also fails without the planted fault has not detected it.
-        if (!isFailure(verdictOf(one.seed, {}))) lowest = one
+        if (!failsWithinFaultAssumption(simulateSeed(one.seed, {}))) lowest = one
       }
       return lowest === undefined
     },
@@ -48,12 +48,12 @@ async function findDetectingWorld(planted: PlantedFault): Promise<Verdict | unde
   return lowest
 }
 
-interface Found {
+interface SeedThatCaughtMutant {
   readonly seed: number
   readonly broken: { readonly promise: string; readonly sentence: string } | undefined
 }
 
-function printResult(planted: string, found: Found | undefined): void {
+function printResult(planted: string, found: SeedThatCaughtMutant | undefined): void {
   if (found?.broken === undefined) {
     missed += 1
     console.log(`${planted.padEnd(26)} none   ${seeds}`)

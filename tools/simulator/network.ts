@@ -2,8 +2,8 @@
  * The simulated links between nodes. They delay, lose, duplicate and reorder messages, and can be cut in one direction.
  */
 import type { PeerMessage } from '../../cluster/messages.js'
-import type { Chance } from './random-streams.js'
-import type { Tally } from './tally.js'
+import type { RandomStream } from './random-streams.js'
+import type { WorldEventCounters } from './tally.js'
 import { type DroppedKind, withoutDropped } from './targeted-drops.js'
 import type { VirtualTime } from './virtual-time.js'
 
@@ -17,8 +17,8 @@ export interface LinkQuality {
 
 export interface NetworkDeps {
   readonly time: VirtualTime
-  readonly chance: Chance
-  readonly tally: Tally
+  readonly chance: RandomStream
+  readonly tally: WorldEventCounters
   readonly nodes: number
   /** Whether a node is running. */
   readonly isUp: (node: number) => boolean
@@ -40,10 +40,10 @@ interface ActiveDrop {
   readonly share: number
 }
 
-export interface Network {
+export interface SimulatedNetwork {
   quality: LinkQuality
   send(from: number, to: number, message: PeerMessage): void
-  reaches(from: number, to: number): boolean
+  canReach(from: number, to: number): boolean
   /**
    * Cuts a link in one direction.
    * @returns a function that restores it
@@ -57,23 +57,23 @@ export interface Network {
   healAll(): void
 }
 
-export function createNetwork(deps: NetworkDeps, quality: LinkQuality): Network {
+export function createNetwork(deps: NetworkDeps, quality: LinkQuality): SimulatedNetwork {
   const { time, chance, tally, nodes } = deps
   /** The number of active cuts on each link. */
   const cuts = new Uint8Array(nodes * nodes)
   const drops = new Set<ActiveDrop>()
-  const network: Network = { quality, send, reaches, cut, drop, healAll }
+  const network: SimulatedNetwork = { quality, send, canReach, cut: cutLinkOneWay, drop: addDropRule, healAll }
 
   function healAll(): void {
     cuts.fill(0)
     drops.clear()
   }
 
-  function reaches(from: number, to: number): boolean {
+  function canReach(from: number, to: number): boolean {
     return cuts[from * nodes + to] === 0 && deps.isUp(to)
   }
 
-  function drop({ what, from, to, share }: DropRule): () => void {
+  function addDropRule({ what, from, to, share }: DropRule): () => void {
     const one = { what: new Set(what), from: new Set(from), to: new Set(to), share }
     drops.add(one)
     return () => drops.delete(one)
@@ -103,11 +103,11 @@ export function createNetwork(deps: NetworkDeps, quality: LinkQuality): Network 
   function deliverAfterDelay(from: number, to: number, message: PeerMessage): void {
     const { delayMinMs, delayMeanMs } = network.quality
     time.after(delayMinMs + chance.exponential(delayMeanMs), () => {
-      if (reaches(from, to)) deps.deliver(from, to, message)
+      if (canReach(from, to)) deps.deliver(from, to, message)
     })
   }
 
-  function cut(from: number, to: number): () => void {
+  function cutLinkOneWay(from: number, to: number): () => void {
     const link = from * nodes + to
     cuts[link] = (cuts[link] ?? 0) + 1
     return () => {

@@ -1,6 +1,6 @@
 /** The names and keys of a world's nodes, and its start time. */
 import type { Signer } from '../../proto/signatures/signatures.js'
-import { nodeSigner } from './signatures.js'
+import { fakeEd25519Signer } from './signatures.js'
 
 /** The Unix time at which every world begins, on 21 November 2026. Members' clocks are offset from it. */
 export const worldStartMs = 1_795_228_759_123
@@ -10,5 +10,5 @@ export function nameOfNode(index: number): string {
 }
 
 export function keyOfNode(index: number): Signer {
-  return nodeSigner(nameOfNode(index))
+  return fakeEd25519Signer(nameOfNode(index))
 }

@@ -3,38 +3,38 @@
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import {
   type ApprovedManifest,
-  approve,
+  signManifestApproval,
   decodeManifest,
   encodeManifest,
   type Manifest,
   type Member,
 } from '../../proto/members/manifest.js'
-import type { Policy } from '../../proto/members/policy.js'
+import type { FederationPolicy } from '../../proto/members/policy.js'
 import { defaultNameGrammar } from '../../proto/names/names.js'
 import type { Change, ChangePlan } from './scenario.js'
 import type { MemberNode } from './world-context.js'
-import { type Actor, randomStreamOf, submitClaim, type WorldContext } from './world-context.js'
+import { type AwaitedActor, randomStreamOf, submitClaim, type WorldContext } from './world-context.js'
 
 const retryMs = 900
 const changeGapMinMs = 150
 /** A stricter grammar. Worlds claim three-character names while a policy change puts it into force. */
 const narrowGrammar = { ...defaultNameGrammar, lengthMin: 4 }
 
-export function startOperators(world: WorldContext): Actor {
+export function startOperators(world: WorldContext): AwaitedActor {
   const { scenario, promises, time } = world
   const chance = randomStreamOf(world, 'operators')
   let next = 0
   let sinceMs: number | undefined
 
-  function begin(): void {
+  function submitCurrentPlannedChange(): void {
     const plan = scenario.changes[next]
     if (plan === undefined) return
     const base = promises.census.newest
     const claims = [plan.change, ...(plan.rival ? [plan.rival] : [])]
-      .map((change) => manifestFor(world, base, change, plan))
+      .map((change) => approvedManifestForChange(world, base, change, plan))
       .filter((one) => one !== undefined)
     if (claims.length === 0) {
-      advance()
+      advanceToNextChange()
       return
     }
     sinceMs = time.nowMs
@@ -48,7 +48,7 @@ export function startOperators(world: WorldContext): Actor {
   function submitUntilDecided(claims: readonly ApprovedManifest[], epoch: number): void {
     if (promises.census.newest.epoch >= epoch) {
       sinceMs = undefined
-      advance()
+      advanceToNextChange()
       return
     }
     for (const claim of claims) {
@@ -58,17 +58,17 @@ export function startOperators(world: WorldContext): Actor {
     time.after(retryMs, () => submitUntilDecided(claims, epoch))
   }
 
-  function advance(): void {
+  function advanceToNextChange(): void {
     next += 1
-    schedule()
+    schedulePendingChange()
   }
 
-  function schedule(): void {
+  function schedulePendingChange(): void {
     const plan = scenario.changes[next]
-    if (plan !== undefined) time.after(Math.max(changeGapMinMs, plan.atMs - time.nowMs), begin)
+    if (plan !== undefined) time.after(Math.max(changeGapMinMs, plan.atMs - time.nowMs), submitCurrentPlannedChange)
   }
 
-  schedule()
+  schedulePendingChange()
   return {
     get finished() {
       return next >= scenario.changes.length
@@ -83,14 +83,14 @@ export function startOperators(world: WorldContext): Actor {
 }
 
 /** Returns the next manifest with the approvals of q operators, or undefined if the change no longer applies. */
-function manifestFor(
+function approvedManifestForChange(
   world: WorldContext,
   base: Manifest,
   change: Change,
   plan: ChangePlan,
 ): ApprovedManifest | undefined {
   const { nodes, federationId } = world
-  const listed = changedMembers(world, base, change)
+  const listed = membersAfterChange(world, base, change)
   if (listed === undefined || listed.length === 0) return undefined
   const epoch = base.epoch + 1
   const members: Member[] = listed.map((node) => ({
@@ -98,16 +98,16 @@ function manifestFor(
     votingKey: node.index === plan.keyless ? undefined : node.keys.announce(epoch),
     multiaddrs: [],
   }))
-  const policy = changedPolicy(base.policy, change)
+  const policy = policyAfterChange(base.policy, change)
   const bytes = encodeManifest({ federationId, epoch, previous: base.id, members, policy })
   const approvals = base.members.flatMap(({ nodeKey }, member) => {
     const node = nodes.find(({ id }) => id === bytesToHex(nodeKey))
-    return node === undefined ? [] : [approve(federationId, bytes, member, node.key)]
+    return node === undefined ? [] : [signManifestApproval(federationId, bytes, member, node.key)]
   })
   return { manifest: decodeManifest(bytes), approvals: approvals.slice(-base.quorum) }
 }
 
-function changedMembers(
+function membersAfterChange(
   { nodes, promises }: WorldContext,
   base: Manifest,
   change: Change,
@@ -129,7 +129,7 @@ function changedMembers(
   return newcomer === undefined ? staying : [...staying, newcomer]
 }
 
-function changedPolicy(policy: Policy, change: Change): Policy {
+function policyAfterChange(policy: FederationPolicy, change: Change): FederationPolicy {
   switch (change.kind) {
     case 'grammar':
       return {

@@ -8,12 +8,12 @@ import { asciiBytes, bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import type { RefusalCode } from '../../proto/errors.js'
 import type { Voucher } from '../../proto/members/voucher.js'
 import type { Claim } from '../../proto/names/claim.js'
-import { nameSlot, type Registration, signRegistration } from '../../proto/names/registration.js'
+import { nameSlotId, type Registration, signRegistration } from '../../proto/names/registration.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import type { Chance } from './random-streams.js'
+import type { RandomStream } from './random-streams.js'
 import type { OwnerPlan, OwnerStep } from './scenario.js'
-import { ownerSigner } from './signatures.js'
-import { type Actor, randomStreamOf, submitClaim, type WorldContext } from './world-context.js'
+import { fakeP256Signer } from './signatures.js'
+import { type AwaitedActor, randomStreamOf, submitClaim, type WorldContext } from './world-context.js'
 
 const issuedAtMs = 1_795_228_759_123
 /** The delay before a client retries after a temporary refusal. */
@@ -29,14 +29,14 @@ interface OwnerRequest {
   cancelRetry: () => void
 }
 
-export function startOwner(world: WorldContext, plan: OwnerPlan): Actor {
-  return new Owner(world, plan)
+export function startOwner(world: WorldContext, plan: OwnerPlan): AwaitedActor {
+  return new SimulatedNameOwner(world, plan)
 }
 
-class Owner implements Actor {
+class SimulatedNameOwner implements AwaitedActor {
   readonly #world: WorldContext
   readonly #plan: OwnerPlan
-  readonly #chance: Chance
+  readonly #chance: RandomStream
   #isDone = false
   /** The index of the next step in the owner's plan. */
   #next = 0
@@ -76,7 +76,7 @@ class Owner implements Actor {
   #voucherFor(statement: Registration): Voucher | undefined {
     const { vouching, promises, scenario } = this.#world
     const manifest = promises.census.manifest(statement.epoch)
-    const isOwn = this.#previous !== undefined && this.#isOwn(this.#previous)
+    const isOwn = this.#previous !== undefined && this.#hasOwnKey(this.#previous)
     if (scenario.invitations === undefined || manifest === undefined) return undefined
     if (statement.action !== 'claim' || isOwn) return undefined
     if (!this.#isInvited) return vouching.invalidFor(statement, manifest)
@@ -87,7 +87,7 @@ class Owner implements Actor {
 
   /** Waits until the name has been retired, then claims it. */
   #waitForRetirement(): void {
-    const retired = retirementOf(this.#world, this.#plan.name)
+    const retired = latestSeenRetirementOf(this.#world, this.#plan.name)
     if (retired === undefined) {
       this.#world.time.after(watchMs, () => this.#waitForRetirement())
       return
@@ -113,16 +113,16 @@ class Owner implements Actor {
       cancelRetry: () => {},
     }
     this.#request = request
-    this.#submit(request, node)
+    this.#submitWithRetries(request, node)
   }
 
-  #key(number: number): Signer {
-    return ownerSigner(`${this.#plan.label} key ${number}`)
+  #signerForKeyNumber(number: number): Signer {
+    return fakeP256Signer(`${this.#plan.label} key ${number}`)
   }
 
   #signRegistration(step: OwnerStep): Registration {
     const rotates = step === 'rotate'
-    const signer = this.#key(rotates ? this.#keyNumber + 1 : this.#keyNumber)
+    const signer = this.#signerForKeyNumber(rotates ? this.#keyNumber + 1 : this.#keyNumber)
     this.#statementNumber += 1
     const before = this.#previous
     const content = {
@@ -139,14 +139,14 @@ class Owner implements Actor {
       issuedAtMs,
       nonce: sha256(asciiBytes(`${this.#plan.label} ${this.#statementNumber}`)).subarray(0, 16),
     }
-    return signRegistration(content, signer, 0, rotates ? this.#key(this.#keyNumber) : undefined)
+    return signRegistration(content, signer, 0, rotates ? this.#signerForKeyNumber(this.#keyNumber) : undefined)
   }
 
   /**
    * Submits the request, and again after each timeout.
    * @param first The node to ask, or undefined for a random one.
    */
-  #submit(request: OwnerRequest, first?: number): void {
+  #submitWithRetries(request: OwnerRequest, first?: number): void {
     const [world, chance] = [this.#world, this.#chance]
     request.cancelRetry()
     request.sinceMs ??= world.time.nowMs
@@ -155,14 +155,14 @@ class Owner implements Actor {
       const onAnswer = (answer: ClaimOutcome) => this.#handleAnswer(request, answer)
       submitClaim(world, chance, node, claimOf(statement), onAnswer, this.#voucherFor(statement))
     }
-    request.cancelRetry = world.time.after(this.#plan.patienceMs, () => this.#submit(request))
+    request.cancelRetry = world.time.after(this.#plan.patienceMs, () => this.#submitWithRetries(request))
   }
 
   /** Retries after a delay. A refusal is an answer, so the owner does not count as waiting meanwhile. */
   #retryAfter(request: OwnerRequest, ms: number): void {
     request.cancelRetry()
     request.sinceMs = undefined
-    request.cancelRetry = this.#world.time.after(ms, () => this.#submit(request))
+    request.cancelRetry = this.#world.time.after(ms, () => this.#submitWithRetries(request))
   }
 
   // ---------------------------------------------------------------- answers
@@ -181,7 +181,7 @@ class Owner implements Actor {
   #onDecided(request: OwnerRequest, winner: Registration): void {
     request.cancelRetry()
     this.#request = undefined
-    if (!request.statements.some(({ id }) => equalBytes(id, winner.id)) && !this.#isOwn(winner)) {
+    if (!request.statements.some(({ id }) => equalBytes(id, winner.id)) && !this.#hasOwnKey(winner)) {
       this.#isDone = true
       return
     }
@@ -195,9 +195,9 @@ class Owner implements Actor {
    * Whether the winning registration has this owner's key. One that it signed for an earlier epoch may have won after
    * all.
    */
-  #isOwn(winner: Registration): boolean {
+  #hasOwnKey(winner: Registration): boolean {
     const number = winner.action === 'rotate' ? this.#keyNumber + 1 : this.#keyNumber
-    return equalBytes(winner.ownerKey, this.#key(number).publicKey)
+    return equalBytes(winner.ownerKey, this.#signerForKeyNumber(number).publicKey)
   }
 
   #onRefused(request: OwnerRequest, code: RefusalCode, retryAfterMs: number): void {
@@ -225,13 +225,13 @@ class Owner implements Actor {
   }
 }
 
-function retirementOf(
+function latestSeenRetirementOf(
   { promises, federationId }: WorldContext,
   name: string,
 ): Registration | undefined {
-  const sequence = promises.seenSequence(name)
+  const sequence = promises.highestSequenceSeenByClients(name)
   if (sequence === undefined) return undefined
-  const value = promises.seen.get(bytesToHex(nameSlot(federationId, name, sequence)))
+  const value = promises.seen.get(bytesToHex(nameSlotId(federationId, name, sequence)))
   const claim = value === undefined ? undefined : promises.registry.claim(value)
   if (claim?.kind !== 'registration' || claim.registration.action !== 'retire') return undefined
   return claim.registration
@@ -244,10 +244,10 @@ function claimOf(registration: Registration): Claim {
 /** Returns an unauthorized claim on another owner's name, signed only with the impostor's key. */
 export function impostorClaim(
   world: WorldContext,
-  chance: Chance,
+  chance: RandomStream,
   superseded: Registration,
 ): Claim {
-  const thief = ownerSigner(`thief ${chance.below(3)}`)
+  const thief = fakeP256Signer(`thief ${chance.below(3)}`)
   const content = {
     ...superseded,
     sequence: superseded.sequence + 1,

@@ -3,17 +3,17 @@
  * write becomes durable, or a client gets an answer. The final state is checked in `final-state.ts`.
  */
 import type { PeerMessage } from '../../cluster/messages.js'
-import type { Writes } from '../../cluster/ports.js'
+import type { TurnWrites } from '../../cluster/ports.js'
 import type { Hex, Slot } from '../../cluster/rules/slot.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { CloseContent, EpochClose } from '../../proto/decisions/epoch-close.js'
 import type { Vote } from '../../proto/decisions/votes.js'
-import { type CertifiedManifest, manifestSlot } from '../../proto/members/manifest.js'
+import { type CertifiedManifest, manifestSlotId } from '../../proto/members/manifest.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import { type AccountabilityChecker, createAccountabilityChecker } from './accountability.js'
 import { type ClaimRegistry, createClaimRegistry } from './claim-registry.js'
 import { type Decision, DecisionChecker } from './decisions.js'
-import { type Census, createCensus, memberCountOf } from './member-census.js'
+import { type MembershipAndFaultTracker, createMembershipTracker, memberCountOf } from './member-census.js'
 import { type CastVote, createVoteLedger, type VoteLedger } from './vote-ledger.js'
 import type { VoucherIssuer } from './voucher-issuer.js'
 
@@ -43,22 +43,22 @@ export interface PromiseDeps {
 }
 
 export interface PromiseChecker {
-  readonly census: Census
+  readonly census: MembershipAndFaultTracker
   readonly registry: ClaimRegistry
   /** Returns the value that can be certified for a slot, whether or not a node has assembled the certificate. */
   decided(slot: Hex): Hex | undefined
   /** All decisions by slot, each with its round. */
   readonly decisions: ReadonlyMap<Hex, Decision>
   /** Returns the highest sequence number of a name for which a client has seen a certificate. */
-  seenSequence(name: string): number | undefined
+  highestSequenceSeenByClients(name: string): number | undefined
   /** The values of the certificates that clients have seen, by slot. */
   readonly seen: ReadonlyMap<Hex, Hex>
   broken(promise: PromiseName, sentence: string): void
   /** Checks a message that an honest member sends. */
   said(member: Hex, message: PeerMessage): void
   /** Checks writes that have become durable on an honest member's disk. */
-  stored(member: Hex, writes: Writes): void
-  clientSaw(certificate: Certificate): void
+  stored(member: Hex, writes: TurnWrites): void
+  checkCertificateSeenByClient(certificate: Certificate): void
 }
 
 export function createPromiseChecker(deps: PromiseDeps): PromiseChecker {
@@ -68,7 +68,7 @@ export function createPromiseChecker(deps: PromiseDeps): PromiseChecker {
 class WorldPromiseChecker implements PromiseChecker {
   readonly #deps: PromiseDeps
   readonly registry: ClaimRegistry
-  readonly census: Census
+  readonly census: MembershipAndFaultTracker
   readonly seen = new Map<Hex, Hex>()
   readonly #sequences = new Map<string, number>()
   readonly #decisions: DecisionChecker
@@ -91,10 +91,10 @@ class WorldPromiseChecker implements PromiseChecker {
       onBroken: (promise, sentence) => this.broken(promise, sentence),
       onDecided,
     })
-    const census = createCensus(genesis, (epoch) => this.#ledger.recount(epoch))
+    const census = createMembershipTracker(genesis, (epoch) => this.#ledger.recount(epoch))
     this.#ledger = createVoteLedger({
       census,
-      onCertifiable: (...certifiable) => decisions.onCertifiable(...certifiable),
+      onCertifiable: (...certifiable) => decisions.recordAndCheckDecision(...certifiable),
       onTwoVotes: (vote, earlier) =>
         this.broken('accountability', describeDoubleVote(vote, earlier)),
       onLostEpoch: (epoch) => decisions.onLostEpoch(epoch),
@@ -121,7 +121,7 @@ class WorldPromiseChecker implements PromiseChecker {
     return this.#decisions.valueOf(slot)
   }
 
-  seenSequence(name: string): number | undefined {
+  highestSequenceSeenByClients(name: string): number | undefined {
     return this.#sequences.get(name)
   }
 
@@ -181,20 +181,20 @@ class WorldPromiseChecker implements PromiseChecker {
 
   // ---------------------------------------------------------------- durable writes
 
-  stored(node: Hex, writes: Writes): void {
-    for (const manifest of writes.manifests) this.#storedManifest(node, manifest)
-    for (const slot of writes.slots) this.#storedSlot(node, slot)
+  stored(node: Hex, writes: TurnWrites): void {
+    for (const manifest of writes.manifests) this.#recordStoredManifest(node, manifest)
+    for (const slot of writes.slots) this.#recordStoredSlot(node, slot)
     for (const { certificate } of writes.certificates) {
-      this.#storedCertificate(node, certificate)
+      this.#recordStoredCertificate(node, certificate)
       this.#checkIsDecided(certificate)
     }
     for (const covered of writes.closings) this.#checkEpochClose(node, covered)
     for (const evidence of writes.evidence) this.#accountability.exposes(evidence)
   }
 
-  #storedManifest(node: Hex, manifest: CertifiedManifest): void {
+  #recordStoredManifest(node: Hex, manifest: CertifiedManifest): void {
     const { epoch, federationId, id } = manifest.manifest
-    const slot = bytesToHex(manifestSlot(federationId, epoch))
+    const slot = bytesToHex(manifestSlotId(federationId, epoch))
     const member = this.census.memberOf(epoch - 1, node)
     if (member !== undefined && manifest.precommits.some((one) => one.member === member)) {
       const round = { epoch: epoch - 1, round: manifest.round }
@@ -214,7 +214,7 @@ class WorldPromiseChecker implements PromiseChecker {
    * Records a stored certificate. It may be the only record of the member's own precommit, if that was cast in the turn
    * that decided the slot.
    */
-  #storedCertificate(node: Hex, certificate: Certificate): void {
+  #recordStoredCertificate(node: Hex, certificate: Certificate): void {
     const { epoch, round, registration, precommits } = certificate
     const key = bytesToHex(registration.slot)
     this.#holders.set(key, (this.#holders.get(key) ?? new Set()).add(node))
@@ -224,7 +224,7 @@ class WorldPromiseChecker implements PromiseChecker {
     this.#ledger.durable({ slot, value, epoch, round, phase: 'precommit', member })
   }
 
-  #storedSlot(node: Hex, { slot, key, epoch, votes, locked }: Slot): void {
+  #recordStoredSlot(node: Hex, { slot, key, epoch, votes, locked }: Slot): void {
     const self = this.census.memberOf(epoch, node)
     if (self === undefined || slot.length === 0) return
     for (const { member, round, phase, value } of votes) {
@@ -240,7 +240,7 @@ class WorldPromiseChecker implements PromiseChecker {
 
   // ---------------------------------------------------------------- answers to clients
 
-  clientSaw(certificate: Certificate): void {
+  checkCertificateSeenByClient(certificate: Certificate): void {
     this.#checkIsDecided(certificate)
     const { registration, epoch, round } = certificate
     const [slot, value] = [bytesToHex(registration.slot), bytesToHex(registration.id)]

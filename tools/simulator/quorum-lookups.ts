@@ -6,8 +6,8 @@
 
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Manifest } from '../../proto/members/manifest.js'
-import { describeKnown } from './describe.js'
-import type { Chance } from './random-streams.js'
+import { describeLookupResult } from './describe.js'
+import type { RandomStream } from './random-streams.js'
 import type { MemberNode } from './world-context.js'
 import { randomStreamOf, type WorldContext } from './world-context.js'
 
@@ -34,10 +34,10 @@ interface QuorumAnswers {
 export function startLookUp(world: WorldContext, name: string, number: number): void {
   const chance = randomStreamOf(world, `look-up ${number}`)
   world.tally.lookUp()
-  queryQuorum(world, chance, { name, seen: world.promises.seenSequence(name) }, attemptsMax)
+  queryQuorum(world, chance, { name, seen: world.promises.highestSequenceSeenByClients(name) }, attemptsMax)
 }
 
-function queryQuorum(world: WorldContext, chance: Chance, lookUp: LookUp, tries: number): void {
+function queryQuorum(world: WorldContext, chance: RandomStream, lookUp: LookUp, tries: number): void {
   const manifest = world.promises.census.newest
   const answers: QuorumAnswers = { answers: 0, sequence: undefined, pending: false }
   let hasEpochChanged = false
@@ -46,7 +46,7 @@ function queryQuorum(world: WorldContext, chance: Chance, lookUp: LookUp, tries:
     if (node === undefined) continue
     world.time.after(chance.exponential(mixnetMeanMs), () => {
       if (hasEpochChanged || answers.answers >= manifest.quorum) return
-      if (queryMember(world, node, manifest, lookUp.name, answers) === 'newer') {
+      if (addMemberLookupAnswer(world, node, manifest, lookUp.name, answers) === 'newer') {
         hasEpochChanged = true
         if (tries > 1) queryQuorum(world, chance, lookUp, tries - 1)
       } else if (answers.answers === manifest.quorum) checkLookUp(world, lookUp, manifest, answers)
@@ -58,7 +58,7 @@ function queryQuorum(world: WorldContext, chance: Chance, lookUp: LookUp, tries:
  * Adds one member's answer to `answers`.
  * @returns 'newer' if the member is in a later epoch, whose manifest the client must fetch first
  */
-function queryMember(
+function addMemberLookupAnswer(
   world: WorldContext,
   { index, driver, liar }: MemberNode,
   { epoch }: Manifest,
@@ -71,7 +71,7 @@ function queryMember(
     return undefined
   }
   const known = driver.look(name)
-  world.trace(() => `node ${index} answers a look-up of ${name}: ${describeKnown(known)}`)
+  world.trace(() => `node ${index} answers a look-up of ${name}: ${describeLookupResult(known)}`)
   if (driver.status.epoch > epoch) return 'newer'
   if (known.kind === 'certificate') {
     const { sequence } = known.certificate.registration

@@ -1,7 +1,7 @@
 /** Seeded randomness. Every random choice in a world comes from its seed, through independent streams. */
-import { exponential, type Random, seededRandom } from '../localnet/network/seeded-random.js'
+import { sampleExponential, type Random, seededRandom } from '../localnet/network/seeded-random.js'
 
-export interface Chance {
+export interface RandomStream {
   happens(probability: number): boolean
   /** Returns an integer in [0, count). */
   below(count: number): number
@@ -22,17 +22,17 @@ export interface Chance {
  * @param name The stream's name. Draws from one stream do not affect the others, so a scenario still behaves similarly
  *   after shrinking has removed part of it.
  */
-export function createRandomStream(seed: number, name: string): Chance {
-  return chanceFrom(seededRandom(`${name} ${seed}`))
+export function createRandomStream(seed: number, name: string): RandomStream {
+  return randomStreamFrom(seededRandom(`${name} ${seed}`))
 }
 
-function chanceFrom(random: Random): Chance {
+function randomStreamFrom(random: Random): RandomStream {
   const below = (count: number) => Math.floor(random() * count)
   return {
     happens: (probability) => random() < probability,
     below,
     between: (from, to) => from + random() * (to - from),
-    exponential: (mean) => exponential(random, mean),
+    exponential: (mean) => sampleExponential(random, mean),
     pick(items) {
       const item = items[below(items.length)]
       if (item === undefined) throw new RangeError('Nothing to choose from')

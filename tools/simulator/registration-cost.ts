@@ -11,12 +11,12 @@ import type { PeerMessage } from '../../cluster/messages.js'
 import type { Driver, DriverSettings, NodeId } from '../../cluster/ports.js'
 import { validateClaim } from '../../cluster/slots/signature-checks.js'
 import { decodePeerMessage, encodePeerMessage } from '../../cluster/wire/peer-message.js'
-import { topicOf } from '../../cluster/wire/topics.js'
+import { gossipTopicOf } from '../../cluster/wire/topics.js'
 import { nodeEd25519Signer, nodeP256Signer, nodeSignatures } from '../../node/keys/signatures.js'
 import { defaultSettings } from '../../node/settings.js'
 import { asciiBytes, bytesToHex } from '../../proto/basics/bytes.js'
 import {
-  approve,
+  signManifestApproval,
   type CertifiedManifest,
   decodeManifest,
   encodeManifest,
@@ -53,9 +53,9 @@ export interface RegistrationCost {
   readonly latencyMs: number
 }
 
-export function measureGrowth(plan: GrowthOptions): RegistrationCost {
+export function measureRegistrationCost(plan: GrowthOptions): RegistrationCost {
   const { members, registrations } = plan
-  const federation = new Federation(plan, createVirtualTime(eventsMax))
+  const federation = new TrafficCountingFederation(plan, createVirtualTime(eventsMax))
   const { messages, bytes } = federation
   const started = process.cpuUsage()
   let latencyMs = 0
@@ -76,7 +76,7 @@ export function measureGrowth(plan: GrowthOptions): RegistrationCost {
 const idleMs = 6_000
 const registrationMsMax = 60_000
 
-class Federation {
+class TrafficCountingFederation {
   messages = 0
   bytes = 0
   readonly #time: VirtualTime
@@ -178,7 +178,7 @@ class Federation {
    * none.
    */
   #broadcast(from: number, message: PeerMessage): void {
-    const topic = topicOf(message)
+    const topic = gossipTopicOf(message)
     if (topic === 'certificates') return
     for (const to of this.#ids.keys()) if (to !== from) this.#send(from, to, message, topic)
   }
@@ -229,6 +229,6 @@ function createGenesis(signers: readonly MemberSigners[]): CertifiedManifest {
     random: sha256(asciiBytes('growth')),
   })
   const manifest = decodeManifest(bytes)
-  const approvals = signers.map(({ node }, i) => approve(manifest.federationId, bytes, i, node))
+  const approvals = signers.map(({ node }, i) => signManifestApproval(manifest.federationId, bytes, i, node))
   return { manifest, approvals, round: 0, precommits: [] }
 }

@@ -2,7 +2,7 @@
 import { Worker } from 'node:worker_threads'
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import type { ScenarioOptions } from './make-scenario.js'
-import type { Task, Verdict } from './verdict.js'
+import type { SeedRangeTask, WorldVerdict } from './verdict.js'
 
 /** The number of seeds in one task for a worker, which is a few hundred milliseconds of work. */
 const taskSeeds = 20
@@ -23,7 +23,7 @@ export interface RunOptions {
    * Receives the verdicts of each task, in no particular order.
    * @returns whether to continue
    */
-  readonly onVerdicts: (verdicts: readonly Verdict[]) => boolean
+  readonly onVerdicts: (verdicts: readonly WorldVerdict[]) => boolean
 }
 
 /** Resolves when all seeds have been played, or `onVerdicts` has returned false and the running tasks have ended. */
@@ -33,17 +33,17 @@ export async function runSeeds(options: RunOptions): Promise<void> {
   let next = options.from
   let isStopped = false
 
-  function takeTask(): Task | undefined {
+  function takeNextSeedRange(): SeedRangeTask | undefined {
     if (isStopped || next >= end) return undefined
     const from = next
     next = Math.min(end, next + taskSeeds)
     return { from, count: next - from, wish, planted }
   }
 
-  async function work(): Promise<void> {
+  async function runWorkerUntilNoTasksLeft(): Promise<void> {
     const worker = new Worker(new URL('./worker.js', import.meta.url), { resourceLimits })
     try {
-      for (let task = takeTask(); task !== undefined; task = takeTask()) {
+      for (let task = takeNextSeedRange(); task !== undefined; task = takeNextSeedRange()) {
         if (!onVerdicts(await runTask(worker, task))) isStopped = true
       }
     } finally {
@@ -51,17 +51,17 @@ export async function runSeeds(options: RunOptions): Promise<void> {
     }
   }
 
-  await Promise.all(Array.from({ length: options.threads }, work))
+  await Promise.all(Array.from({ length: options.threads }, runWorkerUntilNoTasksLeft))
 }
 
-function runTask(worker: Worker, task: Task): Promise<readonly Verdict[]> {
+function runTask(worker: Worker, task: SeedRangeTask): Promise<readonly WorldVerdict[]> {
   return new Promise((resolve, reject) => {
     const settle = (finish: () => void) => {
       worker.off('message', onMessage)
       worker.off('error', onError)
       finish()
     }
-    const onMessage = (verdicts: readonly Verdict[]) => settle(() => resolve(verdicts))
+    const onMessage = (verdicts: readonly WorldVerdict[]) => settle(() => resolve(verdicts))
     const onError = (error: Error) => settle(() => reject(error))
     worker.on('message', onMessage)
     worker.on('error', onError)

@@ -6,7 +6,7 @@
 import type { WorldNodes } from './create-nodes.js'
 import type { DiskImage } from './disk-image.js'
 import { startLookUp } from './quorum-lookups.js'
-import type { Chance } from './random-streams.js'
+import type { RandomStream } from './random-streams.js'
 import type { ScenarioEvent } from './scenario.js'
 import type { MemberNode } from './world-context.js'
 import { randomStreamOf, type WorldContext } from './world-context.js'
@@ -26,14 +26,14 @@ export function scheduleEvents(deps: ActsDeps): void {
   for (const [number, event] of events.entries()) {
     world.time.after(event.atMs, () => startEvent(deps, event, number, chance, images))
   }
-  world.time.after(healedAtMs, () => heal(deps))
+  world.time.after(healedAtMs, () => healAllFaults(deps))
 }
 
 function startEvent(
   deps: ActsDeps,
   event: ScenarioEvent,
   number: number,
-  chance: Chance,
+  chance: RandomStream,
   images: Map<number, DiskImage>,
 ): void {
   const { stage: world } = deps
@@ -56,7 +56,7 @@ function startEvent(
   world.tally.fault(event.kind)
   switch (event.kind) {
     case 'crash':
-      crash(deps, node, event.forMs, chance)
+      crashAndScheduleRestart(deps, node, event.forMs, chance)
       break
     case 'slow-disk':
       node.slowDisk = true
@@ -68,12 +68,12 @@ function startEvent(
       images.set(event.node, node.disk.backUp())
       break
     case 'restore':
-      restore(deps, node, images.get(event.node), chance)
+      restoreDiskFromBackup(deps, node, images.get(event.node), chance)
       break
   }
 }
 
-function crash(deps: ActsDeps, node: MemberNode, forMs: number, chance: Chance): void {
+function crashAndScheduleRestart(deps: ActsDeps, node: MemberNode, forMs: number, chance: RandomStream): void {
   if (node.driver === undefined) return
   const { unsynced } = node.disk
   const kept = chance.below(unsynced + 1)
@@ -88,11 +88,11 @@ function crash(deps: ActsDeps, node: MemberNode, forMs: number, chance: Chance):
  * Restores a node's disk from a backup. The node then no longer knows all the votes that it has sent, so it counts as
  * faulty.
  */
-function restore(
+function restoreDiskFromBackup(
   deps: ActsDeps,
   node: MemberNode,
   image: DiskImage | undefined,
-  chance: Chance,
+  chance: RandomStream,
 ): void {
   if (image === undefined || node.liar) return
   const { stage: world } = deps
@@ -125,7 +125,7 @@ function introduceByIndex({ stage: world, introduce }: ActsDeps, a: number, b: n
   if (one !== undefined && other !== undefined) introduce(one, other)
 }
 
-function heal(deps: ActsDeps): void {
+function healAllFaults(deps: ActsDeps): void {
   const { stage: world, network } = deps
   world.trace(() => 'everything is healed')
   network.healAll()

@@ -7,7 +7,7 @@ import { playScenario } from './world.js'
 /** The most candidates to try. Each plays one world, which takes tens of milliseconds. */
 const attemptsMax = 250
 
-export function shrink(
+export function shrinkFailingScenario(
   scenario: Scenario,
   promise: PromiseName,
   planted: PlantedFault | undefined,
@@ -37,12 +37,12 @@ export function shrink(
 
 /** Yields variants of a scenario with one element removed, starting with the most significant elements. */
 function* smallerScenarios(scenario: Scenario): Iterable<Scenario> {
-  for (const acts of without(scenario.acts)) yield { ...scenario, acts }
-  for (const owners of without(scenario.owners)) yield { ...scenario, owners }
+  for (const acts of variantsWithOneRemoved(scenario.acts)) yield { ...scenario, acts }
+  for (const owners of variantsWithOneRemoved(scenario.owners)) yield { ...scenario, owners }
   if (scenario.changes.length > 0) yield { ...scenario, changes: scenario.changes.slice(0, -1) }
   for (const [i, node] of scenario.nodes.entries()) {
     if (node.lies !== undefined) {
-      for (const lies of [undefined, ...without(node.lies)]) {
+      for (const lies of [undefined, ...variantsWithOneRemoved(node.lies)]) {
         yield { ...scenario, nodes: scenario.nodes.with(i, { ...node, lies }) }
       }
     }
@@ -56,6 +56,6 @@ function* smallerScenarios(scenario: Scenario): Iterable<Scenario> {
     yield { ...scenario, quality: { ...scenario.quality, repetition: 0 } }
 }
 
-function* without<Item>(items: readonly Item[]): Iterable<readonly Item[]> {
+function* variantsWithOneRemoved<Item>(items: readonly Item[]): Iterable<readonly Item[]> {
   for (const i of items.keys()) yield items.toSpliced(i, 1)
 }

@@ -1,9 +1,9 @@
 /** Aggregates the verdicts of many worlds into statistics. */
-import { isFailure, type Verdict } from './verdict.js'
+import { failsWithinFaultAssumption, type WorldVerdict } from './verdict.js'
 
-export interface Summary {
-  add(verdicts: readonly Verdict[]): void
-  readonly failures: readonly Verdict[]
+export interface VerdictStatistics {
+  add(verdicts: readonly WorldVerdict[]): void
+  readonly failures: readonly WorldVerdict[]
   readonly worlds: number
   /**
    * Formats the statistics.
@@ -12,10 +12,10 @@ export interface Summary {
   lines(seconds: number): string[]
 }
 
-export function createSummary(): Summary {
+export function createSummary(): VerdictStatistics {
   const rounds = new Map<number, number>()
   const faults = new Map<string, number>()
-  const failures: Verdict[] = []
+  const failures: WorldVerdict[] = []
   let worlds = 0
   let decisions = 0
   let contested = 0
@@ -26,7 +26,7 @@ export function createSummary(): Summary {
   let outsideBroken = 0
   let afterHealing = 0
 
-  function add(verdicts: readonly Verdict[]): void {
+  function add(verdicts: readonly WorldVerdict[]): void {
     for (const verdict of verdicts) {
       worlds += 1
       decisions += verdict.rounds.length
@@ -35,7 +35,7 @@ export function createSummary(): Summary {
       lookUps += verdict.lookUps
       toldFirst += verdict.toldFirst
       for (const [kind, count] of verdict.faults) faults.set(kind, (faults.get(kind) ?? 0) + count)
-      if (isFailure(verdict)) failures.push(verdict)
+      if (failsWithinFaultAssumption(verdict)) failures.push(verdict)
       if (verdict.outside !== undefined) {
         outside += 1
         if (verdict.broken !== undefined) outsideBroken += 1
@@ -46,7 +46,7 @@ export function createSummary(): Summary {
     }
   }
 
-  function lines(seconds: number): string[] {
+  function formatStatistics(seconds: number): string[] {
     const rate = (worlds / seconds).toFixed(1)
     const injected = [...faults].sort(([a], [b]) => (a < b ? -1 : 1))
     return [
@@ -55,8 +55,8 @@ export function createSummary(): Summary {
       `epochs crossed     ${epochs}`,
       `quorum look-ups    ${lookUps}`,
       `told the first q   ${toldFirst} claims`,
-      `rounds             p50 ${percentile(rounds, 0.5)}, p99 ${percentile(rounds, 0.99)}, ` +
-        `max ${percentile(rounds, 1)}, after healing max ${afterHealing}`,
+      `rounds             p50 ${decidingRoundPercentile(rounds, 0.5)}, p99 ${decidingRoundPercentile(rounds, 0.99)}, ` +
+        `max ${decidingRoundPercentile(rounds, 1)}, after healing max ${afterHealing}`,
       `outside assumption ${outside}, of which ${outsideBroken} broke a promise`,
       'faults injected',
       ...injected.map(([kind, count]) => `  ${kind.padEnd(28)} ${count}`),
@@ -70,12 +70,12 @@ export function createSummary(): Summary {
     get worlds() {
       return worlds
     },
-    lines,
+    lines: formatStatistics,
   }
 }
 
 /** Returns a percentile of the deciding rounds. Rounds count from 0, and an uncontested slot is decided in round 0. */
-function percentile(counts: ReadonlyMap<number, number>, share: number): number {
+function decidingRoundPercentile(counts: ReadonlyMap<number, number>, share: number): number {
   const sorted = [...counts].sort(([a], [b]) => a - b)
   const total = sorted.reduce((sum, [, count]) => sum + count, 0)
   let below = 0

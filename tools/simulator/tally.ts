@@ -1,6 +1,6 @@
 /** Counters for the events of one world. */
 
-export interface Tally {
+export interface WorldEventCounters {
   readonly faults: ReadonlyMap<string, number>
   /** The round in which each slot was decided, with one entry per slot. */
   readonly rounds: readonly number[]
@@ -16,7 +16,7 @@ export interface Tally {
   countDirectClaim(): void
 }
 
-export function createTally(): Tally {
+export function createWorldEventCounters(): WorldEventCounters {
   const faults = new Map<string, number>()
   const rounds: number[] = []
   let epochs = 0

@@ -2,8 +2,8 @@
 import type { PeerMessage } from '../../cluster/messages.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { type ProvenVote, provenVotesOf, type Vote } from '../../proto/decisions/votes.js'
-import { manifestSlot } from '../../proto/members/manifest.js'
-import { verified } from '../../proto/signatures/signatures.js'
+import { manifestSlotId } from '../../proto/members/manifest.js'
+import { markAsVerified } from '../../proto/signatures/signatures.js'
 
 /** The kinds of messages that the network can drop selectively. */
 export type DroppedKind =
@@ -29,11 +29,11 @@ export function withoutDropped(
     case 'batch': {
       const { votes } = message.batch
       if (!votes.some((vote) => dropped.has(kindOfVote(vote)))) return message
-      return remainingVotes(provenVotesOf(verified(message.batch)), dropped)
+      return messageOfUndroppedVotes(provenVotesOf(markAsVerified(message.batch)), dropped)
     }
     case 'votes':
       if (!message.votes.some(({ vote }) => dropped.has(kindOfVote(vote)))) return message
-      return remainingVotes(message.votes, dropped)
+      return messageOfUndroppedVotes(message.votes, dropped)
     case 'polka':
       return dropped.has('name-prevotes') ? undefined : message
     case 'claim':
@@ -53,7 +53,7 @@ export function withoutDropped(
   }
 }
 
-function remainingVotes(
+function messageOfUndroppedVotes(
   votes: readonly ProvenVote[],
   dropped: ReadonlySet<DroppedKind>,
 ): PeerMessage | undefined {
@@ -73,7 +73,7 @@ function kindOfVote({ federationId, epoch, slot, phase }: Vote): DroppedKind {
   ) {
     manifestSlotCache = { federationId, slots: [] }
   }
-  manifestSlotCache.slots[epoch] ??= manifestSlot(federationId, epoch + 1)
+  manifestSlotCache.slots[epoch] ??= manifestSlotId(federationId, epoch + 1)
   if (equalBytes(slot, manifestSlotCache.slots[epoch])) return 'manifest-votes'
   return phase === 'prevote' ? 'name-prevotes' : 'name-precommits'
 }

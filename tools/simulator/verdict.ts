@@ -4,14 +4,14 @@ import { makeScenario, type ScenarioOptions } from './make-scenario.js'
 import type { BrokenPromise } from './promise-checker.js'
 import { playScenario } from './world.js'
 
-export interface Task {
+export interface SeedRangeTask {
   readonly from: number
   readonly count: number
   readonly wish: ScenarioOptions
   readonly planted: PlantedFault | undefined
 }
 
-export interface Verdict {
+export interface WorldVerdict {
   readonly seed: number
   readonly family: string
   readonly members: number
@@ -29,7 +29,7 @@ export interface Verdict {
   readonly events: number
 }
 
-export function verdictOf(seed: number, wish: ScenarioOptions, planted?: PlantedFault): Verdict {
+export function simulateSeed(seed: number, wish: ScenarioOptions, planted?: PlantedFault): WorldVerdict {
   const { scenario, broken, outside, tally, contested, roundsAfterHealing, events } = playScenario(
     makeScenario(seed, wish),
     { planted },
@@ -51,11 +51,11 @@ export function verdictOf(seed: number, wish: ScenarioOptions, planted?: Planted
   }
 }
 
-export function verdictsOf({ from, count, wish, planted }: Task): Verdict[] {
-  return Array.from({ length: count }, (_, i) => verdictOf(from + i, wish, planted))
+export function simulateSeedRange({ from, count, wish, planted }: SeedRangeTask): WorldVerdict[] {
+  return Array.from({ length: count }, (_, i) => simulateSeed(from + i, wish, planted))
 }
 
-export function isFailure({ broken, outside }: Verdict): boolean {
+export function failsWithinFaultAssumption({ broken, outside }: WorldVerdict): boolean {
   return broken !== undefined && outside === undefined
 }
 
@@ -63,6 +63,6 @@ export function isFailure({ broken, outside }: Verdict): boolean {
  * Whether a world broke a promise of the protocol. A driver that merely throws on a planted fault does not count,
  * because that does not show the fault's consequences.
  */
-export function breaksPromise(verdict: Verdict): boolean {
-  return isFailure(verdict) && verdict.broken?.promise !== 'no fault'
+export function breaksProtocolPromise(verdict: WorldVerdict): boolean {
+  return failsWithinFaultAssumption(verdict) && verdict.broken?.promise !== 'no fault'
 }

@@ -57,7 +57,7 @@ export function createVirtualTime(eventsMax: number): VirtualTime {
       for (;;) {
         const next = scheduled.first
         if (next === undefined || next.atMs > atMs) break
-        scheduled.takeFirst()
+        scheduled.removeEarliest()
         if (next.run === undefined) continue
         if (halted) return
         nowMs = next.atMs
@@ -95,7 +95,7 @@ class EventHeap {
     events[at] = event
   }
 
-  takeFirst(): void {
+  removeEarliest(): void {
     const events = this.#events
     const last = events.pop()
     if (last === undefined || events.length === 0) return

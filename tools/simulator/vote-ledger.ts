@@ -5,7 +5,7 @@
  */
 import type { Hex } from '../../cluster/rules/slot.js'
 import type { Phase } from '../../proto/decisions/votes.js'
-import { type Census, type MemberSet, memberCountOf } from './member-census.js'
+import { type MembershipAndFaultTracker, type MemberSet, memberCountOf } from './member-census.js'
 
 export interface CastVote {
   readonly slot: Hex
@@ -19,7 +19,7 @@ export interface CastVote {
 }
 
 export interface LedgerDeps {
-  readonly census: Census
+  readonly census: MembershipAndFaultTracker
   /** Called for each slot and value that can be certified, possibly more than once. */
   readonly onCertifiable: (slot: Hex, value: Hex, epoch: number, round: number) => void
   /** Called when an honest member has cast two different votes in the same round and phase. */
@@ -59,7 +59,7 @@ export function createVoteLedger(deps: LedgerDeps): VoteLedger {
   const counts = new Map<string, PrecommitCount>()
   const highest = new Map<string, Map<Hex, number>>()
 
-  function countOf(slot: Hex, epoch: number, round: number, value: Hex): PrecommitCount {
+  function getOrCreatePrecommitCount(slot: Hex, epoch: number, round: number, value: Hex): PrecommitCount {
     const key = `${slot} ${epoch} ${round} ${value}`
     const known = counts.get(key)
     if (known !== undefined) return known
@@ -68,7 +68,7 @@ export function createVoteLedger(deps: LedgerDeps): VoteLedger {
     return count
   }
 
-  function checkCertifiable({ slot, value, epoch, round, cast }: PrecommitCount): void {
+  function reportIfCertifiable({ slot, value, epoch, round, cast }: PrecommitCount): void {
     const quorum = census.manifest(epoch)?.quorum
     if (quorum === undefined || cast === 0) return
     if (memberCountOf(cast | census.suspects(epoch)) >= quorum) {
@@ -87,9 +87,9 @@ export function createVoteLedger(deps: LedgerDeps): VoteLedger {
     votes.set(key, value)
     if (phase !== 'precommit' || value === undefined) return
     recordHighestRound(vote, slot)
-    const count = countOf(slot, epoch, round, value)
+    const count = getOrCreatePrecommitCount(slot, epoch, round, value)
     count.cast |= 1 << member
-    checkCertifiable(count)
+    reportIfCertifiable(count)
   }
 
   function recordHighestRound({ epoch, round, member }: CastVote, slot: Hex): void {
@@ -105,7 +105,7 @@ export function createVoteLedger(deps: LedgerDeps): VoteLedger {
       cast(vote)
       const { slot, epoch, round, phase, value, member } = vote
       if (phase !== 'precommit' || value === undefined) return
-      countOf(slot, epoch, round, value).durable |= 1 << member
+      getOrCreatePrecommitCount(slot, epoch, round, value).durable |= 1 << member
     },
     survivors(slot, epoch, round, value) {
       let members: MemberSet = 0
@@ -118,7 +118,7 @@ export function createVoteLedger(deps: LedgerDeps): VoteLedger {
     recount(epoch) {
       const quorum = census.manifest(epoch)?.quorum ?? Number.POSITIVE_INFINITY
       if (memberCountOf(census.suspects(epoch)) >= quorum) deps.onLostEpoch(epoch)
-      for (const count of counts.values()) if (count.epoch === epoch) checkCertifiable(count)
+      for (const count of counts.values()) if (count.epoch === epoch) reportIfCertifiable(count)
     },
     precommits: (epoch, member) => highest.get(`${epoch} ${member}`) ?? new Map(),
   }

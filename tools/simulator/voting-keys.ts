@@ -1,7 +1,7 @@
 /** One member's voting keys, including which of them a thief would find. See docs/protocol/epochs.md, "Epoch close". */
 import type { VotingKeys } from '../../cluster/ports.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import { nodeSigner } from './signatures.js'
+import { fakeEd25519Signer } from './signatures.js'
 
 export interface VotingKeyRing extends VotingKeys {
   /** Returns the public key that the member's presence announces for an epoch, creating the key if necessary. */
@@ -15,7 +15,7 @@ export interface VotingKeyRing extends VotingKeys {
  * @param member The member's name in this world.
  */
 export function votingSigner(member: string, epoch: number): Signer {
-  return nodeSigner(`${member} votes in epoch ${epoch}`)
+  return fakeEd25519Signer(`${member} votes in epoch ${epoch}`)
 }
 
 /** @param erases Whether `erase` works. It is false for liars, which keep their keys. */

@@ -5,7 +5,7 @@
 
 import type { Hex } from '../../cluster/rules/slot.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
-import { dayOf } from '../../proto/basics/days.js'
+import { utcDayNumberOf } from '../../proto/basics/days.js'
 import { vouchersPerDayMax } from '../../proto/limits.js'
 import type { Manifest } from '../../proto/members/manifest.js'
 import { signVoucher, type Voucher } from '../../proto/members/voucher.js'
@@ -68,12 +68,12 @@ export function createVoucherIssuer(
       return scenario.nodes[i]?.lies !== undefined && equalBytes(publicKey, nodeKey)
     })
 
-  function next(node: number): { readonly day: number; readonly number: number } {
+  function nextVoucherDayAndNumber(node: number): { readonly day: number; readonly number: number } {
     const before = last.get(node)
     const isRepeated = repeats && scenario.nodes[node]?.lies !== undefined
     const isTooOften = (before?.number ?? 0) > sharedNumbersMax
     if (before !== undefined && isRepeated && !isTooOften && chance.happens(0.7)) return before
-    const day = dayOf(worldStartMs) + chance.pick(validDayOffsets)
+    const day = utcDayNumberOf(worldStartMs) + chance.pick(validDayOffsets)
     const one = { day, number: (before?.number ?? 0) + 1 }
     last.set(node, one)
     return one
@@ -89,7 +89,7 @@ export function createVoucherIssuer(
       const node = keys.findIndex(({ publicKey }) => equalBytes(publicKey, nodeKey))
       const signer = keys[node]
       if (signer === undefined) throw new Error('A member is a node of its world')
-      const { day, number } = next(node)
+      const { day, number } = nextVoucherDayAndNumber(node)
       const content = { federationId, nodeKey, day, number, registrationId: id }
       const voucher = signVoucher(content, signer)
       const key = `${number} of day ${day} of node ${node}`
@@ -105,7 +105,7 @@ export function createVoucherIssuer(
       const nodeKey = signer.publicKey
       const isMember = members.some((one) => equalBytes(one.nodeKey, nodeKey))
       if (isMember && chance.happens(0.6)) return undefined
-      const day = dayOf(worldStartMs) + (isMember ? expiredDay : 0)
+      const day = utcDayNumberOf(worldStartMs) + (isMember ? expiredDay : 0)
       // Count down from the highest number, so that this never collides with a valid voucher.
       const number = vouchersPerDayMax - (invalidCount++ % (vouchersPerDayMax / 2))
       return signVoucher({ federationId, nodeKey, day, number, registrationId: id }, signer)

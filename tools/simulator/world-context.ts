@@ -5,13 +5,13 @@ import { RefusedError } from '../../proto/errors.js'
 import type { Voucher } from '../../proto/members/voucher.js'
 import type { Claim } from '../../proto/names/claim.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import { describeAnswer, describeClaim } from './describe.js'
-import type { Disk } from './disk.js'
+import { describeClaimOutcome, describeClaim } from './describe.js'
+import type { SimulatedDisk } from './disk.js'
 import type { PromiseChecker } from './promise-checker.js'
-import { type Chance, createRandomStream } from './random-streams.js'
+import { type RandomStream, createRandomStream } from './random-streams.js'
 import type { Scenario } from './scenario.js'
 import { simulatedSignatures } from './signatures.js'
-import type { Tally } from './tally.js'
+import type { WorldEventCounters } from './tally.js'
 import type { VirtualTime } from './virtual-time.js'
 import type { VotingKeyRing } from './voting-keys.js'
 import type { VoucherIssuer } from './voucher-issuer.js'
@@ -21,7 +21,7 @@ export interface MemberNode {
   readonly id: NodeId
   readonly key: Signer
   readonly keys: VotingKeyRing
-  readonly disk: Disk
+  readonly disk: SimulatedDisk
   readonly liar: boolean
   /** Whether the node was restored from an old backup. It then counts as faulty until it rejoins under a new key. */
   restored: boolean
@@ -47,19 +47,19 @@ export interface WorldContext {
   readonly nodes: readonly MemberNode[]
   readonly promises: PromiseChecker
   readonly vouching: VoucherIssuer
-  readonly tally: Tally
+  readonly tally: WorldEventCounters
   readonly trace: (what: () => string) => void
 }
 
 /** An actor whose work must finish for the world to terminate. */
-export interface Actor {
+export interface AwaitedActor {
   readonly finished: boolean
   /** The time since which the actor has been waiting for a decision, or undefined if it is not waiting. */
   readonly waitingSinceMs: number | undefined
   readonly waitingFor: string
 }
 
-export function randomStreamOf(world: WorldContext, name: string): Chance {
+export function randomStreamOf(world: WorldContext, name: string): RandomStream {
   return createRandomStream(world.scenario.seed, name)
 }
 
@@ -77,7 +77,7 @@ const mixnetMeanMs = 60
  */
 export function submitClaim(
   world: WorldContext,
-  chance: Chance,
+  chance: RandomStream,
   index: number,
   claim: Claim,
   onAnswer: (answer: ClaimOutcome) => void,
@@ -92,9 +92,9 @@ export function submitClaim(
     handleClaimRequest(node, claim, voucher, (answer) => {
       if (answered) world.promises.broken('no fault', `Node ${index} answers a claim twice.`)
       answered = true
-      world.trace(() => `node ${index} answers: ${describeAnswer(answer)}`)
+      world.trace(() => `node ${index} answers: ${describeClaimOutcome(answer)}`)
       world.time.after(chance.exponential(mixnetMeanMs), () => {
-        if ('certificate' in answer) world.promises.clientSaw(answer.certificate)
+        if ('certificate' in answer) world.promises.checkCertificateSeenByClient(answer.certificate)
         onAnswer(answer)
       })
     })

@@ -10,10 +10,10 @@ import { type BrokenPromise, createPromiseChecker } from './promise-checker.js'
 import { createRoundCounter } from './round-counter.js'
 import type { Scenario } from './scenario.js'
 import { scheduleEvents } from './scenario-events.js'
-import { createTally, type Tally } from './tally.js'
+import { createWorldEventCounters, type WorldEventCounters } from './tally.js'
 import { createVirtualTime } from './virtual-time.js'
 import { createVoucherIssuer } from './voucher-issuer.js'
-import type { Actor, MemberNode, WorldContext } from './world-context.js'
+import type { AwaitedActor, MemberNode, WorldContext } from './world-context.js'
 
 /** How long a decision may take once all faults have healed, in ms. */
 const decisionTimeoutMs = 30_000
@@ -26,7 +26,7 @@ export interface WorldResult {
   readonly broken: BrokenPromise | undefined
   /** The reason why the fault assumption did not hold, if it did not. Promises may then be broken. */
   readonly outside: string | undefined
-  readonly tally: Tally
+  readonly tally: WorldEventCounters
   /** The number of decided slots that had more than one claim. */
   readonly contested: number
   /** The most rounds that a decision took after all faults had healed. */
@@ -45,7 +45,7 @@ export function playScenario(
   { planted, trace }: PlayOptions = {},
 ): WorldResult {
   const time = createVirtualTime(eventsMax)
-  const tally = createTally()
+  const tally = createWorldEventCounters()
   const genesis = genesisOf(scenario)
   const rounds = createRoundCounter()
   const nodes: MemberNode[] = []
@@ -77,7 +77,7 @@ export function playScenario(
   const known = { scenario, federationId, vouching, promises }
   const world: WorldContext = { ...known, time, nodes, tally, trace: traceLine }
   try {
-    run(world, nodes)
+    startNodesAndRunWorld(world, nodes)
   } catch (bug) {
     promises.broken('no fault', bug instanceof Error ? (bug.stack ?? bug.message) : String(bug))
   }
@@ -92,7 +92,7 @@ export function playScenario(
     roundsAfterHealing: rounds.most,
   }
 
-  function run(world: WorldContext, nodes: MemberNode[]): void {
+  function startNodesAndRunWorld(world: WorldContext, nodes: MemberNode[]): void {
     const witness = createDoubleVoteChecker(world)
     const population = createNodes({ stage: world, nodes, genesis, witness, planted })
     for (const node of nodes) time.after(node.index, () => population.start(node))
@@ -109,7 +109,7 @@ export function playScenario(
 /** Advances time until all requests are answered, or until nothing has been decided for too long. */
 function runUntilFinished(
   world: WorldContext,
-  actors: readonly Actor[],
+  actors: readonly AwaitedActor[],
   isBroken: () => boolean,
 ): void {
   const { time, promises } = world

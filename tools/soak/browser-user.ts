@@ -5,7 +5,7 @@
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { type BrowserContext, chromium, type Locator, type Page } from 'playwright-core'
-import { browserOptions } from '../bench/chromium.js'
+import { chromiumLaunchOptions } from '../bench/chromium.js'
 import type { PlannedGroup, PlannedMessage } from './plan.js'
 import type { LibraryUserOptions } from './simulated-user.js'
 import type { UserReport } from './verdict.js'
@@ -59,7 +59,7 @@ export class BrowserUser {
     page: string,
   ): Promise<BrowserUser> {
     const profile = join(folder, 'browser')
-    const context = await chromium.launchPersistentContext(profile, browserOptions())
+    const context = await chromium.launchPersistentContext(profile, chromiumLaunchOptions())
     context.setDefaultTimeout(pageTimeoutMs)
     const [tab = await context.newPage()] = context.pages()
     const browserUser = new BrowserUser(user.name, user.texts, context, tab)
@@ -74,7 +74,7 @@ export class BrowserUser {
       await context.close()
       throw error
     }
-    void browserUser.#runLoop()
+    void browserUser.#sendAndReadUntilClosed()
     return browserUser
   }
 
@@ -126,15 +126,15 @@ export class BrowserUser {
   }
 
   /** Queues a page action, since only one at a time can use the screen. */
-  #enqueue<Result>(work: () => Promise<Result>): Promise<Result> {
+  #enqueuePageAction<Result>(work: () => Promise<Result>): Promise<Result> {
     const done = this.#work.then(work)
     this.#work = done.catch(() => {})
     return done
   }
 
-  async #runLoop(): Promise<void> {
+  async #sendAndReadUntilClosed(): Promise<void> {
     while (!this.#isClosing) {
-      await this.#enqueue(() => this.#sendOrOpenNextChat()).catch((error: unknown) => {
+      await this.#enqueuePageAction(() => this.#sendOrOpenNextChat()).catch((error: unknown) => {
         if (!this.#isClosing) this.warnings.push(`${this.name}: ${String(error)}`)
       })
       await pause(stepIntervalMs)
@@ -148,9 +148,9 @@ export class BrowserUser {
       await this.#send(next)
       this.#texts.shift()
     } else {
-      const rows = await this.#rows().count()
+      const rows = await this.#chatListRows().count()
       if (rows === 0) return
-      await this.#openChat(this.#rows().nth(this.#openedChats++ % rows))
+      await this.#openAcceptAndReadChat(this.#chatListRows().nth(this.#openedChats++ % rows))
       await this.#waitForDelivery()
     }
   }
@@ -161,27 +161,27 @@ export class BrowserUser {
       .locator('.message.out .state:is(.sent, .queued, .stored)')
       .first()
     await undelivered.waitFor({ state: 'detached', timeout: stayMsMax }).catch(() => {})
-    await this.#read()
+    await this.#recordVisibleMessages()
   }
 
   async #send({ to, kind, text }: PlannedMessage): Promise<void> {
-    const row = this.#rowOf(to)
-    if ((await row.count()) > 0) await this.#openChat(row)
+    const row = this.#chatRowByTitle(to)
+    if ((await row.count()) > 0) await this.#openAcceptAndReadChat(row)
     else if (kind === 'group') throw new Error(`There is no chat ${to}.`)
     else await this.#page.evaluate((name) => location.assign(`#/${name}`), to)
     const field = this.#page.getByRole('textbox', { name: `Message to ${to}`, exact: true })
     await field.fill(text)
     await field.press('Enter')
-    if (this.#sentCount++ % messagesPerTab === 0) await this.#changeTab()
+    if (this.#sentCount++ % messagesPerTab === 0) await this.#replaceTabWithNewOne()
     // The prefix, such as `17 by user-3:`, is unique to this message.
     const [begin = text] = text.split(':')
     const sentMessage = this.#page.locator('.message.out .text').filter({ hasText: `${begin}:` })
     await sentMessage.first().waitFor()
-    await this.#read()
+    await this.#recordVisibleMessages()
   }
 
   /** Replaces the tab with a new one, which then has to send what was written in the old one. */
-  async #changeTab(): Promise<void> {
+  async #replaceTabWithNewOne(): Promise<void> {
     const chat = this.#page.url()
     // Open the new tab first, because a browser without any tab may exit.
     const next = this.#watchForErrors(await this.#context.newPage())
@@ -190,20 +190,20 @@ export class BrowserUser {
     await next.goto(chat)
   }
 
-  #rows(): Locator {
+  #chatListRows(): Locator {
     return this.#page.locator('nav.list a.row')
   }
 
-  #rowOf(title: string): Locator {
+  #chatRowByTitle(title: string): Locator {
     const exact = this.#page.getByText(title, { exact: true })
-    return this.#rows().filter({ has: exact }).first()
+    return this.#chatListRows().filter({ has: exact }).first()
   }
 
   /** Opens a chat, accepts it if it is a request from a stranger, and reads it. */
-  async #openChat(row: Locator): Promise<void> {
+  async #openAcceptAndReadChat(row: Locator): Promise<void> {
     const title = (await row.locator('.title').textContent()) ?? ''
     // Find the row again by its title, because the list may have been reordered.
-    await this.#rowOf(title).click()
+    await this.#chatRowByTitle(title).click()
     const head = this.#page.locator('main.conversation > header')
     await head.getByRole('heading', { name: title, exact: true }).waitFor()
     const accept = this.#page.getByRole('button', { name: 'Accept', exact: true })
@@ -213,10 +213,10 @@ export class BrowserUser {
       this.#groups.set(title, ((await members.textContent()) ?? '').split(', '))
     }
     await this.#page.locator('.log li, .log .note').last().waitFor()
-    await this.#read()
+    await this.#recordVisibleMessages()
   }
 
-  async #read(): Promise<void> {
+  async #recordVisibleMessages(): Promise<void> {
     const rows = await this.#page.locator('.log li.message').evaluateAll((all) =>
       all.map((one) => ({
         id: one.id,
@@ -229,7 +229,7 @@ export class BrowserUser {
   }
 
   makeGroup({ title, members }: PlannedGroup): Promise<void> {
-    return this.#enqueue(async () => {
+    return this.#enqueuePageAction(async () => {
       await this.#page.getByRole('button', { name: 'New chat', exact: true }).click()
       await this.#page.getByRole('button', { name: 'New group', exact: true }).click()
       await this.#page.getByLabel('Group name', { exact: true }).fill(title)
@@ -240,11 +240,11 @@ export class BrowserUser {
     })
   }
 
-  isIn({ title, members }: PlannedGroup): boolean {
+  seesAllGroupMembers({ title, members }: PlannedGroup): boolean {
     return this.#groups.get(title)?.length === members.length - 1
   }
 
-  isWith({ title }: PlannedGroup, name: string): boolean {
+  seesGroupMember({ title }: PlannedGroup, name: string): boolean {
     return this.#groups.get(title)?.includes(name) ?? false
   }
 
@@ -262,13 +262,13 @@ export class BrowserUser {
 
   /** Reports the messages that all of the user's chats show, from their beginning. */
   report(): Promise<UserReport> {
-    return this.#enqueue(async () => {
+    return this.#enqueuePageAction(async () => {
       this.#shown.clear()
       const earlier = this.#page.getByRole('button', { name: 'Earlier messages' })
       const folded = this.#page.locator('.log li.message .said > button[aria-expanded=false]')
-      const chats = await this.#rows().count()
+      const chats = await this.#chatListRows().count()
       for (let at = 0; at < chats; at++) {
-        await this.#openChat(this.#rows().nth(at))
+        await this.#openAcceptAndReadChat(this.#chatListRows().nth(at))
         while (await earlier.isVisible()) {
           const oldest = await this.#page.locator('.log li.message').first().getAttribute('id')
           await earlier.click()
@@ -277,7 +277,7 @@ export class BrowserUser {
           await this.#page.locator(answer).first().waitFor()
         }
         while ((await folded.count()) > 0) await folded.first().click()
-        await this.#read()
+        await this.#recordVisibleMessages()
       }
       const all = [...this.#shown.values()]
       return {

@@ -6,8 +6,8 @@ import { createInterruptSignal, interruptedExitCode } from '../cluster/interrupt
 import { createNarrator } from '../start/narrator.js'
 import { openWorkDirectory } from '../start/work-directory.js'
 import { randomSeed, withRunOptions } from './options.js'
-import { scratchFolder } from './scratch.js'
-import { type SoakResult, soak } from './soak.js'
+import { ramDiskOrTempDirectory } from './scratch.js'
+import { type SoakResult, runSoakTest } from './soak.js'
 import { formatFault } from './verdict.js'
 
 const options = await withRunOptions(
@@ -44,11 +44,11 @@ const interrupted = createInterruptSignal()
 const log = (text: string): void => {
   process.stderr.write(`${text}\n`)
 }
-const workDirectory = openWorkDirectory(options.data, scratchFolder())
+const workDirectory = openWorkDirectory(options.data, ramDiskOrTempDirectory())
 process.once('exit', () => workDirectory.leave())
-process.exit(await run())
+process.exit(await runSoakCommand())
 
-async function run(): Promise<number> {
+async function runSoakCommand(): Promise<number> {
   const { users, browsers, messages, loss, meanDelayMs, json } = options
   const seed = options.seed ?? randomSeed()
   const progress = createNarrator(log)
@@ -56,7 +56,7 @@ async function run(): Promise<number> {
     `${messages} messages among ${users} users, ${100 * loss} % of packets lost, --seed ${seed}`,
   )
   try {
-    const result = await soak({
+    const result = await runSoakTest({
       directory: workDirectory.path,
       users,
       browsers,

@@ -70,7 +70,7 @@ const handlers: Handlers = {
   },
   async outsiders({ groups }) {
     return groups.flatMap((group) =>
-      users.filter((one) => group.members.includes(one.name) && !one.isIn(group)),
+      users.filter((one) => group.members.includes(one.name) && !one.seesAllGroupMembers(group)),
     ).length
   },
   async remove({ group, name }) {
@@ -79,7 +79,7 @@ const handlers: Handlers = {
   },
   async unaware({ group, name }) {
     const others = users.filter((one) => one.name !== name && group.members.includes(one.name))
-    return others.filter((one) => one.isWith(group, name)).length
+    return others.filter((one) => one.seesGroupMember(group, name)).length
   },
   async send() {
     for (const one of users) one.startSending()

@@ -51,7 +51,7 @@ const messagesPerPicture = 20
 /** The number of contacts to which each user writes directly. */
 const contactsPerUser = 4
 
-export function userNames(count: number): string[] {
+export function generateUserNames(count: number): string[] {
   return Array.from({ length: count }, (_, i) => `user-${i + 1}`)
 }
 
@@ -65,7 +65,7 @@ export function makePlan({
   const randomInt = createSeededRandomInt(seed)
   // Pictures use a separate random stream, so that the messages are the same with and without them.
   const randomPictureInt = createSeededRandomInt(`${seed} pictures`)
-  const names = userNames(count)
+  const names = generateUserNames(count)
   const groups = makeGroups(names)
   const texts = new Map<string, PlannedMessage[]>(names.map((name) => [name, []]))
   for (let number = 0; number < messages; number++) {
@@ -74,11 +74,11 @@ export function makePlan({
     const own = groups.filter(({ members }) => members.includes(name))
     const group = own[randomInt(Math.max(1, own.length))]
     const hasPicture = hasPictures && randomPictureInt(messagesPerPicture) === 0
-    const content = { text: textOf(name, number, randomInt), ...(hasPicture && { hasPicture }) }
+    const content = { text: generateMessageText(name, number, randomInt), ...(hasPicture && { hasPicture }) }
     if (group !== undefined && randomInt(messagesPerGroupMessage) === 0) {
       texts.get(name)?.push({ to: group.title, kind: 'group', ...content })
     } else {
-      texts.get(name)?.push({ to: pickRecipient(names, at, randomInt), kind: 'pair', ...content })
+      texts.get(name)?.push({ to: pickNeighbourAsRecipient(names, at, randomInt), kind: 'pair', ...content })
     }
   }
   return {
@@ -96,7 +96,7 @@ export function makePlan({
  * Picks a recipient among the user's neighbours on a ring of all names. It picks from both sides, so that conversations
  * go in both directions.
  */
-function pickRecipient(
+function pickNeighbourAsRecipient(
   names: readonly string[],
   at: number,
   randomInt: (below: number) => number,
@@ -116,7 +116,7 @@ function makeGroups(names: readonly string[]): PlannedGroup[] {
   return groups
 }
 
-function textOf(name: string, number: number, randomInt: (below: number) => number): string {
+function generateMessageText(name: string, number: number, randomInt: (below: number) => number): string {
   const text = `${number} by ${name}: ${'la '.repeat(1 + randomInt(30))}`.trim()
   return randomInt(messagesPerLongMessage) === 0 ? text.padEnd(longCharacters, ' la') : text
 }

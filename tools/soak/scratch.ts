@@ -11,7 +11,7 @@ const bytesMin = 2 ** 30
  * users would have fifty disks, but here they would share one, and the run would measure little else. Writes of a
  * killed process survive in either place.
  */
-export function scratchFolder(): string {
+export function ramDiskOrTempDirectory(): string {
   if (process.env.TMPDIR !== undefined) return tmpdir()
   try {
     accessSync(inMemory, constants.W_OK)

@@ -11,7 +11,7 @@ import type { Messenger, WriteOptions } from '../../client/messaging/messenger.j
 import type { Timings } from '../../client/messaging/runtime/timings.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import { openFileTransfers } from '../people/files.js'
-import { claimName, openPerson, openPersonMessenger, type Person } from '../people/person.js'
+import { ensureNameRegistered, openConnectedUser, openPersonMessenger, type ConnectedUser } from '../people/person.js'
 import type { PlannedGroup, PlannedMessage } from './plan.js'
 import type { UserConfig } from './user-process-requests.js'
 import type { UserReport } from './verdict.js'
@@ -45,7 +45,7 @@ export class LibraryUser {
   readonly name: string
   readonly warnings: string[] = []
   readonly #texts: readonly PlannedMessage[]
-  readonly #person: Person
+  readonly #person: ConnectedUser
   readonly #messenger: Messenger
   /** The bodies of received messages by message key. `#sent` holds the user's own messages with their states. */
   readonly #received = new Map<string, string>()
@@ -59,14 +59,14 @@ export class LibraryUser {
   /** Opens the user's data directory, and resumes where an earlier process stopped, however it ended. */
   static async open(options: LibraryUserOptions): Promise<LibraryUser> {
     const { user, homeNodes } = options
-    const person = await openPerson({ ...options, name: user.name })
+    const person = await openConnectedUser({ ...options, name: user.name })
     const early: MessengerEvent[] = []
     let handleEvent = (event: MessengerEvent): void => {
       early.push(event)
     }
     let messenger: Messenger
     try {
-      await claimName(person, homeNodes.map(hexToBytes))
+      await ensureNameRegistered(person, homeNodes.map(hexToBytes))
       messenger = await openPersonMessenger(person, {
         timings,
         onEvent: (event) => handleEvent(event),
@@ -76,7 +76,7 @@ export class LibraryUser {
       throw error
     }
     const libraryUser = new LibraryUser(user.name, user.texts, person, messenger)
-    await libraryUser.#load()
+    await libraryUser.#restoreStateFromHistory()
     if (options.isLively) libraryUser.#files = await openFileTransfers(person, messenger)
     handleEvent = (event) => libraryUser.#handleEvent(event)
     for (const event of early) libraryUser.#handleEvent(event)
@@ -87,7 +87,7 @@ export class LibraryUser {
   private constructor(
     name: string,
     texts: readonly PlannedMessage[],
-    person: Person,
+    person: ConnectedUser,
     messenger: Messenger,
   ) {
     this.name = name
@@ -112,11 +112,11 @@ export class LibraryUser {
     return [...this.#sent.values()].filter(({ state }) => state === 'delivered').length
   }
 
-  async #load(): Promise<void> {
-    for (const message of await this.#history()) this.#recordMessage(message)
+  async #restoreStateFromHistory(): Promise<void> {
+    for (const message of await this.#readAllChatHistories()) this.#recordMessage(message)
   }
 
-  async #history(): Promise<Message[]> {
+  async #readAllChatHistories(): Promise<Message[]> {
     const all: Message[] = []
     for (const { key } of this.#messenger.conversations()) {
       let before = Number.MAX_SAFE_INTEGER
@@ -133,7 +133,7 @@ export class LibraryUser {
   #handleEvent(event: MessengerEvent): void {
     switch (event.kind) {
       case 'message':
-        this.#react(event.message)
+        this.#maybeReactToMessage(event.message)
         this.#recordMessage(event.message)
         this.#acceptIfRequest(event.message.conversation)
         return
@@ -156,7 +156,7 @@ export class LibraryUser {
     this.#wake()
   }
 
-  #react({ key, conversation, kind, direction, text }: Message): void {
+  #maybeReactToMessage({ key, conversation, kind, direction, text }: Message): void {
     const isSelected = Number.parseInt(text, 10) % messagesPerReaction === 0
     if (this.#files === undefined || kind !== 'text' || direction === 'out' || !isSelected) return
     const react = async () => {
@@ -179,45 +179,45 @@ export class LibraryUser {
 
   /** Creates a group, unless an earlier process already has. Resolves once all members have been added. */
   async makeGroup({ title, members }: PlannedGroup): Promise<void> {
-    if (this.#group(title) !== undefined) return
+    if (this.#findGroupByTitle(title) !== undefined) return
     await this.#messenger.createGroup(
       title,
       members.filter((member) => member !== this.name),
     )
   }
 
-  isIn({ title, members }: PlannedGroup): boolean {
-    const group = this.#group(title)
+  seesAllGroupMembers({ title, members }: PlannedGroup): boolean {
+    const group = this.#findGroupByTitle(title)
     return group?.standing === 'open' && group.members.length === members.length - 1
   }
 
   async remove({ title }: PlannedGroup, name: string): Promise<void> {
-    await this.#messenger.remove(this.#group(title)?.key ?? '', name)
+    await this.#messenger.remove(this.#findGroupByTitle(title)?.key ?? '', name)
   }
 
-  isWith({ title }: PlannedGroup, name: string): boolean {
-    return this.#group(title)?.members.includes(name) ?? false
+  seesGroupMember({ title }: PlannedGroup, name: string): boolean {
+    return this.#findGroupByTitle(title)?.members.includes(name) ?? false
   }
 
-  #group(title: string) {
+  #findGroupByTitle(title: string) {
     return this.#messenger.conversations().find((one) => one.title === title)
   }
 
   /** Starts sending the planned messages that are not in the history yet, and returns at once. */
   startSending(): void {
-    this.#sending = this.#sendAll().catch((error: unknown) => {
+    this.#sending = this.#sendRemainingMessages().catch((error: unknown) => {
       if (!this.#isClosing) this.warnings.push(`${this.name}: sending: ${String(error)}`)
     })
   }
 
-  async #sendAll(): Promise<void> {
+  async #sendRemainingMessages(): Promise<void> {
     const alreadySent = new Set([...this.#sent.values()].map(({ text }) => text))
     for (const { to, kind, text, hasPicture = false } of this.#texts) {
       if (alreadySent.has(text)) continue
       while (!this.#isClosing && this.sent - this.delivered >= inFlightMax)
         await this.#waitForUpdate()
       if (this.#isClosing) return
-      const group = this.#group(to)?.key ?? ''
+      const group = this.#findGroupByTitle(to)?.key ?? ''
       const options = hasPicture
         ? await this.#preparePicture(kind === 'pair' ? `@${to}` : group)
         : {}
@@ -254,7 +254,7 @@ export class LibraryUser {
 
   /** Reports the sent and received messages, based only on the stored history. */
   async report(): Promise<UserReport> {
-    const all = await this.#history()
+    const all = await this.#readAllChatHistories()
     return {
       name: this.name,
       received: all.filter(({ direction }) => direction === 'in').map(({ text }) => text),

@@ -72,7 +72,7 @@ const nodeDownMsMax = 20_000
 /** The interval at which users fetch their mailboxes while messages are outstanding. */
 const fetchIntervalMs = 30_000
 
-export async function soak(options: SoakOptions): Promise<SoakResult> {
+export async function runSoakTest(options: SoakOptions): Promise<SoakResult> {
   const { directory, users, messages, seed, loss, meanDelayMs, signal, tell } = options
   const { isLively: hasPictures = false } = options
   const plan = makePlan({ users, messages, seed, nodes: memberCount, hasPictures })
@@ -92,14 +92,14 @@ export async function soak(options: SoakOptions): Promise<SoakResult> {
   try {
     await cluster.startAll()
     const isPageNeeded = (options.browsers ?? 0) > 0
-    const page = isPageNeeded ? await cluster.serveWeb(tell) : undefined
+    const page = isPageNeeded ? await cluster.serveChatPage(tell) : undefined
     if (isPageNeeded && page === undefined) throw new Error('The chat page is not served.')
     town.push(...createUserProcesses(plan, cluster, options, page))
     const run = new SoakRun(plan, cluster, town, options)
     await run.open()
     const openedMs = performance.now() - startedMs
     await run.talk()
-    await run.removeMember()
+    await run.removeMemberFromFirstGroup()
     await options.beforeEnd?.(cluster)
     return { ...(await run.collectResults()), figures: { ...run.figures, openedMs } }
   } finally {
@@ -169,8 +169,8 @@ class SoakRun {
     const { tell } = this.options
     tell(`${plan.users.length} users open their homes and take their names`)
     await Promise.all(town.map((one) => one.open()))
-    await this.#until('all mailboxes are live', async () => {
-      const { live } = await this.#totalStatus()
+    await this.#pollUntil('all mailboxes are live', async () => {
+      const { live } = await this.#fetchCombinedStatus()
       return live === plan.users.length ? true : `${live} of ${plan.users.length}`
     })
     // After this fetch, the users' key packages are available to the others.
@@ -178,8 +178,8 @@ class SoakRun {
     const groups = { groups: plan.groups }
     tell(`${plan.groups.length} groups are made`)
     await Promise.all(town.map((one) => one.ask('makeGroups', groups)))
-    await this.#until('all are in their groups', async () => {
-      const left = await this.#count((one) => one.ask('outsiders', groups))
+    await this.#pollUntil('all are in their groups', async () => {
+      const left = await this.#sumOverProcesses((one) => one.ask('outsiders', groups))
       return left === 0 ? true : `${left} are not`
     })
   }
@@ -194,10 +194,10 @@ class SoakRun {
     const crashing = this.#injectCrashes()
     // Only log the error here. It is thrown below, when sending has ended.
     crashing.catch((error: unknown) => tell(`What was gone does not come back: ${String(error)}`))
-    const fetching = this.#keepFetching()
+    const fetching = this.#startPeriodicMailboxFetch()
     try {
-      await this.#until('every text is delivered', async () => {
-        const { sent, delivered, received } = await this.#totalStatus()
+      await this.#pollUntil('every text is delivered', async () => {
+        const { sent, delivered, received } = await this.#fetchCombinedStatus()
         const isDone = delivered === messages && received >= this.#expectedDeliveries
         if (isDone) return true
         return `${sent} sent, ${received} of ${this.#expectedDeliveries} arrived, ${delivered} receipted`
@@ -216,21 +216,21 @@ class SoakRun {
   /**
    * Removes a member from the first group, and waits until the other members have seen that. Runs after all messages.
    */
-  async removeMember(): Promise<void> {
+  async removeMemberFromFirstGroup(): Promise<void> {
     const [group] = this.plan.groups
     const name = group?.members.at(-1)
     if (group === undefined || name === undefined) return
     const removal = { group, name }
     this.options.tell(`${name} is taken out of ${group.title}`)
     await Promise.all(this.town.map((one) => one.ask('remove', removal)))
-    await this.#until(`${name} is out`, async () => {
-      const left = await this.#count((one) => one.ask('unaware', removal))
+    await this.#pollUntil(`${name} is out`, async () => {
+      const left = await this.#sumOverProcesses((one) => one.ask('unaware', removal))
       return left === 0 ? true : `${left} members do not know`
     })
   }
 
   /** Sums the answers of all processes. */
-  async #count(ask: (one: UserProcess) => Promise<number>): Promise<number> {
+  async #sumOverProcesses(ask: (one: UserProcess) => Promise<number>): Promise<number> {
     const counts = await Promise.all(this.town.map(ask))
     return counts.reduce((sum, one) => sum + one, 0)
   }
@@ -255,9 +255,9 @@ class SoakRun {
   /** Kills and restarts first one user process and then one node, both without warning. */
   async #injectCrashes(): Promise<void> {
     const { options, cluster, town } = this
-    const sentShare = async () => (await this.#totalStatus()).sent / options.messages
+    const sentShare = async () => (await this.#fetchCombinedStatus()).sent / options.messages
     const [victims] = town
-    await this.#whenSent(killUsersAt, sentShare)
+    await this.#waitForSentShare(killUsersAt, sentShare)
     if (victims !== undefined) {
       this.#killed.add(victims)
       await victims.kill()
@@ -268,24 +268,24 @@ class SoakRun {
       this.#killed.delete(victims)
       options.tell('and are back, with their homes')
     }
-    await this.#whenSent(killNodeAt, sentShare)
+    await this.#waitForSentShare(killNodeAt, sentShare)
     const node = cluster.nodes[1]
     if (node === undefined) return
     const killedMs = performance.now()
     await node.kill()
-    await this.#whenSent(killNodeAt + nodeDownShare, sentShare, nodeDownMsMax)
+    await this.#waitForSentShare(killNodeAt + nodeDownShare, sentShare, nodeDownMsMax)
     await cluster.startNode(node.name)
     this.figures.nodeAwayMs = performance.now() - killedMs
   }
 
-  async #whenSent(part: number, sentShare: () => Promise<number>, msMax = Infinity): Promise<void> {
+  async #waitForSentShare(part: number, sentShare: () => Promise<number>, msMax = Infinity): Promise<void> {
     const startedMs = performance.now()
     while ((await sentShare()) < part && performance.now() - startedMs < msMax) {
       await pause(pollMs / 4, undefined, { signal: this.options.signal })
     }
   }
 
-  #keepFetching(): { stop(): void } {
+  #startPeriodicMailboxFetch(): { stop(): void } {
     const timer = setInterval(() => {
       for (const one of this.town) {
         if (!this.#killed.has(one)) one.ask('fetch', {}).catch(() => {})
@@ -294,7 +294,7 @@ class SoakRun {
     return { stop: () => clearInterval(timer) }
   }
 
-  async #totalStatus(): Promise<UserProcessStatus> {
+  async #fetchCombinedStatus(): Promise<UserProcessStatus> {
     await Promise.all(
       this.town.map(async (one) => {
         if (this.#killed.has(one)) return
@@ -325,7 +325,7 @@ class SoakRun {
    * @param check Returns true, or a description of the progress. Any change in the description counts as progress.
    * @throws StuckError if there is no progress for too long
    */
-  async #until(what: string, check: () => Promise<true | string>): Promise<void> {
+  async #pollUntil(what: string, check: () => Promise<true | string>): Promise<void> {
     const { signal, patienceMs, tell } = this.options
     let last = ''
     let movedMs = performance.now()

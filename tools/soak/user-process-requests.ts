@@ -31,7 +31,7 @@ export interface UserProcessStatus {
 }
 
 /** The removal of a member from a group. */
-export interface Removal {
+export interface GroupMemberRemoval {
   readonly group: PlannedGroup
   readonly name: string
 }
@@ -45,9 +45,9 @@ export interface UserProcessRequests {
     readonly answer: number
   }
   /** Makes the group's creator remove the member, if the creator is in this process. */
-  remove: { readonly ask: Removal; readonly answer: null }
+  remove: { readonly ask: GroupMemberRemoval; readonly answer: null }
   /** Counts the other members in this process that still list the removed member in the group. */
-  unaware: { readonly ask: Removal; readonly answer: number }
+  unaware: { readonly ask: GroupMemberRemoval; readonly answer: number }
   send: { readonly ask: object; readonly answer: null }
   fetch: { readonly ask: object; readonly answer: null }
   status: { readonly ask: object; readonly answer: UserProcessStatus }

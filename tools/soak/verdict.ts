@@ -32,19 +32,19 @@ export function findDeliveryFaults(
     const report = reports.find(({ name }) => name === user.name)
     const { received, sent } = report ?? { received: [], sent: [] }
     return [
-      ...receivedFaults(user.name, expectedTextsFor(plan, user.name), received, states),
-      ...sentFaults(user.name, new Set(user.texts.map(({ text }) => text)), sent),
+      ...findFaultsInReceived(user.name, expectedTextsFor(plan, user.name), received, states),
+      ...findFaultsInSent(user.name, new Set(user.texts.map(({ text }) => text)), sent),
     ]
   })
 }
 
-function receivedFaults(
+function findFaultsInReceived(
   user: string,
   expected: ReadonlySet<string>,
   received: readonly string[],
   states: ReadonlyMap<string, string>,
 ): DeliveryFault[] {
-  const counts = countEach(received)
+  const counts = countOccurrences(received)
   const missing = [...expected].filter((text) => !counts.has(text))
   const odd = [...counts].flatMap(([text, count]): DeliveryFault[] => {
     if (!expected.has(text)) return [{ kind: 'foreign', user, text }]
@@ -63,12 +63,12 @@ function receivedFaults(
   ]
 }
 
-function sentFaults(
+function findFaultsInSent(
   user: string,
   planned: ReadonlySet<string>,
   sent: UserReport['sent'],
 ): DeliveryFault[] {
-  const counts = countEach(sent.map(({ text }) => text))
+  const counts = countOccurrences(sent.map(({ text }) => text))
   return [
     ...[...planned]
       .filter((text) => !counts.has(text))
@@ -82,7 +82,7 @@ function sentFaults(
   ]
 }
 
-function countEach(texts: readonly string[]): Map<string, number> {
+function countOccurrences(texts: readonly string[]): Map<string, number> {
   const counts = new Map<string, number>()
   for (const text of texts) counts.set(text, (counts.get(text) ?? 0) + 1)
   return counts

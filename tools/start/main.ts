@@ -52,7 +52,7 @@ const workDirectory = openWorkDirectory(options.data ?? (options.once ? undefine
 process.once('exit', () => workDirectory.leave())
 let exitCode = 0
 try {
-  exitCode = await run()
+  exitCode = await runStartCommand()
 } catch (error) {
   const reason = error instanceof Error ? error.message : String(error)
   if (options.json) process.stdout.write(`${JSON.stringify({ ok: false, error: reason })}\n`)
@@ -61,7 +61,7 @@ try {
 }
 process.exit(exitCode)
 
-async function run(): Promise<number> {
+async function runStartCommand(): Promise<number> {
   const { meanDelayMs, once } = options
   const storyNarrator = createNarrator(printNotice)
   storyNarrator.say(
@@ -98,10 +98,10 @@ async function run(): Promise<number> {
       interrupted,
     })
     const isStaying = !once && !interrupted.aborted
-    const web = isStaying ? await cluster.serveWeb(printNotice) : undefined
+    const web = isStaying ? await cluster.serveChatPage(printNotice) : undefined
     if (options.json) {
       process.stdout.write(
-        `${JSON.stringify({ ...resultOf(story, mixnetMs), web, dashboard: cluster.dashboard })}\n`,
+        `${JSON.stringify({ ...jsonSummaryOf(story, mixnetMs), web, dashboard: cluster.dashboard })}\n`,
       )
     }
     if (!isStaying) return 0
@@ -117,7 +117,7 @@ async function run(): Promise<number> {
   }
 }
 
-function resultOf(story: StoryResult, mixnetMs: number): Readonly<Record<string, unknown>> {
+function jsonSummaryOf(story: StoryResult, mixnetMs: number): Readonly<Record<string, unknown>> {
   const { nodes, register, contested, caughtUp, invite } = story
   const lookups = story.lookups.map(({ node, ms, verified }) => ({
     node,

@@ -37,7 +37,7 @@ export async function raceForName(
   })
   for (const rival of rivals) rival.beforeSending = bothSigned
   const results = await Promise.all(
-    rivals.map(async (rival) => ({ rival, outcome: await claim(rival, name, signal) })),
+    rivals.map(async (rival) => ({ rival, outcome: await tryRegisterName(rival, name, signal) })),
   )
   const ms = performance.now() - startedMs
   const won = results.find(({ outcome }) => outcome === 'won')
@@ -61,7 +61,7 @@ export async function raceForName(
   }
 }
 
-async function claim(
+async function tryRegisterName(
   { client }: NodeClient,
   name: string,
   signal: AbortSignal,

@@ -59,7 +59,7 @@ export async function runStartStory(options: StoryOptions): Promise<StoryResult>
   narrator.tell('clients', 'four clients, each uses one node; the federation is verified')
   try {
     const { register, lookups } = await registerAndLookUp(options, clients.value)
-    const contested = await showContest(options, clients.value)
+    const contested = await demonstrateRaceForName(options, clients.value)
     const caughtUpMs = await showCatchUp(options, clients.value)
     return {
       nodes: cluster.nodes.length,
@@ -137,7 +137,7 @@ async function registerAndLookUp(
 }
 
 /** Lets two owners claim one name at the same time, at two nodes. */
-async function showContest(
+async function demonstrateRaceForName(
   { narrator, interrupted }: StoryOptions,
   clients: readonly NodeClient[],
 ): Promise<RaceResult> {

@@ -2,10 +2,10 @@
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import process from 'node:process'
-import type { Result } from './results.js'
+import type { FileOrCheckResult } from './results.js'
 import { root } from './root.js'
 
-export interface Check {
+export interface CheckCommand {
   readonly name: string
   /** The arguments for Node.js that run the check. */
   readonly args: readonly string[]
@@ -14,7 +14,7 @@ export interface Check {
 const biome = join(root, 'node_modules/@biomejs/biome/bin/biome')
 const tsc = join(root, 'node_modules/typescript/bin/tsc')
 
-export const checks: readonly Check[] = [
+export const checks: readonly CheckCommand[] = [
   { name: 'lint and format', args: [biome, 'check', '--diagnostic-level=error', '.'] },
   { name: 'proto uses neither DOM nor Node.js', args: [tsc, '-p', 'proto/tsconfig.json'] },
   {
@@ -23,7 +23,7 @@ export const checks: readonly Check[] = [
   },
 ]
 
-export function runCheck({ name, args }: Check): Promise<Result> {
+export function runCheck({ name, args }: CheckCommand): Promise<FileOrCheckResult> {
   const startedMs = performance.now()
   return new Promise((resolve) => {
     execFile(process.execPath, args, { cwd: root }, (error, stdout, stderr) => {

@@ -6,9 +6,9 @@ import process from 'node:process'
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import { checks, runCheck } from './checks.js'
-import { formatTotals, type Result } from './results.js'
+import { formatTotals, type FileOrCheckResult } from './results.js'
 import { root } from './root.js'
-import { isIsolated, runsAlone, selectFiles, takeNext, tiers } from './selection.js'
+import { needsOwnProcess, needsWholeMachine, selectFiles, takeNextPreferringSameFolder, tiers } from './selection.js'
 import { TestProcess } from './test-process.js'
 
 const options = await yargs(hideBin(process.argv))
@@ -41,7 +41,7 @@ if (unmatched.length > 0) {
 }
 const pendingChecks = paths.length === 0 && tier !== 'slow' ? [...checks] : []
 const total = pendingChecks.length + files.length
-const results: Result[] = []
+const results: FileOrCheckResult[] = []
 const running = new Set<string>()
 const startedMs = performance.now()
 
@@ -55,9 +55,9 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
 // A closed pipe, as in `npm test | head`, ends the run like Ctrl-C.
 process.stdout.on('error', () => process.kill(process.pid, 'SIGTERM'))
 
-const parallelFiles = files.filter((file) => !runsAlone(file))
-await Promise.all(Array.from({ length: options.jobs }, () => runJobs(parallelFiles)))
-await runJobs(files.filter(runsAlone))
+const parallelFiles = files.filter((file) => !needsWholeMachine(file))
+await Promise.all(Array.from({ length: options.jobs }, () => runChecksThenQueuedFiles(parallelFiles)))
+await runChecksThenQueuedFiles(files.filter(needsWholeMachine))
 
 const failures = results.filter(({ counts }) => counts.fail > 0)
 for (const { name } of failures) print(`Failed: ${name}`)
@@ -67,30 +67,30 @@ print(formatTotals(results))
 process.exitCode = failures.length > 0 || isInterrupted ? 1 : 0
 
 /** Runs the pending checks, and then files from the queue, until none is left. */
-async function runJobs(queue: string[]): Promise<void> {
+async function runChecksThenQueuedFiles(queue: string[]): Promise<void> {
   let shared: TestProcess | undefined
   let file: string | undefined
   while (!isInterrupted) {
     const check = pendingChecks.shift()
     if (check !== undefined) {
-      report(await runCheck(check))
+      recordAndPrintResult(await runCheck(check))
       continue
     }
-    file = takeNext(queue, file, [...running])
+    file = takeNextPreferringSameFolder(queue, file, [...running])
     if (file === undefined) break
     running.add(file)
-    if (isIsolated(file)) report(await new TestProcess().runLast(file))
+    if (needsOwnProcess(file)) recordAndPrintResult(await new TestProcess().runFileAndExit(file))
     else {
       if (!shared?.isRunning) shared = new TestProcess()
-      report(await shared.run(file))
+      recordAndPrintResult(await shared.run(file))
     }
     running.delete(file)
   }
   const failure = await shared?.close()
-  if (failure !== undefined) report(failure)
+  if (failure !== undefined) recordAndPrintResult(failure)
 }
 
-function report(result: Result): void {
+function recordAndPrintResult(result: FileOrCheckResult): void {
   results.push(result)
   const { name, counts, lines, wallMs, cpuMs } = result
   const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`

@@ -1,14 +1,14 @@
 /** The outcome of a test file or a check. */
 
-export interface Counts {
+export interface PassFailSkipCounts {
   readonly pass: number
   readonly fail: number
   readonly skip: number
 }
 
-export interface Result {
+export interface FileOrCheckResult {
   readonly name: string
-  readonly counts: Counts
+  readonly counts: PassFailSkipCounts
   /** Output that a developer needs to see: failures with their diagnostics, and skipped tests. */
   readonly lines: readonly string[]
   readonly wallMs: number
@@ -18,21 +18,21 @@ export interface Result {
 
 /** The message with which a test process reports a finished file. */
 export interface FileReport {
-  readonly counts: Counts
+  readonly counts: PassFailSkipCounts
   /** The file's output in the TAP format. */
   readonly output: string
   readonly cpuMs: number
 }
 
-export function formatTotals(results: readonly Result[]): string {
-  const sum = (key: keyof Counts): number =>
+export function formatTotals(results: readonly FileOrCheckResult[]): string {
+  const sum = (key: keyof PassFailSkipCounts): number =>
     results.reduce((total, { counts }) => total + counts[key], 0)
   const skipped = sum('skip') > 0 ? `, ${sum('skip')} skipped` : ''
   return `${sum('pass')} passed, ${sum('fail')} failed${skipped}`
 }
 
 /** Returns the lines of TAP output that report a failure, its diagnostics, a skipped test, or a `label: value` comment. */
-export function notableLines(output: string): string[] {
+export function failureSkipAndFigureLines(output: string): string[] {
   const lines: string[] = []
   /** The line that ends the current block of diagnostics. A diff inside it may contain `...` with a deeper indent. */
   let blockEnd: string | undefined

@@ -5,7 +5,7 @@ import { dirname } from 'node:path'
 export const tiers = ['fast', 'slow', 'checks'] as const
 export type Tier = (typeof tiers)[number]
 
-export interface Selection {
+export interface SelectedTestFiles {
   /** Paths below dist/test/, in the order in which they start. */
   readonly files: string[]
   /** Requested paths that select no file. */
@@ -28,7 +28,7 @@ const longest = [
   /^simulation\//,
 ]
 
-function rankOf(file: string): number {
+function longestFirstRankOf(file: string): number {
   const rank = longest.findIndex((pattern) => pattern.test(file))
   return rank === -1 ? longest.length : rank
 }
@@ -38,7 +38,7 @@ function isSlow(file: string): boolean {
 }
 
 /** Whether a file gets its own process. A fast file asks for one if it depends on the state of a fresh process. */
-export function isIsolated(file: string): boolean {
+export function needsOwnProcess(file: string): boolean {
   return isSlow(file) || file.endsWith('.isolated.test.js')
 }
 
@@ -46,7 +46,7 @@ export function isIsolated(file: string): boolean {
  * Whether a file runs alone, after all others. The one such file has some thirty Nym clients, which need the whole
  * machine.
  */
-export function runsAlone(file: string): boolean {
+export function needsWholeMachine(file: string): boolean {
   return file === 'end-to-end/messages.slow.test.js'
 }
 
@@ -61,21 +61,21 @@ export function selectFiles(
   compiled: readonly string[],
   tier: Tier | undefined,
   paths: readonly string[],
-): Selection {
+): SelectedTestFiles {
   const inTier = compiled
-    .map(withSlashes)
+    .map(withForwardSlashes)
     .filter((file) => file.endsWith('.test.js'))
     .filter((file) => tier === undefined || tier === (isSlow(file) ? 'slow' : 'fast'))
     .sort()
   const selects = (path: string, file: string): boolean =>
     file.startsWith(
-      withSlashes(path)
+      withForwardSlashes(path)
         .replace(/^(\.\/)?(dist\/)?test\//, '')
         .replace(/\.ts$/, '.js'),
     )
   const files = inTier.filter((file) => !paths.length || paths.some((path) => selects(path, file)))
   return {
-    files: files.sort((a, b) => rankOf(a) - rankOf(b)),
+    files: files.sort((a, b) => longestFirstRankOf(a) - longestFirstRankOf(b)),
     unmatched: paths.filter((path) => !inTier.some((file) => selects(path, file))),
   }
 }
@@ -86,13 +86,13 @@ export function selectFiles(
  * @param previous the job's last file
  * @param running the current files of the other jobs
  */
-export function takeNext(
+export function takeNextPreferringSameFolder(
   queue: string[],
   previous: string | undefined,
   running: readonly string[],
 ): string | undefined {
   const sharesFolder = (a: string, b: string): boolean =>
-    !isIsolated(a) && !isIsolated(b) && dirname(a) === dirname(b)
+    !needsOwnProcess(a) && !needsOwnProcess(b) && dirname(a) === dirname(b)
   const next =
     queue.find((file) => previous !== undefined && sharesFolder(file, previous)) ??
     queue.find((file) => !running.some((other) => sharesFolder(file, other))) ??
@@ -101,6 +101,6 @@ export function takeNext(
   return next
 }
 
-function withSlashes(path: string): string {
+function withForwardSlashes(path: string): string {
   return path.replaceAll('\\', '/')
 }

@@ -3,7 +3,7 @@ import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import process from 'node:process'
-import { type FileReport, notableLines, type Result } from './results.js'
+import { type FileReport, failureSkipAndFigureLines, type FileOrCheckResult } from './results.js'
 import { root } from './root.js'
 
 export interface Options {
@@ -70,7 +70,7 @@ export class TestProcess {
    * Runs one file. A file fails if it asserts nothing, exceeds the time limit, or ends the process.
    * @param file a path below dist/test/, or an absolute one
    */
-  async run(file: string): Promise<Result> {
+  async run(file: string): Promise<FileOrCheckResult> {
     const startedMs = performance.now()
     const name = file.replace(/\.js$/, '.ts')
     this.#files.push(name)
@@ -83,16 +83,16 @@ export class TestProcess {
     ])
     cancel()
     const wallMs = performance.now() - startedMs
-    if (typeof report === 'string') return failure(name, report, wallMs)
+    if (typeof report === 'string') return failedResult(name, report, wallMs)
     const { counts, output, cpuMs } = report
     if (counts.pass + counts.fail + counts.skip === 0) {
-      return failure(name, 'the file has no assertions', wallMs)
+      return failedResult(name, 'the file has no assertions', wallMs)
     }
-    return { name, counts, lines: notableLines(output), wallMs, cpuMs }
+    return { name, counts, lines: failureSkipAndFigureLines(output), wallMs, cpuMs }
   }
 
   /** Runs one file and ends the process. */
-  async runLast(file: string): Promise<Result> {
+  async runFileAndExit(file: string): Promise<FileOrCheckResult> {
     const result = await this.run(file)
     const exitFailure = await this.close()
     if (exitFailure === undefined) return result
@@ -101,7 +101,7 @@ export class TestProcess {
   }
 
   /** Lets the process end. Returns a failure if it does not end by itself, or fails after its last file. */
-  async close(): Promise<Result | undefined> {
+  async close(): Promise<FileOrCheckResult | undefined> {
     if (!this.isRunning) return undefined
     const startedMs = performance.now()
     const cancel = this.#killAfter(this.#options.exitMs, 'a test left a timer or a handle open')
@@ -110,7 +110,7 @@ export class TestProcess {
     cancel()
     if (reason === undefined) return undefined
     const message = `${reason}, after ${this.#files.join(', ')}`
-    return failure('the end of a test process', message, performance.now() - startedMs)
+    return failedResult('the end of a test process', message, performance.now() - startedMs)
   }
 
   #nextReport(): Promise<FileReport> {
@@ -136,6 +136,6 @@ export class TestProcess {
   }
 }
 
-function failure(name: string, reason: string, wallMs: number): Result {
+function failedResult(name: string, reason: string, wallMs: number): FileOrCheckResult {
   return { name, counts: { pass: 0, fail: 1, skip: 0 }, lines: [`not ok - ${reason}`], wallMs }
 }

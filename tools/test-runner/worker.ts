@@ -8,7 +8,7 @@ import { syncBuiltinESMExports } from 'node:module'
 import { resolve } from 'node:path'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
-import { type FileReport, notableLines } from './results.js'
+import { type FileReport, failureSkipAndFigureLines } from './results.js'
 import { root } from './root.js'
 
 const t = await importTapWithoutAsyncHooks()
@@ -39,14 +39,14 @@ process.once('SIGALRM', () => {
 process.once('exit', () => {
   if (output === '') return
   // A file ended the process, or a test made an assertion after its file had finished.
-  const unreported = new Set([...notableLines(output), ...output.trimEnd().split('\n').slice(-5)])
+  const unreported = new Set([...failureSkipAndFigureLines(output), ...output.trimEnd().split('\n').slice(-5)])
   process.stderr.write(`The last output of a test process:\n${[...unreported].join('\n')}\n`)
   process.exitCode ||= 1
 })
 
 async function runFile(file: string): Promise<void> {
   const before = { ...t.counts }
-  const cpuMsBefore = cpuMs()
+  const cpuMsBefore = cpuMsIncludingChildren()
   await import(pathToFileURL(resolve(root, 'dist/test', file)).href)
   while (!t.idle) await new Promise((done) => t.once('idle', done))
   for (const teardown of teardowns.splice(0).reverse()) await teardown()
@@ -56,7 +56,7 @@ async function runFile(file: string): Promise<void> {
   const report: FileReport = {
     counts: { pass: pass - before.pass, fail: fail - before.fail, skip: skip - before.skip },
     output,
-    cpuMs: cpuMs() - cpuMsBefore,
+    cpuMs: cpuMsIncludingChildren() - cpuMsBefore,
   }
   output = ''
   process.send?.(report)
@@ -74,7 +74,7 @@ async function importTapWithoutAsyncHooks() {
 }
 
 /** Returns the processor time of this process. On Linux it includes the children that have ended. */
-function cpuMs(): number {
+function cpuMsIncludingChildren(): number {
   const { user, system } = process.cpuUsage()
   const ownMs = (user + system) / 1_000
   if (process.platform !== 'linux') return ownMs

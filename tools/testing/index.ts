@@ -9,11 +9,11 @@ import process from 'node:process'
 import { ClientError } from '../../client/core/errors.js'
 import { normaliseName } from '../../client/core/names/lookup.js'
 import { openRookery, type Rookery, type RookeryOptions } from '../../client/library/index.js'
-import { validateInput, validateOptions } from '../../client/library/validate-calls.js'
+import { validateArgument, validateOptions } from '../../client/library/validate-calls.js'
 import {
   count,
-  listOf,
-  options as optionsOf,
+  listValidator,
+  optionsObjectValidator as optionsOf,
   signal as signalKind,
   text,
 } from '../../proto/basics/input-validators.js'
@@ -58,7 +58,7 @@ export type UsersTogether<Name extends string = string> = Readonly<Record<Name, 
   [Symbol.asyncDispose](): Promise<void>
 }
 
-const namesKind = listOf(text)
+const namesKind = listValidator(text)
 
 /**
  * Opens users who can write to each other. They are registered and online, and leave nothing behind when closed. The
@@ -69,13 +69,13 @@ const namesKind = listOf(text)
 export async function openTogether<const Name extends string>(
   names: readonly Name[],
 ): Promise<UsersTogether<Name>> {
-  const normalNames = validateInput(namesKind, names, "'names' of openTogether()").map(
+  const normalNames = validateArgument(namesKind, names, "'names' of openTogether()").map(
     normaliseName,
   )
   if (normalNames.length === 0 || new Set(normalNames).size < normalNames.length) {
     throw new ClientError('invalid-input', 'openTogether() needs names, each of them once.')
   }
-  const { openUsers } = await import('./open-together.js')
+  const { openRegisteredUsers: openUsers } = await import('./open-together.js')
   const users = await openUsers(normalNames, receiptDelayMs)
   const close = async () => {
     await Promise.all([...users.values()].map((one) => one.close()))
@@ -86,7 +86,7 @@ export async function openTogether<const Name extends string>(
 
 const optionKinds = optionsOf({
   nodes: count,
-  users: listOf(text),
+  users: listValidator(text),
   meanDelayMs: count,
   signal: signalKind,
 })
@@ -140,7 +140,7 @@ export async function startCluster<const Name extends string = never>(
       return one
     }
     const entries = await Promise.all(
-      users.map(async (name) => [name, await registerUser(await open(), name)] as const),
+      users.map(async (name) => [name, await registerAndAssertReachable(await open(), name)] as const),
     )
     return {
       invite,
@@ -168,7 +168,7 @@ async function startNodes(cluster: Cluster): Promise<void> {
   if (failed !== undefined) throw new ClusterError(`${failed.name} ${failed.lastEvent.text}`)
 }
 
-async function registerUser(rookery: Rookery, name: string): Promise<Rookery> {
+async function registerAndAssertReachable(rookery: Rookery, name: string): Promise<Rookery> {
   const { homes } = await rookery.register(name)
   const unready = homes.find(({ isSupplied }) => isSupplied !== true)
   if (unready === undefined) return rookery

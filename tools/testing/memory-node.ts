@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { createLoggers } from '../../node/loggers.js'
-import { initialise } from '../../node/membership/new-data-directory.js'
+import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
 import { defaultSettings, type NodeSettings } from '../../node/settings.js'
 import { type NodeOptions, type RunningNode, startNode } from '../../node/start-node.js'
 
@@ -49,7 +49,7 @@ export async function startMemoryNode(
     remove()
   }
   try {
-    initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
+    foundSingleMemberFederation({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
     const node = await startNode({
       dataDirectory,
       settings: unlimitedSettings,

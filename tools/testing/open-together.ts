@@ -16,7 +16,7 @@ import { startMemoryNode } from './memory-node.js'
  * Opens and registers the users. The node stops when the last of them is closed.
  * @returns the users, by name
  */
-export async function openUsers(
+export async function openRegisteredUsers(
   names: readonly string[],
   receiptDelayMs: number,
 ): Promise<ReadonlyMap<string, Rookery>> {
@@ -43,7 +43,7 @@ export async function openUsers(
   })
   const opened = new Map(await Promise.all(opening))
   try {
-    await Promise.all([...opened].map(([name, rookery]) => registerUser(rookery, name)))
+    await Promise.all([...opened].map(([name, rookery]) => registerAndAssertReachable(rookery, name)))
     return opened
   } catch (error) {
     await Promise.all([...opened.values()].map((one) => one.close()))
@@ -51,7 +51,7 @@ export async function openUsers(
   }
 }
 
-async function registerUser(rookery: Rookery, name: string): Promise<void> {
+async function registerAndAssertReachable(rookery: Rookery, name: string): Promise<void> {
   const { homes } = await rookery.register(name)
   const unready = homes.find(({ isSupplied }) => isSupplied !== true)
   if (unready === undefined) return

@@ -5,10 +5,10 @@ import {
   type ForgedContent,
   type ForgeryContext,
   type ForgeryName,
-  forgeAll,
+  forgeOneOfEachKind,
 } from './forged-contents.js'
 import { Forger, postToMailboxes, random } from './forger.js'
-import { namesExcept } from './pick-users.js'
+import { nonStrangerNamesExcept } from './pick-users.js'
 import type { RevocableRight } from './rights.js'
 import { minuteMs } from './simulated-time.js'
 import type { Simulation } from './simulation.js'
@@ -49,7 +49,7 @@ export async function createForgeryContext(
     own: chance.pick(texts.filter(({ sender }) => sender === device.name)),
     foreign: chance.pick(texts.filter(({ sender }) => sender !== device.name)),
     member: chance.pick(chat.members) ?? device.name,
-    outsider: chance.pick(namesExcept(simulation, [device.name, ...chat.members])) ?? device.name,
+    outsider: chance.pick(nonStrangerNamesExcept(simulation, [device.name, ...chat.members])) ?? device.name,
   }
 }
 
@@ -60,7 +60,7 @@ export async function copyConversationKeys(
 ): Promise<KeyCopy | undefined> {
   const setting = await createForgeryContext(simulation, device, chat)
   const forger = await Forger.copy(device, device.memory, chat.key)
-  await forger?.skipKeys(skippedKeys)
+  await forger?.skipMessageKeys(skippedKeys)
   return forger && { forger, setting, device: device.id, names: [...chat.members, device.name] }
 }
 
@@ -86,12 +86,12 @@ function expectForgeryEffects(
 ): void {
   const { conversation, sender, own, foreign, member } = setting
   if (name === 'timer' || name === 'text with a timer')
-    simulation.lifetimes.markUncertain(sender, conversation)
+    simulation.lifetimes.markLifetimeUncertain(sender, conversation)
   if (name === 'announced removal') simulation.ledger.leave(conversation, member)
   const targets = { edit: own, deletion: own, reaction: foreign, 'deletion as an admin': foreign }
   const message = Object.entries(targets).find(([kind]) => kind === name)?.[1]
   if (message === undefined) return
-  simulation.updates.exclude(message)
+  simulation.updates.excludeFromFinalComparison(message)
   if (name.startsWith('deletion')) simulation.ledger.delete(firstLineOf(message.text))
 }
 
@@ -106,7 +106,7 @@ export async function attackFromCopy(
   const courier = simulation.chance.pick(simulation.here.flatMap(({ open }) => open))
   // A name that was invited again is a member again, and may use its old keys.
   if (courier === undefined || !rights.isRevoked(subject)) return
-  const all = forgeAll(copy.setting)
+  const all = forgeOneOfEachKind(copy.setting)
   for (const { name, traces, needs, isRelayed = false } of all) {
     const forgery = {
       description: `'${name}' from ${attacker}`,
@@ -116,13 +116,13 @@ export async function attackFromCopy(
       device: copy.device,
     }
     const onExcused = () => expectForgeryEffects(simulation, copy.setting, name)
-    rights.forbid({ ...forgery, onExcused, subject: needs === 'nobody' ? undefined : subject })
+    rights.trackForgery({ ...forgery, onExcused, subject: needs === 'nobody' ? undefined : subject })
   }
   const messages = await encryptAll(copy.forger, all)
   if (copy.isFormerMember) {
     const text = simulation.marker()
     const description = `the text of a 'LEFT' note from ${attacker}`
-    rights.forbid({ description, traces: [trace.label(text)], sentAtMs: Date.now() })
+    rights.trackForgery({ description, traces: [trace.label(text)], sentAtMs: Date.now() })
     messages.push(await copy.forger.encrypt({ kind: 'group-note', note: 'left', text }))
   }
   await postToMailboxes(courier, copy.names, messages)
@@ -133,7 +133,7 @@ export async function attackFromCopy(
  * Runs an attack four times: within the 15 minutes in which messages are still shown with a mark, just after them, two
  * days later, and one to five weeks later.
  */
-export async function attackRepeatedly(
+export async function attackAtIncreasingDelays(
   simulation: Simulation,
   attack: () => Promise<void>,
 ): Promise<void> {

@@ -7,7 +7,7 @@ import type { Simulation, SimulationEvent } from './simulation.js'
 const lifetimeDays = [0, 1, 7, 28] as const
 
 /** Picks an online user, one of their devices, and a chat in which that user can send messages. */
-async function pickChat({ chance, here, decisions, retired }: Simulation) {
+async function pickUserDeviceAndChat({ chance, here, decisions, retired }: Simulation) {
   const person = chance.pick(here.filter(({ isStranger }) => !isStranger))
   const device = person && chance.pick(person.open)
   if (person === undefined || device === undefined) return undefined
@@ -27,7 +27,7 @@ export const chatEvents: readonly SimulationEvent[] = [
     describe: 'somebody lets the texts of a chat disappear, or stay again',
     everyDays: 12,
     async perform(simulation) {
-      const found = await pickChat(simulation)
+      const found = await pickUserDeviceAndChat(simulation)
       const days = simulation.chance.pick(lifetimeDays) ?? 0
       if (found === undefined) return undefined
       const { device, chat, title } = found
@@ -42,7 +42,7 @@ export const chatEvents: readonly SimulationEvent[] = [
     describe: 'somebody archives a chat',
     everyDays: 25,
     async perform(simulation) {
-      const found = await pickChat(simulation)
+      const found = await pickUserDeviceAndChat(simulation)
       if (found === undefined) return undefined
       const { device, chat, title } = found
       await device.do((rookery) => rookery.archive(chat.key))
@@ -54,7 +54,7 @@ export const chatEvents: readonly SimulationEvent[] = [
     describe: 'somebody deletes a chat; what is written later begins it anew',
     everyDays: 40,
     async perform(simulation) {
-      const found = await pickChat(simulation)
+      const found = await pickUserDeviceAndChat(simulation)
       if (found === undefined) return undefined
       const { person, device, chat, title } = found
       const { key } = chat
@@ -66,7 +66,7 @@ export const chatEvents: readonly SimulationEvent[] = [
         simulation.ledger.forget(key.slice(1), person.name)
         simulation.ledger.forget(person.name, key.slice(1))
       }
-      await device.acceptKeys()
+      await device.acceptChangedContactKeys()
       forget()
       await device.do((rookery) => rookery.deleteConversation(key))
       forget()

@@ -3,7 +3,7 @@
  * simulation checks that their other devices learn of the decision soon.
  */
 import type { Device } from './device.js'
-import { deliveryDeadlineMs, type Fault, type Ledger, type TrackedMessage } from './ledger.js'
+import { deliveryDeadlineMs, type SimulationFault, type DeliveryLedger, type TrackedMessage } from './ledger.js'
 import type { SeededRandom } from './seeded-random.js'
 import { dayMs } from './simulated-time.js'
 import type { SimulatedUser } from './simulated-user.js'
@@ -13,16 +13,16 @@ import type { SimulatedFederation } from './town.js'
 export interface SimulationContext {
   readonly town: SimulatedFederation
   readonly chance: SeededRandom
-  readonly ledger: Ledger
+  readonly ledger: DeliveryLedger
   readonly here: readonly SimulatedUser[]
   readonly people: readonly SimulatedUser[]
-  fault(fault: Fault): void
+  fault(fault: SimulationFault): void
   attempt(what: string, work: () => Promise<unknown>): Promise<unknown>
 }
 
 type Answer = 'accept' | 'block' | 'unblock'
 
-interface Decision {
+interface ContactDecision {
   readonly answer: Answer
   readonly atMs: number
   /** The devices on which the decision was made, or on which it has been checked. */
@@ -74,7 +74,7 @@ async function hasAppliedDecision(device: Device, conversation: string, answer: 
 export class ContactDecisions {
   readonly #simulation: SimulationContext
   /** The latest decision, by user and conversation. */
-  readonly #latest = new Map<string, Decision>()
+  readonly #latest = new Map<string, ContactDecision>()
   readonly #acceptedSinceMs = new Map<string, number>()
 
   constructor(simulation: SimulationContext) {
@@ -142,18 +142,18 @@ export class ContactDecisions {
     device = this.#simulation.chance.pick(person.open),
   ): Promise<void> {
     if (device === undefined) return
-    if (answer === 'block') await this.#forgetRequest(person, device, conversation)
+    if (answer === 'block') await this.#excuseMessagesOfRequest(person, device, conversation)
     try {
       await applyDecision(device, conversation, answer)
     } finally {
-      this.#record(person, conversation, answer, device)
+      this.#recordDecision(person, conversation, answer, device)
     }
   }
 
   async delete(person: SimulatedUser, name: string): Promise<void> {
     const device = this.#simulation.chance.pick(person.open)
     if (device === undefined) return
-    await this.#forgetRequest(person, device, `@${name}`)
+    await this.#excuseMessagesOfRequest(person, device, `@${name}`)
     await device.do((one) => one.contacts.dismiss(name))
   }
 
@@ -163,10 +163,10 @@ export class ContactDecisions {
    */
   recordSend(person: SimulatedUser, conversation: string, device: Device): void {
     if (this.#latest.has(keyOf(person.name, conversation))) return
-    this.#record(person, conversation, 'accept', device)
+    this.#recordDecision(person, conversation, 'accept', device)
   }
 
-  #record(
+  #recordDecision(
     { name, owned }: SimulatedUser,
     conversation: string,
     answer: Answer,
@@ -180,7 +180,7 @@ export class ContactDecisions {
     this.#latest.set(keyOf(name, conversation), { answer, atMs, known: new Set([device]), open })
   }
 
-  async #forgetRequest(person: SimulatedUser, device: Device, conversation: string): Promise<void> {
+  async #excuseMessagesOfRequest(person: SimulatedUser, device: Device, conversation: string): Promise<void> {
     const all = await device.do((one) => one.conversations())
     const row = all.find(({ key }) => key === conversation)
     if (row?.standing === 'request')

@@ -38,7 +38,7 @@ export function installDeterministicScheduler(): DeterministicScheduler {
     if (isDraining) inNextTurn(run)
   }
 
-  function add(task: Task): void {
+  function enqueueTask(task: Task): void {
     queue.push(task)
     if (isDraining) return
     isDraining = true
@@ -49,14 +49,14 @@ export function installDeterministicScheduler(): DeterministicScheduler {
    * Returns a promise that settles like `pending`, but only when its turn in the queue comes.
    * @param pending An operation that has already started, and may run concurrently with others.
    */
-  function inOrder<Value>(pending: Promise<Value>): Promise<Value> {
+  function settleInQueueOrder<Value>(pending: Promise<Value>): Promise<Value> {
     return new Promise((resolve, reject) => {
       pending.catch(() => undefined)
-      add(() => pending.then(resolve, reject))
+      enqueueTask(() => pending.then(resolve, reject))
     })
   }
 
-  class Immediate {
+  class FakeImmediate {
     isOff = false
     ref(): this {
       return this
@@ -73,14 +73,14 @@ export function installDeterministicScheduler(): DeterministicScheduler {
   }
   Object.assign(globalThis, {
     setImmediate(run: (...values: unknown[]) => void, ...values: unknown[]) {
-      const immediate = new Immediate()
-      add(() => {
+      const immediate = new FakeImmediate()
+      enqueueTask(() => {
         if (!immediate.isOff) run(...values)
       })
       return immediate
     },
     clearImmediate(immediate: unknown) {
-      if (immediate instanceof Immediate) immediate.isOff = true
+      if (immediate instanceof FakeImmediate) immediate.isOff = true
     },
   })
 
@@ -89,7 +89,7 @@ export function installDeterministicScheduler(): DeterministicScheduler {
     const method = Object.getOwnPropertyDescriptor(subtle, name)?.value
     if (typeof method !== 'function' || name === 'constructor') continue
     subtle[name] = function (this: unknown, ...args: unknown[]) {
-      return inOrder(method.apply(this, args))
+      return settleInQueueOrder(method.apply(this, args))
     }
   }
 
@@ -100,7 +100,7 @@ export function installDeterministicScheduler(): DeterministicScheduler {
       const derived = new Promise<unknown[]>((resolve) => {
         Reflect.apply(scrypt, nodeCrypto, [...args, (...outcome: unknown[]) => resolve(outcome)])
       })
-      void inOrder(derived).then((outcome) => done(...outcome))
+      void settleInQueueOrder(derived).then((outcome) => done(...outcome))
     },
   })
   syncBuiltinESMExports()

@@ -165,14 +165,14 @@ export class Device {
     }
   }
 
-  async acceptKeys(): Promise<void> {
+  async acceptChangedContactKeys(): Promise<void> {
     for (const { name, state } of await this.do(({ contacts }) => contacts.list())) {
       if (state === 'changed') await this.do(({ contacts }) => contacts.accept(name))
     }
   }
 
   /** Stops the client, lets `work` modify its store directly, and starts the client again. */
-  async tamper<Value>(work: (messageStore: MessageStore) => Promise<Value>): Promise<Value> {
+  async editStoreWhileStopped<Value>(work: (messageStore: MessageStore) => Promise<Value>): Promise<Value> {
     const { time } = this.#environment
     await this.close()
     const storage = await time.outcome(time.awaiting(() => this.#openStorage()))

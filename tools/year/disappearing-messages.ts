@@ -12,7 +12,7 @@ import { firstLineOf, forgedPrefix } from './traces.js'
 
 type MessageRemovedEvent = Extract<MessengerEvent, { kind: 'message-removed' }>
 
-interface Lifetime {
+interface SentMessageLifetime {
   readonly ms: number
   readonly writtenAtMs: number
   readonly device: Device
@@ -47,7 +47,7 @@ const slackMs = hourMs
 export class LifetimeChecker {
   readonly #simulation: SimulationContext
   /** The lifetime of each message as the sender's client knew it, by the message's first line. */
-  readonly #lifetimes = new Map<string, Lifetime>()
+  readonly #lifetimes = new Map<string, SentMessageLifetime>()
   /**
    * The lifetime that was last set in each conversation, by a key that is the same for all participants (`sharedKey`).
    */
@@ -72,7 +72,7 @@ export class LifetimeChecker {
    * Records a timer with a forged time, which may or may not replace the current timer. Earlier messages must keep
    * their lifetimes.
    */
-  markUncertain(name: string, conversation: string): void {
+  markLifetimeUncertain(name: string, conversation: string): void {
     this.#currentLifetimes.set(sharedKey({ name }, conversation), Number.NaN)
   }
 
@@ -91,7 +91,7 @@ export class LifetimeChecker {
       device,
       isUncertain,
     })
-    const replies = this.#repliesOf(device, conversation)
+    const replies = this.#repliesSentByUserIn(device, conversation)
     replies.push({ device, atMs: writtenAtMs })
     this.#replies.set(`${device.name} ${conversation}`, replies)
     for (const one of this.#shown.values()) {
@@ -115,7 +115,7 @@ export class LifetimeChecker {
       (this.#currentLifetimes.get(sharedKey(device, message.conversation)) ?? 0) !== one.ms
   }
 
-  #repliesOf({ name }: Device, conversation: string) {
+  #repliesSentByUserIn({ name }: Device, conversation: string) {
     return this.#replies.get(`${name} ${conversation}`) ?? []
   }
 
@@ -128,7 +128,7 @@ export class LifetimeChecker {
     conversation: string,
   ): number | undefined {
     const { writtenAtMs = 0 } = this.#lifetimes.get(head) ?? {}
-    const replies = isOwn ? [] : this.#repliesOf(device, conversation)
+    const replies = isOwn ? [] : this.#repliesSentByUserIn(device, conversation)
     return replies.find((one) => one.device !== device && one.atMs > writtenAtMs)?.atMs
   }
 

@@ -5,7 +5,7 @@ import { groupEvents } from './group-events.js'
 import { hostileMemberEvent } from './hostile-member.js'
 import { hostileOutsiderEvents } from './hostile-outsiders.js'
 import { acceptKeyLater, addDevice, nameEvents } from './name-events.js'
-import { namesExcept, pickOnlineUser, randomBetween } from './pick-users.js'
+import { nonStrangerNamesExcept, pickOnlineUser, randomBetween } from './pick-users.js'
 import { hourMs, minuteMs } from './simulated-time.js'
 import type { SimulatedUser } from './simulated-user.js'
 import type { Simulation, SimulationEvent } from './simulation.js'
@@ -141,7 +141,7 @@ export const allEvents: readonly SimulationEvent[] = [
     everyDays: 35,
     async perform(simulation) {
       const person = await simulation.settle()
-      const to = simulation.chance.pick(namesExcept(simulation, [person?.name ?? '']))
+      const to = simulation.chance.pick(nonStrangerNamesExcept(simulation, [person?.name ?? '']))
       if (person === undefined || to === undefined) return undefined
       await simulation.write(person, to)
       return `${person.name} writes to ${to}`

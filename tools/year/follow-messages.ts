@@ -31,7 +31,7 @@ function formatMessage({ note, text, reactions = [] }: Message): string {
  * Logs the device's events about the followed messages and their groups, and all of its warnings.
  * @param followed The first lines of the messages to follow.
  */
-export function followMessages(
+export function logEventsOfFollowedMessages(
   device: Device,
   followed: readonly string[],
   { elapsedMs, tell }: { readonly elapsedMs: () => number; readonly tell: (line: string) => void },

@@ -61,7 +61,7 @@ function randomTime({ chance }: ForgeryContext): number {
   return Date.now() + (chance.pick(offsetsMs) ?? 0) - chance.below(10_000)
 }
 
-function randomTimer(context: ForgeryContext) {
+function randomLifetimeSetting(context: ForgeryContext) {
   return { seconds: context.chance.pick(timerSeconds) ?? 0, setAtMs: randomTime(context) }
 }
 
@@ -103,7 +103,7 @@ export const forgeries = {
     }
   },
   'text with a timer'(context) {
-    const lifetime = randomTimer(context)
+    const lifetime = randomLifetimeSetting(context)
     const traces = [trace.timer(lifetime.seconds, lifetime.setAtMs)]
     return {
       needs: 'timer',
@@ -113,7 +113,7 @@ export const forgeries = {
     }
   },
   timer(context) {
-    const lifetime = randomTimer(context)
+    const lifetime = randomLifetimeSetting(context)
     const isKnown = context.chance.oneIn(2)
     const contents = [{ kind: 'lifetime', id: random(16), lifetime, isKnown } as const]
     const traces = [trace.timer(lifetime.seconds, lifetime.setAtMs)]
@@ -244,7 +244,7 @@ export const forgeries = {
 export type ForgeryName = keyof typeof forgeries
 
 /** Returns one forgery of each kind that is possible in the given conversation. */
-export function forgeAll(
+export function forgeOneOfEachKind(
   context: ForgeryContext,
 ): (ForgedContent & { readonly name: ForgeryName })[] {
   return (Object.keys(forgeries) as ForgeryName[]).flatMap((name) => {

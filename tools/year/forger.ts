@@ -7,10 +7,10 @@ import { type Content, encodeContent } from '../../client/messaging/content/cont
 import { encodeInner } from '../../client/messaging/content/inner-message.js'
 import { sealEnvelope } from '../../client/messaging/envelope/envelope.js'
 import { createMail } from '../../client/messaging/mail/create-mail.js'
-import { commit, type MembershipChange } from '../../client/messaging/mls/committing.js'
-import { type Engine, openEngine } from '../../client/messaging/mls/engine.js'
+import { createPendingMlsCommit, type MembershipChange } from '../../client/messaging/mls/committing.js'
+import { type DeviceMlsEngine, createDeviceMlsEngine } from '../../client/messaging/mls/engine.js'
 import { decodeGroup, encodeGroup, membersOf } from '../../client/messaging/mls/group.js'
-import { encrypt } from '../../client/messaging/mls/messages.js'
+import { encryptApplicationMessage } from '../../client/messaging/mls/messages.js'
 import type { MessageStore } from '../../client/messaging/store/message-store.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
@@ -23,11 +23,11 @@ export const random = (length: number): Uint8Array => new Uint8Array(randomBytes
  * A copy of a device's MLS state for one conversation. Like an old copy of a data directory, it never applies a commit.
  */
 export class Forger {
-  readonly #engine: Engine
+  readonly #engine: DeviceMlsEngine
   readonly #group: string
   #state: Uint8Array
 
-  private constructor(engine: Engine, group: string, state: Uint8Array) {
+  private constructor(engine: DeviceMlsEngine, group: string, state: Uint8Array) {
     this.#engine = engine
     this.#group = group
     this.#state = state
@@ -43,14 +43,14 @@ export class Forger {
     const row = await messageStore?.get('states', key)
     if (row === undefined || signer === undefined) return undefined
     const signatures = portableSignatures
-    const engine = await openEngine({ name, signer, signatures, random, isCertified: () => true })
+    const engine = await createDeviceMlsEngine({ name, signer, signatures, random, isCertified: () => true })
     const isActive = decodeGroup(engine, row.state).mls.groupActiveState.kind === 'active'
     return isActive ? new Forger(engine, key, row.state) : undefined
   }
 
   async encrypt(content: Content): Promise<Uint8Array> {
     const before = decodeGroup(this.#engine, this.#state)
-    const { group, message } = await encrypt(this.#engine, before, encodeContent(content))
+    const { group, message } = await encryptApplicationMessage(this.#engine, before, encodeContent(content))
     this.#state = encodeGroup(group)
     return message
   }
@@ -59,7 +59,7 @@ export class Forger {
    * Skips the message keys that the original device may still use. Otherwise recipients would drop a forgery as a
    * replay without checking its content.
    */
-  async skipKeys(count: number): Promise<void> {
+  async skipMessageKeys(count: number): Promise<void> {
     const filler = { kind: 'text-state', state: 'wanted', ids: [] } as const
     for (let i = 0; i < count; i++) await this.encrypt(filler)
   }
@@ -69,7 +69,7 @@ export class Forger {
     const group = decodeGroup(this.#engine, this.#state)
     const leaves = membersOf(group.mls.ratchetTree).filter(({ name }) => name === removedName)
     const remove = leaves.map(({ leafIndex }) => leafIndex)
-    const made = await commit(this.#engine, group, { claim, remove })
+    const made = await createPendingMlsCommit(this.#engine, group, { claim, remove })
     this.#state = encodeGroup(made.current)
     return made.commit
   }
@@ -104,7 +104,7 @@ export function postToMailboxes(
         await mail.post({ recipient: name, messageId: random(16), envelope, receiptHash }, deadline)
       }
     }
-    await Promise.all(names.map((name) => postTo(name).catch(ignoreRefusal)))
+    await Promise.all(names.map((name) => postTo(name).catch(ignoreClientError)))
   })
 }
 
@@ -112,7 +112,7 @@ export function postToMailboxes(
  * Swallows a `ClientError` and rethrows any other error. An attack is allowed to fail, for example when a mailbox is
  * full or a name is retired.
  */
-export function ignoreRefusal(error: unknown): undefined {
+export function ignoreClientError(error: unknown): undefined {
   if (error instanceof ClientError) return undefined
   throw error
 }

@@ -3,7 +3,7 @@
  * module does no I/O.
  */
 import type { Conversation } from '../../client/messaging/events.js'
-import type { Fault } from './rights.js'
+import type { SimulationFault } from './rights.js'
 import { dayMs } from './simulated-time.js'
 
 export interface RequestedChange {
@@ -37,10 +37,10 @@ export interface ChangeProgress {
 export const changeMsMax = 4.5 * dayMs
 
 export class GroupChanges {
-  readonly #reportFault: (fault: Fault) => void
+  readonly #reportFault: (fault: SimulationFault) => void
   #pending: RequestedChange[] = []
 
-  constructor(fault: (fault: Fault) => void) {
+  constructor(fault: (fault: SimulationFault) => void) {
     this.#reportFault = fault
   }
 

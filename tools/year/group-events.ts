@@ -5,28 +5,28 @@ import type { Conversation } from '../../client/messaging/events.js'
 import { type MemberRight, memberRights } from '../../client/messaging/mls/roles.js'
 import type { Device } from './device.js'
 import type { RequestedChange } from './group-changes.js'
-import { namesExcept, pickOnlineUser } from './pick-users.js'
+import { nonStrangerNamesExcept, pickOnlineUser } from './pick-users.js'
 import { hasRight, listOpenGroups } from './simulated-user.js'
 import type { Simulation, SimulationEvent } from './simulation.js'
 import { trace } from './traces.js'
 
 /** A group as one member's device shows it. */
-export interface Membership {
+export interface DeviceAndGroup {
   readonly device: Device
   readonly group: Conversation
 }
 
 /** Picks an online user and one of their groups. If `right` is given, the user has that right in the group. */
-export async function pickMembership(
+export async function pickDeviceAndGroup(
   simulation: Simulation,
   right?: MemberRight | 'manage',
-): Promise<Membership | undefined> {
+): Promise<DeviceAndGroup | undefined> {
   const { rights } = simulation.ledger
-  const membership: Membership[] = []
+  const membership: DeviceAndGroup[] = []
   for (const { first: device, name, isStranger } of simulation.here) {
     if (isStranger || !device.isOpen) continue
     for (const group of await listOpenGroups(device)) {
-      if (rights.isRevoked(rights.memberSubject(group.key, name))) continue
+      if (rights.isRevoked(rights.membershipRightOf(group.key, name))) continue
       if (right === undefined || hasRight(group, name, right)) membership.push({ device, group })
     }
   }
@@ -37,11 +37,11 @@ export async function pickMembership(
  * Returns the other members of a group, except those that have been removed but are still listed because the removal is
  * not confirmed yet.
  */
-export function remainingMembers(simulation: Simulation, group: Conversation): string[] {
+export function otherUnremovedMembers(simulation: Simulation, group: Conversation): string[] {
   const { rights } = simulation.ledger
-  return namesExcept(simulation, []).filter(
+  return nonStrangerNamesExcept(simulation, []).filter(
     (name) =>
-      group.members.includes(name) && !rights.isRevoked(rights.memberSubject(group.key, name)),
+      group.members.includes(name) && !rights.isRevoked(rights.membershipRightOf(group.key, name)),
   )
 }
 
@@ -51,11 +51,11 @@ export function remainingMembers(simulation: Simulation, group: Conversation): s
  */
 async function makeGroupChange(
   simulation: Simulation,
-  { device, group }: Membership,
+  { device, group }: DeviceAndGroup,
   requested: Pick<RequestedChange, 'description' | 'topic' | 'isMade'>,
   call: (rookery: Rookery) => Promise<unknown>,
 ): Promise<string> {
-  const origin = simulation.ledger.rights.originOf(group.key)
+  const origin = simulation.ledger.rights.firstGroupInSuccessorChain(group.key)
   const atMs = simulation.town.time.elapsedMs
   simulation.ledger.changes.withdraw(origin, requested.topic)
   try {
@@ -77,20 +77,20 @@ export async function createGroup(
 ): Promise<Conversation> {
   const title = `Group ${simulation.today}`
   const group = await device.doAcceptingKeys(({ groups }) => groups.create(title, names, options))
-  simulation.ledger.rights.admit(group.key, [device.name, ...names])
+  simulation.ledger.rights.recordMembersAdded(group.key, [device.name, ...names])
   return group
 }
 
 export async function removeMember(
   simulation: Simulation,
-  membership: Membership,
+  membership: DeviceAndGroup,
   name: string,
 ): Promise<string> {
   const { device, group } = membership
   const { ledger } = simulation
   const description = `${device.name} removes ${name} from ${group.title}`
   const isMade = ({ members }: Conversation) => !members.includes(name)
-  await device.acceptKeys()
+  await device.acceptChangedContactKeys()
   ledger.rights.allow(trace.removal(group.key, device.name, name))
   ledger.remove(group.key, name, Date.now())
   return makeGroupChange(
@@ -103,9 +103,9 @@ export async function removeMember(
 
 export async function leaveGroup(
   simulation: Simulation,
-  { device, group }: Membership,
+  { device, group }: DeviceAndGroup,
 ): Promise<string> {
-  await device.acceptKeys()
+  await device.acceptChangedContactKeys()
   simulation.ledger.remove(group.key, device.name, Date.now())
   await device.do(({ groups }) => groups.leave(group.key))
   return `${device.name} leaves ${group.title}`
@@ -115,14 +115,14 @@ export async function leaveGroup(
  * Changes the roles of a random group. Either its creator turns admins on, or an admin appoints further admins and
  * toggles one right of the members.
  */
-async function changeRoles(simulation: Simulation): Promise<string | undefined> {
-  const membership = await pickMembership(simulation, 'manage')
+async function changeRolesOfRandomGroup(simulation: Simulation): Promise<string | undefined> {
+  const membership = await pickDeviceAndGroup(simulation, 'manage')
   if (membership === undefined) return undefined
   const { device, group } = membership
   if (group.roles === undefined && group.creator !== device.name) return undefined
   const right = simulation.chance.pick(memberRights) ?? 'invite'
   const isAllowed = group.roles !== undefined && !group.roles.rights.includes(right)
-  const promote = remainingMembers(simulation, group).filter(() => simulation.chance.oneIn(4))
+  const promote = otherUnremovedMembers(simulation, group).filter(() => simulation.chance.oneIn(4))
   const roleChange = { promote, [isAllowed ? 'allow' : 'restrict']: [right] }
   const { admins = [], rights = [] } = group.roles ?? {}
   const rightsAfter = isAllowed ? [...rights, right] : rights.filter((one) => one !== right)
@@ -148,7 +148,7 @@ export const groupEvents: readonly SimulationEvent[] = [
     async perform(simulation) {
       const person = pickOnlineUser(simulation)
       if (person === undefined) return undefined
-      const names = namesExcept(simulation, [person.name]).filter(() => !simulation.chance.oneIn(3))
+      const names = nonStrangerNamesExcept(simulation, [person.name]).filter(() => !simulation.chance.oneIn(3))
       if (names.length === 0) return undefined
       const hasAdmins = simulation.chance.oneIn(2)
       await createGroup(simulation, person.first, names, { hasAdmins })
@@ -160,12 +160,12 @@ export const groupEvents: readonly SimulationEvent[] = [
     describe: 'somebody is added to a group',
     everyDays: 15,
     async perform(simulation) {
-      const membership = await pickMembership(simulation, 'invite')
+      const membership = await pickDeviceAndGroup(simulation, 'invite')
       if (membership === undefined) return undefined
       const { device, group } = membership
-      const name = simulation.chance.pick(namesExcept(simulation, [device.name, ...group.members]))
+      const name = simulation.chance.pick(nonStrangerNamesExcept(simulation, [device.name, ...group.members]))
       if (name === undefined) return undefined
-      simulation.ledger.rights.admit(group.key, [name])
+      simulation.ledger.rights.recordMembersAdded(group.key, [name])
       const description = `${device.name} adds ${name} to ${group.title}`
       const isMade = ({ members }: Conversation) => members.includes(name)
       return makeGroupChange(
@@ -181,9 +181,9 @@ export const groupEvents: readonly SimulationEvent[] = [
     describe: 'somebody is removed from a group, and perhaps added later',
     everyDays: 45,
     async perform(simulation) {
-      const membership = await pickMembership(simulation, 'manage')
+      const membership = await pickDeviceAndGroup(simulation, 'manage')
       const name =
-        membership && simulation.chance.pick(remainingMembers(simulation, membership.group))
+        membership && simulation.chance.pick(otherUnremovedMembers(simulation, membership.group))
       return membership && name && removeMember(simulation, membership, name)
     },
   },
@@ -192,7 +192,7 @@ export const groupEvents: readonly SimulationEvent[] = [
     describe: 'somebody leaves a group',
     everyDays: 45,
     async perform(simulation) {
-      const membership = await pickMembership(simulation)
+      const membership = await pickDeviceAndGroup(simulation)
       return membership && leaveGroup(simulation, membership)
     },
   },
@@ -201,7 +201,7 @@ export const groupEvents: readonly SimulationEvent[] = [
     describe: 'a group gets another title',
     everyDays: 30,
     async perform(simulation) {
-      const membership = await pickMembership(simulation, 'rename')
+      const membership = await pickDeviceAndGroup(simulation, 'rename')
       if (membership === undefined) return undefined
       const { device, group } = membership
       await device.doAcceptingKeys(({ groups }) =>
@@ -214,6 +214,6 @@ export const groupEvents: readonly SimulationEvent[] = [
     name: 'roles',
     describe: 'a group gets admins, further admins, or other rights for its members',
     everyDays: 20,
-    perform: changeRoles,
+    perform: changeRolesOfRandomGroup,
   },
 ]

@@ -4,9 +4,9 @@
  */
 import type { Conversation } from '../../client/messaging/events.js'
 import { createForgeryContext, encryptAll } from './attacks.js'
-import { type ForgedContent, type ForgeryName, forgeAll } from './forged-contents.js'
+import { type ForgedContent, type ForgeryName, forgeOneOfEachKind } from './forged-contents.js'
 import { Forger, postToMailboxes } from './forger.js'
-import { type Membership, pickMembership, remainingMembers } from './group-events.js'
+import { type DeviceAndGroup, pickDeviceAndGroup, otherUnremovedMembers } from './group-events.js'
 import { minuteMs } from './simulated-time.js'
 import { hasRight, listOpenGroups } from './simulated-user.js'
 import type { Simulation, SimulationEvent } from './simulation.js'
@@ -25,7 +25,7 @@ const ordinaryActions: readonly ForgeryName[] = [
   'announced removal',
 ]
 
-function isAllowed({ needs }: ForgedContent, group: Conversation, name: string): boolean {
+function hasRightToSendContent({ needs }: ForgedContent, group: Conversation, name: string): boolean {
   if (needs === 'member' || needs === 'author') return true
   if (needs === 'own-device' || needs === 'pair' || needs === 'nobody') return false
   return needs === 'admin'
@@ -37,10 +37,10 @@ function isAllowed({ needs }: ForgedContent, group: Conversation, name: string):
  * Returns whether all online members see the same roles. If they do not, the sender's rights are in the middle of a
  * change.
  */
-async function areRolesSettled(simulation: Simulation, { group }: Membership): Promise<boolean> {
+async function areRolesSettled(simulation: Simulation, { group }: DeviceAndGroup): Promise<boolean> {
   const { rights } = simulation.ledger
   const hasLeft = (name: string): boolean =>
-    simulation.retired.has(name) || rights.isRevoked(rights.memberSubject(group.key, name))
+    simulation.retired.has(name) || rights.isRevoked(rights.membershipRightOf(group.key, name))
   // docs/protocol/messages.md: if all admins have left, their successor may recreate the group even before taking over.
   if (group.roles?.admins.every(hasLeft)) return false
   const rolesOf = ({ roles }: Conversation) => JSON.stringify([roles?.admins, roles?.rights])
@@ -58,17 +58,17 @@ async function areRolesSettled(simulation: Simulation, { group }: Membership): P
 async function createForbiddenCommit(
   simulation: Simulation,
   forger: Forger,
-  { device, group }: Membership,
+  { device, group }: DeviceAndGroup,
 ): Promise<Uint8Array[]> {
   const { roles, key } = group
   if (roles === undefined || roles.admins.includes(device.name)) return []
   const claim = { admins: roles.admins, rights: roles.rights, isFirst: false, requests: [] }
   const forbid = (what: string, seen: string) => {
     const description = `a commit of the member ${device.name} that ${what}`
-    simulation.ledger.rights.forbid({ description, traces: [seen], sentAtMs: Date.now() })
+    simulation.ledger.rights.trackForgery({ description, traces: [seen], sentAtMs: Date.now() })
   }
   const removed = simulation.chance.pick(
-    remainingMembers(simulation, group).filter((name) => !roles.admins.includes(name)),
+    otherUnremovedMembers(simulation, group).filter((name) => !roles.admins.includes(name)),
   )
   if (removed !== undefined && simulation.chance.oneIn(2)) {
     forbid('removes a member', trace.removal(key, device.name, removed))
@@ -79,15 +79,15 @@ async function createForbiddenCommit(
   return [await forger.commit({ ...claim, admins })]
 }
 
-async function misbehave(simulation: Simulation, membership: Membership): Promise<string> {
+async function sendForgeriesAsMember(simulation: Simulation, membership: DeviceAndGroup): Promise<string> {
   const { device, group } = membership
   const { chance, ledger, lifetimes } = simulation
-  const chosen = forgeAll(await createForgeryContext(simulation, device, group)).filter((forged) =>
-    isAllowed(forged, group, device.name)
+  const chosen = forgeOneOfEachKind(await createForgeryContext(simulation, device, group)).filter((forged) =>
+    hasRightToSendContent(forged, group, device.name)
       ? !ordinaryActions.includes(forged.name) && chance.oneIn(2)
       : true,
   )
-  const messages = await device.tamper(async (memory) => {
+  const messages = await device.editStoreWhileStopped(async (memory) => {
     const forger = await Forger.copy(device, memory, group.key)
     if (forger === undefined) return []
     const all = [
@@ -100,9 +100,9 @@ async function misbehave(simulation: Simulation, membership: Membership): Promis
   for (const forged of chosen) {
     const { name, traces, needs } = forged
     const description = `'${name}' from the member ${device.name}`
-    if (!isAllowed(forged, group, device.name)) {
-      ledger.rights.forbid({ description, traces, sentAtMs: Date.now() })
-    } else if (needs === 'timer') lifetimes.markUncertain(device.name, group.key)
+    if (!hasRightToSendContent(forged, group, device.name)) {
+      ledger.rights.trackForgery({ description, traces, sentAtMs: Date.now() })
+    } else if (needs === 'timer') lifetimes.markLifetimeUncertain(device.name, group.key)
   }
   await postToMailboxes(device, group.members, messages)
   await simulation.town.time.pass(minuteMs)
@@ -114,9 +114,9 @@ export const hostileMemberEvent: SimulationEvent = {
   describe: 'a member sends any content with any values, and commits that its role forbids',
   everyDays: 12,
   async perform(simulation) {
-    const membership = await pickMembership(simulation)
+    const membership = await pickDeviceAndGroup(simulation)
     return membership && (await areRolesSettled(simulation, membership))
-      ? misbehave(simulation, membership)
+      ? sendForgeriesAsMember(simulation, membership)
       : undefined
   },
 }

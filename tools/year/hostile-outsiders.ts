@@ -1,18 +1,18 @@
 /** Attackers who have lost their rights: a thief, a former member, and a blocked stranger. */
 import type { Rookery } from '../../client/library/rookery.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { attackFromCopy, attackRepeatedly, copyConversationKeys, type KeyCopy } from './attacks.js'
+import { attackFromCopy, attackAtIncreasingDelays, copyConversationKeys, type KeyCopy } from './attacks.js'
 import type { Device } from './device.js'
-import { ignoreRefusal, random } from './forger.js'
+import { ignoreClientError, random } from './forger.js'
 import {
   createGroup,
   leaveGroup,
-  pickMembership,
-  remainingMembers,
+  pickDeviceAndGroup,
+  otherUnremovedMembers,
   removeMember,
 } from './group-events.js'
-import { recover, reportLoss, revokeDevices } from './name-events.js'
-import { namesExcept, pickOnlineUser } from './pick-users.js'
+import { recoverNameOnNewDevice, runDevicesLostCommand, recordDevicesRevoked } from './name-events.js'
+import { nonStrangerNamesExcept, pickOnlineUser } from './pick-users.js'
 import { contactSubject, deviceSubject, type RevocableRight } from './rights.js'
 import { dayMs, minuteMs } from './simulated-time.js'
 import { hasRight, listOpenGroups, type SimulatedUser } from './simulated-user.js'
@@ -22,11 +22,11 @@ import { trace } from './traces.js'
 const untilWritten = { wait: 'written' } as const
 
 /** Makes a call with an unmodified client. Returns undefined if the client refuses the call. */
-function tryCall<Value>(
+function callIgnoringRefusal<Value>(
   device: Device,
   call: (rookery: Rookery) => Promise<Value>,
 ): Promise<Value | undefined> {
-  return device.doAcceptingKeys(call).catch(ignoreRefusal)
+  return device.doAcceptingKeys(call).catch(ignoreClientError)
 }
 
 /**
@@ -35,25 +35,25 @@ function tryCall<Value>(
  */
 async function actAsOwner(simulation: Simulation, device: Device): Promise<void> {
   const group = simulation.chance.pick(await listOpenGroups(device))
-  const to = simulation.chance.pick(namesExcept(simulation, [device.name]))
+  const to = simulation.chance.pick(nonStrangerNamesExcept(simulation, [device.name]))
   if (to !== undefined && !simulation.decisions.isBlocked(device.name, to)) {
-    await tryCall(device, (one) => one.send(to, simulation.marker(), untilWritten))
+    await callIgnoringRefusal(device, (one) => one.send(to, simulation.marker(), untilWritten))
   }
   if (group === undefined) return
   const { key, members } = group
-  await tryCall(device, async (one) => {
+  await callIgnoringRefusal(device, async (one) => {
     const message = await one.groups.send(key, simulation.marker(), untilWritten)
     await one.react(message.key, '💰')
     await one.edit(message.key, simulation.marker())
     await one.deleteForAll(message.key)
   })
-  await tryCall(device, (one) => one.groups.rename(key, simulation.marker()))
-  await tryCall(device, (one) => one.groups.changeLink(key, { entry: 'by-hand', isNew: true }))
+  await callIgnoringRefusal(device, (one) => one.groups.rename(key, simulation.marker()))
+  await callIgnoringRefusal(device, (one) => one.groups.changeLink(key, { entry: 'by-hand', isNew: true }))
   if (hasRight(group, device.name, 'timer')) simulation.lifetimes.set(device, key, 7 * dayMs)
-  await tryCall(device, (one) => one.setLifetime(key, 7 * dayMs))
+  await callIgnoringRefusal(device, (one) => one.setLifetime(key, 7 * dayMs))
   if (simulation.chance.oneIn(3)) {
-    const next = await tryCall(device, (one) => one.groups.recreate(key, simulation.marker()))
-    if (next !== undefined) simulation.ledger.rights.admit(next.key, [device.name, ...members])
+    const next = await callIgnoringRefusal(device, (one) => one.groups.recreate(key, simulation.marker()))
+    if (next !== undefined) simulation.ledger.rights.recordMembersAdded(next.key, [device.name, ...members])
   }
   await simulation.town.time.pass(minuteMs)
 }
@@ -62,7 +62,7 @@ async function actAsOwner(simulation: Simulation, device: Device): Promise<void>
  * Returns a unique text, and tells the ledger that it must not appear in a message or a title once `subject` is
  * revoked.
  */
-function forbiddenMarker(
+function registerForbiddenMarkerText(
   simulation: Simulation,
   sender: Device,
   description: string,
@@ -70,7 +70,7 @@ function forbiddenMarker(
 ): string {
   const marker = simulation.marker()
   const traces = [trace.text(sender.name, marker), trace.label(marker)]
-  simulation.ledger.rights.forbid({
+  simulation.ledger.rights.trackForgery({
     description,
     traces,
     sentAtMs: Date.now(),
@@ -91,16 +91,16 @@ async function attackAfterLoss(
 ): Promise<void> {
   const subject = deviceSubject(bytesToHex(device.signer?.publicKey ?? new Uint8Array()))
   const attacker = `the thief of ${device.id}`
-  await attackRepeatedly(simulation, async () => {
+  await attackAtIncreasingDelays(simulation, async () => {
     for (const copy of copies) await attackFromCopy(simulation, copy, attacker, subject)
   })
   simulation.later(2, async () => {
-    const names = namesExcept(simulation, [device.name]).slice(0, 2)
-    const title = forbiddenMarker(simulation, device, `a new group from ${attacker}`, subject)
-    await tryCall(device, (one) => one.groups.create(title, names))
+    const names = nonStrangerNamesExcept(simulation, [device.name]).slice(0, 2)
+    const title = registerForbiddenMarkerText(simulation, device, `a new group from ${attacker}`, subject)
+    await callIgnoringRefusal(device, (one) => one.groups.create(title, names))
     for (const name of names) {
-      const text = forbiddenMarker(simulation, device, `a message from ${attacker}`, subject)
-      await tryCall(device, (one) => one.send(name, text, untilWritten))
+      const text = registerForbiddenMarkerText(simulation, device, `a message from ${attacker}`, subject)
+      await callIgnoringRefusal(device, (one) => one.send(name, text, untilWritten))
     }
   })
   simulation.later(3, () => device.close())
@@ -124,20 +124,20 @@ async function stealDevice(simulation: Simulation, person: SimulatedUser): Promi
     if (copy !== undefined) copies.push(copy)
   }
   person.remove(device)
-  await (hasOwnerKey ? recover(simulation, person, device) : reportLoss(simulation, person))
-  revokeDevices(simulation, [device])
+  await (hasOwnerKey ? recoverNameOnNewDevice(simulation, person, device) : runDevicesLostCommand(simulation, person))
+  recordDevicesRevoked(simulation, [device])
   await simulation.decisions.repeatAfterLoss(person, device)
   // One contact learns of the loss at once. The others may have to wait for their own periodic check.
   const contact = simulation.here.find(({ name }) => name === copies[0]?.setting.member)
   for (const one of contact?.open ?? [])
-    await tryCall(one, ({ contacts }) => contacts.check(person.name))
+    await callIgnoringRefusal(one, ({ contacts }) => contacts.check(person.name))
   await attackAfterLoss(simulation, device, copies)
   return `${device.id} is stolen, and its owner runs '${hasOwnerKey ? 'recover' : 'devices lost'}'`
 }
 
 async function attackAsFormerMember(simulation: Simulation): Promise<string | undefined> {
-  const membership = await pickMembership(simulation, 'manage')
-  const name = membership && simulation.chance.pick(remainingMembers(simulation, membership.group))
+  const membership = await pickDeviceAndGroup(simulation, 'manage')
+  const name = membership && simulation.chance.pick(otherUnremovedMembers(simulation, membership.group))
   const device = simulation.here.find((person) => person.name === name)?.open[0]
   if (membership === undefined || device === undefined) return undefined
   const group = (await device.do(({ groups }) => groups.list())).find(
@@ -148,12 +148,12 @@ async function attackAsFormerMember(simulation: Simulation): Promise<string | un
   const outcome = simulation.chance.oneIn(3)
     ? await leaveGroup(simulation, { device, group })
     : await removeMember(simulation, membership, device.name)
-  const subject = simulation.ledger.rights.memberSubject(group.key, device.name)
+  const subject = simulation.ledger.rights.membershipRightOf(group.key, device.name)
   const attacker = `the former member ${device.name}`
   // Do not attack the former member's own devices: they rightly accept that user's decisions and profile, and forward
   // them.
   const onOthers = { ...copy, names: group.members, isFormerMember: true } as const
-  await attackRepeatedly(simulation, () => attackFromCopy(simulation, onOthers, attacker, subject))
+  await attackAtIncreasingDelays(simulation, () => attackFromCopy(simulation, onOthers, attacker, subject))
   return outcome
 }
 
@@ -181,30 +181,30 @@ async function attackAsBlockedStranger(
   )
   const link =
     own &&
-    (await tryCall(victim.first, ({ groups }) => groups.changeLink(own.key, { entry: 'by-hand' })))
+    (await callIgnoringRefusal(victim.first, ({ groups }) => groups.changeLink(own.key, { entry: 'by-hand' })))
   await time.pass(minuteMs)
   const subject = contactSubject(victim.name, name)
   rights.revoke(subject, Date.now())
   await simulation.decisions.answer(victim, `@${name}`, 'block', victim.first)
   const marker = (what: string) =>
-    forbiddenMarker(simulation, device, `${what} from the blocked ${name}`, subject)
+    registerForbiddenMarkerText(simulation, device, `${what} from the blocked ${name}`, subject)
   const attack = async () => {
     const traces = [
       trace.joined(victim.name, strangersGroup.key),
       trace.joinRequest(victim.name, name),
     ]
     const description = `an invitation or a join request from the blocked ${name}`
-    rights.forbid({ description, traces, sentAtMs: Date.now(), subject })
-    await tryCall(device, (one) => one.send(victim.name, marker('a message'), untilWritten))
-    await tryCall(device, (one) =>
+    rights.trackForgery({ description, traces, sentAtMs: Date.now(), subject })
+    await callIgnoringRefusal(device, (one) => one.send(victim.name, marker('a message'), untilWritten))
+    await callIgnoringRefusal(device, (one) =>
       one.sendFile(victim.name, random(60_000), { ...untilWritten, text: marker('a file') }),
     )
-    await tryCall(device, ({ groups }) => groups.invite(strangersGroup.key, [victim.name]))
-    await tryCall(device, ({ groups }) =>
+    await callIgnoringRefusal(device, ({ groups }) => groups.invite(strangersGroup.key, [victim.name]))
+    await callIgnoringRefusal(device, ({ groups }) =>
       groups.send(strangersGroup.key, marker('a group message'), untilWritten),
     )
-    await tryCall(device, ({ groups }) => groups.create(marker('a new group'), [victim.name]))
-    if (link !== undefined) await tryCall(device, ({ groups }) => groups.join(link))
+    await callIgnoringRefusal(device, ({ groups }) => groups.create(marker('a new group'), [victim.name]))
+    if (link !== undefined) await callIgnoringRefusal(device, ({ groups }) => groups.join(link))
     await time.pass(minuteMs)
   }
   await attack()

@@ -16,20 +16,20 @@ const charactersMax = 40
  * A JSON replacer that shortens keys and ids to their first eight hex digits, which are enough to search for, and
  * truncates long strings.
  */
-function shortenValue(_: string, value: unknown): unknown {
+function shorteningJsonReplacer(_: string, value: unknown): unknown {
   if (value instanceof Uint8Array) return bytesToHex(value.subarray(0, 4))
   if (typeof value !== 'string') return value
   return value.replaceAll(/([0-9a-f]{8})[0-9a-f]{24,}/g, '$1').slice(0, charactersMax)
 }
 
 /** Opens a journal file that gets one line for each row that is written or removed. */
-export function openJournal(path: string): Journal {
+export function openRowChangeJournal(path: string): Journal {
   const file = openSync(path, 'w')
   return (elapsedMs, device, changes) => {
     const prefix = `${formatDayAndTime(elapsedMs)} ${device}`
     const lines = changes
       .filter(({ table }) => !omittedTables.includes(table))
-      .map(({ table, ...change }) => `${prefix} ${table} ${JSON.stringify(change, shortenValue)}\n`)
+      .map(({ table, ...change }) => `${prefix} ${table} ${JSON.stringify(change, shorteningJsonReplacer)}\n`)
     writeSync(file, lines.join(''))
   }
 }

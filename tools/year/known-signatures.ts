@@ -5,7 +5,7 @@
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
-import type { Signatures } from '../../proto/signatures/signatures.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 
 const cacheSizeMax = 20_000
 
@@ -21,7 +21,7 @@ export function cacheSignatureChecks(): void {
   }
 }
 
-type Verify = Signatures['verifyP256']
+type Verify = SignatureVerifier['verifyP256']
 
 function withCache(verify: Verify): Verify {
   const cache = new Map<string, { readonly message: Uint8Array; readonly isValid: boolean }>()

@@ -6,10 +6,10 @@ import { resendsMax } from '../../client/messaging/runtime/limits.js'
 import { defaultTimings } from '../../client/messaging/runtime/timings.js'
 import type { DeliveryState } from '../../client/messaging/store/rows/history-rows.js'
 import { GroupChanges } from './group-changes.js'
-import { type Fault, type RevocableRight, Rights } from './rights.js'
+import { type SimulationFault, type RevocableRight, RightsLedger } from './rights.js'
 import { dayMs } from './simulated-time.js'
 
-export type { Fault }
+export type { SimulationFault }
 
 export interface ReportedState {
   readonly state: DeliveryState | 'held'
@@ -137,7 +137,7 @@ export function findDeliveryFault(
   const isOverdue = togetherMs > deliveryDeadlineMs
   const state = reported?.state ?? 'waiting'
   const reportedForMs = Math.min(togetherMs, nowMs - (reported?.atMs ?? 0))
-  if (isUnconfirmed(reported) && reportedForMs < unconfirmedMs) return undefined
+  if (isStoredButUnconfirmed(reported) && reportedForMs < unconfirmedMs) return undefined
   if (shown.size === 0) {
     if (
       state === 'delivered' &&
@@ -162,12 +162,12 @@ export function findDeliveryFault(
       if (isToldOut) return undefined
       return `was given up early: ${state}, ${reported?.reason ?? 'without a reason'}`
     }
-    if (isUnconfirmable(reported) || state === 'delivered' || cutOffNow.length > 0) return undefined
+    if (isUnconfirmableAfterLeaving(reported) || state === 'delivered' || cutOffNow.length > 0) return undefined
     if (state !== 'held') return isOverdue ? `never came; its writer is told '${state}'` : undefined
     const isAccepted = isOverdue && wantedMs > deliveryDeadlineMs
     return isAccepted ? 'is held, although its writer was accepted long ago' : undefined
   }
-  if (!isOverdue || isUnconfirmable(reported)) return undefined
+  if (!isOverdue || isUnconfirmableAfterLeaving(reported)) return undefined
   // The receipt expired while the sender was offline, so the sender rightly sees the message as not confirmed.
   if (state === 'expired' && sentAtMs < writerBackAtMs) return undefined
   if (state !== 'delivered') return `was shown, and is called ${state}`
@@ -178,7 +178,7 @@ export function findDeliveryFault(
   return missing.length > 0 ? `is missing on ${missing.join(' and ')}` : undefined
 }
 
-function isUnconfirmed(reported: ReportedState | undefined): boolean {
+function isStoredButUnconfirmed(reported: ReportedState | undefined): boolean {
   return (
     reported?.state === 'stored' &&
     /has not confirmed that it can read it/.test(reported.reason ?? '')
@@ -188,7 +188,7 @@ function isUnconfirmed(reported: ReportedState | undefined): boolean {
 /**
  * Returns whether the sender has left the group, and has been told that delivery can therefore no longer be confirmed.
  */
-function isUnconfirmable(reported: ReportedState | undefined): boolean {
+function isUnconfirmableAfterLeaving(reported: ReportedState | undefined): boolean {
   const hasLeftReason = /cannot confirm it: you are no longer in the group\.$/.test(
     reported?.reason ?? '',
   )
@@ -200,17 +200,17 @@ function isUnconfirmable(reported: ReportedState | undefined): boolean {
  * @param views The message as each device shows it, by device id.
  * @returns A description of the difference, or undefined if all devices show the same.
  */
-export function describeDifference(views: ReadonlyMap<string, string>): string | undefined {
+export function describeDifferingDeviceViews(views: ReadonlyMap<string, string>): string | undefined {
   if (new Set(views.values()).size < 2) return undefined
   return [...views].map(([device, view]) => `${device} shows '${view}'`).join('; ')
 }
 
 /** Marks a delivery as settled: the ledger expects nothing further of it. */
-function settle(delivery: DeliveryRecord | undefined): void {
+function markDeliverySettled(delivery: DeliveryRecord | undefined): void {
   if (delivery !== undefined) Object.assign(delivery, { isSettled: true, isAwaited: false })
 }
 
-export class Ledger {
+export class DeliveryLedger {
   readonly #unsettled = new Map<string, TrackedMessage>()
   /**
    * The messages of which nothing further is expected. They are kept because they could still be shown twice, or their
@@ -219,17 +219,17 @@ export class Ledger {
   readonly #settled = new Map<string, TrackedMessage>()
   /** The messages with a settled delivery that some device, which was offline, may still have to show. */
   readonly #late = new Map<string, TrackedMessage>()
-  readonly #onFault: (fault: Fault) => void
+  readonly #onFault: (fault: SimulationFault) => void
   /** The names that have left a conversation, as strings of the conversation's origin and the name. */
   readonly #departures = new Set<string>()
-  readonly rights: Rights
+  readonly rights: RightsLedger
   readonly changes: GroupChanges
   written = 0
   shown = 0
 
-  constructor(fault: (fault: Fault) => void) {
+  constructor(fault: (fault: SimulationFault) => void) {
     this.#onFault = fault
-    this.rights = new Rights(fault)
+    this.rights = new RightsLedger(fault)
     this.changes = new GroupChanges(fault)
   }
 
@@ -303,44 +303,44 @@ export class Ledger {
 
   /** Records that a name is no longer in a conversation, and so need not receive the messages that were sent there. */
   leave(conversation: string, name: string): void {
-    const origin = this.rights.originOf(conversation)
+    const origin = this.rights.firstGroupInSuccessorChain(conversation)
     this.#departures.add(`${origin} ${name}`)
-    for (const message of this.#unfinished()) {
-      if (this.rights.originOf(message.conversation) === origin) settle(message.fates.get(name))
+    for (const message of this.#unsettledAndLateMessages()) {
+      if (this.rights.firstGroupInSuccessorChain(message.conversation) === origin) markDeliverySettled(message.fates.get(name))
     }
   }
 
   /** Records that a name has left a group or was removed. After that it must neither read nor change anything there. */
   remove(group: string, name: string, atMs: number): void {
     this.leave(group, name)
-    this.changes.withdraw(this.rights.originOf(group), name)
-    this.rights.revoke(this.rights.memberSubject(group, name), atMs)
+    this.changes.withdraw(this.rights.firstGroupInSuccessorChain(group), name)
+    this.rights.revoke(this.rights.membershipRightOf(group, name), atMs)
   }
 
   /**
    * Records that a name has lost all its devices, and with them the messages in flight: docs/protocol/messages.md,
    * "Mailboxes".
    */
-  loseDevices(name: string): void {
-    for (const message of this.#unfinished()) {
+  recordAllDevicesLost(name: string): void {
+    for (const message of this.#unsettledAndLateMessages()) {
       for (const [recipient, delivery] of message.fates)
-        if (recipient === name || message.from === name) settle(delivery)
+        if (recipient === name || message.from === name) markDeliverySettled(delivery)
     }
   }
 
   /** Returns whether a name has ever left a conversation, even if it has rejoined since. */
   isGone(conversation: string, name: string): boolean {
-    return this.#departures.has(`${this.rights.originOf(conversation)} ${name}`)
+    return this.#departures.has(`${this.rights.firstGroupInSuccessorChain(conversation)} ${name}`)
   }
 
   /** Records that a text was not addressed to a name, because its writer knew of that name's removal. */
   skip(text: string, name: string): void {
-    settle(this.find(text)?.fates.get(name))
+    markDeliverySettled(this.find(text)?.fates.get(name))
   }
 
   /** Records that the sender has deleted a message, so that no recipient needs to receive it. */
   delete(text: string): void {
-    for (const delivery of this.find(text)?.fates.values() ?? []) settle(delivery)
+    for (const delivery of this.find(text)?.fates.values() ?? []) markDeliverySettled(delivery)
   }
 
   /**
@@ -348,9 +348,9 @@ export class Ledger {
    * there need not arrive.
    */
   forget(from: string, name: string): void {
-    for (const message of this.#unfinished()) {
+    for (const message of this.#unsettledAndLateMessages()) {
       if (message.from === from && message.conversation === `@${name}`)
-        settle(message.fates.get(name))
+        markDeliverySettled(message.fates.get(name))
     }
   }
 
@@ -359,9 +359,9 @@ export class Ledger {
    * it.
    */
   drop(from: string, group: string): void {
-    for (const message of this.#unfinished()) {
+    for (const message of this.#unsettledAndLateMessages()) {
       if (message.from !== from || message.conversation !== group) continue
-      for (const delivery of message.fates.values()) settle(delivery)
+      for (const delivery of message.fates.values()) markDeliverySettled(delivery)
     }
   }
 
@@ -388,7 +388,7 @@ export class Ledger {
         if (fault !== undefined)
           this.#reportFault(fault.replace(/[:;].*| on .*/, ''), message, name, fault)
         const isOverdue = conditions.togetherMs > deliveryDeadlineMs
-        const isComplete = isOverdue && delivery.shown.size > 0 && !isUnconfirmed(delivery.told)
+        const isComplete = isOverdue && delivery.shown.size > 0 && !isStoredButUnconfirmed(delivery.told)
         delivery.isSettled =
           fault !== undefined || isComplete || this.#isGivenUp(delivery, conditions)
         if (fault !== undefined || !isComplete) continue
@@ -405,7 +405,7 @@ export class Ledger {
    * Rechecks messages that one device of the recipient has shown, to verify that devices which were offline show them
    * too.
    */
-  checkLate(lateDevicesOf: (message: TrackedMessage, name: string) => LateDevices): void {
+  checkDeliveryToLateDevices(lateDevicesOf: (message: TrackedMessage, name: string) => LateDevices): void {
     for (const [text, message] of this.#late) {
       for (const [name, delivery] of message.fates) {
         if (!delivery.isAwaited) continue
@@ -423,7 +423,7 @@ export class Ledger {
     }
   }
 
-  #unfinished(): readonly TrackedMessage[] {
+  #unsettledAndLateMessages(): readonly TrackedMessage[] {
     return [...this.#unsettled.values(), ...this.#late.values()]
   }
 

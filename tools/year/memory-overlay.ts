@@ -31,24 +31,24 @@ export function createMemoryOverlay(): MemoryOverlay {
 
   const partOf = (id: NodeId) => parts.findIndex((part) => part.includes(id))
 
-  function reaches(from: ConnectedNode, to: ConnectedNode): boolean {
+  function canReach(from: ConnectedNode, to: ConnectedNode): boolean {
     if (from === to || partOf(from.id) !== partOf(to.id)) return false
     return !from.blocked.has(to.id) && !to.blocked.has(from.id)
   }
 
   function reachableFrom(one: ConnectedNode): ConnectedNode[] {
-    return [...nodes.values()].filter((other) => reaches(one, other))
+    return [...nodes.values()].filter((other) => canReach(one, other))
   }
 
   function deliver(from: ConnectedNode, to: ConnectedNode, message: PeerMessage): void {
     setImmediate(() => {
-      if (nodes.get(to.id) === to && reaches(from, to)) {
+      if (nodes.get(to.id) === to && canReach(from, to)) {
         to.options.receive(from.id, message)
       }
     })
   }
 
-  function announceConnections(one: ConnectedNode): void {
+  function emitConnectedOnBothSides(one: ConnectedNode): void {
     for (const other of reachableFrom(one)) {
       other.options.connected(one.id)
       one.options.connected(other.id)
@@ -60,7 +60,7 @@ export function createMemoryOverlay(): MemoryOverlay {
       const id = bytesToHex(nodeEd25519Signer(options.nodeSeed).publicKey)
       const self: ConnectedNode = { options, id, blocked: new Set() }
       nodes.set(id, self)
-      setImmediate(() => announceConnections(self))
+      setImmediate(() => emitConnectedOnBothSides(self))
       return {
         multiaddrs: [...(options.announce ?? options.listen)],
         broadcast(message) {
@@ -72,20 +72,20 @@ export function createMemoryOverlay(): MemoryOverlay {
         },
         async relay(to, message) {
           const other = nodes.get(to)
-          const relay = other !== undefined && reaches(self, other) && other.options.relay
+          const relay = other !== undefined && canReach(self, other) && other.options.relay
           if (!relay) throw new RelayError('not-connected', 'There is no connection to this node.')
           const outcome = await relay.take(id, message)
-          if (nodes.get(to) === other && reaches(self, other)) return outcome
+          if (nodes.get(to) === other && canReach(self, other)) return outcome
           throw new RelayError('cut', 'The connection has ended.')
         },
         async ring(to, number) {
           const other = nodes.get(to)
-          if (other?.options.ring === undefined || !reaches(self, other)) return false
+          if (other?.options.ring === undefined || !canReach(self, other)) return false
           other.options.ring(id, number)
           return true
         },
         peers: () => reachableFrom(self).map((one) => one.id),
-        knownChanged: () => undefined,
+        onKnownNodesChanged: () => undefined,
         stats: () => ({
           peers: [],
           connections: 0,
@@ -96,7 +96,7 @@ export function createMemoryOverlay(): MemoryOverlay {
         }),
         setBlocked(blocked) {
           self.blocked = new Set(blocked)
-          announceConnections(self)
+          emitConnectedOnBothSides(self)
         },
         async close() {
           if (nodes.get(id) === self) nodes.delete(id)
@@ -105,7 +105,7 @@ export function createMemoryOverlay(): MemoryOverlay {
     },
     partition(...now) {
       parts = now
-      for (const one of nodes.values()) announceConnections(one)
+      for (const one of nodes.values()) emitConnectedOnBothSides(one)
     },
   }
 }

@@ -3,14 +3,14 @@
  * end.
  */
 import { ClientError } from '../../client/core/errors.js'
-import { messageOf } from '../../client/messaging/conversations/history.js'
+import { messageFromRow } from '../../client/messaging/conversations/history.js'
 import type { Message } from '../../client/messaging/events.js'
 import type { ContactDecisions, SimulationContext } from './contact-decisions.js'
 import type { Device } from './device.js'
 import {
   type DeliveryConditions,
   deliveryDeadlineMs,
-  describeDifference,
+  describeDifferingDeviceViews,
   type TrackedMessage,
 } from './ledger.js'
 import { trace } from './traces.js'
@@ -24,7 +24,7 @@ const inFlightMs = 30 * 86_400_000
 /** The parts of the simulation that `MessageUpdates` needs. */
 interface MessageUpdatesContext extends SimulationContext {
   readonly decisions: ContactDecisions
-  circumstancesOf(written: TrackedMessage, name: string, nowMs: number): DeliveryConditions
+  deliveryConditionsOf(written: TrackedMessage, name: string, nowMs: number): DeliveryConditions
 }
 
 /**
@@ -79,7 +79,7 @@ export class MessageUpdates {
         return one.react(message.key, emoji)
       })
     } catch (error) {
-      this.#handleFailure(device, error)
+      this.#reportUnexpectedFailure(device, error)
       return
     }
     if (isDeletion) this.#simulation.ledger.delete(head)
@@ -94,11 +94,11 @@ export class MessageUpdates {
    * Excludes a message from the final comparison. Some devices have accepted a forged update of it, because they had
    * not learned of a removal yet.
    */
-  exclude(message: Message): void {
+  excludeFromFinalComparison(message: Message): void {
     this.#excluded.add(keyOf(message))
   }
 
-  #handleFailure(device: Device, error: unknown): void {
+  #reportUnexpectedFailure(device: Device, error: unknown): void {
     const { code = '', message } = error as ClientError
     // These errors tell the user why the message was not updated, so they are not faults.
     if (error instanceof ClientError && ['key-changed', 'refused'].includes(code)) return
@@ -125,19 +125,19 @@ export class MessageUpdates {
     const failed = new Set<string>()
     for (const device of this.#simulation.here.flatMap(({ open }) => open)) {
       const rows = (await device.memory?.all('history')) ?? []
-      const messages = rows.filter(({ amends }) => amends === undefined).map(messageOf)
-      seen.set(device.id, new Map(messages.map((one) => [keyOf(one), viewOf(one)])))
+      const messages = rows.filter(({ amends }) => amends === undefined).map(messageFromRow)
+      seen.set(device.id, new Map(messages.map((one) => [keyOf(one), formatTextAndReactions(one)])))
       for (const one of messages) if (one.edited?.state === 'failed') failed.add(keyOf(one))
     }
     for (const [key, { head, updates }] of this.#messages) {
       const views = new Map<string, string>()
-      for (const device of this.#devicesFor(head, updates)) {
+      for (const device of this.#devicesExpectingAllUpdates(head, updates)) {
         const view = seen.get(device)?.get(key)
         if (view !== undefined) views.set(device, view)
       }
       if (failed.has(key) || this.#excluded.has(key)) continue
       if (views.size > 1) this.compared += 1
-      const difference = describeDifference(views)
+      const difference = describeDifferingDeviceViews(views)
       if (difference === undefined) continue
       const sentence = `'${head}' is not the same everywhere: ${difference}`
       this.#simulation.fault({ kind: 'differs', sentence, about: `differs ${head}` })
@@ -145,7 +145,7 @@ export class MessageUpdates {
   }
 
   /** Returns the ids of the devices that should have received both the message and all of its updates. */
-  #devicesFor(head: string, updates: readonly TrackedMessage[]): readonly string[] {
+  #devicesExpectingAllUpdates(head: string, updates: readonly TrackedMessage[]): readonly string[] {
     const { ledger, people, town } = this.#simulation
     const nowMs = town.time.elapsedMs
     const written = ledger.find(head)
@@ -156,18 +156,18 @@ export class MessageUpdates {
       if (person === undefined || ledger.isGone(written.conversation, name)) return []
       return updates.reduce<readonly string[]>(
         (devices, update) => {
-          const conditions = this.#simulation.circumstancesOf(update, name, nowMs)
+          const conditions = this.#simulation.deliveryConditionsOf(update, name, nowMs)
           const isWanted = update.from === name || conditions.wantedMs > deliveryDeadlineMs
           const hasHadTime = conditions.togetherMs > deliveryDeadlineMs && isWanted
           return hasHadTime ? devices.filter((device) => conditions.devices.includes(device)) : []
         },
-        person.devicesFor(written.atMs, nowMs),
+        person.deviceIdsDueToShowMessage(written.atMs, nowMs),
       )
     })
   }
 }
 
-function viewOf({ note, text, reactions = [] }: Message): string {
+function formatTextAndReactions({ note, text, reactions = [] }: Message): string {
   if (note === 'deleted') return 'deleted'
   const shown = reactions.map(({ name, emoji }) => `${name} ${emoji}`)
   return [text.replaceAll('\n', ' '), ...shown].join(', ')

@@ -4,11 +4,11 @@ import {
   bringOnline,
   createGroupOfThree,
   deliveryStatesOf,
-  type Scenario,
+  type ScriptedScenario,
   sendToGroup,
 } from './stage.js'
 
-export const missedChange: Scenario = {
+export const missedChange: ScriptedScenario = {
   describe:
     'a group changes twice while its creator and a newcomer are away; when they are back, the node that ordered that is off',
   away: 5,

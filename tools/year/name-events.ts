@@ -43,7 +43,7 @@ export function acceptKeyLater(simulation: Simulation, name: string): void {
 }
 
 /** Records that the name no longer lists these devices. */
-export function revokeDevices(simulation: Simulation, devices: readonly Device[]): void {
+export function recordDevicesRevoked(simulation: Simulation, devices: readonly Device[]): void {
   for (const { signer, name } of devices) {
     if (signer === undefined) continue
     simulation.ledger.rights.recordNameChange(name, Date.now())
@@ -56,7 +56,7 @@ export function revokeDevices(simulation: Simulation, devices: readonly Device[]
   }
 }
 
-async function dropDevices(
+async function closeAndRevokeOtherDevices(
   simulation: Simulation,
   person: SimulatedUser,
   kept?: Device,
@@ -66,19 +66,19 @@ async function dropDevices(
     person.remove(device)
     await device.close()
   }
-  revokeDevices(simulation, dropped)
+  recordDevicesRevoked(simulation, dropped)
   for (const device of dropped) await simulation.decisions.repeatAfterLoss(person, device)
 }
 
 /** Runs `devices lost` on the device that has the owner key. */
-export async function reportLoss(simulation: Simulation, person: SimulatedUser): Promise<void> {
+export async function runDevicesLostCommand(simulation: Simulation, person: SimulatedUser): Promise<void> {
   await person.first.do((rookery) => rookery.devices.lost())
-  await dropDevices(simulation, person, person.first)
+  await closeAndRevokeOtherDevices(simulation, person, person.first)
   acceptKeyLater(simulation, person.name)
 }
 
 /** Replaces all devices of a name with a new device that has only the recovery phrase of the `old` one. */
-export async function recover(
+export async function recoverNameOnNewDevice(
   simulation: Simulation,
   person: SimulatedUser,
   old: Device,
@@ -89,11 +89,11 @@ export async function recover(
   const device = simulation.newDevice(name)
   await device.open()
   await device.do((rookery) => rookery.recover(recoveryPhrase, { name }))
-  await dropDevices(simulation, person)
+  await closeAndRevokeOtherDevices(simulation, person)
   // Groups invite the name again only after a member has accepted its new key, so allow a day.
   person.add(device, simulation.town.time.elapsedMs + dayMs)
   simulation.decisions.forget(name)
-  simulation.ledger.loseDevices(name)
+  simulation.ledger.recordAllDevicesLost(name)
   acceptKeyLater(simulation, name)
   simulation.later(1, () => expectRejoin(simulation, name, groups))
 }
@@ -113,13 +113,13 @@ async function expectRejoin(
     if (
       device === undefined ||
       simulation.retired.has(name) ||
-      rights.isRevoked(rights.memberSubject(key, name))
+      rights.isRevoked(rights.membershipRightOf(key, name))
     )
       continue
     changes.request({
       description: `${name} returns to ${title}`,
       device: device.id,
-      group: rights.originOf(key),
+      group: rights.firstGroupInSuccessorChain(key),
       topic: name,
       atMs: simulation.town.time.elapsedMs,
       isMade: (group) => group.members.includes(name),
@@ -137,7 +137,7 @@ export const nameEvents: readonly SimulationEvent[] = [
       const person = chance.pick(
         here.filter(({ owned, first }) => owned.length > 1 && first.isOpen),
       )
-      if (person !== undefined) await reportLoss(simulation, person)
+      if (person !== undefined) await runDevicesLostCommand(simulation, person)
       return person?.name
     },
   },
@@ -148,7 +148,7 @@ export const nameEvents: readonly SimulationEvent[] = [
     async perform(simulation) {
       const person = pickOnlineUser(simulation)
       if (person === undefined) return undefined
-      await recover(simulation, person, person.first)
+      await recoverNameOnNewDevice(simulation, person, person.first)
       return person.name
     },
   },
@@ -163,8 +163,8 @@ export const nameEvents: readonly SimulationEvent[] = [
       await person.first.do(async (rookery) => rookery.client?.retire(person.name))
       simulation.people.splice(simulation.people.indexOf(person), 1)
       simulation.retired.add(person.name)
-      await dropDevices(simulation, person)
-      simulation.ledger.loseDevices(person.name)
+      await closeAndRevokeOtherDevices(simulation, person)
+      simulation.ledger.recordAllDevicesLost(person.name)
       return person.name
     },
   },

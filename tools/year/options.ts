@@ -11,7 +11,7 @@ const eventLines = allEvents.map(
     `  ${name.padEnd(widest)}  ${describe}; every ${everyDays} days`,
 )
 
-export function yearOptions<T>(y: Argv<T>) {
+export function defineYearOptions<T>(y: Argv<T>) {
   return y
     .scriptName('npm run year --')
     .usage(
@@ -98,4 +98,4 @@ export function yearOptions<T>(y: Argv<T>) {
     .version(false)
 }
 
-export type YearOptions = Awaited<ReturnType<ReturnType<typeof yearOptions>['parseAsync']>>
+export type YearOptions = Awaited<ReturnType<ReturnType<typeof defineYearOptions>['parseAsync']>>

@@ -9,7 +9,7 @@ export function pickOnlineUser({ chance, here }: Simulation): SimulatedUser | un
 }
 
 /** Returns the names of all users, except strangers and the given names. */
-export function namesExcept({ people }: Simulation, names: readonly string[]): string[] {
+export function nonStrangerNamesExcept({ people }: Simulation, names: readonly string[]): string[] {
   return people.flatMap(({ name, isStranger }) =>
     names.includes(name) || isStranger ? [] : [name],
   )

@@ -4,7 +4,7 @@
  */
 import { dayMs, hourMs, minuteMs } from './simulated-time.js'
 
-export interface Fault {
+export interface SimulationFault {
   readonly kind: string
   readonly sentence: string
   /**
@@ -32,7 +32,7 @@ export interface DeviceMoment {
   readonly onlineSinceMs: number
 }
 
-export interface Forgery {
+export interface TrackedForgery {
   /** Describes the sender and the content, for use in a fault message. */
   readonly description: string
   /** The traces (see `traces.ts`) that appear in a device's saved rows if it accepts the forgery. */
@@ -81,8 +81,8 @@ export const noticeMs = 1.5 * dayMs
 /** The prefix for the trace of a message that is shown with the mark `isAfterRemoval`. */
 export const markedPrefix = 'marked '
 
-export class Rights {
-  readonly #reportFault: (fault: Fault) => void
+export class RightsLedger {
+  readonly #reportFault: (fault: SimulationFault) => void
   /** Maps an automatic successor to the group that it continues. */
   readonly #predecessors = new Map<string, string>()
   readonly #everMembers = new Set<RevocableRight>()
@@ -91,33 +91,33 @@ export class Rights {
    * The forgeries by trace. `judged` lists the devices that have been checked already, because a row is saved again
    * whenever it changes.
    */
-  readonly #forgeries = new Map<string, Forgery & { readonly judged: Set<string> }>()
+  readonly #forgeries = new Map<string, TrackedForgery & { readonly judged: Set<string> }>()
   /** The number of forgeries sent, all of which devices had to refuse. */
   forged = 0
 
-  constructor(fault: (fault: Fault) => void) {
+  constructor(fault: (fault: SimulationFault) => void) {
     this.#reportFault = fault
   }
 
   /** Returns the first group in the chain of automatic successors to which `group` belongs. */
-  originOf(group: string): string {
+  firstGroupInSuccessorChain(group: string): string {
     const predecessor = this.#predecessors.get(group)
-    return predecessor === undefined ? group : this.originOf(predecessor)
+    return predecessor === undefined ? group : this.firstGroupInSuccessorChain(predecessor)
   }
 
   recordSuccessor(group: string, successor: string): void {
-    const [origin, other] = [this.originOf(group), this.originOf(successor)]
+    const [origin, other] = [this.firstGroupInSuccessorChain(group), this.firstGroupInSuccessorChain(successor)]
     if (origin !== other) this.#predecessors.set(other, origin)
   }
 
-  memberSubject(group: string, name: string): RevocableRight {
-    return `member ${this.originOf(group)} ${name}`
+  membershipRightOf(group: string, name: string): RevocableRight {
+    return `member ${this.firstGroupInSuccessorChain(group)} ${name}`
   }
 
   /** Records that a member has created a group with these names, or invited them. */
-  admit(group: string, names: readonly string[]): void {
+  recordMembersAdded(group: string, names: readonly string[]): void {
     for (const name of names) {
-      const subject = this.memberSubject(group, name)
+      const subject = this.membershipRightOf(group, name)
       this.#everMembers.add(subject)
       this.#revocations.delete(subject)
     }
@@ -150,9 +150,9 @@ export class Rights {
   }
 
   /** Returns the revocations that a device knows or must know: "Members stop sending … as soon as they hear of the removal." */
-  knownTo(witness: DeviceMoment): ReadonlySet<RevocableRight> {
+  revocationsKnownTo(witness: DeviceMoment): ReadonlySet<RevocableRight> {
     const subjects = [...this.#revocations.keys()]
-    return new Set(subjects.filter((subject) => this.#endMs(subject, witness) !== undefined))
+    return new Set(subjects.filter((subject) => this.#rightEndedAtMsForDevice(subject, witness) !== undefined))
   }
 
   /**
@@ -160,11 +160,11 @@ export class Rights {
    * @param known The revocations that the sending device knew of when it sent the message.
    */
   mayRead(group: string, name: string, known: ReadonlySet<RevocableRight>): boolean {
-    const subject = this.memberSubject(group, name)
+    const subject = this.membershipRightOf(group, name)
     return this.#everMembers.has(subject) && !(known.has(subject) && this.isRevoked(subject))
   }
 
-  forbid(forgery: Forgery): void {
+  trackForgery(forgery: TrackedForgery): void {
     for (const trace of forgery.traces) {
       const judged = this.#forgeries.get(trace)?.judged ?? new Set([forgery.device ?? ''])
       this.#forgeries.set(trace, { ...forgery, judged })
@@ -191,7 +191,7 @@ export class Rights {
     if (forgery === undefined || forgery.judged.has(witness.device)) return
     forgery.judged.add(witness.device)
     const { subject, sentAtMs, description } = forgery
-    const endMs = subject === undefined ? Number.NEGATIVE_INFINITY : this.#endMs(subject, witness)
+    const endMs = subject === undefined ? Number.NEGATIVE_INFINITY : this.#rightEndedAtMsForDevice(subject, witness)
     // "Content that arrived earlier is accepted", and so is content on a device that cannot know yet.
     if (endMs === undefined || sentAtMs < endMs) {
       if (forgery.isRelayed) for (const one of forgery.traces) this.allow(one)
@@ -208,7 +208,7 @@ export class Rights {
    * Returns the time at which a right ended from a device's point of view. Undefined if the right still holds, or the
    * device cannot know yet that it has ended.
    */
-  #endMs(
+  #rightEndedAtMsForDevice(
     subject: RevocableRight,
     { device, nowMs, onlineSinceMs }: DeviceMoment,
   ): number | undefined {

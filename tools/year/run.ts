@@ -4,14 +4,14 @@ import process from 'node:process'
 import type { NodeOptions } from '../../node/start-node.js'
 import { storeKinds } from './device.js'
 import { allEvents } from './events.js'
-import { openJournal } from './journal.js'
+import { openRowChangeJournal } from './journal.js'
 import { cacheSignatureChecks } from './known-signatures.js'
 import type { YearOptions } from './options.js'
 import type { ScenarioName } from './scenario-options.js'
 import { scenarios } from './scenarios.js'
 import type { SimulatedTime } from './simulated-time.js'
 import { Simulation } from './simulation.js'
-import { playScenario } from './stage.js'
+import { runScenarioAndListFaults } from './stage.js'
 import { startSimulatedFederation } from './town.js'
 
 const printedFaultsMax = 30
@@ -31,7 +31,7 @@ export async function runYear(
 ): Promise<number> {
   cacheSignatureChecks()
   const { scenario } = options
-  if (scenario !== undefined) return runScenario(scenario, options, directory, time)
+  if (scenario !== undefined) return runScenarioOnEachStore(scenario, options, directory, time)
   const { days, people, texts: textsPerDay, seed, store, often, without, only } = options
   log(`${days} days of ${people} people, --seed ${seed} --store ${store}`)
   const startedMs = time.wallMs()
@@ -44,7 +44,7 @@ export async function runYear(
     store,
     often,
     follow: options.follow,
-    journal: options.journal === undefined ? undefined : openJournal(options.journal),
+    journal: options.journal === undefined ? undefined : openRowChangeJournal(options.journal),
     tell: log,
     events: allEvents.filter(
       ({ name }) => !without.includes(name) && (only?.includes(name) ?? true),
@@ -90,7 +90,7 @@ function withMailboxQuota({ settings, ...others }: NodeOptions): NodeOptions {
 }
 
 /** Runs a scenario on each requested storage backend in turn. Returns the exit code. */
-async function runScenario(
+async function runScenarioOnEachStore(
   name: ScenarioName,
   options: YearOptions,
   directory: string,
@@ -107,7 +107,7 @@ async function runScenario(
       time,
       withMailboxQuota,
     )
-    const faults = await playScenario(chosen, { town, store, away }, log)
+    const faults = await runScenarioAndListFaults(chosen, { town, store, away }, log)
     for (const node of town.nodes) await node.stop()
     process.stdout.write(`${name} ${faults.length === 0 ? 'holds' : 'fails'} on ${store}\n`)
     if (faults.length > 0) exitCode = 1

@@ -10,12 +10,12 @@ import {
   bringOnline,
   createGroupOfThree,
   deliveryStatesOf,
-  type Scenario,
+  type ScriptedScenario,
   sendToGroup,
 } from './stage.js'
 import { blocked, newDevice, twoDevices, withheldMessages } from './stranger-scenarios.js'
 
-const fork: Scenario = {
+const fork: ScriptedScenario = {
   describe: 'somebody is invited to a group while a member is away; then all read each other',
   away: 18,
   async run(stage) {
@@ -56,7 +56,7 @@ const fork: Scenario = {
   },
 }
 
-const senderAway: Scenario = {
+const senderAway: ScriptedScenario = {
   describe:
     'somebody writes and goes on holiday; her texts are read the next day, and she is told so',
   away: 16,
@@ -103,7 +103,7 @@ const senderAway: Scenario = {
   },
 }
 
-const newcomer: Scenario = {
+const newcomer: ScriptedScenario = {
   describe: 'somebody new writes three texts to a person who is away; then both know what came',
   away: 16,
   async run(stage) {
@@ -133,7 +133,7 @@ const newcomer: Scenario = {
   },
 }
 
-const nodeAway: Scenario = {
+const nodeAway: ScriptedScenario = {
   describe: 'the only node was off for weeks; a text that is written then waits there for days',
   away: 20,
   members: 1,
@@ -165,7 +165,7 @@ const nodeAway: Scenario = {
   },
 }
 
-const stale: Scenario = {
+const stale: ScriptedScenario = {
   describe: 'somebody new writes first to a person who is away, and invites him to a group',
   away: 31,
   async run(stage) {
@@ -191,7 +191,7 @@ const stale: Scenario = {
   },
 }
 
-const sequencerGone: Scenario = {
+const sequencerGone: ScriptedScenario = {
   describe: 'the node that orders the changes of a pair is gone for good; a new device gets in',
   away: 3,
   async run(stage) {
@@ -223,7 +223,7 @@ const sequencerGone: Scenario = {
   },
 }
 
-const lateMember: Scenario = {
+const lateMember: ScriptedScenario = {
   describe: 'a group is made with somebody who is away for long; he reads it when he is back',
   away: 20,
   async run(stage) {
@@ -262,7 +262,7 @@ const lateMember: Scenario = {
   },
 }
 
-const moved: Scenario = {
+const moved: ScriptedScenario = {
   describe: 'somebody with two devices moves to another home node; both get what is written then',
   away: 1,
   async run(stage) {
@@ -291,7 +291,7 @@ const moved: Scenario = {
   },
 }
 
-const movedWithout: Scenario = {
+const movedWithout: ScriptedScenario = {
   describe:
     'somebody moves to another home node while her second device is away; it has every text when it is back',
   away: 3,
@@ -320,7 +320,7 @@ const movedWithout: Scenario = {
   },
 }
 
-const left: Scenario = {
+const left: ScriptedScenario = {
   describe:
     'somebody writes to a group and leaves it; a member who was away reads that, and she is not told otherwise',
   away: 3,
@@ -348,7 +348,7 @@ const left: Scenario = {
   },
 }
 
-const fullMailbox: Scenario = {
+const fullMailbox: ScriptedScenario = {
   describe:
     'somebody gets more than her mailbox has room for while she is away; all comes when she is back',
   away: 11,
@@ -378,7 +378,7 @@ const fullMailbox: Scenario = {
   },
 }
 
-export const scenarios: Readonly<Record<ScenarioName, Scenario>> = {
+export const scenarios: Readonly<Record<ScenarioName, ScriptedScenario>> = {
   fork,
   'sender-away': senderAway,
   newcomer,

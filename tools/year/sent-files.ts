@@ -11,7 +11,7 @@ import type { SentMessage } from '../../client/library/interface/messages.js'
 import type { Rookery } from '../../client/library/rookery.js'
 import type { Message } from '../../client/messaging/events.js'
 import type { Device } from './device.js'
-import { deliveryDeadlineMs, type Fault } from './ledger.js'
+import { deliveryDeadlineMs, type SimulationFault } from './ledger.js'
 import type { SeededRandom } from './seeded-random.js'
 import { dayMs, hourMs } from './simulated-time.js'
 import { listOpenGroups, type SimulatedUser } from './simulated-user.js'
@@ -39,7 +39,7 @@ interface SentFilesContext {
   readonly here: readonly SimulatedUser[]
   readonly people: readonly SimulatedUser[]
   readonly stableSinceMs: number
-  fault(fault: Fault): void
+  fault(fault: SimulationFault): void
   later(days: number, work: () => Promise<unknown>): void
   write(
     from: SimulatedUser,
@@ -117,24 +117,24 @@ export class SentFiles {
     for (const name of recipients) {
       const recipient = people.find((one) => one.name === name)
       if (recipient !== undefined)
-        this.#fetchLater(recipient, file, chance.pick(fetchedAfterDays) ?? 0)
+        this.#scheduleDownload(recipient, file, chance.pick(fetchedAfterDays) ?? 0)
     }
     return `'${head}' with ${size} bytes to ${group?.title ?? to}`
   }
 
   /** Schedules a download. If the recipient is offline on that day, it is postponed until they are back. */
-  #fetchLater(recipient: SimulatedUser, file: SentFile, days: number): void {
+  #scheduleDownload(recipient: SimulatedUser, file: SentFile, days: number): void {
     this.#simulation.later(Math.max(1, days), async () => {
       const device = this.#simulation.chance.pick(recipient.open)
-      if (device === undefined) this.#fetchLater(recipient, file, 1)
-      else await this.#fetch(device, file)
+      if (device === undefined) this.#scheduleDownload(recipient, file, 1)
+      else await this.#downloadAndVerify(device, file)
     })
   }
 
-  async #fetch(device: Device, file: SentFile): Promise<void> {
+  async #downloadAndVerify(device: Device, file: SentFile): Promise<void> {
     const { from, to } = file
     const conversation = isGroup(to) ? to : `@${from.name}`
-    const message = await findMessage(device, conversation, file.head)
+    const message = await findMessageByFirstLine(device, conversation, file.head)
     // A missing message is not reported here: the ledger decides whether it should have arrived.
     if (message?.file === undefined || device.disk !== 'works') return
     try {
@@ -148,8 +148,8 @@ export class SentFiles {
     } catch (error) {
       if (!(error instanceof ClientError)) throw error
       // The message has disappeared during the download, which explains the failure.
-      if ((await findMessage(device, conversation, file.head)) === undefined) return
-      await this.#checkFailure(device, file, error)
+      if ((await findMessageByFirstLine(device, conversation, file.head)) === undefined) return
+      await this.#checkDownloadErrorIsTruthful(device, file, error)
     }
   }
 
@@ -157,7 +157,7 @@ export class SentFiles {
    * Reports a failed download as a fault unless its error is truthful. The code `timeout` claims that the file has
    * expired or is not fully uploaded, so one of these must be true, or the nodes must have been unreachable.
    */
-  async #checkFailure(
+  async #checkDownloadErrorIsTruthful(
     device: Device,
     file: SentFile,
     { code, message }: ClientError,
@@ -188,7 +188,7 @@ export class SentFiles {
 
   async #findSenderCopies({ from, to, head }: SentFile): Promise<readonly Message[]> {
     const conversation = isGroup(to) ? to : `@${to}`
-    const found = from.open.map((device) => findMessage(device, conversation, head))
+    const found = from.open.map((device) => findMessageByFirstLine(device, conversation, head))
     return (await Promise.all(found)).filter((message) => message !== undefined)
   }
 
@@ -196,7 +196,7 @@ export class SentFiles {
    * Reports uploads that are still waiting. Call it after all users have been online for several days: by then each
    * upload must have finished, or failed with a reason.
    */
-  async checkUploads(): Promise<void> {
+  async reportUnfinishedUploads(): Promise<void> {
     for (const file of this.#sent) {
       for (const { upload } of await this.#findSenderCopies(file)) {
         if (upload?.state !== 'waiting') continue
@@ -212,7 +212,7 @@ export class SentFiles {
   }
 }
 
-async function findMessage(
+async function findMessageByFirstLine(
   device: Device,
   conversation: string,
   head: string,

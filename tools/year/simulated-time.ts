@@ -34,7 +34,7 @@ export const dayMs = 24 * hourMs
 
 const startMs = Date.UTC(2026, 10, 21)
 
-export function simulateTime(): SimulatedTime {
+export function installSimulatedTime(): SimulatedTime {
   const { settle, during } = installDeterministicScheduler()
   const wallMs = Date.now.bind(Date)
   const clearRealTimeout = globalThis.clearTimeout
@@ -42,9 +42,9 @@ export function simulateTime(): SimulatedTime {
   let steps = 0
   let timersCreated = 0
   /** The pending timers, sorted so that the next one to fire is last. */
-  const queue: Timer[] = []
+  const queue: FakeTimer[] = []
 
-  class Timer {
+  class FakeTimer {
     readonly delayMs: number
     atMs = 0
     number = 0
@@ -55,16 +55,16 @@ export function simulateTime(): SimulatedTime {
       readonly isRepeated: boolean,
     ) {
       this.delayMs = Math.max(1, Number(delayMs) || 1)
-      this.#arm()
+      this.#insertIntoTimerQueue()
     }
-    #arm(): void {
+    #insertIntoTimerQueue(): void {
       this.atMs = elapsedMs + this.delayMs
       this.number = timersCreated++
       let low = 0
       let high = queue.length
       while (low < high) {
         const middle = (low + high) >> 1
-        const other = queue[middle] as Timer
+        const other = queue[middle] as FakeTimer
         if (other.atMs > this.atMs || (other.atMs === this.atMs && other.number > this.number)) {
           low = middle + 1
         } else high = middle
@@ -72,7 +72,7 @@ export function simulateTime(): SimulatedTime {
       queue.splice(low, 0, this)
     }
     fire(): void {
-      if (this.isRepeated) this.#arm()
+      if (this.isRepeated) this.#insertIntoTimerQueue()
       else this.isOff = true
       this.run()
     }
@@ -80,7 +80,7 @@ export function simulateTime(): SimulatedTime {
       const index = queue.indexOf(this)
       if (index !== -1) queue.splice(index, 1)
       this.isOff = false
-      this.#arm()
+      this.#insertIntoTimerQueue()
       return this
     }
     ref(): this {
@@ -106,14 +106,14 @@ export function simulateTime(): SimulatedTime {
 
   type TimerCallback = (...values: unknown[]) => void
   const clear = (timer: unknown): void => {
-    if (timer instanceof Timer) timer.isOff = true
+    if (timer instanceof FakeTimer) timer.isOff = true
     else if (timer !== undefined && timer !== null) clearRealTimeout(timer as number)
   }
   Object.assign(globalThis, {
     setTimeout: (run: TimerCallback, ms?: number, ...values: unknown[]) =>
-      new Timer(ms, () => run(...values), false),
+      new FakeTimer(ms, () => run(...values), false),
     setInterval: (run: TimerCallback, ms?: number, ...values: unknown[]) =>
-      new Timer(ms, () => run(...values), true),
+      new FakeTimer(ms, () => run(...values), true),
     clearTimeout: clear,
     clearInterval: clear,
   })
@@ -124,7 +124,7 @@ export function simulateTime(): SimulatedTime {
    * Fires the next timer that is due by `endMs`.
    * @returns False if there is none.
    */
-  async function runNext(endMs: number): Promise<boolean> {
+  async function fireNextDueTimer(endMs: number): Promise<boolean> {
     await settle()
     while (queue.at(-1)?.isOff) queue.pop()
     const timer = queue.at(-1)
@@ -136,9 +136,9 @@ export function simulateTime(): SimulatedTime {
     return true
   }
 
-  async function pass(ms: number): Promise<void> {
+  async function advanceTime(ms: number): Promise<void> {
     const endMs = elapsedMs + ms
-    while (await runNext(endMs)) {}
+    while (await fireNextDueTimer(endMs)) {}
     elapsedMs = Math.max(elapsedMs, endMs)
     await settle()
   }
@@ -154,11 +154,11 @@ export function simulateTime(): SimulatedTime {
       return queue.length
     },
     wallMs,
-    pass,
+    pass: advanceTime,
     awaiting: during,
     async leap(ms) {
       elapsedMs += ms
-      await pass(0)
+      await advanceTime(0)
     },
     async outcome(promise, withinMs = 10 * minuteMs) {
       let isSettled = false
@@ -170,7 +170,7 @@ export function simulateTime(): SimulatedTime {
       for (;;) {
         await settle()
         if (isSettled) return promise
-        if (await runNext(endMs)) continue
+        if (await fireNextDueTimer(endMs)) continue
         throw new Error(`It did not end within ${withinMs / minuteMs} minutes.`)
       }
     },

@@ -88,8 +88,8 @@ export class SimulatedUser {
   }
 
   /** Returns the ids of the devices that should by now show a message that was sent at `sentAtMs`. */
-  devicesFor(sentAtMs: number, nowMs: number): string[] {
-    return this.#expected(sentAtMs)
+  deviceIdsDueToShowMessage(sentAtMs: number, nowMs: number): string[] {
+    return this.#devicesExpectingMessage(sentAtMs)
       .filter(({ openedAtMs = nowMs }) => nowMs - openedAtMs > 36 * hourMs)
       .map(({ id }) => id)
   }
@@ -98,11 +98,11 @@ export class SimulatedUser {
    * Returns the ids of the devices that are expected to show a message that was sent at `sentAtMs`. This includes
    * offline devices, which must show it once they are back, unless they stay offline for too long.
    */
-  expectedFor(sentAtMs: number): string[] {
-    return this.#expected(sentAtMs).map(({ id }) => id)
+  deviceIdsExpectingMessage(sentAtMs: number): string[] {
+    return this.#devicesExpectingMessage(sentAtMs).map(({ id }) => id)
   }
 
-  #expected(sentAtMs: number): Device[] {
+  #devicesExpectingMessage(sentAtMs: number): Device[] {
     return this.owned
       .filter((one) => one.joinedAtMs < sentAtMs && one.returnedAtMs < sentAtMs)
       .map(({ device }) => device)

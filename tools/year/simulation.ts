@@ -8,7 +8,7 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { ContactDecisions } from './contact-decisions.js'
 import { type Device, type StoreKind, storeKinds } from './device.js'
 import { LifetimeChecker } from './disappearing-messages.js'
-import { followMessages } from './follow-messages.js'
+import { logEventsOfFollowedMessages } from './follow-messages.js'
 import type { ChangeProgress, RequestedChange } from './group-changes.js'
 import {
   countDeviceRows,
@@ -22,10 +22,10 @@ import {
 import type { Journal } from './journal.js'
 import {
   deliveryDeadlineMs,
-  type Fault,
+  type SimulationFault,
   giveUpMsMin,
   type LateDevices,
-  Ledger,
+  DeliveryLedger,
   type TrackedMessage,
 } from './ledger.js'
 import { MessageUpdates } from './message-updates.js'
@@ -41,7 +41,7 @@ import {
   SimulatedUser,
 } from './simulated-user.js'
 import type { SimulatedFederation } from './town.js'
-import { firstLineOf, forgedPrefix, observeChanges } from './traces.js'
+import { firstLineOf, forgedPrefix, checkRowChangesAgainstRights } from './traces.js'
 
 /** A random event that happens besides ordinary messaging, such as a holiday or a node outage. */
 export interface SimulationEvent {
@@ -74,7 +74,7 @@ export interface SimulationOptions {
 }
 
 /** A fault, with the day on which it first occurred and its number of occurrences. */
-export interface CountedFault extends Fault {
+export interface CountedFault extends SimulationFault {
   readonly day: number
   times: number
 }
@@ -95,7 +95,7 @@ export class Simulation {
   readonly faults = new Map<string, CountedFault>()
   readonly happened = new Map<string, number>()
   readonly warnings = new Map<string, number>()
-  readonly ledger = new Ledger((fault) => this.fault(fault))
+  readonly ledger = new DeliveryLedger((fault) => this.fault(fault))
   readonly decisions = new ContactDecisions(this)
   readonly updates = new MessageUpdates(this)
   readonly lifetimes = new LifetimeChecker(this)
@@ -129,7 +129,7 @@ export class Simulation {
     return this.people.filter(({ isHere }) => isHere)
   }
 
-  fault(fault: Fault): void {
+  fault(fault: SimulationFault): void {
     const known = this.faults.get(fault.about)
     if (known !== undefined) {
       known.times += 1
@@ -165,7 +165,7 @@ export class Simulation {
 
   newDevice(name: string): Device {
     const { store } = this.options
-    const device = this.town.device(name, store === 'mixed' ? this.#nextStore() : store)
+    const device = this.town.device(name, store === 'mixed' ? this.#nextStoreKind() : store)
     const { id } = device
     listenToDevice(device, {
       removed: (event) => this.lifetimes.remove(device, event),
@@ -193,34 +193,34 @@ export class Simulation {
       },
       warned: (code, sentence, group = '') => {
         if (code === 'not-changed')
-          this.ledger.changes.refused(id, this.ledger.rights.originOf(group))
+          this.ledger.changes.refused(id, this.ledger.rights.firstGroupInSuccessorChain(group))
         this.#handleWarning(id, code, sentence)
       },
     })
     const { follow: followed = [], journal, tell } = this.options
     const elapsedMs = () => this.town.time.elapsedMs - this.#startMs
-    if (followed.length > 0) followMessages(device, followed, { elapsedMs, tell })
+    if (followed.length > 0) logEventsOfFollowedMessages(device, followed, { elapsedMs, tell })
     device.onSaved = (changes) => {
       journal?.(elapsedMs(), id, changes)
       for (const change of changes)
         if (change.table === 'groups' && 'put' in change)
           this.#joined.add(`${id} ${change.put.key}`)
-      observeChanges(this.ledger.rights, changes, name, this.#witness(device))
+      checkRowChangesAgainstRights(this.ledger.rights, changes, name, this.#currentMomentOfDevice(device))
     }
     return device
   }
 
-  #witness({ id, openedAtMs }: Device): DeviceMoment {
+  #currentMomentOfDevice({ id, openedAtMs }: Device): DeviceMoment {
     const nowMs = Date.now()
-    return { device: id, nowMs, onlineSinceMs: nowMs - this.#onlineMs(openedAtMs) }
+    return { device: id, nowMs, onlineSinceMs: nowMs - this.#stableOnlineDurationMs(openedAtMs) }
   }
 
-  #onlineMs(sinceMs: number | undefined): number {
+  #stableOnlineDurationMs(sinceMs: number | undefined): number {
     const { elapsedMs } = this.town.time
     return elapsedMs - Math.max(sinceMs ?? elapsedMs, this.stableSinceMs)
   }
 
-  async #progressOf({
+  async #groupChangeProgressOf({
     device: id,
     group: origin,
     atMs,
@@ -229,11 +229,11 @@ export class Simulation {
     if (device === undefined) return undefined
     const groups = await device.do((rookery) => rookery.groups.list())
     const group = groups.find(({ key, standing, successor }) => {
-      return standing === 'open' && !successor && this.ledger.rights.originOf(key) === origin
+      return standing === 'open' && !successor && this.ledger.rights.firstGroupInSuccessorChain(key) === origin
     })
     const isNodeOff = this.town.nodes.some(({ isOn }) => !isOn)
     const needsAdmin = isNodeOff && group !== undefined && !hasRight(group, device.name, 'manage')
-    return { group, needsAdmin, onlineMs: this.#onlineMs(Math.max(atMs, device.openedAtMs ?? 0)) }
+    return { group, needsAdmin, onlineMs: this.#stableOnlineDurationMs(Math.max(atMs, device.openedAtMs ?? 0)) }
   }
 
   /**
@@ -266,9 +266,9 @@ export class Simulation {
     const atMs = this.town.time.elapsedMs
     const conversation = isGroup ? to : `@${to}`
     const facts = { text: head, from: from.name, device: device.id, conversation, atMs }
-    const revoked = new Set(this.ledger.rights.knownTo(this.#witness(device)))
-    if (group !== undefined && this.#isUnanswered(from, device, group.members))
-      revoked.delete(this.ledger.rights.memberSubject(to, from.name))
+    const revoked = new Set(this.ledger.rights.revocationsKnownTo(this.#currentMomentOfDevice(device)))
+    if (group !== undefined && this.#isBackButNotYetAnswered(from, device, group.members))
+      revoked.delete(this.ledger.rights.membershipRightOf(to, from.name))
     const recipients = (group?.members ?? [to]).filter((name) => !this.retired.has(name))
     this.ledger.write({ ...facts, revoked }, recipients)
     try {
@@ -276,7 +276,7 @@ export class Simulation {
         const message = await sendToNameOrGroup(rookery, to, text, file)
         // docs/messages.md, "Groups": "Members stop sending to a removed person as soon as they hear of the removal."
         for (const name of isGroup ? recipients : []) {
-          const hasRecipientLeft = revoked.has(this.ledger.rights.memberSubject(to, name))
+          const hasRecipientLeft = revoked.has(this.ledger.rights.membershipRightOf(to, name))
           if (hasRecipientLeft && message.deliveries?.[name] === undefined)
             this.ledger.skip(head, name)
         }
@@ -300,7 +300,7 @@ export class Simulation {
    * Whether a device is back from a long absence, and no other member of a group has had time to answer it. docs/messages.md,
    * "New keys": "If you have left the group or were removed meanwhile, the device may show the group until another member is online."
    */
-  #isUnanswered({ owned }: SimulatedUser, device: Device, members: readonly string[]): boolean {
+  #isBackButNotYetAnswered({ owned }: SimulatedUser, device: Device, members: readonly string[]): boolean {
     const sinceMs = this.town.time.elapsedMs - deliveryDeadlineMs
     const isAnswering = ({
       name,
@@ -347,7 +347,7 @@ export class Simulation {
         tell(`day ${this.today}  ${facts.join(', ')}`)
       }
     }
-    await this.#finish()
+    await this.#runQuietDaysAndFinalChecks()
     for (const [what, growth] of findWorkGrowth(work)) {
       const sentence = `There are ${growth.toFixed(1)} times as many ${what} as in the beginning.`
       this.fault({ kind: 'more work', sentence, about: what })
@@ -414,15 +414,15 @@ export class Simulation {
     }
     await this.decisions.look()
     await this.lifetimes.read()
-    await this.#exchangeMessages()
+    await this.#sendRandomMessagesForDay()
     await time.leap(Math.max(0, this.#startMs + this.today * dayMs - time.elapsedMs))
     await time.pass(10_000)
-    this.#check()
+    this.#checkDeliveries()
     await this.lifetimes.check()
-    await this.ledger.changes.check((change) => this.#progressOf(change))
+    await this.ledger.changes.check((change) => this.#groupChangeProgressOf(change))
   }
 
-  async #exchangeMessages(): Promise<void> {
+  async #sendRandomMessagesForDay(): Promise<void> {
     const { time } = this.town
     for (let i = 1; i <= this.options.messagesPerDay; i++) {
       const from = this.chance.pick(this.here)
@@ -442,13 +442,13 @@ export class Simulation {
     await time.pass(minuteMs)
   }
 
-  #check(): void {
+  #checkDeliveries(): void {
     const nowMs = this.town.time.elapsedMs
-    this.ledger.check((one, name) => this.circumstancesOf(one, name, nowMs))
-    this.ledger.checkLate((one, name) => this.#lateDevicesOf(one, name, nowMs))
+    this.ledger.check((one, name) => this.deliveryConditionsOf(one, name, nowMs))
+    this.ledger.checkDeliveryToLateDevices((one, name) => this.#devicesToRecheckForMessage(one, name, nowMs))
   }
 
-  #lateDevicesOf(tracked: TrackedMessage, name: string, nowMs: number): LateDevices {
+  #devicesToRecheckForMessage(tracked: TrackedMessage, name: string, nowMs: number): LateDevices {
     const recipient = this.people.find((one) => one.name === name)
     const { atMs } = tracked
     const isKept = nowMs - atMs < giveUpMsMin && atMs > this.nodeLostAtMs
@@ -457,11 +457,11 @@ export class Simulation {
     const stableMs = Math.min(nowMs - this.stableSinceMs, this.decisions.wantedMs(tracked, name))
     const isStable =
       stableMs > deliveryDeadlineMs && this.town.nodes.every((one) => one.isOn || one.isGone)
-    const back = isStable ? recipient.devicesFor(atMs, nowMs) : []
-    return { expected: recipient.expectedFor(atMs), back }
+    const back = isStable ? recipient.deviceIdsDueToShowMessage(atMs, nowMs) : []
+    return { expected: recipient.deviceIdsExpectingMessage(atMs), back }
   }
 
-  circumstancesOf(tracked: TrackedMessage, name: string, nowMs: number) {
+  deliveryConditionsOf(tracked: TrackedMessage, name: string, nowMs: number) {
     const { from, device, atMs } = tracked
     const sender = this.people.find((one) => one.name === from)
     const sendingDevice = sender?.owned.find((one) => one.device.id === device)
@@ -479,13 +479,13 @@ export class Simulation {
       nowMs,
       togetherMs: Math.max(0, nowMs - sinceMs),
       wantedMs: this.decisions.wantedMs(tracked, name),
-      devices: hasRecipientLeft ? [] : (recipient?.devicesFor(atMs, nowMs) ?? []),
+      devices: hasRecipientLeft ? [] : (recipient?.deviceIdsDueToShowMessage(atMs, nowMs) ?? []),
       writerBackAtMs: hasSenderLeft ? Number.POSITIVE_INFINITY : sendingDevice?.returnedAtMs,
       isReaderOut:
-        hasRecipientLeft && rights.isRevoked(rights.memberSubject(tracked.conversation, name)),
+        hasRecipientLeft && rights.isRevoked(rights.membershipRightOf(tracked.conversation, name)),
       cutOff: [
         ...this.#cutOffDevices(tracked, sendingDevice, recipient, nowMs),
-        ...this.#awaitingAdmin(tracked, recipient),
+        ...this.#devicesAwaitingAdminInvite(tracked, recipient),
       ],
     }
   }
@@ -494,7 +494,7 @@ export class Simulation {
    * Returns the devices of a reader who has never joined a group whose admins are all away. docs/messages.md, "Admins": "Only an
    * admin's client repeats an invitation that has expired after 14 days."
    */
-  #awaitingAdmin({ conversation }: TrackedMessage, recipient: SimulatedUser | undefined): string[] {
+  #devicesAwaitingAdminInvite({ conversation }: TrackedMessage, recipient: SimulatedUser | undefined): string[] {
     const admins = this.#admins.get(conversation)
     if (admins === undefined || this.here.some(({ name }) => admins.includes(name))) return []
     const devices = recipient?.owned.map(({ device }) => device.id) ?? []
@@ -549,7 +549,7 @@ export class Simulation {
   }
 
   #storeCount = 0
-  #nextStore(): StoreKind {
+  #nextStoreKind(): StoreKind {
     return storeKinds[this.#storeCount++ % storeKinds.length] ?? 'sqlite'
   }
 
@@ -557,7 +557,7 @@ export class Simulation {
    * Ends the run with four quiet days, in which all users are online, the network works and no new messages are sent.
    * Then runs the final checks.
    */
-  async #finish(): Promise<void> {
+  async #runQuietDaysAndFinalChecks(): Promise<void> {
     const { time, nodes, network } = this.town
     network.restore()
     for (const node of nodes) if (!node.isOn && !node.isGone) await node.start()
@@ -567,18 +567,18 @@ export class Simulation {
       await this.attempt(`${person.name} opens`, () => person.begin(this.today, time.elapsedMs))
     }
     for (let i = 0; i < 8; i++) {
-      for (const device of this.here.flatMap(({ open }) => open)) await device.acceptKeys()
+      for (const device of this.here.flatMap(({ open }) => open)) await device.acceptChangedContactKeys()
       await time.leap(12 * hourMs)
       // Hundreds of messages may still have to be sent, and none are sent during a leap, which is like a sleeping
       // machine.
       await time.pass(15 * minuteMs)
     }
-    this.#check()
+    this.#checkDeliveries()
     await this.lifetimes.check()
-    await this.ledger.changes.check((change) => this.#progressOf(change))
+    await this.ledger.changes.check((change) => this.#groupChangeProgressOf(change))
     await this.#logRowCounts()
     await this.#checkRowCounts(true)
     await this.updates.compare()
-    await this.files.checkUploads()
+    await this.files.reportUnfinishedUploads()
   }
 }

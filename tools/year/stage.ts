@@ -6,7 +6,7 @@ import type { Device, StoreKind } from './device.js'
 import { dayMs, hourMs, minuteMs } from './simulated-time.js'
 import type { SimulatedFederation } from './town.js'
 
-export interface Scenario {
+export interface ScriptedScenario {
   readonly describe: string
   readonly away: number
   /** The number of nodes in the scenario's federation. The default is 4. */
@@ -76,8 +76,8 @@ export async function addSecondDevice(first: Device, { town }: ScenarioContext):
  * Runs a scenario.
  * @returns The descriptions of the expectations that were not met.
  */
-export async function playScenario(
-  scenario: Scenario,
+export async function runScenarioAndListFaults(
+  scenario: ScriptedScenario,
   {
     town,
     store,

@@ -1,6 +1,6 @@
 /** Events in which users and bots send messages to a user who does not know them, or does not want their messages. */
 
-import { namesExcept, pickOnlineUser, randomBetween } from './pick-users.js'
+import { nonStrangerNamesExcept, pickOnlineUser, randomBetween } from './pick-users.js'
 import { hourMs, minuteMs } from './simulated-time.js'
 import type { SimulatedUser } from './simulated-user.js'
 import type { Simulation, SimulationEvent } from './simulation.js'
@@ -16,7 +16,7 @@ const messageVolumes = [
   { texts: 600, length: 0 },
 ] as const
 
-async function sendMany(
+async function sendMessageBurst(
   simulation: Simulation,
   from: SimulatedUser,
   to: string,
@@ -98,7 +98,7 @@ export const strangerEvents: readonly SimulationEvent[] = [
       const volume = simulation.chance.pick(messageVolumes)
       const [name, answer] = simulation.chance.pick(Object.entries(responses)) ?? []
       if (!person || !to || !volume || !answer) return undefined
-      await sendMany(simulation, person, to.name, volume)
+      await sendMessageBurst(simulation, person, to.name, volume)
       await simulation.town.time.pass(minuteMs)
       // The user cannot answer a request before it has arrived, which takes longer while a node is down.
       for (let minutes = 0; minutes < 15 && !(await knows(to, person.name)); minutes++)
@@ -121,7 +121,7 @@ export const strangerEvents: readonly SimulationEvent[] = [
       const device = simulation.chance.pick(person?.open ?? [])
       // Ask the device itself for its contacts, because a device that was added recently has fewer.
       const contacts = await device?.do((one) => one.contacts.list())
-      const names = namesExcept(simulation, [person?.name ?? ''])
+      const names = nonStrangerNamesExcept(simulation, [person?.name ?? ''])
       const known = contacts?.filter((one) => names.includes(one.name) && !one.isBlocked)
       const friend = simulation.chance.pick(known ?? [])
       if (person === undefined || friend === undefined) return undefined
@@ -140,10 +140,10 @@ export const strangerEvents: readonly SimulationEvent[] = [
     everyDays: 50,
     async perform(simulation) {
       const from = pickOnlineUser(simulation)
-      const to = from && simulation.chance.pick(namesExcept(simulation, [from.name]))
+      const to = from && simulation.chance.pick(nonStrangerNamesExcept(simulation, [from.name]))
       if (from === undefined || to === undefined) return undefined
       const texts = randomBetween(simulation, 60, 400)
-      await sendMany(simulation, from, to, { texts, length: 0 })
+      await sendMessageBurst(simulation, from, to, { texts, length: 0 })
       return `${from.name} writes ${texts} texts to ${to}`
     },
   },

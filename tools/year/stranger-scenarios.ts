@@ -2,12 +2,12 @@
  * Scenarios in which a stranger sends more than a recipient stores before accepting, or in which a decision to accept
  * or block must reach all of a user's devices.
  */
-import { addSecondDevice, bringOnline, deliveryStatesOf, type Scenario } from './stage.js'
+import { addSecondDevice, bringOnline, deliveryStatesOf, type ScriptedScenario } from './stage.js'
 
 /** Messages that together exceed the number of characters that a client stores from a stranger. */
 const longTexts = Array.from({ length: 16 }, (_, i) => `text ${i + 1}\n`.padEnd(16_000, '.'))
 
-export const withheldMessages: Scenario = {
+export const withheldMessages: ScriptedScenario = {
   describe: 'a program writes more than is kept of a stranger, and is away while it is accepted',
   away: 20,
   async run(stage) {
@@ -31,7 +31,7 @@ export const withheldMessages: Scenario = {
   },
 }
 
-export const twoDevices: Scenario = {
+export const twoDevices: ScriptedScenario = {
   describe: 'one device accepts somebody, then blocks her; the other one does the same',
   away: 2,
   async run(stage) {
@@ -63,7 +63,7 @@ export const twoDevices: Scenario = {
   },
 }
 
-export const blocked: Scenario = {
+export const blocked: ScriptedScenario = {
   describe: 'a stranger is blocked for some days, and writes meanwhile; it comes afterwards',
   away: 3,
   async run(stage) {
@@ -86,7 +86,7 @@ export const blocked: Scenario = {
   },
 }
 
-export const newDevice: Scenario = {
+export const newDevice: ScriptedScenario = {
   describe:
     'somebody gets a second device while a stranger waits for an answer; it has to wait there, too',
   away: 1,

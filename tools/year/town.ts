@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { createMemoryNetwork, type MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import type { IdentityStore } from '../../client/mixnet/transport.js'
 import { createLoggers } from '../../node/loggers.js'
-import { foundFederation } from '../../node/membership/found-locally.js'
+import { foundFederationIfMissing } from '../../node/membership/found-locally.js'
 import { buildInitialPolicy } from '../../node/membership/new-data-directory.js'
 import { defaultSettings, type NodeSettings } from '../../node/settings.js'
 import { type NodeOptions, type RunningNode, startNode } from '../../node/start-node.js'
@@ -78,7 +78,7 @@ export async function startSimulatedFederation(
   adjustOptions: (options: NodeOptions, number: number) => NodeOptions = (options) => options,
 ): Promise<SimulatedFederation> {
   const directories = Array.from({ length: members }, (_, i) => join(directory, `node-${i + 1}`))
-  const founded = foundFederation({
+  const founded = foundFederationIfMissing({
     directories,
     addresses: directories.map((_, i) => [`/ip4/127.0.0.1/tcp/${7_001 + i}`]),
     policy: buildInitialPolicy({ admissionBits: 0, quarantineMs: 0 }),

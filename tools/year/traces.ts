@@ -12,7 +12,7 @@ import {
   type DeviceMoment,
   deviceSubject,
   markedPrefix,
-  type Rights,
+  type RightsLedger,
 } from './rights.js'
 
 /** Returns the first line of a message's text, which identifies the message in the simulation. */
@@ -42,13 +42,13 @@ export const trace = {
  * Returns the traces of a saved row.
  * @param owner The name whose device saved the row.
  */
-export function tracesOf(change: RowChange, owner: string): string[] {
+export function forgeryTracesOfRowChange(change: RowChange, owner: string): string[] {
   if (!('put' in change)) return []
   switch (change.table) {
     case 'history':
-      return historyTraces(change.put)
+      return forgeryTracesOfHistoryRow(change.put)
     case 'conversations':
-      return conversationTraces(change.put, owner)
+      return forgeryTracesOfConversation(change.put, owner)
     case 'groups': {
       const { key, roles, removals = [] } = change.put
       const announced = removals.map(({ by, name }) => trace.removal(key, by, name))
@@ -68,7 +68,7 @@ export function tracesOf(change: RowChange, owner: string): string[] {
   }
 }
 
-function historyTraces(row: HistoryRow): string[] {
+function forgeryTracesOfHistoryRow(row: HistoryRow): string[] {
   const { sender, text, names = [], reactions = {}, versions = [] } = row
   if (row.amends !== undefined) return []
   if (row.note === 'removed')
@@ -83,7 +83,7 @@ function historyTraces(row: HistoryRow): string[] {
   ]
 }
 
-function conversationTraces(row: ConversationRow, owner: string): string[] {
+function forgeryTracesOfConversation(row: ConversationRow, owner: string): string[] {
   const { key, title, lifetime, door, successor, successorOffers = [], standing } = row
   const ids = [successor, door && bytesToHex(door.id), ...successorOffers.map((one) => one.key)]
   const requests = door?.knocks.filter(({ state }) => state === 'waiting') ?? []
@@ -101,20 +101,20 @@ function conversationTraces(row: ConversationRow, owner: string): string[] {
  * Reports one transaction of a device to the ledger: first the revocations that the device has learned of, and then the
  * content that it has stored.
  */
-export function observeChanges(
-  rights: Rights,
+export function checkRowChangesAgainstRights(
+  rights: RightsLedger,
   changes: readonly RowChange[],
   owner: string,
   witness: DeviceMoment,
 ): void {
-  for (const change of changes) recordNotices(rights, change, owner, witness)
-  for (const seen of changes.flatMap((change) => tracesOf(change, owner))) {
+  for (const change of changes) recordRevocationNotices(rights, change, owner, witness)
+  for (const seen of changes.flatMap((change) => forgeryTracesOfRowChange(change, owner))) {
     rights.observe(seen, witness)
   }
 }
 
-function recordNotices(
-  rights: Rights,
+function recordRevocationNotices(
+  rights: RightsLedger,
   change: RowChange,
   owner: string,
   { device }: DeviceMoment,
@@ -131,7 +131,7 @@ function recordNotices(
     const { note, names = [], conversation, arrivedAtMs } = change.put
     if (note !== 'removed' && note !== 'left') return
     for (const name of names) {
-      rights.notice(rights.memberSubject(conversation, name), device, arrivedAtMs)
+      rights.notice(rights.membershipRightOf(conversation, name), device, arrivedAtMs)
     }
   }
 }

@@ -1,10 +1,10 @@
 /** The `chat` command: shows one conversation in a full-screen terminal view until the user quits. */
 import { ClientError, HomeError, normaliseName } from '../../library/helpers.js'
-import { failureOf, UsageError } from '../../rpc/failures.js'
+import { toReportableFailure, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import { openConversationView } from '../../tui/conversation-view.js'
 import { createMessageCommands } from '../../tui/message-commands.js'
-import { openChat } from '../../tui/terminal/open-chat.js'
+import { runChatAndReturnUnsentText } from '../../tui/terminal/open-chat.js'
 import { assertStoppedByUser, type CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
@@ -18,7 +18,7 @@ export interface ChatOptions {
   readonly group: string | undefined
 }
 
-export async function chat(context: CommandContext, options: ChatOptions): Promise<ExitCode> {
+export async function runInteractiveChat(context: CommandContext, options: ChatOptions): Promise<ExitCode> {
   const { screen } = context.terminal
   if (screen === undefined) {
     throw new UsageError(
@@ -54,10 +54,10 @@ export async function chat(context: CommandContext, options: ChatOptions): Promi
     warnings.tellTo((warning) => view.warn(warning))
     let typed = ''
     try {
-      typed = await openChat({
+      typed = await runChatAndReturnUnsentText({
         port: view.port,
         firstText: (await ask('draft', { conversation })).text,
-        sentenceOf: (error) => failureOf(error)?.message,
+        sentenceOf: (error) => toReportableFailure(error)?.message,
         noteActivity: () => ask('traffic.noteActivity', {}),
         signal,
         ...screen,

@@ -1,17 +1,17 @@
 /** The `contacts` commands: list, show, accept and block contacts, and check whether their keys have changed. */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { fingerprintOf, normaliseName } from '../../library/helpers.js'
-import type { contactData } from '../../rpc/answers/json-results.js'
+import type { contactToJson } from '../../rpc/answers/json-results.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import { keyChangeTexts, splitSafetyNumber } from '../../tui/text/format-messages.js'
-import { table } from '../../tui/text/table.js'
+import { formatLabelValueTable } from '../../tui/text/table.js'
 import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { addHomeOption } from '../suggested-commands.js'
 
 type As = string | undefined
-type ContactData = ReturnType<typeof contactData>
+type ContactData = ReturnType<typeof contactToJson>
 
 export function listContacts(context: CommandContext, as: As): Promise<ExitCode> {
   return withHomeCalls(context, { as, isOfflineToo: true }, async ({ name, ask }) => {
@@ -21,18 +21,18 @@ export function listContacts(context: CommandContext, as: As): Promise<ExitCode>
     const rows = contacts.map((one) => {
       const displayNameSuffix =
         one.displayName === undefined ? '' : `, display name ${one.displayName}`
-      return [one.name, stateText(context, one) + displayNameSuffix] as const
+      return [one.name, describeContactState(context, one) + displayNameSuffix] as const
     })
     context.print(
       { ok: true, name, contacts },
-      rows.length === 0 ? [addHomeOption(none, context.options.typedHome)] : table(rows),
+      rows.length === 0 ? [addHomeOption(none, context.options.typedHome)] : formatLabelValueTable(rows),
     )
     return exitCodes.ok
   })
 }
 
 /** Looks up the contact's current key, if the home is online, and shows the safety number. */
-export function showContact(context: CommandContext, as: As, typed: string): Promise<ExitCode> {
+export function showContactSafetyNumber(context: CommandContext, as: As, typed: string): Promise<ExitCode> {
   const name = normaliseName(typed)
   return withHomeCalls(context, { as, isOfflineToo: true }, async ({ ask, isOnline }) => {
     context.feedback.doing('Checking the current key')
@@ -40,10 +40,10 @@ export function showContact(context: CommandContext, as: As, typed: string): Pro
     context.feedback.done()
     const { keyChange, trustedKey, ownerKey, knownSince, safetyNumber, displayName } = contact
     context.print({ ok: true, ...contact }, [
-      ...table([
+      ...formatLabelValueTable([
         ['name', name],
         ...(displayName ? [['display name', displayName] as const] : []),
-        ['state', stateText(context, contact)],
+        ['state', describeContactState(context, contact)],
         ...(keyChange ? [['why', keyChangeTexts[keyChange]] as const] : []),
         ['trusted key', fingerprintOfHex(trustedKey)],
         ['current key', fingerprintOfHex(ownerKey)],
@@ -57,7 +57,7 @@ export function showContact(context: CommandContext, as: As, typed: string): Pro
 }
 
 /** Trusts the contact's current owner key, and accepts its message request if there is one. */
-export function acceptContact(context: CommandContext, as: As, typed: string): Promise<ExitCode> {
+export function acceptContactKeyAndRequest(context: CommandContext, as: As, typed: string): Promise<ExitCode> {
   const name = normaliseName(typed)
   return withHomeCalls(context, { as, isOfflineToo: true }, async (calls) => {
     const before = await getContact(calls, name)
@@ -65,14 +65,14 @@ export function acceptContact(context: CommandContext, as: As, typed: string): P
     const changed = before.state === 'changed' || before.isRequest
     context.print({ ok: true, changed, ...contact }, [
       changed ? `Accepted '${name}'.` : `'${name}' is already accepted.`,
-      ...table([['trusted key', fingerprintOfHex(contact.trustedKey)]]),
+      ...formatLabelValueTable([['trusted key', fingerprintOfHex(contact.trustedKey)]]),
     ])
     return exitCodes.ok
   })
 }
 
 /** Deletes a stranger's message request. */
-export function dismissContact(context: CommandContext, as: As, typed: string): Promise<ExitCode> {
+export function dismissMessageRequest(context: CommandContext, as: As, typed: string): Promise<ExitCode> {
   const name = normaliseName(typed)
   return withHomeCalls(context, { as, isOfflineToo: true }, async ({ ask }) => {
     await ask('contacts.dismiss', { name })
@@ -81,7 +81,7 @@ export function dismissContact(context: CommandContext, as: As, typed: string): 
   })
 }
 
-export function blockContact(
+export function setContactBlocked(
   context: CommandContext,
   as: As,
   typed: string,
@@ -107,7 +107,7 @@ function getContact({ ask }: HomeCalls, name: string): Promise<ContactData> {
   return ask('contacts.show', { name })
 }
 
-function stateText(
+function describeContactState(
   { options }: CommandContext,
   { name, state, isBlocked, isRequest }: ContactData,
 ): string {

@@ -2,20 +2,20 @@
  * The `conversations` commands: list, archive, mute, pin and delete conversations, and set the lifetime of their
  * messages.
  */
-import { normaliseName, titleOf } from '../../library/helpers.js'
+import { normaliseName, displayTitleOf } from '../../library/helpers.js'
 import type { ConversationMarks } from '../../library/index.js'
 import { UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
 import { shortKeyOf } from '../../tui/text/format-messages.js'
 import { formatLifetime, parseLifetimeMs } from '../../tui/text/lifetime.js'
-import { table } from '../../tui/text/table.js'
+import { formatLabelValueTable } from '../../tui/text/table.js'
 import type { CommandContext } from '../command-context.js'
-import { canPrompt, confirm } from '../confirm.js'
+import { canPrompt, askYesOrNo } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { addHomeOption } from '../suggested-commands.js'
-import { resolveConversations } from './inbox.js'
+import { selectedOrAllConversations } from './inbox.js'
 
 /** Selects a conversation by exactly one of `name` and `group`. */
 export interface ConversationSelector {
@@ -42,11 +42,11 @@ export function listConversations(
     for (const one of sorted) {
       // If an older version has the home open, it does not support the `draft` request.
       const draft = await ask('draft', { conversation: one.key }).catch(() => undefined)
-      rows.push([nameOf(one), describeState(one, draft?.text ?? '')])
+      rows.push([conversationLabelOf(one), describeConversationState(one, draft?.text ?? '')])
     }
     context.print(
       { ok: true, name, conversations: sorted },
-      rows.length === 0 ? [none] : table(rows),
+      rows.length === 0 ? [none] : formatLabelValueTable(rows),
     )
     return exitCodes.ok
   })
@@ -60,7 +60,7 @@ export function archiveConversation(
   context: CommandContext,
   options: ConversationSelector & { readonly stay: boolean },
 ): Promise<ExitCode> {
-  return changeConversation(context, options, async ({ ask }, { key: conversation }) => {
+  return changeConversationAndPrint(context, options, async ({ ask }, { key: conversation }) => {
     const outcome = options.stay
       ? 'is archived, and stays archived when new messages arrive.'
       : 'is archived until a new message arrives.'
@@ -72,7 +72,7 @@ export function unarchiveConversation(
   context: CommandContext,
   options: ConversationSelector,
 ): Promise<ExitCode> {
-  return changeConversation(context, options, async ({ ask }, { key: conversation }) => {
+  return changeConversationAndPrint(context, options, async ({ ask }, { key: conversation }) => {
     return [await ask('unarchive', { conversation }), 'is no longer archived.']
   })
 }
@@ -81,12 +81,12 @@ export function unarchiveConversation(
  * Mutes, unmutes, pins or unpins a conversation.
  * @param marks Either `isMuted` or `isPinned`, not both.
  */
-export function markConversation(
+export function setMutedOrPinned(
   context: CommandContext,
   options: ConversationSelector,
   marks: ConversationMarks,
 ): Promise<ExitCode> {
-  return changeConversation(context, options, async ({ ask }, { key: conversation }) => {
+  return changeConversationAndPrint(context, options, async ({ ask }, { key: conversation }) => {
     const what = marks.isMuted === undefined ? 'pinned' : 'muted'
     const outcome = marks.isMuted || marks.isPinned ? `is ${what}.` : `is no longer ${what}.`
     return [await ask('mark', { conversation, ...marks }), outcome]
@@ -97,12 +97,12 @@ export function markConversation(
  * Sets how long new messages are kept before they disappear.
  * @param options `time` is the duration as the user typed it, such as `1d`.
  */
-export function setLifetime(
+export function setMessageLifetime(
   context: CommandContext,
   options: ConversationSelector & { readonly time: string },
 ): Promise<ExitCode> {
   const lifetimeMs = parseLifetimeMs(options.time)
-  return changeConversation(context, options, async ({ ask }, { key: conversation }) => {
+  return changeConversationAndPrint(context, options, async ({ ask }, { key: conversation }) => {
     const data = await ask('setLifetime', { conversation, lifetimeMs })
     if (lifetimeMs === 0) return [data, 'keeps new messages from now on.']
     context.feedback.show('Messages do not disappear for people with an older version of Rookery.')
@@ -119,10 +119,10 @@ export function deleteConversation(
   context: CommandContext,
   options: ConversationSelector & { readonly yes: boolean },
 ): Promise<ExitCode> {
-  return changeConversation(context, options, async ({ ask }, found) => {
+  return changeConversationAndPrint(context, options, async ({ ask }, found) => {
     if (!options.yes && canPrompt(context)) {
-      for (const line of describeDeletion(found)) context.feedback.show(line)
-      if (!(await confirm(context, `Delete the conversation '${titleOf(found)}'`))) {
+      for (const line of deletionWarningLines(found)) context.feedback.show(line)
+      if (!(await askYesOrNo(context, `Delete the conversation '${displayTitleOf(found)}'`))) {
         throw new UsageError('Nothing was changed.')
       }
     }
@@ -131,7 +131,7 @@ export function deleteConversation(
   })
 }
 
-function describeDeletion({ kind, key, standing }: Conversation): string[] {
+function deletionWarningLines({ kind, key, standing }: Conversation): string[] {
   const isMember = kind === 'group' && standing === 'open'
   return [
     ...(isMember ? ['You will leave the group.'] : []),
@@ -143,7 +143,7 @@ function describeDeletion({ kind, key, standing }: Conversation): string[] {
 }
 
 /** Resolves the selected conversation, applies a change to it, and prints the outcome. */
-function changeConversation(
+function changeConversationAndPrint(
   context: CommandContext,
   { as, name, group }: ConversationSelector,
   change: (calls: HomeCalls, found: Conversation) => Promise<readonly [object, string]>,
@@ -153,20 +153,20 @@ function changeConversation(
   }
   if (name !== undefined) normaliseName(name)
   return withHomeCalls(context, { as, isOfflineToo: true }, async (calls) => {
-    const [found] = await resolveConversations(calls, { name, group })
+    const [found] = await selectedOrAllConversations(calls, { name, group })
     if (found === undefined) throw new UsageError('Conversation not found.')
     const [data, outcome] = await change(calls, found)
-    context.print({ ok: true, ...data }, [`The conversation '${titleOf(found)}' ${outcome}`])
+    context.print({ ok: true, ...data }, [`The conversation '${displayTitleOf(found)}' ${outcome}`])
     return exitCodes.ok
   })
 }
 
-function nameOf(conversation: Conversation): string {
+function conversationLabelOf(conversation: Conversation): string {
   const { kind, key } = conversation
-  return kind === 'pair' ? key.slice(1) : `${titleOf(conversation)} (${shortKeyOf(key)})`
+  return kind === 'pair' ? key.slice(1) : `${displayTitleOf(conversation)} (${shortKeyOf(key)})`
 }
 
-function describeState(conversation: Conversation, draft: string): string {
+function describeConversationState(conversation: Conversation, draft: string): string {
   const { standing, isAwaited, unread, isArchived, isMuted, isPinned, lifetimeMs } = conversation
   const standings = {
     open: '',

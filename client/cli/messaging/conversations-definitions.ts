@@ -3,7 +3,7 @@
 import type { Argv } from 'yargs'
 import { requiredPositional, withAsOption } from '../command-line.js'
 import type { DefinitionContext } from '../definition-context.js'
-import { flag, type GlobalArgv } from '../global-options.js'
+import { booleanFlagOption, type GlobalArgv } from '../global-options.js'
 import { groupOption } from '../send-options.js'
 
 export function defineConversationsCommand(
@@ -26,7 +26,7 @@ export function defineConversationsCommand(
       .command(
         'archive [name]',
         'archive a conversation until a new message arrives',
-        (d) => withSelector(d).option('stay', flag('keep it archived when new messages arrive')),
+        (d) => withSelector(d).option('stay', booleanFlagOption('keep it archived when new messages arrive')),
         (o) => run(load().then((m) => m.archiveConversation(running(o), o))),
       )
       .command(
@@ -39,25 +39,25 @@ export function defineConversationsCommand(
         'mute [name]',
         'mute a conversation',
         (d) => withSelector(d),
-        (o) => run(load().then((m) => m.markConversation(running(o), o, { isMuted: true }))),
+        (o) => run(load().then((m) => m.setMutedOrPinned(running(o), o, { isMuted: true }))),
       )
       .command(
         'unmute [name]',
         'unmute a conversation',
         (d) => withSelector(d),
-        (o) => run(load().then((m) => m.markConversation(running(o), o, { isMuted: false }))),
+        (o) => run(load().then((m) => m.setMutedOrPinned(running(o), o, { isMuted: false }))),
       )
       .command(
         'pin [name]',
         'pin a conversation to the top of the list',
         (d) => withSelector(d),
-        (o) => run(load().then((m) => m.markConversation(running(o), o, { isPinned: true }))),
+        (o) => run(load().then((m) => m.setMutedOrPinned(running(o), o, { isPinned: true }))),
       )
       .command(
         'unpin [name]',
         'unpin a conversation',
         (d) => withSelector(d),
-        (o) => run(load().then((m) => m.markConversation(running(o), o, { isPinned: false }))),
+        (o) => run(load().then((m) => m.setMutedOrPinned(running(o), o, { isPinned: false }))),
       )
       .command(
         'lifetime <time> [name]',
@@ -68,12 +68,12 @@ export function defineConversationsCommand(
           ).epilogue(
             'Applies to new messages, for everybody in the conversation. The time starts when a message is read. People with an older version of Rookery keep the messages.',
           ),
-        (o) => run(load().then((m) => m.setLifetime(running(o), o))),
+        (o) => run(load().then((m) => m.setMessageLifetime(running(o), o))),
       )
       .command(
         'delete [name]',
         'delete a conversation with all messages and files; also leaves the group',
-        (d) => withSelector(d).option('yes', flag('do not ask for confirmation')),
+        (d) => withSelector(d).option('yes', booleanFlagOption('do not ask for confirmation')),
         (o) => run(load().then((m) => m.deleteConversation(running(o), o))),
       ),
   )

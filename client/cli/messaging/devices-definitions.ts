@@ -2,7 +2,7 @@
 import { backupPassphraseOption } from '../backup-options.js'
 import { requiredPositional, withAsOption, withNameArgument } from '../command-line.js'
 import type { DefinitionContext } from '../definition-context.js'
-import { coercePath, flag, type GlobalArgv } from '../global-options.js'
+import { createNonEmptyPathCoercer, booleanFlagOption, type GlobalArgv } from '../global-options.js'
 
 export function defineDevicesCommand(
   y: GlobalArgv,
@@ -21,7 +21,7 @@ export function defineDevicesCommand(
         'request <name>',
         'create a key and show its code; run it on the new device',
         (d) => withNameArgument(d),
-        (o) => run(load().then((m) => m.requestDevice(running(o), o.name))),
+        (o) => run(load().then((m) => m.createDeviceKeyAndPrintCode(running(o), o.name))),
       )
       .command(
         'add <code>',
@@ -29,7 +29,7 @@ export function defineDevicesCommand(
         (d) =>
           d
             .positional('code', requiredPositional('code from rookery devices request'))
-            .option('bring', flag('copy earlier messages to it without asking')),
+            .option('bring', booleanFlagOption('copy earlier messages to it without asking')),
         (o) => run(load().then((m) => m.addDevice(running(o), o.code, o.bring))),
       )
       .command(
@@ -42,14 +42,14 @@ export function defineDevicesCommand(
               describe:
                 'its number in the list, its code, or the first digits of its key or fingerprint; leave it out to continue copying',
             })
-            .option('stop', flag('stop copying'))
+            .option('stop', booleanFlagOption('stop copying'))
             .epilogue(
               'Copying continues whenever both devices are online; Ctrl-C only pauses it. While rookery chat or serve runs, it continues by itself.',
             ),
         (o) =>
           run(
             import('./history-transfer.js').then((m) =>
-              m.transferHistory(running(o), o.device, { as: o.as, stop: o.stop }),
+              m.startOrStopHistoryTransfer(running(o), o.device, { as: o.as, stop: o.stop }),
             ),
           ),
       )
@@ -73,11 +73,11 @@ export function defineDevicesCommand(
             .option('backup', {
               type: 'string',
               requiresArg: true,
-              coerce: coercePath('--backup'),
+              coerce: createNonEmptyPathCoercer('--backup'),
               describe: 'backup with the owner key, if this device does not have it',
             })
             .option('backup-passphrase-file', backupPassphraseOption(env))
-            .option('yes', flag('do not ask for confirmation'))
+            .option('yes', booleanFlagOption('do not ask for confirmation'))
             .epilogue(
               'Do this soon: somebody who has a lost device with the owner key can do the same. To add your other devices again, use rookery devices request.',
             ),

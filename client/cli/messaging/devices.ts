@@ -11,7 +11,7 @@ import {
   normaliseName,
 } from '../../library/helpers.js'
 import { withUsageErrors } from '../../rpc/failures.js'
-import { table } from '../../tui/text/table.js'
+import { formatLabelValueTable } from '../../tui/text/table.js'
 import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
@@ -28,7 +28,7 @@ export function listDevices(context: CommandContext, nameInput: string): Promise
     context.feedback.done()
     context.print(
       { ok: true, name, sequence, devices },
-      table(
+      formatLabelValueTable(
         devices.map(({ key, fingerprint, isHere, isOwner }, i) => {
           const remarks = [isHere ? 'this one' : '', isOwner ? 'the owner key itself' : '']
           const remark = remarks.filter((text) => text !== '').join(', ')
@@ -44,14 +44,14 @@ export function listDevices(context: CommandContext, nameInput: string): Promise
  * Runs on the new device: creates a device key, and prints the code that the user enters on the device with the owner
  * key.
  */
-export function requestDevice(context: CommandContext, nameInput: string): Promise<ExitCode> {
+export function createDeviceKeyAndPrintCode(context: CommandContext, nameInput: string): Promise<ExitCode> {
   const name = normaliseName(nameInput)
   const needs = { as: undefined, isNameless: true, uses: 'home' } as const
   return withHomeCalls(context, needs, async ({ ask }) => {
     const requested = await withUsageErrors(() => ask('devices.request', { name }))
     context.print({ ok: true, ...requested }, [
       requested.code,
-      ...table([['fingerprint', requested.fingerprint]]),
+      ...formatLabelValueTable([['fingerprint', requested.fingerprint]]),
       `On the device with the owner key of '${name}', run: rookery devices add CODE`,
       addHomeOption('Then, on this device: rookery login', context.options.typedHome),
       'Your earlier messages can be copied here: the other device asks when you add this one.',
@@ -73,10 +73,10 @@ export async function addDevice(
   return withHomeCalls(context, { as, isNameless: true }, async ({ ask }) => {
     const answer = await withUsageErrors(() => ask('devices.add', { code }))
     if (!answer.changed) {
-      return reportDevices(context, answer, [`This device is already added to '${answer.name}'.`])
+      return printChangedDevices(context, answer, [`This device is already added to '${answer.name}'.`])
     }
     context.feedback.show(`Added the device ${fingerprintOfHex(answer.device)}`)
-    reportDevices(context, answer, [
+    printChangedDevices(context, answer, [
       'Device added. On the new device, run: rookery login',
       addHomeOption(
         'To add it to your conversations, run rookery login on this device after that.',
@@ -112,7 +112,7 @@ export async function removeDevice(
     }
     const answer = await withUsageErrors(() => ask('devices.remove', { device }))
     context.feedback.show(`Removed the device ${fingerprintOfHex(answer.device)}`)
-    return reportDevices(context, answer, [
+    return printChangedDevices(context, answer, [
       'Device removed. It no longer receives messages.',
       'Earlier messages stay on it.',
     ])
@@ -131,7 +131,7 @@ export interface ChangedDevices {
   readonly devices: readonly { readonly key: string }[]
 }
 
-export function reportDevices(
+export function printChangedDevices(
   context: CommandContext,
   { name, sequence, changed, devices }: ChangedDevices,
   lines: readonly string[],
@@ -139,7 +139,7 @@ export function reportDevices(
   context.feedback.done()
   const keys = devices.map(({ key }) => key)
   context.print({ ok: true, name, sequence, changed, devices: keys }, [
-    ...table([['devices', keys.map(fingerprintOfHex)]]),
+    ...formatLabelValueTable([['devices', keys.map(fingerprintOfHex)]]),
     ...lines,
   ])
   return exitCodes.ok

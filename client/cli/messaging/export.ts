@@ -1,13 +1,13 @@
 /** The `export` command: writes a backup of the home as one encrypted file. */
 import { resolve } from 'node:path'
-import { type Passphrase, passphraseTextOf, tryPassphrases } from '../../library/home.js'
+import { type PassphraseReadings, passphraseForEncryption, tryEachPassphraseReading } from '../../library/home.js'
 import { expandTilde } from '../../platform/files/folders.js'
 import { runLocallyOrRemotely } from '../../rpc/connection/locked-home.js'
 import { assertWritableTarget, writeBackup } from '../../rpc/server/write-backup.js'
-import { table } from '../../tui/text/table.js'
+import { formatLabelValueTable } from '../../tui/text/table.js'
 import { type CommandContext, readHomePassphrase } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { withHome } from '../open-home.js'
+import { withOfflineHome } from '../open-home.js'
 
 export interface ExportOptions {
   readonly file: string
@@ -21,7 +21,7 @@ export interface ExportOptions {
 
 type BackupSummary = Awaited<ReturnType<typeof writeBackup>>
 
-export async function exportHome(
+export async function exportHomeBackup(
   context: CommandContext,
   options: ExportOptions,
 ): Promise<ExitCode> {
@@ -32,16 +32,16 @@ export async function exportHome(
   const done = await runLocallyOrRemotely(
     context,
     () => {
-      let homePassphrase: string | Passphrase = ''
+      let homePassphrase: string | PassphraseReadings = ''
       const passphrase = async (isNew: boolean) => {
         homePassphrase = await context.passphrase(isNew)
         return homePassphrase
       }
-      return withHome({ ...context, passphrase }, { create: false }, async (home) => {
+      return withOfflineHome({ ...context, passphrase }, { create: false }, async (home) => {
         await home.keys.unlock()
         const separatePassphrase = await readSeparatePassphrase(context, options)
         feedback.doing('Writing the backup')
-        return writeBackup(home, target, separatePassphrase ?? passphraseTextOf(homePassphrase), {
+        return writeBackup(home, target, separatePassphrase ?? passphraseForEncryption(homePassphrase), {
           signal,
           tell: feedback.tell,
         })
@@ -52,20 +52,20 @@ export async function exportHome(
       // Although the other process has unlocked the home, its passphrase is needed again to encrypt the backup.
       const backupPassphrase = separatePassphrase ?? (await readHomePassphrase(context))
       feedback.doing('Writing the backup')
-      return tryPassphrases(backupPassphrase, async (passphrase) => {
+      return tryEachPassphraseReading(backupPassphrase, async (passphrase) => {
         const params = { ...target, passphrase, isNew: separatePassphrase !== undefined }
         return (await request('backup', params)) as BackupSummary
       })
     },
   ).finally(feedback.done)
-  printSummary(context, done)
+  printBackupSummary(context, done)
   return exitCodes.ok
 }
 
-function printSummary(context: CommandContext, done: BackupSummary): void {
+function printBackupSummary(context: CommandContext, done: BackupSummary): void {
   const { file, names, nymchatNames, ownerKeys, contacts, messages, bytes } = done
   context.print({ ok: true, ...done }, [
-    ...table([
+    ...formatLabelValueTable([
       ['file', file],
       ['names', names.length === 0 ? 'none' : names],
       ['owner keys', `${ownerKeys}`],
@@ -88,5 +88,5 @@ async function readSeparatePassphrase(
   if (file === undefined && !askPassphrase) return undefined
   feedback.done()
   const newQuestion = 'New passphrase for the backup: '
-  return passphraseTextOf(await terminal.passphrase({ file, newQuestion, isNew: true }))
+  return passphraseForEncryption(await terminal.passphrase({ file, newQuestion, isNew: true }))
 }

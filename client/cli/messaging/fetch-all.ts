@@ -8,7 +8,7 @@ import type { CommandContext } from '../command-context.js'
  * @returns The state of each home node after the fetch.
  * @throws `timeout` if no home node answers
  */
-export async function fetchAll(
+export async function fetchFromAllHomeNodes(
   { feedback }: CommandContext,
   { ask }: HomeCalls,
 ): Promise<ResultOf<'fetch'>['homes']> {

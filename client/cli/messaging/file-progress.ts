@@ -1,6 +1,6 @@
 /** Shows the progress of file uploads and downloads while a command waits for them. */
 import { setTimeout as pause } from 'node:timers/promises'
-import { failureOf } from '../../rpc/failures.js'
+import { toReportableFailure } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import { type FileTransfer, formatFileProgress } from '../../tui/text/format-message-parts.js'
 import type { CommandContext } from '../command-context.js'
@@ -19,7 +19,7 @@ async function listFileTransfers(
     const { files } = await ask('filesUnderWay', {})
     return files.filter((one) => one.direction === direction)
   } catch (error) {
-    if (failureOf(error) === undefined) throw error
+    if (toReportableFailure(error) === undefined) throw error
     return []
   }
 }

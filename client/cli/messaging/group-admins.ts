@@ -6,7 +6,7 @@ import type { CommandContext } from '../command-context.js'
 import type { ExitCode } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { addHomeOption } from '../suggested-commands.js'
-import { applyGroupChange, fetchGroup, printGroup } from './groups.js'
+import { applyGroupChange, findOwnGroupByTitleOrKey, printGroup } from './groups.js'
 
 interface AdminOptions {
   readonly as?: string | undefined
@@ -17,7 +17,7 @@ interface AdminOptions {
   readonly restrict?: readonly MemberRight[] | undefined
 }
 
-export function groupAdmins(
+export function showOrChangeGroupAdmins(
   context: CommandContext,
   groupInput: string,
   { as, enable, add = [], remove = [], allow = [], restrict = [] }: AdminOptions,
@@ -42,7 +42,7 @@ function showAdmins(
   groupInput: string,
 ): Promise<ExitCode> {
   return withHomeCalls(context, { as, isOfflineToo: true }, async (calls) => {
-    const group = await fetchGroup(calls, groupInput)
+    const group = await findOwnGroupByTitleOrKey(calls, groupInput)
     if (group.roles !== undefined || group.standing !== 'open') {
       return printGroup(context, calls, group, undefined)
     }

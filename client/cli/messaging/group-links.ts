@@ -6,7 +6,7 @@ import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { warnAboutLookAlikes } from '../look-alikes.js'
 import { addHomeOption } from '../suggested-commands.js'
-import { applyGroupChange, fetchGroup, printGroup } from './groups.js'
+import { applyGroupChange, findOwnGroupByTitleOrKey, printGroup } from './groups.js'
 
 type As = string | undefined
 
@@ -36,13 +36,13 @@ export function showOrChangeGroupLink(
   { for: entry, new: isNew }: LinkOptions,
 ): Promise<ExitCode> {
   return withHomeCalls(context, { as }, async (calls) => {
-    const before = await fetchGroup(calls, groupInput)
+    const before = await findOwnGroupByTitleOrKey(calls, groupInput)
     const isToChange = entry !== undefined || isNew || before.entry === undefined
     const change = { ...(entry && { entry }), ...(isNew && { isNew }) }
     const { link } = isToChange
       ? await calls.ask('groups.changeLink', { group: before.key, ...change })
       : await calls.ask('groups.link', { group: before.key })
-    const after = await fetchGroup(calls, before.key)
+    const after = await findOwnGroupByTitleOrKey(calls, before.key)
     const { key, title, entry: currentEntry } = after
     context.print(
       { ok: true, name: calls.name, key, title, link, entry: currentEntry },
@@ -93,7 +93,7 @@ export function declineJoinRequest(
 ): Promise<ExitCode> {
   const name = normaliseName(typed)
   return withHomeCalls(context, { as }, async (calls) => {
-    const { key, title } = await fetchGroup(calls, groupInput)
+    const { key, title } = await findOwnGroupByTitleOrKey(calls, groupInput)
     await calls.ask('groups.turnAway', { group: key, name })
     const outcome = `Declined the request from '${name}'. Other members can still approve it.`
     context.print({ ok: true, key, title }, [outcome])

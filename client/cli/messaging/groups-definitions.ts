@@ -3,7 +3,7 @@
 import type { Argv } from 'yargs'
 import { requiredPositional, withAsOption, withNameArgument } from '../command-line.js'
 import type { DefinitionContext } from '../definition-context.js'
-import { flag, type GlobalArgv } from '../global-options.js'
+import { booleanFlagOption, type GlobalArgv } from '../global-options.js'
 
 export function defineGroupCommand(
   y: GlobalArgv,
@@ -19,7 +19,7 @@ export function defineGroupCommand(
         (d) =>
           withNamesArgument(d.positional('title', requiredPositional('title of the group'))).option(
             'admins',
-            flag('give the group admins; you are the first'),
+            booleanFlagOption('give the group admins; you are the first'),
           ),
         (o) => run(load().then((m) => m.createGroup(running(o), o.as, o.title, o))),
       )
@@ -51,7 +51,7 @@ export function defineGroupCommand(
         'admins <group>',
         'show or change the admins, and the rights of other members',
         (d) => withRoleOptions(withGroupArgument(d)),
-        (o) => run(import('./group-admins.js').then((m) => m.groupAdmins(running(o), o.group, o))),
+        (o) => run(import('./group-admins.js').then((m) => m.showOrChangeGroupAdmins(running(o), o.group, o))),
       )
       .command(
         'leave <group>',
@@ -80,13 +80,13 @@ export function defineGroupCommand(
         'accept <group>',
         'accept a group that strangers added you to',
         (d) => withGroupArgument(d),
-        (o) => run(load().then((m) => m.acceptGroup(running(o), o.as, o.group))),
+        (o) => run(load().then((m) => m.acceptGroupInvitation(running(o), o.as, o.group))),
       )
       .command(
         'dismiss <group>',
         'delete a group that strangers added you to',
         (d) => withGroupArgument(d),
-        (o) => run(load().then((m) => m.dismissGroup(running(o), o.as, o.group))),
+        (o) => run(load().then((m) => m.dismissGroupInvitation(running(o), o.as, o.group))),
       )
       .command(
         'link <group>',
@@ -98,7 +98,7 @@ export function defineGroupCommand(
               describe:
                 'anybody can join; known: contacts of members can join; by-hand: a member approves each request; nobody: disable the link',
             })
-            .option('new', flag('create a new link; the old one stops working')),
+            .option('new', booleanFlagOption('create a new link; the old one stops working')),
         (o) => run(links().then((m) => m.showOrChangeGroupLink(running(o), o.as, o.group, o))),
       )
       .command(
@@ -134,7 +134,7 @@ function withRoleOptions<T>(y: Argv<T>) {
   const repeated = { type: 'string', array: true, nargs: 1, requiresArg: true } as const
   const rights = { ...repeated, choices: ['invite', 'rename', 'timer'] } as const
   return y
-    .option('enable', flag('turn admins on for good in a group that you created'))
+    .option('enable', booleanFlagOption('turn admins on for good in a group that you created'))
     .option('add', { ...repeated, describe: 'make this member an admin' })
     .option('remove', { ...repeated, describe: 'make this admin an ordinary member' })
     .option('allow', { ...rights, describe: 'give this right to all members' })

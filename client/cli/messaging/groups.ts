@@ -1,17 +1,17 @@
 /** The `group` commands: create, list, change and leave groups. */
 import { countWithNoun } from '../../../proto/basics/count-with-noun.js'
 import {
-  needsSuccessor,
+  needsSuccessorAdminOnLeave,
   normaliseName,
   toShowable,
   validateGroupTitle,
 } from '../../library/helpers.js'
-import type { conversationData } from '../../rpc/answers/message-data.js'
-import { failureOf, UsageError } from '../../rpc/failures.js'
+import type { conversationToJson } from '../../rpc/answers/message-data.js'
+import { toReportableFailure, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
 import { shortKeyOf } from '../../tui/text/format-messages.js'
-import { table } from '../../tui/text/table.js'
+import { formatLabelValueTable } from '../../tui/text/table.js'
 import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
@@ -20,7 +20,7 @@ import { addHomeOption } from '../suggested-commands.js'
 import { resolveGroup } from './resolve-group.js'
 
 type As = string | undefined
-type Group = ReturnType<typeof conversationData>
+type Group = ReturnType<typeof conversationToJson>
 
 export function createGroup(
   context: CommandContext,
@@ -56,7 +56,7 @@ export function listGroups(context: CommandContext, as: As): Promise<ExitCode> {
     const { groups, joining = [] } = await ask('groups.list', {})
     const rows = groups.map((group) => {
       const requesters = (group.knocks ?? []).map((one) => one.name).join(', ')
-      const lines = [`${group.title}${standingText(group, context)}`, membersText(group)]
+      const lines = [`${group.title}${membershipStatusSuffix(group, context)}`, formatMemberList(group)]
       if (requesters !== '') lines.push(`ask to join: ${requesters}`)
       return [shortKeyOf(group.key), lines] as const
     })
@@ -65,7 +65,7 @@ export function listGroups(context: CommandContext, as: As): Promise<ExitCode> {
       { ok: true, name, groups, joining },
       groups.length + joining.length === 0
         ? [addHomeOption(none, context.options.typedHome)]
-        : [...rows.flatMap((row) => table([row])), ...joining.map(joiningText)],
+        : [...rows.flatMap((row) => formatLabelValueTable([row])), ...joining.map(describePendingJoin)],
     )
     return exitCodes.ok
   })
@@ -78,13 +78,13 @@ const joiningTexts = {
   'not-in-group': 'the link no longer works: the people who could approve you have left the group',
 } as const
 
-function joiningText({ title, names, state }: ResultOf<'groups.list'>['joining'][number]) {
+function describePendingJoin({ title, names, state }: ResultOf<'groups.list'>['joining'][number]) {
   return `${title}: ${joiningTexts[state]} (${names.join(', ')})`
 }
 
 export function showGroup(context: CommandContext, as: As, groupInput: string): Promise<ExitCode> {
   return withHomeCalls(context, { as, isOfflineToo: true }, async (calls) =>
-    printGroup(context, calls, await fetchGroup(calls, groupInput), undefined),
+    printGroup(context, calls, await findOwnGroupByTitleOrKey(calls, groupInput), undefined),
   )
 }
 
@@ -121,9 +121,9 @@ export function removeFromGroup(
 
 export function leaveGroup(context: CommandContext, as: As, groupInput: string): Promise<ExitCode> {
   return applyGroupChange(context, as, groupInput, 'You left the group.', async (calls, key) => {
-    const before = await fetchGroup(calls, key)
+    const before = await findOwnGroupByTitleOrKey(calls, key)
     const after = await calls.ask('groups.leave', { group: key })
-    if (before.standing === 'open' && needsSuccessor(before, calls.name)) {
+    if (before.standing === 'open' && needsSuccessorAdminOnLeave(before, calls.name)) {
       context.feedback.show('You were the only admin. The longest-standing member will take over.')
     }
     return after
@@ -161,7 +161,7 @@ export function recreateGroup(
   )
 }
 
-export function acceptGroup(
+export function acceptGroupInvitation(
   context: CommandContext,
   as: As,
   groupInput: string,
@@ -171,20 +171,20 @@ export function acceptGroup(
   )
 }
 
-export function dismissGroup(
+export function dismissGroupInvitation(
   context: CommandContext,
   as: As,
   groupInput: string,
 ): Promise<ExitCode> {
   return withHomeCalls(context, { as, isOfflineToo: true }, async (calls) => {
-    const { key, title } = await fetchGroup(calls, groupInput)
+    const { key, title } = await findOwnGroupByTitleOrKey(calls, groupInput)
     await calls.ask('groups.dismiss', { group: key })
     context.print({ ok: true, key, title }, [`Deleted the group '${title}'.`])
     return exitCodes.ok
   })
 }
 
-export async function fetchGroup({ ask }: HomeCalls, groupInput: string): Promise<Group> {
+export async function findOwnGroupByTitleOrKey({ ask }: HomeCalls, groupInput: string): Promise<Group> {
   return resolveGroup((await ask('groups.list', {})).groups, groupInput)
 }
 
@@ -200,17 +200,17 @@ export function applyGroupChange(
   change: (calls: HomeCalls, group: string) => Promise<Group>,
 ): Promise<ExitCode> {
   return withHomeCalls(context, { as }, async (calls) => {
-    const { key } = await fetchGroup(calls, groupInput)
+    const { key } = await findOwnGroupByTitleOrKey(calls, groupInput)
     context.feedback.doing('Waiting for the group to accept the change')
     try {
       return printGroup(context, calls, await change(calls, key), outcome)
     } catch (error) {
-      if (failureOf(error)?.code !== 'timeout') throw error
+      if (toReportableFailure(error)?.code !== 'timeout') throw error
     }
     context.feedback.show(
       'The change is not confirmed yet. It will continue the next time you connect.',
     )
-    printGroup(context, calls, await fetchGroup(calls, key), undefined)
+    printGroup(context, calls, await findOwnGroupByTitleOrKey(calls, key), undefined)
     return exitCodes.timeout
   })
 }
@@ -224,12 +224,12 @@ export function printGroup(
   context.feedback.done()
   const { key, title, creator, ownDevices, changesWaiting, successor, knocks = [] } = group
   context.print({ ok: true, name, ...group }, [
-    ...table([
-      ['group', `${title}${standingText(group, context)}`],
+    ...formatLabelValueTable([
+      ['group', `${title}${membershipStatusSuffix(group, context)}`],
       ['number', shortKeyOf(key)],
       ['created by', creator],
-      ['members', membersText(group)],
-      ...roleRows(group, name),
+      ['members', formatMemberList(group)],
+      ...groupRoleTableRows(group, name),
       ['own devices', `${ownDevices}`],
       ...(changesWaiting > 0
         ? [['waiting', countWithNoun(changesWaiting, 'change')] as const]
@@ -244,7 +244,7 @@ export function printGroup(
   return exitCodes.ok
 }
 
-function roleRows({ roles, standing }: Group, ownName: string): [string, string][] {
+function groupRoleTableRows({ roles, standing }: Group, ownName: string): [string, string][] {
   // A former member no longer receives changes, so its copy of the roles may be outdated.
   if (roles === undefined || standing === 'left' || standing === 'removed') return []
   const listed = (names: readonly string[], own: string): string =>
@@ -258,11 +258,11 @@ function roleRows({ roles, standing }: Group, ownName: string): [string, string]
   return [...rows, ['older clients', `${older} (may not enforce roles until updated)`]]
 }
 
-function membersText({ members }: Group): string {
+function formatMemberList({ members }: Group): string {
   return members.length === 0 ? 'nobody else' : `you, ${members.join(', ')}`
 }
 
-function standingText({ key, standing, successor }: Group, { options }: CommandContext): string {
+function membershipStatusSuffix({ key, standing, successor }: Group, { options }: CommandContext): string {
   if (successor !== undefined) return ' (replaced by another group)'
   if (standing === 'request') {
     const accept = addHomeOption(`rookery group accept ${shortKeyOf(key)}`, options.typedHome)

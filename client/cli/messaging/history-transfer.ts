@@ -6,11 +6,11 @@ import { withUsageErrors } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
 import type { CommandContext } from '../command-context.js'
-import { confirm } from '../confirm.js'
+import { askYesOrNo } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { addHomeOption } from '../suggested-commands.js'
-import { pause } from '../waiting.js'
+import { sleepUnlessAborted } from '../waiting.js'
 
 type Transfer = ResultOf<'devices.bringing'>['transfers'][number]
 
@@ -27,7 +27,7 @@ export interface TransferHistoryOptions {
  * @param device The device's number, code, key or fingerprint. If undefined, the command resumes the transfers in
  *   progress, whether this device sends or receives, or stops them with `--stop`.
  */
-export function transferHistory(
+export function startOrStopHistoryTransfer(
   context: CommandContext,
   device: string | undefined,
   { as, stop }: TransferHistoryOptions,
@@ -40,9 +40,9 @@ export function transferHistory(
       context.print({ ok: true }, ['Copying stopped. Messages that were already copied stay.'])
       return exitCodes.ok
     }
-    if (device === undefined) return report(context, await followTransfers(context, ask))
+    if (device === undefined) return printTransferOutcomes(context, await showProgressUntilTransfersEnd(context, ask))
     const begun = await withUsageErrors(() => ask('devices.bring', { device }))
-    return report(context, await followTransfers(context, ask, begun.device))
+    return printTransferOutcomes(context, await showProgressUntilTransfersEnd(context, ask, begun.device))
   })
 }
 
@@ -65,13 +65,13 @@ export async function offerHistoryTransfer(
   if (messages === 0) return exitCodes.ok
   const size = `${messages.toLocaleString('en')} messages, about ${showDuration(aboutMs)}`
   const isConfirmed =
-    isRequested || (await confirm(context, `Copy your chats to the new device (${size})`))
+    isRequested || (await askYesOrNo(context, `Copy your chats to the new device (${size})`))
   if (!isConfirmed) return exitCodes.ok
   await ask('devices.bring', { device })
   context.feedback.show('On the other device, run: rookery devices bring')
-  const transfers = await followTransfers(context, ask, device)
+  const transfers = await showProgressUntilTransfersEnd(context, ask, device)
   for (const sentence of transfers.map(formatOutcome)) context.feedback.show(sentence)
-  return exitCodeOf(transfers)
+  return exitCodeOfTransfers(transfers)
 }
 
 /**
@@ -79,7 +79,7 @@ export async function offerHistoryTransfer(
  * @param device The only device to follow. If undefined, all are followed, and the function first waits for a transfer
  *   to start, as a new device must.
  */
-async function followTransfers(
+async function showProgressUntilTransfersEnd(
   context: CommandContext,
   ask: HomeCalls['ask'],
   device?: string,
@@ -100,7 +100,7 @@ async function followTransfers(
       feedback.doing('Waiting for messages from your other device')
       hasShownHint = true
     }
-    await pause(pollIntervalMs, signal).catch((error: unknown) => {
+    await sleepUnlessAborted(pollIntervalMs, signal).catch((error: unknown) => {
       if (error instanceof ClientError) feedback.show(resumeHint(context))
       throw error
     })
@@ -126,12 +126,12 @@ function formatOutcome({ direction, state, doneMessages, reason }: Transfer): st
   return `${there} ${count}. Copying stopped: ${reason ?? 'you cancelled it.'}`
 }
 
-function exitCodeOf(transfers: readonly Transfer[]): ExitCode {
+function exitCodeOfTransfers(transfers: readonly Transfer[]): ExitCode {
   return transfers.some(({ state }) => state === 'failed') ? exitCodes.failed : exitCodes.ok
 }
 
-function report(context: CommandContext, transfers: readonly Transfer[]): ExitCode {
-  const code = exitCodeOf(transfers)
+function printTransferOutcomes(context: CommandContext, transfers: readonly Transfer[]): ExitCode {
+  const code = exitCodeOfTransfers(transfers)
   context.print({ ok: code === exitCodes.ok, transfers }, transfers.map(formatOutcome))
   return code
 }

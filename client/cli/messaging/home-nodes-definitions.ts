@@ -1,11 +1,11 @@
 /** Defines the arguments and options of the `home` commands, which manage the home nodes of a name. */
 import { withAsOption } from '../command-line.js'
 import type { DefinitionContext } from '../definition-context.js'
-import { flag, type GlobalArgv } from '../global-options.js'
+import { booleanFlagOption, type GlobalArgv } from '../global-options.js'
 
 const nodeText =
   'a node from the list of rookery nodes: its key (or the first digits), number or address'
-const yes = flag('remove the node even if it does not answer')
+const yes = booleanFlagOption('remove the node even if it does not answer')
 
 export function defineHomeNodesCommand(
   y: GlobalArgv,

@@ -3,18 +3,18 @@
  * registration, so a change needs the owner key.
  */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
-import { ClientError, shortKey } from '../../library/helpers.js'
+import { ClientError, keyPrefixHex } from '../../library/helpers.js'
 import type { homeNodeData } from '../../rpc/answers/json-results.js'
-import { failureOf, withUsageErrors } from '../../rpc/failures.js'
+import { toReportableFailure, withUsageErrors } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
-import { table } from '../../tui/text/table.js'
+import { formatLabelValueTable } from '../../tui/text/table.js'
 import type { CommandContext } from '../command-context.js'
-import { confirm } from '../confirm.js'
+import { askYesOrNo } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { addHomeOption } from '../suggested-commands.js'
-import { reportReachability } from './reachability.js'
+import { logInAndReportReachability } from './reachability.js'
 
 export interface HomeNodeOptions {
   /** The user's name to act as. If undefined, the home's only name. */
@@ -34,11 +34,11 @@ export function showHomeNodes(context: CommandContext, { as }: HomeNodeOptions):
     context.feedback.done()
     const isReached = homes.some(({ answers }) => answers)
     context.print({ ok: isReached, name, homes }, [
-      ...table([
+      ...formatLabelValueTable([
         ['name', name],
         ['home nodes', homes.length === 0 ? 'none' : homes.map(formatHomeNode)],
       ]),
-      ...adviceFor(homes.length).map((one) => addHomeOption(one, context.options.typedHome)),
+      ...adviceForHomeNodeCount(homes.length).map((one) => addHomeOption(one, context.options.typedHome)),
     ])
     return isReached ? exitCodes.ok : exitCodes.timeout
   })
@@ -46,10 +46,10 @@ export function showHomeNodes(context: CommandContext, { as }: HomeNodeOptions):
 
 function formatHomeNode({ node, ...answer }: ReturnType<typeof homeNodeData>): string {
   const status = answer.answers ? `answers, in ${answer.ms} ms` : `no answer: ${answer.reason}`
-  return `${shortKey(hexToBytes(node))}  ${status}`
+  return `${keyPrefixHex(hexToBytes(node))}  ${status}`
 }
 
-function adviceFor(count: number): string[] {
+function adviceForHomeNodeCount(count: number): string[] {
   if (count === 0) return ['This name cannot receive messages. Add home nodes: rookery home add']
   if (count > 1) return []
   return [
@@ -72,7 +72,7 @@ export function runAddHomeNodes(
     context.feedback.doing(
       nodes.length === 0 ? 'Looking for nodes that answer' : 'Checking the node',
     )
-    return report(context, await withUsageErrors(() => ask('homeNodes.add', { nodes }), advice))
+    return printChangedHomeNodes(context, await withUsageErrors(() => ask('homeNodes.add', { nodes }), advice))
   })
 }
 
@@ -81,7 +81,7 @@ export function runRemoveHomeNode(
   node: string,
   options: RemoveHomeNodeOptions,
 ): Promise<ExitCode> {
-  return runRemoval(context, options, ({ ask }, { leaveSilent }) =>
+  return removeConfirmingIfUnreachable(context, options, ({ ask }, { leaveSilent }) =>
     withUsageErrors(
       () => ask('homeNodes.remove', { node, leaveSilent }),
       'Add another one first: rookery home add',
@@ -100,7 +100,7 @@ export function runMoveHomeNode(
   options: RemoveHomeNodeOptions,
 ): Promise<ExitCode> {
   const nodes = { from, ...(to !== undefined && { to }) }
-  return runRemoval(context, options, ({ ask }, { leaveSilent }) =>
+  return removeConfirmingIfUnreachable(context, options, ({ ask }, { leaveSilent }) =>
     withUsageErrors(() => ask('homeNodes.move', { ...nodes, leaveSilent })),
   )
 }
@@ -111,7 +111,7 @@ type Change = ResultOf<'homeNodes.add'>
  * Runs a change that removes a home node. If that node does not answer, the user is asked for confirmation, and the
  * change is requested again.
  */
-function runRemoval(
+function removeConfirmingIfUnreachable(
   context: CommandContext,
   { as, yes }: RemoveHomeNodeOptions,
   change: (calls: HomeCalls, how: { readonly leaveSilent: boolean }) => Promise<Change>,
@@ -119,14 +119,14 @@ function runRemoval(
   return withHomeCalls(context, { as }, async (calls) => {
     context.feedback.doing('Getting new messages')
     try {
-      return await report(context, await change(calls, { leaveSilent: yes }))
+      return await printChangedHomeNodes(context, await change(calls, { leaveSilent: yes }))
     } catch (error) {
-      const failure = failureOf(error)
+      const failure = toReportableFailure(error)
       if (failure?.details?.silentNode === undefined) throw error
       await confirmSilentRemoval(context, failure.message.replace(/\.$/, ''))
     }
     context.feedback.doing('Getting new messages')
-    return report(context, await change(calls, { leaveSilent: true }))
+    return printChangedHomeNodes(context, await change(calls, { leaveSilent: true }))
   })
 }
 
@@ -136,22 +136,22 @@ function runRemoval(
  */
 async function confirmSilentRemoval(context: CommandContext, loss: string): Promise<void> {
   context.feedback.done()
-  if (await confirm(context, `${loss}. Remove it anyway`)) return
+  if (await askYesOrNo(context, `${loss}. Remove it anyway`)) return
   throw new ClientError('timeout', `${loss}. Try again later, or remove it anyway with --yes.`)
 }
 
-async function report(
+async function printChangedHomeNodes(
   context: CommandContext,
   { name, changed, homeNodes, homes }: Change,
 ): Promise<ExitCode> {
   context.feedback.done()
   context.print({ ok: true, name, changed, homes: homeNodes.map((node) => ({ node })) }, [
-    ...table([
+    ...formatLabelValueTable([
       ['name', name],
-      ['home nodes', homeNodes.map((node) => shortKey(hexToBytes(node)))],
+      ['home nodes', homeNodes.map((node) => keyPrefixHex(hexToBytes(node)))],
     ]),
     changed ? 'Changed.' : 'Nothing to change.',
   ])
-  if (changed) await reportReachability(context, name, async () => homes)
+  if (changed) await logInAndReportReachability(context, name, async () => homes)
   return exitCodes.ok
 }

@@ -10,20 +10,20 @@ import { fingerprintOf, HomeError, showTime } from '../../library/helpers.js'
 import {
   assertNoHome,
   defaultHome,
-  openBackup,
-  passphraseTextOf,
+  openLockedBackup,
+  passphraseForEncryption,
   replaceFormerDevices,
-  requestedCode,
+  findRequestedDeviceCode,
   type UnlockedBackup,
 } from '../../library/home.js'
 import type { NewDevice, RestoredHome } from '../../library/index.js'
 import { withDiskErrors } from '../../platform/files/disk-errors.js'
 import { expandTilde } from '../../platform/files/folders.js'
-import { table } from '../../tui/text/table.js'
+import { formatLabelValueTable } from '../../tui/text/table.js'
 import type { CommandContext } from '../command-context.js'
-import { confirm } from '../confirm.js'
+import { askYesOrNo } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { withClient, withHome } from '../open-home.js'
+import { withConnectedClient, withOfflineHome } from '../open-home.js'
 import { addHomeOption } from '../suggested-commands.js'
 
 export interface ImportOptions {
@@ -35,7 +35,7 @@ export interface ImportOptions {
   readonly replaceDevice: boolean | undefined
 }
 
-export async function importHome(
+export async function importHomeFromBackup(
   context: CommandContext,
   options: ImportOptions,
 ): Promise<ExitCode> {
@@ -49,8 +49,8 @@ export async function importHome(
   const owned = devices.filter(({ isOwned, former }) => isOwned && former.length > 0)
   const shouldReplace =
     owned.length > 0 && (options.replaceDevice ?? (await askToReplace(context, owned)))
-  const replaced = shouldReplace ? await replaceFormer(context, owned, passphrase) : []
-  await report(context, folder, restored, replaced)
+  const replaced = shouldReplace ? await replaceLostDevicesWithThisOne(context, owned, passphrase) : []
+  await printRestoredHome(context, folder, restored, replaced)
   return exitCodes.ok
 }
 
@@ -64,7 +64,7 @@ async function restoreIntoFolder(
   const stream = isPiped ? createReadStream('', { fd: 0 }) : createReadStream(expandTilde(file))
   const sourceLabel = isPiped ? 'The input on stdin' : file
   try {
-    const backup = await openBackup(readChunks(stream), sourceLabel, signal)
+    const backup = await openLockedBackup(readBackupChunks(stream), sourceLabel, signal)
     const passphraseInput = await terminal.passphrase({
       file: backupPassphraseFile ?? options.passphraseFile,
       question: 'Passphrase of the backup: ',
@@ -72,15 +72,15 @@ async function restoreIntoFolder(
     })
     feedback.doing('Decrypting')
     const unlocked = await backup.unlock(passphraseInput)
-    const passphrase = passphraseTextOf(passphraseInput)
-    return { restored: await makeHome(context, folder, unlocked, passphrase), passphrase }
+    const passphrase = passphraseForEncryption(passphraseInput)
+    return { restored: await restoreHomeFromBackup(context, folder, unlocked, passphrase), passphrase }
   } finally {
     stream.destroy()
   }
 }
 
 /** @throws HomeError `backup` */
-async function* readChunks(stream: ReadStream): AsyncGenerator<Uint8Array, void, undefined> {
+async function* readBackupChunks(stream: ReadStream): AsyncGenerator<Uint8Array, void, undefined> {
   try {
     yield* stream
   } catch (error) {
@@ -89,7 +89,7 @@ async function* readChunks(stream: ReadStream): AsyncGenerator<Uint8Array, void,
   }
 }
 
-function makeHome(
+function restoreHomeFromBackup(
   { feedback, options, passphrase: homePassphrase }: CommandContext,
   folder: string,
   backup: UnlockedBackup,
@@ -108,14 +108,14 @@ async function askToReplace(
 ): Promise<boolean> {
   const names = owned.map(({ name }) => `'${name}'`).join(', ')
   const question = `Is the device that made the backup lost? Then this device can replace it for ${names}. Replace it`
-  return confirm(context, question)
+  return askYesOrNo(context, question)
 }
 
 /**
  * Replaces the lost devices with this one in each registration.
  * @returns The names whose registration was updated.
  */
-function replaceFormer(
+function replaceLostDevicesWithThisOne(
   context: CommandContext,
   owned: readonly NewDevice[],
   passphrase: string,
@@ -124,7 +124,7 @@ function replaceFormer(
     context.options.passphraseFile === undefined ? async () => passphrase : context.passphrase
   const { options, signal, feedback } = context
   const { timeoutMs } = options
-  return withClient({ ...context, passphrase: own }, { keys: true }, async ({ home, client }) => {
+  return withConnectedClient({ ...context, passphrase: own }, { keys: true }, async ({ home, client }) => {
     for (const { name } of owned) {
       feedback.doing('Looking up the name')
       await replaceFormerDevices(home, client, name, { timeoutMs, signal })
@@ -134,14 +134,14 @@ function replaceFormer(
   })
 }
 
-async function report(
+async function printRestoredHome(
   context: CommandContext,
   folder: string,
   { madeAtMs, devices, messages, nymchatNames }: RestoredHome,
   replaced: readonly string[],
 ): Promise<void> {
-  const codes = await withHome(context, { create: false }, (home) =>
-    Promise.all(devices.map(async ({ name }) => [name, await requestedCode(home, name)] as const)),
+  const codes = await withOfflineHome(context, { create: false }, (home) =>
+    Promise.all(devices.map(async ({ name }) => [name, await findRequestedDeviceCode(home, name)] as const)),
   )
   const lines = devices.flatMap(({ name, publicKey, isOwned }) => {
     const code = codes.find(([one]) => one === name)?.[1] ?? ''
@@ -151,7 +151,7 @@ async function report(
         ? `This device has not been added to '${name}' yet. Add it: rookery devices add ${code}`
         : `The backup does not have the owner key of '${name}'. On the device with that key, run: rookery devices add ${code}`
     return [
-      ...table([
+      ...formatLabelValueTable([
         ['name', name],
         ['device key', fingerprintOf(publicKey)],
       ]),

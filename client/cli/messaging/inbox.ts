@@ -1,19 +1,19 @@
 /** The `inbox` command: fetches messages, and shows the unread ones or the recent history. */
 import { ClientError, historyPageMax, normaliseName } from '../../library/helpers.js'
-import { failureOf, UsageError } from '../../rpc/failures.js'
+import { toReportableFailure, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
-import { fileNumber } from '../../tui/text/format-message-parts.js'
-import { headingOf, messageLines, shortKeyOf } from '../../tui/text/format-messages.js'
+import { shortFileIdOf } from '../../tui/text/format-message-parts.js'
+import { formatConversationHeading, formatMessageLines, shortKeyOf } from '../../tui/text/format-messages.js'
 import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { deliveryCheckMsMax, markReadBatchMax } from '../limits.js'
 import { addHomeOption } from '../suggested-commands.js'
 import { waitAtMost } from '../waiting.js'
-import { fetchAll } from './fetch-all.js'
+import { fetchFromAllHomeNodes } from './fetch-all.js'
 import { resolveGroup } from './resolve-group.js'
-import { watchMessages } from './watch-messages.js'
+import { printUnreadAndArrivingMessages } from './watch-messages.js'
 
 export interface InboxOptions {
   readonly as: string | undefined
@@ -31,28 +31,28 @@ type Message = ResultOf<'history'>['messages'][number]
 
 const allLimitDefault = 50
 
-export function inbox(context: CommandContext, options: InboxOptions): Promise<ExitCode> {
+export function runInboxCommand(context: CommandContext, options: InboxOptions): Promise<ExitCode> {
   if (options.name !== undefined && options.group !== undefined) {
     throw new UsageError('Give a name or --group, not both.')
   }
   if (options.name !== undefined) normaliseName(options.name)
   const { as } = options
-  if (options.watch) return watch(context, options)
+  if (options.watch) return watchInbox(context, options)
   return withHomeCalls(context, { as, isOfflineToo: true }, async (calls) => {
-    const isFetched = await tryFetch(context, calls)
-    await printConversations(context, calls, await resolveConversations(calls, options), options)
+    const isFetched = await tryFetchNewMessages(context, calls)
+    await printMessagesOfConversations(context, calls, await selectedOrAllConversations(calls, options), options)
     return isFetched ? exitCodes.ok : exitCodes.timeout
   })
 }
 
-function watch(context: CommandContext, options: InboxOptions): Promise<ExitCode> {
+function watchInbox(context: CommandContext, options: InboxOptions): Promise<ExitCode> {
   const wanted = { as: options.as, staysAs: 'rookery inbox --watch' }
   return withHomeCalls(context, wanted, async (calls) => {
-    await tryFetch(context, calls)
-    const chosen = await resolveConversations(calls, options)
-    if (options.all) await printConversations(context, calls, chosen, options)
+    await tryFetchNewMessages(context, calls)
+    const chosen = await selectedOrAllConversations(calls, options)
+    if (options.all) await printMessagesOfConversations(context, calls, chosen, options)
     const isOne = options.name !== undefined || options.group !== undefined
-    await watchMessages(context, calls, isOne ? chosen[0]?.key : undefined)
+    await printUnreadAndArrivingMessages(context, calls, isOne ? chosen[0]?.key : undefined)
     return exitCodes.ok
   })
 }
@@ -61,11 +61,11 @@ function watch(context: CommandContext, options: InboxOptions): Promise<ExitCode
  * Fetches new messages.
  * @returns False if no home node could be asked. The stored messages can still be shown.
  */
-async function tryFetch(context: CommandContext, calls: HomeCalls): Promise<boolean> {
+async function tryFetchNewMessages(context: CommandContext, calls: HomeCalls): Promise<boolean> {
   const { feedback } = context
   if (!calls.isOnline) return false
   try {
-    const homes = await fetchAll(context, calls)
+    const homes = await fetchFromAllHomeNodes(context, calls)
     const { length } = homes.filter(({ state }) => state !== 'live')
     if (length > 0) {
       const warning = `${length} of ${homes.length} home nodes did not answer. Messages stored there will arrive later.`
@@ -73,7 +73,7 @@ async function tryFetch(context: CommandContext, calls: HomeCalls): Promise<bool
     }
   } catch (error) {
     feedback.done()
-    const failure = failureOf(error)
+    const failure = toReportableFailure(error)
     if (failure?.code === 'not-owner') {
       // This device is not in the registration, as after restoring a backup.
       feedback.show(failure.message)
@@ -93,7 +93,7 @@ async function tryFetch(context: CommandContext, calls: HomeCalls): Promise<bool
  * Returns the conversation that the name or group selects, or all conversations if neither is given.
  * @throws ClientError `unknown-name`, UsageError
  */
-export async function resolveConversations(
+export async function selectedOrAllConversations(
   { ask }: HomeCalls,
   { name, group }: Pick<InboxOptions, 'name' | 'group'>,
 ): Promise<readonly Conversation[]> {
@@ -113,7 +113,7 @@ export async function resolveConversations(
   throw new ClientError('unknown-name', `There is no conversation with '${other}' yet.`)
 }
 
-async function printConversations(
+async function printMessagesOfConversations(
   context: CommandContext,
   calls: HomeCalls,
   chosen: readonly Conversation[],
@@ -139,8 +139,8 @@ async function printConversations(
     })),
   }
   const blocks = shown.map(({ conversation, messages, left }) => [
-    headingOf(conversation),
-    ...messages.flatMap(linesOf).map((line) => `  ${line}`),
+    formatConversationHeading(conversation),
+    ...messages.flatMap(formatInboxMessage).map((line) => `  ${line}`),
     ...(left > 0 ? [`  … and ${left} more`] : []),
   ])
   const none = all
@@ -153,7 +153,7 @@ async function printConversations(
   context.print(data, lines.length === 0 ? [none] : lines)
   if (!context.options.json) showSaveHint(context, shown)
   await context.terminal.written()
-  await markRead(
+  await markIncomingMessagesRead(
     calls,
     shown.flatMap(({ messages }) => messages),
   )
@@ -175,14 +175,14 @@ function showSaveHint({ feedback }: CommandContext, shown: readonly PrintedConve
   if (last === undefined) return
   const { key, kind } = last.conversation
   const from = kind === 'pair' ? key.slice(1) : `--group ${shortKeyOf(key)}`
-  feedback.show(`To save a file, for example: rookery save ${from} ${fileNumber(last.message)}`)
+  feedback.show(`To save a file, for example: rookery save ${from} ${shortFileIdOf(last.message)}`)
 }
 
-function linesOf(message: Message): string[] {
-  return messageLines({ ...message, arrivedAtMs: Date.parse(message.arrivedAt) })
+function formatInboxMessage(message: Message): string[] {
+  return formatMessageLines({ ...message, arrivedAtMs: Date.parse(message.arrivedAt) })
 }
 
-async function markRead({ ask }: HomeCalls, messages: readonly Message[]): Promise<void> {
+async function markIncomingMessagesRead({ ask }: HomeCalls, messages: readonly Message[]): Promise<void> {
   const keys = messages.filter(({ direction }) => direction === 'in').map(({ key }) => key)
   for (let first = 0; first < keys.length; first += markReadBatchMax) {
     await ask('markRead', { keys: keys.slice(first, first + markReadBatchMax) })

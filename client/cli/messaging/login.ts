@@ -1,39 +1,39 @@
 /** The `login` command: logs this device in at all home nodes of its name, either briefly or until Ctrl-C. */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
-import { fingerprintOf, shortKey, titleOf } from '../../library/helpers.js'
+import { fingerprintOf, keyPrefixHex, displayTitleOf } from '../../library/helpers.js'
 import type { homeStateData } from '../../rpc/answers/json-results.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
-import { table } from '../../tui/text/table.js'
+import { formatLabelValueTable } from '../../tui/text/table.js'
 import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
-import { fetchAll } from './fetch-all.js'
+import { fetchFromAllHomeNodes } from './fetch-all.js'
 import { waitForUploads } from './file-progress.js'
-import { watchMessages } from './watch-messages.js'
+import { printUnreadAndArrivingMessages } from './watch-messages.js'
 
 export interface LoginOptions {
   readonly name: string | undefined
   readonly stay: boolean
 }
 
-export function login(
+export function runLoginCommand(
   context: CommandContext,
   { name: as, stay }: LoginOptions,
 ): Promise<ExitCode> {
   const staying = stay ? { staysAs: 'rookery login --stay' } : {}
   return withHomeCalls(context, { as, ...staying }, async (calls) => {
-    const exitCode = await logIn(context, calls)
-    if (stay && exitCode === exitCodes.ok) await watchMessages(context, calls)
+    const exitCode = await logInFetchAndPrintStatus(context, calls)
+    if (stay && exitCode === exitCodes.ok) await printUnreadAndArrivingMessages(context, calls)
     return exitCode
   })
 }
 
-async function logIn(context: CommandContext, calls: HomeCalls): Promise<ExitCode> {
+async function logInFetchAndPrintStatus(context: CommandContext, calls: HomeCalls): Promise<ExitCode> {
   const { name, ask } = calls
   context.feedback.doing('Connecting to your home nodes')
   const { device, homes } = await ask('login', {})
   const isLive = homes.some(({ state }) => state === 'live')
-  if (isLive) await fetchAll(context, calls)
+  if (isLive) await fetchFromAllHomeNodes(context, calls)
   if (isLive && calls.isClosedAfter) {
     context.feedback.doing('Sending files')
     await waitForUploads(context, calls)
@@ -47,12 +47,12 @@ async function logIn(context: CommandContext, calls: HomeCalls): Promise<ExitCod
     name,
     device,
     homes: homes.map(({ node, state, reason }) => ({ node, state, reason })),
-    newMessages: Object.fromEntries(withUnread.map((one) => [titleOf(one), one.unread])),
+    newMessages: Object.fromEntries(withUnread.map((one) => [displayTitleOf(one), one.unread])),
     onTheirWay: unsent,
   }
-  const unreadLines = withUnread.map((one) => `${one.unread} in ${titleOf(one)}`)
+  const unreadLines = withUnread.map((one) => `${one.unread} in ${displayTitleOf(one)}`)
   context.print(data, [
-    ...table([
+    ...formatLabelValueTable([
       ['name', name],
       ['device key', fingerprintOf(hexToBytes(device))],
       ['home nodes', homes.map(formatHomeNode)],
@@ -63,5 +63,5 @@ async function logIn(context: CommandContext, calls: HomeCalls): Promise<ExitCod
 }
 
 function formatHomeNode({ node, state, reason }: ReturnType<typeof homeStateData>): string {
-  return `${shortKey(hexToBytes(node))}  ${state}${reason === undefined ? '' : `: ${reason}`}`
+  return `${keyPrefixHex(hexToBytes(node))}  ${state}${reason === undefined ? '' : `: ${reason}`}`
 }

@@ -1,14 +1,14 @@
 /** The `devices lost` command: replaces the owner key and removes all other devices, in a single registration. */
 import { resolve } from 'node:path'
-import { tryPassphrases } from '../../library/home.js'
-import { failureOf, UsageError } from '../../rpc/failures.js'
+import { tryEachPassphraseReading } from '../../library/home.js'
+import { toReportableFailure, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { CommandContext } from '../command-context.js'
-import { promptLine as askPerson, confirm } from '../confirm.js'
+import { promptForLine as askPerson, askYesOrNo } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
-import { type ChangedDevices, reportDevices } from './devices.js'
-import { loginTimeoutMsOf, reportReachability } from './reachability.js'
+import { type ChangedDevices, printChangedDevices } from './devices.js'
+import { loginTimeoutMsOf, logInAndReportReachability } from './reachability.js'
 
 export interface LostDevicesOptions {
   /** The user's name to act as. If undefined, the home's only name. */
@@ -24,16 +24,16 @@ export async function removeLostDevices(
   context: CommandContext,
   options: LostDevicesOptions,
 ): Promise<ExitCode> {
-  if (!options.yes) await confirmRemoval(context)
+  if (!options.yes) await confirmRemovingAllOtherDevices(context)
   return withHomeCalls(context, { as: options.as }, async (calls) => {
     const { name, ask } = calls
-    reportDevices(context, await removeOtherDevices(context, calls, options), [
+    printChangedDevices(context, await removeOtherDevices(context, calls, options), [
       `'${name}' has a new owner key, and this is its only device. The other devices get no more messages and cannot add devices.`,
       'Earlier messages stay on them. Your contacts will be asked to accept the new key.',
       'Old backups can no longer recover the name. Make a new one: rookery export FILE',
     ])
     // This device may have been added by this very change, and so may never have logged in.
-    await reportReachability(context, name, async () => {
+    await logInAndReportReachability(context, name, async () => {
       return (await ask('login', { timeoutMs: loginTimeoutMsOf(context.options) })).homes
     })
     return exitCodes.ok
@@ -55,7 +55,7 @@ async function removeOtherDevices(
   try {
     return await ask('devices.lost', {})
   } catch (error) {
-    if (failureOf(error)?.code !== 'not-owner') throw error
+    if (toReportableFailure(error)?.code !== 'not-owner') throw error
     feedback.done()
     const file = options.backup ?? (await askForBackup(context, name))
     if (file === undefined) throw error
@@ -66,7 +66,7 @@ async function removeOtherDevices(
     })
     feedback.doing(text)
     const backup = resolve(terminal.folder, file)
-    return tryPassphrases(passphraseInput, (passphrase) =>
+    return tryEachPassphraseReading(passphraseInput, (passphrase) =>
       ask('devices.lost', { backup, passphrase }),
     )
   }
@@ -85,12 +85,12 @@ async function askForBackup(context: CommandContext, name: string): Promise<stri
  * Asks for confirmation at a terminal.
  * @throws UsageError if the user declines
  */
-async function confirmRemoval(context: CommandContext): Promise<void> {
+async function confirmRemovingAllOtherDevices(context: CommandContext): Promise<void> {
   if (!isInteractive(context)) return
   context.feedback.show(
     'Your name gets a new owner key, and all other devices are removed. Your contacts will be asked to accept the new key.',
   )
-  if (await confirm(context, 'Do you want to remove all other devices')) return
+  if (await askYesOrNo(context, 'Do you want to remove all other devices')) return
   throw new UsageError('Nothing was changed.')
 }
 

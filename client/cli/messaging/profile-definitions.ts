@@ -32,7 +32,7 @@ export function defineProfileCommand(
         'picture <file>',
         'set your picture: the middle of a JPEG or PNG, scaled down',
         (d) => d.positional('file', requiredPositional('picture file')),
-        (o) => run(load().then((m) => m.setPicture(running(o), o.as, o.file))),
+        (o) => run(load().then((m) => m.setProfilePicture(running(o), o.as, o.file))),
       )
       .command(
         'remove [part]',
@@ -42,7 +42,7 @@ export function defineProfileCommand(
             choices: ['name', 'picture'] as const,
             describe: 'what to remove (default: both)',
           }),
-        (o) => run(load().then((m) => m.removeProfile(running(o), o.as, o.part))),
+        (o) => run(load().then((m) => m.clearDisplayNameOrPicture(running(o), o.as, o.part))),
       )
       .example('$0 profile name Anna Bell', 'shown beside your registered name'),
   )

@@ -2,7 +2,7 @@
 import { resolve } from 'node:path'
 import { expandTilde } from '../../platform/files/folders.js'
 import type { ParametersOf } from '../../rpc/server/methods.js'
-import { table } from '../../tui/text/table.js'
+import { formatLabelValueTable } from '../../tui/text/table.js'
 import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
@@ -13,7 +13,7 @@ type Change = ParametersOf<'profile.set'>
 export function showProfile(context: CommandContext, as: As): Promise<ExitCode> {
   return withHomeCalls(context, { as, uses: 'home' }, async ({ ask }) => {
     const profile = await ask('profile.show', {})
-    context.print({ ok: true, ...profile }, linesOf(profile))
+    context.print({ ok: true, ...profile }, formatProfileTable(profile))
     return exitCodes.ok
   })
 }
@@ -26,14 +26,14 @@ export function setDisplayName(
   return updateProfile(context, as, { displayName })
 }
 
-export function setPicture(context: CommandContext, as: As, file: string): Promise<ExitCode> {
+export function setProfilePicture(context: CommandContext, as: As, file: string): Promise<ExitCode> {
   // Make the path absolute: the process that has the home open may have another working directory.
   return updateProfile(context, as, {
     picture: resolve(context.terminal.folder, expandTilde(file)),
   })
 }
 
-export function removeProfile(
+export function clearDisplayNameOrPicture(
   context: CommandContext,
   as: As,
   part: 'name' | 'picture' | undefined,
@@ -48,7 +48,7 @@ function updateProfile(context: CommandContext, as: As, params: Change): Promise
   return withHomeCalls(context, { as, uses: 'home' }, async ({ ask }) => {
     const profile = await ask('profile.set', params)
     context.print({ ok: true, ...profile }, [
-      ...linesOf(profile),
+      ...formatProfileTable(profile),
       'People see the change after your next message to them.',
     ])
     return exitCodes.ok
@@ -61,9 +61,9 @@ interface ProfileData {
   readonly pictureBytes: number
 }
 
-function linesOf({ name, displayName, pictureBytes }: ProfileData): string[] {
+function formatProfileTable({ name, displayName, pictureBytes }: ProfileData): string[] {
   const kilobytes = Math.ceil(pictureBytes / 1_000)
-  return table([
+  return formatLabelValueTable([
     ['name', name],
     ['display name', displayName === '' ? 'none' : displayName],
     ['picture', pictureBytes === 0 ? 'none' : `${kilobytes} kB`],

@@ -21,7 +21,7 @@ export function loginAndReportReachability(
   { ask }: HomeCalls,
   name: string,
 ): Promise<void> {
-  return reportReachability(context, name, async () => {
+  return logInAndReportReachability(context, name, async () => {
     return (await ask('login', { as: name, timeoutMs: loginTimeoutMsOf(context.options) })).homes
   })
 }
@@ -37,7 +37,7 @@ export function loginTimeoutMsOf({
  * @param login Returns the states of the home nodes once they have answered.
  * @throws ClientError `aborted`
  */
-export async function reportReachability(
+export async function logInAndReportReachability(
   { feedback }: CommandContext,
   name: string,
   login: () => Promise<readonly KeyPackageState[]>,

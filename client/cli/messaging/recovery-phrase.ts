@@ -1,16 +1,16 @@
 /** The `words` and `recover` commands: show the 24-word recovery phrase of a name, and recover a name from it. */
 import { HomeError, loadRecoveryWords, normaliseName } from '../../library/helpers.js'
-import { tryPassphrases } from '../../library/home.js'
-import { failureOf, UsageError, withUsageErrors } from '../../rpc/failures.js'
+import { tryEachPassphraseReading } from '../../library/home.js'
+import { toReportableFailure, UsageError, withUsageErrors } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
 import { type CommandContext, readHomePassphrase } from '../command-context.js'
-import { promptLine as askPerson } from '../confirm.js'
+import { promptForLine as askPerson } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { addHomeOption } from '../suggested-commands.js'
-import { reportDevices } from './devices.js'
-import { reportReachability } from './reachability.js'
+import { printChangedDevices } from './devices.js'
+import { logInAndReportReachability } from './reachability.js'
 
 const wordsPerRow = 4
 
@@ -33,10 +33,10 @@ export async function showRecoveryPhrase(
   }
   return withHomeCalls(context, { as: nameInput, uses: 'home' }, async ({ name, ask }) => {
     const homePassphrase = await readHomePassphrase(context)
-    const { words } = await tryPassphrases(homePassphrase, (passphrase) =>
+    const { words } = await tryEachPassphraseReading(homePassphrase, (passphrase) =>
       ask('words', { passphrase }),
     )
-    context.print({ ok: true, name, words }, [`name: ${name}`, '', ...rowsOf(words.split(' '))])
+    context.print({ ok: true, name, words }, [`name: ${name}`, '', ...formatNumberedWordRows(words.split(' '))])
     feedback.show(
       'Write down the words and the name, and keep the paper safe: anybody who has the words can take over the name.',
     )
@@ -48,7 +48,7 @@ export async function showRecoveryPhrase(
 }
 
 /** Lays the numbered words out in rows, to be read from left to right. */
-function rowsOf(words: readonly string[]): string[] {
+function formatNumberedWordRows(words: readonly string[]): string[] {
   const cells = words.map((word, i) => `${String(i + 1).padStart(2)} ${word.padEnd(10)}`)
   return cells.flatMap((_, i) => {
     return i % wordsPerRow === 0
@@ -67,15 +67,15 @@ function rowsOf(words: readonly string[]): string[] {
  * @param nameInput If undefined, the name comes from the `name:` line of the input or from this home, or else the user
  *   is asked.
  */
-export function recover(context: CommandContext, nameInput: string | undefined): Promise<ExitCode> {
+export function recoverNameFromPhrase(context: CommandContext, nameInput: string | undefined): Promise<ExitCode> {
   const as = nameInput === undefined ? undefined : normaliseName(nameInput)
   return withHomeCalls(context, { as, isNameless: true }, async (calls) => {
     const recoveryInput = await readRecoveryInput(context)
     const typed = as === undefined ? {} : { name: as }
-    const answer = await requestRecovery(context, calls, { ...recoveryInput, ...typed })
+    const answer = await recoverPromptingForName(context, calls, { ...recoveryInput, ...typed })
     const { name, homes } = answer
     const devices = answer.devices.map((key) => ({ key }))
-    reportDevices(context, { ...answer, devices }, [
+    printChangedDevices(context, { ...answer, devices }, [
       `Recovered '${name}'. It has a new owner key, and this is its only device.`,
       addHomeOption(
         'The old words no longer work. Write down the new ones: rookery words',
@@ -83,7 +83,7 @@ export function recover(context: CommandContext, nameInput: string | undefined):
       ),
       'Earlier messages are only in your backups. Your contacts will be asked to accept the new key.',
     ])
-    await reportReachability(context, name, async () => homes)
+    await logInAndReportReachability(context, name, async () => homes)
     return exitCodes.ok
   })
 }
@@ -92,7 +92,7 @@ export function recover(context: CommandContext, nameInput: string | undefined):
  * Sends the `recover` request. If the name is unknown, it prompts for the name and tries again.
  * @throws UsageError
  */
-async function requestRecovery(
+async function recoverPromptingForName(
   context: CommandContext,
   { ask }: Pick<HomeCalls, 'ask'>,
   { name, words }: RecoveryInput,
@@ -103,9 +103,9 @@ async function requestRecovery(
       ask('recover', { words, ...(name !== undefined && { name }) }),
     )
   } catch (error) {
-    if (name !== undefined || failureOf(error)?.code !== 'no-name') throw error
+    if (name !== undefined || toReportableFailure(error)?.code !== 'no-name') throw error
   }
-  return requestRecovery(context, { ask }, { name: await promptForName(context), words })
+  return recoverPromptingForName(context, { ask }, { name: await promptForName(context), words })
 }
 
 interface RecoveryInput {

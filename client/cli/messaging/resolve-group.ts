@@ -21,7 +21,7 @@ export function resolveGroup<Group extends GroupIdentity>(
   groups: readonly Group[],
   input: string,
 ): Group {
-  const alike = groups.filter(({ title }) => foldTitle(title) === foldTitle(input))
+  const alike = groups.filter(({ title }) => normaliseTitleForComparison(title) === normaliseTitleForComparison(input))
   const same = alike.filter(({ title }) => title === input)
   // An exact match counts only if the user has accepted that group. A stranger could otherwise copy the title of one of
   // the user's groups, in the letter case that the user tends to type.
@@ -45,7 +45,7 @@ export function resolveGroup<Group extends GroupIdentity>(
 }
 
 /** Normalises a title for a comparison that ignores letter case and invisible differences. */
-function foldTitle(title: string): string {
+function normaliseTitleForComparison(title: string): string {
   return visualSkeletonOf(title.normalize('NFKC')).toLowerCase()
 }
 

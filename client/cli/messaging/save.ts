@@ -7,12 +7,12 @@ import { UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
 import { formatFileLabel } from '../../tui/text/format-message-parts.js'
-import { resolveFile } from '../../tui/text/resolve-file.js'
+import { findMessageWithFile } from '../../tui/text/resolve-file.js'
 import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { withFileProgress } from './file-progress.js'
-import { resolveConversations } from './inbox.js'
+import { selectedOrAllConversations } from './inbox.js'
 
 export interface SaveOptions {
   readonly as: string | undefined
@@ -27,7 +27,7 @@ export interface SaveOptions {
 
 type Message = ResultOf<'history'>['messages'][number]
 
-export async function save(context: CommandContext, options: SaveOptions): Promise<ExitCode> {
+export async function saveAttachedFiles(context: CommandContext, options: SaveOptions): Promise<ExitCode> {
   const { as, group, words } = options
   const name = group === undefined ? words[0] : undefined
   if (group === undefined && name === undefined) {
@@ -35,15 +35,15 @@ export async function save(context: CommandContext, options: SaveOptions): Promi
   }
   if (name !== undefined) normaliseName(name)
   const fileInputs = group === undefined ? words.slice(1) : words
-  const target = resolveTarget(context, options, fileInputs.length)
+  const target = resolveSaveDestination(context, options, fileInputs.length)
   // The messages are already stored here, so skip the login. That way no home node sees who downloads which file.
   return withHomeCalls(context, { as, isOfflineToo: true, isWriting: true }, async (calls) => {
-    const [conversation] = await resolveConversations(calls, { name, group })
+    const [conversation] = await selectedOrAllConversations(calls, { name, group })
     const key = conversation?.key ?? ''
     const files: object[] = []
     for (const fileInput of fileInputs.length === 0 ? [undefined] : fileInputs) {
-      const message = await resolveFile((before) => readHistoryPage(calls, key, before), fileInput)
-      files.push({ path: await downloadFile(context, calls, message, target), key: message.key })
+      const message = await findMessageWithFile((before) => readHistoryPage(calls, key, before), fileInput)
+      files.push({ path: await downloadAttachmentToPath(context, calls, message, target), key: message.key })
     }
     context.print(
       { ok: true, files },
@@ -53,7 +53,7 @@ export async function save(context: CommandContext, options: SaveOptions): Promi
   })
 }
 
-interface Target {
+interface SaveDestination {
   /** The folder or file path to pass to the `saveFile` request. */
   readonly path: string
   /** Whether a file exists at the path and is to be overwritten. */
@@ -64,11 +64,11 @@ interface Target {
  * Resolves and validates `--to`.
  * @throws HomeError `exists`, UsageError
  */
-function resolveTarget(
+function resolveSaveDestination(
   { terminal }: CommandContext,
   { to = '.', force }: SaveOptions,
   count: number,
-): Target {
+): SaveDestination {
   const path = resolve(terminal.folder, to)
   const found = statSync(path, { throwIfNoEntry: false })
   if (found?.isDirectory()) return { path, isReplaced: false }
@@ -89,11 +89,11 @@ async function readHistoryPage({ ask }: HomeCalls, conversation: string, before:
  * Downloads the file of a message.
  * @returns The path of the saved file.
  */
-async function downloadFile(
+async function downloadAttachmentToPath(
   context: CommandContext,
   calls: HomeCalls,
   { key, file }: Message,
-  { path, isReplaced }: Target,
+  { path, isReplaced }: SaveDestination,
 ): Promise<string> {
   context.feedback.doing(`Downloading ${file === undefined ? 'the file' : formatFileLabel(file)}`)
   // Download to a temporary file, so that the existing file stays intact until the new one is complete.

@@ -1,6 +1,6 @@
 /** The `send` command: sends a message or files, and prints the delivery state. */
 import {
-  deliveryReasonOf,
+  deliveryStateReasonOf,
   expectSendable,
   normaliseName,
   statesEndingWait,
@@ -8,7 +8,7 @@ import {
 } from '../../library/helpers.js'
 import { UsageError } from '../../rpc/failures.js'
 import { formatFileLabel, formatUploadState } from '../../tui/text/format-message-parts.js'
-import { deliveryLines, formatDeliveryState } from '../../tui/text/format-messages.js'
+import { formatDeliveryPerRecipient, formatDeliveryState } from '../../tui/text/format-messages.js'
 import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
@@ -35,7 +35,7 @@ export interface SendOptions {
   readonly original?: boolean
 }
 
-export async function send(context: CommandContext, options: SendOptions): Promise<ExitCode> {
+export async function runSendCommand(context: CommandContext, options: SendOptions): Promise<ExitCode> {
   const { group: groupInput, words, wait, as, keepDetails = false, original = false } = options
   const name = groupInput === undefined ? words[0] : undefined
   const rest = groupInput === undefined ? words.slice(1) : words
@@ -53,17 +53,17 @@ export async function send(context: CommandContext, options: SendOptions): Promi
       await warnAboutLookAlikes(context, calls, to)
       context.feedback.doing('Sending')
       if (paths.length === 0)
-        return reportDelivery(context, [await ask('send', { to, text, wait })], wait)
+        return printDeliveryStates(context, [await ask('send', { to, text, wait })], wait)
       const files = { paths, text, wait, keepDetails, original, to: { name: to } }
-      return reportDelivery(context, await sendFiles(context, calls, files), wait)
+      return printDeliveryStates(context, await sendFiles(context, calls, files), wait)
     }
     const { key: group } = resolveGroup((await ask('groups.list', {})).groups, groupInput ?? '')
     context.feedback.doing('Sending')
     if (paths.length === 0) {
-      return reportDelivery(context, [await ask('groups.send', { group, text, wait })], wait)
+      return printDeliveryStates(context, [await ask('groups.send', { group, text, wait })], wait)
     }
     const files = { paths, text, wait, keepDetails, original, to: { group } }
-    return reportDelivery(context, await sendFiles(context, calls, files), wait)
+    return printDeliveryStates(context, await sendFiles(context, calls, files), wait)
   })
 }
 
@@ -91,22 +91,22 @@ async function readMessageText(
  * Prints the delivery states and returns the exit code.
  * @param all The one text message, or a message for each file.
  */
-function reportDelivery(
+function printDeliveryStates(
   context: CommandContext,
   all: readonly SentFile[],
   wait: WaitFor,
 ): ExitCode {
   context.feedback.done()
-  const exitCode = worstOf(all.map((sent) => exitCodeOf(sent, wait)))
+  const exitCode = mostSeriousExitCode(all.map((sent) => exitCodeOfDelivery(sent, wait)))
   const [first] = all
   const result = all.length === 1 ? first : { messages: all }
   context.print(
     { ok: exitCode === exitCodes.ok, ...result },
-    all.flatMap(all.length === 1 ? outcomeLines : fileLines),
+    all.flatMap(all.length === 1 ? formatDeliveryOutcome : formatOutcomeWithFileLabel),
   )
   if (exitCode === exitCodes.waiting) {
     context.feedback.show(
-      all.every((sent) => deliveryReasonOf(sent) === undefined)
+      all.every((sent) => deliveryStateReasonOf(sent) === undefined)
         ? 'Not sent yet. It will be sent the next time you connect, for example with: rookery login'
         : 'Not sent yet. Rookery tries again each time you connect, for up to 14 days, for example with: rookery login',
     )
@@ -121,26 +121,26 @@ function reportDelivery(
   return context.signal.aborted ? exitCodes.interrupted : exitCode
 }
 
-function outcomeLines(sent: SentFile): string[] {
+function formatDeliveryOutcome(sent: SentFile): string[] {
   const { state = 'waiting', deliveries = {}, upload } = sent
   const isGroup = Object.keys(deliveries).length > 1
   // If the message itself is still waiting, so is its file, and the upload state would add nothing.
   const uploadState = state === 'waiting' ? undefined : formatUploadState(upload)
   return [
     [formatDeliveryState(sent) ?? state, uploadState].filter((one) => one !== undefined).join(', '),
-    ...(isGroup ? deliveryLines(deliveries).map((line) => `  ${line}`) : []),
+    ...(isGroup ? formatDeliveryPerRecipient(deliveries).map((line) => `  ${line}`) : []),
   ]
 }
 
-function fileLines(sent: SentFile): string[] {
-  const [outcome = '', ...others] = outcomeLines(sent)
+function formatOutcomeWithFileLabel(sent: SentFile): string[] {
+  const [outcome = '', ...others] = formatDeliveryOutcome(sent)
   return [
     `${sent.file === undefined ? '' : `${formatFileLabel(sent.file)}: `}${outcome}`,
     ...others,
   ]
 }
 
-function exitCodeOf({ state = 'waiting', upload }: SentFile, wait: WaitFor): ExitCode {
+function exitCodeOfDelivery({ state = 'waiting', upload }: SentFile, wait: WaitFor): ExitCode {
   if (state === 'waiting') return exitCodes.waiting
   if (state === 'held' && wait === 'delivered') return exitCodes.waiting
   if (state === 'failed' || state === 'expired' || upload?.state === 'failed') {
@@ -152,7 +152,7 @@ function exitCodeOf({ state = 'waiting', upload }: SentFile, wait: WaitFor): Exi
 }
 
 /** Returns the most serious of the exit codes of several messages. */
-function worstOf(codes: readonly ExitCode[]): ExitCode {
+function mostSeriousExitCode(codes: readonly ExitCode[]): ExitCode {
   const { failed, waiting, timeout, ok } = exitCodes
   return [failed, waiting, timeout].find((code) => codes.includes(code)) ?? ok
 }

@@ -1,10 +1,10 @@
 /** Prints messages as they arrive, until Ctrl-C. */
 
-import { titleOf } from '../../library/helpers.js'
+import { displayTitleOf } from '../../library/helpers.js'
 import { awaitIgnoringAbort, type HomeCalls } from '../../rpc/home-calls.js'
 import type { HomeEvent } from '../../rpc/server/home-events.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
-import { messageLines } from '../../tui/text/format-messages.js'
+import { formatMessageLines } from '../../tui/text/format-messages.js'
 import { assertStoppedByUser, type CommandContext } from '../command-context.js'
 import { watchPageMax } from '../limits.js'
 import type { Terminal } from '../terminal.js'
@@ -22,7 +22,7 @@ type Conversation = Extract<HomeEvent, { readonly kind: 'group-changed' }>['data
  * Prints the unread messages, and then new ones as they arrive. With `--json`, each message is one object.
  * @param only The key of the only conversation to print. If undefined, all are printed.
  */
-export async function watchMessages(
+export async function printUnreadAndArrivingMessages(
   { feedback, print, terminal }: PrintContext,
   { ask, follow, signal }: Pick<HomeCalls, 'ask' | 'follow' | 'signal'>,
   only?: string,
@@ -35,7 +35,7 @@ export async function watchMessages(
   const show = async (messages: readonly Message[]) => {
     for (const message of messages) {
       const { place, ...data } = message
-      print({ event: 'message', ...data }, linesOf(message, groups.get(message.conversation)))
+      print({ event: 'message', ...data }, formatMessageWithGroupTitle(message, groups.get(message.conversation)))
     }
     await terminal.written()
     await ask('markRead', { keys: messages.map(({ key }) => key) })
@@ -72,8 +72,8 @@ export async function watchMessages(
   assertStoppedByUser({ signal })
 }
 
-function linesOf(message: Message, group: Conversation | undefined): string[] {
-  const title = group === undefined ? '' : `[${titleOf(group)}] `
-  const lines = messageLines({ ...message, arrivedAtMs: Date.parse(message.arrivedAt) })
+function formatMessageWithGroupTitle(message: Message, group: Conversation | undefined): string[] {
+  const title = group === undefined ? '' : `[${displayTitleOf(group)}] `
+  const lines = formatMessageLines({ ...message, arrivedAtMs: Date.parse(message.arrivedAt) })
   return lines.map((line, i) => (i === 0 ? title + line : line))
 }

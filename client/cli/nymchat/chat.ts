@@ -3,23 +3,23 @@
  * quits.
  */
 
-import { failureOf, UsageError } from '../../rpc/failures.js'
+import { toReportableFailure, UsageError } from '../../rpc/failures.js'
 import { parseNymchatName } from '../../rpc/nymchat/names.js'
 import type { NymchatMessageData } from '../../rpc/nymchat/requests.js'
 import type { ChatItem, ChatPort } from '../../tui/terminal/chat-port.js'
-import { openChat } from '../../tui/terminal/open-chat.js'
+import { runChatAndReturnUnsentText } from '../../tui/terminal/open-chat.js'
 import { parseChatInput } from '../../tui/terminal/parse-input.js'
 import { assertStoppedByUser } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { logIn, outcomeText } from './commands.js'
-import { type NymchatCalls, type NymchatCommandContext, withNymchat } from './with-nymchat.js'
+import { logInToServer, describeSendOutcome } from './commands.js'
+import { type NymchatCalls, type NymchatCommandContext, withNymchatCalls } from './with-nymchat.js'
 
 /** The number of messages shown at first, and added each time the user scrolls past the oldest. */
 const pageSize = 100
 const commandsText =
   'Commands: /help, /quit. To send a text that starts with a slash, type two slashes.'
 
-export async function chat(context: NymchatCommandContext, nameInput: string): Promise<ExitCode> {
+export async function runInteractiveChat(context: NymchatCommandContext, nameInput: string): Promise<ExitCode> {
   const { screen } = context.terminal
   if (screen === undefined || context.options.json) {
     throw new UsageError(
@@ -32,16 +32,16 @@ export async function chat(context: NymchatCommandContext, nameInput: string): P
     warnings.push(line)
   }
   const onWarning = (line: string) => warn(line)
-  return withNymchat(context, { onWarning, staysAs: 'rookery --nymchat chat' }, async (calls) => {
-    await logIn(context, calls)
+  return withNymchatCalls(context, { onWarning, staysAs: 'rookery --nymchat chat' }, async (calls) => {
+    await logInToServer(context, calls)
     const view = await openContactView(calls, typed)
     warn = (line) => view.notice(line)
     for (const line of warnings) view.notice(line)
     const restore = context.feedback.redirect(() => {})
     try {
-      await openChat({
+      await runChatAndReturnUnsentText({
         port: view.port,
-        sentenceOf: (error) => failureOf(error)?.message,
+        sentenceOf: (error) => toReportableFailure(error)?.message,
         noteActivity: () => calls.ask('nymchat.noteActivity', {}),
         signal: calls.signal,
         ...screen,
@@ -94,7 +94,7 @@ class ContactView {
         this.#listeners.add(listener)
         return () => this.#listeners.delete(listener)
       },
-      submit: (text) => this.#submit(text),
+      submit: (text) => this.#handleSubmittedInput(text),
       older: () => {
         this.#count += pageSize
         return this.read()
@@ -106,13 +106,13 @@ class ContactView {
     const key = `notice ${this.#notices.length}`
     const item = { kind: 'notice', isOwn: false, sender: '', text: line } as const
     this.#notices.push({ ...item, key, atMs: Date.now(), isAlarming })
-    this.#refresh()
+    this.#rebuildItemsAndNotify()
   }
 
   async read(): Promise<void> {
     const params = { name: this.#peer, isExact: true, limit: this.#count }
     this.#texts = (await this.#calls.ask('nymchat.texts', params)).texts
-    this.#refresh()
+    this.#rebuildItemsAndNotify()
     await this.#markRead(this.#texts)
   }
 
@@ -120,7 +120,7 @@ class ContactView {
   take(text: NymchatMessageData): void {
     if (this.#texts.some(({ place }) => place === text.place)) return
     this.#texts = [...this.#texts, text]
-    this.#refresh()
+    this.#rebuildItemsAndNotify()
     // This can fail if the process that has the home open has exited, but then the chat ends anyway.
     this.#markRead([text]).catch(() => {})
   }
@@ -131,16 +131,16 @@ class ContactView {
     if (places.length > 0) await this.#calls.ask('nymchat.markRead', { places })
   }
 
-  #refresh(): void {
-    const texts = this.#texts.map((one) => this.#itemOf(one))
+  #rebuildItemsAndNotify(): void {
+    const texts = this.#texts.map((one) => this.#toChatItem(one))
     this.#items = [...texts, ...this.#notices].sort((a, b) => a.atMs - b.atMs)
     for (const listener of this.#listeners) listener()
   }
 
-  #itemOf(one: NymchatMessageData): ChatItem {
+  #toChatItem(one: NymchatMessageData): ChatItem {
     const { place, direction, text, at, isVerified, outcome } = one
     const isOwn = direction === 'out'
-    const state = isOwn ? outcomeText(one) : isVerified ? undefined : 'not verified'
+    const state = isOwn ? describeSendOutcome(one) : isVerified ? undefined : 'not verified'
     return {
       key: `${place}`,
       kind: 'text',
@@ -153,7 +153,7 @@ class ContactView {
     }
   }
 
-  async #submit(text: string): Promise<'stay' | 'quit'> {
+  async #handleSubmittedInput(text: string): Promise<'stay' | 'quit'> {
     const typed = parseChatInput(text)
     if (typed.kind === 'command' && typed.word === '/quit') return 'quit'
     if (typed.kind === 'command' && typed.word === '/help') {

@@ -5,31 +5,31 @@ import { UsageError } from '../../rpc/failures.js'
 import { awaitIgnoringAbort } from '../../rpc/home-calls.js'
 import { assertNymchatTextLength, parseNymchatName } from '../../rpc/nymchat/names.js'
 import type { NymchatMessageData } from '../../rpc/nymchat/requests.js'
-import { table } from '../../tui/text/table.js'
+import { formatLabelValueTable } from '../../tui/text/table.js'
 import { assertStoppedByUser } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { addHomeOption } from '../suggested-commands.js'
 import { untilAborted } from '../waiting.js'
-import { type NymchatCalls, type NymchatCommandContext, withNymchat } from './with-nymchat.js'
+import { type NymchatCalls, type NymchatCommandContext, withNymchatCalls } from './with-nymchat.js'
 
 /** The number of messages that `inbox --all` shows. */
 const allMax = 50
 
 const directText = 'sent directly, without confirmation of delivery'
 
-export async function register(
+export async function registerNymchatName(
   context: NymchatCommandContext,
   nameInput: string,
 ): Promise<ExitCode> {
   const newName = parseNymchatName(nameInput)
-  return withNymchat(context, { newName }, async ({ ask }) => {
+  return withNymchatCalls(context, { newName }, async ({ ask }) => {
     context.feedback.doing('Registering')
     const { name, ownerKey, changed } = await ask('nymchat.register', {})
     context.feedback.done()
     const fingerprint = fingerprintOf(hexToBytes(ownerKey))
     const data = { ok: true, server: context.server, name, fingerprint, changed }
     context.print(data, [
-      ...table([
+      ...formatLabelValueTable([
         ['name', name],
         ['owner key', fingerprint],
         ['server', context.server],
@@ -40,15 +40,15 @@ export async function register(
   })
 }
 
-export function login(context: NymchatCommandContext, stay: boolean): Promise<ExitCode> {
+export function runLoginCommand(context: NymchatCommandContext, stay: boolean): Promise<ExitCode> {
   const staysAs = stay ? 'rookery --nymchat login --stay' : undefined
-  return withNymchat(context, { staysAs }, async (calls) => {
-    await logIn(context, calls)
+  return withNymchatCalls(context, { staysAs }, async (calls) => {
+    await logInToServer(context, calls)
     if (stay) {
-      await watchMessages(context, calls)
+      await printUnreadAndArrivingMessages(context, calls)
       return exitCodes.ok
     }
-    await fetchAll(context, calls)
+    await fetchNewMessages(context, calls)
     const unread = (await calls.ask('nymchat.texts', { isNew: true })).texts.length
     context.print({ ok: true, server: context.server, name: calls.name, unread }, [
       unread === 0
@@ -63,9 +63,9 @@ export function login(context: NymchatCommandContext, stay: boolean): Promise<Ex
   })
 }
 
-export function lookUp(context: NymchatCommandContext, nameInput: string): Promise<ExitCode> {
+export function lookUpAndPrintOwnerKey(context: NymchatCommandContext, nameInput: string): Promise<ExitCode> {
   const name = parseNymchatName(nameInput)
-  return withNymchat(context, {}, async ({ ask }) => {
+  return withNymchatCalls(context, {}, async ({ ask }) => {
     context.feedback.doing('Asking the server')
     const { ownerKey } = await ask('nymchat.lookup', { name })
     context.feedback.done()
@@ -78,7 +78,7 @@ export function lookUp(context: NymchatCommandContext, nameInput: string): Promi
     }
     const shown = { ownerKey, fingerprint: fingerprintOf(hexToBytes(ownerKey)) }
     context.print({ ok: true, status: 'held', verified: false, name, server, ...shown }, [
-      ...table([
+      ...formatLabelValueTable([
         ['name', name],
         ['owner key', shown.fingerprint],
         ['verified', 'no, the server could lie. Compare the key with its owner.'],
@@ -88,7 +88,7 @@ export function lookUp(context: NymchatCommandContext, nameInput: string): Promi
   })
 }
 
-export async function send(
+export async function runSendCommand(
   context: NymchatCommandContext,
   nameInput: string,
   words: readonly string[],
@@ -101,7 +101,7 @@ export async function send(
     throw new UsageError('Missing text. Use: send NAME TEXT…, or - to read it from stdin')
   }
   assertNymchatTextLength(text)
-  return withNymchat(context, {}, async ({ ask }) => {
+  return withNymchatCalls(context, {}, async ({ ask }) => {
     context.feedback.doing('Sending')
     const sent = await ask('nymchat.send', { to, text, isDirect })
     context.feedback.done()
@@ -112,15 +112,15 @@ export async function send(
   })
 }
 
-export async function inbox(
+export async function runInboxCommand(
   context: NymchatCommandContext,
   nameInput: string | undefined,
   all: boolean,
 ): Promise<ExitCode> {
   const nameFilter = nameInput === undefined ? {} : { name: parseNymchatName(nameInput) }
-  return withNymchat(context, {}, async (calls) => {
-    await logIn(context, calls)
-    await fetchAll(context, calls)
+  return withNymchatCalls(context, {}, async (calls) => {
+    await logInToServer(context, calls)
+    await fetchNewMessages(context, calls)
     const { ask, name } = calls
     const filter = all ? { limit: allMax } : { isNew: true }
     const { texts } = await ask('nymchat.texts', { ...nameFilter, ...filter })
@@ -128,7 +128,7 @@ export async function inbox(
     const none = all ? 'No messages yet.' : 'No new messages.'
     context.print(
       { ok: true, server, name, messages: texts.map(messageJsonOf) },
-      texts.length === 0 ? [none] : texts.flatMap((one) => textLines(one, name)),
+      texts.length === 0 ? [none] : texts.flatMap((one) => formatMessageLines(one, name)),
     )
     await context.terminal.written()
     await ask('nymchat.markRead', { places: texts.map(({ place }) => place) })
@@ -137,7 +137,7 @@ export async function inbox(
   })
 }
 
-export async function logIn(
+export async function logInToServer(
   { feedback }: NymchatCommandContext,
   { ask }: NymchatCalls,
 ): Promise<void> {
@@ -146,7 +146,7 @@ export async function logIn(
   feedback.done()
 }
 
-async function fetchAll({ feedback }: NymchatCommandContext, { ask }: NymchatCalls): Promise<void> {
+async function fetchNewMessages({ feedback }: NymchatCommandContext, { ask }: NymchatCalls): Promise<void> {
   feedback.doing('Fetching')
   await ask('nymchat.fetch', {})
   feedback.done()
@@ -170,7 +170,7 @@ async function acknowledgeMessages(
 }
 
 /** Prints the unread messages, and then new ones as they arrive, until Ctrl-C. */
-async function watchMessages(context: NymchatCommandContext, calls: NymchatCalls): Promise<void> {
+async function printUnreadAndArrivingMessages(context: NymchatCommandContext, calls: NymchatCalls): Promise<void> {
   const { ask, follow, name, signal } = calls
   let tail = Promise.resolve()
   /** The position of the last printed message. It filters out messages that are reported twice. */
@@ -178,7 +178,7 @@ async function watchMessages(context: NymchatCommandContext, calls: NymchatCalls
   const show = (text: NymchatMessageData) => {
     if (text.place <= lastPosition || signal.aborted) return
     lastPosition = text.place
-    context.print({ event: 'message', ...messageJsonOf(text) }, textLines(text, name))
+    context.print({ event: 'message', ...messageJsonOf(text) }, formatMessageLines(text, name))
     tail = tail.then(async () => {
       await context.terminal.written()
       await ask('nymchat.markRead', { places: [text.place] })
@@ -211,11 +211,11 @@ function messageJsonOf({
   return { ...text, ...(isOwn ? { outcome: outcome ?? 'unknown' } : { isDirect, isVerified }) }
 }
 
-function textLines(one: NymchatMessageData, own: string): string[] {
+function formatMessageLines(one: NymchatMessageData, own: string): string[] {
   const { peer, direction, text, isVerified } = one
   const who = direction === 'in' ? peer : `${own} to ${peer}`
   const state =
-    direction === 'in' ? (isVerified ? '' : '  (not verified)') : `  (${outcomeText(one)})`
+    direction === 'in' ? (isVerified ? '' : '  (not verified)') : `  (${describeSendOutcome(one)})`
   const lines = text.split('\n').map((line, i) => (i === 0 ? `${who}: ${line}` : `  ${line}`))
   return lines.map((line, i) => (i === lines.length - 1 ? line + state : line))
 }
@@ -223,6 +223,6 @@ function textLines(one: NymchatMessageData, own: string): string[] {
 /**
  * Describes the state of a sent message. nymCHAT has no delivery receipts, so the state ends at the server's answer.
  */
-export function outcomeText({ outcome, isDirect }: NymchatMessageData): string {
+export function describeSendOutcome({ outcome, isDirect }: NymchatMessageData): string {
   return outcome ?? (isDirect ? directText : 'maybe sent: the server did not answer')
 }

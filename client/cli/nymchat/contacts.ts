@@ -5,15 +5,15 @@ import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { fingerprintOf } from '../../library/helpers.js'
 import { parseNymchatName } from '../../rpc/nymchat/names.js'
 import type { NymchatAnswer } from '../../rpc/nymchat/requests.js'
-import { table } from '../../tui/text/table.js'
+import { formatLabelValueTable } from '../../tui/text/table.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { type NymchatCommandContext, withNymchat } from './with-nymchat.js'
+import { type NymchatCommandContext, withNymchatCalls } from './with-nymchat.js'
 
 type Contact = NymchatAnswer<'nymchat.contacts.list'>['contacts'][number]
 
-export function greet(context: NymchatCommandContext, nameInput: string): Promise<ExitCode> {
+export function shareOwnAddressWithContact(context: NymchatCommandContext, nameInput: string): Promise<ExitCode> {
   const typed = parseNymchatName(nameInput)
-  return withNymchat(context, {}, async ({ ask }) => {
+  return withNymchatCalls(context, {}, async ({ ask }) => {
     context.feedback.doing('Sending')
     const { name, address } = await ask('nymchat.greet', { name: typed })
     context.feedback.done()
@@ -25,27 +25,27 @@ export function greet(context: NymchatCommandContext, nameInput: string): Promis
 }
 
 export function listContacts(context: NymchatCommandContext): Promise<ExitCode> {
-  return withNymchat(context, { isOffline: true }, async ({ ask, name }) => {
+  return withNymchatCalls(context, { isOffline: true }, async ({ ask, name }) => {
     const { contacts } = await ask('nymchat.contacts.list', {})
-    const rows = contacts.map((one) => [one.name, summaryOf(one)] as const)
+    const rows = contacts.map((one) => [one.name, formatKeyAndDirectFlag(one)] as const)
     context.print(
       { ok: true, server: context.server, name, contacts },
-      rows.length === 0 ? ['No contacts yet. Write to somebody: send NAME TEXT'] : table(rows),
+      rows.length === 0 ? ['No contacts yet. Write to somebody: send NAME TEXT'] : formatLabelValueTable(rows),
     )
     return exitCodes.ok
   })
 }
 
 /** Compares the contact's pinned key with the key that the server currently has. It changes nothing. */
-export function showContact(context: NymchatCommandContext, nameInput: string): Promise<ExitCode> {
+export function showPinnedAndServerKey(context: NymchatCommandContext, nameInput: string): Promise<ExitCode> {
   const typed = parseNymchatName(nameInput)
-  return withNymchat(context, {}, async ({ ask }) => {
+  return withNymchatCalls(context, {}, async ({ ask }) => {
     context.feedback.doing('Asking the server')
     const contact = await ask('nymchat.contacts.check', { name: typed })
     context.feedback.done()
     const { name, state, trustedKey, keyNow, address } = contact
     context.print({ ok: true, ...contact }, [
-      ...table([
+      ...formatLabelValueTable([
         ['name', name],
         ['state', stateTexts[state]],
         ['trusted key', fingerprintOfHex(trustedKey)],
@@ -59,19 +59,19 @@ export function showContact(context: NymchatCommandContext, nameInput: string): 
 }
 
 /** Pins the key that the server currently has for the contact, replacing any earlier one. */
-export function acceptContact(
+export function pinCurrentContactKey(
   context: NymchatCommandContext,
   nameInput: string,
 ): Promise<ExitCode> {
   const typed = parseNymchatName(nameInput)
-  return withNymchat(context, {}, async ({ ask }) => {
+  return withNymchatCalls(context, {}, async ({ ask }) => {
     context.feedback.doing('Asking the server')
     const accepted = await ask('nymchat.contacts.accept', { name: typed })
     context.feedback.done()
     const { name, changed, trustedKey, formerKey } = accepted
     context.print({ ok: true, ...accepted }, [
       changed ? `Accepted the key of '${name}'.` : `The key of '${name}' is already accepted.`,
-      ...table([
+      ...formatLabelValueTable([
         ['trusted key', fingerprintOfHex(trustedKey)],
         ...(formerKey === undefined || !changed
           ? []
@@ -88,7 +88,7 @@ const stateTexts = {
   gone: 'no longer registered at this server',
 } as const
 
-function summaryOf({ trustedKey, address }: Contact): string {
+function formatKeyAndDirectFlag({ trustedKey, address }: Contact): string {
   const known = trustedKey === undefined ? 'no key known' : fingerprintOfHex(trustedKey)
   return address === undefined ? known : `${known}  direct`
 }

@@ -17,9 +17,9 @@ import type { ExitCode } from '../exit-codes.js'
 import type { SplitCommandLine } from '../free-text.js'
 import {
   type Environment,
-  flag,
+  booleanFlagOption,
   type GlobalArguments,
-  globalOptions,
+  addGlobalOptions,
   parseTimeoutMs,
 } from '../global-options.js'
 import { directOption, freeTextHelp } from '../send-options.js'
@@ -40,10 +40,10 @@ interface NymchatDefinitionContext {
   readonly text: readonly string[]
 }
 
-type NymchatArgv = ReturnType<typeof nymchatOptions>
+type NymchatArgv = ReturnType<typeof createNymchatOptionParser>
 
-function nymchatOptions(words: readonly string[], env: Environment) {
-  return withAsOption(globalOptions(yargs([...words]), env), env)
+function createNymchatOptionParser(words: readonly string[], env: Environment) {
+  return withAsOption(addGlobalOptions(yargs([...words]), env), env)
 }
 
 /** Runs one nymCHAT command line and returns its exit code, like `runProgram`. */
@@ -71,7 +71,7 @@ export async function runNymchatProgram(
       as: options.as,
     }),
   }
-  const options = nymchatOptions(words, env)
+  const options = createNymchatOptionParser(words, env)
   const all = defineContactCommands(
     defineMessageCommands(defineAccountCommands(options, context), context),
     context,
@@ -96,7 +96,7 @@ function defineAccountCommands(
       'register <name>',
       'register a name at the server',
       (c) => withNameArgument(c),
-      (o) => run(commands.register(running(o), o.name)),
+      (o) => run(commands.registerNymchatName(running(o), o.name)),
     )
     .command(
       'login [name]',
@@ -104,15 +104,15 @@ function defineAccountCommands(
       (c) =>
         withOwnNameArgument(c).option(
           'stay',
-          flag('stay online and print new messages as they arrive'),
+          booleanFlagOption('stay online and print new messages as they arrive'),
         ),
-      (o) => run(commands.login(running({ ...o, as: o.name ?? o.as }), o.stay)),
+      (o) => run(commands.runLoginCommand(running({ ...o, as: o.name ?? o.as }), o.stay)),
     )
     .command(
       'lookup <name>',
       'get the key of a name from the server; the answer is not verified',
       (c) => withNameArgument(c),
-      (o) => run(commands.lookUp(running(o), o.name)),
+      (o) => run(commands.lookUpAndPrintOwnerKey(running(o), o.name)),
     )
     .command('server', 'show or accept the key of the server', (c) =>
       c
@@ -120,13 +120,13 @@ function defineAccountCommands(
           ['show', '$0'],
           'show the known key of the server',
           (d) => d,
-          (o) => run(loadServer().then((m) => m.showServer(running(o)))),
+          (o) => run(importServerCommands().then((m) => m.showServerAddressAndKeys(running(o)))),
         )
         .command(
           'accept',
           'accept the new key of the server after a change',
           (d) => d,
-          (o) => run(loadServer().then((m) => m.acceptServer(running(o)))),
+          (o) => run(importServerCommands().then((m) => m.trustCurrentServerKey(running(o)))),
         ),
     )
 }
@@ -144,7 +144,7 @@ function defineMessageCommands(
           .positional('words', { type: 'string', array: true, default: [], describe: 'TEXT…' })
           .option('direct', directOption)
           .epilogue(freeTextHelp),
-      (o) => run(commands.send(running(o), o.name, text, o.direct)),
+      (o) => run(commands.runSendCommand(running(o), o.name, text, o.direct)),
     )
     .command(
       'inbox [name]',
@@ -152,14 +152,14 @@ function defineMessageCommands(
       (c) =>
         c
           .positional('name', { type: 'string', describe: 'only messages of this contact' })
-          .option('all', flag('include messages that were shown before and your own')),
-      (o) => run(commands.inbox(running(o), o.name, o.all)),
+          .option('all', booleanFlagOption('include messages that were shown before and your own')),
+      (o) => run(commands.runInboxCommand(running(o), o.name, o.all)),
     )
     .command(
       'chat <name>',
       'open a chat',
       (c) => withNameArgument(c, 'person to chat with'),
-      (o) => run(import('./chat.js').then((m) => m.chat(running(o), o.name))),
+      (o) => run(import('./chat.js').then((m) => m.runInteractiveChat(running(o), o.name))),
     )
 }
 
@@ -172,7 +172,7 @@ function defineContactCommands(
       'greet <name>',
       'send your mixnet address to a person, who can then write to you directly',
       (c) => withNameArgument(c, 'recipient'),
-      (o) => run(loadContacts().then((m) => m.greet(running(o), o.name))),
+      (o) => run(importContactCommands().then((m) => m.shareOwnAddressWithContact(running(o), o.name))),
     )
     .command('contacts', 'list contacts and check their keys', (c) =>
       c
@@ -180,28 +180,28 @@ function defineContactCommands(
           ['list', '$0'],
           'list contacts',
           (d) => d,
-          (o) => run(loadContacts().then((m) => m.listContacts(running(o)))),
+          (o) => run(importContactCommands().then((m) => m.listContacts(running(o)))),
         )
         .command(
           'show <name>',
           'show the key you know and the key that the server has now',
           (d) => withNameArgument(d),
-          (o) => run(loadContacts().then((m) => m.showContact(running(o), o.name))),
+          (o) => run(importContactCommands().then((m) => m.showPinnedAndServerKey(running(o), o.name))),
         )
         .command(
           'accept <name>',
           'accept the new key of a contact',
           (d) => withNameArgument(d),
-          (o) => run(loadContacts().then((m) => m.acceptContact(running(o), o.name))),
+          (o) => run(importContactCommands().then((m) => m.pinCurrentContactKey(running(o), o.name))),
         ),
     )
 }
 
-function loadContacts() {
+function importContactCommands() {
   return import('./contacts.js')
 }
 
-function loadServer() {
+function importServerCommands() {
   return import('./server.js')
 }
 

@@ -4,25 +4,25 @@
  */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { fingerprintOf } from '../../library/helpers.js'
-import { table } from '../../tui/text/table.js'
+import { formatLabelValueTable } from '../../tui/text/table.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { type NymchatCommandContext, withNymchat } from './with-nymchat.js'
+import { type NymchatCommandContext, withNymchatCalls } from './with-nymchat.js'
 
-export function showServer(context: NymchatCommandContext): Promise<ExitCode> {
-  return withNymchat(context, { isOffline: true }, async ({ ask }) => {
+export function showServerAddressAndKeys(context: NymchatCommandContext): Promise<ExitCode> {
+  return withNymchatCalls(context, { isOffline: true }, async ({ ask }) => {
     const { server } = context
     const { serverKeys: keys } = await ask('nymchat.server', {})
     context.print({ ok: true, server, keys }, [
-      ...table([['server', server], ...rowsOf('key', keys)]),
-      describeKeys(keys),
+      ...formatLabelValueTable([['server', server], ...keyFingerprintRows('key', keys)]),
+      explainServerKeyTrust(keys),
     ])
     return exitCodes.ok
   })
 }
 
 /** Logs in, and trusts the key of whichever server answers at this address. */
-export function acceptServer(context: NymchatCommandContext): Promise<ExitCode> {
-  return withNymchat(context, { forgetServerKeys: true }, async ({ ask }) => {
+export function trustCurrentServerKey(context: NymchatCommandContext): Promise<ExitCode> {
+  return withNymchatCalls(context, { forgetServerKeys: true }, async ({ ask }) => {
     const { serverKeys: former } = await ask('nymchat.server', {})
     context.feedback.doing('Logging in')
     const { serverKeys: currentKeys } = await ask('nymchat.login', {})
@@ -34,17 +34,17 @@ export function acceptServer(context: NymchatCommandContext): Promise<ExitCode> 
       isSame
         ? 'The server signs with the same key as before.'
         : 'The key of the server is accepted.',
-      ...table([...rowsOf('key', currentKeys), ...(isSame ? [] : rowsOf('before', former))]),
+      ...formatLabelValueTable([...keyFingerprintRows('key', currentKeys), ...(isSame ? [] : keyFingerprintRows('before', former))]),
     ])
     return exitCodes.ok
   })
 }
 
-function rowsOf(title: string, keys: readonly string[]): (readonly [string, string])[] {
+function keyFingerprintRows(title: string, keys: readonly string[]): (readonly [string, string])[] {
   return keys.map((key) => [title, fingerprintOf(hexToBytes(key))] as const)
 }
 
-function describeKeys(keys: readonly string[]): string {
+function explainServerKeyTrust(keys: readonly string[]): string {
   if (keys.length === 0) return 'The server has not answered yet, so its key is not known.'
   if (keys.length === 1) return 'Answers signed with any other key are ignored.'
   return 'One of these is its key. The next answer will show which.'

@@ -25,8 +25,8 @@ import {
 } from '../../rpc/nymchat/requests.js'
 import { deviceNotListedError } from '../../rpc/server/own-names.js'
 import type { CommandContext } from '../command-context.js'
-import { resolveMixnet } from '../mixnet.js'
-import { withHome } from '../open-home.js'
+import { mergeMixnetConfiguration } from '../mixnet.js'
+import { withOfflineHome } from '../open-home.js'
 
 export interface NymchatCommandContext extends CommandContext {
   /** The server's mixnet address. */
@@ -64,7 +64,7 @@ export interface NymchatCalls {
   follow(listener: (text: NymchatMessageData) => void): Promise<void>
 }
 
-export function withNymchat<T>(
+export function withNymchatCalls<T>(
   context: NymchatCommandContext,
   needs: NymchatCallsOptions,
   work: (calls: NymchatCalls) => Promise<T>,
@@ -82,9 +82,9 @@ function withLocalAccount<T>(
   work: (calls: NymchatCalls) => Promise<T>,
 ): Promise<T> {
   const { newName, isOffline = false } = needs
-  return withHome(context, { create: newName !== undefined }, async (home) => {
+  return withOfflineHome(context, { create: newName !== undefined }, async (home) => {
     // Validate the mixnet options before a key is created.
-    if (newName !== undefined) configurationOf(context, home)
+    if (newName !== undefined) resolveTransportConfiguration(context, home)
     const accounts = await home.nymchat(context.server)
     const account =
       newName === undefined
@@ -107,7 +107,7 @@ async function withConnectedAccount<T>(
   work: (calls: NymchatCalls) => Promise<T>,
 ): Promise<T> {
   const { home, account, memory } = found
-  const configuration = configurationOf(context, home)
+  const configuration = resolveTransportConfiguration(context, home)
   if (home.setting('mixnet') === undefined) {
     home.saveSettings({ mixnet: JSON.stringify(configuration) })
   }
@@ -186,7 +186,7 @@ async function whileSharingHome<T>(
 ): Promise<T> {
   const { server, passphrase, signal } = context
   // Imported lazily, because most commands do not share the home.
-  const { shareHome } = await import('../share-home.js')
+  const { serveHomeToOtherProcesses: shareHome } = await import('../share-home.js')
   const opened = await openHomeForCommand({
     home,
     create: false,
@@ -203,7 +203,7 @@ async function whileSharingHome<T>(
   }
 }
 
-function configurationOf({ options }: NymchatCommandContext, home: Home): CarrierConfiguration {
+function resolveTransportConfiguration({ options }: NymchatCommandContext, home: Home): CarrierConfiguration {
   const stored = home.setting('mixnet')
-  return resolveMixnet(options, stored === undefined ? undefined : parseStoredMixnet(stored))
+  return mergeMixnetConfiguration(options, stored === undefined ? undefined : parseStoredMixnet(stored))
 }

@@ -4,14 +4,14 @@ import { countWithNoun } from '../../../proto/basics/count-with-noun.js'
 import type { PollCount } from '../../library/index.js'
 import { mergePollFiles, pollScheme } from '../../library/offline-polls.js'
 import { expandTilde } from '../../platform/files/folders.js'
-import { readText } from '../../platform/files/text-file.js'
+import { readTextFile } from '../../platform/files/text-file.js'
 import { UsageError, withUsageErrors } from '../../rpc/failures.js'
 import {
   assertWritableTarget,
   type FileTarget,
   writeTextFile,
 } from '../../rpc/server/write-backup.js'
-import { table } from '../../tui/text/table.js'
+import { formatLabelValueTable } from '../../tui/text/table.js'
 import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
@@ -27,7 +27,7 @@ export interface CountOptions {
   readonly force: boolean
 }
 
-export function countPolls(
+export function countPollVotes(
   context: CommandContext,
   { as, polls, save, force }: CountOptions,
 ): Promise<ExitCode> {
@@ -36,31 +36,31 @@ export function countPolls(
   if (target !== undefined) assertWritableTarget(target)
   const [link = '', ...others] = polls
   if (!polls.some((one) => one.toLowerCase().includes(pollScheme))) {
-    return countFiles(context, polls.map(pathOf), target)
+    return countVotesFromResultFiles(context, polls.map(pathOf), target)
   }
   if (others.length > 0) throw new UsageError('Give one link, or result files.')
   return withHomeCalls(context, { as }, async ({ ask }) => {
     context.feedback.doing('Getting all ballots from the members')
     const { file, ...count } = await withUsageErrors(() => ask('polls.count', { link, ...target }))
-    return report(context, count, file)
+    return printPollCount(context, count, file)
   })
 }
 
-async function countFiles(
+async function countVotesFromResultFiles(
   context: CommandContext,
   paths: readonly string[],
   target: FileTarget | undefined,
 ): Promise<ExitCode> {
   const texts = paths.map((path) =>
-    readText(path, { what: `The result file ${path}`, bytesMax: countFileBytesMax }),
+    readTextFile(path, { what: `The result file ${path}`, bytesMax: countFileBytesMax }),
   )
   context.feedback.doing('Verifying the ballots')
   const merged = await withUsageErrors(() => mergePollFiles(texts)).finally(context.feedback.done)
   if (target !== undefined) await writeTextFile(target, merged.fileText())
-  return report(context, merged.count, target?.path)
+  return printPollCount(context, merged.count, target?.path)
 }
 
-function report(context: CommandContext, count: PollCount, file: string | undefined): ExitCode {
+function printPollCount(context: CommandContext, count: PollCount, file: string | undefined): ExitCode {
   const { question, choices, votes, members, late, double, isOwnCounted, federationId } = count
   context.feedback.done()
   const width = Math.max(...votes.map((one) => `${one}`.length))
@@ -68,7 +68,7 @@ function report(context: CommandContext, count: PollCount, file: string | undefi
   context.print({ ok: true, ...count, file }, [
     question,
     ...choices.map((one, i) => `  ${`${votes[i]}`.padStart(width)}  ${one}`),
-    ...table([
+    ...formatLabelValueTable([
       ['ballots', `${sum}`],
       ['counted from', `${members.counted} of ${countWithNoun(members.all, 'member')}`],
       ['federation', federationId],

@@ -2,7 +2,7 @@
 import { resolve } from 'node:path'
 import { verifyPass } from '../../library/offline-polls.js'
 import { expandTilde } from '../../platform/files/folders.js'
-import { readText } from '../../platform/files/text-file.js'
+import { readTextFile } from '../../platform/files/text-file.js'
 import { withUsageErrors } from '../../rpc/failures.js'
 import { parseDayMs } from '../../rpc/server/typed-days.js'
 import type { CommandContext } from '../command-context.js'
@@ -19,7 +19,7 @@ export interface CreateServiceOptions {
 }
 
 /** Creates a service and prints its file to stdout, so that the user can redirect it to where the service reads it. */
-export function createService(
+export function createAndPrintServiceFile(
   context: CommandContext,
   { as, what, days: typedDays, age }: CreateServiceOptions,
 ): Promise<ExitCode> {
@@ -70,7 +70,7 @@ export interface CheckPassOptions {
 }
 
 /** Verifies a pass. It needs no network and no home. */
-export async function checkPass(
+export async function verifyPassOffline(
   context: CommandContext,
   { service, pass }: CheckPassOptions,
 ): Promise<ExitCode> {
@@ -85,5 +85,5 @@ export async function checkPass(
 
 function readServiceFile({ terminal }: CommandContext, typed: string): string {
   const path = resolve(terminal.folder, expandTilde(typed))
-  return readText(path, { what: `The service file ${path}`, bytesMax: serviceFileBytesMax })
+  return readTextFile(path, { what: `The service file ${path}`, bytesMax: serviceFileBytesMax })
 }

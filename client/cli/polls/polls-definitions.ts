@@ -4,7 +4,7 @@ import type { Argv } from 'yargs'
 import { lastOptionValue } from '../../platform/command-line/repeated-option.js'
 import { requiredPositional, withAsOption } from '../command-line.js'
 import type { DefinitionContext } from '../definition-context.js'
-import { flag, type GlobalArgv } from '../global-options.js'
+import { booleanFlagOption, type GlobalArgv } from '../global-options.js'
 
 export function definePollAndPassCommands(y: GlobalArgv, context: DefinitionContext): GlobalArgv {
   return definePassCommand(definePollCommand(y, context), context)
@@ -33,7 +33,7 @@ function definePollCommand(y: GlobalArgv, { env, running, run }: DefinitionConte
               describe: 'last day to vote, such as 2027-01-31 (default: in a week)',
             })
             .option('age', age)
-            .option('yes', flag('do not ask for confirmation')),
+            .option('yes', booleanFlagOption('do not ask for confirmation')),
         (o) => run(load().then((m) => m.createPoll(running(o), o))),
       )
       .command(
@@ -57,10 +57,10 @@ function definePollCommand(y: GlobalArgv, { env, running, run }: DefinitionConte
             .positional('choice', variadicPositional('number or text of the choice'))
             .option(
               'now',
-              flag('send the vote at once; members may be able to guess that it is yours'),
+              booleanFlagOption('send the vote at once; members may be able to guess that it is yours'),
             )
-            .option('yes', flag('do not ask for confirmation')),
-        (o) => run(load().then((m) => m.vote(running(o), o))),
+            .option('yes', booleanFlagOption('do not ask for confirmation')),
+        (o) => run(load().then((m) => m.castVote(running(o), o))),
       )
       .command(
         'count <polls..>',
@@ -80,8 +80,8 @@ function definePollCommand(y: GlobalArgv, { env, running, run }: DefinitionConte
               coerce: lastOptionValue<string | undefined>,
               describe: 'write a result file that anybody can verify',
             })
-            .option('force', flag('with --save: overwrite an existing file')),
-        (o) => run(loadCount().then((m) => m.countPolls(running(o), { ...o, save: o.save }))),
+            .option('force', booleanFlagOption('with --save: overwrite an existing file')),
+        (o) => run(loadCount().then((m) => m.countPollVotes(running(o), { ...o, save: o.save }))),
       )
       .demandCommand(1, 'Missing command. Try: rookery poll show')
       .example(
@@ -123,13 +123,13 @@ function definePassCommand(y: GlobalArgv, { env, running, run }: DefinitionConte
               describe: 'number of days with passes, from today (default: 31)',
             })
             .option('age', age),
-        (o) => run(load().then((m) => m.createService(running(o), o))),
+        (o) => run(load().then((m) => m.createAndPrintServiceFile(running(o), o))),
       )
       .command(
         'check <service> <pass>',
         'check a pass, offline and without a home',
         (d) => withServiceArgument(d).positional('pass', requiredPositional('rookery-pass:…')),
-        (o) => run(load().then((m) => m.checkPass(running(o), o))),
+        (o) => run(load().then((m) => m.verifyPassOffline(running(o), o))),
       )
       .example('$0 pass create Wifi > wifi.json', 'publish this file')
       .example('$0 pass wifi.json', 'print your pass')

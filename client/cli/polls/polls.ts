@@ -6,16 +6,16 @@ import { parseDayMs } from '../../rpc/server/typed-days.js'
 import {
   formatOwnVote,
   formatPollCard,
-  lastDayOf,
+  formatLastVotingDay,
   type Poll,
-  resolveChoice,
+  resolveChoiceIndex,
 } from '../../tui/text/poll-lines.js'
 import type { CommandContext } from '../command-context.js'
-import { canPrompt, confirm } from '../confirm.js'
+import { canPrompt, askYesOrNo } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { addHomeOption } from '../suggested-commands.js'
-import { pause } from '../waiting.js'
+import { sleepUnlessAborted } from '../waiting.js'
 import { parseDayCount } from './parse-days.js'
 
 export interface CreatePollOptions {
@@ -37,10 +37,10 @@ export function createPoll(
   const ageDays = parseDayCount(age, '--age')
   if (until !== undefined) parseDayMs(until)
   return withHomeCalls(context, { as }, async ({ ask }) => {
-    const warning = await ageWarning(ask, ageDays)
+    const warning = await fetchNameAgeWarning(ask, ageDays)
     if (warning !== undefined) {
       context.feedback.show(`Warning: ${warning} With --age 0, every name can vote.`)
-      if (!yes && canPrompt(context) && !(await confirm(context, 'Create the poll anyway'))) {
+      if (!yes && canPrompt(context) && !(await askYesOrNo(context, 'Create the poll anyway'))) {
         throw new UsageError('The poll was not created.')
       }
     }
@@ -55,13 +55,13 @@ export function createPoll(
     )
     context.feedback.done()
     context.print({ ok: true, ...poll }, [poll.link])
-    context.feedback.show(`People can vote until the end of ${lastDayOf(poll)} (UTC).`)
+    context.feedback.show(`People can vote until the end of ${formatLastVotingDay(poll)} (UTC).`)
     context.feedback.show('Share the link with them. Anybody who has it can see the poll.')
     return exitCodes.ok
   })
 }
 
-async function ageWarning(
+async function fetchNameAgeWarning(
   ask: HomeCalls['ask'],
   ageDays: number | undefined,
 ): Promise<string | undefined> {
@@ -83,7 +83,7 @@ export function listPolls(context: CommandContext, as: string | undefined): Prom
       { ok: true, polls },
       polls.length === 0
         ? [addHomeOption(none, context.options.typedHome)]
-        : polls.flatMap((poll, i) => [...(i === 0 ? [] : ['']), ...pollLines(context, poll)]),
+        : polls.flatMap((poll, i) => [...(i === 0 ? [] : ['']), ...formatPollWithOwnBallot(context, poll)]),
     )
     return exitCodes.ok
   })
@@ -96,7 +96,7 @@ export function showPoll(
 ): Promise<ExitCode> {
   return withHomeCalls(context, { as }, async (calls) => {
     const poll = await openPollAndAwaitBallot(context, calls, link)
-    context.print({ ok: true, ...poll }, pollLines(context, poll))
+    context.print({ ok: true, ...poll }, formatPollWithOwnBallot(context, poll))
     return exitCodes.ok
   })
 }
@@ -111,19 +111,19 @@ export interface VoteOptions {
   readonly yes: boolean
 }
 
-export function vote(
+export function castVote(
   context: CommandContext,
   { as, link, choice: typed, now: isNow, yes }: VoteOptions,
 ): Promise<ExitCode> {
   return withHomeCalls(context, { as }, async (calls) => {
     const before = await openPollAndAwaitBallot(context, calls, link)
-    const choice = resolveChoice(before, typed.join(' '))
+    const choice = resolveChoiceIndex(before, typed.join(' '))
     const { warning } = before.own
     if (warning !== undefined) context.feedback.show(`Warning: ${warning.sentence}`)
     const mayVote = before.own.state !== 'refused' && !before.isOver
     if (!yes && mayVote && canPrompt(context)) {
       context.feedback.show(`${before.question} You cannot change your vote later.`)
-      const isConfirmed = await confirm(context, `Vote for '${before.choices[choice]}'`)
+      const isConfirmed = await askYesOrNo(context, `Vote for '${before.choices[choice]}'`)
       if (!isConfirmed) throw new UsageError('You have not voted.')
     }
     context.feedback.doing('Voting')
@@ -152,7 +152,7 @@ async function openPollAndAwaitBallot(
   const untilMs = performance.now() + options.timeoutMs
   feedback.doing('Getting your ballot from the members')
   while (poll.own.state === 'none' && !poll.isOver && performance.now() < untilMs) {
-    await pause(ballotCheckIntervalMs, signal)
+    await sleepUnlessAborted(ballotCheckIntervalMs, signal)
     const { polls } = await ask('polls.list', {})
     poll = polls.find((one) => one.link === poll.link) ?? poll
   }
@@ -160,7 +160,7 @@ async function openPollAndAwaitBallot(
   return poll
 }
 
-function pollLines(context: CommandContext, poll: Poll): string[] {
+function formatPollWithOwnBallot(context: CommandContext, poll: Poll): string[] {
   return [...formatPollCard(poll), ...ownLinesFor(context, poll)]
 }
 

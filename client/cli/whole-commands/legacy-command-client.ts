@@ -6,11 +6,11 @@
 import type { Socket } from 'node:net'
 import { HomeError } from '../../library/helpers.js'
 import { OutputError } from '../../platform/files/stdout.js'
-import { isObject, openRpc, socketStreams } from '../../rpc/connection/rpc-connection.js'
-import { processEndedError, rpcErrorOf } from '../../rpc/connection/rpc-errors.js'
+import { isObject, openRpcConnection, socketStreams } from '../../rpc/connection/rpc-connection.js'
+import { processEndedError, toJsonRpcError } from '../../rpc/connection/rpc-errors.js'
 import type { ProgramOptions } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { lendTerminal } from './lent-terminal.js'
+import { serveTerminalOverRpc } from './lent-terminal.js'
 
 /** The version number that 2cf1d87 reports. It runs only commands that claim the same version. */
 const legacyVersion = '0.1.0'
@@ -25,24 +25,24 @@ export async function runInLegacyProcess(
   words: readonly string[],
   { signal, env, terminal }: ProgramOptions,
 ): Promise<ExitCode | undefined> {
-  const connection = openRpc(socketStreams(socket), {
+  const connection = openRpcConnection(socketStreams(socket), {
     lineBytesMax: Number.POSITIVE_INFINITY,
-    errorOf: rpcErrorOf,
+    errorOf: toJsonRpcError,
   })
   let isBegun = false
   connection.method('begun', () => {
     isBegun = true
   })
-  const lent = lendTerminal(connection, terminal)
+  const lent = serveTerminalOverRpc(connection, terminal)
   const interrupt = () =>
     connection.notify('interrupt', { isUnheard: signal.reason instanceof OutputError })
   signal.addEventListener('abort', interrupt)
   try {
     const { facts } = lent
-    const params = { words, version: legacyVersion, env: rookeryVariablesOf(env), terminal: facts }
+    const params = { words, version: legacyVersion, env: pickRookeryEnvVariables(env), terminal: facts }
     const response = connection.request('command', params)
     if (signal.aborted) interrupt()
-    return exitCodeOf(await response)
+    return parseRemoteExitCode(await response)
   } catch (error) {
     if (!isBegun && connection.inputEnded.aborted) return undefined
     if (connection.inputEnded.aborted) throw processEndedError()
@@ -55,11 +55,11 @@ export async function runInLegacyProcess(
   }
 }
 
-function rookeryVariablesOf(env: ProgramOptions['env']) {
+function pickRookeryEnvVariables(env: ProgramOptions['env']) {
   return Object.fromEntries(Object.entries(env).filter(([name]) => name.startsWith('ROOKERY_')))
 }
 
-function exitCodeOf(result: unknown): ExitCode {
+function parseRemoteExitCode(result: unknown): ExitCode {
   const reported = isObject(result) ? result.exitCode : undefined
   return Object.values(exitCodes).find((one) => one === reported) ?? exitCodes.failed
 }

@@ -21,7 +21,7 @@ export function createLegacyCommandServer(
   const shutdown = new AbortController()
   const commands = new Set<Promise<unknown>>()
 
-  async function run(connection: RpcConnection, params: unknown, stop: AbortSignal) {
+  async function runCommandForRemoteCaller(connection: RpcConnection, params: unknown, stop: AbortSignal) {
     const { words, env, terminal } = isObject(params) ? params : {}
     if (!Array.isArray(words) || !isObject(env) || !isObject(terminal)) {
       throw new UsageError('A command has words, env, terminal and version.')
@@ -45,7 +45,7 @@ export function createLegacyCommandServer(
         stop.abort(isUnheard ? new OutputError() : undefined)
       })
       connection.method('command', (params) => {
-        const command = run(connection, params, stop.signal)
+        const command = runCommandForRemoteCaller(connection, params, stop.signal)
         commands.add(command)
         return command.finally(() => commands.delete(command))
       })

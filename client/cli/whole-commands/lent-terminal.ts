@@ -5,7 +5,7 @@
 
 import { isObject, type RpcConnection } from '../../rpc/connection/rpc-connection.js'
 import { leaveScreen } from '../../tui/terminal/alternate-screen.js'
-import type { Screen } from '../../tui/terminal/tty.js'
+import type { ChatTtyStreams } from '../../tui/terminal/tty.js'
 import type { Terminal } from '../terminal.js'
 
 const showCursor = '\u001b[?25h'
@@ -17,7 +17,7 @@ export interface TerminalService {
   close(): void
 }
 
-export function lendTerminal(connection: RpcConnection, terminal: Terminal): TerminalService {
+export function serveTerminalOverRpc(connection: RpcConnection, terminal: Terminal): TerminalService {
   const textOf = (params: unknown) => (isObject(params) ? String(params.text) : '')
   connection.method('write', (params) => {
     terminal.write(textOf(params))
@@ -41,9 +41,9 @@ export function lendTerminal(connection: RpcConnection, terminal: Terminal): Ter
     facts: {
       folder,
       isFeedbackTerminal: feedback.isTTY,
-      screen: screen && { ...sizeOf(screen), colourDepth: screen.colourDepth },
+      screen: screen && { ...screenSizeOf(screen), colourDepth: screen.colourDepth },
     },
-    close: screen === undefined ? () => {} : lendScreen(connection, screen),
+    close: screen === undefined ? () => {} : serveRawScreenOverRpc(connection, screen),
   }
 }
 
@@ -51,7 +51,7 @@ function textOrNone(value: unknown): string | undefined {
   return typeof value === 'string' ? value : undefined
 }
 
-function sizeOf({ output }: Screen) {
+function screenSizeOf({ output }: ChatTtyStreams) {
   return { columns: output.columns || 80, rows: output.rows || 24 }
 }
 
@@ -59,10 +59,10 @@ function sizeOf({ output }: Screen) {
  * Lets the other process switch to raw mode and receive keys and size changes.
  * @returns A function that restores the screen.
  */
-function lendScreen(connection: RpcConnection, screen: Screen): () => void {
+function serveRawScreenOverRpc(connection: RpcConnection, screen: ChatTtyStreams): () => void {
   const { input, output } = screen
   const onKeys = (chunk: Buffer | string) => connection.notify('keys', { text: chunk.toString() })
-  const onResize = () => connection.notify('resize', sizeOf(screen))
+  const onResize = () => connection.notify('resize', screenSizeOf(screen))
   const leaveRawMode = () => {
     input.setRawMode(false)
     input.off('data', onKeys)

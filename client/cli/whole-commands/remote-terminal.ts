@@ -1,11 +1,11 @@
 /** A proxy for the terminal of a process of version 2cf1d87, whose command runs in this process. */
 import { PassThrough, Writable } from 'node:stream'
 import { ClientError, HomeError } from '../../library/helpers.js'
-import type { Passphrase } from '../../library/home.js'
+import type { PassphraseReadings } from '../../library/home.js'
 import { OutputError } from '../../platform/files/stdout.js'
 import { isObject, type RpcConnection } from '../../rpc/connection/rpc-connection.js'
 import { UsageError } from '../../rpc/failures.js'
-import type { Screen } from '../../tui/terminal/tty.js'
+import type { ChatTtyStreams } from '../../tui/terminal/tty.js'
 import type { Terminal } from '../terminal.js'
 
 type TerminalDescription = Readonly<Record<string, unknown>>
@@ -50,22 +50,22 @@ export function createRemoteTerminal(
     },
     async passphrase(question) {
       try {
-        return passphraseOf(await connection.request('passphrase', question))
+        return parsePassphraseAnswer(await connection.request('passphrase', question))
       } catch (error) {
-        throw passphraseErrorOf(error)
+        throw toLocalPassphraseError(error)
       }
     },
     screen: isObject(screen) ? createRemoteScreen(connection, screen) : undefined,
   }
 }
 
-function passphraseOf(answer: unknown): string | Passphrase {
+function parsePassphraseAnswer(answer: unknown): string | PassphraseReadings {
   if (!isObject(answer)) return String(answer)
   const { text, earlier } = answer
   return { text: String(text), earlier: Array.isArray(earlier) ? earlier.map(String) : [] }
 }
 
-function passphraseErrorOf(error: unknown): Error {
+function toLocalPassphraseError(error: unknown): Error {
   if (!(error instanceof Error)) return new Error(String(error))
   const data = 'data' in error && isObject(error.data) ? error.data : {}
   if (data.code === 'aborted') return new ClientError('aborted', error.message)
@@ -73,7 +73,7 @@ function passphraseErrorOf(error: unknown): Error {
 }
 
 /** Emulates as much of the TTY streams of Node.js as the chat uses. */
-function createRemoteScreen(connection: RpcConnection, description: TerminalDescription): Screen {
+function createRemoteScreen(connection: RpcConnection, description: TerminalDescription): ChatTtyStreams {
   const sizeIn = ({ columns, rows }: TerminalDescription) => ({
     columns: Number(columns),
     rows: Number(rows),

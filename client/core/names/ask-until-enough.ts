@@ -33,29 +33,29 @@ export function askUntilEnough<Candidate>(
   /** The number of requests in flight that have not yet been hedged with a further candidate. */
   let unhedged = 0
   return new Promise((resolve, reject) => {
-    function finish(settle: () => void): void {
+    function stopAskingAndSettle(settle: () => void): void {
       for (const cancel of timers) cancel()
       stop.abort()
       settle()
     }
 
-    function advance(): void {
+    function askMoreOrFinish(): void {
       if (stop.signal.aborted) return
       while (good + unhedged < needed) {
         const candidate = waiting.shift()
         if (candidate === undefined) break
-        start(candidate)
+        askCandidate(candidate)
       }
-      if (good >= needed || inFlight === 0) finish(resolve)
+      if (good >= needed || inFlight === 0) stopAskingAndSettle(resolve)
     }
 
-    function start(candidate: Candidate): void {
+    function askCandidate(candidate: Candidate): void {
       inFlight += 1
       unhedged += 1
       const cancel = clock.startTimer(spareMs, () => {
         timers.delete(cancel)
         unhedged -= 1
-        advance()
+        askMoreOrFinish()
       })
       timers.add(cancel)
       ask(candidate, stop.signal).then(
@@ -64,14 +64,14 @@ export function askUntilEnough<Candidate>(
           inFlight -= 1
           if (timers.delete(cancel)) unhedged -= 1
           if (isGood) good += 1
-          advance()
+          askMoreOrFinish()
         },
         (error: unknown) => {
-          if (!stop.signal.aborted) finish(() => reject(error))
+          if (!stop.signal.aborted) stopAskingAndSettle(() => reject(error))
         },
       )
     }
 
-    advance()
+    askMoreOrFinish()
   })
 }

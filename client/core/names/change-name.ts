@@ -19,7 +19,7 @@ import { isRefusedFor } from '../requests/failures.js'
 import { showDuration, showTime } from '../show-time.js'
 import {
   assertHasInvitation,
-  dropInvitation,
+  deleteInvitationIfUsed,
   needsInvitation,
   obtainVoucher,
   storeInvitation,
@@ -27,8 +27,8 @@ import {
 import { type LookupResult, lookupFieldsOf, settledLookupAt } from './lookup.js'
 import { hasPrivateKey } from './own-keys.js'
 import { pickHomeNodes } from './pick-home-nodes.js'
-import { intentOf, makeDraft, type RegistrationIntent, requireSigner } from './sign-registration.js'
-import { isSameChange, submitRegistration, takenError } from './submit-registration.js'
+import { intentFromDraft, signAndStoreDraft, type RegistrationIntent, requireSigner } from './sign-registration.js'
+import { isSameChange, submitRegistration, nameTakenError } from './submit-registration.js'
 
 export interface NameChangeResult {
   readonly name: string
@@ -72,7 +72,7 @@ const retryWhileUndecided = {
  * name that one of our keys retired is reclaimed at once, with its previous local device key.
  * @throws ClientError `taken`, `not-invited`, `invalid-name`, `pending`, `refused`, and the errors of node requests
  */
-export async function register(
+export async function registerName(
   context: Context,
   name: string,
   options: ClaimWishes,
@@ -85,7 +85,7 @@ export async function register(
       const { certificate, holder } = state
       const changed = resumed === 'claim'
       if (await hasPrivateKey(keys, holder.ownerKey)) return { name, certificate, changed }
-      throw takenError(name, certificate)
+      throw nameTakenError(name, certificate)
     }
     const previous = state.status === 'retired' ? state.certificate : undefined
     const isReclaim =
@@ -105,9 +105,9 @@ export async function register(
     federation.challenges.prefetch(node.address, 'register', nodeDeadline)
     const homeNodes = options.homeNodes ?? (await chooseHomeNodes(context, node, nodeDeadline))
     const intent = { action: 'claim', name, previous, owner, devices, homeNodes } as const
-    if (!isReclaim) return submitIntent(context, intent, node, nodeDeadline)
+    if (!isReclaim) return signAndSubmitRegistration(context, intent, node, nodeDeadline)
     try {
-      return { ...(await submitIntent(context, intent, node, nodeDeadline)), regained: true }
+      return { ...(await signAndSubmitRegistration(context, intent, node, nodeDeadline)), regained: true }
     } catch (error) {
       // Older nodes apply the quarantine to the former owner too. Report the remaining time in readable units, not in
       // seconds.
@@ -176,7 +176,7 @@ async function findOrCreateKey(
 }
 
 /** Changes a name's devices and home nodes. An omitted list stays unchanged. */
-export function update(
+export function updateDevicesAndHomeNodes(
   context: Context,
   name: string,
   options: ServiceWishes,
@@ -187,10 +187,10 @@ export function update(
     const { registration } = previous
     const devices = options.devices ?? registration.devices
     const homeNodes = options.homeNodes ?? registration.homeNodes
-    if (sameKeys(devices, registration.devices) && sameKeys(homeNodes, registration.homeNodes)) {
+    if (areSameKeysInOrder(devices, registration.devices) && areSameKeysInOrder(homeNodes, registration.homeNodes)) {
       return { name, certificate: previous, changed: resumed === 'update' }
     }
-    return submitIntent(
+    return signAndSubmitRegistration(
       context,
       { action: 'update', name, previous, owner, devices, homeNodes },
       node,
@@ -199,7 +199,7 @@ export function update(
   })
 }
 
-function sameKeys(a: readonly Uint8Array[], b: readonly Uint8Array[]): boolean {
+function areSameKeysInOrder(a: readonly Uint8Array[], b: readonly Uint8Array[]): boolean {
   return a.length === b.length && a.every((key, i) => equalBytes(key, b[i] ?? new Uint8Array()))
 }
 
@@ -207,7 +207,7 @@ function sameKeys(a: readonly Uint8Array[], b: readonly Uint8Array[]): boolean {
  * Replaces the owner key with a new one. The same registration changes the devices and home nodes; an omitted list
  * stays unchanged.
  */
-export function rotate(
+export function rotateOwnerKey(
   context: Context,
   name: string,
   options: ServiceWishes,
@@ -219,11 +219,11 @@ export function rotate(
     const devices = options.devices ?? registration.devices
     const homeNodes = options.homeNodes ?? registration.homeNodes
     const isAsRequested =
-      sameKeys(devices, registration.devices) && sameKeys(homeNodes, registration.homeNodes)
+      areSameKeysInOrder(devices, registration.devices) && areSameKeysInOrder(homeNodes, registration.homeNodes)
     if (resumed === 'rotate' && isAsRequested) return { name, certificate: previous, changed: true }
     const owner = await context.keys.create({ name, purpose: 'owner' })
     const intent = { action: 'rotate', name, previous, owner, previousOwner } as const
-    return submitIntent(context, { ...intent, devices, homeNodes }, node, nodeDeadline)
+    return signAndSubmitRegistration(context, { ...intent, devices, homeNodes }, node, nodeDeadline)
   })
 }
 
@@ -231,7 +231,7 @@ export function rotate(
  * Retires a name. The holder of its owner key can reclaim it at once; others must wait for the quarantine that the
  * federation's policy sets.
  */
-export function retire(
+export function retireName(
   context: Context,
   name: string,
   deadline: Deadline,
@@ -243,7 +243,7 @@ export function retire(
     }
     const { certificate: previous, owner } = await requireOwnedName(context, state)
     const intent = { action: 'retire', name, previous, owner, devices: [], homeNodes: [] } as const
-    return submitIntent(context, intent, node, nodeDeadline)
+    return signAndSubmitRegistration(context, intent, node, nodeDeadline)
   })
 }
 
@@ -283,16 +283,16 @@ function actAtOneNode(
   deadline: Deadline,
   act: NameOperation,
 ): Promise<NameChangeResult> {
-  return context.federation.withNode(deadline, async (node, nodeDeadline) => {
+  return context.federation.withNodeFailover(deadline, async (node, nodeDeadline) => {
     context.tell({ kind: 'stage', stage: 'looking-up' })
     const found = await settledLookupAt(context, node, name, nodeDeadline)
     const draft = await context.memory.loadDraft(name)
-    if (draft === undefined) return act(requireDecided(found), node, nodeDeadline, undefined)
+    if (draft === undefined) return act(requireNotPending(found), node, nodeDeadline, undefined)
     const previous =
       'certificate' in found ? found.certificate : await context.memory.loadCertificate(name)
     if (previous === undefined || previous.registration.sequence < draft.sequence) {
       context.tell({ kind: 'resuming', name, action: draft.action })
-      const { certificate } = await submitDraft(context, draft, previous, node, nodeDeadline)
+      const { certificate } = await submitDraftResigningIfOld(context, draft, previous, node, nodeDeadline)
       return act(nameStateOf(certificate, node), node, nodeDeadline, draft.action)
     }
     await context.memory.dropDraft(name)
@@ -322,7 +322,7 @@ function nameStateOf(
   return { ...base, ...lookupFieldsOf(certificate) }
 }
 
-function requireDecided(found: LookupResult): NameState {
+function requireNotPending(found: LookupResult): NameState {
   if (found.status !== 'pending') return found
   throw new ClientError(
     'pending',
@@ -352,16 +352,16 @@ async function requireOwnedName(
   return { certificate, owner: await requireSigner(keys, holder.ownerKey, name, holder) }
 }
 
-async function submitIntent(
+async function signAndSubmitRegistration(
   context: Context,
   intent: RegistrationIntent,
   node: IntroducedNode,
   deadline: Deadline,
 ): Promise<NameChangeResult> {
   const startedMs = context.clock.elapsedMs()
-  const draft = await makeDraft(context, intent, node, deadline)
+  const draft = await signAndStoreDraft(context, intent, node, deadline)
   // The time for our own proof of work and signing does not count against the node's deadline.
-  return submitDraft(context, draft, intent.previous, node, extendByOwnTime(deadline, startedMs))
+  return submitDraftResigningIfOld(context, draft, intent.previous, node, extendByOwnTime(deadline, startedMs))
 }
 
 /**
@@ -371,7 +371,7 @@ async function submitIntent(
  * Only a verified certificate with the same or a higher sequence number lets us delete the draft. A refusal comes from
  * a single node: if we deleted the draft because of it, the next attempt would sign a competing registration.
  */
-async function submitDraft(
+async function submitDraftResigningIfOld(
   context: Context,
   first: Registration,
   previous: Certificate | undefined,
@@ -386,8 +386,8 @@ async function submitDraft(
       const voucher = isInvited ? await obtainVoucher(context, draft, node, deadline) : undefined
       const certificate = await submitRegistration(context, draft, node, deadline, voucher)
       await memory.dropDraft(draft.name)
-      if (isInvited) await dropInvitation(context, certificate)
-      return resultOf(draft, certificate)
+      if (isInvited) await deleteInvitationIfUsed(context, certificate)
+      return nameChangeResultOf(draft, certificate)
     } catch (error) {
       if (!(error instanceof ClientError)) throw error
       if (isDraftLost(error)) await memory.dropDraft(draft.name)
@@ -395,12 +395,12 @@ async function submitDraft(
       const fresh = await federation.answers.hello(node.address, deadline)
       if (!isTooOld(context, draft, fresh, error)) throw error
       tell({ kind: 'signing-again', name: draft.name, reason: error.message })
-      draft = await makeDraft(context, await intentOf(context, draft, previous), fresh, deadline)
+      draft = await signAndStoreDraft(context, await intentFromDraft(context, draft, previous), fresh, deadline)
     }
   }
 }
 
-function resultOf(draft: Registration, certificate: Verified<Certificate>): NameChangeResult {
+function nameChangeResultOf(draft: Registration, certificate: Verified<Certificate>): NameChangeResult {
   const { name, id } = draft
   const { registration } = certificate
   const changed = equalBytes(registration.id, id) || isSameChange(registration, draft)

@@ -33,12 +33,12 @@ const presentedMax = 2
  * @throws ClientError `invalid-input`
  */
 export async function storeInvitation(memory: Memory, input: string): Promise<void> {
-  const code = extractCode(input)
+  const code = extractInvitationCode(input)
   const stored = await memory.loadInvitation?.()
   if (stored?.code !== code) await memory.saveInvitation?.({ code, shown: [] })
 }
 
-function extractCode(input: string): string {
+function extractInvitationCode(input: string): string {
   if (parseInvitationCode(input) !== undefined) return normaliseInvitationCode(input)
   let code: string | undefined
   let fault = 'This invitation code is not complete. It must have 40 letters and digits.'
@@ -94,11 +94,11 @@ export async function obtainVoucher(
   const parsed = stored && parseInvitationCode(stored.code)
   if (stored === undefined || parsed === undefined) throw notInvitedError()
   // Mirrors issue no vouchers, and older mirrors do not understand them.
-  if (memberOf(federation.newest.members, node.presence.nodeKey) === undefined) {
+  if (findMemberByKeyPrefix(federation.newest.members, node.presence.nodeKey) === undefined) {
     const message = 'This node is a mirror. Only members can accept invitations.'
     throw new ClientError('refused', message, { node: node.address })
   }
-  const member = memberOf(federation.newest.members, parsed.node)
+  const member = findMemberByKeyPrefix(federation.newest.members, parsed.node)
   if (member === undefined) {
     throw new ClientError('not-invited', { code: 'invitation-of-other-federation' })
   }
@@ -134,7 +134,7 @@ async function requestVoucher(
       return await ask(replaced)
     } catch (error) {
       if (isUnreachableError(error)) throw issuerUnreachableError(member)
-      if (!isRefused(error)) throw error
+      if (!isRefusedError(error)) throw error
       refused = error
     }
   }
@@ -146,16 +146,16 @@ function issuerUnreachableError({ nodeKey }: Member): ClientError {
   return new ClientError('not-invited', { code: 'invitation-node-unreachable', node })
 }
 
-function isRefused(error: unknown): error is ClientError {
+function isRefusedError(error: unknown): error is ClientError {
   return error instanceof ClientError && error.code === 'refused'
 }
 
-function memberOf(members: readonly Member[], key: Uint8Array): Member | undefined {
+function findMemberByKeyPrefix(members: readonly Member[], key: Uint8Array): Member | undefined {
   return members.find(({ nodeKey }) => equalBytes(nodeKey.subarray(0, key.length), key))
 }
 
 /** Deletes the stored invitation if it was presented for this certified registration, which has used it up. */
-export async function dropInvitation(
+export async function deleteInvitationIfUsed(
   { memory }: Context,
   { registration }: Certificate,
 ): Promise<void> {

@@ -2,7 +2,7 @@
  * Creates invite links for friends. If the federation requires invitations, each link has a code, which the node learns
  * only when a friend presents it. See docs/protocol/names.md, "Codes".
  */
-import { formatInvitationCode, invitationHash } from '../../../proto/invites/invitation-code.js'
+import { formatInvitationCode, hashInvitationSecret } from '../../../proto/invites/invitation-code.js'
 import { formatInvite, withInvitationCode } from '../../../proto/invites/invite.js'
 import { invitationSecretBytes } from '../../../proto/limits.js'
 import type { Context } from '../context.js'
@@ -26,7 +26,7 @@ export interface FriendInvites {
  * @throws ClientError `not-invited` if the quota is used up, `unknown-name`, `not-owner`, `no-mailbox`, and the errors
  *   of node requests
  */
-export async function inviteFriends(
+export async function createFriendInviteLinks(
   context: Context,
   name: string,
   count: number,
@@ -44,7 +44,7 @@ export async function inviteFriends(
     return { links: Array.from({ length: count }, () => invite), left: undefined }
   }
   const secrets = Array.from({ length: count }, () => random(invitationSecretBytes))
-  const hashes = secrets.map(invitationHash)
+  const hashes = secrets.map(hashInvitationSecret)
   let unreachableError: ClientError | undefined
   for (const nodeKey of found.certificate.registration.homeNodes) {
     try {

@@ -4,17 +4,17 @@
  */
 import { lookupNamesMax } from '../../../proto/limits.js'
 import type { LookupOutcome, ResponseBody } from '../../../proto/requests/requests.js'
-import { type Deadline, pauseWith, raceDeadline, remainingMs, timedBy } from '../deadlines.js'
+import { type Deadline, pauseAllowancesWithRequest, resultWithinDeadline, remainingMs, deadlineWithStopwatch } from '../deadlines.js'
 import { misbehaviour } from '../errors.js'
 import { lookupBatchDelayMs } from '../limits.js'
-import { type Exchange, type NodeResponse, timeoutError } from '../requests/exchange.js'
-import { Stopwatch } from '../stopwatch.js'
+import { type RequestExchange, type NodeResponse, timeoutError } from '../requests/exchange.js'
+import { NodeWaitStopwatch } from '../stopwatch.js'
 
 /** A call that is waiting for the response about one name. */
 interface WaitingLookup {
   readonly name: string
   readonly deadline: Deadline
-  readonly stopwatch: Stopwatch
+  readonly stopwatch: NodeWaitStopwatch
   readonly resolve: (answered: NodeResponse) => void
   readonly reject: (reason: unknown) => void
   /** True once the call has its response or has stopped waiting. */
@@ -35,10 +35,10 @@ interface NodeQueue {
 }
 
 export class LookupBatcher {
-  readonly #exchange: Pick<Exchange, 'ask'>
+  readonly #exchange: Pick<RequestExchange, 'ask'>
   readonly #queues = new Map<string, NodeQueue>()
 
-  constructor(exchange: Pick<Exchange, 'ask'>) {
+  constructor(exchange: Pick<RequestExchange, 'ask'>) {
     this.#exchange = exchange
   }
 
@@ -53,8 +53,8 @@ export class LookupBatcher {
     const { promise, ...settlers } = withSettlers<NodeResponse>()
     // Avoids an unhandled rejection if the caller has stopped waiting.
     promise.catch(() => {})
-    const stopwatch = new Stopwatch(deadline.clock)
-    pauseWith(deadline, stopwatch)
+    const stopwatch = new NodeWaitStopwatch(deadline.clock)
+    pauseAllowancesWithRequest(deadline, stopwatch)
     const lookup: WaitingLookup = {
       name,
       deadline,
@@ -64,9 +64,9 @@ export class LookupBatcher {
       onOver: () => {},
     }
     queue.waiting.push(lookup)
-    this.#flush(queue)
+    this.#sendOrScheduleBatches(queue)
     try {
-      const answered = await raceDeadline(promise, deadline)
+      const answered = await resultWithinDeadline(promise, deadline)
       if (answered === undefined) throw timeoutError(address, deadline, stopwatch)
       return answered
     } finally {
@@ -94,42 +94,42 @@ export class LookupBatcher {
    * Sends full batches immediately. The remainder follows at once if no request is in flight, or else after the
    * batching delay.
    */
-  #flush(queue: NodeQueue): void {
-    while (namesOf(queue.waiting).length >= queue.namesMax) this.#send(queue)
+  #sendOrScheduleBatches(queue: NodeQueue): void {
+    while (distinctNamesOf(queue.waiting).length >= queue.namesMax) this.#sendNextBatch(queue)
     const [first] = queue.waiting
     if (first === undefined) return
     // The microtask lets the other calls of this turn join the batch.
-    if (queue.requestsInFlight === 0) queueMicrotask(() => this.#send(queue))
+    if (queue.requestsInFlight === 0) queueMicrotask(() => this.#sendNextBatch(queue))
     else
       queue.cancelTimer ??= first.deadline.clock.startTimer(lookupBatchDelayMs, () =>
-        this.#send(queue),
+        this.#sendNextBatch(queue),
       )
   }
 
-  #send(queue: NodeQueue): void {
+  #sendNextBatch(queue: NodeQueue): void {
     queue.cancelTimer?.()
     queue.cancelTimer = undefined
-    const names = namesOf(queue.waiting).slice(0, queue.namesMax)
+    const names = distinctNamesOf(queue.waiting).slice(0, queue.namesMax)
     if (names.length === 0) return
     const lookups = queue.waiting.filter(({ name }) => names.includes(name))
     queue.waiting = queue.waiting.filter((one) => !lookups.includes(one))
     queue.requestsInFlight += 1
-    void this.#request(queue, names, lookups)
+    void this.#requestBatchAndResolve(queue, names, lookups)
       .catch((error: unknown) => {
         for (const lookup of lookups) lookup.reject(error)
       })
       .finally(() => {
         queue.requestsInFlight -= 1
-        this.#flush(queue)
+        this.#sendOrScheduleBatches(queue)
       })
   }
 
-  async #request(queue: NodeQueue, names: readonly string[], lookups: readonly WaitingLookup[]) {
+  async #requestBatchAndResolve(queue: NodeQueue, names: readonly string[], lookups: readonly WaitingLookup[]) {
     const [name = '', ...more] = names
     const body = { kind: 'lookup', name, ...(more.length > 0 && { more }) } as const
     const answered = await this.#exchange.ask(queue.address, body, batchDeadline(lookups))
     if (isBatchUnsupported(answered.body, names)) queue.namesMax = 1
-    const responses = splitResponse(names, answered, queue)
+    const responses = splitResponseByName(names, answered, queue)
     for (const lookup of lookups) {
       const answer = responses.get(lookup.name)
       if (answer !== undefined) lookup.resolve(answer)
@@ -140,7 +140,7 @@ export class LookupBatcher {
 }
 
 /** Returns the distinct names of the calls, in order. */
-function namesOf(lookups: readonly WaitingLookup[]): readonly string[] {
+function distinctNamesOf(lookups: readonly WaitingLookup[]): readonly string[] {
   return [...new Set(lookups.map(({ name }) => name))]
 }
 
@@ -157,7 +157,7 @@ function batchDeadline(lookups: readonly WaitingLookup[]): Deadline {
     }
   }
   const shared: Deadline = { ...last, signal: stop.signal }
-  return lookups.reduce((deadline, { stopwatch }) => timedBy(deadline, stopwatch), shared)
+  return lookups.reduce((deadline, { stopwatch }) => deadlineWithStopwatch(deadline, stopwatch), shared)
 }
 
 /** Whether an older node refused the batch. Such nodes accept only one name per Lookup. */
@@ -172,7 +172,7 @@ function isBatchUnsupported(body: ResponseBody, names: readonly string[]): boole
  * of them, it will refuse each in turn.
  * @throws ClientError `misbehaviour`
  */
-function splitResponse(
+function splitResponseByName(
   names: readonly string[],
   answered: NodeResponse,
   { address }: NodeQueue,

@@ -2,7 +2,7 @@
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
-import type { Absence } from '../../../proto/names/absence.js'
+import type { SignedNameAbsence } from '../../../proto/names/absence.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
 import { parseTypedName } from '../../../proto/names/names.js'
 import type { Verified } from '../../../proto/signatures/signatures.js'
@@ -49,7 +49,7 @@ export interface FoundName extends LookupResultBase {
 /** The result of a lookup for a name that is not registered. The node that was asked has signed this as `absence`. */
 export interface AbsentName extends LookupResultBase {
   readonly status: 'absent'
-  readonly absence: Verified<Absence>
+  readonly absence: Verified<SignedNameAbsence>
 }
 
 /** The result of a lookup for a name whose registration is still being decided. */
@@ -86,12 +86,12 @@ export async function lookup(
   let unsettled: FoundName | undefined
   try {
     const { federation } = context
-    return await federation.withNode(deadline, async (node, nodeDeadline) => {
-      const found = await lookupAt(context, node, name, federation.soon(nodeDeadline))
-      if (!isUnsettled(found)) return withFormerHolder(found, unsettled)
-      // This certificate is at least as new as an earlier one, or `lookupAt` would have thrown `outdated`.
+    return await federation.withNodeFailover(deadline, async (node, nodeDeadline) => {
+      const found = await lookupAtNodeRejectingStale(context, node, name, federation.soon(nodeDeadline))
+      if (!isFromUnsettledNode(found)) return withFormerHolder(found, unsettled)
+      // This certificate is at least as new as an earlier one, or `lookupAtNodeRejectingStale` would have thrown `outdated`.
       unsettled = withFormerHolder(found, unsettled)
-      throw unsettledError(found)
+      throw nodeNotUpToDateError(found)
     })
   } catch (error) {
     const isCancelled = error instanceof ClientError && ['aborted', 'closed'].includes(error.code)
@@ -100,7 +100,7 @@ export async function lookup(
   }
 }
 
-function isUnsettled(found: LookupResult): found is FoundName {
+function isFromUnsettledNode(found: LookupResult): found is FoundName {
   return 'settled' in found && !found.settled
 }
 
@@ -116,7 +116,7 @@ function withFormerHolder<Found extends LookupResult>(
   return { ...found, formerHolder: found.formerHolder ?? earlier?.formerHolder }
 }
 
-function unsettledError({ name, node }: FoundName): ClientError {
+function nodeNotUpToDateError({ name, node }: FoundName): ClientError {
   const message = `Node ${shortAddress(node)} is not up to date. Its answer about '${name}' may be outdated.`
   return new ClientError('unsettled', message, { node })
 }
@@ -129,7 +129,7 @@ export type NodeLookupResponse =
       /** Whether the node has settled in the newest epoch that this client knows. */
       readonly settled: boolean
     }
-  | { readonly kind: 'absence'; readonly absence: Verified<Absence> }
+  | { readonly kind: 'absence'; readonly absence: Verified<SignedNameAbsence> }
   | { readonly kind: 'pending'; readonly id: Uint8Array; readonly epoch: number }
 
 /**
@@ -138,7 +138,7 @@ export type NodeLookupResponse =
  * @throws ClientError `outdated` for an absence from an earlier epoch, `refused` for an absence signed by a mirror,
  *   `misbehaviour`, and the errors of node requests
  */
-export async function queryNode(
+export async function fetchVerifiedLookup(
   { federation }: Context,
   { address: node, presence }: IntroducedNode,
   name: string,
@@ -168,13 +168,13 @@ export async function queryNode(
  * verified.
  * @throws ClientError `outdated`
  */
-export async function lookupAt(
+export async function lookupAtNodeRejectingStale(
   context: Context,
   introduced: IntroducedNode,
   name: string,
   deadline: Deadline,
 ): Promise<LookupResult> {
-  const statement = await queryNode(context, introduced, name, deadline)
+  const statement = await fetchVerifiedLookup(context, introduced, name, deadline)
   const answered = { name, node: introduced.address, quorum: undefined }
   if (statement.kind === 'pending') return { ...answered, status: 'pending', id: statement.id }
   if (statement.kind === 'absence') {
@@ -187,7 +187,7 @@ export async function lookupAt(
 }
 
 /**
- * Like `lookupAt`, but rejects a certificate from a node that has not settled in the newest epoch.
+ * Like `lookupAtNodeRejectingStale`, but rejects a certificate from a node that has not settled in the newest epoch.
  * @throws ClientError `unsettled`
  */
 export async function settledLookupAt(
@@ -196,8 +196,8 @@ export async function settledLookupAt(
   name: string,
   deadline: Deadline,
 ): Promise<LookupResult> {
-  const found = await lookupAt(context, node, name, deadline)
-  if (isUnsettled(found)) throw unsettledError(found)
+  const found = await lookupAtNodeRejectingStale(context, node, name, deadline)
+  if (isFromUnsettledNode(found)) throw nodeNotUpToDateError(found)
   return found
 }
 

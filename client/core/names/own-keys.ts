@@ -1,5 +1,5 @@
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { loginKeys } from '../../../proto/names/registration.js'
+import { keysAllowedToLogIn } from '../../../proto/names/registration.js'
 import type { KeyEntry, Keys, Memory } from '../ports.js'
 
 /** Whether this client has the private key for a public key. Never prompts for a passphrase. */
@@ -16,7 +16,7 @@ export async function isOwnName(
   if (localKeys.length === 0) return false
   const registration = (await memory.loadCertificate(name))?.registration
   if (registration === undefined) return true
-  const registeredKeys = [registration.ownerKey, ...loginKeys(registration)]
+  const registeredKeys = [registration.ownerKey, ...keysAllowedToLogIn(registration)]
   return localKeys.some(({ publicKey }) => registeredKeys.some((key) => equalBytes(key, publicKey)))
 }
 
@@ -25,7 +25,7 @@ export async function isOwnName(
  * if there are none. A data directory restored from a backup has both kinds, and must not act as the same device as the
  * one that the owner key came from.
  */
-export function deviceKeysOf(entries: readonly KeyEntry[], name: string): readonly KeyEntry[] {
+export function deviceKeysOrOwnerKey(entries: readonly KeyEntry[], name: string): readonly KeyEntry[] {
   const own = entries.filter((entry) => entry.name === name)
   const devices = own.filter(({ purpose }) => purpose === 'device')
   return devices.length > 0 ? devices : own

@@ -1,12 +1,12 @@
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { homeNodesMax } from '../../../proto/limits.js'
 import type { Context } from '../context.js'
-import { type Deadline, timedBy } from '../deadlines.js'
-import { discoverMembers } from '../nodes/discover-members.js'
+import { type Deadline, deadlineWithStopwatch } from '../deadlines.js'
+import { discoverMemberAddresses } from '../nodes/discover-members.js'
 import { askInTurn } from '../requests/ask-in-turn.js'
 import { rethrowUnlessNextNodeHelps } from '../requests/failures.js'
 import { shuffled } from '../shuffled.js'
-import { Stopwatch } from '../stopwatch.js'
+import { NodeWaitStopwatch } from '../stopwatch.js'
 
 /** Member discovery and the probing of members may each take the remaining time divided by this number. */
 const deadlineDivisor = 4
@@ -28,12 +28,12 @@ export async function pickHomeNodes(
   wanted = homeNodesMax - listed.length,
 ): Promise<readonly Uint8Array[]> {
   if (wanted <= 0) return []
-  await discoverMembers(federation, federation.share(deadline, deadlineDivisor))
+  await discoverMemberAddresses(federation, federation.share(deadline, deadlineDivisor))
   const isNew = (nodeKey: Uint8Array) => !listed.some((one) => equalBytes(one, nodeKey))
   const members = federation.newest.members.map(({ nodeKey }) => nodeKey).filter(isNew)
   const candidates = shuffled(members, random)
-  const stopwatch = new Stopwatch(clock)
-  const probeDeadline = timedBy(federation.share(deadline, deadlineDivisor), stopwatch)
+  const stopwatch = new NodeWaitStopwatch(clock)
+  const probeDeadline = deadlineWithStopwatch(federation.share(deadline, deadlineDivisor), stopwatch)
   const responsive = new Set<Uint8Array>()
   const answers = askInTurn(candidates, {
     clock,

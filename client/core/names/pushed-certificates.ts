@@ -1,7 +1,7 @@
 /** Handles the certificates that nodes push when a pending registration is decided. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
-import type { Signatures } from '../../../proto/signatures/signatures.js'
+import type { SignatureVerifier } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
 import { ClientError } from '../errors.js'
 import { storeNewestCertificate } from './lookup.js'
@@ -13,7 +13,7 @@ import { verifyCertificateFor } from './verify-responses.js'
  */
 export function followPushedCertificates(
   context: Context,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): () => Promise<unknown> {
   let handling: Promise<unknown> = Promise.resolve()
   context.onPushed('decided', ({ certificate }) => {
@@ -32,7 +32,7 @@ export function followPushedCertificates(
 async function handlePushedCertificate(
   certificate: Certificate,
   context: Context,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): Promise<void> {
   const { federation, memory, tell } = context
   const { name, slot } = certificate.registration

@@ -19,17 +19,17 @@ import type { Certificate } from '../../../proto/names/certificate.js'
 import type { Verified } from '../../../proto/signatures/signatures.js'
 import { CarrierError } from '../../mixnet/transport.js'
 import type { Context } from '../context.js'
-import { type Deadline, pause, remainingMs } from '../deadlines.js'
+import { type Deadline, sleep, remainingMs } from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import { quorumSilentRoundsMax } from '../limits.js'
-import { discoverMembers, discoverThrough } from '../nodes/discover-members.js'
+import { discoverMemberAddresses, learnPresencesFromNode } from '../nodes/discover-members.js'
 import { askUntilEnough } from './ask-until-enough.js'
 import {
   holderOf,
   type LookupResult,
   lookupFieldsOf,
   type NodeLookupResponse,
-  queryNode,
+  fetchVerifiedLookup,
   storeNewestCertificate,
 } from './lookup.js'
 import {
@@ -92,22 +92,22 @@ async function lookupInEpoch(
   const { federation } = context
   const { members, quorum } = inquiry.manifest
   if (members.length - federation.membersWithoutAddress.length < quorum) {
-    await discoverMembers(federation, deadline)
+    await discoverMemberAddresses(federation, deadline)
   }
   for (let round = 1; ; round++) {
-    await askRound(context, inquiry, deadline)
+    await askMembersUntilQuorum(context, inquiry, deadline)
     if (federation.newest.epoch !== inquiry.manifest.epoch) return undefined
     const found = await resultIfQuorum(context, inquiry)
     if (found !== undefined) return found
     const pauseMs = retryPausesMs[round - 1]
     const isOver = pauseMs === undefined || pauseMs >= remainingMs(deadline)
     if (isOver || !isRetryUseful(inquiry, round)) return finishWithoutQuorum(context, inquiry)
-    await pause(pauseMs, deadline)
+    await sleep(pauseMs, deadline)
     await refreshMemberAddresses(context, inquiry, deadline)
   }
 }
 
-async function askRound(
+async function askMembersUntilQuorum(
   context: Context,
   inquiry: QuorumLookup,
   deadline: Deadline,
@@ -115,7 +115,7 @@ async function askRound(
   const { federation, clock, memory, random } = context
   const { name, manifest, opinions } = inquiry
   const stored = await memory.loadCertificate(name)
-  const view = summarise(inquiry, stored)
+  const view = summariseResponses(inquiry, stored)
   const [first = 0] = random(1)
   const candidates = manifest.members
     .map((_, i) => (first + i) % manifest.members.length)
@@ -131,7 +131,7 @@ async function askRound(
       const node = federation.addressOf(member.nodeKey)
       opinions.set(index, { said: 'silent', node, reason: 'It did not answer in time.' })
       const signal = deadline.signal ? AbortSignal.any([deadline.signal, stop]) : stop
-      const response = await askMember(context, member, name, { ...deadline, signal })
+      const response = await lookUpNameAtMember(context, member, name, { ...deadline, signal })
       if (stop.aborted) return false
       opinions.set(index, response)
       return countsTowardsQuorum(viewOfMember(member, index, response, stored))
@@ -143,7 +143,7 @@ async function askRound(
  * Asks one member, and classifies its response or failure.
  * @throws ClientError if asking another member would not help
  */
-async function askMember(
+async function lookUpNameAtMember(
   context: Context,
   member: Member,
   name: string,
@@ -153,7 +153,7 @@ async function askMember(
   try {
     const nodeDeadline = federation.share(deadline)
     return await federation.withMember(member, nodeDeadline, async (node) => {
-      const statement = await queryNode(context, node, name, nodeDeadline)
+      const statement = await fetchVerifiedLookup(context, node, name, nodeDeadline)
       return { said: classifyResponse(statement), node: node.address, statement }
     })
   } catch (error) {
@@ -186,7 +186,7 @@ function classifyFailure({ code, details, cause }: ClientError): MemberAnswer | 
  * @param stored The newest certificate that this client has verified. A member that returns an older one counts as
  *   lagging.
  */
-function summarise(
+function summariseResponses(
   { manifest, opinions }: QuorumLookup,
   stored: Certificate | undefined,
 ): QuorumView {
@@ -231,7 +231,7 @@ async function resultIfQuorum(
   inquiry: QuorumLookup,
 ): Promise<LookupResult | undefined> {
   const { name } = inquiry
-  const quorum = summarise(inquiry, await context.memory.loadCertificate(name))
+  const quorum = summariseResponses(inquiry, await context.memory.loadCertificate(name))
   const best = highestCertificate(inquiry)
   if (quorum.agreeing < quorum.needed) return undefined
   if (best !== undefined) {
@@ -298,7 +298,7 @@ async function refreshMemberAddresses(
   const opinions = [...inquiry.opinions.values()]
   const isLost = opinions.some(({ said }) => said === 'silent' || said === 'unknown')
   const helper = opinions.find((one) => countsTowardsQuorum(one) && one.node !== undefined)?.node
-  if (isLost && helper !== undefined) await discoverThrough(context.federation, helper, deadline)
+  if (isLost && helper !== undefined) await learnPresencesFromNode(context.federation, helper, deadline)
 }
 
 /**
@@ -308,7 +308,7 @@ async function refreshMemberAddresses(
 async function finishWithoutQuorum(context: Context, inquiry: QuorumLookup): Promise<LookupResult> {
   const { name, opinions } = inquiry
   const stored = await context.memory.loadCertificate(name)
-  const quorum = summarise(inquiry, stored)
+  const quorum = summariseResponses(inquiry, stored)
   const voting = [...opinions.values()].flatMap(({ statement, node = '' }) =>
     statement?.kind === 'pending' ? [{ id: statement.id, node }] : [],
   )
@@ -317,7 +317,7 @@ async function finishWithoutQuorum(context: Context, inquiry: QuorumLookup): Pro
     return { name, quorum, status: 'pending', ...pending }
   }
   const best = highestCertificate(inquiry)
-  const isCurrent = best !== undefined && !isOlder(best.certificate, stored)
+  const isCurrent = best !== undefined && !hasLowerSequence(best.certificate, stored)
   if (isCurrent) await storeNewestCertificate(context, best.certificate, best.node)
   const known = isCurrent ? best.certificate : stored
   const holder = known && holderOf(known)
@@ -325,6 +325,6 @@ async function finishWithoutQuorum(context: Context, inquiry: QuorumLookup): Pro
   throw new ClientError('no-quorum', message, { quorum, ...(holder && { holder }) })
 }
 
-function isOlder(one: Certificate, other: Certificate | undefined): boolean {
+function hasLowerSequence(one: Certificate, other: Certificate | undefined): boolean {
   return other !== undefined && one.registration.sequence < other.registration.sequence
 }

@@ -32,7 +32,7 @@ export interface RegistrationIntent {
 }
 
 /** Solves the proof of work, signs the registration, and stores it as the name's draft before it can be sent. */
-export async function makeDraft(
+export async function signAndStoreDraft(
   context: Context,
   intent: RegistrationIntent,
   node: IntroducedNode,
@@ -62,7 +62,7 @@ export async function makeDraft(
 }
 
 /** Reconstructs the intent of an earlier draft, so that it can be signed again with the same key. */
-export async function intentOf(
+export async function intentFromDraft(
   { keys }: Context,
   draft: Registration,
   previous: Certificate | undefined,

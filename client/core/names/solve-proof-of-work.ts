@@ -1,8 +1,8 @@
 /**
  * Solves a proof of work in slices, so that the program stays responsive. See docs/protocol/names.md, "Proof of work".
  */
-import { findWork, type ProofOfWorkInput } from '../../../proto/names/proof-of-work.js'
-import { pause, throwIfAborted } from '../deadlines.js'
+import { searchProofOfWorkCounter, type ProofOfWorkInput } from '../../../proto/names/proof-of-work.js'
+import { sleep, throwIfAborted } from '../deadlines.js'
 import type { Tell } from '../events.js'
 import type { Clock } from '../ports.js'
 
@@ -20,12 +20,12 @@ export async function solveProofOfWork(
   signal: AbortSignal | undefined,
 ): Promise<number> {
   const expected = 2 ** bits
-  const slices = findWork(worked, bits, sliceLength)
+  const slices = searchProofOfWorkCounter(worked, bits, sliceLength)
   for (let tried = sliceLength; ; tried += sliceLength) {
     throwIfAborted(signal)
     const { done, value } = slices.next()
     if (done) return value
     tell({ kind: 'working', tried, expected })
-    await pause(0, { clock, signal })
+    await sleep(0, { clock, signal })
   }
 }

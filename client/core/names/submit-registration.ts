@@ -11,13 +11,13 @@ import type { Registration } from '../../../proto/names/registration.js'
 import { type RegisterOutcome, registerSigningBytes } from '../../../proto/requests/requests.js'
 import type { Verified } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
-import { type Deadline, raceTimeout, remainingMs } from '../deadlines.js'
+import { type Deadline, resultWithinTimeout, remainingMs } from '../deadlines.js'
 import { ClientError, misbehaviour } from '../errors.js'
 import { registrationChallengeAttemptsMax } from '../limits.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import { isRefusedFor } from '../requests/failures.js'
 import { showTime } from '../show-time.js'
-import { holderOf, lookupAt, verifyAndStoreCertificate } from './lookup.js'
+import { holderOf, lookupAtNodeRejectingStale, verifyAndStoreCertificate } from './lookup.js'
 import { hasPrivateKey } from './own-keys.js'
 import { requireSigner } from './sign-registration.js'
 
@@ -41,16 +41,16 @@ export async function submitRegistration(
   let isAccepted = false
   try {
     context.tell({ kind: 'stage', stage: 'registering' })
-    const outcome = await sendRegister(context, draft, node, deadline, voucher)
+    const outcome = await sendRegisterRequest(context, draft, node, deadline, voucher)
     if (outcome.outcome !== 'pending') {
       return await handleRegisterOutcome(context, draft, outcome, node, deadline)
     }
     isAccepted = true
     context.tell({ kind: 'stage', stage: 'waiting-for-decision' })
-    const again = () => sendRegister(context, draft, node, deadline, voucher)
-    return await awaitDecision(context, draft, node, pushed.certificate, deadline, again)
+    const again = () => sendRegisterRequest(context, draft, node, deadline, voucher)
+    return await waitForCertificate(context, draft, node, pushed.certificate, deadline, again)
   } catch (error) {
-    throw isAccepted && isTimeout(error) ? pendingError(draft, node) : error
+    throw isAccepted && isTimeout(error) ? registrationPendingError(draft, node) : error
   } finally {
     pushed.stop()
   }
@@ -74,7 +74,7 @@ function watchForCertificate(
  * Sends the Register request, with the node's challenge signed by the owner key. Retries with a new challenge if it has
  * expired.
  */
-async function sendRegister(
+async function sendRegisterRequest(
   { federation, keys }: Context,
   draft: Registration,
   { address, presence }: IntroducedNode,
@@ -124,14 +124,14 @@ async function handleRegisterOutcome(
     const message = `it answers 'taken' with registration ${certificate.registration.sequence}, which ours follows.`
     throw misbehaviour(address, 'answer', message)
   }
-  return resolveDraft(context, draft, certificate)
+  return checkDraftAgainstCertificate(context, draft, certificate)
 }
 
 /**
  * Compares the draft with a verified certificate of the same or a higher sequence number. Returns the certificate if it
  * achieves the draft's purpose, and throws `superseded` or `taken` otherwise.
  */
-async function resolveDraft(
+async function checkDraftAgainstCertificate(
   { keys }: Context,
   draft: Registration,
   certificate: Verified<Certificate>,
@@ -147,7 +147,7 @@ async function resolveDraft(
     const message = `Registration ${sequence} of '${draft.name}' was decided before: a ${action} by a key of yours.`
     throw new ClientError('superseded', message, { holder })
   }
-  throw takenError(draft.name, certificate)
+  throw nameTakenError(draft.name, certificate)
 }
 
 /**
@@ -165,7 +165,7 @@ export function isSameChange(one: Registration, other: Registration): boolean {
   )
 }
 
-export function takenError(name: string, certificate: Certificate): ClientError {
+export function nameTakenError(name: string, certificate: Certificate): ClientError {
   const holder = holderOf(certificate)
   const since = showTime(holder.sinceMs)
   const message = `'${name}' is taken. It has belonged to key ${holder.fingerprint} since ${since} (registration ${holder.sequence}).`
@@ -176,7 +176,7 @@ function isTimeout(error: unknown): boolean {
   return error instanceof ClientError && error.code === 'timeout'
 }
 
-function pendingError({ name }: Registration, { address: node }: IntroducedNode): ClientError {
+function registrationPendingError({ name }: Registration, { address: node }: IntroducedNode): ClientError {
   const message = `The registration of '${name}' was accepted, but is not confirmed yet. Try again later.`
   return new ClientError('pending', message, { node })
 }
@@ -185,7 +185,7 @@ function pendingError({ name }: Registration, { address: node }: IntroducedNode)
  * Waits for the pushed certificate and polls the node meanwhile. The push may be lost, and the node may have dropped a
  * claim that was undecided when its epoch ended.
  */
-async function awaitDecision(
+async function waitForCertificate(
   context: Context,
   draft: Registration,
   node: IntroducedNode,
@@ -195,16 +195,16 @@ async function awaitDecision(
 ): Promise<Verified<Certificate>> {
   for (let polls = 0; ; polls++) {
     const waitMs = retryDelayMs(polls, pollDelays)
-    const certificate = await raceTimeout(pushed, Math.min(waitMs, remainingMs(deadline)), deadline)
+    const certificate = await resultWithinTimeout(pushed, Math.min(waitMs, remainingMs(deadline)), deadline)
     if (certificate !== undefined) {
-      const verified = await verifyPushed(context, draft, certificate, node, deadline)
-      if (verified !== undefined) return resolveDraft(context, draft, verified)
+      const verified = await verifyAndStorePushedCertificate(context, draft, certificate, node, deadline)
+      if (verified !== undefined) return checkDraftAgainstCertificate(context, draft, verified)
       pushed = new Promise(() => {})
     }
-    const found = await lookupAt(context, node, draft.name, deadline)
+    const found = await lookupAtNodeRejectingStale(context, node, draft.name, deadline)
     if (found.status === 'pending') continue
     if (found.status !== 'absent' && found.certificate.registration.sequence >= draft.sequence) {
-      return resolveDraft(context, draft, found.certificate)
+      return checkDraftAgainstCertificate(context, draft, found.certificate)
     }
     const outcome = await resend()
     if (outcome.outcome !== 'pending') {
@@ -217,7 +217,7 @@ async function awaitDecision(
  * Verifies and stores a pushed certificate, or returns undefined if it is invalid. The node is not blamed for that,
  * since anyone who knows our address can push.
  */
-async function verifyPushed(
+async function verifyAndStorePushedCertificate(
   context: Context,
   draft: Registration,
   certificate: Certificate,

@@ -10,12 +10,12 @@ import {
   extendChain,
   type ManifestChain,
   newestManifestOf,
-  openGenesis,
+  verifyGenesisAndStartChain,
 } from '../../../proto/members/manifest.js'
-import { type Presence, verifyPresence } from '../../../proto/members/presence.js'
-import { type Absence, verifyAbsence } from '../../../proto/names/absence.js'
+import { type Presence, verifyPresenceSignature } from '../../../proto/members/presence.js'
+import { type SignedNameAbsence, verifyAbsenceSignature } from '../../../proto/names/absence.js'
 import { type Certificate, openCertificate } from '../../../proto/names/certificate.js'
-import type { Signatures, Verified } from '../../../proto/signatures/signatures.js'
+import type { SignatureVerifier, Verified } from '../../../proto/signatures/signatures.js'
 import { ClientError, misbehaviour, shortAddress } from '../errors.js'
 
 /** Runs a check from `proto`, and converts its RefusedError into a `misbehaviour` error that names the node. */
@@ -38,11 +38,11 @@ function blameNodeOnFailure<T>(
  * @param node The node's mixnet address, for error messages.
  * @throws ClientError `misbehaviour` (manifest)
  */
-export function verifyManifests(
+export function verifyAndExtendChain(
   known: ManifestChain | undefined,
   manifests: readonly CertifiedManifest[],
   federationId: Uint8Array,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
   node: string,
 ): ManifestChain {
   return blameNodeOnFailure(node, 'manifest', () => {
@@ -52,7 +52,7 @@ export function verifyManifests(
       if (same === undefined) {
         chain =
           chain === undefined
-            ? openGenesis(one, federationId, signatures)
+            ? verifyGenesisAndStartChain(one, federationId, signatures)
             : extendChain(chain, one, signatures)
       } else if (!equalBytes(same.manifest.id, one.manifest.id)) {
         throw new RefusedError(
@@ -75,7 +75,7 @@ export function verifyPresenceAt(
   address: string,
   presence: Presence,
   chain: ManifestChain,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): Verified<Presence> {
   return blameNodeOnFailure(address, 'presence', () => {
     if (presence.mixnetAddress !== address) {
@@ -93,19 +93,19 @@ export function verifyPresenceAt(
 export function verifyPresenceInChain(
   presence: Presence,
   chain: ManifestChain,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): Verified<Presence> {
   const { federationId, role, nodeKey, epoch } = presence
   if (!equalBytes(federationId, chain[0].manifest.federationId)) {
     throw new RefusedError('wrong-federation', 'It is of another federation.')
   }
-  if (role === 'member' && !isMember(nodeKey, chain, epoch)) {
+  if (role === 'member' && !isMemberInEpoch(nodeKey, chain, epoch)) {
     throw new RefusedError('malformed', `It claims to be a member of epoch ${epoch}.`)
   }
-  return verifyPresence(presence, signatures)
+  return verifyPresenceSignature(presence, signatures)
 }
 
-export function isMember(nodeKey: Uint8Array, chain: ManifestChain, epoch: number): boolean {
+export function isMemberInEpoch(nodeKey: Uint8Array, chain: ManifestChain, epoch: number): boolean {
   const members = chain[epoch]?.manifest.members ?? []
   return members.some((member) => equalBytes(member.nodeKey, nodeKey))
 }
@@ -119,7 +119,7 @@ export function verifyCertificateFor(
   name: string,
   certificate: Certificate,
   chain: ManifestChain,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
   node: string,
 ): Verified<Certificate> | undefined {
   const { registration } = certificate
@@ -154,26 +154,26 @@ export interface AbsenceRequest {
  */
 export function verifyAbsenceFor(
   { name, requestId, nodeKey, node }: AbsenceRequest,
-  absence: Absence,
+  absence: SignedNameAbsence,
   chain: ManifestChain,
-  signatures: Signatures,
-): Verified<Absence> | undefined {
+  signatures: SignatureVerifier,
+): Verified<SignedNameAbsence> | undefined {
   const { epoch } = newestManifestOf(chain).manifest
-  const fault = absenceFault()
+  const fault = whyAbsenceIsInvalid()
   if (fault !== undefined) throw misbehaviour(node, 'absence', fault)
-  const verified = blameNodeOnFailure(node, 'absence', () => verifyAbsence(absence, signatures))
+  const verified = blameNodeOnFailure(node, 'absence', () => verifyAbsenceSignature(absence, signatures))
   if (absence.epoch > epoch) return undefined
   if (absence.epoch < epoch) {
     const message = `The node says that '${name}' is free, but only for epoch ${absence.epoch}.`
     throw new ClientError('outdated', message, { node })
   }
-  if (!isMember(nodeKey, chain, epoch)) {
+  if (!isMemberInEpoch(nodeKey, chain, epoch)) {
     const message = `Node ${shortAddress(node)} is not a member in epoch ${epoch}. Only members can confirm that '${name}' is free.`
     throw new ClientError('refused', message, { node })
   }
   return verified
 
-  function absenceFault(): string | undefined {
+  function whyAbsenceIsInvalid(): string | undefined {
     if (!equalBytes(absence.federationId, chain[0].manifest.federationId)) {
       return 'it is of another federation.'
     }

@@ -24,7 +24,7 @@ export function createMemberDiscovery(
   let running: Promise<void> = Promise.resolve()
   return {
     start() {
-      running = running.then(() => discoverMembers(federation, until())).catch(ignoreClientError)
+      running = running.then(() => discoverMemberAddresses(federation, until())).catch(ignoreClientError)
       // A failure is reported by `ended`.
       running.catch(() => {})
     },
@@ -41,10 +41,10 @@ function ignoreClientError(error: unknown): void {
  * are up to date. Addresses that are still missing are left to later calls.
  * @throws ClientError `aborted`, `closed`
  */
-export async function discoverMembers(federation: Federation, deadline: Deadline): Promise<void> {
+export async function discoverMemberAddresses(federation: Federation, deadline: Deadline): Promise<void> {
   for (const address of federation.addresses.slice(0, discoverySourceNodesMax)) {
     if (!federation.needsDiscovery) return
-    await discoverThrough(federation, address, deadline)
+    await learnPresencesFromNode(federation, address, deadline)
   }
 }
 
@@ -62,7 +62,7 @@ export async function findNewAddress(
   const isFound = () => federation.addressOf(nodeKey) !== known
   const sources = federation.addresses.filter((address) => address !== known)
   for (const address of sources.slice(0, discoverySourceNodesMax)) {
-    await discoverThrough(federation, address, deadline, isFound)
+    await learnPresencesFromNode(federation, address, deadline, isFound)
     if (isFound()) return true
   }
   return false
@@ -79,7 +79,7 @@ export function followMovedNode(
   deadline: Deadline,
 ): Promise<void> {
   const isFound = () => federation.addressOf(presence.nodeKey) !== address
-  return discoverThrough(federation, address, deadline, isFound)
+  return learnPresencesFromNode(federation, address, deadline, isFound)
 }
 
 /**
@@ -87,7 +87,7 @@ export function followMovedNode(
  * ignored.
  * @throws ClientError `aborted`, `closed`
  */
-export async function discoverThrough(
+export async function learnPresencesFromNode(
   federation: Federation,
   address: string,
   deadline: Deadline,

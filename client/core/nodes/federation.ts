@@ -3,11 +3,11 @@
  * verified response to Hello. If it does not respond or misbehaves, the next node is tried.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import type { Invite } from '../../../proto/invites/invite.js'
+import type { FederationInvite } from '../../../proto/invites/invite.js'
 import type { Manifest, ManifestChain, Member } from '../../../proto/members/manifest.js'
 import type { RequestBody } from '../../../proto/requests/requests.js'
-import type { Signatures } from '../../../proto/signatures/signatures.js'
-import { type Deadline, narrowDeadline, pause, remainingMs, timedBy } from '../deadlines.js'
+import type { SignatureVerifier } from '../../../proto/signatures/signatures.js'
+import { type Deadline, narrowDeadline, sleep, remainingMs, deadlineWithStopwatch } from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import type { Tell } from '../events.js'
 import {
@@ -20,19 +20,19 @@ import {
 import { LookupBatcher } from '../names/lookup-batcher.js'
 import type { Clock, Memory, RandomBytes } from '../ports.js'
 import { askInTurn } from '../requests/ask-in-turn.js'
-import { Challenges } from '../requests/challenges.js'
-import type { Exchange, NodeResponse } from '../requests/exchange.js'
+import { PrefetchedChallenges } from '../requests/challenges.js'
+import type { RequestExchange, NodeResponse } from '../requests/exchange.js'
 import {
   isNodeTimeout,
   mostInformativeError,
   rethrowUnlessFailoverHelps,
 } from '../requests/failures.js'
 import { SharedWork } from '../requests/shared-work.js'
-import { Stopwatch } from '../stopwatch.js'
+import { NodeWaitStopwatch } from '../stopwatch.js'
 import { KnownNodes } from './known-nodes.js'
 import { NodeClocks } from './node-clocks.js'
 import {
-  type Answer,
+  type MatchedResponse,
   type AnswerTo,
   type IntroducedNode,
   loadStoredChain,
@@ -41,10 +41,10 @@ import {
 } from './verified-answers.js'
 
 export interface FederationOptions {
-  readonly invite: Invite
-  readonly exchange: Exchange
+  readonly invite: FederationInvite
+  readonly exchange: RequestExchange
   readonly memory: Memory
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
   readonly clock: Clock
   readonly random: RandomBytes
   readonly tell: Tell
@@ -62,7 +62,7 @@ export interface FederationOptions {
 export class Federation {
   /** Verifies the responses of nodes. */
   readonly answers: VerifiedAnswers
-  readonly challenges: Challenges
+  readonly challenges: PrefetchedChallenges
   readonly #options: FederationOptions
   readonly #knowledge: NodeKnowledge
   readonly #lookups: LookupBatcher
@@ -93,7 +93,7 @@ export class Federation {
     this.#knowledge = knowledge
     this.#lookups = new LookupBatcher(options.exchange)
     this.#isSeparate = isSeparate
-    this.challenges = new Challenges(clock, async (address, purpose, deadline) => {
+    this.challenges = new PrefetchedChallenges(clock, async (address, purpose, deadline) => {
       const { body } = await this.ask(address, { kind: 'challenge', purpose }, deadline)
       return body.challenge
     })
@@ -116,7 +116,7 @@ export class Federation {
    * Returns an instance that sends its requests on another lane. Both instances share all knowledge about nodes and
    * manifests.
    */
-  onLane(exchange: Exchange): Federation {
+  copyForLane(exchange: RequestExchange): Federation {
     return new Federation({ ...this.#options, exchange }, this.#knowledge, { isSeparate: true })
   }
 
@@ -191,12 +191,12 @@ export class Federation {
   /** Whether a node other than the given ones is known that has not been unresponsive within the last hour. */
   hasOtherResponsiveNode(nodeKeys: readonly Uint8Array[]): boolean {
     const except = nodeKeys.map((key) => this.addressOf(key))
-    return this.addresses.some((one) => !except.includes(one) && !this.#nodes.wasSilent(one))
+    return this.addresses.some((one) => !except.includes(one) && !this.#nodes.timedOutInLastHour(one))
   }
 
   /** Saves which nodes were unresponsive, for the next run. */
-  saveSilences(): Promise<void> {
-    return this.#nodes.saveSilences()
+  saveUnresponsiveNodes(): Promise<void> {
+    return this.#nodes.saveUnresponsiveNodes()
   }
 
   /** The members of the newest epoch whose address is unknown. */
@@ -231,7 +231,7 @@ export class Federation {
    * @param except Addresses that must not be tried.
    * @throws ClientError of the operation or, if no node is left, the most informative of the nodes' failures
    */
-  async withNode<T>(
+  async withNodeFailover<T>(
     deadline: Deadline,
     operation: (node: IntroducedNode, deadline: Deadline) => Promise<T>,
     except: Iterable<string> = [],
@@ -247,26 +247,26 @@ export class Federation {
         candidates.length === 1
           ? deadline
           : this.share(deadline, candidates.length - position, round)
-      const stopwatch = new Stopwatch(deadline.clock)
+      const stopwatch = new NodeWaitStopwatch(deadline.clock)
       const introductions = askInTurn(candidates, {
         clock: this.#options.clock,
         stopwatch,
         doubtMs: () => this.doubtMs,
         ask: (address, position) =>
-          this.answers.introduce(address, timedBy(deadlineFor(position), stopwatch)),
-        onDoubt: (address) => this.#nodes.noteSilence(address),
+          this.answers.cachedOrFreshIntroduction(address, deadlineWithStopwatch(deadlineFor(position), stopwatch)),
+        onDoubt: (address) => this.#nodes.markUnresponsive(address),
       })
       let position = 0
       for await (const { asked: address, answer } of introductions) {
         try {
           const node = await answer
           const result = await operation(node, deadlineFor(position))
-          this.#nodes.noteAnswer(address)
+          this.#nodes.markResponsive(address)
           if (this.#isSeparate) return result
           // Prefer the node's newest address next time, unless an attempt in this call failed, possibly at that
           // address.
           const newest = failures.length === 0 && this.addressOf(node.presence.nodeKey)
-          await this.#nodes.prefer(newest || address)
+          await this.#nodes.moveToFrontAndSave(newest || address)
           return result
         } catch (error) {
           const failure = rethrowUnlessFailoverHelps(error)
@@ -274,9 +274,9 @@ export class Federation {
           // Only a timeout may be a temporary fault of the network, so only then is the node tried again in the next
           // round.
           if (failure.code !== 'timeout') skipped.add(address)
-          else if (isNodeTimeout(failure)) this.#noteSilence(address)
+          else if (isNodeTimeout(failure)) this.#markUnresponsive(address)
           const isLast = candidates.every((one) => skipped.has(one))
-          if (failure.code === 'misbehaviour') this.#distrust(failure, address)
+          if (failure.code === 'misbehaviour') this.#excludeMisbehavingNode(failure, address)
           else if (!isLast)
             this.#options.tell({ kind: 'next-node', node: address, reason: failure })
         }
@@ -286,8 +286,8 @@ export class Federation {
   }
 
   /** Marks a node as unresponsive. For a while it is tried after the others, and it needs a new introduction. */
-  #noteSilence(address: string): void {
-    this.#nodes.noteSilence(address)
+  #markUnresponsive(address: string): void {
+    this.#nodes.markUnresponsive(address)
     this.#knowledge.introduced.delete(address)
   }
 
@@ -303,19 +303,19 @@ export class Federation {
     { isPatient = false } = {},
   ): Promise<T> {
     // Wait less for a node that recently timed out, but still long enough for a normal round trip.
-    const usualTimeoutMs = this.#nodes.wasSilent(address) ? this.doubtMs : this.silenceMs
+    const usualTimeoutMs = this.#nodes.timedOutInLastHour(address) ? this.doubtMs : this.silenceMs
     try {
       const helloTimeoutMs = isPatient
         ? Math.max(usualTimeoutMs, slowHelloTimeoutMs)
         : usualTimeoutMs
-      const node = await this.answers.introduce(address, narrowDeadline(deadline, helloTimeoutMs))
+      const node = await this.answers.cachedOrFreshIntroduction(address, narrowDeadline(deadline, helloTimeoutMs))
       const result = await operation(node, deadline)
-      this.#nodes.noteAnswer(address)
+      this.#nodes.markResponsive(address)
       return result
     } catch (error) {
-      if (isNodeTimeout(error)) this.#noteSilence(address)
+      if (isNodeTimeout(error)) this.#markUnresponsive(address)
       if (error instanceof ClientError && error.code === 'misbehaviour')
-        this.#distrust(error, address)
+        this.#excludeMisbehavingNode(error, address)
       throw error
     }
   }
@@ -345,8 +345,8 @@ export class Federation {
     return this.withNodeAt(address, deadline, checkedOperation, waitOptions)
   }
 
-  #distrust(reason: ClientError, node: string): void {
-    this.#nodes.distrust(node, reason)
+  #excludeMisbehavingNode(reason: ClientError, node: string): void {
+    this.#nodes.excludeMisbehavingNode(node, reason)
     this.#knowledge.introduced.delete(node)
     this.#options.tell({ kind: 'misbehaviour', node, reason })
   }
@@ -360,9 +360,9 @@ export class Federation {
     address: string,
     request: Body,
     deadline: Deadline,
-  ): Promise<Answer<Body>> {
+  ): Promise<MatchedResponse<Body>> {
     for (let attempt = 1; ; attempt++) {
-      const { requestId, body } = await this.#askOnce(address, request, deadline)
+      const { requestId, body } = await this.#requestOnce(address, request, deadline)
       if (body.kind !== 'refusal') return { requestId, body: body as AnswerTo<Body> }
       const pauseMs = Math.max(body.retryAfterMs, refusedPauseMinMs)
       // A full mailbox empties only when its owner comes online, which is unlikely to happen during this call.
@@ -371,11 +371,11 @@ export class Federation {
       if (!shouldRetry || pauseMs >= remainingMs(deadline)) {
         throw new ClientError('refused', body.sentence, { refusal: body, node: address })
       }
-      await pause(pauseMs, deadline)
+      await sleep(pauseMs, deadline)
     }
   }
 
-  #askOnce(address: string, request: RequestBody, deadline: Deadline): Promise<NodeResponse> {
+  #requestOnce(address: string, request: RequestBody, deadline: Deadline): Promise<NodeResponse> {
     if (request.kind === 'lookup') return this.#lookups.ask(address, request.name, deadline)
     return this.#options.exchange.ask(address, request, deadline)
   }

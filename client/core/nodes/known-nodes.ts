@@ -65,7 +65,7 @@ export class KnownNodes {
   get addresses(): readonly string[] {
     const preferred = this.#preferred === undefined ? [] : [this.#preferred]
     const known = [...preferred, ...this.#addressesOfRole('member'), ...this.#invited]
-    const addresses = [...new Set([...this.#silentLast(known), ...this.#addressesOfRole('mirror')])]
+    const addresses = [...new Set([...this.#sortUnresponsiveLast(known), ...this.#addressesOfRole('mirror')])]
     return addresses.filter((one) => !this.#distrusted.has(one))
   }
 
@@ -74,7 +74,7 @@ export class KnownNodes {
     const mirrors = this.#addressesOfRole('mirror')
     const members = this.addresses.filter((one) => !mirrors.includes(one))
     return [
-      ...this.#silentLast(shuffled(members, this.#ports.random)),
+      ...this.#sortUnresponsiveLast(shuffled(members, this.#ports.random)),
       ...this.addresses.filter((one) => mirrors.includes(one)),
     ]
   }
@@ -83,8 +83,8 @@ export class KnownNodes {
     return this.#presences.flatMap((one) => (one.role === role ? one.mixnetAddress : []))
   }
 
-  #silentLast(addresses: readonly string[]): readonly string[] {
-    const wasSilent = (address: string) => this.wasSilent(address)
+  #sortUnresponsiveLast(addresses: readonly string[]): readonly string[] {
+    const wasSilent = (address: string) => this.timedOutInLastHour(address)
     return [...addresses.filter((one) => !wasSilent(one)), ...addresses.filter(wasSilent)]
   }
 
@@ -94,7 +94,7 @@ export class KnownNodes {
   }
 
   /** Whether a request to this node has gone unanswered within the last hour, and the node has not responded since. */
-  wasSilent(address: string): boolean {
+  timedOutInLastHour(address: string): boolean {
     return this.#sinceSilenceMs(address) < demoteAfterSilenceMs
   }
 
@@ -103,22 +103,22 @@ export class KnownNodes {
     return this.#ports.clock.elapsedMs() - atMs
   }
 
-  noteSilence(address: string): void {
+  markUnresponsive(address: string): void {
     this.#silentAtMs.set(address, this.#ports.clock.elapsedMs())
     this.#areSilencesUnsaved = true
   }
 
-  noteAnswer(address: string): void {
+  markResponsive(address: string): void {
     if (this.#silentAtMs.delete(address)) this.#areSilencesUnsaved = true
   }
 
   /** Saves the recent timeouts for the next run. */
-  async saveSilences(): Promise<void> {
+  async saveUnresponsiveNodes(): Promise<void> {
     if (!this.#areSilencesUnsaved) return
     this.#areSilencesUnsaved = false
     const { clock } = this.#ports
     const startedMs = clock.nowMs() - clock.elapsedMs()
-    const recent = [...this.#silentAtMs].filter(([address]) => this.wasSilent(address))
+    const recent = [...this.#silentAtMs].filter(([address]) => this.timedOutInLastHour(address))
     const silences = recent.map(
       ([address, atMs]) => [address, Math.round(startedMs + atMs)] as const,
     )
@@ -142,7 +142,7 @@ export class KnownNodes {
   /**
    * Moves a node to the front, also for the next run. Otherwise each run could lose time on the same unresponsive node.
    */
-  async prefer(address: string): Promise<void> {
+  async moveToFrontAndSave(address: string): Promise<void> {
     if (this.#preferred === address) return
     this.#preferred = address
     const [first] = this.#presences
@@ -159,7 +159,7 @@ export class KnownNodes {
    * @param latestMs Presences issued after this time are ignored. A presence dated in the future would outrank all
    *   others of its node until then.
    */
-  async remember(
+  async storePresences(
     presences: readonly Presence[],
     newest: Manifest,
     latestMs: number,
@@ -179,7 +179,7 @@ export class KnownNodes {
   }
 
   /** Excludes a node that misbehaved from all further requests of this client. */
-  distrust(address: string, reason: ClientError): void {
+  excludeMisbehavingNode(address: string, reason: ClientError): void {
     this.#distrusted.set(address, reason)
   }
 

@@ -65,7 +65,7 @@ export function timeByNodesMs(clock: LocalClock, samples: readonly ClockSample[]
   const since = samples.filter(
     (sample) => Math.abs(wallClockJumpMs(clock, sample)) <= nodeClockToleranceMs,
   )
-  const expectedMs = median(since.map(({ aheadMs }) => aheadMs))
+  const expectedMs = medianTowardsZero(since.map(({ aheadMs }) => aheadMs))
   const likelyAheadMs = (sample: ClockSample) => {
     const byMs = wallClockJumpMs(clock, sample)
     const ifSetMs = sample.aheadMs + byMs
@@ -74,7 +74,7 @@ export function timeByNodesMs(clock: LocalClock, samples: readonly ClockSample[]
     const isSet = Math.abs(ifSetMs - expectedMs) < Math.abs(sample.aheadMs - expectedMs)
     return isPutBack || isSet ? ifSetMs : sample.aheadMs
   }
-  return timeMs(clock, samples.map(likelyAheadMs))
+  return nowCorrectedByMedianMs(clock, samples.map(likelyAheadMs))
 }
 
 /**
@@ -91,13 +91,13 @@ export function earliestTimeMs(clock: LocalClock, samples: readonly ClockSample[
   return Math.min(nowMs, Math.round(timeByNodesMs(then, samples) + awakeMs))
 }
 
-function timeMs(clock: LocalClock, aheadMs: readonly number[]): number {
-  const medianMs = median(aheadMs)
+function nowCorrectedByMedianMs(clock: LocalClock, aheadMs: readonly number[]): number {
+  const medianMs = medianTowardsZero(aheadMs)
   return Math.round(clock.nowMs() - (Math.abs(medianMs) <= nodeClockToleranceMs ? 0 : medianMs))
 }
 
 /** Returns the median. Of two middle values it takes the one closer to zero, that is, closer to the local clock. */
-function median(numbers: readonly number[]): number {
+function medianTowardsZero(numbers: readonly number[]): number {
   const all = [...numbers].sort((a, b) => a - b)
   const last = all.length - 1
   const [low = 0, high = 0] = [all[Math.floor(last / 2)], all[Math.ceil(last / 2)]]

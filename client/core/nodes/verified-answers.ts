@@ -10,7 +10,7 @@ import {
   newestManifestOf,
 } from '../../../proto/members/manifest.js'
 import type { Presence } from '../../../proto/members/presence.js'
-import type { Absence } from '../../../proto/names/absence.js'
+import type { SignedNameAbsence } from '../../../proto/names/absence.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
 import {
   blobStoreVersion,
@@ -22,7 +22,7 @@ import {
   type RequestBody,
   type ResponseBody,
 } from '../../../proto/requests/requests.js'
-import type { Signatures, Verified } from '../../../proto/signatures/signatures.js'
+import type { SignatureVerifier, Verified } from '../../../proto/signatures/signatures.js'
 import type { Deadline } from '../deadlines.js'
 import { ClientError, misbehaviour } from '../errors.js'
 import type { Tell } from '../events.js'
@@ -37,7 +37,7 @@ import {
   type AbsenceRequest,
   verifyAbsenceFor,
   verifyCertificateFor,
-  verifyManifests,
+  verifyAndExtendChain,
   verifyPresenceAt,
   verifyPresenceInChain,
 } from '../names/verify-responses.js'
@@ -69,7 +69,7 @@ type HelloBody = Extract<RequestBody, { kind: 'hello' }>
 /** The type of the successful response to a request. */
 export type AnswerTo<Body extends RequestBody> = Extract<ResponseBody, { kind: Body['kind'] }>
 
-export interface Answer<Body extends RequestBody> {
+export interface MatchedResponse<Body extends RequestBody> {
   readonly requestId: Uint8Array
   readonly body: AnswerTo<Body>
 }
@@ -88,7 +88,7 @@ export interface NodeKnowledge {
 export interface VerifiedAnswersDeps {
   readonly federationId: Uint8Array
   readonly memory: Memory
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
   readonly clock: Clock
   readonly tell: Tell
   /**
@@ -99,7 +99,7 @@ export interface VerifiedAnswersDeps {
     address: string,
     request: Body,
     deadline: Deadline,
-  ) => Promise<Answer<Body>>
+  ) => Promise<MatchedResponse<Body>>
   /** Called when member discovery should run again: after a new epoch, or after a long time. */
   readonly onNews: () => void
   /**
@@ -116,12 +116,12 @@ export interface VerifiedAnswersDeps {
 export async function loadStoredChain(
   memory: Memory,
   federationId: Uint8Array,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
 ): Promise<ManifestChain | undefined> {
   const manifests = await memory.loadManifests()
   if (manifests.length === 0) return undefined
   try {
-    return verifyManifests(undefined, manifests, federationId, signatures, 'memory')
+    return verifyAndExtendChain(undefined, manifests, federationId, signatures, 'memory')
   } catch (error) {
     const message =
       'The saved manifests are damaged, or belong to a different federation than the invite.'
@@ -153,7 +153,7 @@ export class VerifiedAnswers {
    * hours is still usable.
    * @throws ClientError as `hello`
    */
-  async introduce(address: string, deadline: Deadline): Promise<IntroducedNode> {
+  async cachedOrFreshIntroduction(address: string, deadline: Deadline): Promise<IntroducedNode> {
     const { clock, onNews } = this.#deps
     const known = this.#knowledge.introduced.get(address)
     const isOld = known !== undefined && clock.elapsedMs() - known.atMs > introductionMsMax
@@ -181,11 +181,11 @@ export class VerifiedAnswers {
         const message = `it chooses version ${body.version}, which was not offered.`
         throw misbehaviour(address, 'answer', message)
       }
-      chain = verifyManifests(chain, body.manifests, federationId, signatures, address)
+      chain = verifyAndExtendChain(chain, body.manifests, federationId, signatures, address)
       if (body.more && chain.length > before) continue
       if (body.more) throw misbehaviour(address, 'manifest', 'it promises more and gives none.')
       const presence = verifyPresenceAt(address, body.self, chain, signatures)
-      await this.#adopt(chain)
+      await this.#saveChainIfLonger(chain)
       await this.#storePresences([presence])
       const node = this.#recordIntroduction(address, presence, body, roundTripMs)
       const hasMoved = body.timeMs - presence.issuedAtMs > presenceAgeMsMax
@@ -224,13 +224,13 @@ export class VerifiedAnswers {
       knowsPolls: version >= pollVersion,
       hasKeyShares: version >= keySharesVersion,
     }
-    this.#knowledge.nodes.noteAnswer(address)
+    this.#knowledge.nodes.markResponsive(address)
     this.#knowledge.clocks.note(address, Math.abs(aheadMs) > roundTripMs ? aheadMs : 0)
     this.#knowledge.introduced.set(address, { ...node, atMs: clock.elapsedMs() })
     return node
   }
 
-  async #adopt(chain: ManifestChain): Promise<void> {
+  async #saveChainIfLonger(chain: ManifestChain): Promise<void> {
     const knowledge = this.#knowledge
     if (knowledge.chain !== undefined && chain.length <= knowledge.chain.length) return
     await this.#deps.memory.saveManifests(chain)
@@ -243,7 +243,7 @@ export class VerifiedAnswers {
 
   #storePresences(presences: readonly Presence[]): Promise<void> {
     const latestMs = this.#deps.clock.nowMs() + clockSkewMaxMs
-    return this.#knowledge.nodes.remember(presences, this.newest, latestMs)
+    return this.#knowledge.nodes.storePresences(presences, this.newest, latestMs)
   }
 
   /**
@@ -305,9 +305,9 @@ export class VerifiedAnswers {
    */
   async verifyAbsence(
     question: AbsenceRequest,
-    absence: Absence,
+    absence: SignedNameAbsence,
     deadline: Deadline,
-  ): Promise<Verified<Absence>> {
+  ): Promise<Verified<SignedNameAbsence>> {
     const { signatures } = this.#deps
     const verify = () => verifyAbsenceFor(question, absence, this.chain, signatures)
     const verified =

@@ -3,7 +3,7 @@ import type { Manifest } from '../../../proto/members/manifest.js'
 import type { PollFile } from '../../../proto/polls/poll-file.js'
 import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
-import { discoverMembers, discoverThrough } from '../nodes/discover-members.js'
+import { discoverMemberAddresses, learnPresencesFromNode } from '../nodes/discover-members.js'
 import type { Federation } from '../nodes/federation.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 
@@ -27,7 +27,7 @@ export interface MembersRequest<Answer> {
  * Asks the members in parallel, and returns each member's response or error.
  * @throws ClientError `aborted`, `closed`
  */
-export async function askMembers<Answer>(
+export async function askMembersInParallel<Answer>(
   federation: Federation,
   manifest: Pick<Manifest, 'members'>,
   { members, ask, shareOf = (deadline) => federation.share(deadline) }: MembersRequest<Answer>,
@@ -37,7 +37,7 @@ export async function askMembers<Answer>(
     const key = manifest.members[member]?.nodeKey
     return key !== undefined && federation.addressOf(key) === undefined
   })
-  if (isUnknown) await discoverMembers(federation, federation.soon(deadline))
+  if (isUnknown) await discoverMemberAddresses(federation, federation.soon(deadline))
   const asking = members.map(async (member): Promise<MemberOutcome<Answer>> => {
     const entry = manifest.members[member]
     if (entry === undefined) throw new RangeError(`There is no member ${member}`)
@@ -48,7 +48,7 @@ export async function askMembers<Answer>(
       })
       return { member, answer }
     } catch (error) {
-      if (!(error instanceof ClientError) || isCancelled(error)) throw error
+      if (!(error instanceof ClientError) || isAbortedOrClosed(error)) throw error
       return { member, error }
     }
   })
@@ -59,7 +59,7 @@ export async function askMembers<Answer>(
   const address = helperKey && federation.addressOf(helperKey)
   // An unresponsive member may have moved. Fetch the addresses from a member that responded, for the next attempt.
   if (isSilent && address !== undefined) {
-    await discoverThrough(federation, address, federation.soon(deadline), () => false)
+    await learnPresencesFromNode(federation, address, federation.soon(deadline), () => false)
   }
   return outcomes
 }
@@ -80,7 +80,7 @@ export async function askWithFile<Answer>(
   }
 }
 
-function isCancelled({ code }: ClientError): boolean {
+function isAbortedOrClosed({ code }: ClientError): boolean {
   return code === 'aborted' || code === 'closed'
 }
 

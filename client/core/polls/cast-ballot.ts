@@ -11,10 +11,10 @@ import type { Deadline } from '../deadlines.js'
 import { ClientError, misbehaviour } from '../errors.js'
 import type { Federation } from '../nodes/federation.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
-import { askMembers, askWithFile } from './ask-members.js'
+import { askMembersInParallel, askWithFile } from './ask-members.js'
 
 /** A member's signed confirmation that it has stored the ballot. */
-export interface Receipt {
+export interface BallotReceipt {
   readonly member: number
   readonly signature: Uint8Array
 }
@@ -23,7 +23,7 @@ export interface BallotSubmission {
   readonly file: PollFile
   readonly ballot: Ballot
   /** The receipts from earlier attempts. */
-  readonly receipts: readonly Receipt[]
+  readonly receipts: readonly BallotReceipt[]
 }
 
 /**
@@ -36,7 +36,7 @@ export async function castBallot(
   manifest: Manifest,
   { file, ballot, receipts }: BallotSubmission,
   deadline: Deadline,
-): Promise<readonly Receipt[]> {
+): Promise<readonly BallotReceipt[]> {
   assertCanVoteAnonymously(context)
   const lane = await context.openFresh(deadline)
   try {
@@ -45,9 +45,9 @@ export async function castBallot(
       return receipts.some((one) => one.member === member) ? [] : [member]
     })
     const ask = (node: IntroducedNode, nodeDeadline: Deadline) =>
-      castAt(federation, node, { file, ballot }, nodeDeadline)
-    const outcomes = await askMembers(federation, manifest, { members, ask }, deadline)
-    const newReceipts = outcomes.flatMap(({ member, answer }): Receipt[] => {
+      castBallotAtNode(federation, node, { file, ballot }, nodeDeadline)
+    const outcomes = await askMembersInParallel(federation, manifest, { members, ask }, deadline)
+    const newReceipts = outcomes.flatMap(({ member, answer }): BallotReceipt[] => {
       return answer === undefined ? [] : [{ member, signature: answer }]
     })
     return [...receipts, ...newReceipts]
@@ -67,7 +67,7 @@ export function assertCanVoteAnonymously({ canBeApart }: Pick<Context, 'canBeApa
   throw new ClientError('refused', message)
 }
 
-async function castAt(
+async function castBallotAtNode(
   federation: Federation,
   { address, presence }: IntroducedNode,
   { file, ballot }: Pick<BallotSubmission, 'file' | 'ballot'>,

@@ -5,7 +5,7 @@
  */
 import { bytesToHex, compareBytes, equalBytes } from '../../../proto/basics/bytes.js'
 import { ballotIdsReadMax, ballotsReadMax } from '../../../proto/limits.js'
-import { type Manifest, manifestOf } from '../../../proto/members/manifest.js'
+import { type Manifest, manifestAtEpoch } from '../../../proto/members/manifest.js'
 import { type Ballot, ballotId } from '../../../proto/polls/ballot.js'
 import { isValidBallot } from '../../../proto/polls/poll-checks.js'
 import { hasKeysIn, type PollFile } from '../../../proto/polls/poll-file.js'
@@ -17,15 +17,15 @@ import {
 import type { PollRequestBody } from '../../../proto/requests/polls.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import type { Context } from '../context.js'
-import { type Deadline, narrowDeadline, pause, remainingMs } from '../deadlines.js'
+import { type Deadline, narrowDeadline, sleep, remainingMs } from '../deadlines.js'
 import { ClientError, misbehaviour } from '../errors.js'
 import { ballotPageMsMax } from '../limits.js'
 import type { Federation } from '../nodes/federation.js'
-import type { Answer, IntroducedNode } from '../nodes/verified-answers.js'
+import type { MatchedResponse, IntroducedNode } from '../nodes/verified-answers.js'
 import { shuffled } from '../shuffled.js'
-import { askMembers, askWithFile, type MemberOutcome } from './ask-members.js'
+import { askMembersInParallel, askWithFile, type MemberOutcome } from './ask-members.js'
 import type { CountChecks } from './count-result.js'
-import { createYielder } from './yielder.js'
+import { createEventLoopYielder } from './yielder.js'
 
 type Parts = Pick<Context, 'federation' | 'random'>
 
@@ -52,21 +52,21 @@ export async function collectBallots(
   checks: CountChecks = {},
 ): Promise<CollectedBallots> {
   const { federation, random } = context
-  const manifest = manifestOf(federation.chain, file.head.epoch)
-  const listed = await collectLists(context, file, manifest, deadline)
+  const manifest = manifestAtEpoch(federation.chain, file.head.epoch)
+  const listed = await collectSignedBallotLists(context, file, manifest, deadline)
   const errors = errorsIn(listed)
   const lists = listed.flatMap(({ answer }) => answer ?? [])
   const ballots = new Map<string, Ballot>()
   // Ask the members one at a time: the first serves nearly all ballots, and the others only those still missing.
   for (const list of shuffled(lists, random)) {
-    const outcomes = await askMembers(
+    const outcomes = await askMembersInParallel(
       federation,
       manifest,
       {
         members: [list.member],
         shareOf: halfDeadline,
         ask: (node, nodeDeadline) =>
-          fetchBallots(context, { node, file, manifest, list, ballots, checks }, nodeDeadline),
+          fetchMissingBallots(context, { node, file, manifest, list, ballots, checks }, nodeDeadline),
       },
       deadline,
     )
@@ -90,7 +90,7 @@ export async function collectBallots(
 }
 
 /** Asks the members with keys in the file for their lists, and then those that missed the poll's creation. */
-async function collectLists(
+async function collectSignedBallotLists(
   context: Parts,
   file: PollFile,
   manifest: Manifest,
@@ -102,7 +102,7 @@ async function collectLists(
     return askWithFile(federation, { address: node.address, file }, nodeDeadline, list)
   }
   const members = file.members.map(({ member }) => member)
-  const first = await askMembers(
+  const first = await askMembersInParallel(
     federation,
     manifest,
     { members, shareOf: halfDeadline, ask },
@@ -112,7 +112,7 @@ async function collectLists(
   // These members may be gone for good, so they get much time only if the count needs them.
   const isNeeded = first.length - errorsIn(first).length < manifest.quorum
   const question = { members: late, ask, ...(isNeeded && { shareOf: halfDeadline }) }
-  return [...first, ...(await askMembers(federation, manifest, question, deadline))]
+  return [...first, ...(await askMembersInParallel(federation, manifest, question, deadline))]
 }
 
 function errorsIn(outcomes: readonly MemberOutcome<unknown>[]): ClientError[] {
@@ -168,14 +168,14 @@ async function askWhileBusy(
   address: string,
   request: ReadBallots,
   deadline: Deadline,
-): Promise<Answer<ReadBallots>> {
+): Promise<MatchedResponse<ReadBallots>> {
   for (;;) {
     try {
       return await federation.ask(address, request, narrowDeadline(deadline, ballotPageMsMax))
     } catch (error) {
       const { refusal } = error instanceof ClientError ? error.details : {}
       if (refusal?.code !== 'busy' || refusal.retryAfterMs >= remainingMs(deadline)) throw error
-      await pause(refusal.retryAfterMs, deadline)
+      await sleep(refusal.retryAfterMs, deadline)
     }
   }
 }
@@ -186,7 +186,7 @@ function invalidListError(address: string): ClientError {
 
 interface BallotsRequest extends Omit<ListRequest, 'member'> {
   readonly list: SignedBallotList
-  /** The ballots obtained so far, by id in hex. `fetchBallots` adds to this map. */
+  /** The ballots obtained so far, by id in hex. `fetchMissingBallots` adds to this map. */
   readonly ballots: Map<string, Ballot>
   readonly checks: CountChecks
 }
@@ -195,14 +195,14 @@ interface BallotsRequest extends Omit<ListRequest, 'member'> {
  * Fetches and verifies the ballots in a member's list that are still missing.
  * @throws ClientError `misbehaviour` if the member does not serve a valid ballot for each of them
  */
-async function fetchBallots(
+async function fetchMissingBallots(
   { federation }: Parts,
   { node: { address }, file, manifest, list, ballots, checks }: BallotsRequest,
   deadline: Deadline,
 ): Promise<void> {
   const { signatures = portableSignatures, check } = checks
   const { ids } = list
-  const yieldIfDue = createYielder()
+  const yieldIfDue = createEventLoopYielder()
   const isMissing = (id: Uint8Array) => !ballots.has(bytesToHex(id))
   for (let at = ids.findIndex(isMissing); at !== -1; at = ids.findIndex(isMissing)) {
     const part = ids.slice(at, at + ballotsReadMax)

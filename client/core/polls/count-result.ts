@@ -10,15 +10,15 @@ import {
   verifyPollResult,
 } from '../../../proto/polls/result-file.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
-import type { Signatures } from '../../../proto/signatures/signatures.js'
+import type { SignatureVerifier } from '../../../proto/signatures/signatures.js'
 import { ClientError } from '../errors.js'
 import { mostInformativeError } from '../requests/failures.js'
-import { createYielder } from './yielder.js'
+import { createEventLoopYielder } from './yielder.js'
 
 export interface CountChecks {
   /** A faster check of BLS signatures than the built-in one, for example from a native library. */
   readonly check?: CheckSigners | undefined
-  readonly signatures?: Signatures | undefined
+  readonly signatures?: SignatureVerifier | undefined
 }
 
 export interface CountedResult {
@@ -36,7 +36,7 @@ export async function countResultFiles(
   checks: CountChecks = {},
 ): Promise<CountedResult> {
   const { signatures = portableSignatures, check } = checks
-  const yieldIfDue = createYielder()
+  const yieldIfDue = createEventLoopYielder()
   try {
     const results = fileContents.map((text) => readPollResult(text))
     const [manifest] = results.map((result) => verifyPollResult(result, signatures))
@@ -47,7 +47,7 @@ export async function countResultFiles(
       if (isValidBallot(result.file, ballot, quorum, signatures, check)) continue
       throw new RefusedError('bad-signature', `Ballot ${i + 1} is not valid.`)
     }
-    return countResult(result)
+    return tallyVerifiedResult(result)
   } catch (error) {
     if (!(error instanceof RefusedError)) throw error
     throw new ClientError('invalid-input', error.message)
@@ -59,7 +59,7 @@ export async function countResultFiles(
  * @param errors The errors that explain why lists are missing.
  * @throws ClientError `no-quorum` if fewer than a quorum of lists are present, since ballots could then be missing
  */
-export function countResult(
+export function tallyVerifiedResult(
   result: PollResult,
   errors: readonly ClientError[] = [],
 ): CountedResult {
@@ -79,6 +79,6 @@ export function countResult(
 }
 
 /** Whether the ballot with this id was counted. */
-export function isCounted({ counted }: BallotCount, id: Uint8Array): boolean {
+export function wasBallotCounted({ counted }: BallotCount, id: Uint8Array): boolean {
   return counted.has(bytesToHex(id))
 }

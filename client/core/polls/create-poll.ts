@@ -1,7 +1,7 @@
 /**
  * Creates a poll, or the passes of a service, together with all members. See docs/protocol/polls.md, "The poll file".
  */
-import { type Manifest, manifestOf } from '../../../proto/members/manifest.js'
+import { type Manifest, manifestAtEpoch } from '../../../proto/members/manifest.js'
 import { isValidPollKey, verifyPollFile } from '../../../proto/polls/poll-checks.js'
 import {
   encodePollFile,
@@ -22,7 +22,7 @@ import type { Deadline } from '../deadlines.js'
 import { ClientError, misbehaviour } from '../errors.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import {
-  askMembers,
+  askMembersInParallel,
   isFinalRefusal,
   isPollsUnsupported,
   type MemberOutcome,
@@ -42,12 +42,12 @@ export interface PendingPoll extends SignedPollHead {
 export type PollHeadOptions = Omit<PollHeadContent, 'federationId' | 'epoch' | 'device' | 'random'>
 
 /**
- * Builds and signs the head of a poll. Store the head until `finishPoll` succeeds, and reuse it for retries: members
+ * Builds and signs the head of a poll. Store the head until `buildAndPublishPollFile` succeeds, and reuse it for retries: members
  * count each head against the organiser's quota.
  * @param device The signer of a device of the organiser's name.
  * @throws RefusedError `malformed` for an invalid question or invalid choices
  */
-export function beginPoll(
+export function createSignedPollHead(
   { federation, random }: Pick<Context, 'federation' | 'random'>,
   options: PollHeadOptions,
   device: Signer,
@@ -66,13 +66,13 @@ export function beginPoll(
  * Collects the members' keys for a poll, builds the poll file, and stores it at the members.
  * @throws ClientError `no-quorum` if too few members take part, `refused` if too many refuse, `aborted`, `closed`
  */
-export async function finishPoll(
+export async function buildAndPublishPollFile(
   context: Pick<Context, 'federation'>,
   pending: PendingPoll,
   deadline: Deadline,
 ): Promise<Verified<PollFile>> {
   const { federation } = context
-  const manifest = manifestOf(federation.chain, pending.head.epoch)
+  const manifest = manifestAtEpoch(federation.chain, pending.head.epoch)
   const made = pending.file ?? (await buildPollFile(context, manifest, pending, deadline))
   const file = verifyPollFile(made, manifest, portableSignatures)
   if (pending.file === undefined) await pending.onFile?.(file)
@@ -81,7 +81,7 @@ export async function finishPoll(
     return true
   }
   const members = file.members.map(({ member }) => member)
-  const stored = await askMembers(federation, manifest, { members, ask }, deadline)
+  const stored = await askMembersInParallel(federation, manifest, { members, ask }, deadline)
   // One member is enough, because voters forward the file to the members that missed it.
   if (stored.some(({ answer }) => answer)) return file
   throw stored[0]?.error ?? new ClientError('timeout', 'No member accepted the poll.')
@@ -97,7 +97,7 @@ async function buildPollFile(
   signed: SignedPollHead,
   deadline: Deadline,
 ): Promise<PollFile> {
-  const outcomes = await askMembers(
+  const outcomes = await askMembersInParallel(
     federation,
     manifest,
     {

@@ -4,13 +4,13 @@
  * docs/protocol/polls.md, "Tickets".
  */
 import type { Manifest } from '../../../proto/members/manifest.js'
-import { type Ticket, ticketMessage } from '../../../proto/polls/ballot.js'
+import { type PollTicket, ticketBytesToBlindSign } from '../../../proto/polls/ballot.js'
 import {
   blind,
-  combineAnswers,
+  combineBlindSignatureShares,
   isValidBlindSignature,
   scalarSeedBytes,
-  unblind,
+  combineAndUnblindSignatures,
 } from '../../../proto/polls/blind-signatures.js'
 import { isValidTicket } from '../../../proto/polls/poll-checks.js'
 import { hasKeysIn, type PollFile } from '../../../proto/polls/poll-file.js'
@@ -25,7 +25,7 @@ import { ClientError } from '../errors.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import type { RandomBytes } from '../ports.js'
 import { shuffled } from '../shuffled.js'
-import { askMembers, askWithFile, isFinalRefusal, type MemberOutcome } from './ask-members.js'
+import { askMembersInParallel, askWithFile, isFinalRefusal, type MemberOutcome } from './ask-members.js'
 
 /**
  * The secret state of a ticket request. It must be stored before any member is asked, because members never acknowledge
@@ -76,7 +76,7 @@ export interface BallotWarning {
 export function beginTicketRequest(file: PollFile, random: RandomBytes, day = 0): TicketRequest {
   const seed = random(32)
   const { publicKey: key } = ed25519Signer(seed)
-  const { point, factor } = blind(ticketMessage(file, { key, day }), random(scalarSeedBytes))
+  const { point, factor } = blind(ticketBytesToBlindSign(file, { key, day }), random(scalarSeedBytes))
   return { day, seed, point, factor, notes: [], answers: [], refusals: [] }
 }
 
@@ -101,21 +101,21 @@ export async function advanceTicketRequest(
   deadline: Deadline,
 ): Promise<TicketRequest> {
   const { draw } = input
-  const acknowledged = isAcknowledged(draw, manifest)
+  const acknowledged = hasAcknowledgementQuorum(draw, manifest)
     ? draw
     : await collectAcknowledgements(context, manifest, input, deadline)
-  if (!isAcknowledged(acknowledged, manifest)) return acknowledged
-  const answered = await collectSignatures(
+  if (!hasAcknowledgementQuorum(acknowledged, manifest)) return acknowledged
+  const answered = await collectBlindSignatures(
     context,
     manifest,
     { ...input, draw: acknowledged },
     deadline,
   )
   if (isTicketSigned(answered, manifest)) return answered
-  return collectShares(context, manifest, { ...input, draw: answered }, deadline)
+  return recoverSignatureFromShares(context, manifest, { ...input, draw: answered }, deadline)
 }
 
-function isAcknowledged({ notes }: TicketRequest, { quorum }: Pick<Manifest, 'quorum'>): boolean {
+function hasAcknowledgementQuorum({ notes }: TicketRequest, { quorum }: Pick<Manifest, 'quorum'>): boolean {
   return notes.length >= quorum
 }
 
@@ -130,7 +130,7 @@ async function collectAcknowledgements(
   const signature = device.sign(ticketRequestSigningBytes(unsigned))
   const request = { kind: 'draw-ballot', ...unsigned, signature } as const
   const signed = ticketAckSigningBytes(drawn)
-  const outcomes = await askMembers(
+  const outcomes = await askMembersInParallel(
     federation,
     manifest,
     {
@@ -145,7 +145,7 @@ async function collectAcknowledgements(
     },
     deadline,
   )
-  const { good, refusals } = partitionOutcomes(outcomes, draw, (member, note) => {
+  const { good, refusals } = splitAnswersAndRefusals(outcomes, draw, (member, note) => {
     const { nodeKey } = manifest.members[member] ?? {}
     return nodeKey !== undefined && portableSignatures.verifyEd25519(nodeKey, signed, note)
   })
@@ -156,7 +156,7 @@ async function collectAcknowledgements(
   return { ...draw, notes: [...draw.notes, ...notes], refusals: signerRefusals }
 }
 
-function signRequest(
+function signTicketRequestBody(
   { file, draw, name }: TicketRequestInput,
   { quorum }: Manifest,
 ): SignTicketBody {
@@ -165,25 +165,25 @@ function signRequest(
   return { kind: 'sign-ticket', pollId: file.head.id, day, name, blinded, notes }
 }
 
-async function collectSignatures(
+async function collectBlindSignatures(
   { federation }: Pick<Context, 'federation'>,
   manifest: Manifest,
   input: TicketRequestInput,
   deadline: Deadline,
 ): Promise<TicketRequest> {
   const { file, draw } = input
-  const request = signRequest(input, manifest)
-  const outcomes = await askMembers(
+  const request = signTicketRequestBody(input, manifest)
+  const outcomes = await askMembersInParallel(
     federation,
     manifest,
     {
-      members: membersWithout(file, draw.answers),
+      members: membersWithoutEntry(file, draw.answers),
       ask: async ({ address }, nodeDeadline) =>
         (await federation.ask(address, request, nodeDeadline)).body.signed,
     },
     deadline,
   )
-  const { good, refusals } = partitionOutcomes(outcomes, draw, (member, signed) => {
+  const { good, refusals } = splitAnswersAndRefusals(outcomes, draw, (member, signed) => {
     return isValidSignature(input, { member, signed })
   })
   const answers = good.map(({ member, answer }) => ({ member, signed: answer }))
@@ -195,26 +195,26 @@ async function collectSignatures(
  * key. The result equals the signature that the signer itself would give. See docs/protocol/polls.md, "A member that is
  * away".
  */
-async function collectShares(
+async function recoverSignatureFromShares(
   { federation }: Pick<Context, 'federation'>,
   manifest: Manifest,
   input: TicketRequestInput,
   deadline: Deadline,
 ): Promise<TicketRequest> {
   const { file, draw } = input
-  const [absentMember, ...further] = membersWithout(file, draw.answers)
+  const [absentMember, ...further] = membersWithoutEntry(file, draw.answers)
   if (absentMember === undefined || further.length > 0) return draw
   const members = [...manifest.members.keys()].filter((member) => member !== absentMember)
   if (members.length < manifest.quorum) return draw
-  const request = { ...signRequest(input, manifest), absentMember }
+  const request = { ...signTicketRequestBody(input, manifest), absentMember }
   const ask = async ({ address, hasKeyShares }: IntroducedNode, nodeDeadline: Deadline) => {
     if (!hasKeyShares) return undefined
     const sign = () => federation.ask(address, request, nodeDeadline)
     return (await askWithFile(federation, { address, file }, nodeDeadline, sign)).body.signed
   }
-  const outcomes = await askMembers(federation, manifest, { members, ask }, deadline)
+  const outcomes = await askMembersInParallel(federation, manifest, { members, ask }, deadline)
   const shares = outcomes.flatMap(({ answer }) => answer ?? [])
-  const signed = shares.length === members.length ? combineAnswers(shares) : undefined
+  const signed = shares.length === members.length ? combineBlindSignatureShares(shares) : undefined
   if (signed === undefined) return draw
   const answer = { member: absentMember, signed }
   return isValidSignature(input, answer) ? { ...draw, answers: [...draw.answers, answer] } : draw
@@ -228,7 +228,7 @@ function isValidSignature(
   return key !== undefined && isValidBlindSignature(key, draw.point, signed)
 }
 
-function membersWithout(
+function membersWithoutEntry(
   { members }: PollFile,
   entries: readonly { readonly member: number }[],
 ): readonly number[] {
@@ -238,7 +238,7 @@ function membersWithout(
 }
 
 /** Splits outcomes into valid responses and refusals. A valid response clears that member's earlier refusal. */
-function partitionOutcomes(
+function splitAnswersAndRefusals(
   outcomes: readonly MemberOutcome<Uint8Array>[],
   { refusals: before }: TicketRequest,
   isGood: (member: number, answer: Uint8Array) => boolean,
@@ -252,7 +252,7 @@ function partitionOutcomes(
     } else if (answer !== undefined) refusals.set(member, { member })
     else if (error !== undefined && isFinalRefusal(error)) {
       const { refusal } = error.details
-      if (refusal !== undefined && !isBehind(refusal)) refusals.set(member, { member, refusal })
+      if (refusal !== undefined && !lacksNewestRegistration(refusal)) refusals.set(member, { member, refusal })
     }
   }
   return { good, refusals: [...refusals.values()] }
@@ -262,7 +262,7 @@ function partitionOutcomes(
  * Whether a refusal only means that the member lacks the name's newest registration, which we have just looked up. Such
  * a member may grant the ticket soon.
  */
-function isBehind({ code }: Refusal): boolean {
+function lacksNewestRegistration({ code }: Refusal): boolean {
   return code === 'unknown-name' || code === 'other-device'
 }
 
@@ -294,14 +294,14 @@ export function assembleTicket(
   draw: TicketRequest,
   { quorum }: Pick<Manifest, 'quorum'>,
   random: RandomBytes,
-): { readonly ticket: Ticket; readonly signer: Signer } {
+): { readonly ticket: PollTicket; readonly signer: Signer } {
   if (!isTicketSigned(draw, { quorum })) throw new RangeError('Too few members signed this ballot.')
   const { day, seed, point, factor } = draw
   const signer = ed25519Signer(seed)
   const chosen = shuffled(draw.answers, random)
     .slice(0, quorum)
     .sort((a, b) => a.member - b.member)
-  const signature = unblind(
+  const signature = combineAndUnblindSignatures(
     chosen.map(({ signed }) => signed),
     { point, factor },
   )
@@ -312,7 +312,7 @@ export function assembleTicket(
 }
 
 /** Returns a warning if a member treats this voter differently than the other members do. */
-export function ballotWarningOf(
+export function unequalTreatmentWarningOf(
   draw: TicketRequest,
   file: Pick<PollFile, 'members'>,
   manifest: Pick<Manifest, 'quorum'>,
@@ -328,7 +328,7 @@ export function ballotWarningOf(
   }
   const isGranted = !isTicketRefused(draw, file, manifest)
   if (isGranted && draw.answers.length === 0) return undefined
-  const common = isGranted ? undefined : commonRefusal(draw)
+  const common = isGranted ? undefined : mostFrequentRefusal(draw)
   const others = refusals.filter(({ refusal }) => refusal?.code !== common?.code)
   const [first] = others
   if (first === undefined) return undefined
@@ -353,7 +353,7 @@ function createWarning(
  * Returns the refusal whose code most members gave. Undefined if none refused, as when they returned invalid signatures
  * instead.
  */
-export function commonRefusal({ refusals }: Pick<TicketRequest, 'refusals'>): Refusal | undefined {
+export function mostFrequentRefusal({ refusals }: Pick<TicketRequest, 'refusals'>): Refusal | undefined {
   const all = refusals.flatMap(({ refusal }) => refusal ?? [])
   const countOf = ({ code }: Refusal) => all.filter((one) => one.code === code).length
   return all.toSorted((a, b) => countOf(b) - countOf(a))[0]
@@ -361,7 +361,7 @@ export function commonRefusal({ refusals }: Pick<TicketRequest, 'refusals'>): Re
 
 /** Creates the error for a voter whose ticket too many members refuse. */
 export function ticketRefusedError(draw: Pick<TicketRequest, 'refusals'>): ClientError {
-  const refusal = commonRefusal(draw)
+  const refusal = mostFrequentRefusal(draw)
   const sentence = refusal?.sentence ?? 'Too many members signed something other than your ballot.'
   return new ClientError('refused', sentence, refusal && { refusal })
 }

@@ -1,7 +1,7 @@
 /** Fetches a poll file from any member, by the hash in the poll's link. See docs/protocol/polls.md, "The poll file". */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
-import { type Manifest, manifestOf } from '../../../proto/members/manifest.js'
+import { type Manifest, manifestAtEpoch } from '../../../proto/members/manifest.js'
 import { verifyPollFile } from '../../../proto/polls/poll-checks.js'
 import type { PollFile } from '../../../proto/polls/poll-file.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
@@ -13,7 +13,7 @@ import { askUntilEnough } from '../names/ask-until-enough.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import { isUnreachableError, mostInformativeError } from '../requests/failures.js'
 import { shuffled } from '../shuffled.js'
-import { askMembers, isPollsUnsupported } from './ask-members.js'
+import { askMembersInParallel, isPollsUnsupported } from './ask-members.js'
 
 /** The fraction of a node's timeout after which a further member is asked as well. */
 const hedgeFraction = 1 / 5
@@ -23,7 +23,7 @@ const hedgeFraction = 1 / 5
  * @throws ClientError `unknown-name` if no member has the file, `no-quorum` if no member supports polls,
  *   `invalid-input` if the file is invalid, and the errors of node requests
  */
-export async function readPoll(
+export async function fetchVerifiedPollFile(
   context: Pick<Context, 'federation' | 'clock' | 'random'>,
   fileHash: Uint8Array,
   deadline: Deadline,
@@ -43,9 +43,9 @@ export async function readPoll(
     async ask(member, stop) {
       const signal = deadline.signal ? AbortSignal.any([deadline.signal, stop]) : stop
       const ask = (node: IntroducedNode, nodeDeadline: Deadline) =>
-        readAt(context, node, fileHash, nodeDeadline)
+        fetchPollFileFromNode(context, node, fileHash, nodeDeadline)
       const question = { members: [member], ask }
-      const asking = askMembers(federation, newest, question, { ...deadline, signal })
+      const asking = askMembersInParallel(federation, newest, question, { ...deadline, signal })
       const [outcome] = await asking
       if (outcome?.error) failures.push(outcome.error)
       found ??= outcome?.answer
@@ -64,7 +64,7 @@ export async function readPoll(
   throw others.find(({ code }) => code === 'invalid-input') ?? mostInformativeError(others)
 }
 
-async function readAt(
+async function fetchPollFileFromNode(
   { federation }: Pick<Context, 'federation'>,
   { address }: IntroducedNode,
   fileHash: Uint8Array,
@@ -75,7 +75,7 @@ async function readAt(
   if (!equalBytes(file.hash, fileHash)) throw misbehaviour(address, 'answer', 'it is another poll.')
   const { epoch } = file.head
   await federation.answers.reach(epoch, address, deadline)
-  return requireValidPoll(file, manifestOf(federation.chain, epoch))
+  return requireValidPoll(file, manifestAtEpoch(federation.chain, epoch))
 }
 
 /**

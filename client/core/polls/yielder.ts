@@ -7,7 +7,7 @@ const sliceMs = 30
  * Returns a function to await between the steps of a computation. It yields to the event loop once a time slice is used
  * up.
  */
-export function createYielder(): () => Promise<void> {
+export function createEventLoopYielder(): () => Promise<void> {
   let sinceMs = performance.now()
   return async () => {
     if (performance.now() - sinceMs < sliceMs) return

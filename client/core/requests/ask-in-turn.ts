@@ -2,9 +2,9 @@
  * Asks candidates one after another, with hedged requests: if a candidate is slow, the next one is asked in parallel.
  */
 
-import { deadlineIn, narrowDeadline, raceDeadline } from '../deadlines.js'
+import { deadlineIn, narrowDeadline, resultWithinDeadline } from '../deadlines.js'
 import type { Clock } from '../ports.js'
-import { Stopwatch } from '../stopwatch.js'
+import { NodeWaitStopwatch } from '../stopwatch.js'
 
 export interface AskInTurnOptions<Asked, Answer> {
   readonly clock: Clock
@@ -20,10 +20,10 @@ export interface AskInTurnOptions<Asked, Answer> {
    */
   readonly doubtMs: () => number
   /**
-   * Measures the time until a candidate counts as slow. Pass it to `timedBy` for the requests' deadline, so that time
+   * Measures the time until a candidate counts as slow. Pass it to `deadlineWithStopwatch` for the requests' deadline, so that time
    * in our own send queue does not count.
    */
-  readonly stopwatch?: Stopwatch
+  readonly stopwatch?: NodeWaitStopwatch
   readonly onDoubt?: (asked: Asked) => void
 }
 
@@ -48,7 +48,7 @@ export async function* askInTurn<Asked, Answer>(
     ask,
     width = 1,
     doubtMs,
-    stopwatch = new Stopwatch(clock),
+    stopwatch = new NodeWaitStopwatch(clock),
     onDoubt,
   }: AskInTurnOptions<Asked, Answer>,
 ): AsyncGenerator<CandidateOutcome<Asked, Answer>, void, undefined> {
@@ -70,7 +70,7 @@ export async function* askInTurn<Asked, Answer>(
     const settled =
       queue.length === 0
         ? await first
-        : await raceDeadline(first, narrowDeadline(never, doubtMs(), stopwatch))
+        : await resultWithinDeadline(first, narrowDeadline(never, doubtMs(), stopwatch))
     if (settled === undefined) {
       for (const request of notYetSlow()) {
         request.isDoubted = true

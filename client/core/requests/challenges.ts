@@ -1,6 +1,6 @@
 /** Asks nodes for challenges. A challenge can be requested early, while another request is under way, which saves a round trip. */
 import type { RequestBody } from '../../../proto/requests/requests.js'
-import { type Deadline, raceDeadline } from '../deadlines.js'
+import { type Deadline, resultWithinDeadline } from '../deadlines.js'
 import { challengeUsableMs } from '../limits.js'
 import type { Clock } from '../ports.js'
 
@@ -12,16 +12,16 @@ type AskChallenge = (
   deadline: Deadline,
 ) => Promise<Uint8Array>
 
-interface Prefetched {
+interface PrefetchedChallenge {
   readonly askedAtMs: number
   readonly challenge: Promise<Uint8Array>
 }
 
 /** The prefetched challenges of one lane. A challenge is bound to a sender tag, so each lane has its own instance. */
-export class Challenges {
+export class PrefetchedChallenges {
   readonly #clock: Clock
   readonly #ask: AskChallenge
-  readonly #prefetched = new Map<string, Prefetched>()
+  readonly #prefetched = new Map<string, PrefetchedChallenge>()
 
   constructor(clock: Clock, ask: AskChallenge) {
     this.#clock = clock
@@ -43,7 +43,7 @@ export class Challenges {
     const isUsable =
       early !== undefined && this.#clock.elapsedMs() - early.askedAtMs < challengeUsableMs
     const challenge = isUsable
-      ? await raceDeadline(early.challenge, deadline).catch(() => undefined)
+      ? await resultWithinDeadline(early.challenge, deadline).catch(() => undefined)
       : undefined
     return challenge ?? this.#ask(address, purpose, deadline)
   }

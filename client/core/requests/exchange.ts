@@ -22,16 +22,16 @@ import {
 import {
   type Deadline,
   narrowDeadline,
-  pauseWith,
-  raceDeadline,
-  raceTimeout,
+  pauseAllowancesWithRequest,
+  resultWithinDeadline,
+  resultWithinTimeout,
   remainingMs,
   throwIfAborted,
 } from '../deadlines.js'
 import { ClientError, misbehaviour, shortAddress } from '../errors.js'
 import { lateRequestsMax } from '../limits.js'
 import type { Clock, OpenCarrier, RandomBytes } from '../ports.js'
-import { Stopwatch } from '../stopwatch.js'
+import { NodeWaitStopwatch } from '../stopwatch.js'
 import { classifyFrame } from './classify-frame.js'
 import { ReplyBlockBudget } from './reply-blocks.js'
 import type { RoundTripEstimator } from './round-trips.js'
@@ -58,21 +58,21 @@ type Settle = (outcome: ResponseBody | ClientError) => void
 
 interface LateRequest {
   readonly address: string
-  readonly stopwatch: Stopwatch
+  readonly stopwatch: NodeWaitStopwatch
 }
 
 /**
  * Whether a request may start a burst of fast send slots: file chunks, and the first key packages of a new device, for
  * which its user is waiting.
  */
-function isBulk(body: RequestBody): boolean {
+function mayStartSendBurst(body: RequestBody): boolean {
   if (body.kind === 'publish-key-packages')
     return body.lastResort !== undefined && body.packages.length > 0
   return body.kind === 'shelve' || body.kind === 'take-piece'
 }
 
 /** Owns one transport, and the requests on it that are waiting for a response. */
-export class Exchange {
+export class RequestExchange {
   readonly #options: ExchangeOptions
   readonly #waiting = new Map<string, { address: string; settle: Settle }>()
   /** The requests that timed out, by request id. */
@@ -88,8 +88,8 @@ export class Exchange {
    * Opens the transport and returns an exchange on it.
    * @throws CarrierError if the mixnet cannot be reached
    */
-  static async open(options: ExchangeOptions, signal: AbortSignal): Promise<Exchange> {
-    const exchange = new Exchange(options)
+  static async open(options: ExchangeOptions, signal: AbortSignal): Promise<RequestExchange> {
+    const exchange = new RequestExchange(options)
     const events: TransportEvents = {
       onFrame: (frame) => exchange.#onFrame(frame),
       onState(state) {
@@ -140,13 +140,13 @@ export class Exchange {
     const withdrawal = new AbortController()
     const options = {
       signal: withdrawal.signal,
-      isBulk: isBulk(body) || this.#isFirstLogin(address, body),
+      isBulk: mayStartSendBurst(body) || this.#isFirstLogin(address, body),
     }
     const surbs = this.#replyBlocks.take(address, body)
-    const stopwatch = new Stopwatch(this.#options.clock)
-    pauseWith(deadline, stopwatch)
+    const stopwatch = new NodeWaitStopwatch(this.#options.clock)
+    pauseAllowancesWithRequest(deadline, stopwatch)
     const send = () =>
-      this.#whileQueued(this.#send(address, bytes, surbs, options), stopwatch, withdrawal.signal)
+      this.#pauseStopwatchWhileQueued(this.#send(address, bytes, surbs, options), stopwatch, withdrawal.signal)
     try {
       const response = await this.#sendUntilAnswered(address, send, answer, deadline)
       if (response === undefined) throw timeoutError(address, deadline, stopwatch)
@@ -198,9 +198,9 @@ export class Exchange {
    * Pauses the stopwatch until a request has been sent or withdrawn. The stopwatch keeps running while the connection
    * is down, so that an outage causes a timeout.
    */
-  async #whileQueued<T>(
+  async #pauseStopwatchWhileQueued<T>(
     sent: Promise<T>,
-    stopwatch: Stopwatch,
+    stopwatch: NodeWaitStopwatch,
     withdrawal: AbortSignal,
   ): Promise<T> {
     let resume = () => {}
@@ -234,11 +234,11 @@ export class Exchange {
     for (let attempt = 1; remainingMs(deadline) > 0; attempt++) {
       throwIfAborted(deadline.signal)
       if (attempt > 1) this.#options.onRepeat(address, attempt)
-      const early = await raceDeadline(Promise.race([send(), answer]), deadline)
+      const early = await resultWithinDeadline(Promise.race([send(), answer]), deadline)
       if (early === undefined) break
       if (early !== 'sent') return early
       const sentAtMs = clock.elapsedMs()
-      const response = await raceDeadline(answer, narrowDeadline(deadline, this.#jittered(waitMs)))
+      const response = await resultWithinDeadline(answer, narrowDeadline(deadline, this.#addJitterMs(waitMs)))
       if (response !== undefined) {
         if (attempt === 1) roundTrips.answered(clock.elapsedMs() - sentAtMs)
         else roundTrips.recordLateResponse(waitMs)
@@ -272,7 +272,7 @@ export class Exchange {
    * Varies a delay by up to 20 %, so that clients which lost the same node at the same moment do not retransmit in
    * step.
    */
-  #jittered(ms: number): number {
+  #addJitterMs(ms: number): number {
     const [byte = 0] = this.#options.random(1)
     return ms * (0.8 + (0.4 * byte) / 255)
   }
@@ -281,7 +281,7 @@ export class Exchange {
    * Sends bytes outside the request protocol, once and without reply blocks.
    * @throws ClientError `unreachable`, `closed`
    */
-  async sendForeign(address: string, bytes: Uint8Array): Promise<void> {
+  async sendRawBytesOnce(address: string, bytes: Uint8Array): Promise<void> {
     if (bytes[0] === protocolVersion) throw new RangeError('These bytes would pass for a request')
     await this.#send(address, bytes, 0)
   }
@@ -330,15 +330,15 @@ export class Exchange {
 export async function openExchange(
   options: ExchangeOptions,
   deadline: Deadline,
-): Promise<Exchange> {
+): Promise<RequestExchange> {
   const ending = new AbortController()
-  const opening = Exchange.open(options, ending.signal)
+  const opening = RequestExchange.open(options, ending.signal)
   const giveUp = () => {
     ending.abort()
     opening.then((late) => late.close()).catch(() => {})
   }
   try {
-    const exchange = await raceTimeout(opening, remainingMs(deadline), deadline)
+    const exchange = await resultWithinTimeout(opening, remainingMs(deadline), deadline)
     if (exchange !== undefined) return exchange
   } catch (error) {
     giveUp()
@@ -354,7 +354,7 @@ export async function openExchange(
  * Creates the `timeout` error of a request. The error names the node, unless the caller's deadline passed while the
  * request had spent most of its time in our own send queue.
  */
-export function timeoutError(address: string, deadline: Deadline, request: Stopwatch): ClientError {
+export function timeoutError(address: string, deadline: Deadline, request: NodeWaitStopwatch): ClientError {
   if (remainingMs({ ...deadline, allowances: [] }) === 0 && request.pausedMs >= request.elapsedMs) {
     return new ClientError('timeout', 'The time ran out before a node could answer.')
   }

@@ -5,16 +5,16 @@
 import { CarrierError } from '../../mixnet/transport.js'
 import {
   type Deadline,
-  pauseWith,
-  raceDeadline,
-  raceTimeout,
+  pauseAllowancesWithRequest,
+  resultWithinDeadline,
+  resultWithinTimeout,
   remainingMs,
   throwIfAborted,
 } from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import { laneAgeMsMax, laneIdleMs, openLanesMax } from '../limits.js'
 import type { Clock } from '../ports.js'
-import { Stopwatch } from '../stopwatch.js'
+import { NodeWaitStopwatch } from '../stopwatch.js'
 
 export interface LanePoolParts<NymClient> {
   readonly clock: Clock
@@ -57,7 +57,7 @@ export class LanePool<NymClient extends { close(): Promise<void> }> {
   ): Promise<T> {
     const lane = await this.#acquire(name, deadline)
     try {
-      const client = await raceTimeout(lane.client, remainingMs(deadline), deadline)
+      const client = await resultWithinTimeout(lane.client, remainingMs(deadline), deadline)
       if (client === undefined) {
         throw new ClientError('unreachable', 'The mixnet could not be reached in time.')
       }
@@ -77,33 +77,33 @@ export class LanePool<NymClient extends { close(): Promise<void> }> {
       throwIfAborted(deadline.signal)
       if (this.#isClosed) throw closedError()
       const known = this.#byName.get(name)
-      if (known !== undefined && (known.users > 0 || this.#isYoung(known))) {
+      if (known !== undefined && (known.users > 0 || this.#isWithinMaxAge(known))) {
         known.cancelClosing()
         known.users += 1
         return known
       }
-      if (known !== undefined) this.#close(name, known)
-      if (this.#byName.size >= openLanesMax) this.#closeIdle()
-      if (this.#byName.size < openLanesMax) return this.#open(name)
+      if (known !== undefined) this.#closeLane(name, known)
+      if (this.#byName.size >= openLanesMax) this.#closeLongestIdleLane()
+      if (this.#byName.size < openLanesMax) return this.#openLane(name)
       const isFree = new Promise<true>((resolve) => {
         this.#waiting.push(() => resolve(true))
       })
       // Waiting for a free lane is our own delay, so it does not count against any node.
-      const waiting = new Stopwatch(deadline.clock)
-      pauseWith(deadline, waiting)
+      const waiting = new NodeWaitStopwatch(deadline.clock)
+      pauseAllowancesWithRequest(deadline, waiting)
       const resume = waiting.pause()
-      if ((await raceDeadline(isFree, deadline).finally(resume)) === undefined) {
+      if ((await resultWithinDeadline(isFree, deadline).finally(resume)) === undefined) {
         const message = 'Too many lookups at the same time. Try again in a moment.'
         throw new ClientError('timeout', message)
       }
     }
   }
 
-  #isYoung({ openedAtMs }: PooledLane<NymClient>): boolean {
+  #isWithinMaxAge({ openedAtMs }: PooledLane<NymClient>): boolean {
     return this.#deps.clock.elapsedMs() - openedAtMs < laneAgeMsMax
   }
 
-  #open(name: string): PooledLane<NymClient> {
+  #openLane(name: string): PooledLane<NymClient> {
     const { clock, open } = this.#deps
     const nowMs = clock.elapsedMs()
     const lane: PooledLane<NymClient> = {
@@ -124,20 +124,20 @@ export class LanePool<NymClient extends { close(): Promise<void> }> {
     lane.users -= 1
     if (lane.users === 0) {
       lane.idleSinceMs = clock.elapsedMs()
-      if (this.#byName.get(name) !== lane) this.#close(name, lane)
-      else lane.cancelClosing = clock.startTimer(laneIdleMs, () => this.#close(name, lane))
+      if (this.#byName.get(name) !== lane) this.#closeLane(name, lane)
+      else lane.cancelClosing = clock.startTimer(laneIdleMs, () => this.#closeLane(name, lane))
     }
     for (const wake of this.#waiting.splice(0)) wake()
   }
 
   /** Closes the lane that has been idle for the longest time, if any. */
-  #closeIdle(): void {
+  #closeLongestIdleLane(): void {
     const idle = [...this.#byName].filter(([, { users }]) => users === 0)
     const [first] = idle.sort(([, a], [, b]) => a.idleSinceMs - b.idleSinceMs)
-    if (first !== undefined) this.#close(...first)
+    if (first !== undefined) this.#closeLane(...first)
   }
 
-  #close(name: string, lane: PooledLane<NymClient>): void {
+  #closeLane(name: string, lane: PooledLane<NymClient>): void {
     lane.cancelClosing()
     if (this.#byName.get(name) === lane) this.#byName.delete(name)
     const closing = lane.client
@@ -154,7 +154,7 @@ export class LanePool<NymClient extends { close(): Promise<void> }> {
   /** Closes all lanes, including those in use. */
   async close(): Promise<void> {
     this.#isClosed = true
-    for (const [name, lane] of [...this.#byName]) this.#close(name, lane)
+    for (const [name, lane] of [...this.#byName]) this.#closeLane(name, lane)
     for (const wake of this.#waiting.splice(0)) wake()
     await Promise.all(this.#closing)
   }

@@ -13,7 +13,7 @@ export function createPushListeners() {
   return { unasked, foreign, onUnasked: unasked.call, onForeign: foreign.call }
 }
 
-export function subscriptionsTo({
+export function createPushSubscribers({
   unasked,
   foreign,
 }: PushListeners): Pick<Context, 'onPushed' | 'onForeign'> {

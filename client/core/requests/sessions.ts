@@ -2,7 +2,7 @@
  * Implements login, logout and ping. In a session, a node binds a device of a name to our reply blocks. See
  * docs/protocol/requests.md, "Sessions".
  */
-import { loginKeys } from '../../../proto/names/registration.js'
+import { keysAllowedToLogIn } from '../../../proto/names/registration.js'
 import {
   type DeviceProof,
   type RequestBody,
@@ -13,7 +13,7 @@ import type { Context } from '../context.js'
 import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import { loginChallengeAttemptsMax } from '../limits.js'
-import { lookupAt } from '../names/lookup.js'
+import { lookupAtNodeRejectingStale } from '../names/lookup.js'
 import type { AnswerTo, IntroducedNode } from '../nodes/verified-answers.js'
 import { isRefusedFor } from './failures.js'
 
@@ -46,7 +46,7 @@ type LogoutBody = Extract<RequestBody, { kind: 'logout' }>
  *   requests
  */
 export function login(context: Context, name: string, deadline: Deadline): Promise<Session> {
-  return context.federation.withNode(deadline, async (node, nodeDeadline) => {
+  return context.federation.withNodeFailover(deadline, async (node, nodeDeadline) => {
     return loginAsOwnDevice(context, node, name, nodeDeadline)
   })
 }
@@ -55,7 +55,7 @@ export function login(context: Context, name: string, deadline: Deadline): Promi
  * Logs in with a given device key at one node, which must know the name.
  * @throws ClientError The errors of node requests.
  */
-export async function loginAt(
+export async function loginAtNode(
   context: Context,
   node: IntroducedNode,
   name: string,
@@ -74,7 +74,7 @@ export async function loginAt(
 }
 
 /**
- * Like `loginAt`, but looks up the name and uses this client's device key for it.
+ * Like `loginAtNode`, but looks up the name and uses this client's device key for it.
  * @throws ClientError `unknown-name`, `not-owner`, and the errors of node requests
  */
 export async function loginAsOwnDevice(
@@ -83,7 +83,7 @@ export async function loginAsOwnDevice(
   name: string,
   deadline: Deadline,
 ): Promise<Session> {
-  return loginAt(
+  return loginAtNode(
     context,
     node,
     name,
@@ -120,10 +120,10 @@ export function ping(
   node: string | undefined,
   deadline: Deadline,
 ): Promise<Pong> {
-  if (node !== undefined) return federation.withNodeAt(node, deadline, pingAt)
-  return federation.withNode(deadline, pingAt)
+  if (node !== undefined) return federation.withNodeAt(node, deadline, pingIntroducedNode)
+  return federation.withNodeFailover(deadline, pingIntroducedNode)
 
-  async function pingAt({ address }: IntroducedNode, nodeDeadline: Deadline): Promise<Pong> {
+  async function pingIntroducedNode({ address }: IntroducedNode, nodeDeadline: Deadline): Promise<Pong> {
     const askedAtMs = clock.elapsedMs()
     const { body } = await federation.ask(address, { kind: 'ping' }, nodeDeadline)
     const { timeMs, sessionSeconds } = body
@@ -138,10 +138,10 @@ async function findDeviceSigner(
   name: string,
   deadline: Deadline,
 ): Promise<Signer> {
-  const found = await lookupAt(context, node, name, deadline)
+  const found = await lookupAtNodeRejectingStale(context, node, name, deadline)
   if (found.status !== 'held')
     throw new ClientError('unknown-name', { code: 'name-not-registered', name })
-  for (const key of loginKeys(found.certificate.registration)) {
+  for (const key of keysAllowedToLogIn(found.certificate.registration)) {
     const signer = await context.keys.signer(key)
     if (signer !== undefined) return signer
   }

@@ -1,10 +1,10 @@
-import { type Deadline, pauseWith, raceDeadline, timedBy } from '../deadlines.js'
-import { Stopwatch } from '../stopwatch.js'
+import { type Deadline, pauseAllowancesWithRequest, resultWithinDeadline, deadlineWithStopwatch } from '../deadlines.js'
+import { NodeWaitStopwatch } from '../stopwatch.js'
 
 interface RunningWork<Result> {
   /** Resolves when the work has ended, without a result if it has failed. */
   readonly outcome: Promise<{ readonly result?: Result }>
-  readonly stopwatch: Stopwatch
+  readonly stopwatch: NodeWaitStopwatch
 }
 
 /** Lets callers that need the same answer at the same time share the requests of the first. */
@@ -21,14 +21,14 @@ export class SharedWork<Result extends object> {
     work: (deadline: Deadline) => Promise<Result>,
   ): Promise<Result> {
     for (let other = this.#running.get(key); other; other = this.#running.get(key)) {
-      pauseWith(deadline, other.stopwatch)
-      const outcome = await raceDeadline(other.outcome, deadline)
+      pauseAllowancesWithRequest(deadline, other.stopwatch)
+      const outcome = await resultWithinDeadline(other.outcome, deadline)
       // The deadline has passed, so `work` sends nothing and throws its usual timeout error.
       if (outcome === undefined) return work(deadline)
       if (outcome.result !== undefined) return outcome.result
     }
-    const stopwatch = new Stopwatch(deadline.clock)
-    const done = work(timedBy(deadline, stopwatch)).finally(() => this.#running.delete(key))
+    const stopwatch = new NodeWaitStopwatch(deadline.clock)
+    const done = work(deadlineWithStopwatch(deadline, stopwatch)).finally(() => this.#running.delete(key))
     const outcome = done.then((result) => ({ result })).catch(() => ({}))
     this.#running.set(key, { outcome, stopwatch })
     return done

@@ -1,7 +1,7 @@
 /** Implements `rookery.contacts`. */
 import { ClientError } from '../../core/errors.js'
 import { normaliseName } from '../../core/names/lookup.js'
-import { lookAlikesOf } from '../../messaging/contacts/look-alikes.js'
+import { findLookAlikeContacts } from '../../messaging/contacts/look-alikes.js'
 import type { Contact } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
 import type { Contacts } from '../interface/contacts.js'
@@ -20,7 +20,7 @@ export function createContactsApi(
       const name = normaliseName(text)
       return (await (await messenger()).checkContact(name)) ?? throwUnknownContact(name)
     },
-    lookAlikes: async (name) => lookAlikesOf(await readOnlyMessenger(), normaliseName(name)),
+    lookAlikes: async (name) => findLookAlikeContacts(await readOnlyMessenger(), normaliseName(name)),
     safetyNumber: async (name) => (await messenger()).safetyNumber(normaliseName(name)),
     async accept(text) {
       const name = normaliseName(text)

@@ -2,7 +2,7 @@
 import type { Conversation, Message } from '../../messaging/events.js'
 
 /** Returns the title under which a conversation is shown. */
-export function titleOf({
+export function displayTitleOf({
   kind,
   title,
   key,
@@ -19,7 +19,7 @@ const units = [
 ] as const
 
 /** Expresses a duration in the largest unit that divides it evenly. */
-export function durationOf(ms: number): {
+export function toLargestWholeUnit(ms: number): {
   readonly count: number
   readonly unit: (typeof units)[number][0]
 } {

@@ -1,6 +1,6 @@
 /** Implements the Rookery's methods for sending and downloading files. rookery.ts documents them. */
 
-import { raceTimeout } from '../../core/deadlines.js'
+import { resultWithinTimeout } from '../../core/deadlines.js'
 import { normaliseName } from '../../core/names/lookup.js'
 import { systemClock } from '../../core/ports.js'
 import type { FileTransfers, PreparedFile } from '../../messaging/files/file-transfers.js'
@@ -24,7 +24,7 @@ export function createFileApi(activeName: ActiveName, sender: MessageSender): Fi
     return (await activeName.messaging()).files
   }
 
-  async function send(
+  async function prepareAndSendFile(
     conversation: string,
     file: FileContent,
     options: SendFileOptions,
@@ -67,7 +67,7 @@ export function createFileApi(activeName: ActiveName, sender: MessageSender): Fi
       signal === undefined ? activeName.signal : AbortSignal.any([signal, activeName.signal])
     // The upload continues even if the caller stops waiting for it.
     const uploadEnded = files.settled(sent.key).then((upload) => ({ upload }))
-    const settled = await raceTimeout(uploadEnded, timeoutMs, {
+    const settled = await resultWithinTimeout(uploadEnded, timeoutMs, {
       clock: systemClock,
       signal: abortSignal,
     }).catch((error: unknown) => {
@@ -82,20 +82,20 @@ export function createFileApi(activeName: ActiveName, sender: MessageSender): Fi
     async sendFile(to, file, options = {}) {
       const name = normaliseName(to)
       const { text = '' } = options
-      return send(`@${name}`, file, options, (prepared) =>
-        sender.send(name, text, textOptions(options), prepared.options),
+      return prepareAndSendFile(`@${name}`, file, options, (prepared) =>
+        sender.send(name, text, captionSendOptionsOf(options), prepared.options),
       )
     },
     async sendGroupFile(key, file, options = {}) {
       activeName.assertOpen()
       const group = (await activeName.messenger()).currentGroup(key)
-      return send(group, file, options, (prepared) =>
-        sender.sendGroup(group, options.text ?? '', textOptions(options), prepared.options),
+      return prepareAndSendFile(group, file, options, (prepared) =>
+        sender.sendGroup(group, options.text ?? '', captionSendOptionsOf(options), prepared.options),
       )
     },
     async *fileOf(key, { timeoutMs, signal } = {}) {
       activeName.assertOpen()
-      yield* (await activeName.reading()).files.contentOf(key, { signal, patienceMs: timeoutMs })
+      yield* (await activeName.reading()).files.streamFileContent(key, { signal, patienceMs: timeoutMs })
     },
     retryFile: async (key) => (await transfers()).retry(key),
     stopFile: async (key) => (await transfers()).stop(key),
@@ -103,7 +103,7 @@ export function createFileApi(activeName: ActiveName, sender: MessageSender): Fi
   }
 }
 
-function textOptions({ wait, replyTo, timeoutMs, signal }: SendFileOptions) {
+function captionSendOptionsOf({ wait, replyTo, timeoutMs, signal }: SendFileOptions) {
   return {
     ...(wait && { wait }),
     ...(replyTo !== undefined && { replyTo }),

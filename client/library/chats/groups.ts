@@ -26,7 +26,7 @@ export function createGroupsApi({
   sendFile,
   untilOf,
 }: GroupDeps): Groups {
-  async function applyChange(
+  async function applyGroupChangeAndWait(
     key: string,
     call: CallOptions | undefined,
     change: (activeMessenger: Messenger) => Promise<(group: Conversation) => boolean>,
@@ -54,14 +54,14 @@ export function createGroupsApi({
     send: sendGroup,
     sendFile,
     invite(key, names, call) {
-      return applyChange(key, call, async (activeMessenger) => {
+      return applyGroupChangeAndWait(key, call, async (activeMessenger) => {
         const invited = names.map(normaliseName)
         await activeMessenger.invite(activeMessenger.currentGroup(key), invited)
         return ({ members }) => invited.every((name) => members.includes(name))
       })
     },
     letIn(key, text, call) {
-      return applyChange(key, call, async (activeMessenger) => {
+      return applyGroupChangeAndWait(key, call, async (activeMessenger) => {
         const name = normaliseName(text)
         await activeMessenger.letIn(activeMessenger.currentGroup(key), name)
         return ({ members }) => members.includes(name)
@@ -69,14 +69,14 @@ export function createGroupsApi({
     },
     ...createGroupLinksApi(messenger, reading),
     remove(key, text, call) {
-      return applyChange(key, call, async (activeMessenger) => {
+      return applyGroupChangeAndWait(key, call, async (activeMessenger) => {
         const name = normaliseName(text)
         await activeMessenger.remove(activeMessenger.currentGroup(key), name)
         return ({ members }) => !members.includes(name)
       })
     },
     changeRoles(key, change, call) {
-      return applyChange(key, call, async (activeMessenger) => {
+      return applyGroupChangeAndWait(key, call, async (activeMessenger) => {
         const { allow = [], restrict = [] } = change ?? {}
         const promote = change?.promote?.map(normaliseName) ?? []
         const demote = change?.demote?.map(normaliseName) ?? []
@@ -90,7 +90,7 @@ export function createGroupsApi({
       })
     },
     rename(key, title, call) {
-      return applyChange(key, call, async (activeMessenger) => {
+      return applyGroupChangeAndWait(key, call, async (activeMessenger) => {
         await activeMessenger.rename(activeMessenger.currentGroup(key), title)
         return (group) => group.title === title
       })

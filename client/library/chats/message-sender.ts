@@ -3,7 +3,7 @@
  * for.
  */
 import type { CallOptions, Client } from '../../core/connect.js'
-import { raceTimeout } from '../../core/deadlines.js'
+import { resultWithinTimeout } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import { createKeyedMutex } from '../../core/keyed-mutex.js'
 import { normaliseName } from '../../core/names/lookup.js'
@@ -15,7 +15,7 @@ import type { Messenger, WriteOptions } from '../../messaging/messenger.js'
 import type { SendOptions, SentMessage, WaitFor } from '../interface/messages.js'
 import { catchUpMsMax, fetchIntervalMsMax } from '../limits.js'
 import type { ActiveName } from '../messenger/active-name.js'
-import { deliveryReasonOf, sendAndWait } from './wait-for-delivery.js'
+import { deliveryStateReasonOf, sendAndWait } from './wait-for-delivery.js'
 
 export class MessageSender {
   readonly #activeName: ActiveName
@@ -46,9 +46,9 @@ export class MessageSender {
     return this.#sendInOrder(key, call, name, async (messenger) => {
       const isNew = messenger.conversation(key) === undefined
       if (isNew && this.#client !== undefined && call.wait !== 'written') {
-        await this.#assertRegistered(messenger, name, call)
+        await this.#assertRecipientRegistered(messenger, name, call)
       }
-      return () => messenger.send(name, text, { ...writeOptions(call), ...attached })
+      return () => messenger.send(name, text, { ...toWriteOptions(call), ...attached })
     })
   }
 
@@ -65,7 +65,7 @@ export class MessageSender {
       // A prepared file is already stored under the key of this group, so its message is not redirected to a successor
       // group.
       const current = () => (attached?.file ? group : messenger.currentGroup(group))
-      return () => messenger.sendGroup(current(), text, { ...writeOptions(call), ...attached })
+      return () => messenger.sendGroup(current(), text, { ...toWriteOptions(call), ...attached })
     })
   }
 
@@ -81,7 +81,7 @@ export class MessageSender {
     name: string | undefined,
     prepare: (messenger: Messenger) => Promise<() => Promise<Message>>,
   ): Promise<SentMessage> {
-    const preparing = this.#prepare(call, name, prepare)
+    const preparing = this.#prepareSendAndCatchUp(call, name, prepare)
     // Prevents an unhandled rejection. The error is thrown below, when it is this message's turn.
     preparing.catch(() => {})
     const { sent } = await this.#turns(conversation, async () => {
@@ -93,7 +93,7 @@ export class MessageSender {
     return sent
   }
 
-  async #prepare(
+  async #prepareSendAndCatchUp(
     call: SendOptions,
     name: string | undefined,
     prepare: (messenger: Messenger) => Promise<() => Promise<Message>>,
@@ -101,7 +101,7 @@ export class MessageSender {
     const messenger = await this.#activeName.messenger()
     const write = await prepare(messenger)
     if (this.#waitsForDelivery(call) && !(await this.#maySkipFetch(messenger, name))) {
-      await this.#catchUp(messenger)
+      await this.#fetchBeforeFirstSend(messenger)
     }
     return { messenger, write }
   }
@@ -110,11 +110,11 @@ export class MessageSender {
    * Refuses a name that is not registered. If no node answers in time, the message waits on this device. The messenger
    * makes the lookup, so that it need not repeat it before sending.
    */
-  async #assertRegistered(messenger: Messenger, name: string, call: CallOptions): Promise<void> {
+  async #assertRecipientRegistered(messenger: Messenger, name: string, call: CallOptions): Promise<void> {
     const { timeoutMs } = this.#activeName.untilOf(call)
     const waitOptions = { clock: systemClock, signal: call.signal }
     try {
-      await raceTimeout(messenger.checkContact(name), timeoutMs, waitOptions)
+      await resultWithinTimeout(messenger.checkContact(name), timeoutMs, waitOptions)
     } catch (error) {
       const isPending = error instanceof ClientError && error.code === 'pending'
       if (!isPending && !isUnreachableError(error)) throw error
@@ -137,7 +137,7 @@ export class MessageSender {
         : await write()
     const { state = 'waiting' } = message
     const reason =
-      deliveryReasonOf(message) ??
+      deliveryStateReasonOf(message) ??
       (state === 'waiting' ? this.#defaultWaitingReason(wait) : undefined)
     return { ...message, state, ...(reason && { reason }) }
   }
@@ -172,20 +172,20 @@ export class MessageSender {
    * Fetches pending commits before the first send. Otherwise members added while this device was offline could not
    * decrypt the message.
    */
-  #catchUp(messenger: Messenger): Promise<unknown> {
+  #fetchBeforeFirstSend(messenger: Messenger): Promise<unknown> {
     const { homes } = messenger
     // This run has emptied every mailbox already, and home nodes push what arrives later.
     if (homes.length > 0 && homes.every(({ readAtMs }) => readAtMs !== undefined))
       this.#caughtUp ??= Promise.resolve()
     const waitOptions = { clock: systemClock, signal: this.#activeName.signal }
     // Home nodes that do not answer must not prevent sending.
-    this.#caughtUp ??= raceTimeout(messenger.fetch(), catchUpMsMax, waitOptions).catch(
+    this.#caughtUp ??= resultWithinTimeout(messenger.fetch(), catchUpMsMax, waitOptions).catch(
       () => undefined,
     )
     return this.#caughtUp
   }
 }
 
-function writeOptions({ replyTo, id }: SendOptions): WriteOptions {
+function toWriteOptions({ replyTo, id }: SendOptions): WriteOptions {
   return { ...(replyTo !== undefined && { replyTo }), ...(id !== undefined && { id }) }
 }

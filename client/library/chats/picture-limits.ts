@@ -37,7 +37,7 @@ export async function renderWithinLimits<Drawn extends { readonly bytes: number 
 }
 
 /** Scales a size down so that its longest side is at most `side`. It keeps the aspect ratio, and never scales up. */
-export function sizeWithin(
+export function scaleDownToLongestSide(
   { width, height }: { readonly width: number; readonly height: number },
   side: number,
 ): { width: number; height: number } {

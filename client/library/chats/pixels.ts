@@ -6,7 +6,7 @@ import { pictureSizeOf } from '../../messaging/files/picture-size.js'
 import { decodedMegapixelsMax } from '../limits.js'
 import { unreadablePictureError } from './fit-profile-picture.js'
 
-export interface Pixels {
+export interface DecodedPicture {
   readonly width: number
   readonly height: number
   /** The pixels as RGBA, with one byte for each channel. */
@@ -19,7 +19,7 @@ export interface Pixels {
  * Decodes a picture.
  * @throws ClientError `invalid-input` if it is not a readable JPEG or PNG
  */
-export async function decodePixels(content: Uint8Array): Promise<Pixels> {
+export async function decodePixels(content: Uint8Array): Promise<DecodedPicture> {
   const type = mediaTypeOf(content)
   if (type !== 'image/jpeg' && type !== 'image/png') {
     throw new ClientError('invalid-input', 'This file is not a JPEG or PNG.')
@@ -50,13 +50,13 @@ function assertWithinPixelLimit(content: Uint8Array): void {
   )
 }
 
-export interface Size {
+export interface PixelSize {
   readonly width: number
   readonly height: number
 }
 
 /** Returns the size of the picture as it is displayed, after its orientation is applied. */
-export function uprightSize({ width, height, turn }: Pixels): Size {
+export function sizeAfterOrientation({ width, height, turn }: DecodedPicture): PixelSize {
   return turn >= 5 ? { width: height, height: width } : { width, height }
 }
 
@@ -65,16 +65,16 @@ export function uprightSize({ width, height, turn }: Pixels): Size {
  * centre to fill the size, and drawn on white.
  * @param quality The JPEG quality, from 0 to 1.
  */
-export async function renderJpeg(pixels: Pixels, size: Size, quality: number): Promise<Uint8Array> {
+export async function renderCroppedJpeg(pixels: DecodedPicture, size: PixelSize, quality: number): Promise<Uint8Array> {
   const { default: jpeg } = await import('jpeg-js')
-  const image = { ...size, data: scalePixels(pixels, size) }
+  const image = { ...size, data: cropAndScaleUpright(pixels, size) }
   return new Uint8Array(jpeg.encode(image, Math.round(100 * quality)).data)
 }
 
-function scalePixels(pixels: Pixels, size: Size): Uint8Array {
+function cropAndScaleUpright(pixels: DecodedPicture, size: PixelSize): Uint8Array {
   const { turn } = pixels
   // The target size in the orientation in which the pixels are stored.
-  const { width, height } = uprightSize({ ...pixels, ...size })
+  const { width, height } = sizeAfterOrientation({ ...pixels, ...size })
   const step = Math.min(pixels.width / width, pixels.height / height)
   const left = (pixels.width - width * step) / 2
   const top = (pixels.height - height * step) / 2
@@ -85,7 +85,7 @@ function scalePixels(pixels: Pixels, size: Size): Uint8Array {
       const x = [2, 3, 7, 8].includes(turn) ? width - 1 - across : across
       const y = [3, 4, 6, 7].includes(turn) ? height - 1 - down : down
       data.set(
-        averageColour(pixels, left + x * step, top + y * step, step),
+        averageColourOfSquare(pixels, left + x * step, top + y * step, step),
         4 * (row * size.width + column),
       )
     }
@@ -94,7 +94,7 @@ function scalePixels(pixels: Pixels, size: Size): Uint8Array {
 }
 
 /** Returns the average colour of a square of pixels on a white background, as RGBA. */
-function averageColour({ width, data }: Pixels, left: number, top: number, side: number): number[] {
+function averageColourOfSquare({ width, data }: DecodedPicture, left: number, top: number, side: number): number[] {
   const [fromX, fromY] = [Math.max(0, Math.floor(left)), Math.max(0, Math.floor(top))]
   const toX = Math.max(fromX + 1, Math.floor(left + side))
   const toY = Math.max(fromY + 1, Math.floor(top + side))

@@ -26,7 +26,7 @@ export function isInvitingRestricted({ roles }: WithRoles): boolean {
 }
 
 /** Whether another member will have to take over if the user leaves. `members` does not include the user. */
-export function needsSuccessor(
+export function needsSuccessorAdminOnLeave(
   group: WithRoles & { readonly members: readonly string[] },
   ownName: string,
 ): boolean {

@@ -76,7 +76,7 @@ async function assertFreeSpace(folder: string, bytes: number): Promise<void> {
 /** The error codes of file systems without hard links, such as those of memory cards and USB sticks. */
 const noHardLinkCodes: readonly unknown[] = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS']
 
-function codeOf(error: unknown): unknown {
+function errorCodeOf(error: unknown): unknown {
   return error instanceof Error && 'code' in error ? error.code : undefined
 }
 
@@ -95,12 +95,12 @@ async function linkToFreeName(
     const path = number === 1 ? targetPath : join(dir, `${name} (${number})${ext}`)
     try {
       await link(temporaryPath, path).catch((error: unknown) => {
-        if (!noHardLinkCodes.includes(codeOf(error))) throw error
+        if (!noHardLinkCodes.includes(errorCodeOf(error))) throw error
         return copyFile(temporaryPath, path, constants.COPYFILE_EXCL)
       })
       return path
     } catch (error) {
-      if (codeOf(error) !== 'EEXIST') throw error
+      if (errorCodeOf(error) !== 'EEXIST') throw error
     }
   }
   throw new ClientError('invalid-input', `${targetPath} already exists.`)

@@ -6,9 +6,9 @@ import {
   pictureLimits,
   previewLimits,
   renderWithinLimits,
-  sizeWithin,
+  scaleDownToLongestSide,
 } from './picture-limits.js'
-import { decodePixels, renderJpeg, uprightSize } from './pixels.js'
+import { decodePixels, renderCroppedJpeg, sizeAfterOrientation } from './pixels.js'
 import { readFileContent } from './read-file-content.js'
 
 /**
@@ -20,7 +20,7 @@ export async function smallPicture(file: FileContent): Promise<Uint8Array> {
   const { content } = await readFileContent(file)
   const pixels = await decodePixels(content)
   return fitProfilePicture((side, quality) =>
-    renderJpeg(pixels, { width: side, height: side }, quality),
+    renderCroppedJpeg(pixels, { width: side, height: side }, quality),
   )
 }
 
@@ -43,11 +43,11 @@ export interface PictureToSend {
 export async function pictureToSend(file: FileContent): Promise<PictureToSend> {
   const { content } = await readFileContent(file)
   const pixels = await decodePixels(content)
-  const fullSize = uprightSize(pixels)
+  const fullSize = sizeAfterOrientation(pixels)
   const renderWithin = async (limits: PictureLimits) => {
     const fitting = await renderWithinLimits(limits, async (side, quality) => {
-      const size = sizeWithin(fullSize, side)
-      const jpeg = await renderJpeg(pixels, size, quality)
+      const size = scaleDownToLongestSide(fullSize, side)
+      const jpeg = await renderCroppedJpeg(pixels, size, quality)
       return { ...size, content: jpeg, bytes: jpeg.length }
     })
     if (fitting === undefined) throw unreadablePictureError(undefined)

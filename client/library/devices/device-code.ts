@@ -24,7 +24,7 @@ export interface DeviceCode {
 }
 
 export function formatDeviceCode(code: DeviceCode): string {
-  return `${scheme}${code.name}@${bytesToHex(code.key)}.${checksumOf(code)}`
+  return `${scheme}${code.name}@${bytesToHex(code.key)}.${deviceCodeChecksumHex(code)}`
 }
 
 /** Whether a text looks like a device code. It does not verify the code. */
@@ -44,7 +44,7 @@ const codePattern = new RegExp(
 export function parseDeviceCode(text: string, federationId: Uint8Array): DeviceCode {
   const { check, ...fields } = splitDeviceCode(text)
   const code = { federationId, ...fields }
-  if (checksumOf(code) === check) return code
+  if (deviceCodeChecksumHex(code) === check) return code
   throw new ClientError('invalid-input', { code: 'device-code-invalid' })
 }
 
@@ -71,10 +71,10 @@ function splitDeviceCode(
       `${problem}. Its format is ${scheme}NAME@${digits.key} hex digits.${digits.check} hex digits.`,
     )
   }
-  return { name: parseName(name), key: hexToBytes(hex), check }
+  return { name: requireNormalName(name), key: hexToBytes(hex), check }
 }
 
-function parseName(text: string): string {
+function requireNormalName(text: string): string {
   try {
     return expectNormalName(text)
   } catch (error) {
@@ -83,7 +83,7 @@ function parseName(text: string): string {
   }
 }
 
-function checksumOf({ federationId, name, key }: DeviceCode): string {
+function deviceCodeChecksumHex({ federationId, name, key }: DeviceCode): string {
   const hash = sha256OfParts(asciiBytes(`${scheme}${name}@`), federationId, key)
   return bytesToHex(hash).slice(0, checkDigits)
 }

@@ -7,7 +7,7 @@ import { ClientError } from '../../core/errors.js'
 import type { Keys, Memory } from '../../core/ports.js'
 import type { DeviceRequest } from '../interface/devices.js'
 import { formatDeviceCode } from './device-code.js'
-import { listedDevices } from './listed-devices.js'
+import { devicesInRegistration } from './listed-devices.js'
 
 export interface DeviceRequestStorage {
   readonly keys: Pick<Keys, 'list' | 'create'>
@@ -42,7 +42,7 @@ export async function requestedDeviceCode(
  * @param name The name, in normal form.
  * @throws ClientError `invalid-input` if this device has the owner key
  */
-export async function requestDevice(storage: DeviceRequestStorage, name: string): Promise<string> {
+export async function ensureDeviceKeyAndGetCode(storage: DeviceRequestStorage, name: string): Promise<string> {
   const { keys, federationId } = storage
   if (await hasOwnerKey(storage, name)) {
     const errorMessage = `This device already has the owner key of '${name}' and needs no request.`
@@ -68,7 +68,7 @@ export async function pendingDeviceRequests(
       if (await hasOwnerKey(storage, name)) return []
       const known = (await storage.memory.loadCertificate(name))?.registration
       const isListed =
-        known !== undefined && listedDevices(known, entries).some(({ isHere }) => isHere)
+        known !== undefined && devicesInRegistration(known, entries).some(({ isHere }) => isHere)
       const code = isListed ? undefined : await requestedDeviceCode(storage, name)
       return code === undefined ? [] : [{ name, code }]
     }),

@@ -2,8 +2,8 @@
  * Implements `rookery.devices`: lists, adds and removes the devices of a name, and lets this home become one of them.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { loginKeys, type Registration } from '../../../proto/names/registration.js'
-import { pause, throwIfAborted } from '../../core/deadlines.js'
+import { keysAllowedToLogIn, type Registration } from '../../../proto/names/registration.js'
+import { sleep, throwIfAborted } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import { normaliseName } from '../../core/names/lookup.js'
 import { systemClock } from '../../core/ports.js'
@@ -11,11 +11,11 @@ import { isRetryable } from '../../messaging/runtime/messenger-deps.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 import type { ChangeOptions, Device, Devices } from '../interface/devices.js'
 import { deviceCheckDelayMsMax, deviceCheckDelayMsMin } from '../limits.js'
-import type { Listeners } from '../listeners.js'
+import type { EventListenerSet } from '../listeners.js'
 import type { ActiveName } from '../messenger/active-name.js'
 import { parseDeviceCode } from './device-code.js'
-import { pendingDeviceRequests, requestDevice, requestedDeviceCode } from './device-requests.js'
-import { listedDevices, withDeviceAdded, withDeviceRemoved } from './listed-devices.js'
+import { pendingDeviceRequests, ensureDeviceKeyAndGetCode, requestedDeviceCode } from './device-requests.js'
+import { devicesInRegistration, withDeviceAdded, withDeviceRemoved } from './listed-devices.js'
 import { dropOtherDevices, importOwnerKey } from './lost-device.js'
 import { lookUpOwnedRegistration, lookUpRegistration } from './registrations.js'
 
@@ -24,7 +24,7 @@ export interface DevicesDeps {
   readonly place: HomeStorage
   /** The id of the federation, 32 bytes. */
   readonly federationId: Uint8Array
-  readonly tell: Listeners['tell']
+  readonly tell: EventListenerSet['tell']
 }
 
 export function createDevicesApi({
@@ -45,7 +45,7 @@ export function createDevicesApi({
    */
   let lastRequest: Promise<unknown> = Promise.resolve()
 
-  async function updateDevices(
+  async function setRegisteredDevices(
     name: string,
     devices: readonly Uint8Array[],
     { onRegistered, ...call }: ChangeOptions,
@@ -53,20 +53,20 @@ export function createDevicesApi({
     const updated = await activeName.requireClient().update(name, { ...call, devices })
     const { registration } = updated.certificate
     onRegistered?.(registration, updated.changed)
-    return applyRegistration(registration)
+    return syncAndListDevices(registration)
   }
 
-  async function applyRegistration(registration: Registration): Promise<readonly Device[]> {
+  async function syncAndListDevices(registration: Registration): Promise<readonly Device[]> {
     // The conversations of another name are updated when that name is active.
-    if (activeName.name === registration.name) await syncConversations()
-    return listedDevices(registration, await keys.list())
+    if (activeName.name === registration.name) await syncDevicesInConversations()
+    return devicesInRegistration(registration, await keys.list())
   }
 
   /**
    * Updates the conversations to the new list of devices. A failure is only a warning, because the registration has
    * already changed.
    */
-  async function syncConversations(): Promise<void> {
+  async function syncDevicesInConversations(): Promise<void> {
     try {
       const messenger = await activeName.messenger()
       // Needed without conversations, too: the next one would start from the cached list of devices.
@@ -82,7 +82,7 @@ export function createDevicesApi({
    * Whether the name's current registration lists this device. Returns false after a temporary failure.
    * @throws ClientError `unknown-name`, `aborted`, `closed`
    */
-  async function isListed(name: string, signal: AbortSignal | undefined): Promise<boolean> {
+  async function isThisDeviceListed(name: string, signal: AbortSignal | undefined): Promise<boolean> {
     const client = activeName.requireClient()
     throwIfAborted(signal)
     try {
@@ -91,7 +91,7 @@ export function createDevicesApi({
         name,
         withDefaultTimeout(signal && { signal }),
       )
-      return listedDevices(registration, await keys.list()).some(({ isHere }) => isHere)
+      return devicesInRegistration(registration, await keys.list()).some(({ isHere }) => isHere)
     } catch (error) {
       if (isRetryable(error)) return false
       throw error
@@ -105,12 +105,12 @@ export function createDevicesApi({
         activeName.requireName(),
         withDefaultTimeout(call),
       )
-      return listedDevices(registration, await keys.list())
+      return devicesInRegistration(registration, await keys.list())
     },
     async request(text) {
       activeName.assertOpen()
       const name = normaliseName(text)
-      const code = lastRequest.then(() => requestDevice(requestStorage, name))
+      const code = lastRequest.then(() => ensureDeviceKeyAndGetCode(requestStorage, name))
       lastRequest = code.catch(() => undefined)
       return code
     },
@@ -122,10 +122,10 @@ export function createDevicesApi({
       }
       const abortSignal = signal ? AbortSignal.any([signal, activeName.signal]) : activeName.signal
       const startedMs = systemClock.elapsedMs()
-      while (!(await isListed(name, signal))) {
+      while (!(await isThisDeviceListed(name, signal))) {
         const delayMs = nextCheckDelayMs(systemClock.elapsedMs() - startedMs)
         // If the pause is aborted, the next `isListed` call throws the matching error.
-        await pause(delayMs, { clock: systemClock, signal: abortSignal }).catch(() => undefined)
+        await sleep(delayMs, { clock: systemClock, signal: abortSignal }).catch(() => undefined)
       }
       activeName.registered(name)
     },
@@ -134,10 +134,10 @@ export function createDevicesApi({
       const { name, key } = parseDeviceCode(text, federationId)
       const call = withDefaultTimeout(given)
       const registration = await lookUpOwnedRegistration(client, keys, name, call)
-      const devices = withDeviceAdded(name, loginKeys(registration), key)
-      if (devices !== undefined) return updateDevices(name, devices, call)
+      const devices = withDeviceAdded(name, keysAllowedToLogIn(registration), key)
+      if (devices !== undefined) return setRegisteredDevices(name, devices, call)
       call.onRegistered?.(registration, false)
-      return listedDevices(registration, await keys.list())
+      return devicesInRegistration(registration, await keys.list())
     },
     async remove(choice, given) {
       const name = activeName.requireName()
@@ -150,8 +150,8 @@ export function createDevicesApi({
       )
       const entries = await keys.list()
       const key =
-        typeof choice === 'function' ? choice(listedDevices(registration, entries)) : choice
-      return updateDevices(name, withDeviceRemoved(registration, key, entries), call)
+        typeof choice === 'function' ? choice(devicesInRegistration(registration, entries)) : choice
+      return setRegisteredDevices(name, withDeviceRemoved(registration, key, entries), call)
     },
     async lost({ backup, passphrase = '', onRegistered, ...given } = {}) {
       const client = activeName.requireClient()
@@ -167,7 +167,7 @@ export function createDevicesApi({
       const registration = await dropOtherDevices(storage, client, name, call, current)
       activeName.registered(name)
       onRegistered?.(registration, true)
-      return applyRegistration(registration)
+      return syncAndListDevices(registration)
     },
     toBring: async () => (await (await activeName.reading()).history()).size(),
     async bring(device) {
@@ -176,7 +176,7 @@ export function createDevicesApi({
         activeName.requireName(),
         withDefaultTimeout(),
       )
-      const listed = listedDevices(registration, await keys.list())
+      const listed = devicesInRegistration(registration, await keys.list())
       if (!listed.some(({ key, isHere }) => !isHere && equalBytes(key, device))) {
         throw new ClientError('invalid-input', 'This is not one of your other devices.')
       }

@@ -1,10 +1,10 @@
 /** Reads the device list of a registration, and computes the list after a device is added or removed. */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { devicesMax } from '../../../proto/limits.js'
-import { loginKeys, type Registration } from '../../../proto/names/registration.js'
+import { keysAllowedToLogIn, type Registration } from '../../../proto/names/registration.js'
 import { ClientError } from '../../core/errors.js'
 import { fingerprintOf } from '../../core/fingerprint.js'
-import { deviceKeysOf } from '../../core/names/own-keys.js'
+import { deviceKeysOrOwnerKey } from '../../core/names/own-keys.js'
 import type { KeyEntry } from '../../core/ports.js'
 import type { Device } from '../interface/devices.js'
 
@@ -14,13 +14,13 @@ type Listing = Pick<Registration, 'name' | 'ownerKey' | 'devices'>
  * Returns the devices that a registration lists.
  * @param entries The keys stored in this home, which identify the current device.
  */
-export function listedDevices(
+export function devicesInRegistration(
   registration: Listing,
   entries: readonly KeyEntry[],
 ): readonly Device[] {
-  const own = deviceKeysOf(entries, registration.name)
+  const own = deviceKeysOrOwnerKey(entries, registration.name)
   const here = new Set(own.map(({ publicKey }) => bytesToHex(publicKey)))
-  return loginKeys(registration).map((key) => ({
+  return keysAllowedToLogIn(registration).map((key) => ({
     key,
     fingerprint: fingerprintOf(key),
     isHere: here.has(bytesToHex(key)),
@@ -56,7 +56,7 @@ export function withDeviceRemoved(
   entries: readonly KeyEntry[],
 ): readonly Uint8Array[] {
   const { name } = registration
-  const before = listedDevices(registration, entries)
+  const before = devicesInRegistration(registration, entries)
   const removed = before.find((one) => equalBytes(one.key, key))
   if (removed === undefined) {
     throw new ClientError('invalid-input', `'${name}' has no such device.`)

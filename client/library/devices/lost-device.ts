@@ -12,7 +12,7 @@ import { showTime } from '../../core/show-time.js'
 import { saveFormerDevices } from '../../store/former-devices.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 import { lostDeviceAttemptsMax } from '../limits.js'
-import { listedDevices } from './listed-devices.js'
+import { devicesInRegistration } from './listed-devices.js'
 import { lookUpRegistration } from './registrations.js'
 
 export type KeyReplacementStorage = Pick<HomeStorage, 'keys' | 'memory' | 'saveSettings'>
@@ -64,7 +64,7 @@ export async function dropOtherDevices(
   // name.
   if ((await storage.memory.loadDraft(name)) === undefined) {
     const registration = current ?? (await lookUpRegistration(client, name, call))
-    await assertOwner(storage, registration)
+    await assertHasOwnerKey(storage, registration)
     await saveKeyToReplace(storage, name, registration.ownerKey)
   }
   const devices = [await deviceToKeep(storage, name)]
@@ -82,7 +82,7 @@ export async function dropOtherDevices(
 }
 
 /** @throws ClientError `not-owner` unless this device has the registration's owner key */
-async function assertOwner(
+async function assertHasOwnerKey(
   { keys }: KeyReplacementStorage,
   registration: Registration,
 ): Promise<void> {
@@ -107,7 +107,7 @@ async function deviceToKeep(
 ): Promise<Uint8Array> {
   const own = (await keys.list()).filter((one) => one.name === name && one.purpose === 'device')
   const registration = (await memory.loadCertificate(name))?.registration
-  const listed = registration && listedDevices(registration, own).find(({ isHere }) => isHere)
+  const listed = registration && devicesInRegistration(registration, own).find(({ isHere }) => isHere)
   const key = listed?.key ?? own.at(-1)?.publicKey
   return key ?? (await keys.create({ name, purpose: 'device' })).publicKey
 }

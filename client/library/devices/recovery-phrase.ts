@@ -55,9 +55,9 @@ export function findRecoveryPhraseProblem(text: string): RecoveryPhraseProblem |
   const at = words.findIndex((word) => !knownWords.has(word))
   const word = words[at]
   if (word !== undefined)
-    return { kind: 'unknown', place: at + 1, word, nearest: nearestWord(word) }
+    return { kind: 'unknown', place: at + 1, word, nearest: closestWordlistWord(word) }
   if (words.length !== recoveryPhraseLength) return { kind: 'count', count: words.length }
-  return decodeKey(words) === undefined ? { kind: 'checksum' } : undefined
+  return privateKeyFromPhrase(words) === undefined ? { kind: 'checksum' } : undefined
 }
 
 /**
@@ -66,13 +66,13 @@ export function findRecoveryPhraseProblem(text: string): RecoveryPhraseProblem |
  */
 export function parseRecoveryPhrase(text: string): Uint8Array {
   const problem = findRecoveryPhraseProblem(text)
-  const key = problem === undefined ? decodeKey(splitRecoveryPhrase(text)) : undefined
+  const key = problem === undefined ? privateKeyFromPhrase(splitRecoveryPhrase(text)) : undefined
   if (key !== undefined) return key
-  throw new ClientError('invalid-input', describeProblem(problem ?? { kind: 'checksum' }))
+  throw new ClientError('invalid-input', describePhraseProblem(problem ?? { kind: 'checksum' }))
 }
 
 /** Returns the private key, or undefined if the checksum is wrong or the number is not a valid P-256 key. */
-function decodeKey(words: readonly string[]): Uint8Array | undefined {
+function privateKeyFromPhrase(words: readonly string[]): Uint8Array | undefined {
   try {
     const key = mnemonicToEntropy(words.join(' '), wordlist)
     p256Signer(key)
@@ -82,14 +82,14 @@ function decodeKey(words: readonly string[]): Uint8Array | undefined {
   }
 }
 
-function nearestWord(typed: string): string {
+function closestWordlistWord(typed: string): string {
   const [first = ''] = wordlist
   return wordlist.reduce((best, word) => {
     return distance(typed, word) < distance(typed, best) ? word : best
   }, first)
 }
 
-function describeProblem(problem: RecoveryPhraseProblem): string {
+function describePhraseProblem(problem: RecoveryPhraseProblem): string {
   switch (problem.kind) {
     case 'count':
       if (problem.count === 0)

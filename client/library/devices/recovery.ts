@@ -73,7 +73,7 @@ export async function nameOfKey(
  * @throws ClientError `not-owner` (the key does not own this name), `superseded` (the key was replaced after the phrase
  *   was written down), `unknown-name`, `pending`, `timeout`, `unreachable`
  */
-export async function recoverName(
+export async function recoverNameAndRotateKey(
   storage: KeyReplacementStorage,
   client: Pick<Client, 'lookup' | 'register' | 'rotate'>,
   { name, privateKey }: { readonly name: string; readonly privateKey: Uint8Array },
@@ -108,7 +108,7 @@ export async function resumeKeyReplacement(
   const privateKey = key && (await storage.keys.privateKey(key))
   if (privateKey === undefined) return false
   try {
-    await recoverName(storage, client, { name, privateKey }, call)
+    await recoverNameAndRotateKey(storage, client, { name, privateKey }, call)
     return true
   } catch (error) {
     const isPermanent = error instanceof ClientError && permanentErrorCodes.has(error.code)

@@ -1,9 +1,9 @@
 /** Runs the history transfers between the devices of one name, and resumes them after a restart. */
 import { messageIdBytes } from '../../../proto/limits.js'
-import { raceTimeout, throwIfAborted } from '../../core/deadlines.js'
+import { resultWithinTimeout, throwIfAborted } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import {
-  endedTransfer,
+  asEndedTransferRow,
   progressOf,
   transferKey,
 } from '../../messaging/conversations/transfer-rows.js'
@@ -13,7 +13,7 @@ import { hasKey } from '../../messaging/groups/group-states.js'
 import { errorMessageOf } from '../../messaging/runtime/messenger-deps.js'
 import type { TransferRow } from '../../messaging/store/rows/history-rows.js'
 import type { HistorySize } from '../interface/devices.js'
-import { measureHistory } from './pack-part.js'
+import { measureHistoryToTransfer } from './pack-part.js'
 import { receiveHistory } from './receive-history.js'
 import { sendHistory } from './send-history.js'
 import { transferReasonCode, transferReasons } from './transfer-reasons.js'
@@ -54,7 +54,7 @@ export class HistoryTransfers {
   /** Returns the number of messages that `bring` would transfer, and the estimated duration. */
   async size(): Promise<HistorySize> {
     const { memory, name } = this.#deps
-    const { messages, bytes } = await measureHistory(memory, name)
+    const { messages, bytes } = await measureHistoryToTransfer(memory, name)
     const transferMs = (bytes / 2 ** 20) * costMs.megabyte
     const aboutMs = Math.round(costMs.begin + messages * costMs.message + transferMs)
     return { messages, aboutMs }
@@ -71,8 +71,8 @@ export class HistoryTransfers {
   async bring(device: Uint8Array): Promise<HistoryProgress> {
     const { memory, name, random, clock, messenger } = this.#deps
     const key = transferKey('out', device)
-    if (this.#row(key)?.state !== 'going') {
-      const { messages: allMessages } = await measureHistory(memory, name)
+    if (this.#findTransferRow(key)?.state !== 'going') {
+      const { messages: allMessages } = await measureHistoryToTransfer(memory, name)
       const newRow: TransferRow = {
         key,
         direction: 'out',
@@ -96,8 +96,8 @@ export class HistoryTransfers {
         current?.state === 'going' ? undefined : { row: newRow },
       )
     }
-    this.#start(key)
-    return this.#progressOf(this.#requireRow(key))
+    this.#startIfPending(key)
+    return this.#progressOf(this.#requireTransferRow(key))
   }
 
   /** Cancels the transfers to and from a device, and notifies that device. */
@@ -107,7 +107,7 @@ export class HistoryTransfers {
         if (current?.state !== 'going') return undefined
         const { transfer } = current
         const content = { kind: 'history', step: 'stopped', transfer } as const
-        return { row: endedTransfer(current, 'stopped'), content }
+        return { row: asEndedTransferRow(current, 'stopped'), content }
       })
     }
   }
@@ -115,7 +115,7 @@ export class HistoryTransfers {
   /** Resumes the unfinished transfers, and from then on also runs each new one. */
   resume(): void {
     this.#isResumed = this.#deps.context !== undefined
-    for (const { key } of this.#deps.messenger.transfers.list()) this.#start(key)
+    for (const { key } of this.#deps.messenger.transfers.list()) this.#startIfPending(key)
   }
 
   /** Stops working on the transfers. Unfinished ones resume the next time the home is opened. */
@@ -127,12 +127,12 @@ export class HistoryTransfers {
     await Promise.all(all.map(({ task }) => task))
   }
 
-  #row(key: string): TransferRow | undefined {
+  #findTransferRow(key: string): TransferRow | undefined {
     return this.#deps.messenger.transfers.list().find((row) => row.key === key)
   }
 
-  #requireRow(key: string): TransferRow {
-    const row = this.#row(key)
+  #requireTransferRow(key: string): TransferRow {
+    const row = this.#findTransferRow(key)
     if (row === undefined) throw new ClientError('closed', 'It was closed.')
     return row
   }
@@ -155,60 +155,60 @@ export class HistoryTransfers {
     if (event.kind === 'history-progress') {
       const key = transferKey(event.direction, event.device)
       if (event.state !== 'going') this.#running.get(key)?.ending.abort()
-      else if (this.#isResumed) this.#start(key)
+      else if (this.#isResumed) this.#startIfPending(key)
     }
     if (event.kind === 'history-progress' || event.kind === 'group-changed') {
       for (const wake of [...this.#wakeCallbacks]) wake()
     }
   }
 
-  #start(key: string): void {
+  #startIfPending(key: string): void {
     const { context, clock } = this.#deps
-    const row = this.#row(key)
+    const row = this.#findTransferRow(key)
     if (context === undefined || this.#isClosed || row?.state !== 'going') return
     if (this.#running.has(key)) return
     const ending = new AbortController()
     const departure = { atMs: clock.elapsedMs(), doneBytes: row.messages }
     // Start in a microtask, so that the transfer is in `#running` when the work begins.
-    const task = Promise.resolve().then(() => this.#run(row, ending.signal))
+    const task = Promise.resolve().then(() => this.#runTransfer(row, ending.signal))
     this.#running.set(key, { ending, task, departure, reason: undefined })
   }
 
-  async #run({ key, direction }: TransferRow, signal: AbortSignal): Promise<void> {
+  async #runTransfer({ key, direction }: TransferRow, signal: AbortSignal): Promise<void> {
     const work: TransferTask = {
       parts: this.#deps,
       key,
       signal,
-      row: () => this.#row(key),
+      row: () => this.#findTransferRow(key),
       waitFor: (reason) => this.#setWaitingReason(key, reason),
       changed: (withinMs) => this.#waitForChange(key, withinMs, signal),
     }
     try {
       await (direction === 'out' ? sendHistory(work) : receiveHistory(work))
     } catch (error) {
-      if (!signal.aborted) await this.#fail(key, error)
+      if (!signal.aborted) await this.#markTransferFailed(key, error)
     } finally {
       this.#running.delete(key)
       // The transfer may have been stopped and started again before this task ended.
-      if (signal.aborted) this.#start(key)
+      if (signal.aborted) this.#startIfPending(key)
     }
   }
 
-  async #fail(key: string, error: unknown): Promise<void> {
+  async #markTransferFailed(key: string, error: unknown): Promise<void> {
     if (!(error instanceof ClientError)) throw error
     await this.#deps.messenger.transfers
       .change(key, (current) => {
         if (current?.state !== 'going') return undefined
         const { transfer } = current
         const content = { kind: 'history', step: 'stopped', transfer } as const
-        return { row: endedTransfer(current, 'failed', errorMessageOf(error)), content }
+        return { row: asEndedTransferRow(current, 'failed', errorMessageOf(error)), content }
       })
       .catch(() => {})
   }
 
   #setWaitingReason(key: string, reason: string | undefined): void {
     const running = this.#running.get(key)
-    const row = this.#row(key)
+    const row = this.#findTransferRow(key)
     if (running === undefined || row?.state !== 'going' || running.reason === reason) return
     running.reason = reason
     this.#deps.tell(this.#progressOf(row))
@@ -225,14 +225,14 @@ export class HistoryTransfers {
       this.#wakeCallbacks.add(wake)
     })
     try {
-      await raceTimeout(woken, withinMs, { clock: this.#deps.clock, signal })
+      await resultWithinTimeout(woken, withinMs, { clock: this.#deps.clock, signal })
     } finally {
       this.#wakeCallbacks.delete(wake)
     }
     throwIfAborted(signal)
     const { memory, name } = this.#deps
     const own = await memory.get('contacts', name)
-    const device = this.#row(key)?.device
+    const device = this.#findTransferRow(key)?.device
     if (own === undefined || device === undefined || hasKey(own.devices, device)) return
     throw new ClientError('refused', transferReasons.removed)
   }

@@ -4,7 +4,7 @@
  */
 
 import type { MessageStore } from '../../messaging/store/message-store.js'
-import { readPartition } from '../../messaging/store/row-pages.js'
+import { iteratePartitionDescending } from '../../messaging/store/row-pages.js'
 import type { HistoryRow } from '../../messaging/store/rows/history-rows.js'
 import { historyRowsInMemoryMax } from '../limits.js'
 
@@ -21,7 +21,7 @@ const positionOf = ({ row }: ConversationCursor) => row.place ?? 0
  * Yields the messages of the conversations, newest first.
  * @param before Only messages at lower positions are yielded.
  */
-export async function* newestFirst(
+export async function* iterateMessagesNewestFirst(
   memory: Pick<MessageStore, 'page'>,
   conversations: readonly string[],
   before: number,
@@ -46,7 +46,7 @@ export async function* newestFirst(
     heads.splice(from, 0, head)
   }
   for (const key of conversations)
-    await add(readPartition(memory, 'history', key, pageRows, before))
+    await add(iteratePartitionDescending(memory, 'history', key, pageRows, before))
   for (let head = heads.pop(); head !== undefined; head = heads.pop()) {
     yield head.row
     await add(head.rest)

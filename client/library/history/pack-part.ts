@@ -4,7 +4,7 @@ import type {
   TransferredContact,
   TransferredConversation,
 } from '../../messaging/conversations/import-history.js'
-import { userMembershipOf } from '../../messaging/groups/awaited-groups.js'
+import { membershipSeenByOwnDevices } from '../../messaging/groups/awaited-groups.js'
 import type { MessageStore } from '../../messaging/store/message-store.js'
 import type {
   Delivery,
@@ -12,8 +12,8 @@ import type {
   TransferRounds,
 } from '../../messaging/store/rows/history-rows.js'
 import { historyFirstPartBytes, historyPartBytesMax } from '../limits.js'
-import { newestFirst } from './newest-first.js'
-import { encodeMessageLine, encodePart } from './part-format.js'
+import { iterateMessagesNewestFirst } from './newest-first.js'
+import { encodeMessageLine, encodeAndCompressPart } from './part-format.js'
 
 type Reader = Pick<MessageStore, 'all' | 'get' | 'page'>
 
@@ -36,7 +36,7 @@ const secondRoundSpan = 14 * 86_400_000 * 1_000
  * Packs the next part of the history.
  * @param number The number of the part, counted from 1.
  */
-export async function packPart(
+export async function packNextHistoryPart(
   memory: Reader,
   name: string,
   number: number,
@@ -51,7 +51,7 @@ export async function packPart(
   let last = before
   let hasMore = false
   const keys = conversations.map(({ key }) => key)
-  for await (const row of newestFirst(memory, keys, before)) {
+  for await (const row of iterateMessagesNewestFirst(memory, keys, before)) {
     const { place = 0 } = row
     if (place < until) break
     // Several messages may share a position, and a part must not end between them.
@@ -80,7 +80,7 @@ export async function packPart(
   const secondUntil = Math.max(1, begunAt - secondRoundSpan)
   const secondRound = { before: Number.MAX_SAFE_INTEGER, until: secondUntil }
   return {
-    content: await encodePart(header, lines),
+    content: await encodeAndCompressPart(header, lines),
     messages,
     isLast,
     next: hasMore || isLast ? { before: last, until } : secondRound,
@@ -93,10 +93,10 @@ export interface HistorySize {
   readonly bytes: number
 }
 
-export async function measureHistory(memory: Reader, name: string): Promise<HistorySize> {
+export async function measureHistoryToTransfer(memory: Reader, name: string): Promise<HistorySize> {
   const keys = (await conversationsToTransfer(memory)).map(({ key }) => key)
   let [messages, bytes] = [0, 0]
-  for await (const row of newestFirst(memory, keys, Number.MAX_SAFE_INTEGER)) {
+  for await (const row of iterateMessagesNewestFirst(memory, keys, Number.MAX_SAFE_INTEGER)) {
     const transferred = await toTransferredRow(memory, name, row)
     if (transferred === undefined) continue
     messages += 1
@@ -123,7 +123,7 @@ async function conversationsToTransfer(
         kind,
         title,
         creator,
-        standing: userMembershipOf(row),
+        standing: membershipSeenByOwnDevices(row),
         ...(successor && { successor }),
         ...(lifetime && { lifetime }),
         ...(isAssumed && { isAssumed }),

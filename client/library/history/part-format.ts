@@ -3,7 +3,7 @@
  * contacts, and then one for each message, in the form that backups use.
  */
 import { concatBytes } from '../../../proto/basics/bytes.js'
-import { chunksOf } from '../../../proto/basics/stream-chunks.js'
+import { iterateStreamChunks } from '../../../proto/basics/stream-chunks.js'
 import { ClientError } from '../../core/errors.js'
 import type {
   TransferredContact,
@@ -13,7 +13,7 @@ import type {
 import { messageKeyOf } from '../../messaging/runtime/messenger-deps.js'
 import { positionInPartition } from '../../messaging/store/positions.js'
 import type { HistoryRow } from '../../messaging/store/rows/history-rows.js'
-import { readConversation, readHistory } from '../../store/backup-content.js'
+import { parseConversationInfo, parseHistoryRow } from '../../store/backup-content.js'
 import { decodeBytesJson, encodeBytesJson } from '../../store/bytes-json.js'
 import { JsonReader } from '../../store/json-reader.js'
 
@@ -36,7 +36,7 @@ export function encodeMessageLine(row: HistoryRow): Uint8Array {
  * Joins the header and the messages, and compresses them.
  * @param messages Lines from `encodeMessageLine`.
  */
-export async function encodePart(
+export async function encodeAndCompressPart(
   header: PartHeader,
   messages: readonly Uint8Array[],
 ): Promise<Uint8Array> {
@@ -51,14 +51,14 @@ export async function encodePart(
  * Decodes a part, and skips messages of kinds that only newer clients know.
  * @throws ClientError `misbehaviour` if the part is malformed
  */
-export async function decodePart(part: Uint8Array): Promise<Omit<TransferredHistory, 'isLast'>> {
+export async function decompressAndDecodePart(part: Uint8Array): Promise<Omit<TransferredHistory, 'isLast'>> {
   try {
     const content = await pipeThroughTransform(part, new DecompressionStream('gzip'))
     const [first = new Uint8Array(), ...lines] = splitLines(content)
     const header = new JsonReader(decodeBytesJson(first), 'facts')
     return {
       conversations: header.list('conversations', readOldConversation),
-      contacts: header.list('contacts', readContact),
+      contacts: header.list('contacts', parseTransferredContact),
       messages: lines.flatMap((line) => decodeMessageLine(line) ?? []),
     }
   } catch (cause) {
@@ -87,7 +87,7 @@ function decodeMessageLine(line: Uint8Array): HistoryRow | undefined {
     direction: 'in',
   }
   try {
-    const row = readHistory(new JsonReader({ ...fields, ...derived }, 'message'))
+    const row = parseHistoryRow(new JsonReader({ ...fields, ...derived }, 'message'))
     // Throws for a row with an invalid position, which the message store would refuse.
     positionInPartition(row)
     return row
@@ -99,15 +99,15 @@ function decodeMessageLine(line: Uint8Array): HistoryRow | undefined {
 
 function readOldConversation(conversation: JsonReader): TransferredConversation {
   const isAssumed = conversation.maybe('isAssumed', (one) => one.flag('isAssumed'))
-  const formerMembers = conversation.maybe('formerMembers', (one) => one.textList('formerMembers'))
+  const formerMembers = conversation.maybe('formerMembers', (one) => one.requireStringList('formerMembers'))
   return {
-    ...readConversation(conversation),
+    ...parseConversationInfo(conversation),
     ...(isAssumed && { isAssumed }),
     ...(formerMembers && { formerMembers }),
   }
 }
 
-function readContact(contact: JsonReader): TransferredContact {
+function parseTransferredContact(contact: JsonReader): TransferredContact {
   const isBlocked = contact.maybe('isBlocked', (one) => one.flag('isBlocked'))
   const blockedAtMs = contact.maybe('blockedAtMs', (one) => one.number('blockedAtMs'))
   return {
@@ -131,7 +131,7 @@ async function pipeThroughTransform(
   const stream = new Blob([new Uint8Array(bytes)]).stream().pipeThrough(transform)
   const chunks: Uint8Array[] = []
   let length = 0
-  for await (const chunk of chunksOf(stream)) {
+  for await (const chunk of iterateStreamChunks(stream)) {
     length += chunk.length
     if (length > contentBytesMax) throw new RangeError('It is too long.')
     chunks.push(chunk)

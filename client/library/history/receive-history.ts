@@ -10,7 +10,7 @@ import { countChunks, fileSizeMax } from '../../messaging/files/encrypted-chunks
 import { downloadWindow } from '../../messaging/files/limits.js'
 import { runInOrder } from '../../messaging/files/run-in-order.js'
 import { historyDownloadTimeoutMs, historyNextPartTimeoutMs } from '../limits.js'
-import { decodePart } from './part-format.js'
+import { decompressAndDecodePart } from './part-format.js'
 import { transferReasons } from './transfer-reasons.js'
 import { openAnonymousClient, type TransferTask, waitBeforeRetry } from './transfer-task.js'
 
@@ -33,7 +33,7 @@ export async function receiveHistory(work: TransferTask): Promise<void> {
     }
     const { number, messages, isLast } = part
     try {
-      const content = await decodePart(await downloadPart(work, part.file))
+      const content = await decompressAndDecodePart(await downloadPart(work, part.file))
       await transfers.add({ ...content, isLast })
       await transfers.change(work.key, (current) => {
         // The other device may have restarted the transfer in the meantime.

@@ -21,7 +21,7 @@ import {
   historyRetentionMs,
   historyStoredBytesMax,
 } from '../limits.js'
-import { type PackedPart, packPart } from './pack-part.js'
+import { type PackedPart, packNextHistoryPart } from './pack-part.js'
 import { transferReasons } from './transfer-reasons.js'
 import { openAnonymousClient, type TransferTask, waitBeforeRetry } from './transfer-task.js'
 
@@ -52,8 +52,8 @@ export async function sendHistory(work: TransferTask): Promise<void> {
           continue
         }
         ready ??= await prepareNextPart(work, row, row.rounds)
-        if (await uploadPart(work, ready, row.rounds)) {
-          await announcePart(work, ready, row.rounds)
+        if (await ensurePartUploaded(work, ready, row.rounds)) {
+          await announcePartToReceiver(work, ready, row.rounds)
           // The other device has confirmed the previous part, so the transfer is no longer waiting.
           work.waitFor(undefined)
           ready = undefined
@@ -62,7 +62,7 @@ export async function sendHistory(work: TransferTask): Promise<void> {
       } else if (hasAnnounced && ready === undefined && !row.part.isLast) {
         // Upload the next part while the other device downloads the previous one.
         ready = await prepareNextPart(work, row, row.rounds)
-        await uploadPart(work, ready, row.rounds)
+        await ensurePartUploaded(work, ready, row.rounds)
       } else await waitForConfirmation(work, row, row.rounds)
       failures = 0
     } catch (error) {
@@ -79,7 +79,7 @@ async function prepareNextPart(
 ): Promise<ReadyPart> {
   const { memory, name, random } = deps
   const next = (part?.number ?? number) + 1
-  const packed = await packPart(memory, name, next, rounds)
+  const packed = await packNextHistoryPart(memory, name, next, rounds)
   const size = packed.content.length
   if (size > fileSizeMax) throw new RangeError(`A part of ${size} bytes.`)
   const [token] = (await memory.get('words', name))?.words ?? []
@@ -100,7 +100,7 @@ async function prepareNextPart(
  * Uploads a part to a home node, unless it is already there.
  * @returns False if the transfer's quota has no space for it yet.
  */
-async function uploadPart(
+async function ensurePartUploaded(
   work: TransferTask,
   ready: ReadyPart,
   { bytes, begunAt }: TransferRounds,
@@ -140,7 +140,7 @@ async function uploadPart(
 
 const uploadedBytesOf = ({ pieces }: AttachedFile) => pieces * encryptedChunkBytes
 
-async function announcePart(
+async function announcePartToReceiver(
   { parts: deps, key }: TransferTask,
   { transfer, number, file, messages, isLast, next }: ReadyPart,
   rounds: TransferRounds,

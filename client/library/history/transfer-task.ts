@@ -6,7 +6,7 @@ import type { Clock, RandomBytes } from '../../core/ports.js'
 import { type Cancellation, isTransientError } from '../../messaging/files/remote-blob-store.js'
 import type { Messenger } from '../../messaging/messenger.js'
 import { errorMessageOf } from '../../messaging/runtime/messenger-deps.js'
-import { backoffMs } from '../../messaging/runtime/timings.js'
+import { jitteredBackoffMs } from '../../messaging/runtime/timings.js'
 import type { MessageStore } from '../../messaging/store/message-store.js'
 import type { TransferRow } from '../../messaging/store/rows/history-rows.js'
 import {
@@ -73,5 +73,5 @@ export async function waitBeforeRetry(work: TransferTask, error: unknown, attemp
   const isRetryable = ['memory', 'timeout'].includes(error.code) || isTransientError(error)
   if (!isRetryable) throw error
   work.waitFor(error.code === 'memory' ? transferReasons['disk-full'] : errorMessageOf(error))
-  await work.changed(backoffMs(attempt, historyRetryFromMs, historyRetryMaxMs, deps.random))
+  await work.changed(jitteredBackoffMs(attempt, historyRetryFromMs, historyRetryMaxMs, deps.random))
 }

@@ -12,7 +12,7 @@ import { pickHomeNodes } from '../../core/names/pick-home-nodes.js'
 import { withNodeByKey } from '../../messaging/mail/home-nodes.js'
 import type { HomeState } from '../../messaging/mail/mail.js'
 import type { Messenger } from '../../messaging/messenger.js'
-import { type Answer, shortKey, toPingAnswer } from './node-info.js'
+import { type Answer, keyPrefixHex, toPingAnswer } from './node-info.js'
 
 type NodeKeys = readonly Uint8Array[]
 
@@ -59,7 +59,7 @@ export async function withHomeNodesAdded(
   if (nodes.length === 0) return [...before, ...(await pickRandomMembers(pingContext, before))]
   const after = [...before]
   for (const node of nodes) {
-    if (!hasNode(after, node)) after.push(await requireResponding(pingContext, node))
+    if (!includesNodeKey(after, node)) after.push(await requireNodeAnswersPing(pingContext, node))
   }
   return after
 }
@@ -84,18 +84,18 @@ export async function withHomeNodeReplaced(
   from: Uint8Array,
   to: Uint8Array | undefined,
 ): Promise<NodeKeys> {
-  if (to !== undefined && hasNode(before, to)) {
-    const errorMessage = `${shortKey(to)} is already one of your home nodes.`
+  if (to !== undefined && includesNodeKey(before, to)) {
+    const errorMessage = `${keyPrefixHex(to)} is already one of your home nodes.`
     throw new ClientError('invalid-input', errorMessage)
   }
   const [next] =
     to === undefined
       ? await pickRandomMembers(pingContext, before, 1)
-      : [await requireResponding(pingContext, to)]
+      : [await requireNodeAnswersPing(pingContext, to)]
   return before.map((node) => (next !== undefined && equalBytes(node, from) ? next : node))
 }
 
-export function hasNode(nodes: NodeKeys, node: Uint8Array): boolean {
+export function includesNodeKey(nodes: NodeKeys, node: Uint8Array): boolean {
   return nodes.some((one) => equalBytes(one, node))
 }
 
@@ -117,10 +117,10 @@ async function pickRandomMembers(
  * Pings a node, and returns its key.
  * @throws ClientError `timeout` if it does not respond
  */
-async function requireResponding(pingContext: PingContext, node: Uint8Array): Promise<Uint8Array> {
+async function requireNodeAnswersPing(pingContext: PingContext, node: Uint8Array): Promise<Uint8Array> {
   const answer = await pingNode(pingContext, node)
   if (answer.answers) return node
-  throw new ClientError('timeout', `${shortKey(node)} does not answer: ${answer.reason}`)
+  throw new ClientError('timeout', `${keyPrefixHex(node)} does not answer: ${answer.reason}`)
 }
 
 export interface HomeNodeChange {
@@ -150,20 +150,20 @@ export interface HomeNodeChange {
  */
 export async function changeHomeNodes(change: HomeNodeChange): Promise<boolean> {
   const { before, after, update, withMessenger, fetchAll, confirmRemoval: expectLeavable } = change
-  const removedNodes = before.filter((node) => !hasNode(after, node))
+  const removedNodes = before.filter((node) => !includesNodeKey(after, node))
   if (removedNodes.length === 0) return update()
   return withMessenger(async (messenger) => {
-    await tryFetch(() => fetchAll(messenger))
+    await fetchIgnoringUnreachable(() => fetchAll(messenger))
     const silent = messenger.homes.find(
-      ({ node, state }) => hasNode(removedNodes, node) && state !== 'live',
+      ({ node, state }) => includesNodeKey(removedNodes, node) && state !== 'live',
     )
     if (silent !== undefined) {
-      const loss = `${shortKey(silent.node)} does not answer. Messages stored there would be lost`
+      const loss = `${keyPrefixHex(silent.node)} does not answer. Messages stored there would be lost`
       await expectLeavable(silent, loss)
     }
     const isChanged = await update()
     // Senders look a name up only every few minutes, so messages may still arrive at the old node.
-    await tryFetch(() => fetchAll(messenger))
+    await fetchIgnoringUnreachable(() => fetchAll(messenger))
     return isChanged
   })
 }
@@ -171,7 +171,7 @@ export async function changeHomeNodes(change: HomeNodeChange): Promise<boolean> 
 /**
  * Fetches the mailboxes, and ignores failures to reach a home node. The caller sees those in the state of each node.
  */
-async function tryFetch(fetchAll: () => Promise<unknown>): Promise<void> {
+async function fetchIgnoringUnreachable(fetchAll: () => Promise<unknown>): Promise<void> {
   try {
     await fetchAll()
   } catch (error) {

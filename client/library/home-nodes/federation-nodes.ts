@@ -5,7 +5,7 @@ import type { Verified } from '../../../proto/signatures/signatures.js'
 import { contextOf } from '../../core/client-context.js'
 import type { CallOptions, Client } from '../../core/connect.js'
 import { nodeShareMsDefault, timeoutMsDefault } from '../../core/default-timeouts.js'
-import { type Answer, memberIndex, toPingAnswer } from './node-info.js'
+import { type Answer, indexInNewestManifest, toPingAnswer } from './node-info.js'
 
 /** The details of a node that the client knows without sending a request. */
 export interface KnownNode {
@@ -16,10 +16,10 @@ export interface KnownNode {
 }
 
 /** Returns the member number and the mixnet address of each node, as far as the client knows them. It sends no request. */
-export function knownNodes(client: Client, keys: readonly Uint8Array[]): readonly KnownNode[] {
+export function describeNodesFromCache(client: Client, keys: readonly Uint8Array[]): readonly KnownNode[] {
   const { federation } = contextOf(client)
   return keys.map((nodeKey) => {
-    const member = memberIndex(nodeKey, client.manifests)
+    const member = indexInNewestManifest(nodeKey, client.manifests)
     return { nodeKey, member, mixnetAddress: federation.addressOf(nodeKey) }
   })
 }
@@ -37,7 +37,7 @@ export interface ListedNode {
  * Asks a node which nodes the federation has. With `ping`, it also measures whether each of them answers, and how soon.
  * @throws ClientError as `client.nodes` does
  */
-export async function listNodes(
+export async function fetchFederationNodes(
   client: Client,
   { ping = false, ...options }: CallOptions & { readonly ping?: boolean },
 ): Promise<ListedNode[]> {
@@ -46,7 +46,7 @@ export async function listNodes(
     toPingAnswer(async () => (await client.ping({ ...options, timeoutMs, node })).roundTripMs)
   const nodes = (await client.nodes(options)).map(async (presence) => ({
     presence,
-    member: memberIndex(presence.nodeKey, client.manifests),
+    member: indexInNewestManifest(presence.nodeKey, client.manifests),
     answer: ping ? await answerOf(presence.mixnetAddress) : undefined,
   }))
   return Promise.all(nodes)

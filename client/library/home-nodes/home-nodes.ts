@@ -13,14 +13,14 @@ import { fetchAllWaiting } from '../messenger/fetch-all.js'
 import {
   assertCanAddHomeNodes,
   changeHomeNodes,
-  hasNode,
+  includesNodeKey,
   type PingContext,
   pingNode,
   withHomeNodeRemoved,
   withHomeNodeReplaced,
   withHomeNodesAdded,
 } from './change-home-nodes.js'
-import { memberIndex, shortKey } from './node-info.js'
+import { indexInNewestManifest, keyPrefixHex } from './node-info.js'
 import { isTemporaryError, waitForHomeNodes } from './wait-for-home-nodes.js'
 
 type NodeKeys = readonly Uint8Array[]
@@ -39,7 +39,7 @@ export function createHomeNodesApi(activeName: ActiveName, keys: Keys): HomeNode
     deadline: () => deadlineIn(contextOf(client).clock, timeoutMs, signal),
   })
 
-  async function change(
+  async function applyHomeNodeChange(
     { leaveSilent, onRegistered, ...given }: LeavingOptions,
     choose: ChooseHomeNodes,
   ): Promise<readonly HomeState[]> {
@@ -79,7 +79,7 @@ export function createHomeNodesApi(activeName: ActiveName, keys: Keys): HomeNode
   ): Promise<readonly HomeState[]> {
     try {
       const messenger = await activeName.messenger()
-      const isKnown = messenger.homes.every(({ node }) => hasNode(nodes, node))
+      const isKnown = messenger.homes.every(({ node }) => includesNodeKey(nodes, node))
       if (!isKnown || messenger.homes.length !== nodes.length) await messenger.syncHomes()
       return await waitForHomeNodes(messenger, activeName.untilOf(call))
     } catch (error) {
@@ -98,22 +98,22 @@ export function createHomeNodesApi(activeName: ActiveName, keys: Keys): HomeNode
         homeNodes.map(async (node) => {
           const answer = await pingNode(pingContext, node)
           const mixnetAddress = contextOf(client).federation.addressOf(node)
-          return { node, member: memberIndex(node, client.manifests), mixnetAddress, ...answer }
+          return { node, member: indexInNewestManifest(node, client.manifests), mixnetAddress, ...answer }
         }),
       )
     },
     add: ({ nodes = [], ...call } = {}) =>
-      change(call, (pingContext, before) => {
+      applyHomeNodeChange(call, (pingContext, before) => {
         assertCanAddHomeNodes(before, nodes.length)
-        assertMembers(pingContext.client, nodes)
+        assertFederationMembers(pingContext.client, nodes)
         return withHomeNodesAdded(pingContext, before, nodes)
       }),
     remove: (choice, call = {}) =>
-      change(call, (_, before) => withHomeNodeRemoved(before, resolveHomeNode(before, choice))),
+      applyHomeNodeChange(call, (_, before) => withHomeNodeRemoved(before, resolveHomeNode(before, choice))),
     move: (choice, { to, ...call } = {}) =>
-      change(call, (pingContext, before) => {
+      applyHomeNodeChange(call, (pingContext, before) => {
         const from = resolveHomeNode(before, choice)
-        if (to !== undefined) assertMembers(pingContext.client, [to])
+        if (to !== undefined) assertFederationMembers(pingContext.client, [to])
         return withHomeNodeReplaced(pingContext, before, from, to)
       }),
   }
@@ -125,14 +125,14 @@ export function createHomeNodesApi(activeName: ActiveName, keys: Keys): HomeNode
  */
 function resolveHomeNode(homes: NodeKeys, choice: HomeNodeChoice): Uint8Array {
   const node = typeof choice === 'function' ? choice(homes) : choice
-  if (hasNode(homes, node)) return node
-  throw new ClientError('invalid-input', `${shortKey(node)} is not one of your home nodes.`)
+  if (includesNodeKey(homes, node)) return node
+  throw new ClientError('invalid-input', `${keyPrefixHex(node)} is not one of your home nodes.`)
 }
 
 /** @throws ClientError `invalid-input` unless all the nodes are members of the federation */
-function assertMembers({ manifests }: Client, nodes: NodeKeys): void {
-  const nonMember = nodes.find((node) => memberIndex(node, manifests) === undefined)
+function assertFederationMembers({ manifests }: Client, nodes: NodeKeys): void {
+  const nonMember = nodes.find((node) => indexInNewestManifest(node, manifests) === undefined)
   if (nonMember === undefined) return
-  const errorMessage = `${shortKey(nonMember)} is not a member of the federation. Only members can be home nodes.`
+  const errorMessage = `${keyPrefixHex(nonMember)} is not a member of the federation. Only members can be home nodes.`
   throw new ClientError('invalid-input', errorMessage)
 }

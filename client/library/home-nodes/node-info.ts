@@ -24,13 +24,13 @@ export async function toPingAnswer(ping: () => Promise<number>): Promise<Answer>
 }
 
 /** Returns the node's index in the newest manifest, or undefined if it is not a member. */
-export function memberIndex(nodeKey: Uint8Array, chain: ManifestChain): number | undefined {
+export function indexInNewestManifest(nodeKey: Uint8Array, chain: ManifestChain): number | undefined {
   const { members } = newestManifestOf(chain).manifest
   const index = members.findIndex((one) => equalBytes(one.nodeKey, nodeKey))
   return index === -1 ? undefined : index
 }
 
 /** Returns the beginning of a key in hex, which is enough for a person to tell nodes apart. */
-export function shortKey(key: Uint8Array): string {
+export function keyPrefixHex(key: Uint8Array): string {
   return `${bytesToHex(key).slice(0, 16)}…`
 }

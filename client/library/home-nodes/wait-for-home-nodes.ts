@@ -15,7 +15,7 @@ export async function waitForHomeNodes(
   messenger: Pick<Messenger, 'homes' | 'onEvent'>,
   limits: WaitLimits,
 ): Promise<readonly HomeState[]> {
-  await waitForCondition(messenger, limits, () => isSettled(messenger.homes) || undefined)
+  await waitForCondition(messenger, limits, () => areHomeNodesReadyOrFailed(messenger.homes) || undefined)
   for (const signal of limits.signals) throwIfAborted(signal)
   return messenger.homes
 }
@@ -25,7 +25,7 @@ export function isTemporaryError(error: unknown): boolean {
   return error instanceof ClientError && !['aborted', 'closed', 'memory'].includes(error.code)
 }
 
-function isSettled(homes: readonly HomeState[]): boolean {
+function areHomeNodesReadyOrFailed(homes: readonly HomeState[]): boolean {
   return homes.every(({ state, isSupplied }) => {
     return state === 'live' ? isSupplied === true : state !== 'connecting'
   })

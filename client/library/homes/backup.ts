@@ -1,6 +1,6 @@
 /** Makes a backup of an open home. It works alike for a home on disk, in a browser and in memory. */
 import { NothingSavedError } from '../../messaging/store/message-store.js'
-import { backupOf } from '../../store/backup.js'
+import { streamBackupPartsOf } from '../../store/backup.js'
 import { type BackupPart, encodeBackup } from '../../store/backup-content.js'
 import { sealBackupWith } from '../../store/backup-format.js'
 import { HomeError } from '../../store/errors.js'
@@ -8,7 +8,7 @@ import { migrateReadMarks } from '../messenger/migrate-read-marks.js'
 import type { HomeStorage } from './storage-location.js'
 
 /** Yields the content of a backup, reading each part from storage on demand. */
-export async function* backupParts(
+export async function* streamBackupParts(
   storage: HomeStorage,
 ): AsyncGenerator<BackupPart, void, undefined> {
   for (const { name, publicKey } of await storage.keys.list()) {
@@ -16,7 +16,7 @@ export async function* backupParts(
       ignoreDiskFull,
     )
   }
-  yield* backupOf(storage, Date.now())
+  yield* streamBackupPartsOf(storage, Date.now())
 }
 
 /**
@@ -31,12 +31,12 @@ function ignoreDiskFull(error: unknown): void {
  * Yields the bytes of the encrypted backup file.
  * @throws HomeError `passphrase` if the passphrase is empty
  */
-export async function* backupFile(
+export async function* streamEncryptedBackup(
   storage: HomeStorage,
   passphrase: string,
 ): AsyncGenerator<Uint8Array<ArrayBuffer>, void, undefined> {
   if (passphrase === '') throw new HomeError('passphrase', 'The passphrase is empty.')
-  const file = sealBackupWith(storage.cipher, encodeBackup(backupParts(storage)), passphrase)
+  const file = sealBackupWith(storage.cipher, encodeBackup(streamBackupParts(storage)), passphrase)
   // Copy each chunk, because a Blob accepts only arrays that are backed by a plain ArrayBuffer.
   for await (const chunk of file) yield new Uint8Array(chunk)
 }

@@ -1,10 +1,10 @@
 /** Chooses between the invite that the user has given and the one that a home has stored. */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import { formatInvite, type Invite, parseInvite } from '../../../proto/invites/invite.js'
+import { formatInvite, type FederationInvite, parseInvite } from '../../../proto/invites/invite.js'
 import type { HomeStorage } from './storage-location.js'
 
 /** Returns the id of the home's federation (32 bytes), or undefined if the home has not joined one yet. */
-export function federationOf({ setting }: Pick<HomeStorage, 'setting'>): Uint8Array | undefined {
+export function federationIdOf({ setting }: Pick<HomeStorage, 'setting'>): Uint8Array | undefined {
   const invite = setting('invite')
   return invite === undefined ? undefined : parseInvite(invite).federationId
 }
@@ -25,9 +25,9 @@ export interface InviteErrors {
  * federation permanently, because its keys and names mean nothing in another.
  * @throws An error from `errors`; RefusedError `malformed` if the stored invite is damaged
  */
-export function chooseInvite(
+export function givenOrStoredInvite(
   stored: string | undefined,
-  given: Invite | undefined,
+  given: FederationInvite | undefined,
   errors: InviteErrors,
 ): string {
   if (given === undefined) {

@@ -4,7 +4,7 @@ import type { CallOptions, Client } from '../../core/connect.js'
 import { throwIfAborted } from '../../core/deadlines.js'
 import type { BackupHeader, BackupPart } from '../../store/backup-content.js'
 import type { Home } from '../../store/home.js'
-import { type Passphrase, tryPassphrases } from '../../store/passphrase.js'
+import { type PassphraseReadings, tryEachPassphraseReading } from '../../store/passphrase.js'
 import type { PassphraseSource } from '../../store/sealed-keys.js'
 import type { RestoredHome } from './read-backup.js'
 
@@ -40,10 +40,10 @@ export async function createBackup(
     readonly onProgress?: (messages: number) => void
   } = {},
 ): Promise<NewBackup> {
-  const { backupParts } = await import('./backup.js')
+  const { streamBackupParts: backupParts } = await import('./backup.js')
   const { encodeBackup } = await import('../../store/backup-content.js')
-  const { sealBackup } = await import('../../store/backup-file.js')
-  const { parts, told } = counting(backupParts(home), (messages) => {
+  const { encryptBackupStream: sealBackup } = await import('../../store/backup-file.js')
+  const { parts, told } = trackBackupSummary(backupParts(home), (messages) => {
     throwIfAborted(signal)
     onProgress?.(messages)
   })
@@ -65,7 +65,7 @@ export async function createBackup(
 }
 
 /** Passes the parts of a backup through, and records its header and the number of messages for the summary. */
-function counting(all: AsyncIterable<BackupPart>, onMessage: (messages: number) => void) {
+function trackBackupSummary(all: AsyncIterable<BackupPart>, onMessage: (messages: number) => void) {
   let facts: BackupHeader | undefined
   let messages = 0
   async function* parts(): AsyncGenerator<BackupPart, void, undefined> {
@@ -85,7 +85,7 @@ function counting(all: AsyncIterable<BackupPart>, onMessage: (messages: number) 
 /** A file that has been recognized as a backup. */
 export interface LockedBackup {
   /** @throws HomeError `passphrase` if the passphrase is wrong */
-  unlock(passphrase: string | Passphrase): Promise<UnlockedBackup>
+  unlock(passphrase: string | PassphraseReadings): Promise<UnlockedBackup>
 }
 
 /** A backup whose passphrase was right. */
@@ -102,18 +102,18 @@ export interface UnlockedBackup {
  * @param description The name by which error messages refer to the file.
  * @throws HomeError `backup`, ClientError `aborted`
  */
-export async function openBackup(
+export async function openLockedBackup(
   content: AsyncIterable<Uint8Array>,
   description: string,
   signal: AbortSignal,
 ): Promise<LockedBackup> {
   const { decodeBackup } = await import('../../store/backup-content.js')
-  const { readBackup } = await import('../../store/backup-file.js')
+  const { readSealedBackupHeader: readBackup } = await import('../../store/backup-file.js')
   const { makeRestoredHome } = await import('./restore-home.js')
-  const backup = await readBackup(abortable(content, signal), description, signal)
+  const backup = await readBackup(streamUntilAborted(content, signal), description, signal)
   return {
     async unlock(given) {
-      const opened = await tryPassphrases(given, (text) => backup.open(text))
+      const opened = await tryEachPassphraseReading(given, (text) => backup.open(text))
       return {
         async restore(folder, passphrase) {
           const parts = decodeBackup(backup.format, opened, description)
@@ -129,7 +129,7 @@ export async function openBackup(
   }
 }
 
-async function* abortable(
+async function* streamUntilAborted(
   content: AsyncIterable<Uint8Array>,
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array, void, undefined> {
@@ -149,6 +149,6 @@ export async function replaceFormerDevices(
   name: string,
   options: CallOptions,
 ): Promise<void> {
-  const { replaceDevices } = await import('../devices/replace-devices.js')
+  const { replaceBackedUpDevices: replaceDevices } = await import('../devices/replace-devices.js')
   await replaceDevices(home, client, name, options)
 }

@@ -1,22 +1,22 @@
 /** Reads from a home which names and devices it has. None of these calls asks a node or needs the passphrase. */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { loginKeys, type Registration } from '../../../proto/names/registration.js'
+import { keysAllowedToLogIn, type Registration } from '../../../proto/names/registration.js'
 import { fingerprintOf } from '../../core/fingerprint.js'
 import type { LookupResult } from '../../core/names/lookup.js'
 import type { KeyEntry } from '../../core/ports.js'
 import type { Home } from '../../store/home.js'
 import type { Device } from '../interface/devices.js'
-import { federationOf } from './choose-invite.js'
+import { federationIdOf } from './choose-invite.js'
 
 /** Returns the sorted names for which the home has a key. */
-export async function namesIn(home: Home): Promise<readonly string[]> {
+export async function listNamesWithKeys(home: Home): Promise<readonly string[]> {
   return [...new Set((await home.keys.list()).map(({ name }) => name))].sort()
 }
 
 /** Returns the device code of the key that this home created for the name, or undefined if there is no such key. */
-export async function requestedCode(home: Home, name: string): Promise<string | undefined> {
-  const federationId = federationOf(home)
+export async function findRequestedDeviceCode(home: Home, name: string): Promise<string | undefined> {
+  const federationId = federationIdOf(home)
   const { requestedDeviceCode: codeOf } = await import('../devices/device-requests.js')
   return federationId && codeOf({ keys: home.keys, federationId }, name)
 }
@@ -45,7 +45,7 @@ export interface NameState {
   readonly underWay: Registration['action'] | undefined
 }
 
-async function stateOf(
+async function loadNameState(
   { memory }: Home,
   keys: readonly KeyEntry[],
   name: string,
@@ -54,17 +54,17 @@ async function stateOf(
   const registration = (await memory.loadCertificate(name))?.registration
   const hexes = new Set(keys.map(({ publicKey }) => bytesToHex(publicKey)))
   const isHere = (key: Uint8Array) => hexes.has(bytesToHex(key))
-  const device = registration && loginKeys(registration).find(isHere)
+  const device = registration && keysAllowedToLogIn(registration).find(isHere)
   return {
     name,
-    status: deriveStatus(),
+    status: deriveNameStatus(),
     fingerprint: registration && fingerprintOf(registration.ownerKey),
     sequence: registration?.sequence,
     device: device && registration?.action !== 'retire' ? fingerprintOf(device) : undefined,
     underWay: draft?.action,
   }
 
-  function deriveStatus(): NameStatus {
+  function deriveNameStatus(): NameStatus {
     if (registration === undefined) return draft === undefined ? 'unused' : 'under way'
     if (!isHere(registration.ownerKey)) return 'lost'
     return registration.action === 'retire' ? 'retired' : 'held'
@@ -72,13 +72,13 @@ async function stateOf(
 }
 
 /** Returns the state of each name of the home, sorted by name, according to the newest certificates that the home has verified. */
-export async function nameStates(home: Home): Promise<NameState[]> {
+export async function loadAllNameStates(home: Home): Promise<NameState[]> {
   const keys = await home.keys.list()
-  return Promise.all((await namesIn(home)).map((name) => stateOf(home, keys, name)))
+  return Promise.all((await listNamesWithKeys(home)).map((name) => loadNameState(home, keys, name)))
 }
 
 /** Returns the public key with which this home logs in for the name, or undefined if the name lists no device of this home. */
-export async function loginKeyOf(home: Home, name: string): Promise<Uint8Array | undefined> {
+export async function loginPublicKeyOf(home: Home, name: string): Promise<Uint8Array | undefined> {
   const { findDeviceKey: deviceOf } = await import('../messenger/own-names.js')
   return deviceOf(home, name, undefined, {})
 }
@@ -87,12 +87,12 @@ export async function loginKeyOf(home: Home, name: string): Promise<Uint8Array |
  * Returns the devices that a lookup has found, and marks those whose keys are in this home.
  * @throws ClientError `unknown-name`, `pending`
  */
-export async function listedDevices(
+export async function devicesFromLookup(
   home: Home,
   found: LookupResult,
 ): Promise<{ name: string; sequence: number; devices: readonly Device[] }> {
   const { requireRegistration: heldIn } = await import('../devices/registrations.js')
-  const { listedDevices: devicesIn } = await import('../devices/listed-devices.js')
+  const { devicesInRegistration: devicesIn } = await import('../devices/listed-devices.js')
   const registration = heldIn(found)
   const { name, sequence } = registration
   return { name, sequence, devices: devicesIn(registration, await home.keys.list()) }

@@ -5,12 +5,12 @@ import type { Home } from '../../store/home.js'
 import { parseStoredMixnet } from './mixnet.js'
 
 /** Returns the stored invite and mixnet configuration of a home. */
-export function homeSettingsOf(home: Home) {
+export function storedInviteAndMixnetOf(home: Home) {
   return { invite: home.setting('invite'), mixnet: home.setting('mixnet') }
 }
 
 /** Returns the mixnet configuration that the home has saved, if any. @throws CarrierError `configuration` */
-export function mixnetFor(home: Home): CarrierConfiguration | undefined {
+export function savedMixnetConfigOf(home: Home): CarrierConfiguration | undefined {
   const stored = home.setting('mixnet')
   return stored === undefined ? undefined : parseStoredMixnet(stored)
 }

@@ -35,7 +35,7 @@ export function createKeyStore(
   function privateKey(publicKey: Uint8Array): Uint8Array | undefined {
     const stored = findEntry(publicKey)
     if (stored === undefined) return undefined
-    const key = vault.unseal(stored.sealed, labelOf(stored))
+    const key = vault.unseal(stored.sealed, sealingLabelOf(stored))
     if (key !== undefined) return key
     throw new HomeError(
       'damaged',
@@ -43,11 +43,11 @@ export function createKeyStore(
     )
   }
 
-  async function keep({ purpose, name }: KeyLabel, key: Uint8Array): Promise<void> {
+  async function sealAndStoreKey({ purpose, name }: KeyLabel, key: Uint8Array): Promise<void> {
     const { publicKey } = p256Signer(key)
     if (findEntry(publicKey) !== undefined) return
     const entry = { publicKey, purpose, name }
-    const stored = { ...entry, sealed: vault.seal(key, labelOf(entry)) }
+    const stored = { ...entry, sealed: vault.seal(key, sealingLabelOf(entry)) }
     await save(stored)
     keys.push(stored)
   }
@@ -56,10 +56,10 @@ export function createKeyStore(
     vault: async () => vault,
     async create(label) {
       const key = p256PrivateKey(systemRandom(48))
-      await keep(label, key)
+      await sealAndStoreKey(label, key)
       return p256Signer(key)
     },
-    keep,
+    keep: sealAndStoreKey,
     privateKey: async (publicKey) => privateKey(publicKey),
     async signer(publicKey) {
       const key = privateKey(publicKey)
@@ -73,6 +73,6 @@ export function createKeyStore(
   }
 }
 
-function labelOf({ purpose, name, publicKey }: KeyEntry): string {
+function sealingLabelOf({ purpose, name, publicKey }: KeyEntry): string {
   return `rookery key ${purpose} ${name} ${bytesToHex(publicKey)}`
 }

@@ -3,7 +3,7 @@
  * both use it.
  */
 import { RefusedError } from '../../../proto/errors.js'
-import { type Invite, parseInvite } from '../../../proto/invites/invite.js'
+import { type FederationInvite, parseInvite } from '../../../proto/invites/invite.js'
 import { type Client, type ConnectOptions, connect } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import { createRookery } from '../create-rookery.js'
@@ -11,13 +11,13 @@ import { createListeners } from '../listeners.js'
 import type { ActiveNameDeps } from '../messenger/active-name.js'
 import { recordProblem } from '../report/problems.js'
 import type { CommonOptions, Rookery } from '../rookery.js'
-import { chooseInvite, type InviteErrors } from './choose-invite.js'
+import { givenOrStoredInvite, type InviteErrors } from './choose-invite.js'
 import { parseEnteredInvite } from './entered-invite.js'
 import type { HomeStorage } from './storage-location.js'
 
 export interface OpeningDeps {
   readonly place: HomeStorage
-  readonly invite: Invite
+  readonly invite: FederationInvite
   /** The functions that open the mixnet transports. Undefined opens the Rookery offline. */
   readonly ways: Pick<ConnectOptions, 'openCarrier' | 'openSeparateCarrier'> | undefined
   /** Controls the transport that `ways` opens, and backs `Rookery.traffic`. */
@@ -88,7 +88,7 @@ export async function openInPlace({
  * @param parse The parser. Pass `parseEnteredInvite` for an invite that the user has just entered.
  * @throws ClientError `invalid-input`
  */
-export function readInvite(text: string, parse: (text: string) => Invite = parseInvite): Invite {
+export function readInvite(text: string, parse: (text: string) => FederationInvite = parseInvite): FederationInvite {
   return asInvalidInput(() => parse(text))
 }
 
@@ -96,12 +96,12 @@ export function readInvite(text: string, parse: (text: string) => Invite = parse
  * Returns the given invite, or else the stored one.
  * @throws ClientError `invalid-input` (there is neither), `memory` (they belong to different federations)
  */
-export function resolveInvite(
+export function resolveGivenOrStoredInvite(
   storage: Pick<HomeStorage, 'setting'>,
   given: string | undefined,
 ): string {
   const invite = given === undefined ? undefined : readInvite(given, parseEnteredInvite)
-  return asInvalidInput(() => chooseInvite(storage.setting('invite'), invite, inviteErrors))
+  return asInvalidInput(() => givenOrStoredInvite(storage.setting('invite'), invite, inviteErrors))
 }
 
 const inviteErrors: InviteErrors = {

@@ -15,9 +15,9 @@ import type { CommandOptions } from '../messenger/active-name.js'
 import type { ActiveNames } from '../messenger/active-names.js'
 import { loadNativeChecks } from '../polls/count-natively.js'
 import { recordProblem } from '../report/problems.js'
-import { loadProblems, saveProblems } from '../report/saved-problems.js'
+import { restoreRecentProblems, saveRecentProblems } from '../report/saved-problems.js'
 import type { CommonOptions } from '../rookery.js'
-import { federationOf } from './choose-invite.js'
+import { federationIdOf } from './choose-invite.js'
 import { createTransportFactories, type TransportFactories } from './mixnet.js'
 
 /** The federation and the mixnet to which a home connects. */
@@ -94,17 +94,17 @@ export async function openHomeForCommand(opening: CommandHomeOptions): Promise<O
   const home = isOpen
     ? homeOrFolder
     : openHome({ folder: homeOrFolder, create, passphrase, signal })
-  if (!isOpen) loadProblems(home)
+  if (!isOpen) restoreRecentProblems(home)
   const closeHome = async () => {
     if (isOpen) return
     try {
-      await saveProblems(home)
+      await saveRecentProblems(home)
     } finally {
       home.close()
     }
   }
   try {
-    const connection = connecting && (await connectHome(home, connecting, opening))
+    const connection = connecting && (await connectHomeToFederation(home, connecting, opening))
     return createOpenedHome(home, connection, opening, closeHome)
   } catch (error) {
     recordProblem('open', error)
@@ -113,18 +113,18 @@ export async function openHomeForCommand(opening: CommandHomeOptions): Promise<O
   }
 }
 
-interface Connection {
+interface FederationConnection {
   readonly client: Client
   readonly trafficControl: TrafficControl | undefined
   readonly connectMs: number
 }
 
 /** Connects to the federation. Returns undefined if no node can be reached and the command may continue offline. */
-async function connectHome(
+async function connectHomeToFederation(
   home: Home,
   { choose, usesKeys, hidesContacts, isKept, onConnecting, onOffline, ways }: HomeConnectOptions,
   { options, command: { signal } }: CommandHomeOptions,
-): Promise<Connection | undefined> {
+): Promise<FederationConnection | undefined> {
   const { invite, mixnet, invitation } = await choose(home)
   if (usesKeys) await home.keys.unlock()
   const { timeoutMs, assurance, onEvent } = options
@@ -167,7 +167,7 @@ async function connectHome(
 
 function createOpenedHome(
   home: Home,
-  { client, trafficControl, connectMs }: Partial<Connection> = {},
+  { client, trafficControl, connectMs }: Partial<FederationConnection> = {},
   { options, command }: CommandHomeOptions,
   closeHome: () => Promise<void>,
 ): OpenedHome {
@@ -176,7 +176,7 @@ function createOpenedHome(
 
   // Loaded lazily, because most commands send no messages.
   async function loadActiveNames(): Promise<ActiveNames> {
-    const federationId = client?.federationId ?? federationOf(home)
+    const federationId = client?.federationId ?? federationIdOf(home)
     if (federationId === undefined) {
       throw new ClientError('invalid-input', 'This home has not joined a federation yet.')
     }

@@ -1,12 +1,12 @@
 /** Reads a backup file for `restoreHome`. Node.js and browsers share this code. */
 
-import { chunksOf } from '../../../proto/basics/stream-chunks.js'
+import { iterateStreamChunks } from '../../../proto/basics/stream-chunks.js'
 import { type BackupPart, decodeBackup } from '../../store/backup-content.js'
 import { readBackupWith } from '../../store/backup-format.js'
 import type { Cipher } from '../../store/cipher.js'
 import { HomeError } from '../../store/errors.js'
-import { type Passphrase, tryPassphrases } from '../../store/passphrase.js'
-import type { NewDevice, Restored } from '../../store/restore.js'
+import { type PassphraseReadings, tryEachPassphraseReading } from '../../store/passphrase.js'
+import type { NewDevice, RestoreResult } from '../../store/restore.js'
 
 /**
  * The content of a backup file: a Blob (such as a file that the user has chosen in a page), a byte array, or a stream
@@ -44,9 +44,9 @@ export async function restoreFromBackup(
   cipher: Cipher,
   file: BackupFile,
   passphrase: string,
-  createHome: (parts: AsyncIterable<BackupPart>) => Promise<Restored>,
+  createHome: (parts: AsyncIterable<BackupPart>) => Promise<RestoreResult>,
 ): Promise<RestoredHome> {
-  const bytes = readBytes(file)
+  const bytes = streamBackupFileBytes(file)
   try {
     const backup = await readBackupWith(cipher, bytes, fileLabel)
     const content = await backup.open(passphrase)
@@ -67,13 +67,13 @@ export async function restoreFromBackup(
 export async function readOwnerKeys(
   cipher: Cipher,
   file: BackupFile,
-  passphrase: string | Passphrase,
+  passphrase: string | PassphraseReadings,
   name: string,
 ): Promise<readonly Uint8Array[]> {
-  const bytes = readBytes(file)
+  const bytes = streamBackupFileBytes(file)
   try {
     const backup = await readBackupWith(cipher, bytes, fileLabel)
-    const content = await tryPassphrases(passphrase, (text) => backup.open(text))
+    const content = await tryEachPassphraseReading(passphrase, (text) => backup.open(text))
     const parts = decodeBackup(backup.format, content, fileLabel)
     for await (const part of parts) {
       if (!('facts' in part)) break
@@ -90,10 +90,10 @@ export async function readOwnerKeys(
  * Yields the bytes of a backup file, and closes the file at the end or when the caller stops early.
  * @throws HomeError `backup`
  */
-async function* readBytes(file: BackupFile): AsyncGenerator<Uint8Array, void, undefined> {
+async function* streamBackupFileBytes(file: BackupFile): AsyncGenerator<Uint8Array, void, undefined> {
   try {
     if (file instanceof Uint8Array) yield file
-    else if (file instanceof Blob) yield* chunksOf(file.stream())
+    else if (file instanceof Blob) yield* iterateStreamChunks(file.stream())
     else {
       for await (const bytes of file) {
         if (!(bytes instanceof Uint8Array)) throw new TypeError('it does not contain bytes.')

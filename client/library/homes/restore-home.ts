@@ -4,11 +4,11 @@ import { text, textOrCallback } from '../../../proto/basics/input-validators.js'
 import type { BackupPart } from '../../store/backup-content.js'
 import type { ScryptCost } from '../../store/cipher.js'
 import { assertNoHome, createHomeAtomically, openHome } from '../../store/home.js'
-import { type Restored, restore } from '../../store/restore.js'
+import { type RestoreResult, restoreHomeFromBackup } from '../../store/restore.js'
 import type { PassphraseSource } from '../../store/sealed-keys.js'
 import { nativeCipher } from '../../store/sealing.js'
 import { restoreOptionsSchema } from '../option-schemas.js'
-import { validateInput, validateOptions } from '../validate-calls.js'
+import { validateArgument, validateOptions } from '../validate-calls.js'
 import { type BackupFile, type RestoredHome, restoreFromBackup } from './read-backup.js'
 
 /** Options of `restoreHome`, which describe the new home. */
@@ -38,9 +38,9 @@ export async function restoreHome(
   backupPassphrase: string,
 ): Promise<RestoredHome> {
   const { home, passphrase, scryptCost } = validateOptions(optionKinds, options, 'restoreHome()')
-  validateInput(text, home, 'The home that restoreHome() makes')
-  validateInput(textOrCallback, passphrase, 'The passphrase of the new home')
-  validateInput(text, backupPassphrase, 'The passphrase of the backup')
+  validateArgument(text, home, 'The home that restoreHome() makes')
+  validateArgument(textOrCallback, passphrase, 'The passphrase of the new home')
+  validateArgument(text, backupPassphrase, 'The passphrase of the backup')
   const folder = resolve(home)
   assertNoHome(folder)
   return restoreFromBackup(nativeCipher, file, backupPassphrase, (parts) => {
@@ -65,7 +65,7 @@ export interface NewHomeOptions {
 export function makeRestoredHome(
   { folder, passphrase, scryptCost, signal }: NewHomeOptions,
   parts: AsyncIterable<BackupPart>,
-): Promise<Restored> {
+): Promise<RestoreResult> {
   return createHomeAtomically(folder, async (temporaryFolder) => {
     const home = openHome({
       folder: temporaryFolder,
@@ -76,7 +76,7 @@ export function makeRestoredHome(
     })
     try {
       await home.keys.unlock()
-      return await restore(home, parts)
+      return await restoreHomeFromBackup(home, parts)
     } finally {
       home.close()
     }

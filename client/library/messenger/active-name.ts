@@ -2,22 +2,22 @@
  * Manages the active name, as which a Rookery sends and receives. Its messenger is opened on first use, and closed with
  * the Rookery.
  */
-import type { Signatures } from '../../../proto/signatures/signatures.js'
+import type { SignatureVerifier } from '../../../proto/signatures/signatures.js'
 import type { CallOptions, Client } from '../../core/connect.js'
 import { timeoutMsDefault } from '../../core/default-timeouts.js'
 import { ClientError } from '../../core/errors.js'
 import { normaliseName } from '../../core/names/lookup.js'
-import { deviceKeysOf } from '../../core/names/own-keys.js'
+import { deviceKeysOrOwnerKey } from '../../core/names/own-keys.js'
 import type { CountChecks } from '../../core/polls/count-result.js'
 import type { Messenger } from '../../messaging/messenger.js'
 import { timingsForReceiptDelay } from '../../messaging/runtime/timings.js'
 import type { TrafficControl } from '../../mixnet/traffic-modes.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 import { flushMsMax } from '../limits.js'
-import type { Listeners } from '../listeners.js'
+import type { EventListenerSet } from '../listeners.js'
 import type { CommonOptions } from '../rookery.js'
 import { IncomingQueue } from './incoming-queue.js'
-import type { Messaging, MessagingDeps } from './messaging.js'
+import type { MessagingServices, MessagingDeps } from './messaging.js'
 import { findDeviceKey } from './own-names.js'
 import type { WaitLimits } from './wait-for-condition.js'
 
@@ -65,11 +65,11 @@ export interface ActiveNameDeps {
   /** The id of the federation, 32 bytes. */
   readonly federationId: Uint8Array
   readonly options: CommonOptions
-  readonly listeners: Listeners
+  readonly listeners: EventListenerSet
   /** Loads native signature checks, which count ballots faster than the portable code that browsers use. */
   readonly countChecks?: (() => Promise<CountChecks>) | undefined
   /** Verifies signatures. Defaults to the implementation in plain JavaScript. */
-  readonly signatures?: Signatures | undefined
+  readonly signatures?: SignatureVerifier | undefined
   /** Undefined if this is the only active name, which then also closes the client and the storage. */
   readonly others?: OtherActiveNames
   /** Whether the storage will be opened again soon. If so, `close` does not wait for unsent messages. */
@@ -78,7 +78,7 @@ export interface ActiveNameDeps {
   readonly command?: CommandOptions | undefined
 }
 
-export interface OpenMessaging extends Messaging {
+export interface OpenMessaging extends MessagingServices {
   readonly incoming: IncomingQueue
 }
 
@@ -95,7 +95,7 @@ export class ActiveName {
   #open: OpenMessaging | undefined
   #closed: Promise<void> | undefined
   /** An offline messenger for reading the stored messages of a name that does not list this device. */
-  #reader: Promise<Messaging> | undefined
+  #reader: Promise<MessagingServices> | undefined
   #backgroundTask: BackgroundTask | undefined
 
   constructor(deps: ActiveNameDeps, names: readonly string[]) {
@@ -184,16 +184,16 @@ export class ActiveName {
    * home has its history before it is added.
    * @throws The same errors as `messenger`, except that an unlisted device is no error.
    */
-  async reading(): Promise<Messaging> {
+  async reading(): Promise<MessagingServices> {
     this.assertOpen()
-    if (!this.#mayBeListed && this.#opening === undefined) return this.#openReader()
+    if (!this.#mayBeListed && this.#opening === undefined) return this.#openReadOnlyMessaging()
     try {
       return await this.messaging()
     } catch (error) {
       if (this.#mayBeListed || !(error instanceof ClientError)) throw error
       const sentence = `${error.message} Until then, you can read the messages on this device.`
       this.#deps.listeners.tell({ kind: 'warning', code: 'not-listed', sentence })
-      return this.#openReader()
+      return this.#openReadOnlyMessaging()
     }
   }
 
@@ -201,13 +201,13 @@ export class ActiveName {
    * Opens the offline messenger that only reads stored messages.
    * @throws ClientError `not-owner` if this home has no key of the name
    */
-  #openReader(): Promise<Messaging> {
+  #openReadOnlyMessaging(): Promise<MessagingServices> {
     const open = async () => {
       const { place: storage } = this.#deps
       const name = this.requireName()
-      const device = deviceKeysOf(await storage.keys.list(), name).at(-1)?.publicKey
-      if (device === undefined) throw await this.#unlistedError(name)
-      return openMessaging({
+      const device = deviceKeysOrOwnerKey(await storage.keys.list(), name).at(-1)?.publicKey
+      if (device === undefined) throw await this.#deviceNotListedError(name)
+      return importAndOpenMessaging({
         ...this.#commonMessagingOptions(name, device),
         client: undefined,
         onEvent: () => {},
@@ -220,7 +220,7 @@ export class ActiveName {
     return this.#reader
   }
 
-  async #closeReader(): Promise<void> {
+  async #closeReadOnlyMessaging(): Promise<void> {
     const reader = await this.#reader?.catch(() => undefined)
     this.#reader = undefined
     await reader?.messenger.close()
@@ -231,7 +231,7 @@ export class ActiveName {
    * @throws The same errors as `messenger`.
    */
   messaging(): Promise<OpenMessaging> {
-    this.#opening ??= this.#openNow().catch((error: unknown) => {
+    this.#opening ??= this.#openActiveNameMessaging().catch((error: unknown) => {
       this.#opening = undefined
       // If the Rookery was closed during the opening, throw `closed` instead.
       this.assertOpen()
@@ -242,7 +242,7 @@ export class ActiveName {
     return this.#opening
   }
 
-  async #openNow(): Promise<OpenMessaging> {
+  async #openActiveNameMessaging(): Promise<OpenMessaging> {
     const name = this.requireName()
     const messaging = await this.#openMessaging(name)
     this.#name = name
@@ -263,7 +263,7 @@ export class ActiveName {
     throw new ClientError('no-name', sentence)
   }
 
-  async #openMessaging(name: string): Promise<Messaging> {
+  async #openMessaging(name: string): Promise<MessagingServices> {
     const { place: storage, client, listeners } = this.#deps
     if (!(await storage.keys.list()).some((key) => key.name === name)) {
       throw new ClientError(
@@ -273,15 +273,15 @@ export class ActiveName {
     }
     const call = { timeoutMs: this.timeoutMs, signal: this.signal }
     const device = await findDeviceKey(storage, name, client, call)
-    if (device === undefined) throw await this.#unlistedError(name)
+    if (device === undefined) throw await this.#deviceNotListedError(name)
     // Only one messenger at a time may use the message store.
-    await this.#closeReader()
-    const messaging = await openMessaging({
+    await this.#closeReadOnlyMessaging()
+    const messaging = await importAndOpenMessaging({
       ...this.#commonMessagingOptions(name, device),
       client,
       onEvent: listeners.tell,
     })
-    this.#resumeWork(messaging)
+    this.#resumeBackgroundWork(messaging)
     return messaging
   }
 
@@ -289,7 +289,7 @@ export class ActiveName {
    * Resumes the work of an earlier run. A process that logs in resumes file transfers and ballots, and one that keeps
    * running also resumes history transfers.
    */
-  #resumeWork({ files, messenger, history }: Messaging): void {
+  #resumeBackgroundWork({ files, messenger, history }: MessagingServices): void {
     const { listeners } = this.#deps
     files.onProgress(listeners.tell)
     if (!this.isWriting) files.resumeUploads()
@@ -307,7 +307,7 @@ export class ActiveName {
     }
   }
 
-  async #unlistedError(name: string): Promise<ClientError> {
+  async #deviceNotListedError(name: string): Promise<ClientError> {
     return (await this.#deps.command?.unlisted(name)) ?? notListedError(name)
   }
 
@@ -347,16 +347,16 @@ export class ActiveName {
     try {
       if (this.#open !== undefined) {
         this.#open.incoming.end()
-        await this.#flushMessages(this.#open)
+        await this.#waitForUnsentMessages(this.#open)
       }
-      await this.#flushBallots()
+      await this.#waitForDueBallots()
       this.#closing.abort()
       await this.#backgroundTask?.close()
       // Closing the client makes an opening that is still in progress fail.
       if (this.#open === undefined) await closeClient()
       const last = this.#open ?? (await this.#opening?.catch(() => undefined))
       await last?.messenger.close()
-      await this.#closeReader()
+      await this.#closeReadOnlyMessaging()
       await closeClient()
       await last?.incoming.settled()
     } finally {
@@ -365,14 +365,14 @@ export class ActiveName {
     }
   }
 
-  async #flushBallots(): Promise<void> {
+  async #waitForDueBallots(): Promise<void> {
     const { client, reopensSoon: goesOn = false, command } = this.#deps
     if (client === undefined || goesOn) return
     const flushMs = Math.min(flushMsMax, this.timeoutMs)
     await this.#backgroundTask?.settle(flushMs, command?.signal ?? this.signal)
   }
 
-  async #flushMessages({ messenger, pending }: Messaging): Promise<void> {
+  async #waitForUnsentMessages({ messenger, pending }: MessagingServices): Promise<void> {
     const { client, reopensSoon: goesOn = false, command } = this.#deps
     const { signal = this.signal } = command ?? {}
     if (client === undefined || goesOn || signal.aborted) return
@@ -389,6 +389,6 @@ function notListedError(name: string): ClientError {
 }
 
 /** MLS and the messenger are needed only once there is a name, so the chat page fetches them then. */
-async function openMessaging(deps: MessagingDeps): Promise<Messaging> {
+async function importAndOpenMessaging(deps: MessagingDeps): Promise<MessagingServices> {
   return (await import('./messaging.js')).openMessaging(deps)
 }

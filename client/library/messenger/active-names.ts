@@ -1,10 +1,10 @@
 /** Manages several active names that share one storage and one client. Each has its own Rookery. */
 import { normaliseName } from '../../core/names/lookup.js'
-import { buildRookery } from '../create-rookery.js'
+import { assembleRookeryObject } from '../create-rookery.js'
 import { createListeners } from '../listeners.js'
 import type { Rookery } from '../rookery.js'
 import type { ActiveNameDeps } from './active-name.js'
-import { ownNames } from './own-names.js'
+import { listNamesWithUsableKey } from './own-names.js'
 
 export interface ActiveNames {
   /**
@@ -32,7 +32,7 @@ export function createActiveNames(deps: Omit<ActiveNameDeps, 'listeners' | 'othe
   function openActiveName(name: string | undefined, names: readonly string[]): OpenActiveName {
     const entry: OpenActiveName = {
       names: names.join(),
-      rookery: buildRookery(
+      rookery: assembleRookeryObject(
         {
           ...deps,
           options: { ...options, name },
@@ -48,7 +48,7 @@ export function createActiveNames(deps: Omit<ActiveNameDeps, 'listeners' | 'othe
 
   return {
     async activeName(requestedName) {
-      const names = await ownNames(storage)
+      const names = await listNamesWithUsableKey(storage)
       const only = names.length === 1 ? names[0] : undefined
       const name = requestedName === undefined ? only : normaliseName(requestedName)
       // There must be no `await` from here on, because a concurrent call may ask for the same name.

@@ -32,7 +32,7 @@ export async function fetchAllWaiting(
   try {
     for (;;) {
       const before = messages
-      const fetched = await fetchOnce(messenger, () => messages > before)
+      const fetched = await fetchOnceAndCountEnvelopes(messenger, () => messages > before)
       throwIfAborted(signal)
       if (fetched === undefined) continue
       const stillWaiting = messenger.homes.reduce((sum, { waiting = 0 }) => sum + waiting, 0)
@@ -50,7 +50,7 @@ export async function fetchAllWaiting(
  * Fetches once, and returns the number of envelopes. Returns undefined if the call timed out while messages are still
  * arriving.
  */
-async function fetchOnce(
+async function fetchOnceAndCountEnvelopes(
   messenger: Pick<Messenger, 'fetch'>,
   isMakingProgress: () => boolean,
 ): Promise<number | undefined> {

@@ -47,23 +47,23 @@ export class IncomingQueue {
    * next message marks the previous one as handled.
    * @throws ClientError `memory`
    */
-  async *each(signal: AbortSignal | undefined): AsyncGenerator<YieldedMessage, void, undefined> {
-    this.#addLoop()
+  async *iterateMessages(signal: AbortSignal | undefined): AsyncGenerator<YieldedMessage, void, undefined> {
+    this.#registerConsumerLoop()
     try {
       for (;;) {
-        const message = await this.#next(signal)
+        const message = await this.#waitForNextMessage(signal)
         if (message === undefined) return
-        yield* this.#yieldMessage(message)
+        yield* this.#yieldAndMarkRead(message)
       }
     } finally {
-      this.#removeLoop()
+      this.#unregisterConsumerLoop()
     }
   }
 
   /** Ends every loop when it next asks for a message. */
   end(): void {
     this.#isEnded = true
-    this.#wake()
+    this.#wakeWaitingLoops()
   }
 
   /**
@@ -75,7 +75,7 @@ export class IncomingQueue {
     await this.#marking.catch(() => undefined)
   }
 
-  async *#yieldMessage(message: Message): AsyncGenerator<YieldedMessage, void, undefined> {
+  async *#yieldAndMarkRead(message: Message): AsyncGenerator<YieldedMessage, void, undefined> {
     const { key } = message
     this.#beingHandled.add(key)
     if (this.#reading !== undefined) this.#yieldedDuringRead.add(key)
@@ -94,17 +94,17 @@ export class IncomingQueue {
       // The loop ended without handling the message, so the next loop gets it.
       if (marked === undefined) {
         this.#queue.unshift(message)
-        this.#wake()
+        this.#wakeWaitingLoops()
       }
     }
   }
 
-  async #next(signal: AbortSignal | undefined): Promise<Message | undefined> {
+  async #waitForNextMessage(signal: AbortSignal | undefined): Promise<Message | undefined> {
     while (!this.#isEnded && !signal?.aborted) {
       if (this.#failure !== undefined) throw this.#failure
       const message = this.#queue.shift()
       if (message !== undefined) return message
-      if (this.#hasBacklog) await this.#read()
+      if (this.#hasBacklog) await this.#loadBacklogShared()
       else await this.#waitForWake(signal)
     }
     return undefined
@@ -123,46 +123,46 @@ export class IncomingQueue {
     })
   }
 
-  #wake(): void {
+  #wakeWaitingLoops(): void {
     for (const wake of [...this.#wakeCallbacks]) wake()
   }
 
-  #addLoop(): void {
+  #registerConsumerLoop(): void {
     this.#loops += 1
     if (this.#loops > 1) return
     this.#hasBacklog = true
     this.#stopListening = this.#messenger.onEvent((event) => {
       if (event.kind === 'warning' && event.code === 'memory') {
         this.#failure = new ClientError('memory', event.sentence)
-        this.#wake()
+        this.#wakeWaitingLoops()
       }
       if (event.kind !== 'message' || event.message.direction !== 'in') return
       // While older messages are still to be read from the history, the new one is not queued. It is read from there in
       // its turn.
       this.#hasBacklog ||= this.#queue.length >= incomingQueueMax
       if (!this.#hasBacklog) this.#queue.push(event.message)
-      this.#wake()
+      this.#wakeWaitingLoops()
     })
   }
 
   /** Unregisters a loop. After the last one, new messages are no longer queued, and stay unread in the history. */
-  #removeLoop(): void {
+  #unregisterConsumerLoop(): void {
     this.#loops -= 1
     if (this.#loops > 0) return
     this.#stopListening()
     this.#queue.length = 0
   }
 
-  #read(): Promise<void> {
-    this.#reading ??= this.#readHistory().finally(() => {
+  #loadBacklogShared(): Promise<void> {
+    this.#reading ??= this.#queueUnreadFromHistory().finally(() => {
       this.#reading = undefined
       this.#yieldedDuringRead.clear()
-      this.#wake()
+      this.#wakeWaitingLoops()
     })
     return this.#reading
   }
 
-  async #readHistory(): Promise<void> {
+  async #queueUnreadFromHistory(): Promise<void> {
     this.#hasBacklog = false
     this.#yieldedDuringRead = new Set(this.#beingHandled)
     const found: Message[] = []

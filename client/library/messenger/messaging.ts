@@ -3,7 +3,7 @@
  * marks and the tracking of unsent work.
  */
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
-import type { Signatures } from '../../../proto/signatures/signatures.js'
+import type { SignatureVerifier } from '../../../proto/signatures/signatures.js'
 import { contextOf } from '../../core/client-context.js'
 import type { Client } from '../../core/connect.js'
 import { deadlineIn } from '../../core/deadlines.js'
@@ -44,7 +44,7 @@ export interface MessagingDeps {
   readonly timeoutMs: number
   readonly timings: Partial<Timings>
   /** Verifies signatures. Defaults to the implementation in plain JavaScript. */
-  readonly signatures?: Signatures | undefined
+  readonly signatures?: SignatureVerifier | undefined
   readonly isDirect?: boolean
   readonly fetchesPictures?: boolean
   /** Whether this is a send-only command, which logs in only if it has to fetch. */
@@ -54,7 +54,7 @@ export interface MessagingDeps {
   readonly signal: AbortSignal
 }
 
-export interface Messaging {
+export interface MessagingServices {
   readonly messenger: Messenger
   /** The public key with which this device logs in. */
   readonly device: Uint8Array
@@ -75,7 +75,7 @@ export interface Messaging {
  * Opens the messenger and its services. The caller must close the messenger.
  * @throws ClientError `not-owner`, and the errors of `openMessenger`
  */
-export async function openMessaging(deps: MessagingDeps): Promise<Messaging> {
+export async function openMessaging(deps: MessagingDeps): Promise<MessagingServices> {
   const { place: storage, name, device, federationId, timeoutMs, timings, isDirect, onEvent } = deps
   const [signer, opener] = [await storage.keys.signer(device), await storage.keys.opener(device)]
   if (signer === undefined || opener === undefined) {
@@ -101,9 +101,9 @@ export async function openMessaging(deps: MessagingDeps): Promise<Messaging> {
     ...(isDirect !== undefined && { isDirect }),
   })
   const homesOf = createHomeNodeResolver(deps, recipients)
-  files = await openFiles(deps, messenger, memory, homesOf)
+  files = await openFileTransfers(deps, messenger, memory, homesOf)
   const history = lazyHistoryTransfers(deps, messenger, memory, homesOf)
-  const marks = createReadMarks(memory, (keys) => reportRead(messenger, keys))
+  const marks = createReadMarks(memory, (keys) => reportReadToStartExpiry(messenger, keys))
   return { messenger, device, pending, files, history, marks, readAtMs }
 }
 
@@ -139,7 +139,7 @@ function lazyHistoryTransfers(
   messenger: Messenger,
   memory: MessageStore,
   homesOf: HomeNodeResolver,
-): Messaging['history'] {
+): MessagingServices['history'] {
   let opening: Promise<HistoryTransfers> | undefined
   const open = async () => {
     const { HistoryTransfers } = await import('../history/history-transfers.js')
@@ -180,7 +180,7 @@ function closeBeforeMessenger(messenger: Messenger, closeOther: () => Promise<un
  * Reports read messages to the messenger, which starts their expiry timers. A message that is read while the messenger
  * closes expires like an unread one.
  */
-async function reportRead(messenger: Messenger, keys: readonly string[]): Promise<void> {
+async function reportReadToStartExpiry(messenger: Messenger, keys: readonly string[]): Promise<void> {
   try {
     await messenger.noteShown(keys)
   } catch (error) {
@@ -188,7 +188,7 @@ async function reportRead(messenger: Messenger, keys: readonly string[]): Promis
   }
 }
 
-async function openFiles(
+async function openFileTransfers(
   { client, name, fetchesPictures = false }: MessagingDeps,
   messenger: Messenger,
   memory: MessageStore,

@@ -10,7 +10,7 @@ import {
   unreadRowOf,
 } from '../../messaging/conversations/unread-messages.js'
 import type { MessageStore, RowChange } from '../../messaging/store/message-store.js'
-import { readPartition } from '../../messaging/store/row-pages.js'
+import { iteratePartitionDescending } from '../../messaging/store/row-pages.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 
 interface LegacyReadMark {
@@ -32,9 +32,9 @@ export async function migrateReadMarks(
   for (const { key } of await memory.all('conversations')) {
     const mark = await loadLegacyMark(storage, name, key)
     const unreadChanges: RowChange[] = []
-    for await (const row of readPartition(memory, 'history', key)) {
+    for await (const row of iteratePartitionDescending(memory, 'history', key)) {
       if ((row.place ?? 0) < mark.floor) break
-      const isUnread = row.direction === 'in' && !mark.shown.has(shortHashOf(row.key))
+      const isUnread = row.direction === 'in' && !mark.shown.has(legacyMessageHashOf(row.key))
       if (isUnread) unreadChanges.push({ table: 'news', put: unreadRowOf(row) })
     }
     await memory.commit(unreadChanges)
@@ -61,6 +61,6 @@ async function loadLegacyMark(
  * Returns the short hash by which old marks identify a message. Its 96 bits are enough that no other message with the
  * same hash can be found.
  */
-function shortHashOf(key: string): string {
+function legacyMessageHashOf(key: string): string {
   return base64url.encode(sha256(new TextEncoder().encode(key))).slice(0, 16)
 }

@@ -1,8 +1,8 @@
 /** Finds the user's names in a home, and the device key with which the home logs in as each. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { loginKeys, type Registration } from '../../../proto/names/registration.js'
+import { keysAllowedToLogIn, type Registration } from '../../../proto/names/registration.js'
 import type { CallOptions, Client } from '../../core/connect.js'
-import { deviceKeysOf, isOwnName } from '../../core/names/own-keys.js'
+import { deviceKeysOrOwnerKey, isOwnName } from '../../core/names/own-keys.js'
 import type { Keys, Memory } from '../../core/ports.js'
 
 interface KeysAndMemory {
@@ -11,7 +11,7 @@ interface KeysAndMemory {
 }
 
 /** Returns the names as which this home has a key to act, now or once a pending change completes. */
-export async function ownNames({ keys, memory }: KeysAndMemory): Promise<readonly string[]> {
+export async function listNamesWithUsableKey({ keys, memory }: KeysAndMemory): Promise<readonly string[]> {
   const names = [...new Set((await keys.list()).map(({ name }) => name))].sort()
   const areOwn = await Promise.all(names.map((name) => isOwnName({ keys, memory }, name)))
   return names.filter((_, i) => areOwn[i])
@@ -44,7 +44,7 @@ async function findListedKey(
   registration: Registration | undefined,
 ): Promise<Uint8Array | undefined> {
   if (registration === undefined || registration.action === 'retire') return undefined
-  const own = deviceKeysOf(await keys.list(), registration.name)
+  const own = deviceKeysOrOwnerKey(await keys.list(), registration.name)
   const localKeys = new Set(own.map(({ publicKey }) => bytesToHex(publicKey)))
-  return loginKeys(registration).find((key) => localKeys.has(bytesToHex(key)))
+  return keysAllowedToLogIn(registration).find((key) => localKeys.has(bytesToHex(key)))
 }

@@ -45,7 +45,7 @@ export async function watchPendingWork(
   const idOf = (table: Table, key: string) => `${table} ${key}`
   const trackRow = (table: Table, row: Row) => {
     const id = idOf(table, row.key)
-    const attemptsNow = attemptsOf(row)
+    const attemptsNow = attemptCountOf(row)
     const before = attempts.get(id)
     // The messenger resets the count of attempts when it retries postponed work.
     if (before === undefined || attemptsNow < before) attempts.set(id, attemptsNow)
@@ -93,7 +93,7 @@ function isOutgoingTable(table: Table): table is OutgoingTable {
   return outgoingTables.some((one) => one === table)
 }
 
-function attemptsOf(row: Row): number {
+function attemptCountOf(row: Row): number {
   return 'attempts' in row && typeof row.attempts === 'number' ? row.attempts : 0
 }
 
@@ -106,7 +106,7 @@ function isDueSoon(row: Row, extraDelayMs: number): boolean {
   // These receipts are sent only once the user accepts their sender, so they are not waited for.
   if ('about' in row && (row.about === 'wanted-later' || row.about === 'deleted')) return false
   const dueAtMs = 'dueAtMs' in row && typeof row.dueAtMs === 'number' ? row.dueAtMs : 0
-  const isSpread = 'lane' in row && attemptsOf(row) === 0
+  const isSpread = 'lane' in row && attemptCountOf(row) === 0
   return (
     dueAtMs + extraDelayMs <= Date.now() + (isSpread ? pendingWorkSpreadMsMax : pendingWorkDueMsMax)
   )

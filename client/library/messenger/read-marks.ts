@@ -1,10 +1,10 @@
 /** Tracks which incoming messages are unread. The table `news` has one row for each unread message. */
 
-import { messageOf } from '../../messaging/conversations/history.js'
+import { messageFromRow } from '../../messaging/conversations/history.js'
 import { unreadPositionAfter } from '../../messaging/conversations/unread-messages.js'
 import type { Message } from '../../messaging/events.js'
 import type { MessageStore } from '../../messaging/store/message-store.js'
-import { readPartition } from '../../messaging/store/row-pages.js'
+import { iteratePartitionDescending } from '../../messaging/store/row-pages.js'
 import type { UnreadRow } from '../../messaging/store/rows/history-rows.js'
 
 const pageRowsMax = 200
@@ -39,7 +39,7 @@ export function createReadMarks(
     const found: UnreadRow[] = []
     const start = after === undefined ? undefined : unreadPositionAfter(after)
     const pageRows = Math.min(limit, pageRowsMax)
-    for await (const row of readPartition(memory, 'news', conversation, pageRows, start)) {
+    for await (const row of iteratePartitionDescending(memory, 'news', conversation, pageRows, start)) {
       found.push(row)
       if (found.length >= limit) break
     }
@@ -50,7 +50,7 @@ export function createReadMarks(
     async listUnread(conversation, limit = Number.POSITIVE_INFINITY, after) {
       const rows = await unreadRowsOf(conversation, limit, after)
       const found = await Promise.all(rows.map(({ key }) => memory.get('history', key)))
-      return found.flatMap((row) => (row === undefined ? [] : [messageOf(row)]))
+      return found.flatMap((row) => (row === undefined ? [] : [messageFromRow(row)]))
     },
     count: async (conversation) =>
       (await unreadRowsOf(conversation, Number.POSITIVE_INFINITY)).length,

@@ -5,7 +5,7 @@ import { systemClock, systemRandom } from '../../core/ports.js'
 import { toShowable } from '../../messaging/content/showable.js'
 import type { CarrierConfiguration } from '../../mixnet/open-carrier.js'
 import type { Frame } from '../../mixnet/transport.js'
-import { createNymchatClient, freshSecrets, type NymchatClient } from '../../nymchat/client.js'
+import { createNymchatClient, generateMessageSecrets, type NymchatClient } from '../../nymchat/client.js'
 import type { NymchatMessage, NymchatProblem } from '../../nymchat/ports.js'
 import type { Home } from '../../store/home.js'
 import type {
@@ -81,7 +81,7 @@ export async function withOnlineAccount<T>(
   )
   const carrier = await openCarrier({ onFrame: (frame) => handleFrame(frame) })
   try {
-    const account = await openAccount(server, stored, carrier, warn)
+    const account = await createAccountClient(server, stored, carrier, warn)
     handleFrame = (frame) => account.client.hear(frame)
     const stop = () => account.client.close()
     signal.addEventListener('abort', stop)
@@ -101,7 +101,7 @@ export async function withOnlineAccount<T>(
  * Creates the client of an account on an open transport.
  * @param transport The caller remains responsible for closing it.
  */
-export async function openAccount(
+export async function createAccountClient(
   server: NymchatServer,
   { home, accounts, account: opened, memory }: StoredNymchatAccount,
   transport: Parameters<typeof createNymchatClient>[0]['asker'],
@@ -133,7 +133,7 @@ export async function openAccount(
     contacts: memory.contacts,
     seen: memory.seen,
     signatures: portableSignatures,
-    secrets: () => freshSecrets(systemRandom),
+    secrets: () => generateMessageSecrets(systemRandom),
     clock: systemClock,
     timeoutMs: server.timeoutMs,
     firstContact: 'look-up',

@@ -1,25 +1,25 @@
 /** A home that stays open while its connections come and go, for a web client that also works offline. */
 import { text } from '../../../proto/basics/input-validators.js'
-import { formatInvite, type Invite } from '../../../proto/invites/invite.js'
+import { formatInvite, type FederationInvite } from '../../../proto/invites/invite.js'
 import type { CallOptions } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
-import { deviceKeysOf } from '../../core/names/own-keys.js'
+import { deviceKeysOrOwnerKey } from '../../core/names/own-keys.js'
 import type { TrafficControl } from '../../mixnet/traffic-modes.js'
 import type { TransportState } from '../../mixnet/transport.js'
 import type { ScryptCost } from '../../store/cipher.js'
-import { formerDevicesOf } from '../../store/former-devices.js'
+import { backedUpDeviceKeysOf } from '../../store/former-devices.js'
 import type { Vault } from '../../store/vault.js'
 import { pendingDeviceRequests } from '../devices/device-requests.js'
 import { localOwnerKey, resumeKeyReplacement } from '../devices/recovery.js'
 import { openInPlace } from '../homes/open-in-place.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 import { createListeners } from '../listeners.js'
-import { ownNames } from '../messenger/own-names.js'
+import { listNamesWithUsableKey } from '../messenger/own-names.js'
 import { restoreOptionsSchema } from '../option-schemas.js'
 import type { CommonOptions, Rookery, RookeryEvent } from '../rookery.js'
-import { validateInput, validateOptions } from '../validate-calls.js'
+import { validateArgument, validateOptions } from '../validate-calls.js'
 import { homeDatabaseName, openPageHome } from './home.js'
-import { browserTransports, mixnetSetting, type PageMixnet } from './transports.js'
+import { browserTransportFactories, serializeMixnetSetting, type PageMixnet } from './transports.js'
 
 /** Identifies a home in this browser, and unlocks it. */
 export interface BrowserHomeOptions {
@@ -33,7 +33,7 @@ export interface BrowserHomeOptions {
 /** The options of `BrowserHome.openRookery`. */
 export interface SessionOptions extends Omit<CommonOptions, 'onEvent'> {
   /** The invite of the home's federation. */
-  readonly invite: Invite
+  readonly invite: FederationInvite
   readonly mixnet: PageMixnet
   /** Without a connection the Rookery is offline: it reads the history, and queues what is sent. */
   readonly connection?: ConnectionOptions | undefined
@@ -100,8 +100,8 @@ export async function openBrowserHome(options: BrowserHomeOptions): Promise<Brow
     options,
     'openBrowserHome()',
   )
-  validateInput(text, home, "'home' of openBrowserHome()")
-  validateInput(text, passphrase, "'passphrase' of openBrowserHome()")
+  validateArgument(text, home, "'home' of openBrowserHome()")
+  validateArgument(text, passphrase, "'passphrase' of openBrowserHome()")
   const place = await openPageHome({ name: home, passphrase, scryptCost })
   const listeners = createListeners(undefined)
   return {
@@ -115,17 +115,17 @@ export async function openBrowserHome(options: BrowserHomeOptions): Promise<Brow
         invite,
         ways:
           connection &&
-          browserTransports(mixnet, home, { ...connection, timeoutMs, reopensSoon: true }),
+          browserTransportFactories(mixnet, home, { ...connection, timeoutMs, reopensSoon: true }),
         reopensSoon: true,
-        settings: { invite: formatInvite(invite), mixnet: mixnetSetting(mixnet) },
+        settings: { invite: formatInvite(invite), mixnet: serializeMixnetSetting(mixnet) },
         options: { ...common, onEvent: listeners.tell },
       })
     },
-    resume: (rookery, call = {}) => resume(place, rookery, call),
+    resume: (rookery, call = {}) => finishReplacementsAndStart(place, rookery, call),
     onEvent: listeners.add,
-    names: () => ownNames(place),
-    droppedName: (federationId) => droppedName(place, federationId),
-    isRestored: (name) => isRestored(place, name),
+    names: () => listNamesWithUsableKey(place),
+    droppedName: (federationId) => findNameThatRemovedDevice(place, federationId),
+    isRestored: (name) => hasBackedUpDevicesToReplace(place, name),
     ownerKey: async (name) => (await localOwnerKey(place, name))?.publicKey,
     vault: async () => place.keys.vault(),
     close: async () => place.close(),
@@ -144,7 +144,7 @@ export function homeLockName(home: string): string {
   return homeDatabaseName(home)
 }
 
-async function resume(
+async function finishReplacementsAndStart(
   place: HomeStorage,
   rookery: Rookery,
   { onKeyReplaced, ...call }: ResumeOptions,
@@ -155,34 +155,34 @@ async function resume(
   // If the nodes refuse it, everything else goes on, and the next connection tries again.
   const isKeyReplaced =
     client !== undefined &&
-    (await resumeKeyReplacement(place, client, name, call).catch(ignoring('refused')))
+    (await resumeKeyReplacement(place, client, name, call).catch(createErrorCodeIgnorer('refused')))
   if (isKeyReplaced) onKeyReplaced?.()
   // The holder of the owner key may have added this device already, and kept the old one.
-  if (isRestored(place, name)) await rookery.replaceDevices().catch(ignoring('not-owner'))
+  if (hasBackedUpDevicesToReplace(place, name)) await rookery.replaceDevices().catch(createErrorCodeIgnorer('not-owner'))
   const messenger = await rookery.messenger()
   // Conversations that cannot be updated now catch up within hours.
   if (isKeyReplaced) void messenger.syncDevices().catch(() => {})
 }
 
-function ignoring(code: ClientError['code']): (error: unknown) => void {
+function createErrorCodeIgnorer(code: ClientError['code']): (error: unknown) => void {
   return (error) => {
     if (!(error instanceof ClientError && error.code === code)) throw error
   }
 }
 
-function isRestored(place: HomeStorage, name: string): boolean {
-  return formerDevicesOf(place, name).length > 0
+function hasBackedUpDevicesToReplace(place: HomeStorage, name: string): boolean {
+  return backedUpDeviceKeysOf(place, name).length > 0
 }
 
-async function droppedName(
+async function findNameThatRemovedDevice(
   place: HomeStorage,
   federationId: Uint8Array,
 ): Promise<string | undefined> {
-  if ((await ownNames(place)).length > 0) return undefined
+  if ((await listNamesWithUsableKey(place)).length > 0) return undefined
   const { keys, memory } = place
   const entries = await keys.list()
   for (const { name } of await pendingDeviceRequests({ keys, memory, federationId })) {
-    for (const { publicKey } of deviceKeysOf(entries, name)) {
+    for (const { publicKey } of deviceKeysOrOwnerKey(entries, name)) {
       const rows = await place.messages(name, publicKey)
       if ((await rows.all('conversations')).length > 0) return name
     }

@@ -3,7 +3,7 @@ import type { Vault } from '../../store/vault.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 import type { BrowserHomeOptions } from './browser-home.js'
 
-/** The options of `copyHome`. */
+/** The options of `copyHomeUnderNewKey`. */
 export interface CopyHomeOptions {
   /** The original, which must be closed. */
   readonly from: BrowserHomeOptions
@@ -27,7 +27,7 @@ export interface CopiedHome {
  * Copies a home under a new key and passphrase, so that the old passphrase opens nothing in the copy. The original stays.
  * @throws HomeError `locked` (a tab has one of them open), `passphrase`, `damaged`, `exists`; the browser's error if the disk is full
  */
-export async function copyHome({ from, to, onProgress, onCopied }: CopyHomeOptions): Promise<void> {
+export async function copyHomeUnderNewKey({ from, to, onProgress, onCopied }: CopyHomeOptions): Promise<void> {
   const { copyPageHome } = await import('./home-copy.js')
   await copyPageHome({
     from: { name: from.home, passphrase: from.passphrase },
@@ -37,12 +37,12 @@ export async function copyHome({ from, to, onProgress, onCopied }: CopyHomeOptio
       onCopied({
         fromVault: await original.keys.vault(),
         toVault: await copy.keys.vault(),
-        conversations: [...names.map((name) => `@${name}`), ...(await conversationsIn(original))],
+        conversations: [...names.map((name) => `@${name}`), ...(await listConversationKeys(original))],
       }),
   })
 }
 
-async function conversationsIn(place: HomeStorage): Promise<readonly string[]> {
+async function listConversationKeys(place: HomeStorage): Promise<readonly string[]> {
   const keys: string[] = []
   for (const { name, publicKey } of await place.keys.list()) {
     const rows = await (await place.messages(name, publicKey)).all('conversations')

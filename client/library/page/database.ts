@@ -67,7 +67,7 @@ async function openConnection(
     }
     if (facts === undefined) return transaction.abort()
     try {
-      if (oldVersion === 0) makeStores(request.result, facts)
+      if (oldVersion === 0) createObjectStores(request.result, facts)
       if (oldVersion < 3) {
         request.result.createObjectStore('texts', { keyPath: ['space', 'shelf', 'first', 'last'] })
       }
@@ -77,14 +77,14 @@ async function openConnection(
     }
   }
   try {
-    return await requestResult(request)
+    return await awaitRequestResult(request)
   } catch (error) {
     // The request's own error says only that it was aborted, so prefer the recorded cause.
     throw problem ?? error
   }
 }
 
-function makeStores(database: IDBDatabase, facts: readonly KeyValueRow[]): void {
+function createObjectStores(database: IDBDatabase, facts: readonly KeyValueRow[]): void {
   const first = database.createObjectStore('facts', { keyPath: 'name' })
   database.createObjectStore('certificates', { keyPath: 'name' })
   database.createObjectStore('keys', { autoIncrement: true })
@@ -123,7 +123,7 @@ export class PageDatabase {
     }
     // A concurrent call may already have reconnected.
     if (used === this.#connection) {
-      this.#connecting ??= this.#connect().finally(() => {
+      this.#connecting ??= this.#reconnect().finally(() => {
         this.#connecting = undefined
       })
       await this.#connecting
@@ -136,7 +136,7 @@ export class PageDatabase {
     this.#connection.close()
   }
 
-  async #connect(): Promise<void> {
+  async #reconnect(): Promise<void> {
     // The old connection may still be open, as when the browser has only aborted a transaction. It would then block the
     // removal of the database.
     this.#connection.close()
@@ -161,7 +161,7 @@ export type WritableStore = Pick<IDBObjectStore, 'add' | 'delete' | 'get' | 'ind
  * Runs a write transaction, and resolves when all its changes are on disk. If it rejects, nothing was changed.
  * @param names The stores of the transaction. `change` receives the first one.
  */
-export async function write(
+export async function runWriteTransaction(
   database: PageDatabase,
   names: Store | [Store, ...Store[]],
   change: (store: WritableStore, transaction: IDBTransaction) => void,
@@ -174,7 +174,7 @@ export async function write(
   const writing = database.use<void>((connection) => {
     const transaction = connection.transaction(names, 'readwrite', { durability: 'strict' })
     return new Promise((resolve, reject) => {
-      transactionDone(transaction).then(resolve, reject)
+      waitForTransactionCommit(transaction).then(resolve, reject)
       try {
         change(withOwnBuffers(transaction.objectStore(store), onAdd), transaction)
       } catch (error) {
@@ -226,29 +226,29 @@ function copySharedBuffers(value: unknown): unknown {
   )
 }
 
-export function transactionDone(transaction: IDBTransaction): Promise<void> {
+export function waitForTransactionCommit(transaction: IDBTransaction): Promise<void> {
   return new Promise((resolve, reject) => {
     transaction.oncomplete = () => resolve()
-    transaction.onabort = () => reject(transaction.error ?? abortError())
+    transaction.onabort = () => reject(transaction.error ?? transactionAbortedError())
   })
 }
 
 /** Creates the error for a transaction that the browser has aborted without giving a reason. */
-function abortError(): DOMException {
+function transactionAbortedError(): DOMException {
   return new DOMException('The browser has ended the transaction.', 'AbortError')
 }
 
-export function read<Row>(
+export function runReadRequest<Row>(
   database: PageDatabase,
   store: Store,
   query: (store: IDBObjectStore) => IDBRequest<Row>,
 ): Promise<Row> {
   return database.use((connection) =>
-    requestResult(query(connection.transaction(store).objectStore(store))),
+    awaitRequestResult(query(connection.transaction(store).objectStore(store))),
   )
 }
 
-function requestResult<Result>(request: IDBRequest<Result>): Promise<Result> {
+function awaitRequestResult<Result>(request: IDBRequest<Result>): Promise<Result> {
   return new Promise((resolve, reject) => {
     request.onsuccess = () => resolve(request.result)
     request.onerror = () => reject(request.error)

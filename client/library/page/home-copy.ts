@@ -2,8 +2,8 @@
  * Copies a home in this browser and encrypts the copy with a new passphrase. The old passphrase opens nothing in the
  * copy.
  */
-import { databaseName } from '../../mixnet/browser-messages.js'
-import { readDatabase, writeDatabase } from '../../mixnet/indexed-db-content.js'
+import { nymClientDatabaseName } from '../../mixnet/browser-messages.js'
+import { readDatabase, createDatabaseWithContent } from '../../mixnet/indexed-db-content.js'
 import { HomeError } from '../../store/errors.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 import {
@@ -11,21 +11,21 @@ import {
   type KeyValueRow,
   type MessageRow,
   type PageDatabase,
-  read,
-  write,
+  runReadRequest,
+  runWriteTransaction,
 } from './database.js'
 import { createPageStorage } from './home.js'
 import {
   databaseOwnRowKeys,
   type HomeDatabase,
-  lockHome,
+  acquireHomeWebLock,
   makeHomeDatabase,
   openHomeDatabase,
   type PageHomeOptions,
 } from './home-database.js'
-import { accountOf, messageCopier, type RowCopier } from './message-store.js'
-import { nymchatCopier } from './nymchat-archive.js'
-import { clientIdOf } from './transports.js'
+import { accountIdOf, createMessageReencryptor, type RowCopier } from './message-store.js'
+import { createNymchatReencryptor } from './nymchat-archive.js'
+import { nymClientIdOf } from './transports.js'
 
 /** The number of rows that are written in one transaction. */
 const pageRows = 200
@@ -58,16 +58,16 @@ export async function copyPageHome({
   onProgress = () => {},
   adopt,
 }: CopyHomeOptions): Promise<void> {
-  const releases = [await lockHome(from.name)]
+  const releases = [await acquireHomeWebLock(from.name)]
   try {
-    releases.push(await lockHome(to.name))
+    releases.push(await acquireHomeWebLock(to.name))
     const former = await openHomeDatabase(from)
     try {
-      await makeHomeDatabase(to, (copy) => copyRows(former, copy, onProgress))
+      await makeHomeDatabase(to, (copy) => copyAndReencryptRows(former, copy, onProgress))
       await copyMixnetIdentity(from, to)
       const copy = await openHomeDatabase(to)
       try {
-        const names = await read(former.database, 'certificates', (store) => store.getAllKeys())
+        const names = await runReadRequest(former.database, 'certificates', (store) => store.getAllKeys())
         await adopt(
           await createPageStorage(former),
           await openVerifiedCopy(former, copy),
@@ -91,7 +91,7 @@ export async function copyPageHome({
 async function openVerifiedCopy(former: HomeDatabase, copy: HomeDatabase): Promise<HomeStorage> {
   const storage = await createPageStorage(copy)
   const countIn = ({ database }: HomeDatabase) =>
-    read(database, 'messages', (store) => store.count())
+    runReadRequest(database, 'messages', (store) => store.count())
   if ((await countIn(former)) !== (await countIn(copy))) throw incompleteCopyError()
   const formerKeys = await (await createPageStorage(former)).keys.list()
   for (const { publicKey } of formerKeys) {
@@ -100,18 +100,18 @@ async function openVerifiedCopy(former: HomeDatabase, copy: HomeDatabase): Promi
   return storage
 }
 
-async function copyRows(
+async function copyAndReencryptRows(
   former: HomeDatabase,
   copy: HomeDatabase,
   onProgress: (share: number) => void,
 ): Promise<void> {
-  const facts = await read<KeyValueRow[]>(former.database, 'facts', (store) => store.getAll())
+  const facts = await runReadRequest<KeyValueRow[]>(former.database, 'facts', (store) => store.getAll())
   const copiedFacts = facts.filter(({ name }) => !databaseOwnRowKeys.includes(name))
-  await write(copy.database, 'facts', (store) => {
+  await runWriteTransaction(copy.database, 'facts', (store) => {
     for (const fact of copiedFacts) store.put(fact)
   })
-  for await (const rows of certificatePages(former.database)) {
-    await write(copy.database, 'certificates', (store) => {
+  for await (const rows of readCertificatesInBatches(former.database)) {
+    await runWriteTransaction(copy.database, 'certificates', (store) => {
       for (const row of rows) store.put(row)
     })
   }
@@ -122,16 +122,16 @@ async function copyRows(
     const key = await keys.privateKey(publicKey)
     if (key !== undefined) await copiedKeys.keep({ name, purpose }, key)
   }
-  const accounts = all.map(({ name, publicKey }) => accountOf(name, publicKey))
+  const accounts = all.map(({ name, publicKey }) => accountIdOf(name, publicKey))
   const copiers = [
-    messageCopier(former.vault, copy.vault, accounts),
-    await nymchatCopier(former.database, former.vault, copy.vault),
+    createMessageReencryptor(former.vault, copy.vault, accounts),
+    await createNymchatReencryptor(former.database, former.vault, copy.vault),
   ]
-  const count = await read(former.database, 'messages', (store) => store.count())
+  const count = await runReadRequest(former.database, 'messages', (store) => store.count())
   let copied = 0
-  for await (const rows of messagePages(former.database)) {
+  for await (const rows of readMessageRowsInBatches(former.database)) {
     const sealed = rows.map((row) => reencryptRow(row, copiers))
-    await write(copy.database, 'messages', (store) => {
+    await runWriteTransaction(copy.database, 'messages', (store) => {
       for (const row of sealed) store.put(row)
     })
     copied += rows.length
@@ -151,22 +151,22 @@ function incompleteCopyError(): HomeError {
   return new HomeError('damaged', 'Something in this home cannot be copied. It stays as it is.')
 }
 
-function messagePages(database: PageDatabase): AsyncGenerator<readonly MessageRow[]> {
-  return pagesOf<MessageRow>(database, 'messages', ({ space, key }) => [space, key])
+function readMessageRowsInBatches(database: PageDatabase): AsyncGenerator<readonly MessageRow[]> {
+  return readStoreInBatches<MessageRow>(database, 'messages', ({ space, key }) => [space, key])
 }
 
-function certificatePages(database: PageDatabase): AsyncGenerator<readonly CertificateRow[]> {
-  return pagesOf<CertificateRow>(database, 'certificates', ({ name }) => name)
+function readCertificatesInBatches(database: PageDatabase): AsyncGenerator<readonly CertificateRow[]> {
+  return readStoreInBatches<CertificateRow>(database, 'certificates', ({ name }) => name)
 }
 
-async function* pagesOf<Row>(
+async function* readStoreInBatches<Row>(
   database: PageDatabase,
   store: 'messages' | 'certificates',
   keyOf: (row: Row) => IDBValidKey,
 ): AsyncGenerator<readonly Row[]> {
   let rest: IDBKeyRange | undefined
   for (;;) {
-    const rows = await read<Row[]>(database, store, (rows) => rows.getAll(rest, pageRows))
+    const rows = await runReadRequest<Row[]>(database, store, (rows) => rows.getAll(rest, pageRows))
     const last = rows.at(-1)
     if (last === undefined) return
     yield rows
@@ -177,7 +177,7 @@ async function* pagesOf<Row>(
 /** Copies the Nym client's identity, so that the new home keeps the mixnet address. */
 async function copyMixnetIdentity(from: PageHomeOptions, to: PageHomeOptions): Promise<void> {
   const { factory = indexedDB } = from
-  const identity = await readDatabase(factory, databaseName(clientIdOf(from.name)))
+  const identity = await readDatabase(factory, nymClientDatabaseName(nymClientIdOf(from.name)))
   if (identity === undefined) return
-  await writeDatabase(factory, { ...identity, name: databaseName(clientIdOf(to.name)) })
+  await createDatabaseWithContent(factory, { ...identity, name: nymClientDatabaseName(nymClientIdOf(to.name)) })
 }

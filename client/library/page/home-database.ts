@@ -7,7 +7,7 @@ import { removeDatabase } from '../../mixnet/indexed-db-content.js'
 import { type ScryptCost, saltBytes, scryptCostDefault } from '../../store/cipher.js'
 import { HomeError } from '../../store/errors.js'
 import { portableCipher } from '../../store/portable-sealing.js'
-import { type KeyValueRow, openPageDatabase, type PageDatabase, read, write } from './database.js'
+import { type KeyValueRow, openPageDatabase, type PageDatabase, runReadRequest, runWriteTransaction } from './database.js'
 import { createPageVault, type PageVault } from './vault.js'
 
 export interface PageHomeOptions {
@@ -54,7 +54,7 @@ export async function openHomeDatabase(options: PageHomeOptions): Promise<HomeDa
   const { name, factory = indexedDB } = options
   const database = await openDiscardingUnfinished(factory, name)
   try {
-    return { database, vault: await unlock(database, options) }
+    return { database, vault: await unlockOrCreateVault(database, options) }
   } catch (error) {
     database.close()
     throw error
@@ -72,11 +72,11 @@ export async function makeHomeDatabase<Made>(
   fill: (home: HomeDatabase) => Promise<Made>,
 ): Promise<Made> {
   const { name, factory = indexedDB } = options
-  const database = await openEmpty(factory, name)
+  const database = await openEmptyHomeDatabase(factory, name)
   try {
-    await write(database, 'facts', (store) => store.put({ name: unfinishedRowKey, content: true }))
-    const result = await fill({ database, vault: await unlock(database, options) })
-    await write(database, 'facts', (store) => store.delete(unfinishedRowKey))
+    await runWriteTransaction(database, 'facts', (store) => store.put({ name: unfinishedRowKey, content: true }))
+    const result = await fill({ database, vault: await unlockOrCreateVault(database, options) })
+    await runWriteTransaction(database, 'facts', (store) => store.delete(unfinishedRowKey))
     database.close()
     return result
   } catch (error) {
@@ -89,8 +89,8 @@ export async function makeHomeDatabase<Made>(
 /** Opens a home's database, and empties it first if its creation was interrupted. */
 async function openDiscardingUnfinished(factory: IDBFactory, home: string): Promise<PageDatabase> {
   const database = await openPageDatabase(factory, homeDatabaseName(home))
-  if ((await readValue(database, unfinishedRowKey)) === undefined) return database
-  return recreateDatabase(factory, database)
+  if ((await readMetadataValue(database, unfinishedRowKey)) === undefined) return database
+  return deleteAndRecreateDatabase(factory, database)
 }
 
 /**
@@ -98,16 +98,16 @@ async function openDiscardingUnfinished(factory: IDBFactory, home: string): Prom
  * after a failed first opening.
  * @throws HomeError `exists`
  */
-async function openEmpty(factory: IDBFactory, home: string): Promise<PageDatabase> {
+async function openEmptyHomeDatabase(factory: IDBFactory, home: string): Promise<PageDatabase> {
   const database = await openDiscardingUnfinished(factory, home)
-  const invite = await readValue(database, `${settingPrefix}invite`)
-  const keys = await read(database, 'keys', (store) => store.count())
-  if (invite === undefined && keys === 0) return recreateDatabase(factory, database)
+  const invite = await readMetadataValue(database, `${settingPrefix}invite`)
+  const keys = await runReadRequest(database, 'keys', (store) => store.count())
+  if (invite === undefined && keys === 0) return deleteAndRecreateDatabase(factory, database)
   database.close()
   throw new HomeError('exists', `The home '${home}' already exists in this browser.`)
 }
 
-async function recreateDatabase(
+async function deleteAndRecreateDatabase(
   factory: IDBFactory,
   database: PageDatabase,
 ): Promise<PageDatabase> {
@@ -116,8 +116,8 @@ async function recreateDatabase(
   return openPageDatabase(factory, database.name)
 }
 
-export async function readValue(database: PageDatabase, name: string): Promise<unknown> {
-  const row = await read<KeyValueRow | undefined>(database, 'facts', (store) => store.get(name))
+export async function readMetadataValue(database: PageDatabase, name: string): Promise<unknown> {
+  const row = await runReadRequest<KeyValueRow | undefined>(database, 'facts', (store) => store.get(name))
   return row?.content
 }
 
@@ -126,18 +126,18 @@ export async function readValue(database: PageDatabase, name: string): Promise<u
  * later.
  * @throws HomeError `passphrase`
  */
-async function unlock(
+async function unlockOrCreateVault(
   database: PageDatabase,
   { passphrase, scryptCost = scryptCostDefault }: PageHomeOptions,
 ): Promise<PageVault> {
   if (passphrase === '') throw new HomeError('passphrase', 'The passphrase is empty.')
-  const known = (await readValue(database, vaultRowKey)) as VaultParameters | undefined
+  const known = (await readMetadataValue(database, vaultRowKey)) as VaultParameters | undefined
   if (known === undefined) {
     const salt = systemRandom(saltBytes)
     const vault = createPageVault(await portableCipher.deriveKey(passphrase, salt, scryptCost))
     const probe = vault.seal(new Uint8Array(32), probeLabel)
     const content: VaultParameters = { salt, cost: scryptCost, probe }
-    await write(database, 'facts', (store) => store.put({ name: vaultRowKey, content }))
+    await runWriteTransaction(database, 'facts', (store) => store.put({ name: vaultRowKey, content }))
     return vault
   }
   const { salt, cost, probe } = known
@@ -151,7 +151,7 @@ async function unlock(
  * @returns A function that releases the lock. Other pages can open the home once it has resolved.
  * @throws HomeError `locked`
  */
-export async function lockHome(name: string): Promise<() => Promise<void>> {
+export async function acquireHomeWebLock(name: string): Promise<() => Promise<void>> {
   if (navigator.locks === undefined) {
     const errorMessage = 'Rookery only works on pages loaded over https or from this computer.'
     throw new HomeError('locked', errorMessage)

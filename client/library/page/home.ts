@@ -21,19 +21,19 @@ import {
   type CertificateRow,
   type KeyValueRow,
   type PageDatabase,
-  read,
-  write,
+  runReadRequest,
+  runWriteTransaction,
 } from './database.js'
 import {
   type HomeDatabase,
-  lockHome,
+  acquireHomeWebLock,
   makeHomeDatabase,
   openHomeDatabase,
   type PageHomeOptions,
-  readValue,
+  readMetadataValue,
   settingPrefix,
 } from './home-database.js'
-import { accountOf, createPageMessageStore } from './message-store.js'
+import { accountIdOf, createPageMessageStore } from './message-store.js'
 import { pageNymchatArchive } from './nymchat-archive.js'
 
 export { homeDatabaseName, type PageHomeOptions } from './home-database.js'
@@ -43,7 +43,7 @@ export { homeDatabaseName, type PageHomeOptions } from './home-database.js'
  * @throws HomeError `locked` (another page has it open), `passphrase`, `damaged`
  */
 export async function openPageHome(options: PageHomeOptions): Promise<HomeStorage> {
-  const release = await lockHome(options.name)
+  const release = await acquireHomeWebLock(options.name)
   let home: HomeDatabase | undefined
   try {
     home = await openHomeDatabase(options)
@@ -64,7 +64,7 @@ export async function createPageHomeAtomically<Made>(
   options: PageHomeOptions,
   fill: (storage: HomeStorage) => Promise<Made>,
 ): Promise<Made> {
-  const release = await lockHome(options.name)
+  const release = await acquireHomeWebLock(options.name)
   try {
     return await makeHomeDatabase(options, async (home) => fill(await createPageStorage(home)))
   } finally {
@@ -80,8 +80,8 @@ export async function createPageStorage(
   { database, vault }: HomeDatabase,
   release: () => Promise<void> = async () => {},
 ): Promise<HomeStorage> {
-  const keys = await read<SealedKeyEntry[]>(database, 'keys', (store) => store.getAll())
-  const facts = await read<KeyValueRow[]>(database, 'facts', (store) => store.getAll())
+  const keys = await runReadRequest<SealedKeyEntry[]>(database, 'keys', (store) => store.getAll())
+  const facts = await runReadRequest<KeyValueRow[]>(database, 'facts', (store) => store.getAll())
   const settings = new Map(
     facts.flatMap(({ name, content }) => {
       return name.startsWith(settingPrefix) ? [[name.slice(settingPrefix.length), content]] : []
@@ -89,11 +89,11 @@ export async function createPageStorage(
   )
   return {
     cipher: portableCipher,
-    keys: createKeyStore(vault, keys, (key) => write(database, 'keys', (store) => store.add(key))),
+    keys: createKeyStore(vault, keys, (key) => runWriteTransaction(database, 'keys', (store) => store.add(key))),
     memory: createDirectoryStore(database),
     nymchatArchive: pageNymchatArchive(database, vault),
     async messages(name, deviceKey) {
-      return createPageMessageStore(database, vault, accountOf(name, deviceKey))
+      return createPageMessageStore(database, vault, accountIdOf(name, deviceKey))
     },
     setting: (key) => settings.get(key),
     async saveSettings(given) {
@@ -102,7 +102,7 @@ export async function createPageStorage(
         Object.entries(given).filter(([key, value]) => settings.get(key) !== value),
       )
       if (Object.keys(changed).length === 0) return
-      await write(database, 'facts', (store) => {
+      await runWriteTransaction(database, 'facts', (store) => {
         for (const [key, content] of Object.entries(changed)) {
           store.put({ name: settingPrefix + key, content })
         }
@@ -125,9 +125,9 @@ interface StoredInvitation {
 
 function createDirectoryStore(database: PageDatabase): Memory {
   const load = async <Content>(name: string) =>
-    (await readValue(database, name)) as Content | undefined
+    (await readMetadataValue(database, name)) as Content | undefined
   const save = (name: string, content: unknown) =>
-    write(database, 'facts', (store) => store.put({ name, content }))
+    runWriteTransaction(database, 'facts', (store) => store.put({ name, content }))
   return {
     loadManifests: async () =>
       ((await load<Uint8Array[]>('manifests')) ?? []).map(decodeCertifiedManifest),
@@ -135,7 +135,7 @@ function createDirectoryStore(database: PageDatabase): Memory {
     loadNodes: async () => ((await load<Uint8Array[]>('nodes')) ?? []).map(decodePresence),
     saveNodes: (nodes) => save('nodes', nodes.map(encodePresence)),
     async loadCertificate(name) {
-      const row = await read<CertificateRow | undefined>(database, 'certificates', (store) =>
+      const row = await runReadRequest<CertificateRow | undefined>(database, 'certificates', (store) =>
         store.get(name),
       )
       return row && decodeCertificate(row.content)
@@ -143,7 +143,7 @@ function createDirectoryStore(database: PageDatabase): Memory {
     saveCertificate(certificate) {
       const { name, sequence } = certificate.registration
       const row: CertificateRow = { name, sequence, content: encodeCertificate(certificate) }
-      return write(database, 'certificates', (store) => {
+      return runWriteTransaction(database, 'certificates', (store) => {
         const known: IDBRequest<CertificateRow | undefined> = store.get(name)
         known.onsuccess = () => {
           if (known.result === undefined || known.result.sequence < sequence) store.put(row)
@@ -155,7 +155,7 @@ function createDirectoryStore(database: PageDatabase): Memory {
       return bytes && decodeSignedRegistration(bytes)
     },
     saveDraft: (draft) => save(`draft ${draft.name}`, encodeSignedRegistration(draft)),
-    dropDraft: (name) => write(database, 'facts', (store) => store.delete(`draft ${name}`)),
+    dropDraft: (name) => runWriteTransaction(database, 'facts', (store) => store.delete(`draft ${name}`)),
     async loadInvitation() {
       const invitation = await load<StoredInvitation>('invitation')
       return (
@@ -167,7 +167,7 @@ function createDirectoryStore(database: PageDatabase): Memory {
     },
     async saveInvitation(invitation) {
       if (invitation === undefined) {
-        await write(database, 'facts', (store) => store.delete('invitation'))
+        await runWriteTransaction(database, 'facts', (store) => store.delete('invitation'))
         return
       }
       const fact: StoredInvitation = {

@@ -10,13 +10,13 @@ import {
   type Table,
   type Tables,
 } from '../../messaging/store/message-store.js'
-import { normaliseLimit, positionInPartition } from '../../messaging/store/positions.js'
+import { normalisePageLimit, positionInPartition } from '../../messaging/store/positions.js'
 import type { Row } from '../../messaging/store/rows/row.js'
 import { decodeBytesJson, encodeBytesJson } from '../../store/bytes-json.js'
 import { HomeError } from '../../store/errors.js'
 import type { Vault } from '../../store/vault.js'
-import { type MessageRow, type PageDatabase, read, type WritableStore, write } from './database.js'
-import { type Partition, positionRange, readLastRows } from './partitions.js'
+import { type MessageRow, type PageDatabase, runReadRequest, type WritableStore, runWriteTransaction } from './database.js'
+import { type BlindedPartitionId, keyRangeOfPositions, readLastRows } from './partitions.js'
 import { isQuotaExceeded } from './storage-quota.js'
 import {
   type ChangedRows,
@@ -37,7 +37,7 @@ interface PreparedChange {
  * Returns a function that blinds the table names and keys of an account, so that they reveal nothing without the
  * vault's key.
  */
-function createBlinder(vault: Vault, account: string) {
+function createRowNameBlinder(vault: Vault, account: string) {
   return (...segments: readonly string[]) =>
     bytesToHex(vault.blind([account, ...segments].join(' ')))
 }
@@ -45,7 +45,7 @@ function createBlinder(vault: Vault, account: string) {
 const labelOf = (table: Table, key: string) => `rookery message row ${table} ${key}`
 
 /** Returns the id under which the messages of one name and device are stored. */
-export function accountOf(name: string, deviceKey: Uint8Array): string {
+export function accountIdOf(name: string, deviceKey: Uint8Array): string {
   return `${name} ${bytesToHex(deviceKey)}`
 }
 
@@ -54,7 +54,7 @@ export function createPageMessageStore(
   vault: PageVault,
   account: string,
 ): MessageStore {
-  const blinded = createBlinder(vault, account)
+  const blinded = createRowNameBlinder(vault, account)
   const decryptRows = async <T extends Table>(
     table: T,
     rows: readonly MessageRow[],
@@ -65,12 +65,12 @@ export function createPageMessageStore(
       throw new HomeError('damaged', 'A saved message is damaged.')
     })
   }
-  const partitionOf = (table: Table, shelf: string): Partition => {
+  const partitionOf = (table: Table, shelf: string): BlindedPartitionId => {
     return { space: blinded(table), shelf: blinded(table, shelf) }
   }
 
   /** Encrypts a change before the transaction begins, so that an invalid row fails without changing anything. */
-  function prepareChange(change: RowChange): PreparedChange {
+  function encryptRowChange(change: RowChange): PreparedChange {
     const { table } = change
     if ('remove' in change) {
       const key = [blinded(table), blinded(table, change.remove)]
@@ -92,7 +92,7 @@ export function createPageMessageStore(
         table,
         changed: [{ shelf, first: 0, last: Math.ceil(before) - 1 }],
         apply(store, next) {
-          const request = store.index('places').openCursor(positionRange(shelf, 0, before))
+          const request = store.index('places').openCursor(keyRangeOfPositions(shelf, 0, before))
           request.onsuccess = () => {
             const { result: cursor } = request
             if (cursor === null) return next()
@@ -128,18 +128,18 @@ export function createPageMessageStore(
       const space = blinded(table)
       // Keys are hex digits, which all sort before 'z'.
       const range = IDBKeyRange.bound([space, ''], [space, 'z'])
-      const rows = await read<MessageRow[]>(database, 'messages', (store) => store.getAll(range))
+      const rows = await runReadRequest<MessageRow[]>(database, 'messages', (store) => store.getAll(range))
       return decryptRows(table, rows)
     },
     async get(table, key) {
-      const row = await read<MessageRow | undefined>(database, 'messages', (store) =>
+      const row = await runReadRequest<MessageRow | undefined>(database, 'messages', (store) =>
         store.get([blinded(table), blinded(table, key)]),
       )
       const [known] = row === undefined ? [] : await decryptRows(table, [row])
       return known
     },
     async page(table, shelf, before, limit) {
-      const count = normaliseLimit(limit)
+      const count = normalisePageLimit(limit)
       if (!(before > 0) || count === 0) return []
       const rows = await readLastRows(database, partitionOf(table, shelf), 0, before, count)
       return decryptRows(table, rows.slice(0, count))
@@ -153,14 +153,14 @@ export function createPageMessageStore(
       return readIndexedTexts(parts, partitionOf('history', conversation), before)
     },
     async commit(changes) {
-      const all = changes.map(prepareChange)
+      const all = changes.map(encryptRowChange)
       const changed = all.flatMap((one) => (one.table === 'history' ? one.changed : []))
       const save = () =>
-        write(database, ['messages', 'texts'], (store, transaction) => {
+        runWriteTransaction(database, ['messages', 'texts'], (store, transaction) => {
           // Apply the changes one after another, because a later one may put a row that an earlier one removes.
-          const applyFrom = (at: number): void => all[at]?.apply(store, () => applyFrom(at + 1))
+          const from = (at: number): void => all[at]?.apply(store, () => from(at + 1))
           invalidateTextBlocks(transaction, changed)
-          applyFrom(0)
+          from(0)
         })
       const written = save().catch(async (error: unknown) => {
         // If the disk is full, drop the search index and retry. Messages matter more, and the index can be rebuilt.
@@ -189,7 +189,7 @@ function encryptRow(
   place: number | undefined,
   content: Uint8Array,
 ): MessageRow {
-  const blinded = createBlinder(vault, account)
+  const blinded = createRowNameBlinder(vault, account)
   const key = blinded(table, name)
   return {
     space: blinded(table),
@@ -234,17 +234,17 @@ export const tables = Object.keys({
   passes: true,
 } satisfies Record<Table, true>) as readonly Table[]
 
-export function messageCopier(applyFrom: Vault, to: Vault, accounts: readonly string[]): RowCopier {
+export function createMessageReencryptor(from: Vault, to: Vault, accounts: readonly string[]): RowCopier {
   const origins = new Map<string, RowOrigin>(
     accounts.flatMap((account) => {
-      const blinded = createBlinder(applyFrom, account)
+      const blinded = createRowNameBlinder(from, account)
       return tables.map((table) => [blinded(table), { account, table }] as const)
     }),
   )
   return ({ space, key, place, sealed }) => {
     const origin = origins.get(space)
     if (origin === undefined) return undefined
-    const content = applyFrom.unseal(sealed, labelOf(origin.table, key))
+    const content = from.unseal(sealed, labelOf(origin.table, key))
     if (content === undefined) throw new HomeError('damaged', 'A saved message is damaged.')
     return encryptRow(to, origin, decodeBytesJson(content) as Row, place, content)
   }

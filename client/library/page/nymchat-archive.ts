@@ -9,7 +9,7 @@ import { HomeError } from '../../store/errors.js'
 import type { NymchatText } from '../../store/nymchat-store.js'
 import type { NymchatArchive } from '../../store/portable-home.js'
 import type { Vault } from '../../store/vault.js'
-import { type MessageRow, type PageDatabase, read, write } from './database.js'
+import { type MessageRow, type PageDatabase, runReadRequest, runWriteTransaction } from './database.js'
 import type { RowCopier } from './message-store.js'
 
 const accountsList = 'nymchat accounts'
@@ -36,7 +36,7 @@ export function pageNymchatArchive(database: PageDatabase, vault: Vault): Nymcha
   }
 }
 
-export async function nymchatCopier(
+export async function createNymchatReencryptor(
   database: PageDatabase,
   from: Vault,
   to: Vault,
@@ -74,17 +74,17 @@ function createSealedList<Content>(
     async add(content) {
       // Keys are decimal digits, which all sort before 'a'.
       const all = IDBKeyRange.bound([space, ''], [space, 'a'])
-      const key = `${await read(database, 'messages', (store) => store.count(all))}`
+      const key = `${await runReadRequest(database, 'messages', (store) => store.count(all))}`
       const row: MessageRow = {
         space,
         key,
         sealed: vault.seal(encodeBytesJson(content), labelOf(name, key)),
       }
-      await write(database, 'messages', (store) => store.put(row))
+      await runWriteTransaction(database, 'messages', (store) => store.put(row))
     },
     async *each() {
       for (let number = 0; ; number++) {
-        const row = await read<MessageRow | undefined>(database, 'messages', (store) =>
+        const row = await runReadRequest<MessageRow | undefined>(database, 'messages', (store) =>
           store.get([space, `${number}`]),
         )
         if (row === undefined) return

@@ -5,7 +5,7 @@
 import type { MessageRow, PageDatabase } from './database.js'
 
 /** A partition of a table, identified by the blinded names of the table (`space`) and of the partition (`shelf`). */
-export interface Partition {
+export interface BlindedPartitionId {
   readonly space: string
   readonly shelf: string
 }
@@ -17,8 +17,8 @@ const advanceMax = 2 ** 32 - 1
  * Returns the key range of the positions from `lowest` up to, but not including, `before`.
  * @param before Must be above `lowest`, because IndexedDB throws for an empty range.
  */
-export function positionRange(
-  { space, shelf: partition }: Partition,
+export function keyRangeOfPositions(
+  { space, shelf: partition }: BlindedPartitionId,
   lowest: number,
   before: number,
 ): IDBKeyRange {
@@ -32,12 +32,12 @@ export function positionRange(
  */
 export function readLastRows(
   database: PageDatabase,
-  partition: Partition,
+  partition: BlindedPartitionId,
   lowest: number,
   before: number,
   limit: number,
 ): Promise<MessageRow[]> {
-  const range = positionRange(partition, lowest, before)
+  const range = keyRangeOfPositions(partition, lowest, before)
   return database.use((connection) => {
     const index = connection.transaction('messages').objectStore('messages').index('places')
     return new Promise((resolve, reject) => {

@@ -4,7 +4,7 @@ import type { ScryptCost } from '../../store/cipher.js'
 import { portableCipher } from '../../store/portable-sealing.js'
 import type { BackupFile, RestoredHome } from '../homes/read-backup.js'
 import { restoreOptionsSchema } from '../option-schemas.js'
-import { validateInput, validateOptions } from '../validate-calls.js'
+import { validateArgument, validateOptions } from '../validate-calls.js'
 import { createPageHomeAtomically } from './home.js'
 
 /** Options of `restoreHome` in a browser, which describe the new home. */
@@ -32,11 +32,11 @@ export async function restoreHome(
   backupPassphrase: string,
 ): Promise<RestoredHome> {
   const { home, passphrase, scryptCost } = validateOptions(optionKinds, options, 'restoreHome()')
-  validateInput(text, home, 'The home that restoreHome() makes')
-  validateInput(text, passphrase, 'The passphrase of the new home')
-  validateInput(text, backupPassphrase, 'The passphrase of the backup')
+  validateArgument(text, home, 'The home that restoreHome() makes')
+  validateArgument(text, passphrase, 'The passphrase of the new home')
+  validateArgument(text, backupPassphrase, 'The passphrase of the backup')
   // Few visits restore a backup, so a page's first load leaves this code out.
-  const [{ restoreFromBackup: restoredFrom }, { restore }] = await Promise.all([
+  const [{ restoreFromBackup: restoredFrom }, { restoreHomeFromBackup: restore }] = await Promise.all([
     import('../homes/read-backup.js'),
     import('../../store/restore.js'),
   ])

@@ -8,12 +8,12 @@ import type { BareText, TextPage } from '../../messaging/store/bare-texts.js'
 import type { HistoryRow } from '../../messaging/store/rows/history-rows.js'
 import { toBareTexts } from '../../messaging/store/text-pages.js'
 import { nonceBytes } from '../../store/cipher.js'
-import { type MessageRow, type PageDatabase, read, transactionDone } from './database.js'
-import { type Partition, positionRange, readLastRows } from './partitions.js'
+import { type MessageRow, type PageDatabase, runReadRequest, waitForTransactionCommit } from './database.js'
+import { type BlindedPartitionId, keyRangeOfPositions, readLastRows } from './partitions.js'
 import type { PageVault } from './vault.js'
 
 /** The texts of all rows of a partition at the positions from `first` to `last`. Blocks never overlap. */
-interface TextBlock extends Partition {
+interface TextBlock extends BlindedPartitionId {
   readonly first: number
   readonly last: number
   /** The number of rows from which the block was built. */
@@ -41,31 +41,31 @@ export interface TextIndexDeps {
 /** Returns the next page of texts below the position `before`, and builds its block if that is missing. */
 export async function readIndexedTexts(
   deps: TextIndexDeps,
-  shelf: Partition,
+  shelf: BlindedPartitionId,
   before: number,
 ): Promise<TextPage> {
   if (!(before > 0)) return { texts: [], from: 0 }
   const { database, vault } = deps
-  const block = await blockBelow(database, shelf, before)
-  if (block === undefined) return makeBlock(deps, shelf, 0, before)
+  const block = await loadLastBlockBelow(database, shelf, before)
+  if (block === undefined) return buildAndSaveTextBlock(deps, shelf, 0, before)
   const afterBlock = block.last + 1
   if (
     afterBlock < before &&
     (await readLastRows(database, shelf, afterBlock, before, 1)).length > 0
   ) {
-    return makeBlock(deps, shelf, block.rows < mergeBelowRows ? block.first : afterBlock, before)
+    return buildAndSaveTextBlock(deps, shelf, block.rows < mergeBelowRows ? block.first : afterBlock, before)
   }
-  const [content] = await vault.unsealEach([{ sealed: block.sealed, label: labelOf(block) }])
+  const [content] = await vault.unsealEach([{ sealed: block.sealed, label: sealingLabelOf(block) }])
   // A damaged block is simply rebuilt.
-  if (content === undefined) return makeBlock(deps, shelf, block.first, before)
+  if (content === undefined) return buildAndSaveTextBlock(deps, shelf, block.first, before)
   const texts: BareText[] = JSON.parse(new TextDecoder().decode(content))
   return { texts: texts.filter(({ place }) => place < before), from: block.first }
 }
 
 /** Builds and saves a block of the last rows between the positions `lowest` and `before`, and returns its texts. */
-async function makeBlock(
+async function buildAndSaveTextBlock(
   { database, vault, opened }: TextIndexDeps,
-  shelf: Partition,
+  shelf: BlindedPartitionId,
   lowest: number,
   before: number,
 ): Promise<TextPage> {
@@ -78,37 +78,37 @@ async function makeBlock(
     const range = { ...shelf, first, last }
     const sealed = await vault.sealLong(
       new TextEncoder().encode(JSON.stringify(texts)),
-      labelOf(range),
+      sealingLabelOf(range),
     )
     // Ignore a failure, such as a full disk. Without the block, searching is only slower.
-    await saveBlock(database, { ...range, rows: rows.length, sealed }, rows).catch(() => undefined)
+    await saveBlockIfRowsUnchanged(database, { ...range, rows: rows.length, sealed }, rows).catch(() => undefined)
   }
   return { texts, from: first }
 }
 
-function labelOf({ space, shelf, first, last }: Omit<TextBlock, 'rows' | 'sealed'>): string {
+function sealingLabelOf({ space, shelf, first, last }: Omit<TextBlock, 'rows' | 'sealed'>): string {
   return `rookery texts ${space} ${shelf} ${first} ${last}`
 }
 
 /** Returns the key range of the blocks that begin below the position `before`. */
-function blocksBelow({ space, shelf }: Partition, before: number): IDBKeyRange {
+function keyRangeOfBlocksBelow({ space, shelf }: BlindedPartitionId, before: number): IDBKeyRange {
   return IDBKeyRange.bound([space, shelf], [space, shelf, before])
 }
 
-async function blockBelow(
+async function loadLastBlockBelow(
   database: PageDatabase,
-  shelf: Partition,
+  shelf: BlindedPartitionId,
   before: number,
 ): Promise<TextBlock | undefined> {
-  const range = blocksBelow(shelf, before)
-  return (await read(database, 'texts', (blocks) => blocks.openCursor(range, 'prev')))?.value
+  const range = keyRangeOfBlocksBelow(shelf, before)
+  return (await runReadRequest(database, 'texts', (blocks) => blocks.openCursor(range, 'prev')))?.value
 }
 
 /**
  * Saves a block, unless its rows have changed since they were read.
  * @param rows The rows from which it was built, highest position first.
  */
-function saveBlock(
+function saveBlockIfRowsUnchanged(
   database: PageDatabase,
   block: TextBlock,
   rows: readonly MessageRow[],
@@ -118,16 +118,16 @@ function saveBlock(
     row?.sealed.subarray(0, nonceBytes) ?? new Uint8Array()
   return database.use((connection) => {
     const transaction = connection.transaction(['messages', 'texts'], 'readwrite')
-    const range = positionRange(block, first, last + 1)
+    const range = keyRangeOfPositions(block, first, last + 1)
     const request = transaction.objectStore('messages').index('places').getAll(range)
     request.onsuccess = () => {
       const currentRows: MessageRow[] = request.result.reverse()
       if (currentRows.length !== rows.length) return
       if (!currentRows.every((row, i) => equalBytes(nonceOf(row), nonceOf(rows[i])))) return
       const blocks = transaction.objectStore('texts')
-      dropBlocks(blocks, block, first, last, () => blocks.put(block))
+      deleteOverlappingBlocks(blocks, block, first, last, () => blocks.put(block))
     }
-    return transactionDone(transaction)
+    return waitForTransactionCommit(transaction)
   })
 }
 
@@ -140,21 +140,21 @@ export function clearIndex(database: PageDatabase): Promise<boolean> {
     const transaction = connection.transaction('texts', 'readwrite')
     const count = transaction.objectStore('texts').count()
     transaction.objectStore('texts').clear()
-    await transactionDone(transaction)
+    await waitForTransactionCommit(transaction)
     return count.result > 0
   })
   return clearing.catch(() => false)
 }
 
 /** Deletes the blocks that overlap the positions from `first` to `last`. */
-function dropBlocks(
+function deleteOverlappingBlocks(
   blocks: IDBObjectStore,
-  shelf: Partition,
+  shelf: BlindedPartitionId,
   first: number,
   last: number,
   then: () => void = () => {},
 ): void {
-  const request = blocks.openKeyCursor(blocksBelow(shelf, last + 1), 'prev')
+  const request = blocks.openKeyCursor(keyRangeOfBlocksBelow(shelf, last + 1), 'prev')
   request.onsuccess = () => {
     const { result: cursor } = request
     if (cursor === null || (cursor.key as BlockKey)[3] < first) return then()
@@ -167,7 +167,7 @@ function dropBlocks(
 export type ChangedRows =
   /** The row with this key, at whatever position it currently has. */
   | { readonly key: IDBValidKey }
-  | { readonly shelf: Partition; readonly first: number; readonly last: number }
+  | { readonly shelf: BlindedPartitionId; readonly first: number; readonly last: number }
 
 /**
  * Deletes the blocks that contain changed rows. Call it before the transaction changes the rows: IndexedDB runs
@@ -184,7 +184,7 @@ export function invalidateTextBlocks(
   firstBlock.onsuccess = () => {
     if (firstBlock.result.length === 0) return
     for (const change of changed)
-      if ('shelf' in change) dropBlocks(blocks, change.shelf, change.first, change.last)
+      if ('shelf' in change) deleteOverlappingBlocks(blocks, change.shelf, change.first, change.last)
   }
   for (const change of changed) {
     if (!('key' in change)) continue
@@ -193,7 +193,7 @@ export function invalidateTextBlocks(
       const row: MessageRow | undefined = request.result
       if (firstBlock.result.length === 0 || row?.shelf === undefined || row.place === undefined)
         return
-      dropBlocks(blocks, { space: row.space, shelf: row.shelf }, row.place, row.place)
+      deleteOverlappingBlocks(blocks, { space: row.space, shelf: row.shelf }, row.place, row.place)
     }
   }
 }

@@ -43,7 +43,7 @@ export interface BrowserTransportOptions {
  * @param home The home that keeps the mixnet address. If undefined, the address is lost when the page is closed.
  * @throws ClientError `invalid-input`
  */
-export function browserTransports(
+export function browserTransportFactories(
   mixnet: PageMixnet,
   home: string | undefined,
   {
@@ -67,7 +67,7 @@ export function browserTransports(
       const events: TransportEvents =
         onState === undefined ? givenEvents : { ...givenEvents, onState }
       if (home === undefined) return openPassingBrowserCarrier(transportOptions, events)
-      return openBrowserCarrier({ ...transportOptions, clientId: clientIdOf(home) }, events)
+      return openBrowserCarrier({ ...transportOptions, clientId: nymClientIdOf(home) }, events)
     },
     openSeparateCarrier: openSeparateBrowserCarrier(transportOptions),
   }
@@ -82,13 +82,13 @@ export function pageTrafficMode(mixnet: PageMixnet): TrafficMode {
  * Returns the setting `mixnet` in the form that a home on disk uses, so that a backup of this home can be restored
  * there.
  */
-export function mixnetSetting({ kind, apiUrl = [] }: PageMixnet): string {
+export function serializeMixnetSetting({ kind, apiUrl = [] }: PageMixnet): string {
   const urls = [apiUrl].flat().map((url) => new URL(url, location.href).href)
   return JSON.stringify({ kind, ...(urls.length > 0 && { apiUrl: urls }) })
 }
 
 /** Returns the id under which the Nym client stores the mixnet identity of a home. */
-export function clientIdOf(home: string): string {
+export function nymClientIdOf(home: string): string {
   return `rookery-home-${home}`
 }
 

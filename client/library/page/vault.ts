@@ -5,7 +5,7 @@
 import { hmac } from '@noble/hashes/hmac.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { concatBytes } from '../../../proto/basics/bytes.js'
-import { exactBuffer } from '../../core/hpke.js'
+import { copyToArrayBuffer } from '../../core/hpke.js'
 import { systemRandom } from '../../core/ports.js'
 import { nonceBytes } from '../../store/cipher.js'
 import { portableCipher } from '../../store/portable-sealing.js'
@@ -13,7 +13,7 @@ import type { Vault } from '../../store/vault.js'
 
 const utf8 = (text: string) => new TextEncoder().encode(text)
 
-export interface Sealed {
+export interface LabelledCiphertext {
   readonly sealed: Uint8Array
   readonly label: string
 }
@@ -23,7 +23,7 @@ export interface PageVault extends Vault {
    * Decrypts many items with Web Crypto. That takes a fifth of the time of `unseal`, and most of the work is done off
    * the main thread.
    */
-  unsealEach(all: readonly Sealed[]): Promise<readonly (Uint8Array | undefined)[]>
+  unsealEach(all: readonly LabelledCiphertext[]): Promise<readonly (Uint8Array | undefined)[]>
   /** Encrypts like `seal`, but with Web Crypto, which suits large content. */
   sealLong(content: Uint8Array, label: string): Promise<Uint8Array>
 }
@@ -33,11 +33,11 @@ export function createPageVault(key: Uint8Array): PageVault {
   const { subtle } = crypto
   let imported: Promise<CryptoKey> | undefined
   const importedKey = () => {
-    imported ??= subtle.importKey('raw', exactBuffer(key), 'AES-GCM', false, ['encrypt', 'decrypt'])
+    imported ??= subtle.importKey('raw', copyToArrayBuffer(key), 'AES-GCM', false, ['encrypt', 'decrypt'])
     return imported
   }
   const algorithmOf = (nonce: Uint8Array, label: string) => {
-    return { name: 'AES-GCM', iv: exactBuffer(nonce), additionalData: exactBuffer(utf8(label)) }
+    return { name: 'AES-GCM', iv: copyToArrayBuffer(nonce), additionalData: copyToArrayBuffer(utf8(label)) }
   }
   return {
     seal: (content, label) => portableCipher.seal(key, content, label),
@@ -45,9 +45,9 @@ export function createPageVault(key: Uint8Array): PageVault {
     blind: (text) => hmac(sha256, blindingKey, utf8(text)),
     async unsealEach(all) {
       const nativeKey = await importedKey()
-      const unseal = async ({ sealed, label }: Sealed) => {
+      const unseal = async ({ sealed, label }: LabelledCiphertext) => {
         const algorithm = algorithmOf(sealed.subarray(0, nonceBytes), label)
-        const content = exactBuffer(sealed.subarray(nonceBytes))
+        const content = copyToArrayBuffer(sealed.subarray(nonceBytes))
         return new Uint8Array(await subtle.decrypt(algorithm, nativeKey, content))
       }
       return Promise.all(all.map((one) => unseal(one).catch(() => undefined)))
@@ -57,7 +57,7 @@ export function createPageVault(key: Uint8Array): PageVault {
       const sealed = subtle.encrypt(
         algorithmOf(nonce, label),
         await importedKey(),
-        exactBuffer(content),
+        copyToArrayBuffer(content),
       )
       return concatBytes(nonce, new Uint8Array(await sealed))
     },

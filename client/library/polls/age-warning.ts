@@ -1,5 +1,5 @@
 /** Warns the creator of a poll whose minimum age may exclude every voter. */
-import { dayMs, dayOf, formatDay } from '../../../proto/basics/days.js'
+import { dayMs, utcDayNumberOf, formatDayAsIsoDate } from '../../../proto/basics/days.js'
 import type { Registration } from '../../../proto/names/registration.js'
 import { lastEligibleDay } from '../../../proto/polls/poll-file.js'
 import type { AgeWarning } from './polls.js'
@@ -14,15 +14,15 @@ export function ageWarningFor(
   ageDays: number,
   nowMs: number,
 ): AgeWarning | undefined {
-  const lastDay = lastEligibleDay({ firstDay: dayOf(nowMs), ageDays })
-  if (ageDays === 0 || dayOf(newest.issuedAtMs) <= lastDay) return undefined
+  const lastDay = lastEligibleDay({ firstDay: utcDayNumberOf(nowMs), ageDays })
+  if (ageDays === 0 || utcDayNumberOf(newest.issuedAtMs) <= lastDay) return undefined
   // Only the first registration shows when the name was claimed.
   const isCertain = newest.sequence === 0
   return {
     code: isCertain ? 'too-young' : 'maybe-too-young',
     lastDayMs: lastDay * dayMs,
     sentence:
-      `Only names registered on ${formatDay(lastDay)} or earlier can vote, and yours ${isCertain ? 'is' : 'may be'} newer. ` +
+      `Only names registered on ${formatDayAsIsoDate(lastDay)} or earlier can vote, and yours ${isCertain ? 'is' : 'may be'} newer. ` +
       'In a newer community, nobody can vote unless you lower the minimum age.',
   }
 }

@@ -2,7 +2,7 @@
  * Runs one round of requests to the federation's members, either to obtain the user's ticket or to cast the ballot. The
  * ticket or ballot is saved to disk before any request is sent.
  */
-import { decodeBallot, encodeBallot, makeBallot } from '../../../proto/polls/ballot.js'
+import { decodeBallot, encodeBallot, signBallot } from '../../../proto/polls/ballot.js'
 import type { Deadline } from '../../core/deadlines.js'
 import { castBallot } from '../../core/polls/cast-ballot.js'
 import {
@@ -44,7 +44,7 @@ export async function runTicketRound(
     draw,
     ...(isNewlyComplete && {
       drawnAtMs,
-      ...rescheduleVote(polls.facts(key).row, drawnAtMs, random),
+      ...rerandomizeEarlyVoteTime(polls.facts(key).row, drawnAtMs, random),
     }),
   })
 }
@@ -53,7 +53,7 @@ export async function runTicketRound(
  * Gives a vote a new random send time if the user chose before the ticket was complete. Otherwise it could be sent
  * right after the ticket was obtained.
  */
-function rescheduleVote(
+function rerandomizeEarlyVoteTime(
   { vote, endsAtMs }: PollRow,
   drawnAtMs: number,
   random: PollIdentity['context']['random'],
@@ -74,7 +74,7 @@ export async function runCastRound(
   if (draw === undefined || vote === undefined) return
   const buildBallot = () => {
     const { ticket, signer } = assembleTicket(file, draw, manifest, context.random)
-    return encodeBallot(makeBallot(file, ticket, vote.choice, signer))
+    return encodeBallot(signBallot(file, ticket, vote.choice, signer))
   }
   const hasQuorum = vote.receipts.length >= manifest.quorum
   const outgoingVote = {

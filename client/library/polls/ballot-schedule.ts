@@ -3,10 +3,10 @@
  * docs/protocol/polls.md explains what the timing could reveal.
  */
 import type { Context } from '../../core/context.js'
-import { type Deadline, deadlineIn, raceTimeout } from '../../core/deadlines.js'
+import { type Deadline, deadlineIn, resultWithinTimeout } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import type { createKeyedMutex } from '../../core/keyed-mutex.js'
-import { backoffMs } from '../../messaging/runtime/timings.js'
+import { jitteredBackoffMs } from '../../messaging/runtime/timings.js'
 import { ballotRoundTimeoutMs, ballotSleepThresholdMs } from '../limits.js'
 import { runCastRound, runTicketRound } from './ballot-rounds.js'
 import type { OpenedPolls } from './opened-polls.js'
@@ -81,18 +81,18 @@ export class BallotSchedule {
       polls.emitIfChanged(key)
       // The poll may only seem to be over because the clock was set wrong, so check again at its latest possible end.
       const leftMs = endsAtMs - context.federation.earliestTimeMs
-      if (leftMs > 0) this.#wakeIn(key, leftMs, async () => {})
+      if (leftMs > 0) this.#setPollTimer(key, leftMs, async () => {})
       return
     }
     const attempts = this.#attempts[step.kind].get(key) ?? 0
-    const { fromMs, maxMs } = backoffOf(step)
-    const pauseMs = attempts === 0 ? 0 : backoffMs(attempts, fromMs, maxMs, context.random)
+    const { fromMs, maxMs } = backoffPolicyOf(step)
+    const pauseMs = attempts === 0 ? 0 : jitteredBackoffMs(attempts, fromMs, maxMs, context.random)
     const dueMs = Math.max(pauseMs, step.atMs - nowMs)
     const voteMs = vote && vote.leavesAtMs > nowMs ? vote.leavesAtMs - nowMs : dueMs
-    this.#wakeIn(key, Math.min(dueMs, voteMs), () => this.#runInBackground(key))
+    this.#setPollTimer(key, Math.min(dueMs, voteMs), () => this.#runInBackground(key))
   }
 
-  #wakeIn(key: string, delayMs: number, work: () => Promise<void>): void {
+  #setPollTimer(key: string, delayMs: number, work: () => Promise<void>): void {
     const waitMs = Math.min(delayMs, timerMsMax)
     const dueMs = this.#timeMs + waitMs
     const wake = async () => {
@@ -147,7 +147,7 @@ export class BallotSchedule {
     // The poll may have been evicted to make space for another one.
     if (!polls.has(key)) return
     const isNeeded = nextBallotStep(polls.facts(key), this.#timeMs)?.isNeeded ?? false
-    const running = inTurn(key, () => this.#step(key, deadline))
+    const running = inTurn(key, () => this.#runTicketAndCastRounds(key, deadline))
     const ended = running.then(
       () => {},
       () => {},
@@ -157,7 +157,7 @@ export class BallotSchedule {
     await running
   }
 
-  async #step(key: string, deadline: Deadline): Promise<void> {
+  async #runTicketAndCastRounds(key: string, deadline: Deadline): Promise<void> {
     const { polls, organising: identity } = this.#deps
     if (identity === undefined || !polls.has(key)) return
     const rounds = { draw: runTicketRound, cast: runCastRound }
@@ -166,11 +166,11 @@ export class BallotSchedule {
       const step = nextBallotStep(polls.facts(key), this.#timeMs)
       if (step?.kind !== kind || step.atMs > this.#timeMs) continue
       const attempts = this.#attempts[kind]
-      const before = progressOf(polls.facts(key))
+      const before = countMemberAnswers(polls.facts(key))
       // Count the round as unsuccessful until it is known to have made progress.
       attempts.set(key, (attempts.get(key) ?? 0) + 1)
       await rounds[kind](identity, polls, key, deadline)
-      if (progressOf(polls.facts(key)) > before) attempts.set(key, 1)
+      if (countMemberAnswers(polls.facts(key)) > before) attempts.set(key, 1)
     }
   }
 
@@ -180,7 +180,7 @@ export class BallotSchedule {
   async settle(timeoutMs: number, signal: AbortSignal): Promise<void> {
     const { polls } = this.#deps
     for (const key of polls.keys.filter((one) => this.#timers.has(one))) {
-      await ignoreClientErrors(() => this.#bringForward(key))
+      await ignoreClientErrors(() => this.#makePostponedBallotDue(key))
       const step = nextBallotStep(polls.facts(key), this.#timeMs)
       const isDue = step?.isNeeded && step.atMs <= this.#timeMs
       if (isDue && !this.#attempts[step.kind].has(key)) void this.#runInBackground(key)
@@ -188,11 +188,11 @@ export class BallotSchedule {
     const needed = [...this.#running].flatMap(([run, { isNeeded }]) => (isNeeded ? [run] : []))
     if (needed.length === 0 || signal.aborted) return
     const { clock } = this.#deps.context
-    await ignoreClientErrors(() => raceTimeout(Promise.all(needed), timeoutMs, { clock, signal }))
+    await ignoreClientErrors(() => resultWithinTimeout(Promise.all(needed), timeoutMs, { clock, signal }))
   }
 
   /** Makes a postponed ballot due now, during shutdown. No program may run in this home again before the poll ends. */
-  async #bringForward(key: string): Promise<void> {
+  async #makePostponedBallotDue(key: string): Promise<void> {
     const { polls } = this.#deps
     const { row, manifest } = polls.facts(key)
     const { vote } = row
@@ -211,7 +211,7 @@ export class BallotSchedule {
   }
 }
 
-function backoffOf({ kind, isNeeded }: BallotStep) {
+function backoffPolicyOf({ kind, isNeeded }: BallotStep) {
   if (isNeeded) return quorumBackoff
   return kind === 'draw' ? extraSignatureBackoff : extraReceiptBackoff
 }
@@ -220,7 +220,7 @@ function backoffOf({ kind, isNeeded }: BallotStep) {
  * Returns the number of useful answers from members so far: acknowledgements and signatures of the ticket, and receipts
  * of the ballot.
  */
-function progressOf({ row: { draw, vote } }: PollState): number {
+function countMemberAnswers({ row: { draw, vote } }: PollState): number {
   const { notes = [], answers = [] } = draw ?? {}
   return notes.length + answers.length + (vote?.receipts.length ?? 0)
 }

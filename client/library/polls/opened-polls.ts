@@ -7,7 +7,7 @@ import { ClientError } from '../../core/errors.js'
 import type { RowChange } from '../../messaging/store/message-store.js'
 import type { PollRow } from '../../messaging/store/rows/poll-rows.js'
 import { pollsKeptMax } from '../limits.js'
-import { ownBallotOf, type PollState } from './own-ballot.js'
+import { ownBallotStateWithWarning, type PollState } from './own-ballot.js'
 import type { PollRows } from './poll-rows.js'
 import type { Poll, PollEvent } from './polls.js'
 
@@ -35,7 +35,7 @@ export class OpenedPolls {
 
   static async load(deps: OpenedPollsDeps): Promise<OpenedPolls> {
     const polls = new OpenedPolls(deps)
-    for (const row of await deps.rows.polls()) polls.#remember(row, decodePollFile(row.file))
+    for (const row of await deps.rows.polls()) polls.#cachePoll(row, decodePollFile(row.file))
     return polls
   }
 
@@ -83,7 +83,7 @@ export class OpenedPolls {
       endsAtMs: row.endsAtMs,
       isOver: nowMs >= row.endsAtMs,
       ageDays,
-      own: ownBallotOf(facts, nowMs),
+      own: ownBallotStateWithWarning(facts, nowMs),
     }
   }
 
@@ -93,7 +93,7 @@ export class OpenedPolls {
    * @throws ClientError `refused` if there are too many polls
    */
   async add(file: PollFile, more: readonly RowChange[] = []): Promise<void> {
-    const evictable = this.#selectEvictions()
+    const evictable = this.#selectPollKeysToEvict()
     const row: PollRow = {
       key: bytesToHex(file.hash),
       file: file.bytes,
@@ -103,7 +103,7 @@ export class OpenedPolls {
     const removals = evictable.map((key) => ({ table: 'polls', remove: key }) as const)
     await this.#deps.rows.commit([...more, ...removals, { table: 'polls', put: row }])
     for (const key of evictable) this.#polls.delete(key)
-    this.#remember(row, file)
+    this.#cachePoll(row, file)
   }
 
   /** Updates the row of a poll. The change is durable when the promise resolves. */
@@ -130,7 +130,7 @@ export class OpenedPolls {
     this.#deps.tell({ kind: 'poll-changed', poll })
   }
 
-  #remember(row: PollRow, file: PollFile): void {
+  #cachePoll(row: PollRow, file: PollFile): void {
     this.#polls.set(row.key, { row, file, shown: '' })
     this.#polls.set(row.key, { row, file, shown: JSON.stringify(this.shown(row.key)) })
   }
@@ -139,7 +139,7 @@ export class OpenedPolls {
    * Returns the keys of the polls to evict to make space for one more. Only polls that are over, or have neither a
    * ticket nor a vote, can be evicted.
    */
-  #selectEvictions(): readonly string[] {
+  #selectPollKeysToEvict(): readonly string[] {
     const count = this.#polls.size + 1 - pollsKeptMax
     if (count <= 0) return []
     const nowMs = this.#deps.timeMs()

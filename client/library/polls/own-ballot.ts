@@ -5,8 +5,8 @@
 import type { Manifest } from '../../../proto/members/manifest.js'
 import type { PollFile } from '../../../proto/polls/poll-file.js'
 import {
-  ballotWarningOf,
-  commonRefusal,
+  unequalTreatmentWarningOf,
+  mostFrequentRefusal,
   isTicketRefused,
   isTicketSigned,
   ticketRefusedError,
@@ -79,13 +79,13 @@ export interface PollState {
   readonly manifest: Manifest
 }
 
-export function ownBallotOf({ row, file, manifest }: PollState, nowMs: number): OwnBallot {
-  const state = stateOf({ row, file, manifest }, nowMs)
-  const warning = row.draw && ballotWarningOf(row.draw, file, manifest)
+export function ownBallotStateWithWarning({ row, file, manifest }: PollState, nowMs: number): OwnBallot {
+  const state = ownBallotStateOf({ row, file, manifest }, nowMs)
+  const warning = row.draw && unequalTreatmentWarningOf(row.draw, file, manifest)
   return warning === undefined ? state : { ...state, warning }
 }
 
-function stateOf(facts: PollState, nowMs: number): OwnBallotState {
+function ownBallotStateOf(facts: PollState, nowMs: number): OwnBallotState {
   const { row, manifest } = facts
   const { draw, vote, obstacle, endsAtMs } = row
   const isOver = nowMs >= endsAtMs
@@ -103,7 +103,7 @@ function stateOf(facts: PollState, nowMs: number): OwnBallotState {
   if (!isTicketUnobtainable(facts)) return { state: 'none' }
   if (obstacle !== undefined) return { state: 'refused', code: 'other-device', reason: obstacle }
   const refusals = draw ?? { refusals: [] }
-  const code = voterRefusalCodes.find((one) => one === commonRefusal(refusals)?.code) ?? 'refused'
+  const code = voterRefusalCodes.find((one) => one === mostFrequentRefusal(refusals)?.code) ?? 'refused'
   return { state: 'refused', code, reason: ticketRefusedError(refusals).message }
 }
 
@@ -141,7 +141,7 @@ export function nextBallotStep(facts: PollState, nowMs: number): BallotStep | un
   if (draw === undefined || !isTicketSigned(draw, manifest)) {
     return { kind: 'draw', isNeeded: true, atMs: nowMs }
   }
-  const cast = vote && castStep(facts, vote)
+  const cast = vote && nextCastStepOf(facts, vote)
   // Once the ballot is built or due, further signatures of the ticket are of no use.
   if (vote !== undefined && (vote.ballot !== undefined || vote.leavesAtMs <= nowMs)) return cast
   // Otherwise keep collecting signatures. The more members have signed, the less the ballot's set of signers reveals.
@@ -150,7 +150,7 @@ export function nextBallotStep(facts: PollState, nowMs: number): BallotStep | un
   return { kind: 'draw', isNeeded: false, atMs: nowMs }
 }
 
-function castStep(
+function nextCastStepOf(
   { manifest }: PollState,
   { leavesAtMs: atMs, receipts: { length }, further = 0 }: VoteRow,
 ): BallotStep | undefined {

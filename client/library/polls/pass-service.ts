@@ -1,14 +1,14 @@
 /** Creates services and obtains passes. It is loaded on first use, because the BLS code that it needs is large. */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { dayMs, dayOf, formatDay } from '../../../proto/basics/days.js'
+import { dayMs, utcDayNumberOf, formatDayAsIsoDate } from '../../../proto/basics/days.js'
 import { passDaysMax, pollFileBytesMax, questionLengthMax } from '../../../proto/limits.js'
-import { type Manifest, manifestOf } from '../../../proto/members/manifest.js'
+import { type Manifest, manifestAtEpoch } from '../../../proto/members/manifest.js'
 import { formatPass } from '../../../proto/polls/pass.js'
 import type { PollFile } from '../../../proto/polls/poll-file.js'
-import { type Deadline, pause, remainingMs } from '../../core/deadlines.js'
+import { type Deadline, sleep, remainingMs } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
-import { finishPoll } from '../../core/polls/create-poll.js'
+import { buildAndPublishPollFile } from '../../core/polls/create-poll.js'
 import {
   advanceTicketRequest,
   assembleTicket,
@@ -19,12 +19,12 @@ import {
   ticketRefusedError,
 } from '../../core/polls/obtain-ticket.js'
 import { requireValidPoll } from '../../core/polls/read-poll.js'
-import { expectShowable } from '../../messaging/content/showable.js'
+import { expectShowableText } from '../../messaging/content/showable.js'
 import type { PassRow } from '../../messaging/store/rows/poll-rows.js'
 import type { DrawOptions, PassServiceWishes } from './passes.js'
 import {
   asInvalidInput,
-  draftKeyOf,
+  draftRowKeyOf,
   firstDeviceSigner,
   type PollIdentity,
   startOrResumePoll,
@@ -42,7 +42,7 @@ const otherBytesMax = 1_500
  * Creates a service, and returns the text of its file.
  * @throws The same errors as `Passes.create`.
  */
-export async function createService(
+export async function createPassServiceFile(
   parts: PollIdentity,
   what: string,
   { days, ageDays = ageDaysDefault }: PassServiceWishes,
@@ -50,8 +50,8 @@ export async function createService(
 ): Promise<string> {
   const { context, name, rows } = parts
   const { federation } = context
-  asInvalidInput(() => expectShowable(what, questionLengthMax, 'line', 'What the passes are for'))
-  const daysMax = daysMaxOf(federation.newest)
+  asInvalidInput(() => expectShowableText(what, questionLengthMax, 'line', 'What the passes are for'))
+  const daysMax = maxServiceDaysFor(federation.newest)
   const dayCount = days ?? daysMax
   if (dayCount < 1 || dayCount > daysMax) {
     throw invalidInputError(`A service can have passes for 1 to ${daysMax} days.`)
@@ -65,9 +65,9 @@ export async function createService(
     ageDays,
   } as const
   const signed = await startOrResumePoll(parts, head, deadline)
-  const passes = await finishPoll(context, signed, deadline)
-  await rows.commit([{ table: 'pollDrafts', remove: draftKeyOf('pass') }])
-  const { quorum } = manifestOf(federation.chain, passes.head.epoch)
+  const passes = await buildAndPublishPollFile(context, signed, deadline)
+  await rows.commit([{ table: 'pollDrafts', remove: draftRowKeyOf('pass') }])
+  const { quorum } = manifestAtEpoch(federation.chain, passes.head.epoch)
   return formatServiceFile({ passes, quorum })
 }
 
@@ -75,7 +75,7 @@ export async function createService(
  * Returns the most days that a service can have. Each member has a key for each day, and all keys must fit into the
  * file.
  */
-function daysMaxOf({ members }: Pick<Manifest, 'members'>): number {
+function maxServiceDaysFor({ members }: Pick<Manifest, 'members'>): number {
   const availableBytes = pollFileBytesMax - otherBytesMax
   return Math.min(passDaysMax, Math.floor(availableBytes / (members.length * keyBytes)))
 }
@@ -84,7 +84,7 @@ function daysMaxOf({ members }: Pick<Manifest, 'members'>): number {
  * Obtains the pass for a day, or returns the stored one.
  * @throws The same errors as `Passes.draw`.
  */
-export async function obtainPass(
+export async function getOrObtainDailyPass(
   parts: PollIdentity,
   serviceFile: string,
   { dayMs: momentMs }: DrawOptions,
@@ -93,19 +93,19 @@ export async function obtainPass(
   const { context, rows } = parts
   const { passes } = readServiceFile(serviceFile)
   const nowMs = context.federation.timeMs
-  const date = dayOf(momentMs ?? nowMs)
+  const date = utcDayNumberOf(momentMs ?? nowMs)
   const { firstDay, lastDay } = passes.head
   if (date < firstDay || date > lastDay) {
-    const days = `${formatDay(firstDay)} to ${formatDay(lastDay)}`
-    throw invalidInputError(`This service has no passes for ${formatDay(date)}, only for ${days}.`)
+    const days = `${formatDayAsIsoDate(firstDay)} to ${formatDayAsIsoDate(lastDay)}`
+    throw invalidInputError(`This service has no passes for ${formatDayAsIsoDate(date)}, only for ${days}.`)
   }
   const key = `${bytesToHex(passes.hash)} ${date}`
   const storedPasses = await rows.passes()
   const known = storedPasses.find((one) => one.key === key)
   if (known?.pass !== undefined) return known.pass
-  if (date < dayOf(nowMs)) throw invalidInputError(`${formatDay(date)} is over (UTC).`)
+  if (date < utcDayNumberOf(nowMs)) throw invalidInputError(`${formatDayAsIsoDate(date)} is over (UTC).`)
 
-  const manifest = await manifestFor(parts, passes, deadline)
+  const manifest = await fetchPassSignersManifest(parts, passes, deadline)
   const draw = known?.draw ?? beginTicketRequest(passes, context.random, date - firstDay)
   const row = { key, endsAtMs: (date + 1) * dayMs, draw }
   const expired = storedPasses.filter(({ endsAtMs }) => endsAtMs + dayMs < nowMs)
@@ -114,7 +114,7 @@ export async function obtainPass(
     ...expired.map((one) => ({ table: 'passes', remove: one.key }) as const),
     { table: 'passes', put: row },
   ])
-  const drawn = await collectSignatures(parts, { passes, manifest, row }, deadline)
+  const drawn = await collectTicketSignatures(parts, { passes, manifest, row }, deadline)
   const { ticket } = assembleTicket(passes, drawn, manifest, context.random)
   const pass = formatPass(passes, ticket)
   await rows.commit([{ table: 'passes', put: { ...row, draw: drawn, pass } }])
@@ -125,14 +125,14 @@ export async function obtainPass(
  * Returns the manifest of the members who sign the service's passes.
  * @throws ClientError `invalid-input` if the keys in the service file are not theirs
  */
-async function manifestFor(
+async function fetchPassSignersManifest(
   { context: { federation } }: PollIdentity,
   passes: PollFile,
   deadline: Deadline,
 ): Promise<Manifest> {
   const { epoch } = passes.head
   if (epoch > federation.newest.epoch) {
-    await federation.withNode(deadline, ({ address }, share) =>
+    await federation.withNodeFailover(deadline, ({ address }, share) =>
       federation.answers.hello(address, share),
     )
   }
@@ -141,7 +141,7 @@ async function manifestFor(
       'This service belongs to another community, or its members are not known.',
     )
   }
-  const manifest = manifestOf(federation.chain, epoch)
+  const manifest = manifestAtEpoch(federation.chain, epoch)
   requireValidPoll(passes, manifest)
   return manifest
 }
@@ -156,7 +156,7 @@ interface PassRequest {
  * Repeats the requests until a quorum has signed the ticket.
  * @throws ClientError `refused`, `no-quorum`, `not-owner`
  */
-async function collectSignatures(
+async function collectTicketSignatures(
   parts: PollIdentity,
   { passes, manifest, row }: PassRequest,
   deadline: Deadline,
@@ -183,7 +183,7 @@ async function collectSignatures(
       const errorMessage = `Only ${draw.answers.length} of ${manifest.members.length} members signed your pass, and ${manifest.quorum} are needed. Try again later.`
       throw new ClientError('no-quorum', errorMessage)
     }
-    await pause(pauseMs, deadline)
+    await sleep(pauseMs, deadline)
   }
 }
 

@@ -37,11 +37,11 @@ export function createPassesApi({ activeName, place: storage, whileOpen }: Passe
   }
   return {
     async create(what, call = {}) {
-      const { createService } = await import('./pass-service.js')
+      const { createPassServiceFile: createService } = await import('./pass-service.js')
       return runInTurn(call, (parts, deadline) => createService(parts, what, call, deadline))
     },
     async draw(serviceFile, call = {}) {
-      const { obtainPass: drawPass } = await import('./pass-service.js')
+      const { getOrObtainDailyPass: drawPass } = await import('./pass-service.js')
       return runInTurn(call, (parts, deadline) => drawPass(parts, serviceFile, call, deadline))
     },
   }

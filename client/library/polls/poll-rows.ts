@@ -18,7 +18,7 @@ export interface PollRows {
   passes(): Promise<readonly PassRow[]>
   /**
    * Returns the stored draft of an unfinished poll or service.
-   * @param key A key from `draftKeyOf`.
+   * @param key A key from `draftRowKeyOf`.
    */
   draft(key: string): Promise<PollDraftRow | undefined>
   /**
@@ -39,14 +39,14 @@ export async function openPollRows(
 ): Promise<PollRows> {
   const own = (await keys.list()).filter((entry) => entry.name === name)
   const stores = await Promise.all(own.map((entry) => messages(entry.name, entry.publicKey)))
-  return mergeStores(stores.length > 0 ? stores : [createInMemoryMessageStore()])
+  return mergeDevicePollStores(stores.length > 0 ? stores : [createInMemoryMessageStore()])
 }
 
 /**
  * Merges the stores of several device keys.
  * @param stores Oldest first. A row in a later store overrides the same row in an earlier one.
  */
-function mergeStores(stores: readonly MessageStore[]): PollRows {
+function mergeDevicePollStores(stores: readonly MessageStore[]): PollRows {
   const allOf = async <Name extends 'polls' | 'passes'>(table: Name): Promise<Tables[Name][]> => {
     const all = await Promise.all(stores.map((one) => one.all(table)))
     return [...new Map(all.flat().map((row) => [row.key, row])).values()]

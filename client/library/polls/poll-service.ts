@@ -1,7 +1,7 @@
 /** The logic behind `rookery.polls`. It is loaded on first use, because the BLS code that it needs is large. */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { dayOf, formatDay } from '../../../proto/basics/days.js'
+import { utcDayNumberOf, formatDayAsIsoDate } from '../../../proto/basics/days.js'
 import { parsePollLink } from '../../../proto/invites/poll-link.js'
 import { choiceLengthMax, questionLengthMax } from '../../../proto/limits.js'
 import type { CertifiedManifest } from '../../../proto/members/manifest.js'
@@ -9,24 +9,24 @@ import { ballotId, decodeBallot } from '../../../proto/polls/ballot.js'
 import { type PollFile, pollEndMs } from '../../../proto/polls/poll-file.js'
 import { writePollResult } from '../../../proto/polls/result-file.js'
 import type { Context } from '../../core/context.js'
-import { type Deadline, pause, remainingMs } from '../../core/deadlines.js'
+import { type Deadline, sleep, remainingMs } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import { createKeyedMutex } from '../../core/keyed-mutex.js'
 import { assertCanVoteAnonymously } from '../../core/polls/cast-ballot.js'
 import { collectBallots } from '../../core/polls/collect-ballots.js'
-import { type CountChecks, countResult, isCounted } from '../../core/polls/count-result.js'
-import { finishPoll } from '../../core/polls/create-poll.js'
+import { type CountChecks, tallyVerifiedResult, wasBallotCounted } from '../../core/polls/count-result.js'
+import { buildAndPublishPollFile } from '../../core/polls/create-poll.js'
 import {
   isTicketRefused,
   isTicketSigned,
   ticketRefusedError,
 } from '../../core/polls/obtain-ticket.js'
-import { readPoll } from '../../core/polls/read-poll.js'
+import { fetchVerifiedPollFile } from '../../core/polls/read-poll.js'
 import { type Clock, type Keys, systemClock, systemRandom } from '../../core/ports.js'
 import { isUnreachableError } from '../../core/requests/failures.js'
-import { expectShowable } from '../../messaging/content/showable.js'
+import { expectShowableText } from '../../messaging/content/showable.js'
 import { inOneLine } from '../../messaging/conversations/open-poll.js'
-import { backoffMs } from '../../messaging/runtime/timings.js'
+import { jitteredBackoffMs } from '../../messaging/runtime/timings.js'
 import { ageWarningFor } from './age-warning.js'
 import { BallotSchedule } from './ballot-schedule.js'
 import { OpenedPolls } from './opened-polls.js'
@@ -35,8 +35,8 @@ import { toPollCount } from './poll-count.js'
 import type { PollRows } from './poll-rows.js'
 import {
   asInvalidInput,
-  draftKeyOf,
-  ownRegistration,
+  draftRowKeyOf,
+  lookUpOwnRegistration,
   type PollIdentity,
   startOrResumePoll,
 } from './poll-setup.js'
@@ -128,7 +128,7 @@ export class PollService {
     { ageDays = daysDefault }: AgeCheckOptions,
     deadline: Deadline,
   ): Promise<AgeWarning | undefined> {
-    const newest = await ownRegistration(this.#requireIdentity(), deadline)
+    const newest = await lookUpOwnRegistration(this.#requireIdentity(), deadline)
     return ageWarningFor(newest, ageDays, this.#timeMs)
   }
 
@@ -139,8 +139,8 @@ export class PollService {
     deadline: Deadline,
   ): Promise<Poll> {
     const parts = this.#requireIdentity()
-    const lastDay = lastDayMs === undefined ? undefined : dayOf(lastDayMs)
-    if (lastDay !== undefined && lastDay < dayOf(this.#timeMs)) {
+    const lastDay = lastDayMs === undefined ? undefined : utcDayNumberOf(lastDayMs)
+    if (lastDay !== undefined && lastDay < utcDayNumberOf(this.#timeMs)) {
       throw invalidInputError('The last day of the poll must not be in the past.')
     }
     const content = {
@@ -152,10 +152,10 @@ export class PollService {
       ageDays,
     } as const
     assertDisplayable(content)
-    const draft = draftKeyOf('vote')
+    const draft = draftRowKeyOf('vote')
     const file = await this.#inTurn(draft, async () => {
       const signed = await startOrResumePoll(parts, { ...content, organiser: parts.name }, deadline)
-      const made = await finishPoll(parts.context, signed, deadline)
+      const made = await buildAndPublishPollFile(parts.context, signed, deadline)
       await this.#polls.add(made, [{ table: 'pollDrafts', remove: draft }])
       return made
     })
@@ -165,8 +165,8 @@ export class PollService {
   }
 
   async open(link: string, deadline: Deadline): Promise<Poll> {
-    const key = await this.#ensureOpened(link, deadline)
-    await this.#clearRefusals(key)
+    const key = await this.#ensureStoredAndGetKey(link, deadline)
+    await this.#clearTicketRefusals(key)
     this.#ballots?.plan(key)
     return this.#polls.shown(key)
   }
@@ -181,9 +181,9 @@ export class PollService {
     { isNow = false }: VoteOptions,
     deadline: Deadline,
   ): Promise<Poll> {
-    this.#requireName()
+    this.#requireActiveName()
     if (this.#deps.context !== undefined) assertCanVoteAnonymously(this.#deps.context)
-    const key = await this.#ensureOpened(link, deadline)
+    const key = await this.#ensureStoredAndGetKey(link, deadline)
     const { file, row } = this.#polls.facts(key)
     const { choices } = file.head
     if (choice >= choices.length)
@@ -191,10 +191,10 @@ export class PollService {
     if (this.#timeMs >= row.endsAtMs)
       throw refusedError('This poll is over. You can no longer vote.')
     if (row.vote === undefined) {
-      await this.#clearRefusals(key)
+      await this.#clearTicketRefusals(key)
       await this.#waitForTicket(key, deadline)
     }
-    await this.#inTurn(key, () => this.#saveChoice(key, choice, isNow))
+    await this.#inTurn(key, () => this.#saveVoteChoice(key, choice, isNow))
     this.#ballots?.hurry(key)
     if (isNow && this.#deps.context !== undefined) await this.#runStepNow(key, deadline)
     this.#ballots?.plan(key)
@@ -202,23 +202,23 @@ export class PollService {
   }
 
   async count(link: string, deadline: Deadline): Promise<CountedPoll> {
-    const context = this.#requireContext()
-    const hash = this.#parseLink(link)
+    const context = this.#requireOnlineContext()
+    const hash = this.#pollHashFromLink(link)
     const key = bytesToHex(hash)
     const known = this.#polls.has(key) ? this.#polls.facts(key) : undefined
-    const file = known?.file ?? (await this.#read(hash, deadline))
+    const file = known?.file ?? (await this.#fetchPollFile(hash, deadline))
     if (this.#timeMs < pollEndMs(file.head)) {
-      const end = formatDay(file.head.lastDay + 1)
+      const end = formatDayAsIsoDate(file.head.lastDay + 1)
       throw refusedError(`This poll is not over yet. You can count the votes from ${end} (UTC).`)
     }
     const checks = await this.#deps.checks?.()
     const { result, errors } = await collectBallots(context, file, deadline, checks)
-    const counted = countResult(result, errors)
+    const counted = tallyVerifiedResult(result, errors)
     const vote = known?.row.vote
     const { ballot } = vote ?? {}
     // A vote that was never sent has no ballot, and so was not counted.
     const isOwnCounted =
-      vote && ballot !== undefined && isCounted(counted.count, ballotId(decodeBallot(ballot)))
+      vote && ballot !== undefined && wasBallotCounted(counted.count, ballotId(decodeBallot(ballot)))
     return { count: toPollCount(counted, isOwnCounted), file: writePollResult(result) }
   }
 
@@ -245,7 +245,7 @@ export class PollService {
    * Returns the context for requests to nodes.
    * @throws ClientError `unreachable` when offline
    */
-  #requireContext(): Context {
+  #requireOnlineContext(): Context {
     const { context } = this.#deps
     if (context !== undefined) return context
     throw new ClientError('unreachable', 'This Rookery was opened offline.')
@@ -255,7 +255,7 @@ export class PollService {
    * Returns the active name.
    * @throws ClientError `no-name`
    */
-  #requireName(): string {
+  #requireActiveName(): string {
     const { name } = this.#deps
     if (name !== undefined) return name
     throw new ClientError('no-name', 'You need a name to vote. Register one first.')
@@ -267,16 +267,16 @@ export class PollService {
    */
   #requireIdentity(): PollIdentity {
     const { keys, rows } = this.#deps
-    const name = this.#requireName()
-    return { context: this.#requireContext(), name, keys, rows }
+    const name = this.#requireActiveName()
+    return { context: this.#requireOnlineContext(), name, keys, rows }
   }
 
-  #parseLink(link: string): Uint8Array {
+  #pollHashFromLink(link: string): Uint8Array {
     return asInvalidInput(() => parsePollLink(this.#deps.federationId, link))
   }
 
-  async #read(hash: Uint8Array, deadline: Deadline): Promise<PollFile> {
-    const file = await readPoll(this.#requireContext(), hash, deadline)
+  async #fetchPollFile(hash: Uint8Array, deadline: Deadline): Promise<PollFile> {
+    const file = await fetchVerifiedPollFile(this.#requireOnlineContext(), hash, deadline)
     if (file.head.kind !== 'vote')
       throw invalidInputError('This link is for passes, not for a poll.')
     assertDisplayable(file.head)
@@ -287,11 +287,11 @@ export class PollService {
    * Reads and stores the poll of a link, unless it is already stored.
    * @returns The key of the poll.
    */
-  async #ensureOpened(link: string, deadline: Deadline): Promise<string> {
-    const hash = this.#parseLink(link)
+  async #ensureStoredAndGetKey(link: string, deadline: Deadline): Promise<string> {
+    const hash = this.#pollHashFromLink(link)
     const key = bytesToHex(hash)
     return this.#inTurn(key, async () => {
-      if (!this.#polls.has(key)) await this.#polls.add(await this.#read(hash, deadline))
+      if (!this.#polls.has(key)) await this.#polls.add(await this.#fetchPollFile(hash, deadline))
       return key
     })
   }
@@ -302,7 +302,7 @@ export class PollService {
    * Discards earlier refusals of the ticket, which may no longer apply: the name may be old enough by now, or its
    * devices may have changed.
    */
-  async #clearRefusals(key: string): Promise<void> {
+  async #clearTicketRefusals(key: string): Promise<void> {
     this.#ballots?.hurry(key)
     if (this.#deps.context === undefined) return
     await this.#inTurn(key, async () => {
@@ -327,17 +327,17 @@ export class PollService {
       if (obstacle !== undefined) throw refusedError(obstacle)
       if (draw !== undefined && isTicketRefused(draw, file, manifest))
         throw ticketRefusedError(draw)
-      const { random } = this.#requireContext()
+      const { random } = this.#requireOnlineContext()
       const { fromMs, maxMs } = foregroundBackoff
-      const pauseMs = attempt === 0 ? 0 : backoffMs(attempt, fromMs, maxMs, random)
+      const pauseMs = attempt === 0 ? 0 : jitteredBackoffMs(attempt, fromMs, maxMs, random)
       // Out of time. The ticket is obtained later in the background, and the vote waits for it.
       if (pauseMs >= remainingMs(deadline)) return
-      if (attempt > 0) await pause(pauseMs, deadline)
+      if (attempt > 0) await sleep(pauseMs, deadline)
       await this.#runStepNow(key, deadline)
     }
   }
 
-  async #saveChoice(key: string, choice: number, isNow: boolean): Promise<void> {
+  async #saveVoteChoice(key: string, choice: number, isNow: boolean): Promise<void> {
     const { row } = this.#polls.facts(key)
     const nowMs = this.#timeMs
     const { vote, drawnAtMs = nowMs, endsAtMs } = row
@@ -357,7 +357,7 @@ export class PollService {
    * @throws ClientError if a retry cannot help
    */
   async #runStepNow(key: string, deadline: Deadline): Promise<void> {
-    this.#requireContext()
+    this.#requireOnlineContext()
     try {
       await this.#ballots?.run(key, deadline)
     } catch (error) {
@@ -372,8 +372,8 @@ export class PollService {
  */
 function assertDisplayable(head: Pick<PollFile['head'], 'question' | 'choices'>): void {
   asInvalidInput(() => {
-    expectShowable(head.question, questionLengthMax, 'line', 'Question')
-    for (const one of head.choices) expectShowable(one, choiceLengthMax, 'line', 'Choice')
+    expectShowableText(head.question, questionLengthMax, 'line', 'Question')
+    for (const one of head.choices) expectShowableText(one, choiceLengthMax, 'line', 'Choice')
   })
 }
 

@@ -4,9 +4,9 @@
  */
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { dayOf } from '../../../proto/basics/days.js'
+import { utcDayNumberOf } from '../../../proto/basics/days.js'
 import { RefusedError } from '../../../proto/errors.js'
-import { loginKeys, type Registration } from '../../../proto/names/registration.js'
+import { keysAllowedToLogIn, type Registration } from '../../../proto/names/registration.js'
 import {
   decodePollFile,
   decodePollHead,
@@ -17,7 +17,7 @@ import type { Context } from '../../core/context.js'
 import type { Deadline } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import { lookup } from '../../core/names/lookup.js'
-import { beginPoll, type PendingPoll, type PollHeadOptions } from '../../core/polls/create-poll.js'
+import { createSignedPollHead, type PendingPoll, type PollHeadOptions } from '../../core/polls/create-poll.js'
 import type { Keys } from '../../core/ports.js'
 import type { PollDraftRow } from '../../messaging/store/rows/poll-rows.js'
 import type { PollRows } from './poll-rows.js'
@@ -30,7 +30,7 @@ export interface PollIdentity {
   readonly rows: PollRows
 }
 
-export function draftKeyOf(kind: PollHeadContent['kind']): string {
+export function draftRowKeyOf(kind: PollHeadContent['kind']): string {
   return `new ${kind}`
 }
 
@@ -53,12 +53,12 @@ export async function startOrResumePoll(
 ): Promise<PendingPoll> {
   const { furtherDays, ...content } = options
   const { context, name, rows } = parts
-  const key = draftKeyOf(content.kind)
+  const key = draftRowKeyOf(content.kind)
   const device = await anyDeviceSigner(parts, deadline)
   if (device === undefined) {
     throw new ClientError('not-owner', `This device has not been added to '${name}'.`)
   }
-  const today = dayOf(context.federation.timeMs)
+  const today = utcDayNumberOf(context.federation.timeMs)
   const daysFrom = (firstDay: number) => {
     return { firstDay, lastDay: content.lastDay ?? firstDay + furtherDays }
   }
@@ -66,22 +66,22 @@ export async function startOrResumePoll(
   if (storedDraft !== undefined) {
     const head = decodePollHead(storedDraft.head)
     const isSame =
-      comparisonKeyOf(head) === comparisonKeyOf({ ...content, ...daysFrom(head.firstDay) })
+      serializeHeadForComparison(head) === serializeHeadForComparison({ ...content, ...daysFrom(head.firstDay) })
     // Members accept no head whose first day is before yesterday.
     const isRecent = head.firstDay >= today - 1
     const isCurrentEpoch = head.epoch === context.federation.newest.epoch
     if (isSame && isRecent && isCurrentEpoch && equalBytes(head.device, device.publicKey))
-      return begunPoll(rows, storedDraft)
+      return pendingPollFromDraft(rows, storedDraft)
   }
   const signed = asInvalidInput(() =>
-    beginPoll(context, { ...content, ...daysFrom(today) }, device),
+    createSignedPollHead(context, { ...content, ...daysFrom(today) }, device),
   )
   const put = { key, head: signed.head.bytes, signature: signed.signature }
   await rows.commit([{ table: 'pollDrafts', put }])
-  return begunPoll(rows, put)
+  return pendingPollFromDraft(rows, put)
 }
 
-function begunPoll(rows: PollRows, draft: PollDraftRow): PendingPoll {
+function pendingPollFromDraft(rows: PollRows, draft: PollDraftRow): PendingPoll {
   return {
     head: decodePollHead(draft.head),
     signature: draft.signature,
@@ -92,7 +92,7 @@ function begunPoll(rows: PollRows, draft: PollDraftRow): PendingPoll {
   }
 }
 
-function comparisonKeyOf(head: PollHeadOptions): string {
+function serializeHeadForComparison(head: PollHeadOptions): string {
   const { organiser, question, choices, firstDay, lastDay, ageDays, kind } = head
   return JSON.stringify([organiser, question, choices, firstDay, lastDay, ageDays, kind])
 }
@@ -105,7 +105,7 @@ export async function firstDeviceSigner(
   parts: Omit<PollIdentity, 'rows'>,
   deadline: Deadline,
 ): Promise<Signer | undefined> {
-  const [first] = loginKeys(await ownRegistration(parts, deadline))
+  const [first] = keysAllowedToLogIn(await lookUpOwnRegistration(parts, deadline))
   return first && parts.keys.signer(first)
 }
 
@@ -113,7 +113,7 @@ async function anyDeviceSigner(
   parts: PollIdentity,
   deadline: Deadline,
 ): Promise<Signer | undefined> {
-  for (const key of loginKeys(await ownRegistration(parts, deadline))) {
+  for (const key of keysAllowedToLogIn(await lookUpOwnRegistration(parts, deadline))) {
     const signer = await parts.keys.signer(key)
     if (signer !== undefined) return signer
   }
@@ -121,7 +121,7 @@ async function anyDeviceSigner(
 }
 
 /** Looks up the newest registration of the active name. @throws ClientError `unknown-name` */
-export async function ownRegistration(
+export async function lookUpOwnRegistration(
   { context, name }: Pick<PollIdentity, 'context' | 'name'>,
   deadline: Deadline,
 ): Promise<Registration> {

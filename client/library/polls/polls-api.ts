@@ -44,7 +44,7 @@ export function createPollsApi(deps: PollsDeps): PollsApi {
   let open: OpenService | undefined
   let resuming: Promise<void> | undefined
 
-  async function openService(name: string | undefined): Promise<PollService> {
+  async function openPollService(name: string | undefined): Promise<PollService> {
     const { PollService: PollDesk } = await import('./poll-service.js')
     const manifests: readonly CertifiedManifest[] =
       context === undefined ? await storage.memory.loadManifests() : []
@@ -66,13 +66,13 @@ export function createPollsApi(deps: PollsDeps): PollsApi {
     })
   }
 
-  async function currentService(): Promise<PollService> {
+  async function getOrOpenPollService(): Promise<PollService> {
     activeName.assertOpen()
     const { name } = activeName
     if (open === undefined || open.name !== name) {
       // This is the first use, or a name has become active since the service was opened.
       const before = open
-      const opening = openService(name)
+      const opening = openPollService(name)
       open = { name, desk: opening }
       opening.catch(() => {
         if (open?.desk === opening) open = undefined
@@ -82,7 +82,7 @@ export function createPollsApi(deps: PollsDeps): PollsApi {
     return open.desk
   }
 
-  function whileOpen<Answer>(work: Promise<Answer>): Promise<Answer> {
+  function trackRunningCall<Answer>(work: Promise<Answer>): Promise<Answer> {
     const ended = work.then(
       () => {},
       () => {},
@@ -92,13 +92,13 @@ export function createPollsApi(deps: PollsDeps): PollsApi {
     return work
   }
 
-  async function withService<Answer>(
-    useService: (currentService: PollService) => Promise<Answer> | Answer,
+  async function withPollService<Answer>(
+    useService: (getOrOpenPollService: PollService) => Promise<Answer> | Answer,
   ): Promise<Answer> {
-    return whileOpen(currentService().then(useService))
+    return trackRunningCall(getOrOpenPollService().then(useService))
   }
 
-  function deadlineOf({ timeoutMs = activeName.timeoutMs, signal }: CallOptions = {}): Deadline {
+  function deadlineFromCallOptions({ timeoutMs = activeName.timeoutMs, signal }: CallOptions = {}): Deadline {
     const signals = signal ? AbortSignal.any([signal, activeName.signal]) : activeName.signal
     return deadlineIn(context?.clock ?? systemClock, timeoutMs, signals)
   }
@@ -107,28 +107,28 @@ export function createPollsApi(deps: PollsDeps): PollsApi {
   async function resumeBallots(): Promise<void> {
     const nowMs = context?.federation.timeMs ?? 0
     const storedPolls = await (await openPollRows(storage, activeName.name)).polls()
-    if (storedPolls.some(({ endsAtMs }) => endsAtMs > nowMs)) (await currentService()).resume()
+    if (storedPolls.some(({ endsAtMs }) => endsAtMs > nowMs)) (await getOrOpenPollService()).resume()
   }
 
   return {
-    whileOpen,
+    whileOpen: trackRunningCall,
     async checkAge(call = {}) {
       activeName.requireName()
-      return withService((service) => service.checkAge(call, deadlineOf(call)))
+      return withPollService((service) => service.checkAge(call, deadlineFromCallOptions(call)))
     },
     async create(question, choices, call = {}) {
       activeName.requireName()
-      return withService((service) => service.create(question, choices, call, deadlineOf(call)))
+      return withPollService((service) => service.create(question, choices, call, deadlineFromCallOptions(call)))
     },
-    open: (link, call) => withService((service) => service.open(link, deadlineOf(call))),
-    list: () => withService((service) => service.list()),
+    open: (link, call) => withPollService((service) => service.open(link, deadlineFromCallOptions(call))),
+    list: () => withPollService((service) => service.list()),
     async vote(link, choice, call = {}) {
       activeName.requireName()
-      return withService((service) => service.vote(link, choice, call, deadlineOf(call)))
+      return withPollService((service) => service.vote(link, choice, call, deadlineFromCallOptions(call)))
     },
     count(link, call = {}) {
       const timeoutMs = Math.max(countTimeoutMsMin, activeName.timeoutMs)
-      return withService((service) => service.count(link, deadlineOf({ timeoutMs, ...call })))
+      return withPollService((service) => service.count(link, deadlineFromCallOptions({ timeoutMs, ...call })))
     },
     backgroundTask: {
       resume() {

@@ -30,7 +30,7 @@ export function formatServiceFile({ passes, quorum }: ServiceFile): string {
  * @throws ClientError `invalid-input`
  */
 export function readServiceFile(text: string): ServiceFile {
-  const content = parseObject(text)
+  const content = tryParseJsonObject(text)
   if (content?.format !== format) throw invalidInputError('This is not a Rookery service file.')
   if (content.version !== version) {
     throw invalidInputError('This service file needs another version of Rookery.')
@@ -46,7 +46,7 @@ export function readServiceFile(text: string): ServiceFile {
   return { passes, quorum }
 }
 
-function parseObject(text: string): Readonly<Record<string, unknown>> | undefined {
+function tryParseJsonObject(text: string): Readonly<Record<string, unknown>> | undefined {
   try {
     // A file that was saved by an editor may begin with a byte-order mark.
     const content: unknown = JSON.parse(text.replace(/^\ufeff/, ''))

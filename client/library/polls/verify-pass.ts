@@ -1,12 +1,12 @@
 /** Verifies a pass on behalf of a service. It needs no home, no name and no connection. */
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import { dayOf, formatDay } from '../../../proto/basics/days.js'
-import { number, options, text } from '../../../proto/basics/input-validators.js'
+import { utcDayNumberOf, formatDayAsIsoDate } from '../../../proto/basics/days.js'
+import { number, optionsObjectValidator, text } from '../../../proto/basics/input-validators.js'
 import { RefusedError } from '../../../proto/errors.js'
-import { type Pass, parsePass, serviceMark } from '../../../proto/polls/pass.js'
+import { type ServicePass, parsePass, serviceFingerprintOf } from '../../../proto/polls/pass.js'
 import { passEarlyMsMax, passLateMsMax } from '../limits.js'
-import { validateInput, validateOptions } from '../validate-calls.js'
+import { validateArgument, validateOptions } from '../validate-calls.js'
 import { readServiceFile } from './service-file.js'
 
 /** The reason why a pass was rejected: the `code` of a PassError. */
@@ -39,7 +39,7 @@ export interface PassOptions {
   readonly nowMs?: number
 }
 
-const optionKinds = options({ nowMs: number })
+const optionKinds = optionsObjectValidator({ nowMs: number })
 
 /**
  * Checks that a pass is valid for this service today. `serviceFile` is the text that `passes.create` returned. Days
@@ -53,18 +53,18 @@ export async function verifyPass(
   pass: string,
   given: PassOptions = {},
 ): Promise<string> {
-  validateInput(text, serviceFile, "'serviceFile' of verifyPass()")
-  validateInput(text, pass, "'pass' of verifyPass()")
+  validateArgument(text, serviceFile, "'serviceFile' of verifyPass()")
+  validateArgument(text, pass, "'pass' of verifyPass()")
   const { nowMs = Date.now() } = validateOptions(optionKinds, given, 'verifyPass()')
   const { passes, quorum } = readServiceFile(serviceFile)
   const { mark, ticket } = readPass(pass)
-  if (!equalBytes(mark, serviceMark(passes))) {
+  if (!equalBytes(mark, serviceFingerprintOf(passes))) {
     throw new PassError('other-service', 'This pass is for another service.')
   }
   const day = passes.head.firstDay + ticket.day
-  const acceptedDays = new Set([nowMs, nowMs - passLateMsMax, nowMs + passEarlyMsMax].map(dayOf))
+  const acceptedDays = new Set([nowMs, nowMs - passLateMsMax, nowMs + passEarlyMsMax].map(utcDayNumberOf))
   if (!acceptedDays.has(day)) {
-    const sentence = `This pass is for ${formatDay(day)}. Today is ${formatDay(dayOf(nowMs))} (UTC).`
+    const sentence = `This pass is for ${formatDayAsIsoDate(day)}. Today is ${formatDayAsIsoDate(utcDayNumberOf(nowMs))} (UTC).`
     throw new PassError('other-day', sentence)
   }
   // Imported lazily, because the BLS code takes a moment to load, and programs without passes do not need it.
@@ -72,14 +72,14 @@ export async function verifyPass(
   if (!isTicketOf(passes, ticket, quorum)) {
     throw new PassError('forged', 'Too few members signed this pass.')
   }
-  return `${formatDay(day)}-${bytesToHex(ticket.key)}`
+  return `${formatDayAsIsoDate(day)}-${bytesToHex(ticket.key)}`
 }
 
 /**
  * Parses a pass.
  * @throws PassError `damaged`
  */
-function readPass(text: string): Pass {
+function readPass(text: string): ServicePass {
   try {
     return parsePass(text)
   } catch (error) {

@@ -4,12 +4,12 @@ import { contextOf } from '../../core/client-context.js'
 import type { CallOptions, Client } from '../../core/connect.js'
 import { deadlineIn } from '../../core/deadlines.js'
 import { pingNode } from '../home-nodes/change-home-nodes.js'
-import { memberIndex } from '../home-nodes/node-info.js'
+import { indexInNewestManifest } from '../home-nodes/node-info.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 import { reportPingMsMax } from '../limits.js'
 import type { ActiveName } from '../messenger/active-name.js'
-import { ownNames } from '../messenger/own-names.js'
-import { platformOf } from './platform.js'
+import { listNamesWithUsableKey } from '../messenger/own-names.js'
+import { describeRuntimeAndOs } from './platform.js'
 import { hourMs, recentProblems } from './problems.js'
 import type { ProblemReport, ReportedHomeNode } from './report.js'
 import { formatReport } from './report-text.js'
@@ -26,25 +26,25 @@ interface ReportDeps {
  * Builds the report, and pings the home nodes for it.
  * @throws ClientError `closed`, `aborted`
  */
-export async function makeReport(
+export async function buildProblemReport(
   { activeName, place: storage, client }: ReportDeps,
   call: CallOptions = {},
 ): Promise<ProblemReport> {
   activeName.assertOpen()
-  const names = await ownNames(storage)
+  const names = await listNamesWithUsableKey(storage)
   // Do not open the messenger if it is not open, because the opening may be what fails.
   const open = activeName.openMessenger && (await activeName.messaging())
   const storedBytes = await storage.storedBytes?.()
   const nowHour = Math.floor(Date.now() / hourMs)
   const fields = {
     version,
-    platform: platformOf(globalThis),
+    platform: describeRuntimeAndOs(globalThis),
     mixnet: mixnetKindOf(storage),
     connection: client?.connection ?? 'offline',
     homes: await reportHomeNodes({ activeName, place: storage, client }, names, call),
     names: names.length,
-    conversations: open && roundRoughly(open.messenger.conversations().length),
-    storedBytes: storedBytes && roundRoughly(storedBytes),
+    conversations: open && roundToOneSignificantDigit(open.messenger.conversations().length),
+    storedBytes: storedBytes && roundToOneSignificantDigit(storedBytes),
     waiting: open && {
       unsent: open.pending.untried,
       files: (await open.files.underWay()).length,
@@ -57,7 +57,7 @@ export async function makeReport(
 }
 
 /** Rounds to one significant digit: 34,712 becomes 30,000. */
-function roundRoughly(count: number): number {
+function roundToOneSignificantDigit(count: number): number {
   const scale = 10 ** Math.floor(Math.log10(Math.max(1, count)))
   return Math.round(count / scale) * scale
 }
@@ -88,7 +88,7 @@ async function reportHomeNodes(
       const deadline = () => deadlineIn(contextOf(client as Client).clock, withinMs, signal)
       const answer = client && (await pingNode({ client, deadline }, node))
       return {
-        member: client && memberIndex(node, client.manifests),
+        member: client && indexInNewestManifest(node, client.manifests),
         answers: answer?.answers,
         state: homes.find((home) => equalBytes(home.node, node))?.state,
       }

@@ -29,7 +29,7 @@ const systems = [
 ] as const
 
 /** Returns the runtime with its version, and the operating system. Pass `globalThis` as the argument. */
-export function platformOf({ process, navigator }: PlatformGlobals): string {
+export function describeRuntimeAndOs({ process, navigator }: PlatformGlobals): string {
   const node = process?.versions?.node
   if (node !== undefined) return `Node.js ${node}, ${process?.platform} ${process?.arch}`
   const { userAgent = '' } = navigator ?? {}

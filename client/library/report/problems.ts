@@ -5,7 +5,7 @@
 import { problemCausesMax, problemLocationsMax, reportProblemsMax } from '../limits.js'
 
 /** A recorded problem. */
-export interface Problem {
+export interface RecordedError {
   /** The call, request or kind of event in which it occurred, such as `send`. */
   readonly during: string
   /** The code of the error, followed by the codes of its causes. */
@@ -21,7 +21,7 @@ export interface Problem {
 
 export const hourMs = 3_600_000
 
-let problems: readonly Problem[] = []
+let problems: readonly RecordedError[] = []
 /** The error codes that are not problems: the user has cancelled or closed something, or has no name yet. */
 const expectedCodes: readonly unknown[] = ['aborted', 'closed', 'no-name']
 /** The errors that were already recorded. Several layers may report the same one. */
@@ -36,26 +36,26 @@ export function recordProblem(during: string, error: unknown, nowMs = Date.now()
   const stack = chain.find((one) => typeof one.stack === 'string')?.stack
   const hour = Math.floor(nowMs / hourMs)
   const places = ownLocationsIn(String(stack))
-  const problem = { during, codes: chain.flatMap(codesOf), places, hour, times: 1 }
+  const problem = { during, codes: chain.flatMap(reportableCodesOf), places, hour, times: 1 }
   const same = findSameProblem(problem)
   const others = problems.filter((other) => other !== same)
   problems = [...others, { ...problem, times: 1 + (same?.times ?? 0) }].slice(-reportProblemsMax)
 }
 
 /** Returns the recorded problems, oldest first. */
-export function recentProblems(): readonly Problem[] {
+export function recentProblems(): readonly RecordedError[] {
   return problems
 }
 
 /** Adds the problems that an earlier process has saved. Problems that are already known are skipped. */
-export function addEarlierProblems(earlier: readonly Problem[]): void {
+export function addEarlierProblems(earlier: readonly RecordedError[]): void {
   const unknown = earlier.filter((one) => findSameProblem(one) === undefined)
   problems = [...unknown, ...problems].slice(-reportProblemsMax)
 }
 
 /** Returns the recorded problem that differs from this one only in its time and count, if any. */
-function findSameProblem(one: Problem): Problem | undefined {
-  const idOf = ({ during, codes, places }: Problem) => JSON.stringify([during, codes, places])
+function findSameProblem(one: RecordedError): RecordedError | undefined {
+  const idOf = ({ during, codes, places }: RecordedError) => JSON.stringify([during, codes, places])
   return problems.find((other) => idOf(other) === idOf(one))
 }
 
@@ -80,7 +80,7 @@ function causeChainOf(error: unknown): readonly ErrorFields[] {
 const codePattern = /^([a-z]+(-[a-z]+)*|(E|SQLITE_)[A-Z0-9_]+)$/
 const namePattern = /^[A-Z][A-Za-z]*(Error|Exception)$/
 
-function codesOf(one: ErrorFields): string[] {
+function reportableCodesOf(one: ErrorFields): string[] {
   const { refusal } = (one.details ?? {}) as { readonly refusal?: ErrorFields }
   const codes = [one.code, refusal?.code].flatMap((code) =>
     typeof code === 'string' && codePattern.test(code) ? [code] : [],

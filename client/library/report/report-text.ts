@@ -7,16 +7,16 @@ export function formatReport(report: Omit<ProblemReport, 'text'>): string {
   const lines = [
     `Rookery ${version}, ${platform}`,
     `Mixnet: ${mixnet}, ${connection}`,
-    ...homes.map(homeLine),
+    ...homes.map(formatHomeNodeLine),
     `Here: ${localDataText(report)}`,
-    `Not sent yet: ${waitingText(report)}`,
+    `Not sent yet: ${formatUnsentCounts(report)}`,
     problems.length === 0 ? 'Problems: none recently' : 'Problems, newest first:',
-    ...problems.flatMap(problemLines),
+    ...problems.flatMap(formatProblemLines),
   ]
   return lines.join('\n')
 }
 
-function homeLine({ member, answers, state }: ReportedHomeNode): string {
+function formatHomeNodeLine({ member, answers, state }: ReportedHomeNode): string {
   const label = member === undefined ? 'Home node' : `Home node ${member}`
   const pingResult = answers === undefined ? 'not asked' : answers ? 'answers' : 'does not answer'
   return `${label}: ${[pingResult, ...(state === undefined ? [] : [state])].join(', ')}`
@@ -35,13 +35,13 @@ function conversationCountText(conversations: number): string {
   return `${conversations < 10 ? '' : 'about '}${countWithNoun(conversations, 'conversation')}`
 }
 
-function waitingText({ waiting }: Pick<ProblemReport, 'waiting'>): string {
+function formatUnsentCounts({ waiting }: Pick<ProblemReport, 'waiting'>): string {
   if (waiting === undefined) return 'unknown, because messages are not open'
   const { unsent, files } = waiting
   return `${unsent} texts, receipts and changes; ${countWithNoun(files, 'file')}`
 }
 
-function problemLines({ during, codes, places, times, hoursAgo }: ReportedProblem): string[] {
+function formatProblemLines({ during, codes, places, times, hoursAgo }: ReportedProblem): string[] {
   const when = hoursAgo === 0 ? 'in the last hour' : `${countWithNoun(hoursAgo, 'hour')} ago`
   const timesText = times === 1 ? '' : `, ${times} times`
   const codeText = codes.length === 0 ? 'no code' : codes.join(', caused by ')

@@ -3,7 +3,7 @@
  * could not see them otherwise.
  */
 import type { PortableHome } from '../../store/portable-home.js'
-import { addEarlierProblems, hourMs, type Problem, recentProblems } from './problems.js'
+import { addEarlierProblems, hourMs, type RecordedError, recentProblems } from './problems.js'
 
 type Settings = Pick<PortableHome, 'setting' | 'saveSettings'>
 
@@ -11,15 +11,15 @@ const settingKey = 'recent problems'
 /** How long problems are kept. Older ones are of no interest for a report. */
 const retentionHours = 7 * 24
 
-export function loadProblems(home: Settings): void {
+export function restoreRecentProblems(home: Settings): void {
   const stored = home.setting(settingKey)
   if (stored === undefined) return
   const oldest = Math.floor(Date.now() / hourMs) - retentionHours
-  const problems: readonly Problem[] = JSON.parse(stored)
+  const problems: readonly RecordedError[] = JSON.parse(stored)
   addEarlierProblems(problems.filter(({ hour }) => hour >= oldest))
 }
 
-export async function saveProblems(home: Settings): Promise<void> {
+export async function saveRecentProblems(home: Settings): Promise<void> {
   const problems = recentProblems()
   const text = JSON.stringify(problems)
   if (problems.length === 0 || text === home.setting(settingKey)) return

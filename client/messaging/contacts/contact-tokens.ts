@@ -75,14 +75,14 @@ export function createOwnTokenStore(deps: MessengerDeps): OwnContactTokens {
       const left = row?.leftAt?.[bytesToHex(node)]
       return (
         left?.number === row?.words[0]?.number &&
-        isWithin(timeMs(), left?.atMs, contactTokenReregisterAfterMs)
+        isWithinAgeOfNow(timeMs(), left?.atMs, contactTokenReregisterAfterMs)
       )
     },
     take: (node, known, { isFlooded }) =>
       transactions.step(async (transaction) => {
         mergeOwnTokens(deps, transaction, known)
         const [newest] = transaction.find('words', name)?.words ?? []
-        const isOld = !isWithin(
+        const isOld = !isWithinAgeOfNow(
           timeMs(),
           transaction.find('words', name)?.sinceMs,
           contactTokenRenewalIntervalMs,
@@ -129,7 +129,7 @@ function recordTokensRegistered(
   const before = row.leftAt?.[key]
   if (
     before?.number === number &&
-    isWithin(timeMs(), before.atMs, contactTokenReregisterAfterMs / 2)
+    isWithinAgeOfNow(timeMs(), before.atMs, contactTokenReregisterAfterMs / 2)
   )
     return row.words
   // Entries of former home nodes are dropped.
@@ -144,6 +144,6 @@ function recordTokensRegistered(
  * Whether `atMs` is less than `ageMsMax` away from now, in either direction, so that setting the clock back extends
  * nothing.
  */
-function isWithin(nowMs: number, atMs: number | undefined, ageMsMax: number): boolean {
+function isWithinAgeOfNow(nowMs: number, atMs: number | undefined, ageMsMax: number): boolean {
   return atMs !== undefined && Math.abs(nowMs - atMs) < ageMsMax
 }

@@ -6,23 +6,23 @@
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import { safetyNumber } from '../content/safety-number.js'
-import { putNote } from '../conversations/history.js'
+import { addSystemMessage } from '../conversations/history.js'
 import type { Contact } from '../events.js'
 import { syncGroupsWithRegistration } from '../groups/pending-changes.js'
-import { withLostEarlier, withUnlisted } from '../groups/removed-senders.js'
+import { withLostEarlier, unlistedTimesFieldAfter } from '../groups/removed-senders.js'
 import type { RecipientInfo } from '../mail/mail.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { dropProfile } from './drop-profile.js'
-import { keyChangeOf } from './key-changes.js'
+import { deleteDisplayNameAndPicture } from './drop-profile.js'
+import { classifyKeyChange } from './key-changes.js'
 import { pruneUpdateSupport } from './update-support.js'
 
 /**
  * Creates a contact and pins its owner key, if the name is registered and not a contact yet.
  * @throws LookupNeeded
  */
-export function pinContact(deps: MessengerDeps, transaction: Transaction, name: string): void {
+export function pinOwnerKeyIfNewContact(deps: MessengerDeps, transaction: Transaction, name: string): void {
   if (transaction.find('contacts', name) !== undefined) return
   const addressee = deps.nameCache.known(name)
   if (addressee === undefined) return
@@ -43,7 +43,7 @@ export function pinContact(deps: MessengerDeps, transaction: Transaction, name: 
  * Applies a newer registration of a contact. Warns the user if the owner key has changed, and queues the changes that
  * bring the contact's groups in line with its devices.
  */
-export async function applyRegistration(
+export async function applyContactRegistration(
   deps: MessengerDeps,
   addressee: RecipientInfo,
 ): Promise<void> {
@@ -65,14 +65,14 @@ export async function applyRegistration(
       sequence,
       devices,
       ...pruneUpdateSupport(before, devices),
-      ...withUnlisted(before, devices, Math.min(issuedAtMs, deps.timeMs())),
+      ...unlistedTimesFieldAfter(before, devices, Math.min(issuedAtMs, deps.timeMs())),
       ...withLostEarlier(before, addressee),
       ...(devicesSinceMs !== undefined && { devicesSinceMs }),
-      ...(!equalBytes(ownerKey, before.ownerKey) && { keyChange: keyChangeOf(before, addressee) }),
+      ...(!equalBytes(ownerKey, before.ownerKey) && { keyChange: classifyKeyChange(before, addressee) }),
     }
     transaction.put('contacts', after)
     if (hasKeyChanged(after) !== hasKeyChanged(before)) {
-      transaction.tell({ kind: 'contact-changed', contact: contactOf(after) })
+      transaction.tell({ kind: 'contact-changed', contact: contactFromRow(after) })
       if (hasKeyChanged(after)) addKeyChangeNotes(deps, transaction, after)
     }
     syncGroupsWithRegistration(deps, transaction, after)
@@ -84,7 +84,7 @@ export async function applyRegistration(
  * @throws LookupNeeded
  */
 export function syncOwnDevices(deps: MessengerDeps, transaction: Transaction): void {
-  pinContact(deps, transaction, deps.name)
+  pinOwnerKeyIfNewContact(deps, transaction, deps.name)
   const own = transaction.find('contacts', deps.name)
   if (own !== undefined) syncGroupsWithRegistration(deps, transaction, own)
 }
@@ -99,7 +99,7 @@ function addKeyChangeNotes(
       transaction.find('groups', key)?.members.some((leaf) => leaf.name === name),
     )
     if (!isIn && conversation.key !== directConversationKey(name)) continue
-    putNote(deps, transaction, {
+    addSystemMessage(deps, transaction, {
       conversation: conversation.key,
       note: 'key-changed',
       sender: name,
@@ -127,7 +127,7 @@ export function assertKeysTrusted(reading: RowReader, names: Iterable<string>): 
 }
 
 /** Accepts a key change by pinning the contact's current owner key. */
-export async function acceptContact(deps: MessengerDeps, name: string): Promise<void> {
+export async function acceptContactKeyChange(deps: MessengerDeps, name: string): Promise<void> {
   await deps.transactions.step(async (transaction) => {
     const before = transaction.find('contacts', name)
     if (before === undefined || !hasKeyChanged(before)) return
@@ -135,13 +135,13 @@ export async function acceptContact(deps: MessengerDeps, name: string): Promise<
     transaction.put('contacts', after)
     const isSigned = before.keyChange === 'rotated' || before.keyChange === 'devices-dropped'
     // The name may have a different owner, who must not appear with the former owner's display name and picture.
-    if (!isSigned) dropProfile(transaction, name)
-    transaction.tell({ kind: 'contact-changed', contact: contactOf(after) })
+    if (!isSigned) deleteDisplayNameAndPicture(transaction, name)
+    transaction.tell({ kind: 'contact-changed', contact: contactFromRow(after) })
     syncGroupsWithRegistration(deps, transaction, after)
   })
 }
 
-export function contactOf(row: ContactRow): Contact {
+export function contactFromRow(row: ContactRow): Contact {
   return {
     name: row.key,
     state: hasKeyChanged(row) ? 'changed' : 'known',
@@ -167,7 +167,7 @@ export function listVisibleContacts(reading: RowReader): Contact[] {
     isBlocked ||
     !deleted.has(key) ||
     reading.find('conversations', directConversationKey(key)) !== undefined
-  return reading.list('contacts').filter(isShown).map(contactOf)
+  return reading.list('contacts').filter(isShown).map(contactFromRow)
 }
 
 /**

@@ -5,7 +5,7 @@
 import { displayNameLengthMax } from '../../../proto/limits.js'
 import { findNameFault, widestNameGrammar } from '../../../proto/names/names.js'
 import { displayNameKeyCacheMax } from '../runtime/limits.js'
-import { skeletonsOf } from './look-alikes.js'
+import { lookAlikeFormsOf } from './look-alikes.js'
 
 /**
  * The reason why a display name is refused.
@@ -105,7 +105,7 @@ export function lookAlikeKeysOf(name: string): readonly string[] {
   const before = keyCache.get(name)
   if (before !== undefined) return before
   const letters = foldToLatin(name).replace(/[^\p{L}\p{N}]/gu, '')
-  const keys = skeletonsOf(letters).map((shape, i) => `${i} ${shape}`)
+  const keys = lookAlikeFormsOf(letters).map((shape, i) => `${i} ${shape}`)
   if (keyCache.size >= displayNameKeyCacheMax) keyCache.clear()
   keyCache.set(name, keys)
   return keys

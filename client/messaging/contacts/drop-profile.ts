@@ -6,7 +6,7 @@ import type { Transaction } from '../store/transactions.js'
  * Deletes the display name and picture that a contact has sent. Our own records in the row stay, such as which of its
  * devices have our profile.
  */
-export function dropProfile(
+export function deleteDisplayNameAndPicture(
   transaction: Transaction,
   name: string,
   instead: Pick<ProfileRow, 'removedId'> = {},

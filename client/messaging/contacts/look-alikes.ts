@@ -23,23 +23,23 @@ export interface ContactLookup {
 
 export function isLookAlike(one: string, other: string): boolean {
   if (one === other) return false
-  const shapes = skeletonsOf(other)
-  return skeletonsOf(one).some((shape, i) => shape === shapes[i])
+  const shapes = lookAlikeFormsOf(other)
+  return lookAlikeFormsOf(one).some((shape, i) => shape === shapes[i])
 }
 
 /**
  * Returns two canonical forms of a name, with and without doubled letters. Two names look alike if they agree in the
  * first form or in the second.
  */
-export function skeletonsOf(name: string): readonly [string, string] {
-  return [skeletonOf(name), skeletonOf(withoutDoubles(name))]
+export function lookAlikeFormsOf(name: string): readonly [string, string] {
+  return [normaliseConfusables(name), normaliseConfusables(collapseRepeatedLetters(name))]
 }
 
 /**
  * Returns the contacts that `name` could be mistaken for. Returns none once the user has written to the name or
  * accepted it.
  */
-export function lookAlikesOf(known: ContactLookup, name: string): readonly string[] {
+export function findLookAlikeContacts(known: ContactLookup, name: string): readonly string[] {
   const standingOf = (one: string) => known.conversation(`@${one}`)?.standing
   if (standingOf(name) === 'open') return []
   return known
@@ -50,11 +50,11 @@ export function lookAlikesOf(known: ContactLookup, name: string): readonly strin
     .sort()
 }
 
-function skeletonOf(name: string): string {
+function normaliseConfusables(name: string): string {
   return confusables.reduce((shape, [signs, sign]) => shape.replace(signs, sign), name)
 }
 
 /** Collapses repeated letters. Repeated digits stay, because readers do tell `bot1` from `bot11`. */
-function withoutDoubles(name: string): string {
+function collapseRepeatedLetters(name: string): string {
   return name.replace(/([a-z])\1+/g, '$1')
 }

@@ -8,7 +8,7 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { displayNameFault, findLookAlike, normalizeDisplayName } from './display-names.js'
-import { storeProfile } from './receive-profile.js'
+import { storeProfileUnlessOutdated } from './receive-profile.js'
 import { sendProfileToOwnDevices } from './send-profile.js'
 
 /** A change to the user's own profile. Omitted fields keep their values. */
@@ -32,7 +32,7 @@ export async function readOwnProfile(
  * Stores the changed profile and queues it for our other devices.
  * @throws ClientError `invalid-input`
  */
-export function setProfile(deps: MessengerDeps, change: ProfileChange): Promise<OwnProfile> {
+export function saveAndSyncOwnProfile(deps: MessengerDeps, change: ProfileChange): Promise<OwnProfile> {
   return deps.transactions.step(async (transaction) => {
     const { name, random } = deps
     const before = await readOwnProfile(deps, transaction)
@@ -40,13 +40,13 @@ export function setProfile(deps: MessengerDeps, change: ProfileChange): Promise<
       change.displayName === undefined
         ? before.displayName
         : validateDisplayName(deps, transaction, change.displayName)
-    const picture = validatePicture(change.picture ?? before.picture ?? new Uint8Array())
+    const picture = validateAndStripPicture(change.picture ?? before.picture ?? new Uint8Array())
     const isSame = equalBytes(picture, before.picture ?? new Uint8Array())
     if (displayName === before.displayName && isSame) return before
     const beforeMs = transaction.find('profiles', name)?.said?.setAtMs ?? 0
     // The new profile must be dated after the stored one, even if the clocks disagree.
     const setAtMs = Math.max(deps.timeMs(), beforeMs + 1)
-    storeProfile(deps, transaction, name, {
+    storeProfileUnlessOutdated(deps, transaction, name, {
       id: random(messageIdBytes),
       displayName,
       picture,
@@ -83,7 +83,7 @@ const faultMessages = {
     'This could be the registered name of somebody else. Start with a capital letter, or add another word.',
 } as const
 
-function validatePicture(given: Uint8Array): Uint8Array {
+function validateAndStripPicture(given: Uint8Array): Uint8Array {
   const bare = given.length === 0 ? given : stripProfilePicture(given)
   if (bare !== undefined) return bare
   const most = `${profilePictureBytesMax} bytes and ${profilePixelsMax} pixels a side`

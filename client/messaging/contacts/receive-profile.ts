@@ -2,18 +2,18 @@
 import type { ProfileContent } from '../content/content.js'
 import { isLaterProfile } from '../content/profile.js'
 import type { Member } from '../mls/group.js'
-import { rememberForRequest, scheduleReceipt, stopRequesting } from '../receive/receipts.js'
+import { rememberForRequest, scheduleReceipt, stopRequestingResend } from '../receive/receipts.js'
 import { strangerProfilesMax } from '../runtime/limits.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
-import { queueContent } from '../send/outgoing-messages.js'
+import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { hasKeyChanged } from './contacts.js'
-import { dropProfile } from './drop-profile.js'
+import { deleteDisplayNameAndPicture } from './drop-profile.js'
 import { recordProfileConfirmed } from './send-profile.js'
 
 /** Stores a profile, unless a newer one is stored already. */
-export function storeProfile(
+export function storeProfileUnlessOutdated(
   deps: MessengerDeps,
   transaction: Transaction,
   name: string,
@@ -65,9 +65,9 @@ export async function handleProfile(
     return
   const receiptTarget = { conversation, sender: name, isByEarlierVersion: false }
   const removedId = transaction.find('profiles', name)?.removedId
-  if (removedId !== undefined) stopRequesting(transaction, { ...receiptTarget, id: removedId })
+  if (removedId !== undefined) stopRequestingResend(transaction, { ...receiptTarget, id: removedId })
   scheduleReceipt(deps, transaction, { ...receiptTarget, id: content.id })
-  storeProfile(deps, transaction, name, content)
+  storeProfileUnlessOutdated(deps, transaction, name, content)
 }
 
 function hasTooManyStrangerProfiles(transaction: Transaction, name: string): boolean {
@@ -86,10 +86,10 @@ async function handleOwnProfile(
   sender: Member,
   content: ProfileContent,
 ): Promise<void> {
-  storeProfile(deps, transaction, deps.name, content)
+  storeProfileUnlessOutdated(deps, transaction, deps.name, content)
   recordProfileConfirmed(deps, transaction, sender, [content.id])
   const receipt = { kind: 'receipt', ids: [content.id], knowsReactions: true } as const
-  await queueContent(deps, transaction, group, receipt, {
+  await encryptAndQueueContent(deps, transaction, group, receipt, {
     names: [deps.name],
     devices: [sender.deviceKey],
     isCopy: true,
@@ -101,10 +101,10 @@ async function handleOwnProfile(
  * Deletes a contact's profile after the user has blocked the contact or deleted its message request. The profile is
  * requested again if the user reverses that decision.
  */
-export function removeProfile(transaction: Transaction, name: string): void {
+export function removeRejectedContactProfile(transaction: Transaction, name: string): void {
   const said = transaction.find('profiles', name)?.said
   if (said === undefined) return
-  dropProfile(transaction, name, { removedId: said.id })
+  deleteDisplayNameAndPicture(transaction, name, { removedId: said.id })
   rememberForRequest(transaction, {
     conversation: directConversationKey(name),
     sender: name,

@@ -4,7 +4,7 @@
  * through the group, because envelopes of one unusual size to all of them would show nodes who the members are.
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import { activeGroupOf, hasKey, loadGroup } from '../groups/group-states.js'
+import { activeGroupOf, hasKey, loadMlsState } from '../groups/group-states.js'
 import { announcesMessageUpdates } from '../mls/leaf-capabilities.js'
 import { profileGroupsSearchedMax } from '../runtime/limits.js'
 import {
@@ -12,7 +12,7 @@ import {
   type MessengerDeps,
   messageKeyOf,
 } from '../runtime/messenger-deps.js'
-import { queueContent } from '../send/outgoing-messages.js'
+import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import type { SentProfile, StoredProfile } from '../store/rows/contact-rows.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
@@ -22,7 +22,7 @@ import { hasKeyChanged } from './contacts.js'
  * Queues our profile behind a message or receipt that we send in a conversation. It goes to those devices of the peer,
  * and of our own name, that lack it.
  */
-export async function sendProfile(
+export async function queueProfileIfNeeded(
   deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
@@ -108,10 +108,10 @@ async function sendProfileToName(
     bytesToHex(deviceKey),
     { id: own.id, atMs: deps.timeMs(), isConfirmed: false },
   ])
-  const kept = Object.entries(told).filter(([device]) => isListed(transaction, name, device))
+  const kept = Object.entries(told).filter(([device]) => nameListsDevice(transaction, name, device))
   transaction.put('profiles', { ...row, told: Object.fromEntries([...kept, ...newRecords]) })
-  const content = await contentOf(deps, transaction, own)
-  await queueContent(deps, transaction, group, content, {
+  const content = await loadProfileContent(deps, transaction, own)
+  await encryptAndQueueContent(deps, transaction, group, content, {
     names: [name],
     devices: lacking.map(({ deviceKey }) => deviceKey),
     isExpendable: true,
@@ -119,7 +119,7 @@ async function sendProfileToName(
   })
 }
 
-async function contentOf(
+async function loadProfileContent(
   { name }: MessengerDeps,
   transaction: Transaction,
   { id, displayName, hasPicture, setAtMs }: StoredProfile,
@@ -133,7 +133,7 @@ async function contentOf(
  * Whether the name still lists the device. Records of other devices are dropped, so that the row does not grow with
  * each device that the name has ever had.
  */
-function isListed(reading: RowReader, name: string, device: string): boolean {
+function nameListsDevice(reading: RowReader, name: string, device: string): boolean {
   const devices = reading.find('contacts', name)?.devices ?? []
   return devices.some((key) => bytesToHex(key) === device)
 }
@@ -148,7 +148,7 @@ async function leavesSupportingProfiles(
   const hasShownSupport = ({ name, deviceKey }: LeafRow) =>
     hasKey(transaction.find('contacts', name)?.reactingDevices ?? [], deviceKey)
   if (leaves.every(hasShownSupport)) return leaves
-  const group = await loadGroup(deps, transaction, key)
+  const group = await loadMlsState(deps, transaction, key)
   return leaves.filter(
     (leaf) => hasShownSupport(leaf) || announcesMessageUpdates(group, leaf.leafIndex),
   )

@@ -7,8 +7,8 @@
  * unlisted.
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { hasKey, loadGroup } from '../groups/group-states.js'
-import type { Group, Member } from '../mls/group.js'
+import { hasKey, loadMlsState } from '../groups/group-states.js'
+import type { MlsGroupHandle, Member } from '../mls/group.js'
 import { announcesMessageUpdates } from '../mls/leaf-capabilities.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
@@ -45,7 +45,7 @@ export async function namesSupportingUpdates(
   row: GroupRow,
   names: readonly string[],
 ): Promise<readonly string[]> {
-  const group = await loadGroup(deps, transaction, row.key)
+  const group = await loadMlsState(deps, transaction, row.key)
   return names.filter((name) => supportsMessageUpdates(transaction, row, group, name))
 }
 
@@ -53,7 +53,7 @@ export async function namesSupportingUpdates(
 export function supportsMessageUpdates(
   reading: RowReader,
   { members, ownLeaf }: GroupRow,
-  group: Group,
+  group: MlsGroupHandle,
   name: string,
 ): boolean {
   const supporting = reading.find('contacts', name)?.reactingDevices ?? []

@@ -34,7 +34,7 @@ export function listVisibleProfiles(reading: RowReader, ownName: string): readon
     .sort((a, b) => a.said.sinceMs - b.said.sinceMs)
   const shown = received.map(({ name, said }): Profile => {
     const { displayName } = said
-    const picture = pictureOf(said)
+    const picture = pictureIdFieldOf(said)
     if (displayName === '') return { name, ...picture }
     const fault = displayNameFault(displayName, name)
     if (fault !== undefined) return { name, ...picture, hidden: { why: fault } }
@@ -57,6 +57,6 @@ export async function readVisiblePicture(
   return isShown ? (await transaction.get('pictures', name))?.picture : undefined
 }
 
-function pictureOf({ id, hasPicture }: StoredProfile): Pick<Profile, 'picture'> {
+function pictureIdFieldOf({ id, hasPicture }: StoredProfile): Pick<Profile, 'picture'> {
   return hasPicture ? { picture: bytesToHex(id) } : {}
 }

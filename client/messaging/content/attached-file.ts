@@ -1,5 +1,5 @@
 /** The description of an attachment inside a message. The file itself is stored at a node. */
-import { expectInteger, expectLength } from '../../../proto/codec.js'
+import { expectSafeInteger, expectLength } from '../../../proto/codec.js'
 import {
   fileIdBytes,
   fileKeyBytes,
@@ -9,8 +9,8 @@ import {
   nodeKeyBytes,
 } from '../../../proto/limits.js'
 import type * as wire from '../../../proto/wire.js'
-import { malformed } from './read-fields.js'
-import { expectShowable } from './showable.js'
+import { malformedError } from './read-fields.js'
+import { expectShowableText } from './showable.js'
 
 /**
  * A file attached to a message: where it is stored, the key that decrypts it, and the metadata that its sender states.
@@ -73,19 +73,19 @@ export function readAttachedFile(message: wire.FileContent.$Properties): Attache
     durationMs,
   } = message
   const none = new Uint8Array()
-  if (!pieces) throw malformed('File: of no pieces.')
-  if ((preview?.length ?? 0) > filePreviewBytesMax) throw malformed('File: too large a preview.')
+  if (!pieces) throw malformedError('File: of no pieces.')
+  if ((preview?.length ?? 0) > filePreviewBytesMax) throw malformedError('File: too large a preview.')
   if (!type || type.length > fileTypeLengthMax || !mediaType.test(type)) {
-    throw malformed('File: of no media type.')
+    throw malformedError('File: of no media type.')
   }
   return {
     id: expectLength(id ?? none, fileIdBytes, 'File'),
     key: expectLength(key ?? none, fileKeyBytes, 'Key of a file'),
     node: expectLength(node ?? none, nodeKeyBytes, 'Node of a file'),
-    size: expectInteger(size, 'Size of a file'),
+    size: expectSafeInteger(size, 'Size of a file'),
     pieces,
     type,
-    name: expectShowable(name ?? '', fileNameLengthMax, 'line', 'Name of a file'),
+    name: expectShowableText(name ?? '', fileNameLengthMax, 'line', 'Name of a file'),
     ...(preview && preview.length > 0 && { preview }),
     ...(width && { width }),
     ...(height && { height }),

@@ -2,7 +2,7 @@
  * Encodes and decodes the content of an MLS application message: everything that the members of a group send to each
  * other.
  */
-import { decodeExact, encode, expectLength, expectLine, expectTime } from '../../../proto/codec.js'
+import { decodeCanonical, encode, expectLength, expectPrintableLine, expectTimestampMs } from '../../../proto/codec.js'
 import {
   contentBytesMax,
   groupIdBytes,
@@ -31,16 +31,16 @@ import {
   type DeletionContent,
   type EditContent,
   type ReactionContent,
-  readDeletion,
-  readEdit,
-  readReaction,
-  writeEdit,
-  writeReaction,
+  deletionFromWire,
+  editFromWire,
+  reactionFromWire,
+  editToWire,
+  reactionToWire,
 } from './message-updates.js'
-import { type ProfileContent, readProfile, writeProfile } from './profile.js'
-import { malformed, readId } from './read-fields.js'
-import { expectShowable } from './showable.js'
-import { readText, type TextContent, writeText } from './text-content.js'
+import { type ProfileContent, profileFromWire, profileToWire } from './profile.js'
+import { malformedError, expectMessageId } from './read-fields.js'
+import { expectShowableText } from './showable.js'
+import { textContentFromWire, type TextContent, textContentToWire } from './text-content.js'
 
 export type {
   DeletionContent,
@@ -182,7 +182,7 @@ export function encodeContent(content: Content): Uint8Array {
 function toWire(content: Content): wire.Content.$Properties {
   switch (content.kind) {
     case 'text':
-      return { text: writeText(content) }
+      return { text: textContentToWire(content) }
     case 'receipt':
       return {
         receipt: { ids: [...content.ids], ...(content.knowsReactions ? { read: true } : {}) },
@@ -206,9 +206,9 @@ function toWire(content: Content): wire.Content.$Properties {
       return { decision: { decision: decisions.indexOf(decision), name, atMs } }
     }
     case 'reaction':
-      return { reaction: writeReaction(content) }
+      return { reaction: reactionToWire(content) }
     case 'edit':
-      return { edit: writeEdit(content) }
+      return { edit: editToWire(content) }
     case 'deletion':
       return {
         deletion: {
@@ -220,7 +220,7 @@ function toWire(content: Content): wire.Content.$Properties {
     case 'history':
       return { history: writeHistoryStep(content) }
     case 'profile':
-      return { profile: writeProfile(content) }
+      return { profile: profileToWire(content) }
     case 'lifetime':
       return { lifetime: writeLifetimeContent(content) }
     case 'group-link':
@@ -235,23 +235,23 @@ function toWire(content: Content): wire.Content.$Properties {
  * @throws RefusedError `malformed` or `oversized`
  */
 export function decodeContent(bytes: Uint8Array): Content {
-  const message = decodeExact(wire.Content, bytes, contentBytesMax, 'Content')
-  if (message.text) return readText(message.text)
-  if (message.receipt) return readReceipt(message.receipt)
+  const message = decodeCanonical(wire.Content, bytes, contentBytesMax, 'Content')
+  if (message.text) return textContentFromWire(message.text)
+  if (message.receipt) return receiptFromWire(message.receipt)
   if (message.directAddress) return readDirectAddress(message.directAddress)
   if (message.groupNote) return readGroupNote(message.groupNote)
   if (message.historyNote) return readHistoryNote(message.historyNote)
   if (message.textState) return readTextState(message.textState)
-  if (message.decision) return readDecision(message.decision)
-  if (message.reaction) return readReaction(message.reaction)
-  if (message.edit) return readEdit(message.edit)
-  if (message.deletion) return readDeletion(message.deletion)
+  if (message.decision) return decisionFromWire(message.decision)
+  if (message.reaction) return reactionFromWire(message.reaction)
+  if (message.edit) return editFromWire(message.edit)
+  if (message.deletion) return deletionFromWire(message.deletion)
   if (message.history) return readHistoryStep(message.history)
-  if (message.profile) return readProfile(message.profile)
+  if (message.profile) return profileFromWire(message.profile)
   if (message.lifetime) return readLifetimeContent(message.lifetime)
   if (message.groupLink) return readGroupLink(message.groupLink)
   if (message.knock) return readJoinRequestContent(message.knock)
-  throw malformed('Content: of no kind that is known.')
+  throw malformedError('Content: of no kind that is known.')
 }
 
 /** Returns the id of a message or an edit that `decodeContent` refuses, if at least the id can be read. */
@@ -265,71 +265,71 @@ export function readRefusedMessageId(bytes: Uint8Array): Uint8Array | undefined 
   }
 }
 
-function readReceipt(receipt: wire.ReceiptContent.$Properties): ReceiptContent {
-  const ids = readIds(receipt.ids, 'Receipt')
+function receiptFromWire(receipt: wire.ReceiptContent.$Properties): ReceiptContent {
+  const ids = expectMessageIds(receipt.ids, 'Receipt')
   return { kind: 'receipt', ids, knowsReactions: receipt.read ?? false }
 }
 
 function readTextState({ state, ids }: wire.TextStateContent.$Properties): TextStateContent {
   const what = textStates[state ?? 0]
-  if (what === undefined) throw malformed('Text state: of no known kind.')
+  if (what === undefined) throw malformedError('Text state: of no known kind.')
   const wantsAll = what === 'wanted' && (ids ?? []).length === 0
-  return { kind: 'text-state', state: what, ids: wantsAll ? [] : readIds(ids, 'Text state') }
+  return { kind: 'text-state', state: what, ids: wantsAll ? [] : expectMessageIds(ids, 'Text state') }
 }
 
 /**
  * Reads a list of message ids.
  * @throws RefusedError unless there are 1 to 64 distinct ids
  */
-function readIds(listed: readonly Uint8Array[] | null | undefined, what: string): Uint8Array[] {
-  const ids = (listed ?? []).map((id) => readId(id, what))
+function expectMessageIds(listed: readonly Uint8Array[] | null | undefined, what: string): Uint8Array[] {
+  const ids = (listed ?? []).map((id) => expectMessageId(id, what))
   if (ids.length === 0 || ids.length > receiptIdsMax) {
-    throw malformed(`${what}: of ${ids.length} messages, not 1 to ${receiptIdsMax}.`)
+    throw malformedError(`${what}: of ${ids.length} messages, not 1 to ${receiptIdsMax}.`)
   }
   if (new Set(ids.map((id) => id.join())).size < ids.length) {
-    throw malformed(`${what}: of one message twice.`)
+    throw malformedError(`${what}: of one message twice.`)
   }
   return ids
 }
 
 function readDirectAddress(message: wire.DirectAddressContent.$Properties): DirectAddressContent {
-  const address = expectLine(message.address ?? '', mixnetAddressLengthMax, 'Direct address')
-  const expiresAtMs = expectTime(message.expiresAtMs, 'Direct address until')
+  const address = expectPrintableLine(message.address ?? '', mixnetAddressLengthMax, 'Direct address')
+  const expiresAtMs = expectTimestampMs(message.expiresAtMs, 'Direct address until')
   if ((address === '') !== (expiresAtMs === 0)) {
-    throw malformed('Direct address: neither given until a time nor taken back.')
+    throw malformedError('Direct address: neither given until a time nor taken back.')
   }
   return { kind: 'direct-address', address, expiresAtMs }
 }
 
 function readGroupNote(message: wire.GroupNoteContent.$Properties): GroupNoteContent {
   const note = groupNotes[message.kind ?? 0]
-  const text = expectShowable(message.text ?? '', systemMessageLengthMax, 'line', 'Group note')
+  const text = expectShowableText(message.text ?? '', systemMessageLengthMax, 'line', 'Group note')
   const groupId = message.groupId ?? new Uint8Array()
   const name = message.name ?? ''
-  if (note !== 'removed' && name !== '') throw malformed('Group note: only a removal has a name.')
+  if (note !== 'removed' && name !== '') throw malformedError('Group note: only a removal has a name.')
   if (note === 'recreated') {
     return { kind: 'group-note', note, text, groupId: expectLength(groupId, groupIdBytes, 'Group') }
   }
-  if (note === undefined || groupId.length > 0) throw malformed('Group note: of no known kind.')
+  if (note === undefined || groupId.length > 0) throw malformedError('Group note: of no known kind.')
   if (note === 'removed') return { kind: 'group-note', note, text, name: expectNormalName(name) }
   return { kind: 'group-note', note, text }
 }
 
 function readHistoryNote(message: wire.HistoryNoteContent.$Properties): HistoryNoteContent {
   const note = historyNotes[message.kind ?? 0]
-  if (note === undefined) throw malformed('History note: of no known kind.')
-  const text = expectShowable(message.text ?? '', systemMessageLengthMax, 'line', 'History note')
+  if (note === undefined) throw malformedError('History note: of no known kind.')
+  const text = expectShowableText(message.text ?? '', systemMessageLengthMax, 'line', 'History note')
   return { kind: 'history-note', note, text }
 }
 
-function readDecision({ decision, name, atMs }: wire.DecisionContent.$Properties): DecisionContent {
+function decisionFromWire({ decision, name, atMs }: wire.DecisionContent.$Properties): DecisionContent {
   const what = decisions[decision ?? 0]
-  if (what === undefined) throw malformed('Decision: of no known kind.')
+  if (what === undefined) throw malformedError('Decision: of no known kind.')
   const isAboutGroup = groupDecisions.includes(what) && (name ?? '') === ''
   return {
     kind: 'decision',
     decision: what,
     name: isAboutGroup ? '' : expectNormalName(name ?? ''),
-    atMs: expectTime(atMs, 'Decided at'),
+    atMs: expectTimestampMs(atMs, 'Decided at'),
   }
 }

@@ -9,6 +9,6 @@ const pictograph =
   '\\p{Extended_Pictographic}(?:\\ufe0f|\\p{Emoji_Modifier})?(?:[\\u{e0030}-\\u{e007a}]{3,6}\\u{e007f})?'
 const emoji = new RegExp(`^(?:${flag}|${keycap}|${pictograph}(?:\\u200d${pictograph})*)$`, 'u')
 
-export function isEmoji(text: string): boolean {
+export function isSingleEmoji(text: string): boolean {
   return text.length <= emojiLengthMax && emoji.test(text)
 }

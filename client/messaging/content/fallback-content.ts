@@ -9,7 +9,7 @@ import type { EditContent, TextContent } from './content.js'
  */
 export function toFallbackText(content: TextContent | EditContent): TextContent {
   const { id, text, file, replyTo } = content
-  const body = file === undefined ? text : [describeAttachment(file), text].join('\n').trimEnd()
+  const body = file === undefined ? text : [attachmentFallbackText(file), text].join('\n').trimEnd()
   const isEdit = content.kind === 'edit'
   const marked = isEdit ? `Edited: ${body}` : body
   return {
@@ -21,7 +21,7 @@ export function toFallbackText(content: TextContent | EditContent): TextContent 
   }
 }
 
-function describeAttachment({ type, name }: AttachedFile): string {
+function attachmentFallbackText({ type, name }: AttachedFile): string {
   if (type.startsWith('image/')) return 'Photo: update to see it'
   if (type.startsWith('audio/') && name === '') return 'Voice message: update to hear it'
   return `File${name === '' ? '' : ` "${name}"`}: update to see it`

@@ -2,11 +2,11 @@
  * The contents by which members share the join link of a group and forward join requests. They must be sent only to
  * clients that support message updates.
  */
-import { expectLength, expectTime } from '../../../proto/codec.js'
+import { expectLength, expectTimestampMs } from '../../../proto/codec.js'
 import { linkSecretBytes, ownerKeyBytes } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
 import type * as wire from '../../../proto/wire.js'
-import { malformed, readId } from './read-fields.js'
+import { malformedError, expectMessageId } from './read-fields.js'
 
 /**
  * The rule for admitting people who have a group's join link.
@@ -66,15 +66,15 @@ export function readGroupLink(message: wire.GroupLinkContent.$Properties): Group
   const secret = message.secret ?? new Uint8Array()
   const entry = entriesByWireNumber[message.entry ?? 0]
   if (secret.length > 0 !== (entry !== undefined)) {
-    throw malformed('Link of a group: nobody could say who comes in by it.')
+    throw malformedError('Link of a group: nobody could say who comes in by it.')
   }
   const former = (message.former ?? []).map(expectNormalName)
-  if (former.length > formerNamesMax) throw malformed('Link of a group: of too many names.')
+  if (former.length > formerNamesMax) throw malformedError('Link of a group: of too many names.')
   return {
     kind: 'group-link',
-    id: readId(message.id, 'Link of a group'),
+    id: expectMessageId(message.id, 'Link of a group'),
     link: entry && { secret: expectLength(secret, linkSecretBytes, 'Link of a group'), entry },
-    setAtMs: expectTime(message.setAtMs, 'Link set at'),
+    setAtMs: expectTimestampMs(message.setAtMs, 'Link set at'),
     former,
   }
 }
@@ -91,10 +91,10 @@ export function readJoinRequestContent(message: wire.KnockContent.$Properties): 
   const admitted = entriesByWireNumber[message.admitted ?? 0]
   return {
     kind: 'knock',
-    id: readId(message.id, 'Request to come in'),
+    id: expectMessageId(message.id, 'Request to come in'),
     name: expectNormalName(message.name ?? ''),
     deviceKey: expectLength(message.device ?? new Uint8Array(), ownerKeyBytes, 'Device'),
-    sentAtMs: expectTime(message.sentAtMs, 'Sent at'),
+    sentAtMs: expectTimestampMs(message.sentAtMs, 'Sent at'),
     ...(admitted && { admitted }),
     ...(message.request?.length && { request: message.request }),
   }

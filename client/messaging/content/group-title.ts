@@ -6,7 +6,7 @@ export function hasVisibleCharacter(text: string): boolean {
   return visible.test(text)
 }
 
-/** Whether a line of text, which has passed `expectShowable`, is valid as the title of a group. */
+/** Whether a line of text, which has passed `expectShowableText`, is valid as the title of a group. */
 export function isValidTitle(line: string): boolean {
   return hasVisibleCharacter(line) && line.length <= groupTitleLengthMax
 }

@@ -4,7 +4,7 @@
  * join request.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { decodeExact, encode, expectLength, expectTime } from '../../../proto/codec.js'
+import { decodeCanonical, encode, expectLength, expectTimestampMs } from '../../../proto/codec.js'
 import { RefusedError } from '../../../proto/errors.js'
 import {
   joinRequestBytesMax,
@@ -16,16 +16,16 @@ import {
   signatureBytes,
 } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
-import { type Domain, domainBytes } from '../../../proto/signatures/domains.js'
+import { type Domain, domainSeparatedBytes } from '../../../proto/signatures/domains.js'
 import { sha256OfParts } from '../../../proto/signatures/sha256.js'
-import type { Signatures, Signer } from '../../../proto/signatures/signatures.js'
+import type { SignatureVerifier, Signer } from '../../../proto/signatures/signatures.js'
 import * as wire from '../../../proto/wire.js'
-import { malformed, readId } from './read-fields.js'
+import { malformedError, expectMessageId } from './read-fields.js'
 
 export interface JoinRequest {
   /** The id of the request: 16 random bytes. */
   readonly id: Uint8Array
-  /** The `linkProof` of the link's secret. */
+  /** The `hashLinkSecret` of the link's secret. */
   readonly link: Uint8Array
   readonly name: string
   /** The key of the requesting device: SEC1 compressed, 33 bytes. */
@@ -49,12 +49,12 @@ const reasons = [undefined, 'withdrawn', 'not-in-group'] as const
 const proofDomain = new TextEncoder().encode('rookery knock\n')
 
 /** Returns a hash that proves to members that the requester has the link, without revealing its secret. */
-export function linkProof(secret: Uint8Array): Uint8Array {
+export function hashLinkSecret(secret: Uint8Array): Uint8Array {
   return sha256OfParts(proofDomain, secret).slice(0, linkSecretBytes)
 }
 
-export function matchesLink({ link }: Pick<JoinRequest, 'link'>, secret: Uint8Array): boolean {
-  return equalBytes(link, linkProof(secret))
+export function provesLinkSecret({ link }: Pick<JoinRequest, 'link'>, secret: Uint8Array): boolean {
+  return equalBytes(link, hashLinkSecret(secret))
 }
 
 interface SigningContext {
@@ -69,7 +69,7 @@ export function encodeJoinRequest(
 ): Uint8Array {
   const { deviceKey: device, ...others } = knock
   const claim = encode(wire.KnockClaim, { ...others, device })
-  const signature = signer.sign(domainBytes('knock', federationId, claim))
+  const signature = signer.sign(domainSeparatedBytes('knock', federationId, claim))
   return encode(wire.Knock, { claim, signature })
 }
 
@@ -80,23 +80,23 @@ export function encodeJoinRequest(
  */
 export function decodeJoinRequest(
   federationId: Uint8Array,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
   bytes: Uint8Array,
 ): JoinRequest {
   const what = 'Request to come into a group'
-  const knock = decodeExact(wire.Knock, bytes, joinRequestBytesMax, what)
+  const knock = decodeCanonical(wire.Knock, bytes, joinRequestBytesMax, what)
   const signed = knock.claim ?? new Uint8Array()
-  const claim = decodeExact(wire.KnockClaim, signed, joinRequestClaimBytesMax, what)
+  const claim = decodeCanonical(wire.KnockClaim, signed, joinRequestClaimBytesMax, what)
   const signingContext = { domain: 'knock', federationId } as const
-  const deviceKey = expectSigned(signingContext, signatures, signed, claim.device, knock.signature)
+  const deviceKey = expectSigningDeviceKey(signingContext, signatures, signed, claim.device, knock.signature)
   const name = claim.name ?? ''
-  if (name.length > nameLengthLimit) throw malformed(`${what}: of nobody.`)
+  if (name.length > nameLengthLimit) throw malformedError(`${what}: of nobody.`)
   return {
-    id: readId(claim.id, what),
+    id: expectMessageId(claim.id, what),
     link: expectLength(claim.link ?? new Uint8Array(), linkSecretBytes, 'Link'),
     name: expectNormalName(name),
     deviceKey,
-    sentAtMs: expectTime(claim.sentAtMs, 'Sent at'),
+    sentAtMs: expectTimestampMs(claim.sentAtMs, 'Sent at'),
   }
 }
 
@@ -106,7 +106,7 @@ export function encodeJoinRefusal(
   { knock, reason, deviceKey: device }: JoinRefusal,
 ): Uint8Array {
   const claim = encode(wire.KnockRefusalClaim, { knock, reason: reasons.indexOf(reason), device })
-  const signature = signer.sign(domainBytes('knock-refusal', federationId, claim))
+  const signature = signer.sign(domainSeparatedBytes('knock-refusal', federationId, claim))
   return encode(wire.KnockRefusal, { claim, signature })
 }
 
@@ -117,15 +117,15 @@ export function encodeJoinRefusal(
  */
 export function decodeJoinRefusal(
   federationId: Uint8Array,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
   bytes: Uint8Array,
 ): JoinRefusal {
   const what = 'Answer to who asks to come into a group'
-  const refusal = decodeExact(wire.KnockRefusal, bytes, joinRequestBytesMax, what)
+  const refusal = decodeCanonical(wire.KnockRefusal, bytes, joinRequestBytesMax, what)
   const signed = refusal.claim ?? new Uint8Array()
-  const claim = decodeExact(wire.KnockRefusalClaim, signed, joinRequestClaimBytesMax, what)
+  const claim = decodeCanonical(wire.KnockRefusalClaim, signed, joinRequestClaimBytesMax, what)
   const signingContext = { domain: 'knock-refusal', federationId } as const
-  const deviceKey = expectSigned(
+  const deviceKey = expectSigningDeviceKey(
     signingContext,
     signatures,
     signed,
@@ -133,7 +133,7 @@ export function decodeJoinRefusal(
     refusal.signature,
   )
   const reason = reasons[claim.reason ?? 0]
-  if (reason === undefined) throw malformed(`${what}: for no known reason.`)
+  if (reason === undefined) throw malformedError(`${what}: for no known reason.`)
   return {
     knock: expectLength(claim.knock ?? new Uint8Array(), messageIdBytes, what),
     reason,
@@ -142,16 +142,16 @@ export function decodeJoinRefusal(
 }
 
 /** Verifies a device's signature over a claim, and returns the device key. */
-function expectSigned(
+function expectSigningDeviceKey(
   { domain, federationId }: SigningContext,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
   signed: Uint8Array,
   device: Uint8Array | null | undefined,
   given: Uint8Array | null | undefined,
 ): Uint8Array {
   const deviceKey = expectLength(device ?? new Uint8Array(), ownerKeyBytes, 'Device')
   const signature = expectLength(given ?? new Uint8Array(), signatureBytes, 'Signature of a device')
-  if (signatures.verifyP256(deviceKey, domainBytes(domain, federationId, signed), signature)) {
+  if (signatures.verifyP256(deviceKey, domainSeparatedBytes(domain, federationId, signed), signature)) {
     return deviceKey
   }
   throw new RefusedError('bad-signature', 'It is not signed by its device.')

@@ -2,9 +2,9 @@
  * The setting for disappearing messages: how long the messages of a conversation are kept. Any member can change it,
  * unless admins restrict that.
  */
-import { expectTime } from '../../../proto/codec.js'
+import { expectTimestampMs } from '../../../proto/codec.js'
 import type * as wire from '../../../proto/wire.js'
-import { malformed, readId } from './read-fields.js'
+import { malformedError, expectMessageId } from './read-fields.js'
 
 export interface MessageLifetime {
   /** The lifetime in seconds, or 0 if messages never disappear. */
@@ -44,30 +44,30 @@ export function isLaterLifetime(
   )
 }
 
-export function writeLifetime({
+export function lifetimeToWire({
   seconds,
   setAtMs,
 }: MessageLifetime): wire.TextLifetime.$Properties {
   return { ...(seconds > 0 && { seconds }), setAtMs }
 }
 
-export function readLifetime(message: wire.TextLifetime.$Properties): MessageLifetime {
+export function lifetimeFromWire(message: wire.TextLifetime.$Properties): MessageLifetime {
   const seconds = message.seconds ?? 0
   const isInRange = seconds >= lifetimeSecondsMin && seconds <= lifetimeSecondsMax
-  if (seconds !== 0 && !isInRange) throw malformed(`Lifetime: of ${seconds} seconds.`)
-  return { seconds, setAtMs: expectTime(message.setAtMs, 'Lifetime set at') }
+  if (seconds !== 0 && !isInRange) throw malformedError(`Lifetime: of ${seconds} seconds.`)
+  return { seconds, setAtMs: expectTimestampMs(message.setAtMs, 'Lifetime set at') }
 }
 
 export function writeLifetimeContent(content: LifetimeContent): wire.LifetimeContent.$Properties {
   const { id, lifetime, isKnown } = content
-  return { id, lifetime: writeLifetime(lifetime), ...(isKnown && { isKnown }) }
+  return { id, lifetime: lifetimeToWire(lifetime), ...(isKnown && { isKnown }) }
 }
 
 export function readLifetimeContent(message: wire.LifetimeContent.$Properties): LifetimeContent {
   return {
     kind: 'lifetime',
-    id: readId(message.id, 'Lifetime'),
-    lifetime: readLifetime(message.lifetime ?? {}),
+    id: expectMessageId(message.id, 'Lifetime'),
+    lifetime: lifetimeFromWire(message.lifetime ?? {}),
     isKnown: message.isKnown ?? false,
   }
 }

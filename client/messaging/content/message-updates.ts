@@ -2,12 +2,12 @@
  * Message updates: reactions, edits and deletions of an earlier message. They must be sent only to clients that support
  * them.
  */
-import { expectTime } from '../../../proto/codec.js'
+import { expectTimestampMs } from '../../../proto/codec.js'
 import { expectNormalName } from '../../../proto/names/names.js'
 import type * as wire from '../../../proto/wire.js'
-import { isEmoji } from './emoji.js'
-import { malformed, readId } from './read-fields.js'
-import { readText, type TextContent, writeText } from './text-content.js'
+import { isSingleEmoji } from './emoji.js'
+import { malformedError, expectMessageId } from './read-fields.js'
+import { textContentFromWire, type TextContent, textContentToWire } from './text-content.js'
 
 /** A reaction to a message. Only the latest reaction of each name counts. */
 export interface ReactionContent {
@@ -49,43 +49,43 @@ export interface DeletionContent {
   readonly writer?: string
 }
 
-export function writeEdit({ id, of, editedAtMs, ...text }: EditContent) {
-  return { id, text: writeText({ ...text, id: of }), editedAtMs }
+export function editToWire({ id, of, editedAtMs, ...text }: EditContent) {
+  return { id, text: textContentToWire({ ...text, id: of }), editedAtMs }
 }
 
-export function readEdit(message: wire.EditContent.$Properties): EditContent {
-  const { id: of, kind: _, ...text } = readText(message.text ?? {})
-  const editedAtMs = expectTime(message.editedAtMs, 'Edited at')
-  return { kind: 'edit', id: readId(message.id, 'Edit'), of, ...text, editedAtMs }
+export function editFromWire(message: wire.EditContent.$Properties): EditContent {
+  const { id: of, kind: _, ...text } = textContentFromWire(message.text ?? {})
+  const editedAtMs = expectTimestampMs(message.editedAtMs, 'Edited at')
+  return { kind: 'edit', id: expectMessageId(message.id, 'Edit'), of, ...text, editedAtMs }
 }
 
-export function readDeletion({
+export function deletionFromWire({
   id,
   text,
   writer,
 }: wire.DeletionContent.$Properties): DeletionContent {
   return {
     kind: 'deletion',
-    id: readId(id, 'Deletion'),
-    of: readId(text, 'Deleted text'),
+    id: expectMessageId(id, 'Deletion'),
+    of: expectMessageId(text, 'Deleted text'),
     ...(writer && { writer: expectNormalName(writer) }),
   }
 }
 
-export function writeReaction(content: ReactionContent): wire.ReactionContent.$Properties {
+export function reactionToWire(content: ReactionContent): wire.ReactionContent.$Properties {
   const { id, writer, of: text, emoji, sentAtMs } = content
   return { id, writer, text, ...(emoji === '' ? {} : { emoji }), sentAtMs }
 }
 
-export function readReaction(message: wire.ReactionContent.$Properties): ReactionContent {
+export function reactionFromWire(message: wire.ReactionContent.$Properties): ReactionContent {
   const emoji = message.emoji ?? ''
-  if (emoji !== '' && !isEmoji(emoji)) throw malformed('Reaction: not one emoji.')
+  if (emoji !== '' && !isSingleEmoji(emoji)) throw malformedError('Reaction: not one emoji.')
   return {
     kind: 'reaction',
-    id: readId(message.id, 'Reaction'),
+    id: expectMessageId(message.id, 'Reaction'),
     writer: expectNormalName(message.writer ?? ''),
-    of: readId(message.text, 'Text of a reaction'),
+    of: expectMessageId(message.text, 'Text of a reaction'),
     emoji,
-    sentAtMs: expectTime(message.sentAtMs, 'Sent at'),
+    sentAtMs: expectTimestampMs(message.sentAtMs, 'Sent at'),
   }
 }

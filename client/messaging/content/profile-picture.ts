@@ -32,11 +32,11 @@ export function stripProfilePicture(content: Uint8Array): Uint8Array | undefined
     const marker = content[at + 1]
     if (content[at] !== 0xff || marker === undefined) return undefined
     if (marker === endOfImage) break
-    const next = at + 2 + uint16At(content, at + 2)
+    const next = at + 2 + bigEndianUint16At(content, at + 2)
     if (!(next >= at + 4 && next <= content.length)) return undefined
     if (frameMarkers.includes(marker)) {
       frameCount += 1
-      const sides = [uint16At(content, at + 5), uint16At(content, at + 7)]
+      const sides = [bigEndianUint16At(content, at + 5), bigEndianUint16At(content, at + 7)]
       if (!sides.every((side) => side >= 1 && side <= profilePixelsMax)) return undefined
     }
     if (marker === startOfScan) scans += 1
@@ -52,7 +52,7 @@ export function stripProfilePicture(content: Uint8Array): Uint8Array | undefined
 }
 
 /** Reads a big-endian 16-bit number. Returns NaN beyond the end of the content. */
-function uint16At(content: Uint8Array, at: number): number {
+function bigEndianUint16At(content: Uint8Array, at: number): number {
   return (content[at] ?? Number.NaN) * 256 + (content[at + 1] ?? Number.NaN)
 }
 

@@ -1,11 +1,11 @@
 /** The sender's display name and picture. It must be sent only to clients that support message updates. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { expectTime } from '../../../proto/codec.js'
+import { expectTimestampMs } from '../../../proto/codec.js'
 import { displayNameLengthMax } from '../../../proto/limits.js'
 import type * as wire from '../../../proto/wire.js'
 import { stripProfilePicture } from './profile-picture.js'
-import { malformed, readId } from './read-fields.js'
-import { expectShowable } from './showable.js'
+import { malformedError, expectMessageId } from './read-fields.js'
+import { expectShowableText } from './showable.js'
 
 export interface ProfileContent {
   readonly kind: 'profile'
@@ -21,7 +21,7 @@ export interface ProfileContent {
   readonly setAtMs: number
 }
 
-export function writeProfile(content: ProfileContent): wire.ProfileContent.$Properties {
+export function profileToWire(content: ProfileContent): wire.ProfileContent.$Properties {
   const { id, displayName, picture, setAtMs } = content
   return {
     id,
@@ -44,18 +44,18 @@ export function isLaterProfile(
   return at !== -1 && (profile.id[at] ?? 0) > (other.id[at] ?? 0)
 }
 
-export function readProfile(message: wire.ProfileContent.$Properties): ProfileContent {
+export function profileFromWire(message: wire.ProfileContent.$Properties): ProfileContent {
   const given = message.picture ?? new Uint8Array()
   const picture = given.length === 0 ? given : stripProfilePicture(given)
   if (picture === undefined || !equalBytes(picture, given)) {
-    throw malformed('Profile: with no small JPEG without notes as its picture.')
+    throw malformedError('Profile: with no small JPEG without notes as its picture.')
   }
   const displayName = message.displayName ?? ''
   return {
     kind: 'profile',
-    id: readId(message.id, 'Profile'),
-    displayName: expectShowable(displayName, displayNameLengthMax, 'line', 'Display name'),
+    id: expectMessageId(message.id, 'Profile'),
+    displayName: expectShowableText(displayName, displayNameLengthMax, 'line', 'Display name'),
     picture,
-    setAtMs: expectTime(message.setAtMs, 'Profile set at'),
+    setAtMs: expectTimestampMs(message.setAtMs, 'Profile set at'),
   }
 }

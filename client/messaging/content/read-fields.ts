@@ -7,10 +7,10 @@ import { messageIdBytes } from '../../../proto/limits.js'
  * Reads a message id.
  * @throws RefusedError `malformed` unless the id has 16 bytes
  */
-export function readId(id: Uint8Array | null | undefined, what: string): Uint8Array {
+export function expectMessageId(id: Uint8Array | null | undefined, what: string): Uint8Array {
   return expectLength(id ?? new Uint8Array(), messageIdBytes, what)
 }
 
-export function malformed(message: string): RefusedError {
+export function malformedError(message: string): RefusedError {
   return new RefusedError('malformed', message)
 }

@@ -4,11 +4,11 @@
  * adds the device again.
  */
 import {
-  decodeExact,
+  decodeCanonical,
   encode,
-  expectInteger,
+  expectSafeInteger,
   expectLength,
-  expectTime,
+  expectTimestampMs,
 } from '../../../proto/codec.js'
 import { RefusedError } from '../../../proto/errors.js'
 import {
@@ -23,8 +23,8 @@ import {
   signatureBytes,
 } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
-import { domainBytes } from '../../../proto/signatures/domains.js'
-import type { Signatures, Signer } from '../../../proto/signatures/signatures.js'
+import { domainSeparatedBytes } from '../../../proto/signatures/domains.js'
+import type { SignatureVerifier, Signer } from '../../../proto/signatures/signatures.js'
 import * as wire from '../../../proto/wire.js'
 
 export interface RejoinClaim {
@@ -54,7 +54,7 @@ export function encodeRejoinRequest(
   { turn, deviceKey: device, ...claimed }: RejoinRequest,
 ): Uint8Array {
   const claim = encode(wire.RejoinClaim, { ...claimed, device })
-  const signature = signer.sign(domainBytes('rejoin', federationId, claim))
+  const signature = signer.sign(domainSeparatedBytes('rejoin', federationId, claim))
   return encode(wire.RejoinRequest, { claim, signature, ...(turn > 0 && { turn }) })
 }
 
@@ -65,20 +65,20 @@ export function encodeRejoinRequest(
  */
 export function decodeRejoinRequest(
   federationId: Uint8Array,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
   bytes: Uint8Array,
 ): RejoinRequest {
   const what = 'Request to be added again'
-  const request = decodeExact(wire.RejoinRequest, bytes, rejoinRequestBytesMax, what)
+  const request = decodeCanonical(wire.RejoinRequest, bytes, rejoinRequestBytesMax, what)
   const signed = request.claim ?? new Uint8Array()
-  const claim = decodeExact(wire.RejoinClaim, signed, rejoinClaimBytesMax, what)
+  const claim = decodeCanonical(wire.RejoinClaim, signed, rejoinClaimBytesMax, what)
   const deviceKey = expectLength(claim.device ?? new Uint8Array(), ownerKeyBytes, 'Device')
   const signature = expectLength(
     request.signature ?? new Uint8Array(),
     signatureBytes,
     'Signature of a device',
   )
-  const message = domainBytes('rejoin', federationId, signed)
+  const message = domainSeparatedBytes('rejoin', federationId, signed)
   if (!signatures.verifyP256(deviceKey, message, signature)) {
     throw new RefusedError('bad-signature', `${what}: not signed by its device.`)
   }
@@ -90,7 +90,7 @@ export function decodeRejoinRequest(
   return {
     id: expectLength(claim.id ?? new Uint8Array(), messageIdBytes, 'Id'),
     groupId: expectLength(claim.groupId ?? new Uint8Array(), groupIdBytes, 'Group'),
-    epoch: expectInteger(claim.epoch, 'Epoch'),
+    epoch: expectSafeInteger(claim.epoch, 'Epoch'),
     epochAuthenticator: expectLength(
       claim.epochAuthenticator ?? new Uint8Array(),
       epochAuthenticatorBytes,
@@ -98,7 +98,7 @@ export function decodeRejoinRequest(
     ),
     name,
     deviceKey,
-    sentAtMs: expectTime(claim.sentAtMs, 'Sent at'),
+    sentAtMs: expectTimestampMs(claim.sentAtMs, 'Sent at'),
     turn,
   }
 }

@@ -2,7 +2,7 @@
  * A member's answer to a rejoin request from a name that is no longer in the group. The requester does not know that
  * yet, because the commit that removed it has expired in its mailbox.
  */
-import { decodeExact, encode, expectLength } from '../../../proto/codec.js'
+import { decodeCanonical, encode, expectLength } from '../../../proto/codec.js'
 import { RefusedError } from '../../../proto/errors.js'
 import {
   groupIdBytes,
@@ -12,8 +12,8 @@ import {
   rejoinRequestBytesMax,
   signatureBytes,
 } from '../../../proto/limits.js'
-import { domainBytes } from '../../../proto/signatures/domains.js'
-import type { Signatures, Signer } from '../../../proto/signatures/signatures.js'
+import { domainSeparatedBytes } from '../../../proto/signatures/domains.js'
+import type { SignatureVerifier, Signer } from '../../../proto/signatures/signatures.js'
 import * as wire from '../../../proto/wire.js'
 
 export interface RemovalNotice {
@@ -33,7 +33,7 @@ export function encodeRemovalNotice(
   const claim = encode(wire.RemovalClaim, { ...fields, device })
   return encode(wire.RemovalNotice, {
     claim,
-    signature: signer.sign(domainBytes('removal', federationId, claim)),
+    signature: signer.sign(domainSeparatedBytes('removal', federationId, claim)),
   })
 }
 
@@ -43,17 +43,17 @@ export function encodeRemovalNotice(
  */
 export function decodeRemovalNotice(
   federationId: Uint8Array,
-  signatures: Signatures,
+  signatures: SignatureVerifier,
   bytes: Uint8Array,
 ): RemovalNotice {
   const what = 'Notice of a removal'
-  const notice = decodeExact(wire.RemovalNotice, bytes, rejoinRequestBytesMax, what)
+  const notice = decodeCanonical(wire.RemovalNotice, bytes, rejoinRequestBytesMax, what)
   const signed = notice.claim ?? new Uint8Array()
-  const claim = decodeExact(wire.RemovalClaim, signed, rejoinClaimBytesMax, what)
+  const claim = decodeCanonical(wire.RemovalClaim, signed, rejoinClaimBytesMax, what)
   const deviceKey = expectLength(claim.device ?? new Uint8Array(), ownerKeyBytes, 'Device')
   const given = notice.signature ?? new Uint8Array()
   const signature = expectLength(given, signatureBytes, 'Signature of a device')
-  if (!signatures.verifyP256(deviceKey, domainBytes('removal', federationId, signed), signature)) {
+  if (!signatures.verifyP256(deviceKey, domainSeparatedBytes('removal', federationId, signed), signature)) {
     throw new RefusedError('bad-signature', `${what}: not signed by its device.`)
   }
   return {

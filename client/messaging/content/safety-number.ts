@@ -31,10 +31,10 @@ export function safetyNumber(
   nameB: string,
   ownerKeyB: Uint8Array,
 ): string {
-  return [digitsOf(nameA, ownerKeyA), digitsOf(nameB, ownerKeyB)].sort().join(' ')
+  return [safetyNumberHalfOf(nameA, ownerKeyA), safetyNumberHalfOf(nameB, ownerKeyB)].sort().join(' ')
 }
 
-function digitsOf(name: string, ownerKey: Uint8Array): string {
+function safetyNumberHalfOf(name: string, ownerKey: Uint8Array): string {
   expectLength(ownerKey, ownerKeyBytes, 'Owner key')
   let hash = concatBytes(domain, ownerKey, asciiBytes(expectNormalName(name)))
   for (let i = 0; i < iterations; i++) hash = sha512(concatBytes(hash, ownerKey))

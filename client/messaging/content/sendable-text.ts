@@ -4,7 +4,7 @@ import { RefusedError } from '../../../proto/errors.js'
 import { groupTitleLengthMax, textLengthMax } from '../../../proto/limits.js'
 import { ClientError } from '../../core/errors.js'
 import { hasVisibleCharacter } from './group-title.js'
-import { expectShowable } from './showable.js'
+import { expectShowableText } from './showable.js'
 
 /** Checks that a text can be sent. @throws ClientError `invalid-input` if it is empty, too long, or contains half an emoji */
 export function expectSendable(text: string): void {
@@ -43,7 +43,7 @@ function formatCount(count: number): string {
 export function validateGroupTitle(title: string): string {
   try {
     if (!hasVisibleCharacter(title)) throw new RefusedError('malformed', 'A group needs a title.')
-    return expectShowable(title, groupTitleLengthMax, 'line', 'Title')
+    return expectShowableText(title, groupTitleLengthMax, 'line', 'Title')
   } catch (cause) {
     if (!(cause instanceof RefusedError)) throw cause
     throw new ClientError('invalid-input', cause.message, {}, { cause })

@@ -1,7 +1,7 @@
 /** Validates a group link that the user has pasted or opened, before any part of it is displayed. */
 import { type GroupLink, parseGroupLink } from '../../../proto/invites/group-link.js'
 import { groupTitleLengthMax } from '../../../proto/limits.js'
-import { expectShowable } from './showable.js'
+import { expectShowableText } from './showable.js'
 
 /**
  * Parses a group link and checks that its title is safe to display.
@@ -9,6 +9,6 @@ import { expectShowable } from './showable.js'
  */
 export function parseShowableGroupLink(federationId: Uint8Array, text: string): GroupLink {
   const link = parseGroupLink(federationId, text)
-  expectShowable(link.title, groupTitleLengthMax, 'line', 'Title')
+  expectShowableText(link.title, groupTitleLengthMax, 'line', 'Title')
   return link
 }

@@ -43,7 +43,7 @@ export function toShowable(text: string, shape: TextShape): string {
  * @param lengthMax The limit in UTF-16 units, which is what `String.length` counts.
  * @throws RefusedError `malformed` if `toShowable` would change the text, or `oversized`
  */
-export function expectShowable(
+export function expectShowableText(
   text: string,
   lengthMax: number,
   shape: TextShape,

@@ -1,12 +1,12 @@
 /** A text message. An edit contains the same fields. */
-import { expectTime } from '../../../proto/codec.js'
+import { expectTimestampMs } from '../../../proto/codec.js'
 import { captionLengthMax, textLengthMax } from '../../../proto/limits.js'
 import { type ContactToken, readContactToken } from '../../../proto/requests/contact-tokens.js'
 import type * as wire from '../../../proto/wire.js'
 import { type AttachedFile, readAttachedFile, writeAttachedFile } from './attached-file.js'
-import { type MessageLifetime, readLifetime, writeLifetime } from './message-lifetime.js'
-import { malformed, readId } from './read-fields.js'
-import { expectShowable } from './showable.js'
+import { type MessageLifetime, lifetimeFromWire, lifetimeToWire } from './message-lifetime.js'
+import { malformedError, expectMessageId } from './read-fields.js'
+import { expectShowableText } from './showable.js'
 
 export interface TextContent {
   readonly kind: 'text'
@@ -31,7 +31,7 @@ export interface TextContent {
   readonly contactWord?: ContactToken
 }
 
-export function writeText(content: Omit<TextContent, 'kind'>): wire.TextContent.$Properties {
+export function textContentToWire(content: Omit<TextContent, 'kind'>): wire.TextContent.$Properties {
   const { id, text, sentAtMs, replyTo, file, lifetime, contactWord } = content
   return {
     id,
@@ -39,12 +39,12 @@ export function writeText(content: Omit<TextContent, 'kind'>): wire.TextContent.
     sentAtMs,
     ...(replyTo && { replyTo }),
     ...(file && { file: writeAttachedFile(file) }),
-    ...(lifetime && { lifetime: writeLifetime(lifetime) }),
+    ...(lifetime && { lifetime: lifetimeToWire(lifetime) }),
     ...(contactWord && { contactWord }),
   }
 }
 
-export function readText({
+export function textContentFromWire({
   id,
   text,
   sentAtMs,
@@ -53,21 +53,21 @@ export function readText({
   lifetime,
   contactWord,
 }: wire.TextContent.$Properties): TextContent {
-  const body = expectShowable(
+  const body = expectShowableText(
     text ?? '',
     file ? captionLengthMax : textLengthMax,
     'paragraphs',
     'Text',
   )
-  if (body === '' && !file) throw malformed('Text: empty.')
+  if (body === '' && !file) throw malformedError('Text: empty.')
   return {
     kind: 'text',
-    id: readId(id, 'Id'),
+    id: expectMessageId(id, 'Id'),
     text: body,
-    sentAtMs: expectTime(sentAtMs, 'Sent at'),
-    ...(replyTo && replyTo.length > 0 ? { replyTo: readId(replyTo, 'Reply to') } : {}),
+    sentAtMs: expectTimestampMs(sentAtMs, 'Sent at'),
+    ...(replyTo && replyTo.length > 0 ? { replyTo: expectMessageId(replyTo, 'Reply to') } : {}),
     ...(file && { file: readAttachedFile(file) }),
-    ...(lifetime && { lifetime: readLifetime(lifetime) }),
+    ...(lifetime && { lifetime: lifetimeFromWire(lifetime) }),
     ...(contactWord && { contactWord: readContactToken(contactWord) }),
   }
 }

@@ -5,8 +5,8 @@
 import { ClientError } from '../../core/errors.js'
 import type { DecisionContent } from '../content/content.js'
 import type { ConversationMarks } from '../events.js'
-import { leaveGroup } from '../groups/change-group.js'
-import { groupKeysOf } from '../groups/group-states.js'
+import { leaveGroupAndPredecessors } from '../groups/change-group.js'
+import { mlsGroupRowKeysOf } from '../groups/group-states.js'
 import {
   dismissMessageRequest,
   handleDeclinedElsewhere,
@@ -24,7 +24,7 @@ import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { conversationOf } from './conversation-view.js'
-import { rememberDeleted } from './early-message-updates.js'
+import { rememberDeletedMessages } from './early-message-updates.js'
 import { clearHistory } from './message-removal.js'
 
 const positionsPerMs = 1_000
@@ -89,7 +89,7 @@ function updateConversation(
  * Deletes a conversation on this device and tells our other devices to do the same. A group is left first.
  * @throws ClientError `unknown-name`
  */
-export async function deleteConversation(deps: MessengerDeps, key: string): Promise<void> {
+export async function deleteConversationOnOwnDevices(deps: MessengerDeps, key: string): Promise<void> {
   if (requireConversation(deps.transactions, key).standing === 'request')
     return dismissMessageRequest(deps, key)
   await deps.transactions.step(async (transaction) => {
@@ -99,8 +99,8 @@ export async function deleteConversation(deps: MessengerDeps, key: string): Prom
     const name = isPair ? key.slice(1) : ''
     const content = { kind: 'decision', decision: 'cleared', name, atMs } as const
     await sendDecisionToOwnDevices(deps, transaction, key, content, { isUrgent: !isPair })
-    if (!isPair) await leaveGroup(deps, transaction, row)
-    await clearConversation(deps, transaction, key, Number.POSITIVE_INFINITY, atMs)
+    if (!isPair) await leaveGroupAndPredecessors(deps, transaction, row)
+    await clearHistoryAndDeleteIfEmpty(deps, transaction, key, Number.POSITIVE_INFINITY, atMs)
   })
 }
 
@@ -124,7 +124,7 @@ export async function handleConversationCleared(
   if (row.kind === 'group' && row.standing === 'open') {
     transaction.put('conversations', { ...row, standing: 'left' })
   }
-  await clearConversation(deps, transaction, key, atMs, atMs)
+  await clearHistoryAndDeleteIfEmpty(deps, transaction, key, atMs, atMs)
 }
 
 /**
@@ -146,14 +146,14 @@ async function deletionCutoffMs(
 ): Promise<number> {
   const last = await transaction.page(key, Number.MAX_SAFE_INTEGER, historyPageMax)
   // A message that arrived late is sorted by its send time, so it may not be on the last page.
-  const all = [...last, ...(await recentRows(deps, transaction, key))]
+  const all = [...last, ...(await rowsPossiblyArrivedAfter(deps, transaction, key))]
   const times = all.flatMap((row) => (row.kind === 'text' ? [messageTimeMs(row)] : []))
   if (times.length === 0) return deps.timeMs()
   const lastMs = times.reduce((latest, atMs) => Math.max(latest, atMs), 0)
   const isRead = deps
     .homes()
     .some(({ state, readAtMs }) => state === 'live' && readAtMs !== undefined)
-  const groups = groupKeysOf(transaction, key)
+  const groups = mlsGroupRowKeysOf(transaction, key)
   const isWaiting = transaction.list('waiting').some(({ group }) => groups.includes(group))
   if (!isRead || isWaiting) return lastMs
   // The cutoff extends towards the present, because messages that have expired here may still exist on another device.
@@ -169,7 +169,7 @@ async function deletionCutoffMs(
  * Returns the rows from `deletionLateMsMax` before `untilMs` onwards, newest first. No older row can have arrived after
  * `untilMs`.
  */
-async function recentRows(
+async function rowsPossiblyArrivedAfter(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
@@ -191,7 +191,7 @@ async function recentRows(
  * Returns the rows before a position, about as many as can be remembered as deleted. They must be remembered because
  * their authors can edit them at any time.
  */
-async function rowsBefore(
+async function rowsToRememberAsDeleted(
   transaction: Transaction,
   key: string,
   place: number,
@@ -205,7 +205,7 @@ async function rowsBefore(
   return rows
 }
 
-/** Returns the history position at which the range of `recentRows` begins. */
+/** Returns the history position at which the range of `rowsPossiblyArrivedAfter` begins. */
 function recentStartPosition({ timeMs }: MessengerDeps, untilMs: number): number {
   return Math.max(0, Math.floor(Math.min(timeMs(), untilMs) - deletionLateMsMax)) * positionsPerMs
 }
@@ -215,19 +215,19 @@ function recentStartPosition({ timeMs }: MessengerDeps, untilMs: number): number
  * @param untilMs Later messages stay.
  * @param deletedUntilMs Copies of our own messages up to this time are dropped, whenever they arrive.
  */
-async function clearConversation(
+async function clearHistoryAndDeleteIfEmpty(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
   untilMs: number,
   deletedUntilMs: number,
 ): Promise<void> {
-  const rows = await recentRows(deps, transaction, key, untilMs)
+  const rows = await rowsPossiblyArrivedAfter(deps, transaction, key, untilMs)
   const clearsAll = !rows.some((row) => row.kind === 'text' && messageTimeMs(row) > untilMs)
   const gone = clearsAll ? rows : rows.filter((row) => messageTimeMs(row) <= untilMs)
   const staying = clearsAll ? [] : rows.filter((row) => messageTimeMs(row) > untilMs)
   const below = recentStartPosition(deps, untilMs)
-  rememberDeleted(transaction, [...gone, ...(await rowsBefore(transaction, key, below))])
+  rememberDeletedMessages(transaction, [...gone, ...(await rowsToRememberAsDeleted(transaction, key, below))])
   await clearHistory(transaction, key, { gone, staying, below, untilMs })
   const row = transaction.find('conversations', key)
   if (row === undefined) return

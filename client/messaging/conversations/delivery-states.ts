@@ -28,7 +28,7 @@ const progressOrder: readonly DeliveryState[] = [
  * which its `reason` indicates.
  * @returns Undefined if nothing changes.
  */
-export function nextDelivery(
+export function deliveryAfterReport(
   before: Delivery,
   reported: Delivery,
   reporter: Reporter,

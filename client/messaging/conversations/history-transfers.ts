@@ -5,13 +5,13 @@
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { HistoryContent } from '../content/content.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { queueContent } from '../send/outgoing-messages.js'
+import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import { checkReachability, type Reachability, sendTransferMessage } from '../send/own-devices.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { TransferRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import type { TransferredHistory } from './import-history.js'
-import { endedTransfer, putTransfer, transferKey } from './transfer-rows.js'
+import { asEndedTransferRow, putTransferAndEmitProgress, transferKey } from './transfer-rows.js'
 
 export interface TransferChange {
   readonly row: TransferRow
@@ -22,7 +22,7 @@ export interface TransferChange {
 }
 
 /** The state of history transfers between our devices. */
-export interface Transfers {
+export interface HistoryTransferState {
   list(): readonly TransferRow[]
   /** Checks whether a control message can be sent to another of our devices now. */
   reach(device: Uint8Array): Promise<Reachability>
@@ -44,10 +44,10 @@ export interface Transfers {
  * instead.
  */
 export interface HasTransfers {
-  readonly transfers: Transfers
+  readonly transfers: HistoryTransferState
 }
 
-export function transfersOf(deps: MessengerDeps): Transfers {
+export function createHistoryTransferState(deps: MessengerDeps): HistoryTransferState {
   const { transactions } = deps
   return {
     list: () => transactions.list('transfers'),
@@ -61,11 +61,11 @@ export function transfersOf(deps: MessengerDeps): Transfers {
         const times = row.rounds?.toldTimes
         const reachability =
           content && (await sendTransferMessage(deps, transaction, row.device, content, times))
-        if (reachability === 'told' || !isOnlyIfTold) putTransfer(transaction, row)
+        if (reachability === 'told' || !isOnlyIfTold) putTransferAndEmitProgress(transaction, row)
         return reachability
       }),
     // The module is loaded on demand, because most devices never import history.
-    add: async (messages) => (await import('./import-history.js')).importHistory(deps, messages),
+    add: async (messages) => (await import('./import-history.js')).importHistoryPart(deps, messages),
   }
 }
 
@@ -88,7 +88,7 @@ export async function handleTransferMessage(
   }
   if (content.step === 'stopped') {
     for (const row of [rowOf('in'), rowOf('out')]) {
-      if (row?.state === 'going') putTransfer(transaction, endedTransfer(row, 'stopped'))
+      if (row?.state === 'going') putTransferAndEmitProgress(transaction, asEndedTransferRow(row, 'stopped'))
     }
     return
   }
@@ -97,7 +97,7 @@ export async function handleTransferMessage(
     if (row?.state !== 'going' || row.part?.number !== content.number) return
     const { part, ...others } = row
     const { number, messages, isLast } = part
-    return putTransfer(transaction, {
+    return putTransferAndEmitProgress(transaction, {
       ...others,
       number,
       messages,
@@ -108,7 +108,7 @@ export async function handleTransferMessage(
   // The answer uses the group that the message arrived in. The sender tries several groups in turn, because some may be
   // broken.
   const answer = (step: HistoryContent) =>
-    queueContent(deps, transaction, group, step, { names: [deps.name], devices: [device] })
+    encryptAndQueueContent(deps, transaction, group, step, { names: [deps.name], devices: [device] })
   const { kind, step: _, transfer: __, ...part } = content
   if (known && part.number <= known.number) {
     // This part was imported before, and the other device has missed our confirmation.
@@ -116,7 +116,7 @@ export async function handleTransferMessage(
   } else if (known && known.state !== 'going') {
     await answer({ kind, step: 'stopped', transfer })
   } else {
-    putTransfer(transaction, {
+    putTransferAndEmitProgress(transaction, {
       key: transferKey('in', device),
       direction: 'in',
       device,

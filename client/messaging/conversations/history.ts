@@ -17,12 +17,12 @@ import type {
   Upload,
 } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { nextDelivery, overallDeliveryState, type Reporter } from './delivery-states.js'
+import { deliveryAfterReport, overallDeliveryState, type Reporter } from './delivery-states.js'
 import { consumeEarlyUpdates } from './early-message-updates.js'
 import { isDeletedGroup, unhideConversation } from './hidden-conversations.js'
 import { applyEarlyRead, copyExpiryMs, putWithExpiry, unreadExpiryMs } from './message-expiry.js'
 import { lastEdit } from './message-versions.js'
-import { shownReactions } from './reactions.js'
+import { nonEmptyReactionsSorted } from './reactions.js'
 import { unreadRowOf } from './unread-messages.js'
 
 /**
@@ -47,7 +47,7 @@ const neighboursMax = 200
  * Returns the arrival time of a message, limited to the last 30 days.
  * @param storedAtMs When the home node stored it, by that node's clock, which may be wrong.
  */
-export function arrivalOf(storedAtMs: number | undefined, nowMs: number): number {
+export function clampedArrivalTimeMs(storedAtMs: number | undefined, nowMs: number): number {
   return Math.max(nowMs - ageMaxMs, Math.min(storedAtMs ?? nowMs, nowMs))
 }
 
@@ -56,7 +56,7 @@ export function arrivalOf(storedAtMs: number | undefined, nowMs: number): number
  * arrival, and at most 30 days before it, where the user would not see it. `number` keeps messages of the same
  * millisecond in their order of arrival.
  */
-export function historyPositionOf(sentAtMs: number, arrivedAtMs: number, number: number): number {
+export function positionFromTimestamps(sentAtMs: number, arrivedAtMs: number, number: number): number {
   const timeMs = Math.max(0, arrivedAtMs - ageMaxMs, Math.min(sentAtMs, arrivedAtMs))
   return Math.floor(Math.min(timeMs, positionTimeMsMax)) * 1_000 + (number % 1_000)
 }
@@ -85,7 +85,7 @@ export async function nextSendTimeMs(
  * Returns the position of a new message: the one that its times give it, but after every message that its author had
  * seen. A position never changes afterwards.
  */
-async function findPosition(
+async function positionAfterSeenMessages(
   transaction: Transaction,
   conversation: string,
   byTimes: number,
@@ -128,7 +128,7 @@ export interface NewMessage {
   readonly isWrittenHere?: boolean
 }
 
-export async function putMessage(
+export async function addMessageToHistory(
   deps: MessengerDeps,
   transaction: Transaction,
   input: NewMessage,
@@ -147,7 +147,7 @@ export async function putMessage(
     ...others
   } = input
   const { sentAtMs, arrivedAtMs } = input
-  const byTimes = historyPositionOf(sentAtMs, arrivedAtMs, transaction.nextNumber())
+  const byTimes = positionFromTimestamps(sentAtMs, arrivedAtMs, transaction.nextNumber())
   const nowMs = deps.timeMs()
   // A join note precedes all messages, because a new member cannot read earlier ones. A row dated in the future got its
   // position from a wrong clock, and also precedes this message.
@@ -162,7 +162,7 @@ export async function putMessage(
   const row: HistoryRow = {
     key,
     shelf: conversation,
-    place: await findPosition(transaction, conversation, byTimes, wasSeenByAuthor),
+    place: await positionAfterSeenMessages(transaction, conversation, byTimes, wasSeenByAuthor),
     kind: 'text',
     direction: sender === deps.name ? 'out' : 'in',
     conversation,
@@ -177,7 +177,7 @@ export async function putMessage(
     ...(reactions && { reactions }),
     ...(lifetime && { lifetime }),
   }
-  putNew(transaction, row)
+  putNewRowAndEmit(transaction, row)
   // The timer of our own message starts only when it has been sent, unless it has no recipients.
   const isUnsent = isWrittenHere && Object.keys(deliveries ?? {}).length > 0
   const endsAtMs = isUnsent
@@ -191,17 +191,17 @@ export async function putMessage(
   return row
 }
 
-function putNew(transaction: Transaction, row: HistoryRow): void {
+function putNewRowAndEmit(transaction: Transaction, row: HistoryRow): void {
   transaction.put('history', row)
   if (row.direction === 'in') transaction.put('news', unreadRowOf(row))
-  transaction.tell({ kind: 'message', message: messageOf(row) })
+  transaction.tell({ kind: 'message', message: messageFromRow(row) })
 }
 
 /** Stores a changed version of an existing message, and emits `message-changed`. */
 export function putChangedMessage(transaction: Transaction, row: HistoryRow): void {
   transaction.put('history', row)
   const { conversation } = row
-  transaction.tell({ kind: 'message-changed', conversation, message: messageOf(row) })
+  transaction.tell({ kind: 'message-changed', conversation, message: messageFromRow(row) })
 }
 
 export interface NewNote {
@@ -214,7 +214,7 @@ export interface NewNote {
   readonly atMs?: number
 }
 
-export function putNote(deps: MessengerDeps, transaction: Transaction, newNote: NewNote): void {
+export function addSystemMessage(deps: MessengerDeps, transaction: Transaction, newNote: NewNote): void {
   const { conversation, note, sender, names, text = '' } = newNote
   if (isDeletedGroup(transaction, conversation)) return
   const atMs = newNote.atMs ?? deps.timeMs()
@@ -222,7 +222,7 @@ export function putNote(deps: MessengerDeps, transaction: Transaction, newNote: 
   const row: HistoryRow = {
     key: messageKeyOf(conversation, sender, id),
     shelf: conversation,
-    place: historyPositionOf(atMs, atMs, transaction.nextNumber()),
+    place: positionFromTimestamps(atMs, atMs, transaction.nextNumber()),
     kind: 'note',
     direction: sender === deps.name ? 'out' : 'in',
     conversation,
@@ -234,14 +234,14 @@ export function putNote(deps: MessengerDeps, transaction: Transaction, newNote: 
     sentAtMs: atMs,
     arrivedAtMs: atMs,
   }
-  putNew(transaction, row)
+  putNewRowAndEmit(transaction, row)
 }
 
 /**
  * Records a report about the delivery of a message to one recipient. `delivery-states.ts` decides which report takes
  * precedence.
  */
-export async function putDelivery(
+export async function recordDeliveryReport(
   transaction: Transaction,
   key: string,
   name: string,
@@ -250,12 +250,12 @@ export async function putDelivery(
 ): Promise<void> {
   const row = await transaction.get('history', key)
   const before = row?.deliveries?.[name]
-  const next = before && nextDelivery(before, reported, reporter)
+  const next = before && deliveryAfterReport(before, reported, reporter)
   if (row === undefined || next === undefined) return
   const changed: HistoryRow = { ...row, deliveries: { ...row.deliveries, [name]: next } }
   transaction.put('history', changed)
   if (row.amends !== undefined) return copyEditDeliveries(transaction, changed)
-  const message = messageOf(changed)
+  const message = messageFromRow(changed)
   transaction.tell({ kind: 'state-change', conversation: row.conversation, message })
 }
 
@@ -263,7 +263,7 @@ export async function putDelivery(
  * Records the upload state of the file in our own message.
  * @param upload Undefined once a node has the whole file.
  */
-export async function putUpload(
+export async function recordUploadState(
   transaction: Transaction,
   key: string,
   upload: Upload | undefined,
@@ -273,7 +273,7 @@ export async function putUpload(
   const { upload: _, ...others } = row
   const changed: HistoryRow = upload === undefined ? others : { ...others, upload }
   transaction.put('history', changed)
-  const message = messageOf(changed)
+  const message = messageFromRow(changed)
   transaction.tell({ kind: 'state-change', conversation: row.conversation, message })
 }
 
@@ -288,7 +288,7 @@ async function copyEditDeliveries(
   if (text === undefined || last === undefined || !equalBytes(last.id, id)) return
   const changed = { ...text, editDeliveries: deliveries }
   transaction.put('history', changed)
-  transaction.tell({ kind: 'state-change', conversation, message: messageOf(changed) })
+  transaction.tell({ kind: 'state-change', conversation, message: messageFromRow(changed) })
 }
 
 /**
@@ -311,12 +311,12 @@ export async function readHistoryRows(
   return rows.reverse()
 }
 
-export function messageOf(row: HistoryRow): Message {
+export function messageFromRow(row: HistoryRow): Message {
   const { key, conversation, kind, direction, sender, text, note, names, deliveries } = row
   const { sentAtMs, arrivedAtMs, place = 0, isDoubtful = false, replyTo, file, isDeleted } = row
   const { upload, isBrought, isAfterRemoval } = row
-  const reactions = shownReactions(row.reactions)
-  const edited = editedOf(row)
+  const reactions = nonEmptyReactionsSorted(row.reactions)
+  const edited = editHistoryOf(row)
   return {
     key,
     id: bytesToHex(row.id),
@@ -344,7 +344,7 @@ export function messageOf(row: HistoryRow): Message {
   }
 }
 
-function editedOf(row: HistoryRow): EditedText | undefined {
+function editHistoryOf(row: HistoryRow): EditedText | undefined {
   const last = lastEdit(row)
   if (last === undefined) return undefined
   const { versions = [], editDeliveries: deliveries } = row

@@ -4,12 +4,12 @@
  * whereas transferred ones rest only on the other device's claim. `isBrought` marks a transferred row.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { contactOf, hasKeyChanged, pinContact } from '../contacts/contacts.js'
+import { contactFromRow, hasKeyChanged, pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
 import { formerNamesMax } from '../content/group-link-content.js'
 import { awaitedGroup } from '../groups/awaited-groups.js'
-import { activeGroupOf, groupKeysOf, memberNamesOf } from '../groups/group-states.js'
+import { activeGroupOf, mlsGroupRowKeysOf, memberNamesOf } from '../groups/group-states.js'
 import { unseenSequence } from '../groups/pending-changes.js'
-import { handleDecision, markRequestAccepted } from '../receive/requests-and-blocking.js'
+import { applyOwnDeviceDecision, markRequestAccepted } from '../receive/requests-and-blocking.js'
 import { conversationsMax, historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { LookupNeeded } from '../runtime/name-cache.js'
@@ -20,14 +20,14 @@ import type { Delivery, HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { conversationOf } from './conversation-view.js'
 import { messageTimeMs } from './delete-conversation.js'
-import { nextDelivery } from './delivery-states.js'
+import { deliveryAfterReport } from './delivery-states.js'
 import { consumeEarlyUpdates } from './early-message-updates.js'
 import { deliveryFromEarlyReceipt } from './early-receipts.js'
 import { putChangedMessage } from './history.js'
 import { lifetimeMsOf, putWithExpiry } from './message-expiry.js'
-import { eraseContent } from './message-removal.js'
-import { tombstoneOf, versionsOf, withVersion } from './message-versions.js'
-import { withReaction } from './reactions.js'
+import { eraseDeletedMessage } from './message-removal.js'
+import { tombstoneOf, versionsOf, withVersionIfNew } from './message-versions.js'
+import { mergeReactionIfNewer } from './reactions.js'
 
 export type TransferredConversation = Pick<
   ConversationRow,
@@ -60,7 +60,7 @@ const positionsPerMs = 1_000
  * Imports one part of a transferred history. Importing the same part again changes nothing.
  * @throws ClientError `memory`, in which case some of the messages may have been stored
  */
-export async function importHistory(
+export async function importHistoryPart(
   deps: MessengerDeps,
   { conversations, contacts, messages, isLast }: TransferredHistory,
 ): Promise<void> {
@@ -103,10 +103,10 @@ async function importConversation(
   const isFull = transaction.list('conversations').length >= conversationsMax
   // An open group waits for the last part, because a member normally adds this device during the transfer.
   if (isFull || (isOpenGroup && !isLast)) return
-  putConversation(deps, transaction, {
+  putConversationAndEmit(deps, transaction, {
     ...transferred,
     ...(isOpenGroup && awaitedGroup),
-    groups: groupKeysOf(transaction, key),
+    groups: mlsGroupRowKeysOf(transaction, key),
     requestTexts: 0,
     // Some of the transferred messages may have expired already.
     nextEndMs: 0,
@@ -128,7 +128,7 @@ async function mergeConversation(
   // A Welcome carries only the original title of a group, so the transferred title may be newer.
   const isRenamed = kind === 'group' && standing === 'open' && known && known.title !== title
   if (isRenamed && !(await hasSeenRename(transaction, key)))
-    putConversation(deps, transaction, { ...known, title })
+    putConversationAndEmit(deps, transaction, { ...known, title })
 }
 
 /**
@@ -174,7 +174,7 @@ async function removeJoinedLaterNotes(
   }
 }
 
-function putConversation(
+function putConversationAndEmit(
   deps: MessengerDeps,
   transaction: Transaction,
   row: ConversationRow,
@@ -210,7 +210,7 @@ async function importContact(
   } = transferred
   if (name === deps.name) return
   try {
-    pinContact(deps, transaction, name)
+    pinOwnerKeyIfNewContact(deps, transaction, name)
   } catch (error) {
     if (!(error instanceof LookupNeeded)) throw error
   }
@@ -223,11 +223,11 @@ async function importContact(
     const isOther = !hasKeyChanged(known) && !equalBytes(pinnedKey, known.ownerKey)
     const after = { ...known, isPinBrought: true, ...(isOther && { pinnedKey }) }
     transaction.put('contacts', after)
-    if (isOther) transaction.tell({ kind: 'contact-changed', contact: contactOf(after) })
+    if (isOther) transaction.tell({ kind: 'contact-changed', contact: contactFromRow(after) })
   }
   if (!isBlocked) return
   const decided = { kind: 'decision', decision: 'blocked', name, atMs: blockedAtMs ?? 1 } as const
-  await handleDecision(deps, transaction, name, decided)
+  await applyOwnDeviceDecision(deps, transaction, name, decided)
 }
 
 /**
@@ -239,16 +239,16 @@ async function importRows(
   transaction: Transaction,
   rows: readonly HistoryRow[],
 ): Promise<void> {
-  const near = await rowsAround(transaction, rows)
+  const near = await storedRowsNearPositions(transaction, rows)
   const taken = new Set(near.map(({ place }) => place))
   const { deletedUntilMs = 0 } =
     transaction.find('conversations', rows[0]?.conversation ?? '') ?? {}
   for (const row of rows) {
     const before = await transaction.get('history', row.key)
     if (before !== undefined) {
-      const merged = merge(before, row)
+      const merged = mergeTransferredRow(before, row)
       if (merged.isDeleted && !before.isDeleted) {
-        await eraseContent(deps, transaction, before)
+        await eraseDeletedMessage(deps, transaction, before)
         putChangedMessage(transaction, merged)
       } else if (merged !== before) transaction.put('history', merged)
       continue
@@ -276,7 +276,7 @@ function unsentExpiryMs({ timeMs }: MessengerDeps, { lifetime }: HistoryRow): nu
 }
 
 /** Returns the stored rows whose positions lie among or near those of `rows`. */
-async function rowsAround(
+async function storedRowsNearPositions(
   transaction: Transaction,
   rows: readonly HistoryRow[],
 ): Promise<readonly HistoryRow[]> {
@@ -316,10 +316,10 @@ async function withEarlyUpdates(
   for (const [name, delivery] of Object.entries(isOwn ? (row.deliveries ?? {}) : {})) {
     const reported = await deliveryFromEarlyReceipt(transaction, row.key, name)
     const hasReceipt = reported.state !== 'sent'
-    deliveries[name] = (hasReceipt && nextDelivery(delivery, reported, 'recipient')) || delivery
+    deliveries[name] = (hasReceipt && deliveryAfterReport(delivery, reported, 'recipient')) || delivery
   }
   const { deliveries: _, ...others } = row
-  return withReactions(
+  return withMergedReactions(
     {
       ...others,
       direction: isOwn ? 'out' : 'in',
@@ -330,10 +330,10 @@ async function withEarlyUpdates(
   )
 }
 
-function withReactions(row: HistoryRow, { reactions = {} }: Pick<HistoryRow, 'reactions'>) {
+function withMergedReactions(row: HistoryRow, { reactions = {} }: Pick<HistoryRow, 'reactions'>) {
   let after = row
   for (const [name, reaction] of Object.entries(reactions)) {
-    const changed = withReaction(after.reactions, name, reaction)
+    const changed = mergeReactionIfNewer(after.reactions, name, reaction)
     if (changed !== undefined) after = { ...after, reactions: changed }
   }
   return after
@@ -343,14 +343,14 @@ function withReactions(row: HistoryRow, { reactions = {} }: Pick<HistoryRow, 're
  * Merges a transferred row into the stored row of the same message.
  * @returns The same object `before` if nothing changes.
  */
-function merge(before: HistoryRow, transferred: HistoryRow): HistoryRow {
+function mergeTransferredRow(before: HistoryRow, transferred: HistoryRow): HistoryRow {
   if (before.isDeleted || before.kind !== 'text') return before
   const further = withFurtherDeliveries(before, transferred)
   if (!before.isBrought) return further
   if (transferred.isDeleted) return tombstoneOf(before)
-  let after = withReactions(further, transferred)
+  let after = withMergedReactions(further, transferred)
   const versions = transferred.versions === undefined ? [] : versionsOf(transferred)
-  for (const version of versions) after = withVersion(after, version) ?? after
+  for (const version of versions) after = withVersionIfNew(after, version) ?? after
   return after
 }
 
@@ -359,7 +359,7 @@ function withFurtherDeliveries(before: HistoryRow, { deliveries = {} }: HistoryR
   let after = before
   for (const [name, reported] of Object.entries(deliveries)) {
     const known = after.deliveries?.[name]
-    const next = known && nextDelivery(known, reported, 'node')
+    const next = known && deliveryAfterReport(known, reported, 'node')
     if (next !== undefined) after = { ...after, deliveries: { ...after.deliveries, [name]: next } }
   }
   return after

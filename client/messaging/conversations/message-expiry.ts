@@ -10,7 +10,7 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { MessageLifetime } from '../content/message-lifetime.js'
 import { historyPageMax } from '../runtime/limits.js'
-import { isOnline, type MessengerDeps } from '../runtime/messenger-deps.js'
+import { isAnyHomeNodeOnline, type MessengerDeps } from '../runtime/messenger-deps.js'
 import {
   expiryClockJumpMsMax,
   expiryRecheckDelayMs,
@@ -21,8 +21,8 @@ import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { DeliveryState, ExpiryRow, HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { storeEarlyUpdates } from './early-message-updates.js'
-import { emitRemoved, removeDependents, removeRows } from './message-removal.js'
-import { earlyReadAtMs, readIdOf, scheduleReadReceipt, storeEarlyRead } from './read-receipts.js'
+import { emitRemoved, removeFilesAndOwnUpdates, removeRowsWithMessageKey } from './message-removal.js'
+import { earlyReadAtMs, readReceiptIdOf, scheduleReadReceipt, storeEarlyRead } from './read-receipts.js'
 
 /** The number of history rows that are read at once. */
 const pageRows = 50
@@ -187,14 +187,14 @@ export async function startExpiryOnRead(
   await transactions.step(async (transaction) => {
     for (const key of some) {
       const row = await transaction.get('history', key)
-      if (row === undefined || !startTimer(transaction, row, timeMs())) continue
+      if (row === undefined || !startExpiryTimer(transaction, row, timeMs())) continue
       if (row.direction === 'in') scheduleReadReceipt(deps, transaction, row)
     }
   })
 }
 
 /** Starts the timer of a message that was read. @returns false if it has no timer, or expires sooner anyway */
-function startTimer(transaction: Transaction, row: HistoryRow, readAtMs: number): boolean {
+function startExpiryTimer(transaction: Transaction, row: HistoryRow, readAtMs: number): boolean {
   if (row.lifetime === undefined || row.endsAtMs === undefined) return false
   // The read time is at least the arrival time, even if the clocks disagree.
   const endsAtMs = Math.max(readAtMs, row.arrivedAtMs) + lifetimeMsOf(row.lifetime)
@@ -219,7 +219,7 @@ export async function handleReadReceipt(
     const page = await transaction.page(conversation, before, pageRows)
     for (const row of page) {
       if (row.direction === 'out' || row.endsAtMs === undefined) continue
-      if (missing.delete(bytesToHex(readIdOf(row.key)))) startTimer(transaction, row, readAtMs)
+      if (missing.delete(bytesToHex(readReceiptIdOf(row.key)))) startExpiryTimer(transaction, row, readAtMs)
     }
     before = page.at(-1)?.place ?? 0
     // Paging stops at messages so old that they already count as read.
@@ -231,7 +231,7 @@ export async function handleReadReceipt(
 /** Starts the timer of a message that has just arrived, if another device of ours has read it already. */
 export async function applyEarlyRead(transaction: Transaction, row: HistoryRow): Promise<void> {
   const readAtMs = await earlyReadAtMs(transaction, row.key)
-  if (readAtMs !== undefined) startTimer(transaction, row, readAtMs)
+  if (readAtMs !== undefined) startExpiryTimer(transaction, row, readAtMs)
 }
 
 /**
@@ -265,11 +265,11 @@ export async function startExpiryOnReply(
  * Returns the current time for expiring messages. If `isSure` is false, messages that have expired by that time may be
  * hidden but not deleted.
  */
-export function expiryClock(deps: MessengerDeps): { nowMs: number; isSure: boolean } {
+export function currentTimeForExpiry(deps: MessengerDeps): { nowMs: number; isSure: boolean } {
   const [nowMs, earliestMs] = [deps.timeMs(), deps.earliestTimeMs()]
   const isSure = deps.isTimeKnown()
   if (nowMs - earliestMs <= expiryClockJumpMsMax) return { nowMs, isSure }
-  return isOnline(deps) ? { nowMs: earliestMs, isSure } : { nowMs, isSure: false }
+  return isAnyHomeNodeOnline(deps) ? { nowMs: earliestMs, isSure } : { nowMs, isSure: false }
 }
 
 /** Whether the message has expired and must no longer be shown. */
@@ -277,9 +277,9 @@ export function hasExpired({ endsAtMs }: Pick<HistoryRow, 'endsAtMs'>, nowMs: nu
   return endsAtMs !== undefined && endsAtMs <= nowMs
 }
 
-export function dueExpiries(deps: MessengerDeps): WorkQueue[] {
+export function expiryDueTimes(deps: MessengerDeps): WorkQueue[] {
   const { transactions, clock } = deps
-  const { nowMs } = expiryClock(deps)
+  const { nowMs } = currentTimeForExpiry(deps)
   return transactions.list('conversations').flatMap(({ key, nextEndMs }) => {
     if (nextEndMs === undefined) return []
     return [{ queue: key, dueAtMs: clock.nowMs() + Math.max(0, nextEndMs - nowMs) }]
@@ -287,18 +287,18 @@ export function dueExpiries(deps: MessengerDeps): WorkQueue[] {
 }
 
 /** Makes the expiry check of every conversation due. Call it when the nodes' time becomes known. */
-export function recheckExpiries(transaction: Transaction): void {
+export function makeAllExpiryChecksDue(transaction: Transaction): void {
   for (const row of transaction.list('conversations'))
     if (row.nextEndMs !== undefined) transaction.put('conversations', { ...row, nextEndMs: 0 })
 }
 
 /** Removes the expired messages of a conversation, and schedules the next check. */
-export async function runExpiries(deps: MessengerDeps, key: string): Promise<void> {
+export async function runDueMessageExpiry(deps: MessengerDeps, key: string): Promise<void> {
   await deps.transactions.step(async (transaction) => {
-    const { nowMs, isSure } = expiryClock(deps)
+    const { nowMs, isSure } = currentTimeForExpiry(deps)
     const rows = await transaction.endings(key, Number.MAX_SAFE_INTEGER, historyPageMax)
     const over = rows.filter((row) => expiryOf(row) <= nowMs)
-    const expired = await messagesOf(transaction, over)
+    const expired = await messagesOfExpiryRows(transaction, over)
     if (isSure) await removeExpired(deps, transaction, over, expired)
     for (const message of expired) emitRemoved(transaction, message)
     const [next] = await transaction.endings(key, positionMax - nowMs, 1)
@@ -319,7 +319,7 @@ export async function runExpiries(deps: MessengerDeps, key: string): Promise<voi
 }
 
 /** Returns the messages that these expiry rows belong to, without our own edits and reactions. */
-async function messagesOf(
+async function messagesOfExpiryRows(
   transaction: Transaction,
   expiries: readonly ExpiryRow[],
 ): Promise<HistoryRow[]> {
@@ -333,8 +333,8 @@ async function removeExpired(
   expiries: readonly ExpiryRow[],
   messages: readonly HistoryRow[],
 ): Promise<void> {
-  await removeDependents(deps, transaction, messages)
-  for (const { key } of expiries) removeRows(transaction, key)
+  await removeFilesAndOwnUpdates(deps, transaction, messages)
+  for (const { key } of expiries) removeRowsWithMessageKey(transaction, key)
   // The messages are remembered as deleted, so that a resend or an edit does not bring them back.
   for (const { key } of messages) storeEarlyUpdates(transaction, key, { isDeleted: true })
 }

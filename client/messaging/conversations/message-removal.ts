@@ -4,13 +4,13 @@ import { historyPageMax, messageVersionsMax } from '../runtime/limits.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { targetKeyOf, updatesPartitionOf } from '../store/update-rows.js'
+import { updatedMessageKeyOf, updatesPartitionOf } from '../store/update-rows.js'
 
 const allPositions = Number.MAX_SAFE_INTEGER
 const positionsPerMs = 1_000
 
 /** Removes the rows that have this key. Envelopes that are encrypted already are still sent. */
-export function removeRows(transaction: Transaction, key: string): void {
+export function removeRowsWithMessageKey(transaction: Transaction, key: string): void {
   for (const table of ['history', 'news', 'endings', 'drafts'] as const) {
     transaction.remove(table, key)
   }
@@ -21,7 +21,7 @@ export function removeRows(transaction: Transaction, key: string): void {
  * stays, because it has no content and may still have to be sent.
  * @returns the keys of the removed edits and reactions
  */
-export async function removeDependents(
+export async function removeFilesAndOwnUpdates(
   { name }: MessengerDeps,
   transaction: Transaction,
   messages: readonly HistoryRow[],
@@ -43,21 +43,21 @@ export async function removeDependents(
   for (const row of searched[0]
     ? await readUpdateRows(transaction, searched[0].conversation)
     : []) {
-    if (targets.has(targetKeyOf(row) ?? '')) keys.add(row.key)
+    if (targets.has(updatedMessageKeyOf(row) ?? '')) keys.add(row.key)
   }
-  for (const key of keys) removeRows(transaction, key)
+  for (const key of keys) removeRowsWithMessageKey(transaction, key)
   return [...keys]
 }
 
 /** Erases a message that was deleted for everyone, and stops sending it. The caller then stores its tombstone. */
-export async function eraseContent(
+export async function eraseDeletedMessage(
   deps: MessengerDeps,
   transaction: Transaction,
   row: HistoryRow,
 ): Promise<void> {
-  const keys = new Set([row.key, ...(await removeDependents(deps, transaction, [row]))])
+  const keys = new Set([row.key, ...(await removeFilesAndOwnUpdates(deps, transaction, [row]))])
   transaction.remove('news', row.key)
-  dropUnsent(transaction, (key) => keys.has(key))
+  dropDraftsAndOutboxRows(transaction, (key) => keys.has(key))
 }
 
 export interface ClearHistoryOptions {
@@ -83,13 +83,13 @@ export async function clearHistory(
     // A file without a message is about to be sent.
     if (isGone(key) && (await transaction.get('history', key))) removeFile(transaction, key)
   }
-  for (const { key } of gone) removeRows(transaction, key)
+  for (const { key } of gone) removeRowsWithMessageKey(transaction, key)
   transaction.removeBelow('history', conversation, below)
   if (staying.length === 0) {
     transaction.removeBelow('history', updatesPartitionOf(conversation), allPositions)
   }
   for (const row of staying.length === 0 ? [] : await readUpdateRows(transaction, conversation)) {
-    const target = targetKeyOf(row)
+    const target = updatedMessageKeyOf(row)
     const isLater = (row.place ?? 0) >= Math.floor(untilMs) * positionsPerMs
     if (target === undefined ? isLater : kept.has(target)) kept.add(row.key)
     else transaction.remove('history', row.key)
@@ -99,7 +99,7 @@ export async function clearHistory(
     transaction.removeBelow(table, conversation, allPositions)
     for (const row of rows) if (row !== undefined) transaction.put(table, row)
   }
-  dropUnsent(transaction, isGone)
+  dropDraftsAndOutboxRows(transaction, isGone)
 }
 
 export function emitRemoved(transaction: Transaction, { key, id, conversation }: HistoryRow): void {
@@ -111,7 +111,7 @@ function removeFile(transaction: Transaction, message: string): void {
   transaction.removeBelow('pieces', message, allPositions)
 }
 
-function dropUnsent(transaction: Transaction, isGone: (message: string) => boolean): void {
+function dropDraftsAndOutboxRows(transaction: Transaction, isGone: (message: string) => boolean): void {
   for (const { key } of transaction.list('drafts')) {
     if (isGone(key)) transaction.remove('drafts', key)
   }

@@ -10,7 +10,7 @@ import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import type { Delivery, HistoryRow, UpdateTarget } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { updatesPartitionOf } from '../store/update-rows.js'
-import { historyPositionOf } from './history.js'
+import { positionFromTimestamps } from './history.js'
 import { putWithExpiry } from './message-expiry.js'
 
 export interface MessageUpdate {
@@ -38,7 +38,7 @@ export function putMessageUpdate(
   const row: HistoryRow = {
     key: messageKeyOf(conversation, deps.name, id),
     shelf: updatesPartitionOf(conversation),
-    place: historyPositionOf(atMs, deps.timeMs(), transaction.nextNumber()),
+    place: positionFromTimestamps(atMs, deps.timeMs(), transaction.nextNumber()),
     kind: 'text',
     direction: 'out',
     conversation,
@@ -62,7 +62,7 @@ export function putMessageUpdate(
  * Removes the delivery states of these names from a row, because their clients do not support it and it is not sent to
  * them.
  */
-export async function dropDeliveries(
+export async function removeDeliveryStates(
   transaction: Transaction,
   key: string,
   names: readonly string[],

@@ -22,7 +22,7 @@ export function lastEdit({ versions }: HistoryRow): MessageVersion | undefined {
 }
 
 /** Returns the row with a version added, or undefined if the version is known already or the message was deleted. */
-export function withVersion(row: HistoryRow, version: MessageVersion): HistoryRow | undefined {
+export function withVersionIfNew(row: HistoryRow, version: MessageVersion): HistoryRow | undefined {
   const before = versionsOf(row)
   if (row.isDeleted || before.some(({ id }) => equalBytes(id, version.id))) return undefined
   const isOriginal = ({ id }: MessageVersion) => equalBytes(id, row.id)

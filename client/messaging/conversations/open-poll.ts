@@ -89,6 +89,6 @@ function withoutVariationSelector(emoji: string): string {
  * Whether a message may be edited from `before` to `after`. Votes name a choice by its position, so neither text may be
  * a poll.
  */
-export function isEditable(before: string, after: string): boolean {
+export function isNeitherTextAPoll(before: string, after: string): boolean {
   return readOpenPoll(before) === undefined && readOpenPoll(after) === undefined
 }

@@ -6,7 +6,7 @@ import type { Reactions, StoredReaction } from '../store/rows/history-rows.js'
  * Merges in a reaction. The latest reaction of each name wins, regardless of the order of arrival.
  * @returns Undefined if nothing changes.
  */
-export function withReaction(
+export function mergeReactionIfNewer(
   before: Reactions | undefined,
   name: string,
   reaction: StoredReaction,
@@ -18,7 +18,7 @@ export function withReaction(
   return isOlder ? undefined : { ...before, [name]: reaction }
 }
 
-export function shownReactions(reactions: Reactions = {}): readonly Reaction[] {
+export function nonEmptyReactionsSorted(reactions: Reactions = {}): readonly Reaction[] {
   return Object.entries(reactions)
     .flatMap(([name, { emoji }]) => (emoji === '' ? [] : [{ name, emoji }]))
     .sort((a, b) => (a.name < b.name ? -1 : 1))

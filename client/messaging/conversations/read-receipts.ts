@@ -14,7 +14,7 @@ import { seenPartition, type Transaction } from '../store/transactions.js'
  * Returns the id by which a read receipt names a message. The hashed key includes the sender, so a member who reuses
  * the id of another member's message cannot make that message count as read.
  */
-export function readIdOf(messageKey: string): Uint8Array {
+export function readReceiptIdOf(messageKey: string): Uint8Array {
   return sha256(new TextEncoder().encode(`read ${messageKey}`)).slice(0, messageIdBytes)
 }
 
@@ -28,7 +28,7 @@ export function scheduleReadReceipt(
   const key = `${conversation}/${name}/read`
   const before = transaction.find('owed', key)
   const dueAtMs = before?.dueAtMs ?? clock.nowMs() + randomDelayMs(timings.receiptDelayMs, random)
-  const id = readIdOf(messageKey)
+  const id = readReceiptIdOf(messageKey)
   // A receipt that lists an id twice is malformed.
   if (before?.ids.some((one) => equalBytes(one, id))) return
   const ids = [...(before?.ids ?? []), id]
@@ -44,7 +44,7 @@ export function flushReadReceipts(transaction: Transaction): void {
 
 /**
  * Remembers a read receipt that has overtaken its message.
- * @param readId The result of `readIdOf`, in hex.
+ * @param readId The result of `readReceiptIdOf`, in hex.
  */
 export function storeEarlyRead(transaction: Transaction, readId: string, readAtMs: number): void {
   const place = transaction.nextNumber()
@@ -56,5 +56,5 @@ export async function earlyReadAtMs(
   transaction: Transaction,
   messageKey: string,
 ): Promise<number | undefined> {
-  return (await transaction.get('seen', `read ${bytesToHex(readIdOf(messageKey))}`))?.readAtMs
+  return (await transaction.get('seen', `read ${bytesToHex(readReceiptIdOf(messageKey))}`))?.readAtMs
 }

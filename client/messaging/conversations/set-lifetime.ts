@@ -12,20 +12,20 @@ import {
   lifetimeSecondsMin,
   type MessageLifetime,
 } from '../content/message-lifetime.js'
-import { activeGroupOf, hasKey, loadGroup } from '../groups/group-states.js'
+import { activeGroupOf, hasKey, loadMlsState } from '../groups/group-states.js'
 import { assertPermission } from '../groups/roles/permissions.js'
 import type { Member } from '../mls/group.js'
 import { announcesMessageUpdates } from '../mls/leaf-capabilities.js'
-import { admitUpdate, type MessageContext } from '../receive/message-context.js'
+import { acceptOrWithholdUpdate, type MessageContext } from '../receive/message-context.js'
 import { isFromFuture, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { requireRecipients } from '../send/edit-react-delete.js'
 import { queueMessageUpdate } from '../send/outgoing-message-updates.js'
-import { queueContent } from '../send/outgoing-messages.js'
-import { retryNow } from '../send/retry-now.js'
+import { encryptAndQueueContent } from '../send/outgoing-messages.js'
+import { makePostponedWorkDueNow } from '../send/retry-now.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { conversationOf } from './conversation-view.js'
-import { nextSendTimeMs, putNote } from './history.js'
+import { nextSendTimeMs, addSystemMessage } from './history.js'
 import { applyLifetimeSince } from './message-expiry.js'
 import { putMessageUpdate } from './message-updates.js'
 
@@ -33,7 +33,7 @@ import { putMessageUpdate } from './message-updates.js'
  * Validates a lifetime in milliseconds and returns it in seconds.
  * @throws ClientError `invalid-input`
  */
-export function validateLifetime(ms: number): number {
+export function validateLifetimeToSeconds(ms: number): number {
   const seconds = ms / 1_000
   const isInRange = seconds >= lifetimeSecondsMin && seconds <= lifetimeSecondsMax
   if (Number.isInteger(seconds) && (seconds === 0 || isInRange)) return seconds
@@ -70,7 +70,7 @@ export async function setLifetime(
       await nextSendTimeMs(deps, transaction, key),
       isKnown ? before.setAtMs + 1 : 0,
     )
-    adoptLifetime(deps, transaction, row, { seconds, setAtMs }, deps.name, 'set')
+    storeLifetimeAndNotify(deps, transaction, row, { seconds, setAtMs }, deps.name, 'set')
     // Without an MLS group there is no recipient yet. The first message will carry the lifetime.
     if (row.groups.length === 0) return
     const amends = {
@@ -81,14 +81,14 @@ export async function setLifetime(
     } as const
     const update = { conversation: key, names, amends, text: `${seconds}`, atMs: setAtMs }
     await queueMessageUpdate(deps, transaction, putMessageUpdate(deps, transaction, update))
-    retryNow(deps, transaction, key)
+    makePostponedWorkDueNow(deps, transaction, key)
   })
 }
 
 /** `set`: the sender says that it has set the lifetime. `reported`: the sender only passes it on. */
 type Source = 'set' | 'reported'
 
-function adoptLifetime(
+function storeLifetimeAndNotify(
   deps: MessengerDeps,
   transaction: Transaction,
   row: ConversationRow,
@@ -101,7 +101,7 @@ function adoptLifetime(
   transaction.put('conversations', after)
   // A report that changes nothing needs no note.
   if (source === 'set' || lifetime.seconds !== (row.lifetime?.seconds ?? 0)) {
-    putNote(deps, transaction, {
+    addSystemMessage(deps, transaction, {
       conversation: row.key,
       note: 'lifetime',
       text: `${lifetime.seconds}`,
@@ -123,12 +123,12 @@ export async function handleLifetime(
   const contact = transaction.find('contacts', sender.name)
   // After a key change the sender may be a different person. No receipt is sent, so the sender repeats the setting.
   if (contact && hasKeyChanged(contact)) return
-  if (!admitUpdate(deps, transaction, scene, id, '')) return
-  await applyLifetime(deps, transaction, scene, lifetime, isKnown ? 'reported' : 'set')
+  if (!acceptOrWithholdUpdate(deps, transaction, scene, id, '')) return
+  await handleStatedLifetime(deps, transaction, scene, lifetime, isKnown ? 'reported' : 'set')
 }
 
 /** Handles the lifetime that a member with the right to set it has stated, or its statement that there is none. */
-export async function applyLifetime(
+export async function handleStatedLifetime(
   deps: MessengerDeps,
   transaction: Transaction,
   { conversation: { key }, sender, arrivedAtMs }: MessageContext,
@@ -150,7 +150,7 @@ export async function applyLifetime(
   const isImpossible = row.lifetime !== undefined && isFromFuture(deps, row.lifetime.setAtMs)
   const replacesFutureSetting = isImpossible && !isFromFuture(deps, lifetime.setAtMs)
   if (!revealsSetter && !replacesFutureSetting && !isLaterLifetime(lifetime, row.lifetime)) return
-  adoptLifetime(deps, transaction, row, lifetime, sender.name, source)
+  storeLifetimeAndNotify(deps, transaction, row, lifetime, sender.name, source)
   // Our own devices send their copies late on purpose, and are trusted to give the right time.
   const announcedAtMs = sender.name === deps.name ? lifetime.setAtMs : arrivedAtMs
   await applyLifetimeSince(deps, transaction, key, lifetime, announcedAtMs)
@@ -160,7 +160,7 @@ export async function applyLifetime(
  * Sends the current lifetime to newly added devices, so that their first messages disappear like those of the other
  * members.
  */
-export async function sendLifetime(
+export async function sendLifetimeToNewDevices(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
@@ -169,7 +169,7 @@ export async function sendLifetime(
   const group = transaction.find('groups', key)
   const lifetime = group && transaction.find('conversations', group.conversation)?.lifetime
   if (group === undefined || lifetime === undefined || added.length === 0) return
-  const opened = await loadGroup(deps, transaction, key)
+  const opened = await loadMlsState(deps, transaction, key)
   const keys = added.map(({ deviceKey }) => deviceKey)
   const supporting = group.members.filter(
     ({ deviceKey, leafIndex }) =>
@@ -178,7 +178,7 @@ export async function sendLifetime(
   if (supporting.length === 0) return
   const id = deps.random(messageIdBytes)
   const content = { kind: 'lifetime', id, lifetime, isKnown: true } as const
-  await queueContent(deps, transaction, group, content, {
+  await encryptAndQueueContent(deps, transaction, group, content, {
     names: [...new Set(supporting.map(({ name }) => name))],
     devices: supporting.map(({ deviceKey }) => deviceKey),
     isExpendable: true,

@@ -8,7 +8,7 @@ export function transferKey(direction: TransferRow['direction'], device: Uint8Ar
   return `${direction} ${bytesToHex(device)}`
 }
 
-export function putTransfer(transaction: Transaction, row: TransferRow): void {
+export function putTransferAndEmitProgress(transaction: Transaction, row: TransferRow): void {
   transaction.put('transfers', row)
   transaction.tell(progressOf(row))
 }
@@ -28,7 +28,7 @@ export function progressOf(row: TransferRow): HistoryProgress {
 }
 
 /** Returns the row of a transfer that has ended, without its pending part. */
-export function endedTransfer(
+export function asEndedTransferRow(
   { part: _, ...row }: TransferRow,
   state: 'done' | 'stopped' | 'failed',
   reason?: string,

@@ -9,12 +9,12 @@
  * are the associated data. The padded inner message consists of its length (4 bytes), the message and zeros.
  */
 import { Aes128Gcm } from '@hpke/core'
-import { asciiBytes, concatBytes, uint32Bytes } from '../../../proto/basics/bytes.js'
+import { asciiBytes, concatBytes, uint32BigEndianBytes } from '../../../proto/basics/bytes.js'
 import { expectLength } from '../../../proto/codec.js'
 import { devicesMax, envelopeBuckets, hashBytes, ownerKeyBytes } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
-import { exactBuffer, type Opener } from '../../core/hpke.js'
-import { sealingSuite } from '../../core/hpke-suite.js'
+import { copyToArrayBuffer, type Opener } from '../../core/hpke.js'
+import { hpkeCipherSuite } from '../../core/hpke-suite.js'
 import type { RandomBytes } from '../../core/ports.js'
 import { uncompressedKey } from '../mls/device-signatures.js'
 
@@ -75,16 +75,16 @@ export async function sealEnvelope(options: SealOptions): Promise<Uint8Array> {
       `An envelope for ${deviceKeys.length} devices holds 1 to ${innerMax} bytes, not ${inner.length}.`,
     )
   }
-  const info = infoBytes(options)
+  const info = hpkeInfoBytes(options)
   const contentKey = random(contentKeyBytes)
-  const slots = await Promise.all(deviceKeys.map((key) => sealKey(key, contentKey, info)))
+  const slots = await Promise.all(deviceKeys.map((key) => sealContentKeyForDevice(key, contentKey, info)))
   const header = concatBytes(Uint8Array.of(envelopeVersion, slots.length), ...slots)
   const leastBytes = overheadBytes(slots.length) + inner.length
   const bucket = envelopeBuckets.find((size) => size >= leastBytes) ?? leastBytes
   const padded = new Uint8Array(bucket - header.length - tagBytes)
-  padded.set(uint32Bytes(inner.length))
+  padded.set(uint32BigEndianBytes(inner.length))
   padded.set(inner, lengthBytes)
-  return concatBytes(header, await encryptOnce(contentKey, header, padded))
+  return concatBytes(header, await encryptWithSingleUseKey(contentKey, header, padded))
 }
 
 /**
@@ -108,14 +108,14 @@ export async function openEnvelope(
   if (!isWellFormed) return undefined
   const header = envelope.subarray(0, 2 + devices * slotBytes)
   const ciphertext = envelope.subarray(header.length)
-  const info = infoBytes(recipient)
+  const info = hpkeInfoBytes(recipient)
   for (let at = 2; at < header.length; at += slotBytes) {
     const encapsulated = header.subarray(at, at + encapsulatedBytes)
     const sealedKey = header.subarray(at + encapsulatedBytes, at + slotBytes)
     for (const opener of openers) {
       const contentKey = await opener(encapsulated, sealedKey, info)
       if (contentKey?.length !== contentKeyBytes) continue
-      const padded = await decryptOnce(contentKey, header, ciphertext)
+      const padded = await decryptWithSingleUseKey(contentKey, header, ciphertext)
       return padded && removePadding(padded)
     }
   }
@@ -130,49 +130,49 @@ function removePadding(padded: Uint8Array): Uint8Array | undefined {
   return padded.subarray(lengthBytes, end)
 }
 
-function infoBytes({ federationId, name }: EnvelopeRecipient): Uint8Array {
+function hpkeInfoBytes({ federationId, name }: EnvelopeRecipient): Uint8Array {
   expectLength(federationId, hashBytes, 'Federation id')
   return concatBytes(domain, federationId, asciiBytes(expectNormalName(name)))
 }
 
-async function sealKey(
+async function sealContentKeyForDevice(
   deviceKey: Uint8Array,
   contentKey: Uint8Array,
   info: Uint8Array,
 ): Promise<Uint8Array> {
   expectLength(deviceKey, ownerKeyBytes, 'Device key')
-  const suite = sealingSuite()
-  const key = exactBuffer(uncompressedKey(deviceKey))
+  const suite = hpkeCipherSuite()
+  const key = copyToArrayBuffer(uncompressedKey(deviceKey))
   const recipientPublicKey = await suite.kem.deserializePublicKey(key)
   const sealed = await suite.seal(
-    { recipientPublicKey, info: exactBuffer(info) },
-    exactBuffer(contentKey),
+    { recipientPublicKey, info: copyToArrayBuffer(info) },
+    copyToArrayBuffer(contentKey),
   )
   return concatBytes(new Uint8Array(sealed.enc), new Uint8Array(sealed.ct))
 }
 
 const zeroNonce = new Uint8Array(12)
 
-async function encryptOnce(
+async function encryptWithSingleUseKey(
   key: Uint8Array,
   header: Uint8Array,
   padded: Uint8Array,
 ): Promise<Uint8Array> {
-  const cipher = new Aes128Gcm().createEncryptionContext(exactBuffer(key))
+  const cipher = new Aes128Gcm().createEncryptionContext(copyToArrayBuffer(key))
   return new Uint8Array(
-    await cipher.seal(exactBuffer(zeroNonce), exactBuffer(padded), exactBuffer(header)),
+    await cipher.seal(copyToArrayBuffer(zeroNonce), copyToArrayBuffer(padded), copyToArrayBuffer(header)),
   )
 }
 
-async function decryptOnce(
+async function decryptWithSingleUseKey(
   key: Uint8Array,
   header: Uint8Array,
   ciphertext: Uint8Array,
 ): Promise<Uint8Array | undefined> {
-  const cipher = new Aes128Gcm().createEncryptionContext(exactBuffer(key))
+  const cipher = new Aes128Gcm().createEncryptionContext(copyToArrayBuffer(key))
   try {
     return new Uint8Array(
-      await cipher.open(exactBuffer(zeroNonce), exactBuffer(ciphertext), exactBuffer(header)),
+      await cipher.open(copyToArrayBuffer(zeroNonce), copyToArrayBuffer(ciphertext), copyToArrayBuffer(header)),
     )
   } catch {
     return undefined

@@ -4,7 +4,7 @@
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { DedicatedLane } from '../../core/context.js'
-import { deadlineIn, pause, remainingMs } from '../../core/deadlines.js'
+import { deadlineIn, sleep, remainingMs } from '../../core/deadlines.js'
 import { ClientError, misbehaviour } from '../../core/errors.js'
 import { mostInformativeError, rethrowUnlessNextNodeHelps } from '../../core/requests/failures.js'
 import type { AttachedFile } from '../content/attached-file.js'
@@ -72,7 +72,7 @@ export class ChunkFetcher {
           this.#excluded.set(bytesToHex(blobStore.node), rethrowUnlessNextNodeHelps(error))
         }
         if (isConnectionLost(error) && blobStore !== undefined) this.#dropLane(blobStore.client)
-        await this.#pause(attempt, error)
+        await this.#waitBeforeRetry(attempt, error)
       }
     }
   }
@@ -103,7 +103,7 @@ export class ChunkFetcher {
       }
       onWaiting()
       if (remainingMs(stalled) === 0) throw notAvailableError()
-      await pause(downloadRetryMs.first, stalled)
+      await sleep(downloadRetryMs.first, stalled)
     }
   }
 
@@ -113,7 +113,7 @@ export class ChunkFetcher {
    */
   async #findBlobStore(): Promise<RemoteBlobStore> {
     const { file, others, onWaiting } = this.#deps
-    const client = await this.#connect()
+    const client = await this.#getOrOpenLane()
     const isFirst = this.#isFirstSearch
     this.#isFirstSearch = false
     const named = bytesToHex(file.node)
@@ -145,7 +145,7 @@ export class ChunkFetcher {
     return file?.isThere.filter((isThere) => isThere).length ?? 0
   }
 
-  async #connect(): Promise<DedicatedLane> {
+  async #getOrOpenLane(): Promise<DedicatedLane> {
     const opening = this.#client ?? this.#deps.open()
     this.#client = opening
     try {
@@ -173,7 +173,7 @@ export class ChunkFetcher {
    * Waits before the next attempt.
    * @throws ClientError `timeout` if no chunk has arrived for too long
    */
-  async #pause(attempt: number, cause: unknown): Promise<void> {
+  async #waitBeforeRetry(attempt: number, cause: unknown): Promise<void> {
     const { clock, patienceMs } = this.#deps
     const nowMs = clock.elapsedMs()
     this.#lastProgressMs ??= nowMs
@@ -184,7 +184,7 @@ export class ChunkFetcher {
       throw new ClientError('timeout', reason, {}, { cause })
     }
     const pauseMs = Math.min(downloadRetryMs.max, downloadRetryMs.first * 2 ** attempt)
-    await pause(Math.min(pauseMs, leftMs), this.#deps)
+    await sleep(Math.min(pauseMs, leftMs), this.#deps)
   }
 }
 

@@ -1,6 +1,6 @@
 /** Splits a file into the encrypted chunks of equal length that nodes store. See docs/protocol/messages.md, "Files". */
 import { gcm } from '@noble/ciphers/aes.js'
-import { asciiBytes, concatBytes, uint32Bytes } from '../../../proto/basics/bytes.js'
+import { asciiBytes, concatBytes, uint32BigEndianBytes } from '../../../proto/basics/bytes.js'
 import type { AttachedFile } from '../content/attached-file.js'
 
 /**
@@ -56,5 +56,5 @@ export function decryptChunk(
  * Returns the nonce of a chunk. It is unique because each file has its own key, which encrypts each chunk number once.
  */
 function nonceOf(number: number): Uint8Array {
-  return concatBytes(new Uint8Array(8), uint32Bytes(number))
+  return concatBytes(new Uint8Array(8), uint32BigEndianBytes(number))
 }

@@ -49,7 +49,7 @@ export class FileDownloader {
       file,
       patienceMs: timeoutMs,
       open: () => this.#nodes.openLane('down', ended),
-      others: () => this.#nodes.otherNodesOf(message, ended),
+      others: () => this.#nodes.fallbackNodesForFile(message, ended),
       onWaiting: () => reporter.waiting(),
     })
     let isDownloading = false

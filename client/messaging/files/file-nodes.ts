@@ -38,7 +38,7 @@ export class FileNodes {
   }
 
   /** Returns the name whose quota a message's file uses, and the home nodes of that name. */
-  async locateFile(
+  async quotaOwnerAndHomeNodes(
     message: Pick<Message, 'conversation' | 'sender'>,
     signal: AbortSignal | undefined,
   ): Promise<{ readonly owner: string; readonly nodes: readonly Uint8Array[] }> {
@@ -59,9 +59,9 @@ export class FileNodes {
   }
 
   /** Returns the nodes that may also have a message's file. A retired name has none. */
-  async otherNodesOf(message: Message, signal: AbortSignal): Promise<readonly Uint8Array[]> {
+  async fallbackNodesForFile(message: Message, signal: AbortSignal): Promise<readonly Uint8Array[]> {
     try {
-      return (await this.locateFile(message, signal)).nodes
+      return (await this.quotaOwnerAndHomeNodes(message, signal)).nodes
     } catch (error) {
       if (error instanceof ClientError && error.code === 'unknown-name') return []
       throw error
@@ -72,7 +72,7 @@ export class FileNodes {
    * Returns the first home node that stores files, or else one that did not answer and so might. The message will name
    * this node.
    */
-  async chooseNode(
+  async chooseUploadNode(
     owner: string,
     nodes: readonly Uint8Array[],
     signal: AbortSignal | undefined,

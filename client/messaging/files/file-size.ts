@@ -6,11 +6,11 @@ export function expectFileSize(size: number): void {
   if (size <= fileSizeMax) return
   throw new ClientError('invalid-input', {
     code: 'file-too-large',
-    megabytes: megabytes(size),
-    limit: megabytes(fileSizeMax),
+    megabytes: formatMegabytes(size),
+    limit: formatMegabytes(fileSizeMax),
   })
 }
 
-function megabytes(bytes: number): string {
+function formatMegabytes(bytes: number): string {
   return (Math.ceil(bytes / 104_857.6) / 10).toLocaleString('en')
 }

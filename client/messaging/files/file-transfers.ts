@@ -6,10 +6,10 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../proto/limits.js'
 import { contactFileId } from '../../../proto/requests/contact-file-id.js'
-import { pause } from '../../core/deadlines.js'
+import { sleep } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import type { AttachedFile } from '../content/attached-file.js'
-import { messageOf } from '../conversations/history.js'
+import { messageFromRow } from '../conversations/history.js'
 import type { Message, MessengerEvent } from '../events.js'
 import type { WriteOptions } from '../messenger.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
@@ -104,7 +104,7 @@ export class FileTransfers {
    */
   async settled(message: string): Promise<Upload | undefined> {
     await this.#uploading.get(message)
-    return (await this.#messageOf(message))?.upload
+    return (await this.#loadMessage(message))?.upload
   }
 
   /**
@@ -120,8 +120,8 @@ export class FileTransfers {
   ): Promise<PreparedFile> {
     expectFileSize(content.length)
     const { name, memory, random, clock } = this.#deps
-    const { owner, nodes } = await this.#nodes.locateFile({ conversation, sender: name }, signal)
-    const node = await this.#nodes.chooseNode(owner, nodes, signal)
+    const { owner, nodes } = await this.#nodes.quotaOwnerAndHomeNodes({ conversation, sender: name }, signal)
+    const node = await this.#nodes.chooseUploadNode(owner, nodes, signal)
     const [token] = (await memory.get('words', owner))?.words ?? []
     const [messageId, id, key] = [
       random(messageIdBytes),
@@ -152,13 +152,13 @@ export class FileTransfers {
   /** Resumes the uploads that an earlier run did not finish. */
   resumeUploads(): void {
     if (this.#deps.context !== undefined)
-      this.#resuming = this.#runTask(() => this.#resumeUploads())
+      this.#resuming = this.#runBackgroundTask(() => this.#resumeUploads())
   }
 
   async #resumeUploads(): Promise<void> {
     for (const { key, isLeaving } of this.#localFiles.list()) {
       if (this.#prepared.has(key) || this.#closing.signal.aborted) continue
-      const message = await this.#messageOf(key)
+      const message = await this.#loadMessage(key)
       // The file's message was never sent, or has been deleted.
       if (message?.file === undefined) await this.#localFiles.remove(key)
       else if (isLeaving || message.upload?.state === 'waiting')
@@ -171,7 +171,7 @@ export class FileTransfers {
    * @throws ClientError `unknown-name`, or `refused` if the file is no longer stored locally
    */
   async retry(key: string): Promise<void> {
-    const message = await this.#expectFile(key)
+    const message = await this.#requireMessageWithFile(key)
     const row = this.#localFiles.get(key)
     if (row === undefined || message.direction === 'in') {
       throw new ClientError('refused', { code: 'file-not-on-device' })
@@ -192,12 +192,12 @@ export class FileTransfers {
    * @throws ClientError `unknown-name` (no such file), `timeout`, `misbehaviour` (nodes return wrong chunks),
    *   `refused`, `unreachable`, `aborted`
    */
-  async *contentOf(
+  async *streamFileContent(
     key: string,
     { signal, patienceMs: timeoutMs = downloadTimeoutMs }: DownloadOptions = {},
   ): AsyncGenerator<Uint8Array<ArrayBuffer>, void, undefined> {
-    const message = await this.#expectFile(key)
-    expectReadable(message.file)
+    const message = await this.#requireMessageWithFile(key)
+    expectValidSizeAndChunkCount(message.file)
     const stopping = new AbortController()
     const ended = AbortSignal.any([
       stopping.signal,
@@ -226,19 +226,19 @@ export class FileTransfers {
       this.#prepared.delete(message.key)
       if (message.file === undefined) return
       if (this.#localFiles.get(message.key)?.isLeaving) this.#startUpload(message, message.file)
-      else if (this.#deps.fetchesPictures) this.#schedulePrefetch(message, message.file)
+      else if (this.#deps.fetchesPictures) this.#schedulePicturePrefetch(message, message.file)
     }
     if (event.kind === 'message-changed' && event.message.note === 'deleted') {
       this.#deleteFile(event.message.key)
     }
     if (event.kind === 'conversation-deleted' || event.kind === 'message-removed') {
-      this.#runTask(() => this.#deleteOrphanedFiles(event.conversation))
+      this.#runBackgroundTask(() => this.#deleteOrphanedFiles(event.conversation))
     }
   }
 
   #deleteFile(key: string): void {
     this.stop(key)
-    if (this.#localFiles.get(key) !== undefined) this.#runTask(() => this.#localFiles.remove(key))
+    if (this.#localFiles.get(key) !== undefined) this.#runBackgroundTask(() => this.#localFiles.remove(key))
   }
 
   /**
@@ -251,7 +251,7 @@ export class FileTransfers {
     const keys = new Set([...this.#localFiles.list().map(({ key }) => key), ...underWay])
     for (const key of keys) {
       const isGone = key.startsWith(keyPrefix) && !this.#prepared.has(key)
-      if (isGone && (await this.#messageOf(key)) === undefined) this.#deleteFile(key)
+      if (isGone && (await this.#loadMessage(key)) === undefined) this.#deleteFile(key)
     }
   }
 
@@ -259,7 +259,7 @@ export class FileTransfers {
    * Downloads a small picture after a random delay, unless the user has not accepted the conversation or the sender's
    * key.
    */
-  #schedulePrefetch(message: Message, { type, size }: AttachedFile): void {
+  #schedulePicturePrefetch(message: Message, { type, size }: AttachedFile): void {
     const { clock, random, messenger, context } = this.#deps
     const isWanted = type.startsWith('image/') && size <= prefetchBytesMax
     const { standing } = messenger.conversation(message.conversation) ?? {}
@@ -267,9 +267,9 @@ export class FileTransfers {
     const [randomByte = 0] = random(1)
     const delayMs =
       prefetchDelayMs.min + ((prefetchDelayMs.max - prefetchDelayMs.min) * randomByte) / 255
-    this.#runTask(async () => {
-      await pause(delayMs, { clock, signal: this.#closing.signal })
-      for await (const _ of this.contentOf(message.key)) {
+    this.#runBackgroundTask(async () => {
+      await sleep(delayMs, { clock, signal: this.#closing.signal })
+      for await (const _ of this.streamFileContent(message.key)) {
         // Reading the chunks saves them locally, so the picture appears at once when the user opens it.
       }
     })
@@ -281,7 +281,7 @@ export class FileTransfers {
     if (context === undefined || this.#uploading.has(key)) return
     const underWay: ActiveTransfer = { message: key, stopping: new AbortController() }
     this.#activeTransfers.add(underWay)
-    const sending = this.#runTask(async () => {
+    const sending = this.#runBackgroundTask(async () => {
       try {
         await this.#uploader.send(message, file, underWay.stopping.signal)
       } finally {
@@ -292,18 +292,18 @@ export class FileTransfers {
     this.#uploading.set(key, sending)
   }
 
-  async #messageOf(key: string): Promise<Message | undefined> {
+  async #loadMessage(key: string): Promise<Message | undefined> {
     const row = await this.#deps.memory.get('history', key)
-    return row && messageOf(row)
+    return row && messageFromRow(row)
   }
 
-  async #expectFile(key: string): Promise<Message & { readonly file: AttachedFile }> {
-    const message = await this.#messageOf(key)
+  async #requireMessageWithFile(key: string): Promise<Message & { readonly file: AttachedFile }> {
+    const message = await this.#loadMessage(key)
     if (message?.file !== undefined) return { ...message, file: message.file }
     throw new ClientError('unknown-name', 'File not found.')
   }
 
-  #runTask(work: () => Promise<void>): Promise<void> {
+  #runBackgroundTask(work: () => Promise<void>): Promise<void> {
     const task = work()
       .catch((error: unknown) => {
         if (!(error instanceof ClientError)) throw error
@@ -319,7 +319,7 @@ export class FileTransfers {
  * the limit.
  * @throws ClientError `refused`
  */
-function expectReadable({ size, pieces }: AttachedFile): void {
+function expectValidSizeAndChunkCount({ size, pieces }: AttachedFile): void {
   if (size >= 0 && size <= fileSizeMax && pieces === countChunks(size)) return
   throw new ClientError('refused', { code: 'file-needs-newer-version' })
 }

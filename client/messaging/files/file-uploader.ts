@@ -1,12 +1,12 @@
 /** Uploads a message's file, retries after temporary failures, and records the outcome in the message. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { DedicatedLane } from '../../core/context.js'
-import { pause } from '../../core/deadlines.js'
+import { sleep } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import type { AttachedFile } from '../content/attached-file.js'
 import type { Message } from '../events.js'
 import { errorMessageOf } from '../runtime/messenger-deps.js'
-import { backoffMs, defaultTimings } from '../runtime/timings.js'
+import { jitteredBackoffMs, defaultTimings } from '../runtime/timings.js'
 import type { Upload } from '../store/rows/history-rows.js'
 import { isDiskFullError } from '../store/transactions.js'
 import { chunkBytes } from './encrypted-chunks.js'
@@ -76,7 +76,7 @@ export class FileUploader {
       } catch (error) {
         if (!isDiskFullError(error)) throw error
       }
-      await pause(defaultTimings.noRoomMs, { clock, signal: this.#closing })
+      await sleep(defaultTimings.noRoomMs, { clock, signal: this.#closing })
     }
   }
 
@@ -91,14 +91,14 @@ export class FileUploader {
       let client: DedicatedLane | undefined
       try {
         client = await this.#nodes.openLane('up', signal)
-        const { owner: name, nodes } = await this.#nodes.locateFile(message, signal)
+        const { owner: name, nodes } = await this.#nodes.quotaOwnerAndHomeNodes(message, signal)
         await uploadChunks(client, {
           clock,
           signal,
           name,
           fileId: file.id,
           pieces: file.pieces,
-          nodes: distinct([file.node, ...nodes]),
+          nodes: distinctNodeKeys([file.node, ...nodes]),
           piece: (number) => this.#readChunk(message.key, number),
           onPieces(count) {
             if (count > mostChunks) attempt = 0
@@ -114,8 +114,8 @@ export class FileUploader {
       } finally {
         client?.close().catch(() => {})
       }
-      const delayMs = backoffMs(attempt, uploadRetryMs.first, uploadRetryMs.max, random)
-      await pause(delayMs, { clock, signal })
+      const delayMs = jitteredBackoffMs(attempt, uploadRetryMs.first, uploadRetryMs.max, random)
+      await sleep(delayMs, { clock, signal })
     }
   }
 
@@ -126,6 +126,6 @@ export class FileUploader {
   }
 }
 
-function distinct(nodes: readonly Uint8Array[]): readonly Uint8Array[] {
+function distinctNodeKeys(nodes: readonly Uint8Array[]): readonly Uint8Array[] {
   return [...new Map(nodes.map((node) => [bytesToHex(node), node])).values()]
 }

@@ -104,7 +104,7 @@ export class LocalFiles {
    * @throws ClientError `memory`
    */
   async put(row: FileRow): Promise<void> {
-    await this.#evictFor(row)
+    await this.#evictCachedFilesToFit(row)
     await this.#commit([{ table: 'files', put: row }])
     this.#rows.set(row.key, row)
   }
@@ -146,7 +146,7 @@ export class LocalFiles {
   }
 
   /** Evicts cached files, oldest first, until the added file fits within `fileCacheBytesMax`. */
-  async #evictFor(added: FileRow): Promise<void> {
+  async #evictCachedFilesToFit(added: FileRow): Promise<void> {
     const others = this.list().filter(({ key, isLeaving }) => key !== added.key && !isLeaving)
     others.sort((a, b) => a.keptAtMs - b.keptAtMs)
     let usedBytes = [added, ...others].reduce(

@@ -49,12 +49,12 @@ export function mediaTypeOf(content: Uint8Array): string {
   return isText(content) ? 'text/plain' : unknownMediaType
 }
 
-function bytesOf(signature: string): Uint8Array {
+function signatureToBytes(signature: string): Uint8Array {
   return Uint8Array.from(signature, (character) => character.charCodeAt(0))
 }
 
 function matchesAt(content: Uint8Array, at: number, signature: string): boolean {
-  return bytesOf(signature).every((byte, i) => content[at + i] === byte)
+  return signatureToBytes(signature).every((byte, i) => content[at + i] === byte)
 }
 
 function containsAscii(content: Uint8Array, signature: string): boolean {

@@ -61,12 +61,12 @@ export function isWithinPixelLimit({ pixels, frames }: PictureSize, pixelsMax: n
   return pixels <= pixelsMax / 4 && pixels * frames <= pixelsMax * 16
 }
 
-function include(found: Measurement, width: number, height: number): void {
+function growMeasurementToFit(found: Measurement, width: number, height: number): void {
   found.width = Math.max(found.width, width)
   found.height = Math.max(found.height, height)
 }
 
-function nameAt({ buffer, byteOffset, byteLength }: DataView, at: number): string {
+function fourCharacterCodeAt({ buffer, byteOffset, byteLength }: DataView, at: number): string {
   return asciiAt(new Uint8Array(buffer, byteOffset, byteLength), at, 4)
 }
 
@@ -83,7 +83,7 @@ function measureJpeg(view: DataView, found: Measurement): void {
       continue
     }
     const isFrame = marker >> 4 === 0xc && ![0xc4, 0xc8, 0xcc].includes(marker)
-    if (isFrame) include(found, view.getUint16(at + 7), view.getUint16(at + 5))
+    if (isFrame) growMeasurementToFit(found, view.getUint16(at + 7), view.getUint16(at + 5))
     if (marker === 0xda) scans += 1
     if (scans > jpegScansMax) found.width = Number.POSITIVE_INFINITY
     // Decoders skip only the marker if it is a reserved one, and a length there could hide further scans.
@@ -93,9 +93,9 @@ function measureJpeg(view: DataView, found: Measurement): void {
 
 /** Measures a PNG. Animation frames are only counted, because decoders refuse one that exceeds the size in `IHDR`. */
 function measurePng(view: DataView, found: Measurement): void {
-  for (let at = 8; nameAt(view, at + 4) !== 'IEND'; at += 12 + view.getUint32(at)) {
-    const name = nameAt(view, at + 4)
-    if (name === 'IHDR') include(found, view.getUint32(at + 8), view.getUint32(at + 12))
+  for (let at = 8; fourCharacterCodeAt(view, at + 4) !== 'IEND'; at += 12 + view.getUint32(at)) {
+    const name = fourCharacterCodeAt(view, at + 4)
+    if (name === 'IHDR') growMeasurementToFit(found, view.getUint32(at + 8), view.getUint32(at + 12))
     if (name === 'fcTL') found.frames += 1
   }
 }
@@ -107,11 +107,11 @@ function measurePng(view: DataView, found: Measurement): void {
 function measureGif(view: DataView, found: Measurement): void {
   const short = (at: number) => view.getUint16(at, true)
   const paletteBytes = (flags: number) => (flags & 0x80 ? 6 << (flags & 7) : 0)
-  include(found, short(6), short(8))
+  growMeasurementToFit(found, short(6), short(8))
   let at = 13 + paletteBytes(view.getUint8(10))
   for (let block = view.getUint8(at); block !== 0x3b; block = view.getUint8(at)) {
     if (block === 0x2c) {
-      include(found, short(at + 1) + short(at + 5), short(at + 3) + short(at + 7))
+      growMeasurementToFit(found, short(at + 1) + short(at + 5), short(at + 3) + short(at + 7))
       found.frames += 1
       at += 11 + paletteBytes(view.getUint8(at + 9))
     } else if (block === 0x21 && (view.getUint8(at + 1) !== 0xf9 || view.getUint8(at + 2) === 4)) {
@@ -133,11 +133,11 @@ function measureGif(view: DataView, found: Measurement): void {
 function measureWebp(view: DataView, found: Measurement): void {
   const word = (at: number) => view.getUint32(at, true)
   for (let at = 12; at < 8 + word(4); at += 8 + word(at + 4) + (word(at + 4) % 2)) {
-    const name = nameAt(view, at)
-    if (name === 'VP8X') include(found, 1 + (word(at + 11) >>> 8), 1 + (word(at + 14) >>> 8))
-    if (name === 'VP8 ') include(found, word(at + 14) & 0x3fff, (word(at + 14) >>> 16) & 0x3fff)
+    const name = fourCharacterCodeAt(view, at)
+    if (name === 'VP8X') growMeasurementToFit(found, 1 + (word(at + 11) >>> 8), 1 + (word(at + 14) >>> 8))
+    if (name === 'VP8 ') growMeasurementToFit(found, word(at + 14) & 0x3fff, (word(at + 14) >>> 16) & 0x3fff)
     if (name === 'VP8L') {
-      include(found, 1 + (word(at + 9) & 0x3fff), 1 + ((word(at + 9) >>> 14) & 0x3fff))
+      growMeasurementToFit(found, 1 + (word(at + 9) & 0x3fff), 1 + ((word(at + 9) >>> 14) & 0x3fff))
     }
     if (name === 'ANMF') found.frames += 1
   }

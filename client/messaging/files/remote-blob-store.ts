@@ -8,7 +8,7 @@ import {
   backgroundDeadline,
   type Deadline,
   narrowDeadline,
-  pause,
+  sleep,
   remainingMs,
 } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
@@ -67,7 +67,7 @@ export async function askBlobStore<Body extends FileRequestBody>(
       if (!isBusyRefusal(error)) throw error
       const pauseMs = Math.max(blobStorePauseMsMin, error.details.refusal?.retryAfterMs ?? 0)
       if (pauseMs >= remainingMs(busyDeadline)) throw error
-      await pause(pauseMs, busyDeadline)
+      await sleep(pauseMs, busyDeadline)
     }
   }
 }

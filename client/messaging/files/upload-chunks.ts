@@ -46,7 +46,7 @@ export async function uploadChunks(client: DedicatedLane, file: ChunkUpload): Pr
         file,
       )
       hasAnswered = true
-      return await sendMissing(blobStore, file, state.file?.isThere ?? [])
+      return await uploadMissingChunks(blobStore, file, state.file?.isThere ?? [])
     } catch (error) {
       // This node may have some chunks already, so it gets the rest once it is reachable again.
       if (hasAnswered && isTransientError(error)) throw error
@@ -56,7 +56,7 @@ export async function uploadChunks(client: DedicatedLane, file: ChunkUpload): Pr
   throw failures.find(isTransientError) ?? mostInformativeError(failures)
 }
 
-async function sendMissing(
+async function uploadMissingChunks(
   blobStore: RemoteBlobStore,
   file: ChunkUpload,
   isStored: readonly boolean[],

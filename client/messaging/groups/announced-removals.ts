@@ -4,26 +4,26 @@
  * sending to that name.
  */
 
-import { putNote } from '../conversations/history.js'
-import { announcesRemovals } from '../mls/leaf-capabilities.js'
+import { addSystemMessage } from '../conversations/history.js'
+import { supportsAnnouncedRemovals } from '../mls/leaf-capabilities.js'
 import { changesPerGroupMax } from '../runtime/limits.js'
 import { clampDueTime, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { earliestPerQueue, type WorkQueue } from '../runtime/work-queues.js'
-import { type Addressing, queueContent } from '../send/outgoing-messages.js'
+import { type ContentSendOptions, encryptAndQueueContent } from '../send/outgoing-messages.js'
 import type { AnnouncedRemoval, GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { loadGroup, memberDevicesOf } from './group-states.js'
-import { activeNames, currentGroupOf, isAwaited } from './membership.js'
+import { loadMlsState, memberDevicesOf } from './group-states.js'
+import { recipientNamesWithOwn, latestSuccessorKeyOf, isMemberWithoutDevice } from './membership.js'
 import { applyOwnRemoval } from './own-removal.js'
 import {
-  activeGroups,
+  joinedUnreplacedGroups,
   dropPendingAdditions,
   isRemovalQueued,
   ownTurnIndex,
   queueGroupChange,
 } from './pending-changes.js'
 
-export interface Announcement {
+export interface RemovalAnnouncement {
   /** The name that is removed. */
   readonly name: string
   /** The member who removes it. */
@@ -34,20 +34,20 @@ export interface Announcement {
 }
 
 /** Records a removal that we or another member announced. This is the only place that accepts one. */
-export async function acceptRemoval(
+export async function recordAnnouncedRemoval(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
-  { name, by, epoch, atMs }: Announcement,
+  { name, by, epoch, atMs }: RemovalAnnouncement,
 ): Promise<void> {
   const group = transaction.find('groups', key)
   if (group === undefined || group.conversation.startsWith('@')) return
-  const active = activeNames(group)
+  const active = recipientNamesWithOwn(group)
   if (name === by || !active.includes(by)) return
-  const successor = transaction.find('groups', currentGroupOf(transaction, key))
+  const successor = transaction.find('groups', latestSuccessorKeyOf(transaction, key))
   if (successor !== undefined && successor.key !== key) {
     // The announcing member did not know of the successor group yet, so the removal applies there too.
-    await acceptRemoval(deps, transaction, successor.key, {
+    await recordAnnouncedRemoval(deps, transaction, successor.key, {
       name,
       by,
       epoch: successor.epoch,
@@ -58,7 +58,7 @@ export async function acceptRemoval(
     if (epoch === group.epoch) await applyOwnRemoval(deps, transaction, group, by)
     return
   }
-  if (isAwaited(group, name)) {
+  if (isMemberWithoutDevice(group, name)) {
     const awaited = (group.awaited ?? []).filter((one) => one !== name)
     transaction.put('groups', { ...group, awaited })
     // A commit that may have reached the sequencer cannot be withdrawn.
@@ -74,11 +74,11 @@ export async function acceptRemoval(
   }
   dropPendingAdditions(transaction, key, name)
   const { conversation } = group
-  putNote(deps, transaction, { conversation, note: 'removed', sender: by, names: [name], atMs })
+  addSystemMessage(deps, transaction, { conversation, note: 'removed', sender: by, names: [name], atMs })
 }
 
 /** Removes a name on behalf of the user: at once for this device, by announcement for the others, and then by a commit. */
-export async function removeName(
+export async function announceAndQueueRemoval(
   deps: MessengerDeps,
   transaction: Transaction,
   { key, epoch }: GroupRow,
@@ -86,13 +86,13 @@ export async function removeName(
 ): Promise<void> {
   dropPendingAdditions(transaction, key, name)
   queueGroupChange(deps, transaction, key, { want: 'remove', name })
-  await acceptRemoval(deps, transaction, key, {
+  await recordAnnouncedRemoval(deps, transaction, key, {
     name,
     by: deps.name,
     epoch,
     atMs: deps.timeMs(),
   })
-  await announce(deps, transaction, key, name)
+  await sendRemovalAnnouncement(deps, transaction, key, name)
 }
 
 /** Announces our removals again after a commit that did not include them. */
@@ -103,39 +103,39 @@ export async function repeatAnnouncements(
 ): Promise<void> {
   for (const { name, by } of transaction.find('groups', key)?.removals ?? []) {
     if (by === deps.name && isRemovalQueued(transaction, key, name))
-      await announce(deps, transaction, key, name)
+      await sendRemovalAnnouncement(deps, transaction, key, name)
   }
 }
 
 /** Tells a name that we have removed it, when no commit can do so any more. */
-export function notifyRemoved(
+export function notifyNameOfRemoval(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
   name: string,
 ): Promise<void> {
-  return announce(deps, transaction, key, name, { names: [name], includesRemoved: true })
+  return sendRemovalAnnouncement(deps, transaction, key, name, { names: [name], includesRemoved: true })
 }
 
 /**
  * Sends the announcement to the devices that support it. Older clients would report it as unreadable, so they learn of
  * the removal from the commit.
  */
-async function announce(
+async function sendRemovalAnnouncement(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
   name: string,
-  addressing: Addressing = {},
+  addressing: ContentSendOptions = {},
 ): Promise<void> {
   const row = transaction.find('groups', key)
   if (row === undefined) return
-  const group = await loadGroup(deps, transaction, key)
+  const group = await loadMlsState(deps, transaction, key)
   const devices = row.members
-    .filter(({ leafIndex }) => announcesRemovals(group, leafIndex))
+    .filter(({ leafIndex }) => supportsAnnouncedRemovals(group, leafIndex))
     .map(({ deviceKey }) => deviceKey)
   const content = { kind: 'group-note', note: 'removed', text: '', name } as const
-  await queueContent(deps, transaction, row, content, { ...addressing, devices })
+  await encryptAndQueueContent(deps, transaction, row, content, { ...addressing, devices })
 }
 
 function takeoverAtMs(deps: MessengerDeps, group: GroupRow, { dueAtMs }: AnnouncedRemoval): number {
@@ -147,8 +147,8 @@ function takeoverAtMs(deps: MessengerDeps, group: GroupRow, { dueAtMs }: Announc
  * Returns when this device must commit announced removals itself. The announcing member may never commit them, so after
  * a while the other members try, one after the other.
  */
-export function dueRemovals(deps: MessengerDeps): WorkQueue[] {
-  const queues = activeGroups(deps.transactions).flatMap((group) =>
+export function removalTakeoverDueTimes(deps: MessengerDeps): WorkQueue[] {
+  const queues = joinedUnreplacedGroups(deps.transactions).flatMap((group) =>
     (group.removals ?? []).map((removal) => {
       return { queue: group.key, dueAtMs: takeoverAtMs(deps, group, removal) }
     }),
@@ -156,7 +156,7 @@ export function dueRemovals(deps: MessengerDeps): WorkQueue[] {
   return earliestPerQueue(queues)
 }
 
-export function runRemovals(deps: MessengerDeps, key: string): Promise<void> {
+export function queueOverdueRemovals(deps: MessengerDeps, key: string): Promise<void> {
   return deps.transactions.step(async (transaction) => {
     const group = transaction.find('groups', key)
     if (group?.removals === undefined) return

@@ -7,7 +7,7 @@ export const awaitedGroup = { standing: 'removed', isAwaited: true } as const
  * Returns the user's membership of a conversation as our other devices see it: a group that has yet to add this device
  * counts as `open`.
  */
-export function userMembershipOf({
+export function membershipSeenByOwnDevices({
   standing,
   isAwaited,
 }: Pick<ConversationRow, 'standing' | 'isAwaited'>): Standing {

@@ -4,32 +4,32 @@ import { ClientError } from '../../core/errors.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
 import { formerNamesMax } from '../content/group-link-content.js'
 import { conversationOf } from '../conversations/conversation-view.js'
-import { putNote } from '../conversations/history.js'
-import { sendLifetime } from '../conversations/set-lifetime.js'
+import { addSystemMessage } from '../conversations/history.js'
+import { sendLifetimeToNewDevices } from '../conversations/set-lifetime.js'
 import { flushReceipts } from '../receive/receipts.js'
-import { callDeadline, type MessengerDeps } from '../runtime/messenger-deps.js'
+import { newRequestDeadline, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
-import { queueContent, requireWritableGroup } from '../send/outgoing-messages.js'
+import { encryptAndQueueContent, requireWritableGroup } from '../send/outgoing-messages.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { notifyRemoved, removeName } from './announced-removals.js'
+import { notifyNameOfRemoval, announceAndQueueRemoval } from './announced-removals.js'
 import {
   acceptSuccessor,
   gatherSuccessorMembers,
-  remainingNames,
+  namesForSuccessorGroup,
   sequencerGoneReason,
 } from './commits/successors.js'
-import { awaitReturn } from './departures.js'
+import { keepAsMemberWithoutDevice } from './departures.js'
 import { activeGroupOf, memberNamesOf, requireGroupConversation } from './group-states.js'
 import { sendLinkState } from './join-links/group-link.js'
 import { queueLeaveNote } from './leave-notes.js'
-import { activeNames, currentGroupOf, isAwaited } from './membership.js'
+import { recipientNamesWithOwn, latestSuccessorKeyOf, isMemberWithoutDevice } from './membership.js'
 import { createDirectGroup } from './new-direct-conversation.js'
 import { createMlsGroup, gatherKeyPackages } from './new-group.js'
 import { queueGroupChange } from './pending-changes.js'
-import { assertPermission, isAdmin, mayRecreate } from './roles/permissions.js'
-import { firstClaim } from './roles/role-changes.js'
+import { assertPermission, isAdmin, mayRecreateGroup } from './roles/permissions.js'
+import { initialRoleClaim } from './roles/role-changes.js'
 
 /** Options for creating a group. */
 export interface GroupOptions {
@@ -53,13 +53,13 @@ export async function createGroupConversation(
 ): Promise<string> {
   const others = [...new Set(names)].filter((name) => name !== deps.name)
   assertKeysTrusted(deps.transactions, others)
-  const members = await gatherKeyPackages(deps, others, callDeadline(deps))
+  const members = await gatherKeyPackages(deps, others, newRequestDeadline(deps))
   return stepWithLookups(deps, async (transaction) => {
     assertKeysTrusted(transaction, others)
-    const claim = hasAdmins ? firstClaim(deps.name) : undefined
+    const claim = hasAdmins ? initialRoleClaim(deps.name) : undefined
     const group = await createMlsGroup(deps, transaction, { kind: 'group', title, members, claim })
-    putConversation(deps, transaction, group, title)
-    putNote(deps, transaction, {
+    putNewGroupConversation(deps, transaction, group, title)
+    addSystemMessage(deps, transaction, {
       conversation: group.key,
       note: 'created',
       sender: deps.name,
@@ -70,7 +70,7 @@ export async function createGroupConversation(
   })
 }
 
-function putConversation(
+function putNewGroupConversation(
   deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
@@ -115,10 +115,10 @@ export async function removeMember(deps: MessengerDeps, key: string, name: strin
     if (name === deps.name)
       throw new ClientError('invalid-input', 'You cannot remove yourself. Leave the group instead.')
     assertPermission(group, deps.name, 'manage', 'remove members')
-    if (!memberNamesOf(group).includes(name) && !isAwaited(group, name)) {
+    if (!memberNamesOf(group).includes(name) && !isMemberWithoutDevice(group, name)) {
       throw new ClientError('unknown-name', { code: 'name-not-in-group', name })
     }
-    await removeName(deps, transaction, group, name)
+    await announceAndQueueRemoval(deps, transaction, group, name)
   })
 }
 
@@ -126,21 +126,21 @@ export async function removeMember(deps: MessengerDeps, key: string, name: strin
  * Leaves a group. This device stops writing in it at once, and another member later commits the removal of our devices.
  * Messages that arrive until then are not shown.
  */
-export async function leave(deps: MessengerDeps, key: string): Promise<void> {
+export async function leaveGroupByKey(deps: MessengerDeps, key: string): Promise<void> {
   await deps.transactions.step(async (transaction) => {
-    await leaveGroup(deps, transaction, requireGroupConversation(transaction, key))
+    await leaveGroupAndPredecessors(deps, transaction, requireGroupConversation(transaction, key))
   })
 }
 
 /** Leaves a group, and the groups that it has replaced automatically: a member may still write in those. */
-export async function leaveGroup(
+export async function leaveGroupAndPredecessors(
   deps: MessengerDeps,
   transaction: Transaction,
   row: ConversationRow,
 ): Promise<void> {
   const replaced = transaction
     .list('conversations')
-    .filter(({ key, continuedIn }) => continuedIn && currentGroupOf(transaction, key) === row.key)
+    .filter(({ key, continuedIn }) => continuedIn && latestSuccessorKeyOf(transaction, key) === row.key)
   for (const one of [row, ...replaced.filter(({ key }) => key !== row.key)])
     await leaveOneGroup(deps, transaction, one)
 }
@@ -162,7 +162,7 @@ async function leaveOneGroup(
   }
   const after: ConversationRow = { ...before, standing: 'left' }
   transaction.put('conversations', after)
-  putNote(deps, transaction, {
+  addSystemMessage(deps, transaction, {
     conversation: key,
     note: 'left',
     sender: deps.name,
@@ -183,14 +183,14 @@ export async function setGroupTitle(
     const before = requireGroupConversation(transaction, key)
     const group = requireWritableGroup(transaction, before)
     assertPermission(group, deps.name, 'rename', 'rename it')
-    await queueContent(deps, transaction, group, {
+    await encryptAndQueueContent(deps, transaction, group, {
       kind: 'group-note',
       note: 'renamed',
       text: title,
     })
     const after = { ...before, title }
     transaction.put('conversations', after)
-    putNote(deps, transaction, {
+    addSystemMessage(deps, transaction, {
       conversation: key,
       note: 'renamed',
       sender: deps.name,
@@ -209,7 +209,7 @@ export async function setGroupTitle(
  * it.
  * @returns The key of the conversation that continues.
  */
-export async function recreateConversation(
+export async function continueInNewMlsGroup(
   deps: MessengerDeps,
   key: string,
   reason: string,
@@ -222,16 +222,16 @@ export async function recreateConversation(
   }
   if (
     old.roles &&
-    !(await stepWithLookups(deps, async (reading) => mayRecreate(deps, reading, old, name)))
+    !(await stepWithLookups(deps, async (reading) => mayRecreateGroup(deps, reading, old, name)))
   ) {
     assertPermission(old, name, 'manage', 'recreate it')
   }
-  const others = activeNames(old).filter((one) => one !== name)
+  const others = recipientNamesWithOwn(old).filter((one) => one !== name)
   const isAutomatic = reason === sequencerGoneReason
   if (!isAutomatic) assertKeysTrusted(transactions, others)
   const gathered =
     row.kind === 'pair'
-      ? { members: await gatherKeyPackages(deps, others, callDeadline(deps)), absent: [] }
+      ? { members: await gatherKeyPackages(deps, others, newRequestDeadline(deps)), absent: [] }
       : await gatherSuccessorMembers(deps, old)
   return stepWithLookups(deps, async (transaction) => {
     const before = transaction.find('conversations', key)
@@ -245,18 +245,18 @@ export async function recreateConversation(
       return key
     }
     // A successor or a removal may have arrived while we fetched key packages.
-    const continued = currentGroupOf(transaction, key)
+    const continued = latestSuccessorKeyOf(transaction, key)
     if (continued !== key) return continued
-    const remaining = remainingNames(transaction, current)
+    const remaining = namesForSuccessorGroup(transaction, current)
     const members = gathered.members.filter((member) => remaining.includes(member.name))
     const { kind, title } = row
     const claim = current.roles && {
-      ...firstClaim(name),
+      ...initialRoleClaim(name),
       admins: isAdmin(current, name) ? current.roles.admins : [name],
       rights: current.roles.rights,
     }
     const group = await createMlsGroup(deps, transaction, { kind, title, members, claim })
-    putConversation(deps, transaction, group, title)
+    putNewGroupConversation(deps, transaction, group, title)
     const next = transaction.find('conversations', group.key)
     const { lifetime } = before
     const gone = memberNamesOf(current).filter((one) => !remaining.includes(one))
@@ -265,22 +265,22 @@ export async function recreateConversation(
     if (next && (lifetime || formerMembers)) {
       const kept = { ...(lifetime && { lifetime }), ...(formerMembers && { formerMembers }) }
       transaction.put('conversations', { ...next, ...kept })
-      await sendLifetime(deps, transaction, group.key, group.members)
+      await sendLifetimeToNewDevices(deps, transaction, group.key, group.members)
       await sendLinkState(deps, transaction, group, group.members)
     }
     const note = { kind: 'group-note', note: 'recreated', text: reason } as const
-    await queueContent(deps, transaction, current, { ...note, groupId: hexToBytes(group.key) })
+    await encryptAndQueueContent(deps, transaction, current, { ...note, groupId: hexToBytes(group.key) })
     for (const absent of gathered.absent.filter((one) => remaining.includes(one)))
-      awaitReturn(deps, transaction, group.key, absent)
+      keepAsMemberWithoutDevice(deps, transaction, group.key, absent)
     if (isAutomatic) {
       await acceptSuccessor(deps, transaction, key, { key: group.key, by: name })
       return group.key
     }
     for (const removal of current.removals ?? [])
-      if (removal.by === name) await notifyRemoved(deps, transaction, key, removal.name)
+      if (removal.by === name) await notifyNameOfRemoval(deps, transaction, key, removal.name)
     transaction.put('conversations', { ...before, successor: group.key })
     for (const conversation of [key, group.key]) {
-      putNote(deps, transaction, { conversation, note: 'recreated', sender: name, text: reason })
+      addSystemMessage(deps, transaction, { conversation, note: 'recreated', sender: name, text: reason })
     }
     return group.key
   })

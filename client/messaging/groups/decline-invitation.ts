@@ -2,7 +2,7 @@
 
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { randomBelow } from '../runtime/timings.js'
-import { queueContent } from '../send/outgoing-messages.js'
+import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import type { Transaction } from '../store/transactions.js'
 
 /**
@@ -20,5 +20,5 @@ export async function declineInvitation(
   // The note is delayed, so that nodes do not see one mailbox answer another.
   const delayMs = randomBelow(Math.min(timings.receiptDelayMs, timings.repeatMaxMs), random)
   const content = { kind: 'group-note', note: 'left', text: '' } as const
-  await queueContent(deps, transaction, group, content, { delayMs })
+  await encryptAndQueueContent(deps, transaction, group, content, { delayMs })
 }

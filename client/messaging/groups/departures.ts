@@ -8,8 +8,8 @@
  */
 
 import { groupDevicesMax } from '../../../proto/limits.js'
-import { putNote } from '../conversations/history.js'
-import { announcesRemovals } from '../mls/leaf-capabilities.js'
+import { addSystemMessage } from '../conversations/history.js'
+import { supportsAnnouncedRemovals } from '../mls/leaf-capabilities.js'
 import type { ReceiveResult } from '../mls/messages.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
@@ -19,7 +19,7 @@ import { isRemovalQueued, syncGroupsWithRegistration, unseenSequence } from './p
 import { removedAtMs } from './removed-senders.js'
 
 /** The reason why a commit removed devices. */
-export interface Departure {
+export interface DeviceRemovalReason {
   /** Indices of the removed leaves that their names no longer list. */
   readonly unlisted: readonly number[]
   /** Whether their names remain members. False after a commit of an older client, which gives no reason. */
@@ -30,15 +30,15 @@ export interface Departure {
 export function isOnlyUnlisted(reading: RowReader, group: GroupRow, leaf: LeafRow): boolean {
   const contact = reading.find('contacts', leaf.name)
   if (contact === undefined || contact.sequence === unseenSequence) return false
-  return !hasKey(contact.devices, leaf.deviceKey) && !isLeaving(reading, group, leaf.name)
+  return !hasKey(contact.devices, leaf.deviceKey) && !isRemovalAnnouncedOrQueued(reading, group, leaf.name)
 }
 
-function isLeaving(reading: RowReader, group: GroupRow, name: string): boolean {
-  return isAnnounced(reading, group, name) || isRemovalQueued(reading, group.key, name)
+function isRemovalAnnouncedOrQueued(reading: RowReader, group: GroupRow, name: string): boolean {
+  return isDepartureAlreadyShown(reading, group, name) || isRemovalQueued(reading, group.key, name)
 }
 
 /** Whether the chat already shows that the name has left or was removed. */
-function isAnnounced(reading: RowReader, group: GroupRow, name: string): boolean {
+function isDepartureAlreadyShown(reading: RowReader, group: GroupRow, name: string): boolean {
   return group.members.some(
     (leaf) => leaf.name === name && removedAtMs(reading, group, leaf) !== undefined,
   )
@@ -49,23 +49,23 @@ function isAnnounced(reading: RowReader, group: GroupRow, name: string): boolean
  * member cannot disguise a removal.
  * @throws LookupNeeded
  */
-export function departureOf(
+export function deviceRemovalReasonOf(
   { nameCache }: MessengerDeps,
   reading: RowReader,
   before: GroupRow,
   after: GroupRow,
   { group, committer, removed, unlistedLeaves }: Extract<ReceiveResult, { kind: 'commit' }>,
-): Departure {
-  const isMarking = announcesRemovals(group, committer.leafIndex)
+): DeviceRemovalReason {
+  const isMarking = supportsAnnouncedRemovals(group, committer.leafIndex)
   const unlisted = removed
     .filter(
-      ({ name }) => memberDevicesOf(after, name).length === 0 && !isLeaving(reading, before, name),
+      ({ name }) => memberDevicesOf(after, name).length === 0 && !isRemovalAnnouncedOrQueued(reading, before, name),
     )
     .filter(({ leafIndex }) => !isMarking || unlistedLeaves.includes(leafIndex))
-    .filter(({ name, deviceKey }) => nameCache.isUnlisted(name, deviceKey))
+    .filter(({ name, deviceKey }) => nameCache.hasDroppedDevice(name, deviceKey))
   // While our own leaf lacks support for announced removals, we would not be told if a member removed the name
   // afterwards.
-  const mayReturn = isMarking && announcesRemovals(group, after.ownLeaf)
+  const mayReturn = isMarking && supportsAnnouncedRemovals(group, after.ownLeaf)
   return { unlisted: unlisted.map(({ leafIndex }) => leafIndex), mayReturn }
 }
 
@@ -73,12 +73,12 @@ export function departureOf(
  * Decides what becomes of each name that has no device left after a commit.
  * @returns the names whose departure the chat must not attribute to the committer
  */
-export function handleDepartures(
+export function handleNamesWithoutDevices(
   deps: MessengerDeps,
   transaction: Transaction,
   before: GroupRow,
   after: GroupRow,
-  { unlisted, mayReturn }: Departure,
+  { unlisted, mayReturn }: DeviceRemovalReason,
 ): string[] {
   const explained: string[] = []
   for (const name of memberNamesOf(before).filter(
@@ -86,19 +86,19 @@ export function handleDepartures(
   )) {
     const leaves = before.members.filter((leaf) => leaf.name === name)
     const isUnlisted = leaves.every(({ leafIndex }) => unlisted.includes(leafIndex))
-    if (!isUnlisted || isLeaving(transaction, before, name)) {
+    if (!isUnlisted || isRemovalAnnouncedOrQueued(transaction, before, name)) {
       dropDeviceAdditions(transaction, after.key, name)
-      if (isAnnounced(transaction, before, name)) explained.push(name)
+      if (isDepartureAlreadyShown(transaction, before, name)) explained.push(name)
       continue
     }
     explained.push(name)
     const { conversation } = after
     if (conversation.startsWith('@')) continue
     const note = { conversation, note: 'left', sender: name, text: 'no-device' } as const
-    putNote(deps, transaction, { ...note, names: [name] })
+    addSystemMessage(deps, transaction, { ...note, names: [name] })
     // Any member can add a leaf under another name, so an unchecked leaf proves no membership.
     const wasMember = leaves.some(({ deviceKey }) => !hasKey(before.unchecked ?? [], deviceKey))
-    if (mayReturn && wasMember) awaitReturn(deps, transaction, after.key, name)
+    if (mayReturn && wasMember) keepAsMemberWithoutDevice(deps, transaction, after.key, name)
   }
   return explained
 }
@@ -115,7 +115,7 @@ function dropDeviceAdditions(transaction: Transaction, group: string, name: stri
  * Keeps the membership of a name that has no device in the group. `syncGroupsWithRegistration` adds its devices once
  * that is allowed.
  */
-export function awaitReturn(
+export function keepAsMemberWithoutDevice(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,

@@ -4,8 +4,8 @@
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
-import type { Engine } from '../mls/engine.js'
-import { decodeGroup, describeGroup, encodeGroup, type Group, moveGroup } from '../mls/group.js'
+import type { DeviceMlsEngine } from '../mls/engine.js'
+import { decodeGroup, describeGroup, encodeGroup, type MlsGroupHandle, newHandleSharingState } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
@@ -15,17 +15,17 @@ import type { RowReader, Transaction } from '../store/transactions.js'
  * Caches the decoded group of the last message, with the bytes that were stored for it. Receipts for a message arrive
  * in quick succession, and decoding the state of a large group takes longer than decrypting a receipt.
  */
-const lastGroupCache = new WeakMap<Engine, { readonly state: Uint8Array; readonly group: Group }>()
+const lastGroupCache = new WeakMap<DeviceMlsEngine, { readonly state: Uint8Array; readonly group: MlsGroupHandle }>()
 
 /**
  * Loads the MLS state of a group. The cached state is used at most once, and only if it matches the stored bytes. A
  * state that was consumed, or that a failed transaction did not store, is therefore decoded afresh.
  */
-export async function loadGroup(
+export async function loadMlsState(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
-): Promise<Group> {
+): Promise<MlsGroupHandle> {
   const row = await transaction.get('states', key)
   if (row === undefined) throw new Error('A group without a state.')
   const known = lastGroupCache.get(deps.engine)
@@ -52,26 +52,26 @@ export type LocalGroupFields = Pick<
 export function saveGroupAfterMessage(
   { engine }: MessengerDeps,
   transaction: Transaction,
-  group: Group,
+  group: MlsGroupHandle,
   marks: LocalGroupFields,
 ): GroupRow {
   const state = encodeGroup(group)
-  lastGroupCache.set(engine, { state, group: moveGroup(engine, group) })
-  return putGroup(transaction, group, state, marks)
+  lastGroupCache.set(engine, { state, group: newHandleSharingState(engine, group) })
+  return putEncodedStateAndRow(transaction, group, state, marks)
 }
 
 /** Stores the MLS state of a group, and the public row that is derived from it. */
-export function saveGroup(
+export function saveMlsStateAndRow(
   transaction: Transaction,
-  group: Group,
+  group: MlsGroupHandle,
   marks: LocalGroupFields,
 ): GroupRow {
-  return putGroup(transaction, group, encodeGroup(group), marks)
+  return putEncodedStateAndRow(transaction, group, encodeGroup(group), marks)
 }
 
-function putGroup(
+function putEncodedStateAndRow(
   transaction: Transaction,
-  group: Group,
+  group: MlsGroupHandle,
   state: Uint8Array,
   marks: LocalGroupFields,
 ): GroupRow {
@@ -130,15 +130,15 @@ function isSameGroup(a: GroupRow, b: GroupRow): boolean {
 }
 
 /** Removes the group's unconfirmed commits and our pending commit. */
-export function dropCommits(transaction: Transaction, key: string): void {
+export function dropUnsettledCommitRows(transaction: Transaction, key: string): void {
   for (const table of ['pendings', 'unproven'] as const) transaction.remove(table, key)
 }
 
 /** Removes all rows of an MLS group. The history of its conversation stays. */
-export function dropGroup(transaction: Transaction, key: string): void {
+export function removeMlsGroupRows(transaction: Transaction, key: string): void {
   const group = transaction.find('groups', key)
   for (const table of ['groups', 'states'] as const) transaction.remove(table, key)
-  dropCommits(transaction, key)
+  dropUnsettledCommitRows(transaction, key)
   for (const change of transaction.list('wishes'))
     if (change.group === key) transaction.remove('wishes', change.key)
   for (const row of transaction.list('waiting'))
@@ -190,17 +190,17 @@ function hasLostPeer(
  * Returns the keys of a conversation's MLS groups, oldest first. They outlive a deleted message request, so that the
  * stranger's later messages can still be read and answered.
  */
-export function groupKeysOf(reading: RowReader, conversation: string): string[] {
+export function mlsGroupRowKeysOf(reading: RowReader, conversation: string): string[] {
   const known = reading.find('conversations', conversation)?.groups ?? []
   const all = reading.list('groups').filter((group) => group.conversation === conversation)
   return [...known, ...all.map(({ key }) => key).filter((key) => !known.includes(key))]
 }
 
 /** Returns the MLS group in which receipts for a conversation are sent, even if the conversation is deleted. */
-export function receiptGroupOf(reading: RowReader, conversation: string): GroupRow | undefined {
+export function groupForSendingReceipts(reading: RowReader, conversation: string): GroupRow | undefined {
   const known = reading.find('conversations', conversation)
   if (known !== undefined) return activeGroupOf(reading, known)
-  const groups = groupKeysOf(reading, conversation).flatMap(
+  const groups = mlsGroupRowKeysOf(reading, conversation).flatMap(
     (key) => reading.find('groups', key) ?? [],
   )
   return groups.findLast((group) => !group.isSuperseded)

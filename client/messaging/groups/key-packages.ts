@@ -37,11 +37,11 @@ export function createKeyPackageSupply(deps: MessengerDeps): KeyPackageSupply {
     isNewAt: (node) => isNewDevice && !published.has(bytesToHex(node)),
     async notePublished(node, lastResort) {
       published.set(bytesToHex(node), lastResort)
-      if (newlyReplaced(deps, transactions, published).length === 0) return
+      if (replacedLastResortPackages(deps, transactions, published).length === 0) return
       await transactions.step(async (transaction) => {
         // The later of the two clocks is used, so that a wrong clock can delay the deletion but not hasten it.
         const replacedAtMs = Math.max(timeMs(), deps.clock.nowMs())
-        for (const row of newlyReplaced(deps, transaction, published)) {
+        for (const row of replacedLastResortPackages(deps, transaction, published)) {
           transaction.put('packages', { ...row, replacedAtMs })
         }
       })
@@ -101,7 +101,7 @@ function currentLastResorts(reading: RowReader): KeyPackageRow[] {
  * Returns the last-resort packages that every home node has replaced with a newer one. Returns none while a home node
  * has not answered.
  */
-function newlyReplaced(
+function replacedLastResortPackages(
   { homes }: MessengerDeps,
   reading: RowReader,
   published: ReadonlyMap<string, Uint8Array>,

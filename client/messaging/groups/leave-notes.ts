@@ -5,8 +5,8 @@
 
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { isOutdated } from '../send/outdated-messages.js'
-import { queueContent } from '../send/outgoing-messages.js'
+import { areEpochKeysDeleted } from '../send/outdated-messages.js'
+import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
@@ -34,7 +34,7 @@ export async function queueLeaveNote(
   transaction: Transaction,
   group: GroupRow,
 ): Promise<void> {
-  await queueContent(deps, transaction, group, { kind: 'group-note', note: 'left', text: '' })
+  await encryptAndQueueContent(deps, transaction, group, { kind: 'group-note', note: 'left', text: '' })
   recordLeaveNoteSent(deps, transaction, group)
 }
 
@@ -55,7 +55,7 @@ export async function repeatLeaveNote(
   const lastSent = transaction.find('returns', keyOf(key))
   // Another of our devices has sent the leave note.
   if (lastSent === undefined) return recordLeaveNoteSent(deps, transaction, group)
-  if (isOutdated(group, lastSent) || arrivedAtMs - lastSent.atMs > deps.timings.awayMs)
+  if (areEpochKeysDeleted(group, lastSent) || arrivedAtMs - lastSent.atMs > deps.timings.awayMs)
     await queueLeaveNote(deps, transaction, group)
 }
 
@@ -72,7 +72,7 @@ export async function sendLeaveNoteToNewDevices(
   const group = transaction.find('groups', key)
   if (!group?.roles || transaction.find('conversations', group.conversation)?.standing !== 'left')
     return
-  await queueContent(
+  await encryptAndQueueContent(
     deps,
     transaction,
     group,

@@ -7,12 +7,12 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
 
 /** Whether a member has announced the removal of `name`, and no commit has made it yet. */
-export function isRemoved({ removals = [] }: GroupRow, name: string): boolean {
+export function hasUncommittedRemoval({ removals = [] }: GroupRow, name: string): boolean {
   return removals.some((removal) => removal.name === name)
 }
 
 /** Whether `name` is a member that has no device in the group for now. */
-export function isAwaited({ awaited = [] }: GroupRow, name: string): boolean {
+export function isMemberWithoutDevice({ awaited = [] }: GroupRow, name: string): boolean {
   return awaited.includes(name)
 }
 
@@ -20,18 +20,18 @@ export function isAwaited({ awaited = [] }: GroupRow, name: string): boolean {
  * Whether this device automatically adds a name again once it trusts the key. This is the only place that decides it. A
  * name that was retired and claimed again may belong to a different person, who needs an invitation.
  */
-export function mayReadmit(group: GroupRow, contact: ContactRow): boolean {
-  return isAwaited(group, contact.key) && contact.keyChange !== 'claimed-again'
+export function mayReaddAutomatically(group: GroupRow, contact: ContactRow): boolean {
+  return isMemberWithoutDevice(group, contact.key) && contact.keyChange !== 'claimed-again'
 }
 
 /** Returns the sorted names that messages are sent to, including our own. */
-export function activeNames(group: GroupRow): string[] {
+export function recipientNamesWithOwn(group: GroupRow): string[] {
   const names = new Set(group.members.map(({ name }) => name))
-  return [...names].filter((name) => !isRemoved(group, name)).sort()
+  return [...names].filter((name) => !hasUncommittedRemoval(group, name)).sort()
 }
 
 /** Returns the key of the group that has automatically taken over from `key`, or `key` itself. */
-export function currentGroupOf(reading: RowReader, key: string): string {
+export function latestSuccessorKeyOf(reading: RowReader, key: string): string {
   const visited = new Set([key])
   for (let current = key; ; ) {
     const next = reading.find('conversations', current)?.continuedIn

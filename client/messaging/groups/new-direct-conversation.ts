@@ -4,10 +4,10 @@
  */
 
 import { assertKeysTrusted } from '../contacts/contacts.js'
-import { putDelivery } from '../conversations/history.js'
+import { recordDeliveryReport } from '../conversations/history.js'
 import { pairGroupsMax } from '../runtime/limits.js'
 import {
-  callDeadline,
+  newRequestDeadline,
   directConversationKey,
   errorMessageOf,
   hasOutboxExpired,
@@ -17,15 +17,15 @@ import {
 } from '../runtime/messenger-deps.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
 import { earliestPerQueue, type WorkQueue } from '../runtime/work-queues.js'
-import { draftsOf, isOutboxFull, queueDrafts, runGroupDrafts } from '../send/drafts.js'
+import { draftsOf, isOutboxFull, encryptOldestDrafts, runGroupDrafts } from '../send/drafts.js'
 import { nextUnreachableRetry, retryDueAtOf, shouldWaitForUser } from '../send/unreachable-names.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { activeGroupOf, dropGroup, groupKeysOf } from './group-states.js'
+import { activeGroupOf, removeMlsGroupRows, mlsGroupRowKeysOf } from './group-states.js'
 import { createMlsGroup, gatherKeyPackages } from './new-group.js'
 import { resendInNewDirectGroup } from './resend-to-new-devices.js'
 
-export function dueDrafts(deps: MessengerDeps): WorkQueue[] {
+export function draftDueTimes(deps: MessengerDeps): WorkQueue[] {
   const { transactions } = deps
   const queues = earliestPerQueue(
     transactions.list('drafts').map((draft) => {
@@ -41,24 +41,24 @@ export function dueDrafts(deps: MessengerDeps): WorkQueue[] {
 /**
  * Encrypts the drafts of a conversation. For a direct conversation without an MLS group, it creates the group first.
  */
-export async function runDrafts(deps: MessengerDeps, key: string): Promise<void> {
+export async function ensureGroupAndEncryptDrafts(deps: MessengerDeps, key: string): Promise<void> {
   if (!key.startsWith('@')) return runGroupDrafts(deps, key)
   const peer = key.slice(1)
   try {
     const hasGroup = await deps.transactions.step((transaction) =>
-      queueDrafts(deps, transaction, key),
+      encryptOldestDrafts(deps, transaction, key),
     )
     if (hasGroup) return
-    const members = await gatherKeyPackages(deps, [peer], callDeadline(deps))
+    const members = await gatherKeyPackages(deps, [peer], newRequestDeadline(deps))
     await stepWithLookups(deps, async (transaction) => {
       assertKeysTrusted(transaction, [peer])
-      if (await queueDrafts(deps, transaction, key)) return
+      if (await encryptOldestDrafts(deps, transaction, key)) return
       await createDirectGroup(deps, transaction, peer, members)
-      await queueDrafts(deps, transaction, key)
+      await encryptOldestDrafts(deps, transaction, key)
     })
   } catch (error) {
     if (deps.signal.aborted) return
-    await postponeDrafts(deps, key, error)
+    await postponeOrFailDrafts(deps, key, error)
   }
 }
 
@@ -82,7 +82,7 @@ export async function createDirectGroup(
   transaction.put('conversations', { ...before, standing: 'open', groups: [...kept, row.key] })
   const former = transaction.find('groups', others.at(-1) ?? '')
   if (former !== undefined) await resendInNewDirectGroup(deps, transaction, former, row)
-  for (const one of others.slice(0, -pairGroupsMax)) dropGroup(transaction, one)
+  for (const one of others.slice(0, -pairGroupsMax)) removeMlsGroupRows(transaction, one)
 }
 
 /** Returns the row for a direct conversation that the user starts, or resumes after deleting it. */
@@ -98,7 +98,7 @@ export function newDirectConversation(
     title: '',
     creator: name,
     standing: 'open',
-    groups: groupKeysOf(reading, key),
+    groups: mlsGroupRowKeysOf(reading, key),
     requestTexts: 0,
   }
 }
@@ -107,7 +107,7 @@ export function newDirectConversation(
  * Schedules a retry of the drafts if waiting can help. Otherwise marks their messages as failed or expired, with the
  * reason.
  */
-async function postponeDrafts(deps: MessengerDeps, key: string, error: unknown): Promise<void> {
+async function postponeOrFailDrafts(deps: MessengerDeps, key: string, error: unknown): Promise<void> {
   const peer = key.slice(1)
   const reason = errorMessageOf(error)
   const isRepeatable = isRetryable(error)
@@ -122,14 +122,14 @@ async function postponeDrafts(deps: MessengerDeps, key: string, error: unknown):
       )
       if (shouldWait && hasTime) {
         transaction.put('drafts', { ...draft, ...nextUnreachableRetry(deps, draft) })
-        await putDelivery(transaction, draft.key, peer, { state: 'waiting', reason })
+        await recordDeliveryReport(transaction, draft.key, peer, { state: 'waiting', reason })
       } else if (isRepeatable && hasTime) {
         const dueAtMs = retryAtMs(deps, attempts)
         transaction.put('drafts', { ...draft, attempts, dueAtMs, unreadyAtMs: undefined })
       } else {
         transaction.remove('drafts', draft.key)
         const state = shouldWait || isRepeatable ? 'expired' : 'failed'
-        await putDelivery(transaction, draft.key, peer, { state, reason })
+        await recordDeliveryReport(transaction, draft.key, peer, { state, reason })
       }
     }
   })

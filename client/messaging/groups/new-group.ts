@@ -8,21 +8,21 @@ import { groupDevicesMax, groupIdBytes } from '../../../proto/limits.js'
 import type { DeviceKeyPackage } from '../../../proto/requests/messages.js'
 import { type Deadline, throwIfAborted } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
-import { pinContact } from '../contacts/contacts.js'
+import { pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
 import { adaptTextForOlderClients } from '../content/older-client-text.js'
 import type { RecipientInfo } from '../mail/mail.js'
-import { commit } from '../mls/committing.js'
-import { createGroup, wipeGroup } from '../mls/group.js'
+import { createPendingMlsCommit } from '../mls/committing.js'
+import { createGroup, wipeGroupSecrets } from '../mls/group.js'
 import { type OpenedKeyPackage, openKeyPackage } from '../mls/key-packages.js'
 import { packagesAcceptFullText } from '../mls/leaf-capabilities.js'
 import type { RoleClaim } from '../mls/roles.js'
 import { staleKeyPackagesMax } from '../runtime/limits.js'
 import { errorMessageOf, type MessengerDeps } from '../runtime/messenger-deps.js'
-import { queueEnvelopes } from '../send/outgoing-envelopes.js'
+import { sealAndQueueEnvelopes } from '../send/outgoing-envelopes.js'
 import { assertHasMailbox } from '../send/unreachable-names.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { hasKey, memberDevicesOf, saveGroup } from './group-states.js'
+import { hasKey, memberDevicesOf, saveMlsStateAndRow } from './group-states.js'
 import { queueGroupChange } from './pending-changes.js'
 
 /** A device that can be added to a group, with its key package. */
@@ -82,7 +82,7 @@ function noPackageMessage(name: string, fault: string | undefined, isOfDevice: b
   return `'${name}' cannot receive messages yet: no device of this name has logged in.`
 }
 
-interface Published {
+interface FetchedKeyPackages {
   readonly addable: readonly AddableDevice[]
   /** The error message of a key package that cannot be used, if there was one. */
   readonly fault: string | undefined
@@ -94,7 +94,7 @@ async function fetchValidPackages(
   addressee: RecipientInfo,
   deadline: Deadline,
   deviceKey?: Uint8Array,
-): Promise<Published> {
+): Promise<FetchedKeyPackages> {
   const { engine, mail } = deps
   const addable: AddableDevice[] = []
   let fault: string | undefined
@@ -105,7 +105,7 @@ async function fetchValidPackages(
       },
     )
     if (opened?.name !== addressee.name || !hasKey(addressee.devices, opened.deviceKey)) continue
-    const isDuplicate = hasKey([engine.deviceKey, ...keysOf(addable)], opened.deviceKey)
+    const isDuplicate = hasKey([engine.deviceKey, ...deviceKeysOfAddable(addable)], opened.deviceKey)
     if (isDuplicate) continue
     addable.push({ name: opened.name, deviceKey: opened.deviceKey, package: opened.bytes })
   }
@@ -137,7 +137,7 @@ async function openFreshPackage(
   }
 }
 
-function keysOf(addable: readonly AddableDevice[]): Uint8Array[] {
+function deviceKeysOfAddable(addable: readonly AddableDevice[]): Uint8Array[] {
   return addable.map(({ deviceKey }) => deviceKey)
 }
 
@@ -207,13 +207,13 @@ export async function createMlsGroup(
   }
   const groupId = random(groupIdBytes)
   const empty = await createGroup(engine, { groupId, ...facts }, clock.nowMs())
-  const { welcome, current, next } = await commit(engine, empty, { add, claim }).catch(
+  const { welcome, current, next } = await createPendingMlsCommit(engine, empty, { add, claim }).catch(
     throwInvalidInput,
   )
-  wipeGroup(current)
-  for (const member of members) pinContact(deps, transaction, member.name)
+  wipeGroupSecrets(current)
+  for (const member of members) pinOwnerKeyIfNewContact(deps, transaction, member.name)
   const key = bytesToHex(groupId)
-  const row = saveGroup(transaction, next, {
+  const row = saveMlsStateAndRow(transaction, next, {
     conversation: conversation ?? key,
     isConfirmed: false,
     isSuperseded: false,
@@ -227,6 +227,6 @@ export async function createMlsGroup(
   if (welcome === undefined) return row
   const recipients = deviceKeysByName(members)
   const outgoing = { conversation: row.conversation, group: key, message: welcome, recipients }
-  await queueEnvelopes(deps, transaction, { ...outgoing, isChange: true, isInvitation: true })
+  await sealAndQueueEnvelopes(deps, transaction, { ...outgoing, isChange: true, isInvitation: true })
   return row
 }

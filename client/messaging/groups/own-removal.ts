@@ -11,13 +11,13 @@ import {
   type RemovalNotice,
 } from '../content/removal-notice.js'
 import { conversationOf } from '../conversations/conversation-view.js'
-import { putNote } from '../conversations/history.js'
+import { addSystemMessage } from '../conversations/history.js'
 import { flushReceipts } from '../receive/receipts.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { queueEnvelopes } from '../send/outgoing-envelopes.js'
+import { sealAndQueueEnvelopes } from '../send/outgoing-envelopes.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { dropGroup } from './group-states.js'
+import { removeMlsGroupRows } from './group-states.js'
 import { hasPermission, isUnansweredAfterAbsence } from './roles/permissions.js'
 
 /**
@@ -33,7 +33,7 @@ export async function applyOwnRemoval(
 ): Promise<void> {
   // Pending receipts are sent first. The members can still decrypt messages of the epoch before the removal.
   await flushReceipts(deps, transaction, group.conversation)
-  dropGroup(transaction, group.key)
+  removeMlsGroupRows(transaction, group.key)
   transaction.remove('doubts', group.key)
   const current = transaction.find('conversations', group.conversation)
   if (current === undefined || current.groups.length > 0) return
@@ -47,7 +47,7 @@ export async function applyOwnRemoval(
       by === undefined
         ? ({ note: 'left', sender: deps.name, text: 'no-device' } as const)
         : ({ note: 'removed', sender: by } as const)
-    putNote(deps, transaction, { ...note, conversation: current.key, names: [deps.name] })
+    addSystemMessage(deps, transaction, { ...note, conversation: current.key, names: [deps.name] })
   }
   transaction.tell({
     kind: 'group-changed',
@@ -63,7 +63,7 @@ export function queueRemovalNotice(
   request: RejoinClaim,
 ): Promise<void> {
   const { federationId, engine } = deps
-  return queueEnvelopes(deps, transaction, {
+  return sealAndQueueEnvelopes(deps, transaction, {
     conversation,
     group: key,
     message: encodeRemovalNotice(federationId, engine.signer, {

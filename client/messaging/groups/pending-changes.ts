@@ -11,7 +11,7 @@ import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { GroupChangeRow, GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hasKey, memberDevicesOf } from './group-states.js'
-import { isRemoved, mayReadmit } from './membership.js'
+import { hasUncommittedRemoval, mayReaddAutomatically } from './membership.js'
 
 export interface GroupChange {
   readonly want: GroupChangeRow['want']
@@ -28,7 +28,7 @@ export interface GroupChange {
  */
 export const unseenSequence = -1
 
-export function changeKey(group: string, { want, name, deviceKey }: GroupChange): string {
+export function pendingChangeRowKey(group: string, { want, name, deviceKey }: GroupChange): string {
   return `${group}/${want}/${name}/${deviceKey ? bytesToHex(deviceKey) : ''}`
 }
 
@@ -43,7 +43,7 @@ export function queueGroupChange(
   requested: GroupChange,
 ): void {
   const { want, name, deviceKey, request, delayMs = 0 } = requested
-  const key = changeKey(group, requested)
+  const key = pendingChangeRowKey(group, requested)
   if (transaction.find('wishes', key) !== undefined) return
   if (
     transaction.list('wishes').filter((change) => change.group === group).length >=
@@ -66,7 +66,7 @@ export function queueGroupChange(
 
 /** Whether this device is going to commit the removal of a whole name, which was removed or has left. */
 export function isRemovalQueued(reading: RowReader, group: string, name: string): boolean {
-  return reading.find('wishes', changeKey(group, { want: 'remove', name })) !== undefined
+  return reading.find('wishes', pendingChangeRowKey(group, { want: 'remove', name })) !== undefined
 }
 
 /**
@@ -108,7 +108,7 @@ export function giveUpChange(
 }
 
 /** Returns the groups that we are a member of and that no other group has replaced. */
-export function activeGroups(reading: RowReader): GroupRow[] {
+export function joinedUnreplacedGroups(reading: RowReader): GroupRow[] {
   return reading.list('groups').filter(({ conversation, isSuperseded }) => {
     const { standing, continuedIn } = reading.find('conversations', conversation) ?? {}
     const isReplaced = continuedIn !== undefined
@@ -134,7 +134,7 @@ export function syncGroupsWithRegistration(
     const isUnlisted = deviceKey && contact.unlistedAtMs?.[bytesToHex(deviceKey)] !== undefined
     if (want === 'add' && name === contact.key && isUnlisted) transaction.remove('wishes', key)
   }
-  for (const group of activeGroups(transaction)) {
+  for (const group of joinedUnreplacedGroups(transaction)) {
     const leaves = memberDevicesOf(group, contact.key)
     const gone = leaves.filter((key) => !hasKey(contact.devices, key))
     const delayMs = ownTurnIndex(group, contact.key, gone) * deps.timings.turnMs
@@ -147,8 +147,8 @@ export function syncGroupsWithRegistration(
         delayMs,
       })
     }
-    const isMember = contact.key === deps.name || leaves.length > 0 || mayReadmit(group, contact)
-    if (!isMember || !isTrusted || isRemoved(group, contact.key)) continue
+    const isMember = contact.key === deps.name || leaves.length > 0 || mayReaddAutomatically(group, contact)
+    if (!isMember || !isTrusted || hasUncommittedRemoval(group, contact.key)) continue
     for (const deviceKey of contact.devices.filter((key) => !hasKey(leaves, key))) {
       queueGroupChange(deps, transaction, group.key, {
         want: 'add',

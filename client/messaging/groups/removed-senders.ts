@@ -23,7 +23,7 @@ const keyOf = (group: string, { deviceKey }: Device): string =>
   prefixOf(group) + bytesToHex(deviceKey)
 
 /** Records that devices were removed from a group, or have left it. An earlier record of the same device stays. */
-export function recordRemoval(
+export function recordRemovedDevices(
   transaction: Transaction,
   group: string,
   devices: readonly Device[],
@@ -39,7 +39,7 @@ export function recordRemoval(
 /**
  * Records the devices that a commit removed, clears the records of those that it added, and deletes expired records.
  */
-export function recordCommit(
+export function updateRemovalsAfterCommit(
   deps: MessengerDeps,
   transaction: Transaction,
   before: GroupRow,
@@ -57,7 +57,7 @@ export function recordCommit(
   }
   for (const removed of before.members.filter(missingFrom(after))) {
     const announcedMs = before.removals?.find(({ name }) => name === removed.name)?.atMs
-    recordRemoval(transaction, after.key, [removed], announcedMs ?? nowMs)
+    recordRemovedDevices(transaction, after.key, [removed], announcedMs ?? nowMs)
   }
   for (const added of after.members.filter(missingFrom(before))) {
     transaction.remove('returns', keyOf(after.key, added))
@@ -68,7 +68,7 @@ export function recordCommit(
  * Clears the removal records of a group's members after a Welcome has replaced a stale state. They may have been
  * removed and added again meanwhile.
  */
-export function forgetRemovals(transaction: Transaction, { key, members }: GroupRow): void {
+export function clearRemovalsOfMembers(transaction: Transaction, { key, members }: GroupRow): void {
   for (const member of members) {
     if (transaction.find('returns', keyOf(key, member)))
       transaction.remove('returns', keyOf(key, member))
@@ -76,7 +76,7 @@ export function forgetRemovals(transaction: Transaction, { key, members }: Group
 }
 
 /** Returns the field of a contact that says when its devices were unlisted, after a registration that lists `devices`. */
-export function withUnlisted(
+export function unlistedTimesFieldAfter(
   before: ContactRow,
   devices: readonly Uint8Array[],
   atMs: number,

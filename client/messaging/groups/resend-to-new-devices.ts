@@ -39,7 +39,7 @@ export async function resendToNewDevices(
     const sinceMs = isReadded
       ? deps.timeMs() - deps.timings.waitingMs
       : (contact.devicesSinceMs ?? 0)
-    await resendRecent(deps, transaction, after, name, sinceMs)
+    await resendRecentMessagesToName(deps, transaction, after, name, sinceMs)
   }
 }
 
@@ -61,7 +61,7 @@ export async function resendInNewDirectGroup(
   const contact = transaction.find('contacts', peer)
   const isNew = has.some((key) => !hasKey(had, key))
   const sinceMs = deps.timeMs() - deps.timings.waitingMs
-  await resendRecent(
+  await resendRecentMessagesToName(
     deps,
     transaction,
     pair,
@@ -73,7 +73,7 @@ export async function resendInNewDirectGroup(
 /**
  * Resends our latest messages and message updates to one name. Drafts are skipped, because they will be sent anyway.
  */
-async function resendRecent(
+async function resendRecentMessagesToName(
   deps: MessengerDeps,
   transaction: Transaction,
   { key, conversation }: GroupRow,

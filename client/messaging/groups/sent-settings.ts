@@ -25,6 +25,6 @@ export function recordSentSetting(
   transaction.put('returns', { key: keyOf(key, kind), shelf: key, atMs: timeMs(), epoch, setting })
 }
 
-export function sentSettings(reading: RowReader, group: string): RejoinRow[] {
+export function sentSettingRowsOf(reading: RowReader, group: string): RejoinRow[] {
   return settings.flatMap((setting) => reading.find('returns', keyOf(group, setting)) ?? [])
 }

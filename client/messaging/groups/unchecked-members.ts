@@ -4,7 +4,7 @@
  * when we first write to it.
  */
 
-import { applyRegistration, pinContact } from '../contacts/contacts.js'
+import { applyContactRegistration, pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
 import type { RecipientInfo } from '../mail/mail.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -14,12 +14,12 @@ import type { RowReader, Transaction } from '../store/transactions.js'
 import { hasKey, memberDevicesOf } from './group-states.js'
 import { syncGroupsWithRegistration } from './pending-changes.js'
 
-function uncheckedOf(group: GroupRow, name: string): Uint8Array[] {
+function uncheckedDeviceKeysOf(group: GroupRow, name: string): Uint8Array[] {
   return memberDevicesOf(group, name).filter((key) => hasKey(group.unchecked ?? [], key))
 }
 
-function isUnchecked(reading: RowReader, name: string): boolean {
-  return reading.list('groups').some((group) => uncheckedOf(group, name).length > 0)
+function hasUncheckedDevices(reading: RowReader, name: string): boolean {
+  return reading.list('groups').some((group) => uncheckedDeviceKeysOf(group, name).length > 0)
 }
 
 /** Applies the result of a name lookup to the contact, and to group members that were still unchecked. */
@@ -28,10 +28,10 @@ export async function handleLookupResult(
   addressee: RecipientInfo,
 ): Promise<void> {
   await takeOverMessages(deps, addressee)
-  await applyRegistration(deps, addressee)
+  await applyContactRegistration(deps, addressee)
   const { transactions } = deps
-  if (!isUnchecked(transactions, addressee.name)) return
-  await transactions.step(async (transaction) => checkMember(deps, transaction, addressee.name))
+  if (!hasUncheckedDevices(transactions, addressee.name)) return
+  await transactions.step(async (transaction) => verifyOrRemoveMemberDevices(deps, transaction, addressee.name))
 }
 
 /**
@@ -39,12 +39,12 @@ export async function handleLookupResult(
  * groups.
  * @throws LookupNeeded
  */
-function checkMember(deps: MessengerDeps, transaction: Transaction, name: string): void {
-  pinContact(deps, transaction, name)
+function verifyOrRemoveMemberDevices(deps: MessengerDeps, transaction: Transaction, name: string): void {
+  pinOwnerKeyIfNewContact(deps, transaction, name)
   const contact = transaction.find('contacts', name)
   if (contact === undefined) return
   for (const group of transaction.list('groups')) {
-    const listed = uncheckedOf(group, name).filter((key) => hasKey(contact.devices, key))
+    const listed = uncheckedDeviceKeysOf(group, name).filter((key) => hasKey(contact.devices, key))
     if (listed.length === 0) continue
     const unchecked = (group.unchecked ?? []).filter((key) => !hasKey(listed, key))
     transaction.put('groups', { ...group, unchecked })
@@ -64,6 +64,6 @@ export function isSenderVerified(
 ): boolean {
   if (!hasKey(group.unchecked ?? [], deviceKey)) return true
   const isListed = deps.nameCache.isListed(name, deviceKey)
-  checkMember(deps, transaction, name)
+  verifyOrRemoveMemberDevices(deps, transaction, name)
   return isListed
 }

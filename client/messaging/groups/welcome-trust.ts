@@ -30,7 +30,7 @@ export function trustInWelcome(
   sender: string,
 ): WelcomeTrust {
   // Rejoining an epoch that we already had would reuse its encryption keys.
-  if (welcome.epoch <= known.epoch || !isMember(deps, reading, known, sender)) return 'none'
+  if (welcome.epoch <= known.epoch || !countsWelcomeSenderAsMember(deps, reading, known, sender)) return 'none'
   const resync = reading.find('doubts', known.key)
   // An admin adds a device again to give it the roles that it has missed.
   const bringsRoles = known.roles === undefined && isAdmin(welcome, sender)
@@ -43,14 +43,14 @@ export function trustInWelcome(
   const isExpected =
     resync?.renewedBy === sender ||
     (resync?.isForgotten && isResyncUnanswered(deps, reading, known.key))
-  return isExpected && keepsRoles(known, welcome) ? 'renewal' : 'none'
+  return isExpected && keepsRolesAndAdminDevice(known, welcome) ? 'renewal' : 'none'
 }
 
 /**
  * Whether the Welcome keeps the roles and at least one device of an admin. Without such a device, another member would
  * take over as admin.
  */
-function keepsRoles(known: GroupRow, { roles, members }: GroupDescription): boolean {
+function keepsRolesAndAdminDevice(known: GroupRow, { roles, members }: GroupDescription): boolean {
   if (!known.roles || !roles || !areSameSettings(roles, known.roles)) return false
   return members.some(
     ({ name, deviceKey }) =>
@@ -62,7 +62,7 @@ function keepsRoles(known: GroupRow, { roles, members }: GroupDescription): bool
  * Whether the sender of a Welcome counts as a member. One that we do not know may have joined while we were away, or
  * may be a former member, so it counts only if no known member has answered.
  */
-function isMember(deps: MessengerDeps, reading: RowReader, known: GroupRow, name: string): boolean {
+function countsWelcomeSenderAsMember(deps: MessengerDeps, reading: RowReader, known: GroupRow, name: string): boolean {
   const leaves = known.members.filter((leaf) => leaf.name === name)
   if (leaves.some((leaf) => removedAtMs(reading, known, leaf) === undefined)) return true
   return name === deps.name || isUnansweredAfterAbsence(deps, reading, known.key)

@@ -2,12 +2,12 @@
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
-import { pinContact } from '../contacts/contacts.js'
+import { pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
 import { conversationOf } from '../conversations/conversation-view.js'
-import { putNote } from '../conversations/history.js'
+import { addSystemMessage } from '../conversations/history.js'
 import { describeGroup, type GroupDescription, type Member } from '../mls/group.js'
 import { type JoinResult, joinGroup } from '../mls/joining.js'
-import { requestWithheld } from '../receive/receipts.js'
+import { requestResendOfWithheld } from '../receive/receipts.js'
 import {
   conversationsMax,
   historyPageMax,
@@ -23,16 +23,16 @@ import type { RowReader, Transaction } from '../store/transactions.js'
 import { retryWaitingMessages } from './commits/incoming-commits.js'
 import { firstLeafUpdate } from './commits/leaf-updates.js'
 import { declineInvitation } from './decline-invitation.js'
-import { dropCommits, dropGroup, groupKeysOf, hasKey, saveGroup } from './group-states.js'
+import { dropUnsettledCommitRows, removeMlsGroupRows, mlsGroupRowKeysOf, hasKey, saveMlsStateAndRow } from './group-states.js'
 import {
   hasRequestedToJoin,
-  settleJoining,
+  endFulfilledJoinRequest,
   syncJoinAccepted,
 } from './join-links/outgoing-join-requests.js'
 import { consumeKeyPackage } from './key-packages.js'
 import { queueLeaveNote } from './leave-notes.js'
 import { syncGroupsWithRegistration, unseenSequence } from './pending-changes.js'
-import { forgetRemovals } from './removed-senders.js'
+import { clearRemovalsOfMembers } from './removed-senders.js'
 import { resendInNewDirectGroup } from './resend-to-new-devices.js'
 import { pruneLeafUpdates } from './resync/missed-leaf-updates.js'
 import { completeRejoin, finishResync, startResync } from './resync/stale-groups.js'
@@ -57,7 +57,7 @@ export async function handleWelcome(
     .find((row) => row !== undefined)
   // The Welcome is for our other devices, or it is a duplicate whose key package is used up.
   if (own === undefined) return true
-  const joined = await tryJoin(deps, transaction, welcome, own)
+  const joined = await joinAndVerifyInviter(deps, transaction, welcome, own)
   const description = typeof joined === 'string' ? undefined : describeGroup(joined.group)
   const before =
     description && transaction.find('conversations', conversationKey(deps, description))
@@ -103,7 +103,7 @@ async function acceptWelcome(
     wasRequested && !before && description.members.every(({ name }) => isStranger(name))
   const { unchecked } = joined
   const checked = description.members.filter(({ deviceKey }) => !hasKey(unchecked, deviceKey))
-  for (const { name } of checked) pinContact(deps, transaction, name)
+  for (const { name } of checked) pinOwnerKeyIfNewContact(deps, transaction, name)
   const fresh = {
     isConfirmed: false,
     isSuperseded: false,
@@ -115,14 +115,14 @@ async function acceptWelcome(
   if (
     before === undefined &&
     !wasRequested &&
-    isUnwanted(transaction, description, inviter, isTrustedInvitation)
+    isUnwantedInvitation(transaction, description, inviter, isTrustedInvitation)
   ) {
     const conversation = conversationKey(deps, description)
     if (description.kind === 'pair' && known === undefined) {
-      const groups = groupKeysOf(transaction, conversation)
+      const groups = mlsGroupRowKeysOf(transaction, conversation)
       await supersedeFormerGroups(deps, transaction, { groups }, key, description.creatorName)
     }
-    saveGroup(transaction, joined.group, { ...fresh, conversation })
+    saveMlsStateAndRow(transaction, joined.group, { ...fresh, conversation })
     // A direct conversation gets no answer until a message arrives. A new message from a stranger whose request was
     // deleted is a new request.
     return description.kind === 'pair'
@@ -131,20 +131,20 @@ async function acceptWelcome(
   }
   if (before?.standing === 'left' && isResyncing && !wasRequested) {
     // This Welcome answers our rejoin request. The members have not read our leave note, so it is sent again.
-    dropCommits(transaction, key)
+    dropUnsettledCommitRows(transaction, key)
     finishResync(deps, transaction, key)
-    const group = saveGroup(transaction, joined.group, { ...fresh, conversation: before.key })
+    const group = saveMlsStateAndRow(transaction, joined.group, { ...fresh, conversation: before.key })
     return queueLeaveNote(deps, transaction, group)
   }
   const isOut = before?.standing === 'left' || (before?.standing === 'removed' && !before.isAwaited)
   const isBlocked = transaction.find('contacts', inviter)?.isBlocked
   if (isOut && isBlocked && description.kind === 'group' && !wasRequested) {
     // The group is kept apart from its former conversation, so that nothing of it is shown there.
-    dropGroup(transaction, key)
-    saveGroup(transaction, joined.group, { ...fresh, conversation: `declined-${key}` })
+    removeMlsGroupRows(transaction, key)
+    saveMlsStateAndRow(transaction, joined.group, { ...fresh, conversation: `declined-${key}` })
     return declineInvitation(deps, transaction, key)
   }
-  const conversation = joinedConversation(
+  const conversation = conversationRowAfterJoin(
     deps,
     transaction,
     description,
@@ -152,14 +152,14 @@ async function acceptWelcome(
     isTrustedInvitation,
   )
   transaction.put('conversations', conversation)
-  if (conversation.standing === 'open') requestWithheld(deps, transaction, conversation.key)
-  if (known !== undefined) dropCommits(transaction, key)
+  if (conversation.standing === 'open') requestResendOfWithheld(deps, transaction, conversation.key)
+  if (known !== undefined) dropUnsettledCommitRows(transaction, key)
   else if (conversation.kind === 'pair')
     await supersedeFormerGroups(deps, transaction, conversation, key, description.creatorName)
-  const group = saveGroup(transaction, joined.group, { ...fresh, conversation: conversation.key })
+  const group = saveMlsStateAndRow(transaction, joined.group, { ...fresh, conversation: conversation.key })
   if (known === undefined && !hasPermission(group, inviter, 'timer'))
     transaction.put('conversations', { ...conversation, isLifetimeUnconfirmed: true })
-  forgetRemovals(transaction, group)
+  clearRemovalsOfMembers(transaction, group)
   // Commits from before the Welcome may belong to another branch.
   pruneLeafUpdates(transaction, key, 0)
   if (before !== undefined && inviter !== deps.name)
@@ -170,14 +170,14 @@ async function acceptWelcome(
   const isLateJoin =
     description.epoch > 1 && (inviter === deps.name || (isNameAlreadyMember && !wasRequested))
   if (wasRequested) {
-    settleJoining(transaction, key)
+    endFulfilledJoinRequest(transaction, key)
     await syncJoinAccepted(deps, transaction, conversation.key)
   }
   const isBrought =
     before?.groups.length === 0 && (await hasTransferredHistory(transaction, before.key))
   if (isResyncing) await completeRejoin(deps, transaction, group)
   else if (isLateJoin ? !isBrought : conversation.kind === 'group') {
-    putNote(deps, transaction, {
+    addSystemMessage(deps, transaction, {
       conversation: conversation.key,
       note: isLateJoin ? 'joined-later' : 'joined',
       sender: inviter,
@@ -188,7 +188,7 @@ async function acceptWelcome(
   }
   if (hasOnlyStrangers) {
     const noted = { conversation: conversation.key, sender: deps.name, atMs: arrivedAtMs }
-    putNote(deps, transaction, { ...noted, note: 'unknown-members' })
+    addSystemMessage(deps, transaction, { ...noted, note: 'unknown-members' })
   }
   if (known === undefined && conversation.kind === 'pair') {
     const former = transaction.find('groups', before?.groups.at(-1) ?? '')
@@ -234,7 +234,7 @@ interface JoinedWith extends JoinResult {
  * @returns The joined group, or the reason why the Welcome is refused.
  * @throws LookupNeeded
  */
-async function tryJoin(
+async function joinAndVerifyInviter(
   deps: MessengerDeps,
   transaction: Transaction,
   welcome: Uint8Array,
@@ -299,7 +299,7 @@ function findGroupFault(
  * Whether an invitation is unwanted: the user has blocked the inviter, deleted its message request, or left too many of
  * its invitations unanswered.
  */
-function isUnwanted(
+function isUnwantedInvitation(
   reading: RowReader,
   { kind }: GroupDescription,
   inviter: string,
@@ -308,7 +308,7 @@ function isUnwanted(
   if (reading.find('contacts', inviter)?.isBlocked) return true
   if (isTrustedInvitation) return false
   // The inviter may have recreated the conversation only to resend messages that the user has deleted.
-  if (kind === 'pair') return groupKeysOf(reading, directConversationKey(inviter)).length > 0
+  if (kind === 'pair') return mlsGroupRowKeysOf(reading, directConversationKey(inviter)).length > 0
   const open = reading.list('conversations').filter((row) => {
     return row.standing === 'request' && row.inviter === inviter
   })
@@ -326,7 +326,7 @@ function sharesOpenConversation(transaction: Transaction, name: string): boolean
   })
 }
 
-function joinedConversation(
+function conversationRowAfterJoin(
   deps: MessengerDeps,
   transaction: Transaction,
   description: GroupDescription,
@@ -338,7 +338,7 @@ function joinedConversation(
   const before = transaction.find('conversations', key)
   // This includes the MLS groups of a direct conversation that the user has deleted.
   const others =
-    description.kind === 'pair' ? groupKeysOf(transaction, key) : (before?.groups ?? [])
+    description.kind === 'pair' ? mlsGroupRowKeysOf(transaction, key) : (before?.groups ?? [])
   const groups = [...others.filter((one) => one !== group), group]
   const initialStanding = isTrustedInvitation ? 'open' : 'request'
   const isAssumed =
@@ -390,5 +390,5 @@ async function supersedeFormerGroups(
     // resent.
     if (group.isConfirmed || isRecreated) await restartDirectConversation(deps, transaction, group)
   }
-  for (const { key } of groups.slice(0, -pairGroupsMax)) dropGroup(transaction, key)
+  for (const { key } of groups.slice(0, -pairGroupsMax)) removeMlsGroupRows(transaction, key)
 }

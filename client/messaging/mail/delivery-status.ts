@@ -47,13 +47,13 @@ export async function fetchDeliveryState(
     (node) => acceptedBy && equalBytes(node, acceptedBy) && !context.federation.isSilent(node),
   )
   const askAll = async (about: Context): Promise<(NodeAnswer | undefined)[]> => {
-    const first = acceptingHome && (await ask(about, acceptingHome, { isHome: true }))
+    const first = acceptingHome && (await askNodeForDeliveryState(about, acceptingHome, { isHome: true }))
     if (first?.state === 'stored' || first?.state === 'fetched') return [first]
     const rest = homeNodes.filter((node) => node !== acceptingHome)
     return Promise.all([
       first,
-      ...rest.map((node) => ask(about, node, { isHome: true })),
-      ...others.map((node) => ask(about, node, { isHome: false })),
+      ...rest.map((node) => askNodeForDeliveryState(about, node, { isHome: true })),
+      ...others.map((node) => askNodeForDeliveryState(about, node, { isHome: false })),
     ])
   }
   const answers = await context.apart(recipient, deadline, askAll)
@@ -61,7 +61,7 @@ export async function fetchDeliveryState(
   if (states.length === 0) throw mostInformativeError(failures)
   return combineAnswers(states)
 
-  async function ask(
+  async function askNodeForDeliveryState(
     about: Context,
     node: Uint8Array,
     { isHome }: Pick<NodeAnswer, 'isHome'>,

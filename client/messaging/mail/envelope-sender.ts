@@ -41,7 +41,7 @@ export class EnvelopeSender {
   /** Implements `Mail.post`, and throws the same errors. */
   post(outgoing: OutgoingEnvelope, deadline: Deadline): Promise<PostResult> {
     return this.#context.apart(outgoing.recipient, deadline, (context) =>
-      this.#post({ context, letter: outgoing, deadline, failures: new Map() }),
+      this.#sendToHomeNodesOrRelay({ context, letter: outgoing, deadline, failures: new Map() }),
     )
   }
 
@@ -68,14 +68,14 @@ export class EnvelopeSender {
   }
 
   /** Tries the recipient's home nodes, then those of a newer registration, then a relay. */
-  async #post(attempt: SendAttempt): Promise<PostResult> {
+  async #sendToHomeNodesOrRelay(attempt: SendAttempt): Promise<PostResult> {
     const { letter: outgoing, deadline, failures } = attempt
     let to = await this.#recipients.find(outgoing.recipient, deadline)
     // The cached registration may be some minutes old, and home nodes may have been added since.
     if (to.homeNodes.length === 0) {
       to = await this.#recipients.findNewest(outgoing.recipient, deadline)
     }
-    const responsive = this.#responsiveHomes(expectHomeNodes(to))
+    const responsive = this.#responsiveHomeNodes(expectHomeNodes(to))
     const first = await this.#postAtHomes(attempt, responsive)
     if (first !== undefined) return first
     const newer = responsive.length > 0 ? await this.#findNewerRegistration(to, attempt) : undefined
@@ -141,15 +141,15 @@ export class EnvelopeSender {
    * Returns the home nodes that have not failed to answer recently. If all nodes seem silent, our own connection was
    * the cause, and none is skipped.
    */
-  #responsiveHomes(homes: readonly Uint8Array[]): readonly Uint8Array[] {
-    const responsive = homes.filter((node) => !this.#isSilent(node))
+  #responsiveHomeNodes(homes: readonly Uint8Array[]): readonly Uint8Array[] {
+    const responsive = homes.filter((node) => !this.#hasRecentlyTimedOut(node))
     const isAnyNodeReachable =
       responsive.length > 0 || this.#context.federation.hasOtherResponsiveNode(homes)
     return isAnyNodeReachable ? responsive : homes
   }
 
   /** Whether a home node has recently failed to answer, either this sender or any other request. */
-  #isSilent(node: Uint8Array): boolean {
+  #hasRecentlyTimedOut(node: Uint8Array): boolean {
     const { clock, federation } = this.#context
     const atMs = this.#silentAtMs.get(bytesToHex(node))
     const isSilentHere = atMs !== undefined && clock.elapsedMs() - atMs < skipSilentNodeMs
@@ -180,7 +180,7 @@ async function sendThroughRelay(
   const { federation } = context
   const except = homes.flatMap((node) => federation.addressOf(node) ?? [])
   try {
-    return await federation.withNode(
+    return await federation.withNodeFailover(
       deadline,
       async (node, share) => {
         const answer = await sendToNode(context, outgoing, undefined, node, share)

@@ -68,14 +68,14 @@ export class FetchWaiters {
     this.#loginAtMs = undefined
     const halfMs = sinceMs === undefined ? Number.NEGATIVE_INFINITY : (sinceMs + nowMs) / 2
     const early = this.#waiters.filter(({ atMs }) => atMs <= halfMs).length
-    this.#rejectFirst(reason, Math.max(this.#served, early))
+    this.#rejectOldestWaiters(reason, Math.max(this.#served, early))
   }
 
   failAll(reason: unknown): void {
-    this.#rejectFirst(reason, this.#waiters.length)
+    this.#rejectOldestWaiters(reason, this.#waiters.length)
   }
 
-  #rejectFirst(reason: unknown, count: number): void {
+  #rejectOldestWaiters(reason: unknown, count: number): void {
     for (const { reject } of this.#waiters.splice(0, count)) reject(reason)
   }
 }

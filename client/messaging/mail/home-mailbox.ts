@@ -7,14 +7,14 @@ import {
   backgroundDeadline,
   type Deadline,
   deadlineIn,
-  raceTimeout,
+  resultWithinTimeout,
   remainingMs,
 } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import { findNewAddress } from '../../core/nodes/discover-members.js'
 import type { AnswerTo, IntroducedNode } from '../../core/nodes/verified-answers.js'
 import { isNodeUnresponsive, isRefusedFor } from '../../core/requests/failures.js'
-import { loginAt } from '../../core/requests/sessions.js'
+import { loginAtNode } from '../../core/requests/sessions.js'
 import { FetchWaiters } from './fetch-waiters.js'
 import type { IncomingEnvelopes } from './incoming-envelopes.js'
 import type { HomeState, KeyPackageSupply, MailboxOptions } from './mail.js'
@@ -106,16 +106,16 @@ export class HomeMailbox {
     this.#reader = new MailboxReader({
       incoming: deps.incoming,
       fetch: (request, check, isFirstPage) =>
-        this.#ask(request, check, isFirstPage ? this.#shortDeadline() : this.#deadline()),
+        this.#requestAndPostponePing(request, check, isFirstPage ? this.#shortDeadline() : this.#requestDeadline()),
       acknowledge: async (messageIds, deadline) =>
-        (await this.#ask({ kind: 'acknowledge', messageIds }, undefined, deadline)).waiting,
+        (await this.#requestAndPostponePing({ kind: 'acknowledge', messageIds }, undefined, deadline)).waiting,
       onAcknowledgementsDue: (areDue) => {
         this.#due.acknowledgeMs = areDue ? this.#nowMs : never
       },
       onMissedPush: () => this.hint(),
     })
     this.#state = { node, state: 'connecting', reason: undefined }
-    this.#ended = this.#run()
+    this.#ended = this.#runSessionsUntilClosed()
     // `close` rethrows the error.
     this.#ended.catch(() => {})
   }
@@ -206,7 +206,7 @@ export class HomeMailbox {
     return this.#deps.context.clock.elapsedMs()
   }
 
-  #deadline(timeoutMs = this.#deps.timings.requestMs): Deadline {
+  #requestDeadline(timeoutMs = this.#deps.timings.requestMs): Deadline {
     return backgroundDeadline(this.#deps.context.clock, timeoutMs, this.#stop.signal)
   }
 
@@ -216,8 +216,8 @@ export class HomeMailbox {
    */
   #shortDeadline(): Deadline {
     const { context, timings } = this.#deps
-    const soonMs = remainingMs(context.federation.soon(this.#deadline()))
-    return this.#deadline(Math.min(timings.requestMs, soonMs * 2 ** this.#failures))
+    const soonMs = remainingMs(context.federation.soon(this.#requestDeadline()))
+    return this.#requestDeadline(Math.min(timings.requestMs, soonMs * 2 ** this.#failures))
   }
 
   #fetchNoLaterThan(atMs: number): void {
@@ -234,7 +234,7 @@ export class HomeMailbox {
 
   // ------------------------------------------------------------ the session loop
 
-  async #run(): Promise<void> {
+  async #runSessionsUntilClosed(): Promise<void> {
     try {
       for (;;) {
         const failure = await this.#runSession()
@@ -278,7 +278,7 @@ export class HomeMailbox {
       (node, share) => {
         // After a failure, only a real fetch shows that the session works.
         this.#isEmpty = this.#failures === 0
-        return loginAt(context, node, name, device, share)
+        return loginAtNode(context, node, name, device, share)
       },
       { isPatient },
     )
@@ -306,8 +306,8 @@ export class HomeMailbox {
       if (nowMs >= renewMs) return
       // The task that has been due longest runs first, so that a flood of one kind cannot starve the others.
       const firstMs = Math.min(acknowledgeMs, fetchMs, supplyMs, pingMs, ringMs)
-      if (nowMs < firstMs) await this.#sleep(Math.min(renewMs, firstMs) - nowMs)
-      else if (firstMs === fetchMs) await this.#fetchRound()
+      if (nowMs < firstMs) await this.#sleepUnlessRescheduled(Math.min(renewMs, firstMs) - nowMs)
+      else if (firstMs === fetchMs) await this.#fetchAndAcknowledgeAll()
       else if (firstMs === acknowledgeMs) await this.#reader.acknowledgeBatch()
       else if (firstMs === supplyMs) await this.#publishKeyPackages()
       else if (firstMs === ringMs) await this.#publishPushToken()
@@ -319,12 +319,12 @@ export class HomeMailbox {
    * Sleeps for `delayMs`, or until a task is rescheduled to an earlier time.
    * @throws ClientError `aborted`
    */
-  async #sleep(delayMs: number): Promise<void> {
+  async #sleepUnlessRescheduled(delayMs: number): Promise<void> {
     const woken = new Promise<true>((resolve) => {
       this.#wake = () => resolve(true)
     })
     const { clock } = this.#deps.context
-    await raceTimeout(woken, delayMs, { clock, signal: this.#stop.signal })
+    await resultWithinTimeout(woken, delayMs, { clock, signal: this.#stop.signal })
   }
 
   /** Waits before the next login, with exponential backoff. A call of `fetch` ends the wait. */
@@ -354,18 +354,18 @@ export class HomeMailbox {
       this.#nowMs >= this.#addressLookupAtMs + timings.backoffMsMax
     ) {
       this.#addressLookupAtMs = this.#nowMs
-      await this.#refreshAddress()
+      await this.#refreshHomeNodeAddress()
     }
     const untilMs = this.#nowMs + delayMs * (0.8 + (0.4 * (context.random(1)[0] ?? 0)) / 255)
     while (this.#nowMs < untilMs && this.#waiters.isEmpty) {
-      await this.#sleep(untilMs - this.#nowMs)
+      await this.#sleepUnlessRescheduled(untilMs - this.#nowMs)
     }
   }
 
   /** Looks up the home node's address again, since it may have come back at another one. */
-  async #refreshAddress(): Promise<void> {
+  async #refreshHomeNodeAddress(): Promise<void> {
     const { federation } = this.#deps.context
-    await findNewAddress(federation, this.node, federation.share(this.#deadline()))
+    await findNewAddress(federation, this.node, federation.share(this.#requestDeadline()))
   }
 
   // ------------------------------------------------------------ requests
@@ -374,10 +374,10 @@ export class HomeMailbox {
    * Sends a request to the home node, and postpones the next ping.
    * @param check Throws `misbehaviour` if the answer is invalid.
    */
-  async #ask<Body extends RequestBody>(
+  async #requestAndPostponePing<Body extends RequestBody>(
     request: Body,
     check: (answer: AnswerTo<Body>, address: string) => void = () => {},
-    deadline: Deadline = this.#deadline(),
+    deadline: Deadline = this.#requestDeadline(),
   ): Promise<AnswerTo<Body>> {
     const { context, timings } = this.#deps
     const { federation } = context
@@ -393,13 +393,13 @@ export class HomeMailbox {
 
   async #ping(): Promise<void> {
     this.#pingedAtMs = this.#nowMs
-    const { sessionSeconds, timeMs } = await this.#ask(
+    const { sessionSeconds, timeMs } = await this.#requestAndPostponePing(
       { kind: 'ping' },
       undefined,
       this.#shortDeadline(),
     )
     this.#clockOffsetMs = timeMs - this.#nowMs
-    await this.#reportRead()
+    await this.#reportMailboxReadTime()
     // The node reports the remaining time of the session, which may be less than it promised at the login.
     if (sessionSeconds === 0) throw noSessionError()
     const leftMs = Math.min(sessionMsMax, sessionSeconds * 1_000)
@@ -408,7 +408,7 @@ export class HomeMailbox {
 
   async #publishKeyPackages(): Promise<void> {
     this.#due.supplyMs = this.#nowMs + this.#deps.timings.supplyMs
-    await this.#published.fill(async (body) => (await this.#ask(body)).available)
+    await this.#published.fill(async (body) => (await this.#requestAndPostponePing(body)).available)
     if (this.#hasKeyPackages) return
     this.#hasKeyPackages = true
     this.#deps.onChange()
@@ -425,7 +425,7 @@ export class HomeMailbox {
         await federation.ask(address, { kind: 'leave-ring-number', place: target }, share)
       return hasRings
     }
-    const leaving = federation.withMember({ nodeKey: this.node }, this.#deadline(), leave)
+    const leaving = federation.withMember({ nodeKey: this.node }, this.#requestDeadline(), leave)
     const isAccepted = await leaving.catch((error: unknown) => {
       // A refusal only disables push notifications. The session continues.
       const isRefused = error instanceof ClientError && error.code === 'refused'
@@ -440,7 +440,7 @@ export class HomeMailbox {
   #publishContactTokens(): Promise<void> {
     const { federation } = this.#deps.context
     const ask: ExchangeTokens = (tokens) =>
-      federation.withMember({ nodeKey: this.node }, this.#deadline(), async (node, share) => {
+      federation.withMember({ nodeKey: this.node }, this.#requestDeadline(), async (node, share) => {
         if (!node.knowsWords) return undefined
         return (await federation.ask(node.address, { kind: 'contact-words', words: tokens }, share))
           .body
@@ -449,7 +449,7 @@ export class HomeMailbox {
   }
 
   /** Fetches the envelopes in the mailbox page by page, and acknowledges them. */
-  async #fetchRound(): Promise<void> {
+  async #fetchAndAcknowledgeAll(): Promise<void> {
     this.#fetchedAtMs = this.#nowMs
     this.#due.fetchMs = this.#nowMs + this.#deps.timings.fetchMs
     try {
@@ -458,7 +458,7 @@ export class HomeMailbox {
         this.#isEmpty = false
         const { taken, rejected, isMore } = await this.#reader.read(isEmpty)
         this.#isRead ||= !isMore && rejected === 0
-        await this.#reportRead()
+        await this.#reportMailboxReadTime()
         // Key packages are published before the fetch resolves, so that a client that fetches and exits can be
         // contacted by strangers afterwards.
         if (this.#due.supplyMs <= this.#nowMs) await this.#publishKeyPackages()
@@ -471,14 +471,14 @@ export class HomeMailbox {
         if (isMore && taken > 0) this.hint()
         return taken
       })
-      if (this.#contactTokens.isDue(this.#nowMs)) await this.#publishContactTokens()
+      if (this.#contactTokens.isSyncDue(this.#nowMs)) await this.#publishContactTokens()
     } catch (error) {
       this.#due.fetchMs = 0
       throw error
     }
   }
 
-  async #reportRead(): Promise<void> {
+  async #reportMailboxReadTime(): Promise<void> {
     const { timings, onRead } = this.#deps
     if (!this.#isRead || this.#clockOffsetMs === undefined) return
     if (this.#nowMs < this.#reportedReadMs + timings.readMs) return

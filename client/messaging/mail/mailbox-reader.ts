@@ -100,12 +100,12 @@ export class MailboxReader {
       const bytesMax = page === 0 ? firstPageBytes : laterPageBytes
       const { messages, more } = await this.#deps.fetch(
         { kind: 'fetch', after, bytesMax },
-        (answer, node) => expectProgress(answer.messages, answer.more, after, node),
+        (answer, node) => expectPageAdvances(answer.messages, answer.more, after, node),
         page === 0,
       )
       for (const message of messages) {
         this.#expected.delete(bytesToHex(message.messageId))
-        const outcome = await this.#deps.incoming.take(receivedOf(message))
+        const outcome = await this.#deps.incoming.take(toReceivedEnvelope(message))
         if (outcome !== 'known') counts[outcome] += 1
         if (outcome !== 'rejected')
           this.queueAcknowledgement(message.messageId, outcome === 'taken')
@@ -133,7 +133,7 @@ export class MailboxReader {
   }
 }
 
-function expectProgress(
+function expectPageAdvances(
   messages: readonly WaitingMessage[],
   more: boolean,
   after: number,
@@ -148,6 +148,6 @@ function expectProgress(
   }
 }
 
-function receivedOf({ messageId, envelope, storedAtMs }: WaitingMessage): ReceivedEnvelope {
+function toReceivedEnvelope({ messageId, envelope, storedAtMs }: WaitingMessage): ReceivedEnvelope {
   return { messageId, envelope, storedAtMs }
 }

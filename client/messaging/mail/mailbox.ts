@@ -5,8 +5,8 @@ import type { Context, OnlineLane } from '../../core/context.js'
 import {
   backgroundDeadline,
   type Deadline,
-  pause,
-  raceTimeout,
+  sleep,
+  resultWithinTimeout,
   remainingMs,
   withRetries,
 } from '../../core/deadlines.js'
@@ -42,7 +42,7 @@ export async function openMailbox(
   try {
     const shared = online.context === context ? options.addressees : undefined
     const recipients = shared ?? createRecipientDirectory(online.context)
-    await prepareLogins(online.context, options.name, deadline)
+    await prefetchLoginChallenges(online.context, options.name, deadline)
     const own = await withRetries(
       () => recipients.findNewest(options.name, deadline),
       retryWhilePending,
@@ -64,7 +64,7 @@ export async function openMailbox(
  * Requests login challenges from the name's last known home nodes, so that they arrive while the name is being looked
  * up.
  */
-async function prepareLogins(
+async function prefetchLoginChallenges(
   { federation, memory }: Context,
   name: string,
   deadline: Deadline,
@@ -124,7 +124,7 @@ class OpenMailbox implements Mailbox {
       context.onPushed('arrived', ({ message }) => {
         const isOffered =
           message !== undefined &&
-          incoming.offer(message, (outcome) => this.#afterPush(message.messageId, outcome))
+          incoming.offer(message, (outcome) => this.#arrangePushAcknowledgement(message.messageId, outcome))
         if (!isOffered) for (const home of this.#homeMailboxes) home.hint()
       }),
       context.onPushed('expiring', () => {
@@ -152,7 +152,7 @@ class OpenMailbox implements Mailbox {
 
   async fetch(deadline: Deadline): Promise<number> {
     const outcomes = await Promise.allSettled(
-      this.#homeMailboxes.map((home) => raceTimeout(home.fetch(), remainingMs(deadline), deadline)),
+      this.#homeMailboxes.map((home) => resultWithinTimeout(home.fetch(), remainingMs(deadline), deadline)),
     )
     const counts = outcomes.flatMap((one) =>
       one.status === 'fulfilled' && one.value !== undefined ? [one.value] : [],
@@ -217,7 +217,7 @@ class OpenMailbox implements Mailbox {
    * Senders prefer the first home node that answers, so the others are fetched from only if that one lacks the
    * envelope.
    */
-  #afterPush(messageId: Uint8Array, outcome: EnvelopeOutcome): void {
+  #arrangePushAcknowledgement(messageId: Uint8Array, outcome: EnvelopeOutcome): void {
     const homes = this.#homeMailboxes
     const first = homes.find(({ state }) => state.state === 'live')
     const hintOthers = () => {
@@ -249,7 +249,7 @@ class OpenMailbox implements Mailbox {
     const { signal } = this.#stop
     for (;;) {
       try {
-        await pause(this.#timings.homesMs, { clock, signal })
+        await sleep(this.#timings.homesMs, { clock, signal })
         await this.follow(backgroundDeadline(clock, this.#timings.requestMs, signal))
       } catch (error) {
         if (!(error instanceof ClientError)) throw error

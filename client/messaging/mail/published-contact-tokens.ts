@@ -45,7 +45,7 @@ export class PublishedContactTokens {
     this.#published = undefined
   }
 
-  isDue(nowMs: number): boolean {
+  isSyncDue(nowMs: number): boolean {
     if (this.#tokens === undefined) return false
     const isNew =
       this.#published === undefined || !areSameTokens(this.#published, this.#tokens.present())

@@ -30,16 +30,16 @@ export class PublishedKeyPackages {
   async fill(publish: PublishKeyPackages): Promise<void> {
     const lastResort = await this.#currentLastResort()
     const isNew = lastResort && this.#made === 0 && this.#supply.isNewAt?.(this.#node)
-    const first = isNew ? await this.#make(keyPackagesTarget) : []
+    const first = isNew ? await this.#createWithinDailyQuota(keyPackagesTarget) : []
     // Without a last-resort package there is no way to ask for the count, so a full batch is published.
-    const left = lastResort && (await publish(this.#body(first, lastResort)))
+    const left = lastResort && (await publish(this.#publishRequestBody(first, lastResort)))
     if (lastResort) await this.#supply.notePublished?.(this.#node, lastResort)
     if (left !== undefined && left >= keyPackagesMin) return
-    const packages = await this.#make(keyPackagesTarget - (left ?? 0))
-    if (packages.length > 0) await publish(this.#body(packages, undefined))
+    const packages = await this.#createWithinDailyQuota(keyPackagesTarget - (left ?? 0))
+    if (packages.length > 0) await publish(this.#publishRequestBody(packages, undefined))
   }
 
-  async #make(wanted: number): Promise<readonly Uint8Array[]> {
+  async #createWithinDailyQuota(wanted: number): Promise<readonly Uint8Array[]> {
     const count = Math.min(wanted, this.#remainingDailyQuota())
     if (count <= 0) return []
     this.#made += count
@@ -66,7 +66,7 @@ export class PublishedKeyPackages {
     return keyPackagesPerDayMax - this.#made
   }
 
-  #body(
+  #publishRequestBody(
     packages: readonly Uint8Array[],
     lastResort: Uint8Array | undefined,
   ): PublishKeyPackagesBody {

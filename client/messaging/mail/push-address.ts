@@ -44,7 +44,7 @@ export function registerPushAddress(
   subscribe: (ringKey: Uint8Array) => Promise<string>,
   deadline: Deadline,
 ): Promise<RegisteredPushAddress | undefined> {
-  return runAnonymously(context, deadline, async (federation) => {
+  return runOnFreshLane(context, deadline, async (federation) => {
     const isHome = (node: Uint8Array) => homes.some((home) => equalBytes(home, node))
     const others = federation.newest.members.filter(({ nodeKey }) => !isHome(nodeKey))
     for (const { nodeKey: node } of shuffled(others, context.random)) {
@@ -68,7 +68,7 @@ export function renewPushAddress(
   registered: RegisteredPushAddress,
   deadline: Deadline,
 ): Promise<boolean> {
-  return runAnonymously(context, deadline, async (federation) => {
+  return runOnFreshLane(context, deadline, async (federation) => {
     const ringKey = await fetchVapidKey(federation, registered.node, deadline, 1)
     if (ringKey === undefined || !equalBytes(ringKey, registered.ringKey)) return false
     await sendPushAddress(federation, registered, registered.address, deadline)
@@ -85,7 +85,7 @@ export function withdrawPushAddress(
   registered: RegisteredPushAddress,
   deadline: Deadline,
 ): Promise<void> {
-  return runAnonymously(context, deadline, (federation) =>
+  return runOnFreshLane(context, deadline, (federation) =>
     sendPushAddress(federation, registered, undefined, deadline),
   )
 }
@@ -94,7 +94,7 @@ export function withdrawPushAddress(
  * Runs `work` on a new lane, whose sender tags are used for nothing else.
  * @throws ClientError `unreachable`
  */
-async function runAnonymously<Result>(
+async function runOnFreshLane<Result>(
   context: Context,
   deadline: Deadline,
   work: (federation: Federation) => Promise<Result>,

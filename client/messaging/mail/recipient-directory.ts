@@ -1,5 +1,5 @@
 /** Looks up the devices and home nodes of recipients in their certified registrations, and caches the results. */
-import { loginKeys } from '../../../proto/names/registration.js'
+import { keysAllowedToLogIn } from '../../../proto/names/registration.js'
 import type { Context } from '../../core/context.js'
 import type { Deadline } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
@@ -43,7 +43,7 @@ export class LookupCache {
     return newest
   }
 
-  keepUnregistered(name: string): void {
+  cacheAsUnregistered(name: string): void {
     this.#set(name, { atMs: this.#clock.elapsedMs() })
   }
 
@@ -74,18 +74,18 @@ export function createRecipientDirectory(context: Context): RecipientDirectory {
   const names = new LookupCache(context.clock)
   const lookups = new SharedWork<RecipientInfo>()
 
-  async function findNewest(name: string, deadline: Deadline): Promise<RecipientInfo> {
+  async function lookUpNewestRegistration(name: string, deadline: Deadline): Promise<RecipientInfo> {
     const found = await context.about(name, deadline, (about) => lookup(about, name, deadline))
     if (found.status === 'pending') {
       throw new ClientError('pending', `'${name}' is being registered right now.`)
     }
     if (found.status !== 'held') {
-      names.keepUnregistered(name)
+      names.cacheAsUnregistered(name)
       throw new ClientError('unknown-name', { code: 'name-not-registered', name })
     }
     const { registration } = found.certificate
     const { sequence, issuedAtMs, ownerKey, homeNodes } = registration
-    const devices = loginKeys(registration)
+    const devices = keysAllowedToLogIn(registration)
     return names.keep({ name, sequence, issuedAtMs, ownerKey, devices, homeNodes, registration })
   }
 
@@ -95,9 +95,9 @@ export function createRecipientDirectory(context: Context): RecipientDirectory {
       // A cached "not registered" is not reused, because the name may have been registered since.
       if (known?.addressee !== undefined && known.ageMs < recipientCacheMaxAgeMs)
         return known.addressee
-      return lookups.run(name, deadline, (own) => findNewest(name, own))
+      return lookups.run(name, deadline, (own) => lookUpNewestRegistration(name, own))
     },
-    findNewest,
+    findNewest: lookUpNewestRegistration,
     remembered: (name) => names.get(name),
   }
 }

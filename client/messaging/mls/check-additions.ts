@@ -13,7 +13,7 @@ import { toLeafIndex } from 'ts-mls/treemath.js'
  * @param committer The leaf index of the member who makes the commit.
  * @throws the error of ts-mls for the first member that cannot be added
  */
-export async function expectAddable(
+export async function expectAddProposalsValid(
   suite: CiphersuiteImpl,
   state: ClientState,
   proposals: readonly Proposal[],

@@ -1,8 +1,8 @@
 /** The authenticated data of a commit. MLS signs it, and older clients ignore it and leave it empty. */
-import { decodeExact, encode } from '../../../proto/codec.js'
+import { decodeCanonical, encode } from '../../../proto/codec.js'
 import { RefusedError } from '../../../proto/errors.js'
 import * as wire from '../../../proto/wire.js'
-import { decodeClaim, encodeRoles, type RoleClaim, rolesBytesMax } from './roles.js'
+import { decodeRoleClaim, encodeRoles, type RoleClaim, rolesBytesMax } from './roles.js'
 
 export interface CommitData {
   /** The roles that the commit states. Undefined if the committer knows of no roles. */
@@ -25,8 +25,8 @@ export function encodeCommitData({
 
 export function decodeCommitData(bytes: Uint8Array): CommitData {
   try {
-    const { unlisted, roles } = decodeExact(wire.CommitData, bytes, rolesBytesMax, 'Commit data')
-    const claim = roles?.length ? decodeClaim(roles) : undefined
+    const { unlisted, roles } = decodeCanonical(wire.CommitData, bytes, rolesBytesMax, 'Commit data')
+    const claim = roles?.length ? decodeRoleClaim(roles) : undefined
     return { claim, unlistedLeaves: [...(unlisted ?? [])] }
   } catch (error) {
     if (error instanceof RefusedError) return { claim: 'malformed', unlistedLeaves: [] }

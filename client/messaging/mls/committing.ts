@@ -8,21 +8,21 @@ import { leafToNodeIndex, toLeafIndex } from 'ts-mls/treemath.js'
 import { catchRefusal, RefusedError } from '../../../proto/errors.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { describeReason } from '../../../proto/reasons.js'
-import { expectAddable } from './check-additions.js'
+import { expectAddProposalsValid } from './check-additions.js'
 import { encodeCommitData } from './commit-data.js'
-import { CertificationUnknown, type Engine } from './engine.js'
+import { CertificationUnknown, type DeviceMlsEngine } from './engine.js'
 import {
-  consumeGroup,
+  runAndMarkGroupSpent,
   decodeGroup,
   encodeGroup,
-  type Group,
+  type MlsGroupHandle,
   type GroupState,
-  liveState,
-  memberOf,
+  requireUnspentState,
+  memberFromLeaf,
   membersOf,
 } from './group.js'
 import { capabilities, decodeKeyPackage } from './key-packages.js'
-import { rolesAfter } from './role-transition.js'
+import { rolesAfterCommit } from './role-transition.js'
 import { type CommitSummary, encodeRoles, type RoleClaim, rolesType } from './roles.js'
 import { countLeaves, expectStillSound, expectUniqueKeys } from './tree-checks.js'
 
@@ -54,38 +54,38 @@ export interface CommitResult {
    * The group before the commit, which continues if another commit wins. It replaces the state that was passed in,
    * since the key that encrypted this commit must not encrypt another one.
    */
-  readonly current: Group
+  readonly current: MlsGroupHandle
   /** The group after the commit, for use once the sequencer has accepted it. */
-  readonly next: Group
+  readonly next: MlsGroupHandle
 }
 
 /**
  * Creates a commit without applying it. The caller saves `current` and `next`, and then sends the commit.
- * - If the sequencer accepts it, continue with `next`, and call `wipeGroup(current)`.
- * - If another commit wins, call `wipeGroup(next)`, let `current` receive the winner, and make the change again from
+ * - If the sequencer accepts it, continue with `next`, and call `wipeGroupSecrets(current)`.
+ * - If another commit wins, call `wipeGroupSecrets(next)`, let `current` receive the winner, and make the change again from
  *   there.
  *
  * A commit that only adds members does not renew this device's keys (RFC 9420 section 12.4).
  * @throws RefusedError if the change is impossible (an uncertified key package, a duplicate member, a blank leaf), and
  *   any error of `isCertified`. The state that was passed in is then still usable.
  */
-export function commit(
-  engine: Engine,
-  group: Group,
+export function createPendingMlsCommit(
+  engine: DeviceMlsEngine,
+  group: MlsGroupHandle,
   change: MembershipChange,
 ): Promise<CommitResult> {
-  return consumeGroup(group, (state) => commitFrom(engine, state, change))
+  return runAndMarkGroupSpent(group, (state) => createCommitFromState(engine, state, change))
 }
 
-async function commitFrom(
-  engine: Engine,
+async function createCommitFromState(
+  engine: DeviceMlsEngine,
   state: GroupState,
   change: MembershipChange,
 ): Promise<CommitResult> {
   expectNewKeys(state, change)
   const context = { state: withCurrentCapabilities(state, change), cipherSuite: engine.suite }
   const extraProposals = proposalsOf(change)
-  const roles = rolesAfter(state, summaryOf(state, change))
+  const roles = rolesAfterCommit(state, commitSummaryOf(state, change))
   const options = {
     extraProposals,
     ratchetTreeExtension: true,
@@ -96,7 +96,7 @@ async function commitFrom(
   }
   let result: CreateCommitResult
   try {
-    await expectAddable(engine.suite, state, extraProposals, state.privatePath.leafIndex)
+    await expectAddProposalsValid(engine.suite, state, extraProposals, state.privatePath.leafIndex)
     result = await createCommit(context, options)
   } catch (error) {
     if (error instanceof CertificationUnknown) throw error.cause
@@ -124,7 +124,7 @@ async function commitFrom(
 }
 
 /** Describes our commit as its receivers will see it. */
-function summaryOf(
+function commitSummaryOf(
   state: GroupState,
   { add = [], remove = [], claim }: MembershipChange,
 ): CommitSummary {
@@ -132,7 +132,7 @@ function summaryOf(
   const own = members.find(({ leafIndex }) => leafIndex === state.privatePath.leafIndex)
   return {
     sender: own?.name ?? '',
-    added: add.map((bytes) => memberOf(0, decodeKeyPackage(bytes).leafNode)),
+    added: add.map((bytes) => memberFromLeaf(0, decodeKeyPackage(bytes).leafNode)),
     removed: members.filter(({ leafIndex }) => remove.includes(leafIndex)),
     claim,
   }
@@ -160,11 +160,11 @@ function withCurrentCapabilities(
  * @param remove The leaf indices that the same change removes.
  */
 export function describeDuplicateKey(
-  group: Group,
+  group: MlsGroupHandle,
   keyPackage: Uint8Array,
   remove: readonly number[],
 ): string | undefined {
-  const tree = withoutLeaves(liveState(group).ratchetTree, remove)
+  const tree = withoutLeaves(requireUnspentState(group).ratchetTree, remove)
   return catchRefusal(() => expectNewKeysOf(tree, [keyPackage]))?.message
 }
 

@@ -7,7 +7,7 @@ import type { Signature as MlsSignature } from 'ts-mls'
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
-import { exactBuffer } from '../../core/hpke.js'
+import { copyToArrayBuffer } from '../../core/hpke.js'
 import { cachedDeviceKeysMax } from '../runtime/limits.js'
 
 const uncompressedBytes = 65
@@ -54,7 +54,7 @@ function memoiseByKey<Result>(work: (key: Uint8Array) => Result): (key: Uint8Arr
 }
 
 /** Converts a signature from r || s (64 bytes) to DER. */
-export function derSignature(signature: Uint8Array): Uint8Array {
+export function compactSignatureToDer(signature: Uint8Array): Uint8Array {
   return p256.Signature.fromBytes(signature, 'compact').toBytes('der')
 }
 
@@ -62,7 +62,7 @@ export function derSignature(signature: Uint8Array): Uint8Array {
  * Converts a DER signature to r || s. Returns undefined unless the input is the canonical DER of two numbers in [1,
  * n-1].
  */
-export function compactSignature(der: Uint8Array): Uint8Array | undefined {
+export function derSignatureToCompact(der: Uint8Array): Uint8Array | undefined {
   try {
     const signature = p256.Signature.fromBytes(der, 'der')
     return equalBytes(signature.toBytes('der'), der) ? signature.toBytes('compact') : undefined
@@ -79,23 +79,23 @@ const ecdsa = { name: 'ECDSA', hash: 'SHA-256' }
  */
 const importVerificationKey = memoiseByKey((key) => {
   const algorithm = { name: 'ECDSA', namedCurve: 'P-256' }
-  return crypto.subtle.importKey('raw', exactBuffer(key), algorithm, false, ['verify'])
+  return crypto.subtle.importKey('raw', copyToArrayBuffer(key), algorithm, false, ['verify'])
 })
 
 /**
  * Returns the implementation with which ts-mls signs and verifies. It ignores the signing key that ts-mls passes (ours
  * are empty): the private key stays behind `signer`, so that no saved group state ever contains it.
  */
-export function mlsSignature(signer: Signer): MlsSignature {
+export function createMlsSignatureProvider(signer: Signer): MlsSignature {
   return {
     async sign(_key, message) {
-      return derSignature(signer.sign(message))
+      return compactSignatureToDer(signer.sign(message))
     },
     async verify(publicKey, message, der) {
-      const signature = compactSignature(der)
+      const signature = derSignatureToCompact(der)
       const key = compressedKey(publicKey) && (await importVerificationKey(publicKey))
       if (key === undefined || signature === undefined) return false
-      return crypto.subtle.verify(ecdsa, key, exactBuffer(signature), exactBuffer(message))
+      return crypto.subtle.verify(ecdsa, key, copyToArrayBuffer(signature), copyToArrayBuffer(message))
     },
     async keygen() {
       throw new Error('A device signs with the key of its registration, never with another.')

@@ -8,11 +8,11 @@ import { asciiBytes, equalBytes } from '../../../proto/basics/bytes.js'
 import { catchRefusal } from '../../../proto/errors.js'
 import { nameLengthLimit } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
-import type { Signatures, Signer } from '../../../proto/signatures/signatures.js'
+import type { SignatureVerifier, Signer } from '../../../proto/signatures/signatures.js'
 import type { RandomBytes } from '../../core/ports.js'
 import { keptMessageKeysMax, keptMessageKeysMin } from '../runtime/limits.js'
-import { compressedKey, mlsSignature, uncompressedKey } from './device-signatures.js'
-import { groupSuite } from './suite.js'
+import { compressedKey, createMlsSignatureProvider, uncompressedKey } from './device-signatures.js'
+import { createMlsCipherSuite } from './suite.js'
 
 export { suiteName } from './suite.js'
 
@@ -28,16 +28,16 @@ export interface EngineDeps {
   readonly name: string
   /** This device's P-256 signer, whose key the certified registration lists. */
   readonly signer: Signer
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
   /** The source of secrets and nonces. Key pairs come from WebCrypto, which has its own randomness. */
   readonly random: RandomBytes
   readonly isCertified: IsCertified
 }
 
-export interface Engine {
+export interface DeviceMlsEngine {
   readonly name: string
   readonly signer: Signer
-  readonly signatures: Signatures
+  readonly signatures: SignatureVerifier
   /** This device's public key: SEC1 compressed, 33 bytes. */
   readonly deviceKey: Uint8Array
   /** The same key as MLS encodes it: SEC1 uncompressed, 65 bytes. */
@@ -62,7 +62,7 @@ export class CertificationUnknown extends Error {
  * - 1,000 ratchet steps: that many messages of one sender and epoch may be lost for good, as in an expired mailbox,
  *   before the next one becomes unreadable. A member that lies about its generation costs us about 150 ms.
  */
-export function keyRetention(members: number) {
+export function keyRetentionLimitsFor(members: number) {
   return {
     retainKeysForEpochs: 5,
     retainKeysForGenerations: Math.max(
@@ -77,7 +77,7 @@ export function keyRetention(members: number) {
  * Creates the engine of a device.
  * @throws RefusedError if the name is not in normal form, or the key is not a point of the curve
  */
-export async function openEngine(deps: EngineDeps): Promise<Engine> {
+export async function createDeviceMlsEngine(deps: EngineDeps): Promise<DeviceMlsEngine> {
   expectNormalName(deps.name)
   return {
     name: deps.name,
@@ -85,12 +85,12 @@ export async function openEngine(deps: EngineDeps): Promise<Engine> {
     signatures: deps.signatures,
     deviceKey: deps.signer.publicKey,
     mlsKey: uncompressedKey(deps.signer.publicKey),
-    suite: await groupSuite({
-      signature: mlsSignature(deps.signer),
+    suite: await createMlsCipherSuite({
+      signature: createMlsSignatureProvider(deps.signer),
       rng: { randomBytes: (length) => deps.random(length) },
     }),
     config: {
-      keyRetentionConfig: keyRetention(2),
+      keyRetentionConfig: keyRetentionLimitsFor(2),
       // `openKeyPackage` checks the lifetime of a key package, by the caller's clock.
       lifetimeConfig: { maximumTotalLifetime: 0n, validateLifetimeOnReceive: false },
       keyPackageEqualityConfig: defaultKeyPackageEqualityConfig,
@@ -109,7 +109,7 @@ async function validateCredential(
   credential: Credential,
   key: Uint8Array,
 ): Promise<boolean> {
-  const name = credentialName(credential)
+  const name = nameFromCredential(credential)
   const deviceKey = compressedKey(key)
   if (name === undefined || deviceKey === undefined) return false
   try {
@@ -119,7 +119,7 @@ async function validateCredential(
   }
 }
 
-export function nameCredential(name: string): Credential {
+export function credentialFromName(name: string): Credential {
   return { credentialType: 'basic', identity: asciiBytes(name) }
 }
 
@@ -127,7 +127,7 @@ export function nameCredential(name: string): Credential {
  * Returns the name in a basic credential. Returns undefined for any other credential, and for a name that is not in
  * normal form.
  */
-export function credentialName(credential: Credential): string | undefined {
+export function nameFromCredential(credential: Credential): string | undefined {
   if (credential.credentialType !== 'basic' || !('identity' in credential)) return undefined
   const { identity } = credential
   if (identity.length > nameLengthLimit || identity.some((byte) => byte > 0x7e)) return undefined
@@ -135,6 +135,6 @@ export function credentialName(credential: Credential): string | undefined {
   return catchRefusal(() => expectNormalName(name)) === undefined ? name : undefined
 }
 
-export function isOwnLeaf(engine: Engine, key: Uint8Array): boolean {
+export function isOwnLeaf(engine: DeviceMlsEngine, key: Uint8Array): boolean {
   return equalBytes(engine.mlsKey, key)
 }

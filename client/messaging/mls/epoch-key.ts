@@ -7,8 +7,8 @@ import { mlsExporter } from 'ts-mls/keySchedule.js'
 import { p256PrivateKey, p256Signer } from '../../../proto/signatures/portable-signatures.js'
 import type { Opener } from '../../core/hpke.js'
 import { createHpkeOpener } from '../../core/hpke.js'
-import type { Engine } from './engine.js'
-import { type Group, liveState } from './group.js'
+import type { DeviceMlsEngine } from './engine.js'
+import { type MlsGroupHandle, requireUnspentState } from './group.js'
 
 const label = 'rookery commit'
 /** The seed is long enough to be uniform modulo the order of the curve (FIPS 186-5, A.2.1). */
@@ -23,13 +23,13 @@ export interface EpochKey {
 /**
  * Derives a secret with the MLS exporter. Only the members of the epoch can compute it, and it differs for each label.
  */
-export function epochSecret(
-  { suite }: Engine,
-  group: Group,
+export function exportEpochSecret(
+  { suite }: DeviceMlsEngine,
+  group: MlsGroupHandle,
   label: string,
   bytes: number,
 ): Promise<Uint8Array> {
-  const { exporterSecret } = liveState(group).keySchedule
+  const { exporterSecret } = requireUnspentState(group).keySchedule
   return mlsExporter(exporterSecret, label, new Uint8Array(), bytes, suite)
 }
 
@@ -37,12 +37,12 @@ export function epochSecret(
  * Returns the 32-byte epoch authenticator, by which members check that they are in the same state (RFC 9420 section
  * 8.7).
  */
-export function epochAuthenticator(group: Group): Uint8Array {
-  return liveState(group).keySchedule.epochAuthenticator
+export function epochAuthenticator(group: MlsGroupHandle): Uint8Array {
+  return requireUnspentState(group).keySchedule.epochAuthenticator
 }
 
-export async function epochKey(engine: Engine, group: Group): Promise<EpochKey> {
-  const seed = await epochSecret(engine, group, label, seedBytes)
+export async function deriveEpochKeyPair(engine: DeviceMlsEngine, group: MlsGroupHandle): Promise<EpochKey> {
+  const seed = await exportEpochSecret(engine, group, label, seedBytes)
   const privateKey = p256PrivateKey(seed)
   return { publicKey: p256Signer(privateKey).publicKey, opener: createHpkeOpener(privateKey) }
 }

@@ -4,12 +4,12 @@
  * been given different metadata.
  */
 import type { GroupContext } from 'ts-mls'
-import { decodeExact, encode, expectLength } from '../../../proto/codec.js'
+import { decodeCanonical, encode, expectLength } from '../../../proto/codec.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupMetadataBytesMax, groupTitleLengthMax, nodeKeyBytes } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
 import * as wire from '../../../proto/wire.js'
-import { expectShowable } from '../content/showable.js'
+import { expectShowableText } from '../content/showable.js'
 
 export interface GroupMetadata {
   /** A `pair` is a direct conversation of two names, however many devices they have. */
@@ -48,10 +48,10 @@ export function encodeGroupMetadata(metadata: GroupMetadata): Uint8Array {
  */
 export function decodeGroupMetadata(bytes: Uint8Array): GroupMetadata {
   const what = 'Group facts'
-  const message = decodeExact(wire.GroupFacts, bytes, groupMetadataBytesMax, what)
+  const message = decodeCanonical(wire.GroupFacts, bytes, groupMetadataBytesMax, what)
   const kind = kinds[message.kind ?? 0]
   if (kind === undefined) throw new RefusedError('malformed', `${what}: an unknown kind.`)
-  const title = expectShowable(message.title ?? '', groupTitleLengthMax, 'line', 'Group title')
+  const title = expectShowableText(message.title ?? '', groupTitleLengthMax, 'line', 'Group title')
   if (kind === 'pair' && title !== '') {
     throw new RefusedError('malformed', `${what}: a pair has no title.`)
   }

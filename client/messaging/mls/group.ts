@@ -6,7 +6,7 @@ import { expectLength } from '../../../proto/codec.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupIdBytes, keyPackageLifetimeMsMax } from '../../../proto/limits.js'
 import { compressedKey } from './device-signatures.js'
-import { credentialName, type Engine } from './engine.js'
+import { nameFromCredential, type DeviceMlsEngine } from './engine.js'
 import { encodeState } from './group-encoding.js'
 import {
   encodeGroupMetadata,
@@ -14,7 +14,7 @@ import {
   groupMetadataOf,
   groupMetadataType,
 } from './group-metadata.js'
-import { generateOwnPackage, lifetimeFrom } from './key-packages.js'
+import { generateOwnPackage, lifetimeRoundedToDays } from './key-packages.js'
 import { decodeRoles, encodeRoles, type Roles, rolesType } from './roles.js'
 
 /**
@@ -22,7 +22,7 @@ import { decodeRoles, encodeRoles, type Roles, rolesType } from './roles.js'
  * destroys the keys that the old one must not use again. After a failed transaction, the caller must decode the group
  * again from its saved bytes. Using a spent value is a bug, and throws.
  */
-export interface Group {
+export interface MlsGroupHandle {
   readonly mls: GroupState
 }
 
@@ -59,10 +59,10 @@ const groupVersion = 1
  * version 1.
  */
 const withRolesVersion = 2
-const spent = new WeakSet<Group>()
+const spent = new WeakSet<MlsGroupHandle>()
 
 /** Returns the MLS state of a group. Throws if the value is spent. */
-export function liveState(group: Group): GroupState {
+export function requireUnspentState(group: MlsGroupHandle): GroupState {
   if (spent.has(group)) throw new Error('This state of a group was used already.')
   return group.mls
 }
@@ -71,12 +71,12 @@ export function liveState(group: Group): GroupState {
  * Runs an operation that changes a group, and marks the value as spent so that no key is used twice. The value becomes
  * usable again only if the operation throws, or if `isUnchanged` says that its outcome left the group as it was.
  */
-export async function consumeGroup<Outcome>(
-  group: Group,
+export async function runAndMarkGroupSpent<Outcome>(
+  group: MlsGroupHandle,
   run: (state: GroupState) => Promise<Outcome>,
   isUnchanged: (outcome: Outcome) => boolean = () => false,
 ): Promise<Outcome> {
-  const state = liveState(group)
+  const state = requireUnspentState(group)
   spent.add(group)
   try {
     const outcome = await run(state)
@@ -98,16 +98,16 @@ export interface NewGroup extends GroupMetadata {
  * @throws RefusedError if the metadata is invalid
  */
 export async function createGroup(
-  engine: Engine,
+  engine: DeviceMlsEngine,
   { groupId, ...metadata }: NewGroup,
   nowMs: number,
-): Promise<Group> {
+): Promise<MlsGroupHandle> {
   expectLength(groupId, groupIdBytes, 'Group id')
   const extension = {
     extensionType: groupMetadataType,
     extensionData: encodeGroupMetadata(metadata),
   }
-  const lifetime = lifetimeFrom(nowMs, keyPackageLifetimeMsMax)
+  const lifetime = lifetimeRoundedToDays(nowMs, keyPackageLifetimeMsMax)
   const own = await generateOwnPackage(engine, lifetime)
   const { suite, config } = engine
   const { publicPackage, privatePackage } = own
@@ -116,8 +116,8 @@ export async function createGroup(
   }
 }
 
-export function describeGroup(group: Group): GroupDescription {
-  const state = liveState(group)
+export function describeGroup(group: MlsGroupHandle): GroupDescription {
+  const state = requireUnspentState(group)
   const members = membersOf(state.ratchetTree)
   const older = (state.roles ? members : []).filter(({ leafIndex }) => {
     const node = state.ratchetTree[leafIndex * 2]
@@ -138,7 +138,7 @@ export function describeGroup(group: Group): GroupDescription {
 export function membersOf(tree: ClientState['ratchetTree']): Member[] {
   const members: Member[] = []
   for (const [i, node] of tree.entries()) {
-    if (node?.nodeType === 'leaf') members.push(memberOf(i / 2, node.leaf))
+    if (node?.nodeType === 'leaf') members.push(memberFromLeaf(i / 2, node.leaf))
   }
   return members
 }
@@ -146,7 +146,7 @@ export function membersOf(tree: ClientState['ratchetTree']): Member[] {
 /** Returns the member at a leaf index, or undefined if the leaf is blank or outside the tree. */
 export function memberAt(tree: ClientState['ratchetTree'], leafIndex: number): Member | undefined {
   const node = tree[leafIndex * 2]
-  return node?.nodeType === 'leaf' ? memberOf(leafIndex, node.leaf) : undefined
+  return node?.nodeType === 'leaf' ? memberFromLeaf(leafIndex, node.leaf) : undefined
 }
 
 /** Caches the name and key of each leaf. Leaves are immutable, and every message needs all of them. */
@@ -156,10 +156,10 @@ const leafCache = new WeakMap<LeafNode, Omit<Member, 'leafIndex'>>()
  * Returns the member that a leaf describes.
  * @throws Error if the leaf has no valid name or device key
  */
-export function memberOf(leafIndex: number, leaf: LeafNode): Member {
+export function memberFromLeaf(leafIndex: number, leaf: LeafNode): Member {
   const known = leafCache.get(leaf)
   if (known !== undefined) return { leafIndex, ...known }
-  const name = credentialName(leaf.credential)
+  const name = nameFromCredential(leaf.credential)
   const deviceKey = compressedKey(leaf.signaturePublicKey)
   if (name === undefined || deviceKey === undefined) throw new Error('A leaf is of nobody.')
   leafCache.set(leaf, { name, deviceKey })
@@ -170,8 +170,8 @@ export function memberOf(leafIndex: number, leaf: LeafNode): Member {
  * Serialises a group. The bytes are secret, since they allow decrypting the group's messages. They do not contain the
  * device's private key.
  */
-export function encodeGroup(group: Group): Uint8Array {
-  const state = liveState(group)
+export function encodeGroup(group: MlsGroupHandle): Uint8Array {
+  const state = requireUnspentState(group)
   if (state.roles === undefined) return concatBytes(Uint8Array.of(groupVersion), encodeState(state))
   const roles = encodeRoles(state.roles)
   const header = Uint8Array.of(withRolesVersion, 0, 0, 0, 0)
@@ -183,7 +183,7 @@ export function encodeGroup(group: Group): Uint8Array {
  * Restores a group from its saved bytes.
  * @throws RefusedError `malformed` or `unsupported-version` if `encodeGroup` did not produce them
  */
-export function decodeGroup(engine: Engine, bytes: Uint8Array): Group {
+export function decodeGroup(engine: DeviceMlsEngine, bytes: Uint8Array): MlsGroupHandle {
   const hasRoles = bytes[0] === withRolesVersion && bytes.length >= 5
   if (bytes[0] !== groupVersion && !hasRoles) {
     throw new RefusedError('unsupported-version', 'A saved group is of another version.')
@@ -210,32 +210,32 @@ export function decodeGroup(engine: Engine, bytes: Uint8Array): Group {
  * Returns a fresh `Group` value that shares this one's state. The caller must be sure that the original is never used
  * again.
  */
-export function moveGroup(engine: Engine, group: Group): Group {
-  return { mls: { ...liveState(group), clientConfig: engine.config } }
+export function newHandleSharingState(engine: DeviceMlsEngine, group: MlsGroupHandle): MlsGroupHandle {
+  return { mls: { ...requireUnspentState(group), clientConfig: engine.config } }
 }
 
 /**
  * Overwrites the secrets of a state that is no longer needed: that of a commit which lost, or the one that a commit has
  * replaced.
  */
-export function wipeGroup(group: Group): void {
-  const { keySchedule, secretTree, privatePath, historicalReceiverData } = liveState(group)
+export function wipeGroupSecrets(group: MlsGroupHandle): void {
+  const { keySchedule, secretTree, privatePath, historicalReceiverData } = requireUnspentState(group)
   spent.add(group)
   for (const secret of Object.values(keySchedule)) if (secret instanceof Uint8Array) secret.fill(0)
   for (const key of Object.values(privatePath.privateKeys)) key.fill(0)
-  wipeTree(secretTree)
+  wipeSecretTree(secretTree)
   for (const {
     secretTree: old,
     senderDataSecret,
     resumptionPsk,
   } of historicalReceiverData.values()) {
-    wipeTree(old)
+    wipeSecretTree(old)
     senderDataSecret.fill(0)
     resumptionPsk.fill(0)
   }
 }
 
-export function wipeTree(tree: ClientState['secretTree']): void {
+export function wipeSecretTree(tree: ClientState['secretTree']): void {
   for (const { application, handshake } of tree) {
     for (const ratchet of [application, handshake]) {
       ratchet.secret.fill(0)

@@ -31,15 +31,15 @@ import { decryptGroupInfo, decryptGroupSecrets } from 'ts-mls/welcome.js'
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupIdBytes } from '../../../proto/limits.js'
-import { CertificationUnknown, type Engine, isOwnLeaf, suiteName } from './engine.js'
-import { type Group, type Member, memberAt } from './group.js'
+import { CertificationUnknown, type DeviceMlsEngine, isOwnLeaf, suiteName } from './engine.js'
+import { type MlsGroupHandle, type Member, memberAt } from './group.js'
 import { groupMetadataOf } from './group-metadata.js'
-import { decodeKeyPackage, decodeSecrets, type OwnKeyPackage } from './key-packages.js'
+import { decodeKeyPackage, decodePrivateKeyPackage, type OwnKeyPackage } from './key-packages.js'
 import { rolesIn } from './roles.js'
 import { expectValidTree, type IsCheckDeferred } from './tree-checks.js'
 
 export interface JoinResult {
-  readonly group: Group
+  readonly group: MlsGroupHandle
   /** The member who added this device, and signed the Welcome. */
   readonly inviter: Member
 }
@@ -53,7 +53,7 @@ export interface JoinResult {
  * @throws RefusedError `malformed` if anything is invalid, and any error of `isCertified`
  */
 export async function joinGroup(
-  engine: Engine,
+  engine: DeviceMlsEngine,
   welcome: Uint8Array,
   own: Pick<OwnKeyPackage, 'package' | 'secrets'>,
   isCheckDeferred?: IsCheckDeferred,
@@ -64,8 +64,8 @@ export async function joinGroup(
     throw new RefusedError('malformed', 'A key package belongs to another device.')
   }
   try {
-    const secrets = decodeSecrets(own.secrets)
-    return await joinWith(engine, message, keyPackage, secrets, isCheckDeferred)
+    const secrets = decodePrivateKeyPackage(own.secrets)
+    return await joinFromDecodedWelcome(engine, message, keyPackage, secrets, isCheckDeferred)
   } catch (error) {
     if (error instanceof CertificationUnknown) throw error.cause
     if (error instanceof RefusedError) throw error
@@ -73,8 +73,8 @@ export async function joinGroup(
   }
 }
 
-async function joinWith(
-  engine: Engine,
+async function joinFromDecodedWelcome(
+  engine: DeviceMlsEngine,
   welcome: Welcome,
   keyPackage: KeyPackage,
   secrets: PrivateKeyPackage,
@@ -96,8 +96,8 @@ async function joinWith(
   const { groupContext, confirmationTag } = groupInfo
   expectOurContext(groupContext)
   await expectValidTree(engine, tree, groupContext, isCheckDeferred)
-  const inviter = await signerOf(engine, groupInfo, tree)
-  const privatePath = await privatePathOf(engine, tree, inviter, keyPackage, secrets, pathSecret)
+  const inviter = await verifyGroupInfoSigner(engine, groupInfo, tree)
+  const privatePath = await derivePrivatePathKeys(engine, tree, inviter, keyPackage, secrets, pathSecret)
   const [keySchedule, encryptionSecret] = await deriveKeySchedule(
     joinerSecret,
     noPsk,
@@ -134,7 +134,7 @@ function expectOurContext(context: GroupContext): void {
   }
 }
 
-async function signerOf(engine: Engine, groupInfo: GroupInfo, tree: RatchetTree): Promise<Member> {
+async function verifyGroupInfoSigner(engine: DeviceMlsEngine, groupInfo: GroupInfo, tree: RatchetTree): Promise<Member> {
   const node = tree[groupInfo.signer * 2]
   const signer = memberAt(tree, groupInfo.signer)
   if (signer === undefined || node?.nodeType !== 'leaf') throw new Error('Nobody signed it.')
@@ -146,8 +146,8 @@ async function signerOf(engine: Engine, groupInfo: GroupInfo, tree: RatchetTree)
 }
 
 /** Derives the private keys of our leaf, and of those of its ancestors that the inviter's commit has renewed. */
-async function privatePathOf(
-  { suite }: Engine,
+async function derivePrivatePathKeys(
+  { suite }: DeviceMlsEngine,
   tree: RatchetTree,
   inviter: Member,
   keyPackage: KeyPackage,

@@ -15,7 +15,7 @@ import { expectLength } from '../../../proto/codec.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { keyPackageBytesMax, keyPackageLifetimeMsMax } from '../../../proto/limits.js'
 import { compressedKey } from './device-signatures.js'
-import { credentialName, type Engine, nameCredential, suiteName } from './engine.js'
+import { nameFromCredential, type DeviceMlsEngine, credentialFromName, suiteName } from './engine.js'
 import { groupMetadataType } from './group-metadata.js'
 import { rolesType } from './roles.js'
 
@@ -90,13 +90,13 @@ export const capabilities: Capabilities = {
  * @param isLastResort Whether a node may hand the package out repeatedly when it has no other.
  */
 export async function makeKeyPackage(
-  engine: Engine,
+  engine: DeviceMlsEngine,
   { nowMs, lifetimeMs, isLastResort }: KeyPackageOptions,
 ): Promise<OwnKeyPackage> {
   if (lifetimeMs < dayMs || lifetimeMs > keyPackageLifetimeMsMax) {
     throw new RangeError(`A key package lives from ${dayMs} to ${keyPackageLifetimeMsMax} ms.`)
   }
-  const lifetime = lifetimeFrom(nowMs, lifetimeMs)
+  const lifetime = lifetimeRoundedToDays(nowMs, lifetimeMs)
   const { publicPackage, privatePackage } = await generateOwnPackage(engine, lifetime, {
     isLastResort,
   })
@@ -122,7 +122,7 @@ export interface KeyPackageOptions {
  * anyone who seizes their disks, when the device was online.
  * @param lifetimeMs At least a day.
  */
-export function lifetimeFrom(nowMs: number, lifetimeMs: number): Lifetime {
+export function lifetimeRoundedToDays(nowMs: number, lifetimeMs: number): Lifetime {
   return {
     notBefore: startOfDaySeconds(Math.max(0, nowMs - toleranceMs)),
     notAfter: startOfDaySeconds(nowMs + lifetimeMs),
@@ -130,7 +130,7 @@ export function lifetimeFrom(nowMs: number, lifetimeMs: number): Lifetime {
 }
 
 export async function generateOwnPackage(
-  engine: Engine,
+  engine: DeviceMlsEngine,
   lifetime: Lifetime,
   { isLastResort = false } = {},
 ): Promise<{ publicPackage: KeyPackage; privatePackage: PrivateKeyPackage }> {
@@ -138,7 +138,7 @@ export async function generateOwnPackage(
     ? [{ extensionType: lastResortType, extensionData: new Uint8Array() }]
     : []
   const keys = { signKey: new Uint8Array(), publicKey: engine.mlsKey }
-  const credential = nameCredential(engine.name)
+  const credential = credentialFromName(engine.name)
   return generateKeyPackageWithKey(
     credential,
     capabilities,
@@ -156,18 +156,18 @@ export async function generateOwnPackage(
  * @throws RefusedError `oversized`, `malformed`, `bad-signature`, or `stale` (outside its lifetime)
  */
 export async function openKeyPackage(
-  engine: Engine,
+  engine: DeviceMlsEngine,
   bytes: Uint8Array,
   nowMs: number,
 ): Promise<OpenedKeyPackage> {
   const keyPackage = decodeKeyPackage(bytes)
   const { leafNode } = keyPackage
-  const name = credentialName(leafNode.credential)
+  const name = nameFromCredential(leafNode.credential)
   const deviceKey = compressedKey(leafNode.signaturePublicKey)
-  if (name === undefined) throw refused('its credential is not a name')
-  if (deviceKey === undefined) throw refused('its signature key is no device key')
+  if (name === undefined) throw unusableKeyPackageError('its credential is not a name')
+  if (deviceKey === undefined) throw unusableKeyPackageError('its signature key is no device key')
   expectCapabilities(leafNode.capabilities)
-  const isLastResort = expectExtensions(keyPackage)
+  const isLastResort = validateAndDetectLastResort(keyPackage)
   const { signature } = engine.suite
   if (
     !(await verifyLeafNodeSignatureKeyPackage(leafNode, signature)) ||
@@ -186,21 +186,21 @@ function expectCapabilities(offered: Capabilities): void {
     ciphersuites.includes(suiteName) &&
     extensions.includes(groupMetadataType) &&
     credentials.includes('basic')
-  if (!isCapable) throw refused('its device cannot do what every group needs')
+  if (!isCapable) throw unusableKeyPackageError('its device cannot do what every group needs')
 }
 
 /** Validates the extensions and keys of a package, and returns whether it is a last-resort package. */
-function expectExtensions(keyPackage: KeyPackage): boolean {
+function validateAndDetectLastResort(keyPackage: KeyPackage): boolean {
   const { extensions, leafNode, initKey } = keyPackage
   const [extension, ...others] = extensions
   const isKnown = extension === undefined || extension.extensionType === lastResortType
   const isEmpty = extension === undefined || extension.extensionData.length === 0
   if (!isKnown || !isEmpty || others.length > 0 || leafNode.extensions.length > 0) {
-    throw refused('it has an extension that is not known')
+    throw unusableKeyPackageError('it has an extension that is not known')
   }
   const keysDiffer = !equalBytes(initKey, leafNode.hpkePublicKey)
   if (!keysDiffer || !compressedKey(initKey) || !compressedKey(leafNode.hpkePublicKey)) {
-    throw refused('its keys are not two points of P-256')
+    throw unusableKeyPackageError('its keys are not two points of P-256')
   }
   return extension !== undefined
 }
@@ -213,7 +213,7 @@ function expectWithinLifetime(
 ): number {
   const spanMs = (notAfter - notBefore) * 1000n
   if (spanMs <= 0n || spanMs > BigInt(keyPackageLifetimeMsMax + toleranceMs + 1_000)) {
-    throw refused('it lives longer than 90 days')
+    throw unusableKeyPackageError('it lives longer than 90 days')
   }
   const [fromMs, untilMs] = [Number(notBefore) * 1000, Number(notAfter) * 1000]
   const moreMs = isLastResort ? lastResortToleranceMs : 0
@@ -242,8 +242,8 @@ export function decodeKeyPackage(bytes: Uint8Array): KeyPackage {
     throw new RefusedError('oversized', reason)
   }
   const keyPackage = decodedOrUndefined(bytes)
-  if (keyPackage === undefined) throw refused('it is not in its one exact encoding')
-  if (keyPackage.cipherSuite !== suiteName) throw refused('it is of another cipher suite')
+  if (keyPackage === undefined) throw unusableKeyPackageError('it is not in its one exact encoding')
+  if (keyPackage.cipherSuite !== suiteName) throw unusableKeyPackageError('it is of another cipher suite')
   return keyPackage
 }
 
@@ -262,7 +262,7 @@ function decodedOrUndefined(bytes: Uint8Array): KeyPackage | undefined {
  * Decodes the private keys of one of our key packages.
  * @throws RefusedError `malformed` if `makeKeyPackage` did not produce them
  */
-export function decodeSecrets(secrets: Uint8Array): PrivateKeyPackage {
+export function decodePrivateKeyPackage(secrets: Uint8Array): PrivateKeyPackage {
   expectLength(secrets, 1 + 2 * scalarBytes, 'Secrets of a key package')
   if (secrets[0] !== secretsVersion) {
     throw new RefusedError('unsupported-version', 'Secrets of a key package, of another version.')
@@ -283,6 +283,6 @@ function startOfDaySeconds(ms: number): bigint {
   return BigInt((Math.floor(ms / dayMs) * dayMs) / 1000)
 }
 
-function refused(fault: string): RefusedError {
+function unusableKeyPackageError(fault: string): RefusedError {
   return new RefusedError('malformed', `A key package cannot be used: ${fault}.`)
 }

@@ -3,7 +3,7 @@
  * handle.
  */
 import type { LeafNode } from 'ts-mls'
-import { type Group, liveState } from './group.js'
+import { type MlsGroupHandle, requireUnspentState } from './group.js'
 import {
   decodeKeyPackage,
   fullTextType,
@@ -19,8 +19,8 @@ export function lacksSecretOrders({ capabilities }: LeafNode): boolean {
 }
 
 /** Whether a member's client predates secret commit orders. Returns false if the leaf no longer exists. */
-export function isEarlyClient(group: Group, leafIndex: number): boolean {
-  const node = liveState(group).ratchetTree[leafIndex * 2]
+export function isEarlyClient(group: MlsGroupHandle, leafIndex: number): boolean {
+  const node = requireUnspentState(group).ratchetTree[leafIndex * 2]
   return node?.nodeType === 'leaf' && lacksSecretOrders(node.leaf)
 }
 
@@ -28,7 +28,7 @@ export function isEarlyClient(group: Group, leafIndex: number): boolean {
  * Whether a member's client supports message states that a recipient reports, and rejoin requests. Returns false if the
  * leaf no longer exists.
  */
-export function supportsMessageStates(group: Group, leafIndex: number): boolean {
+export function supportsMessageStates(group: MlsGroupHandle, leafIndex: number): boolean {
   return hasCapability(group, leafIndex, textStateType)
 }
 
@@ -37,28 +37,28 @@ export function supportsMessageStates(group: Group, leafIndex: number): boolean 
  * final: the leaf may be older than the client, which then signals its support in another way
  * (`../contacts/update-support.ts`).
  */
-export function announcesMessageUpdates(group: Group, leafIndex: number): boolean {
+export function announcesMessageUpdates(group: MlsGroupHandle, leafIndex: number): boolean {
   return hasCapability(group, leafIndex, messageUpdatesType)
 }
 
 /** Whether a member's leaf says that its client accepts the signature in a forwarded join request. */
-export function acceptsSignedRequests(group: Group, leafIndex: number): boolean {
+export function acceptsSignedRequests(group: MlsGroupHandle, leafIndex: number): boolean {
   return hasCapability(group, leafIndex, signedRequestType)
 }
 
 /** Whether a member's leaf says that its client understands announced removals, and marks unlisted devices in its commits. */
-export function announcesRemovals(group: Group, leafIndex: number): boolean {
+export function supportsAnnouncedRemovals(group: MlsGroupHandle, leafIndex: number): boolean {
   return hasCapability(group, leafIndex, removalType)
 }
 
-function hasCapability(group: Group, leafIndex: number, type: number): boolean {
-  const node = liveState(group).ratchetTree[leafIndex * 2]
+function hasCapability(group: MlsGroupHandle, leafIndex: number, type: number): boolean {
+  const node = requireUnspentState(group).ratchetTree[leafIndex * 2]
   return node?.nodeType === 'leaf' && node.leaf.capabilities.extensions.includes(type)
 }
 
 /** Whether all members accept text with tabs, and with invisible characters other than the joiners. */
-export function groupAcceptsFullText(group: Group): boolean {
-  const nodes = liveState(group).ratchetTree
+export function groupAcceptsFullText(group: MlsGroupHandle): boolean {
+  const nodes = requireUnspentState(group).ratchetTree
   return nodes.every((node) => node?.nodeType !== 'leaf' || acceptsFullText(node.leaf))
 }
 

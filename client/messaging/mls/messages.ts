@@ -19,21 +19,21 @@ import { emptyPskIndex } from 'ts-mls/pskIndex.js'
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
-import { expectAddable } from './check-additions.js'
+import { expectAddProposalsValid } from './check-additions.js'
 import { decodeCommitData } from './commit-data.js'
 import { compressedKey } from './device-signatures.js'
-import { CertificationUnknown, type Engine, keyRetention } from './engine.js'
+import { CertificationUnknown, type DeviceMlsEngine, keyRetentionLimitsFor } from './engine.js'
 import {
-  consumeGroup,
-  type Group,
+  runAndMarkGroupSpent,
+  type MlsGroupHandle,
   type GroupState,
   type Member,
   memberAt,
-  memberOf,
+  memberFromLeaf,
   membersOf,
-  wipeTree,
+  wipeSecretTree,
 } from './group.js'
-import { rolesAfter } from './role-transition.js'
+import { rolesAfterCommit } from './role-transition.js'
 import type { CommitSummary } from './roles.js'
 import { countLeaves, expectStillSound } from './tree-checks.js'
 
@@ -50,7 +50,7 @@ export type MlsMessageHeader =
 export type ReceiveResult =
   | {
       readonly kind: 'application'
-      readonly group: Group
+      readonly group: MlsGroupHandle
       /** The member whose device signed the message, as of the message's epoch. It may have been removed since. */
       readonly sender: Member
       /** The members of the message's epoch, who can all decrypt it. */
@@ -60,7 +60,7 @@ export type ReceiveResult =
     }
   | {
       readonly kind: 'commit'
-      readonly group: Group
+      readonly group: MlsGroupHandle
       readonly committer: Member
       /** The added devices. Empty if this device was itself removed. The caller checks that their names list them. */
       readonly added: readonly Member[]
@@ -101,12 +101,12 @@ export function readMessageHeader(bytes: Uint8Array): MlsMessageHeader | undefin
  * it is used up.
  * @throws RefusedError `not-owner` if this device has been removed
  */
-export function encrypt(
-  engine: Engine,
-  group: Group,
+export function encryptApplicationMessage(
+  engine: DeviceMlsEngine,
+  group: MlsGroupHandle,
   content: Uint8Array,
-): Promise<{ group: Group; message: Uint8Array }> {
-  return consumeGroup(group, async (state) => {
+): Promise<{ group: MlsGroupHandle; message: Uint8Array }> {
+  return runAndMarkGroupSpent(group, async (state) => {
     if (state.groupActiveState.kind !== 'active') {
       throw new RefusedError('not-owner', 'This device is no longer in the group.')
     }
@@ -129,25 +129,25 @@ export function encrypt(
  * save the new group and the message in one transaction.
  * @throws any error of `isCertified`. The group is then unchanged.
  */
-export function receive(engine: Engine, group: Group, bytes: Uint8Array): Promise<ReceiveResult> {
-  const run = (state: ClientState) => receiveBytes(engine, state, bytes)
-  return consumeGroup(group, run, (received) => !('group' in received))
+export function decryptAndVerifyMessage(engine: DeviceMlsEngine, group: MlsGroupHandle, bytes: Uint8Array): Promise<ReceiveResult> {
+  const run = (state: ClientState) => decodeAndDecryptMessage(engine, state, bytes)
+  return runAndMarkGroupSpent(group, run, (received) => !('group' in received))
 }
 
-async function receiveBytes(
-  engine: Engine,
+async function decodeAndDecryptMessage(
+  engine: DeviceMlsEngine,
   state: ClientState,
   bytes: Uint8Array,
 ): Promise<ReceiveResult> {
   const message = decodeMessage(bytes)
   if (message?.wireformat !== 'mls_private_message')
-    return undecryptable('It is not a private message.')
+    return undecryptableResult('It is not a private message.')
   const { privateMessage } = message
   const { groupId, epoch, contentType } = privateMessage
   if (!equalBytes(groupId, state.groupContext.groupId))
-    return undecryptable('It belongs to another group.')
-  if (state.groupActiveState.kind !== 'active') return undecryptable('This device was removed.')
-  if (contentType === 'proposal') return undecryptable('It is a proposal without a commit.')
+    return undecryptableResult('It belongs to another group.')
+  if (state.groupActiveState.kind !== 'active') return undecryptableResult('This device was removed.')
+  if (contentType === 'proposal') return undecryptableResult('It is a proposal without a commit.')
   const { epoch: currentEpoch } = state.groupContext
   if (epoch > currentEpoch) return { kind: 'future-epoch', epoch: Number(epoch) }
   const isCommit = contentType === 'commit'
@@ -155,21 +155,21 @@ async function receiveBytes(
     return { kind: 'old-epoch', reason: `Of epoch ${epoch}, now is ${currentEpoch}.` }
   }
   try {
-    const sender = await senderOf(engine, state, privateMessage)
+    const sender = await unverifiedSenderOf(engine, state, privateMessage)
     if (sender === 'own') return { kind: 'own' }
     if (sender === 'replayed') {
       return { kind: 'replayed', reason: 'Its key was used already, or given up.' }
     }
     return isCommit
       ? await receiveCommit(engine, state, privateMessage, sender.leafIndex)
-      : await receiveApplication(engine, state, privateMessage, sender)
+      : await decryptApplicationMessage(engine, state, privateMessage, sender)
   } catch (error) {
     if (error instanceof CertificationUnknown) throw error.cause
-    return undecryptable(error instanceof Error ? error.message : String(error))
+    return undecryptableResult(error instanceof Error ? error.message : String(error))
   }
 }
 
-function undecryptable(reason: string): ReceiveResult {
+function undecryptableResult(reason: string): ReceiveResult {
   return { kind: 'undecryptable', reason }
 }
 
@@ -181,8 +181,8 @@ function undecryptable(reason: string): ReceiveResult {
  * bytes under the same key give the same leaf whose signature over the content ts-mls then verifies.
  * @throws Error if the message is invalid
  */
-async function senderOf(
-  engine: Engine,
+async function unverifiedSenderOf(
+  engine: DeviceMlsEngine,
   state: ClientState,
   message: PrivateMessage,
 ): Promise<Member | 'own' | 'replayed'> {
@@ -206,8 +206,8 @@ async function senderOf(
   return isGone ? 'replayed' : sender
 }
 
-async function receiveApplication(
-  engine: Engine,
+async function decryptApplicationMessage(
+  engine: DeviceMlsEngine,
   state: GroupState,
   message: PrivateMessage,
   sender: Member,
@@ -215,7 +215,7 @@ async function receiveApplication(
   const past = state.historicalReceiverData.get(message.epoch)
   const tree = message.epoch === state.groupContext.epoch ? state.ratchetTree : past?.ratchetTree
   const audience = tree === undefined ? [] : membersOf(tree)
-  const keyRetentionConfig = keyRetention(audience.length)
+  const keyRetentionConfig = keyRetentionLimitsFor(audience.length)
   const clientConfig = { ...state.clientConfig, keyRetentionConfig }
   const keeping = { ...state, clientConfig }
   const result = await processPrivateMessage(keeping, message, emptyPskIndex, engine.suite)
@@ -241,8 +241,8 @@ const acceptAllCredentials: AuthenticationService = { validateCredential: async 
 /**
  * Decrypts a commit to read its proposals before ts-mls processes it. ts-mls then decrypts it again with the same key.
  */
-async function proposalsIn(
-  { suite }: Engine,
+async function decryptCommitProposals(
+  { suite }: DeviceMlsEngine,
   { keySchedule, secretTree, ratchetTree, groupContext, clientConfig }: ClientState,
   message: PrivateMessage,
 ): Promise<Proposal[]> {
@@ -263,7 +263,7 @@ async function proposalsIn(
 }
 
 async function receiveCommit(
-  engine: Engine,
+  engine: DeviceMlsEngine,
   state: GroupState,
   message: PrivateMessage,
   sender: number,
@@ -282,7 +282,7 @@ async function receiveCommit(
     ...state,
     clientConfig: { ...state.clientConfig, authService: acceptAllCredentials },
   }
-  await expectAddable(engine.suite, accepting, await proposalsIn(engine, state, message), sender)
+  await expectAddProposalsValid(engine.suite, accepting, await decryptCommitProposals(engine, state, message), sender)
   const result = await processPrivateMessage(
     accepting,
     message,
@@ -297,9 +297,9 @@ async function receiveCommit(
   if (!proposals.every(({ proposal }) => isAllowedProposal(proposal))) {
     throw new Error('It changes what a commit may not change.')
   }
-  const removed = removedBy(proposals, state.ratchetTree)
+  const removed = membersRemovedBy(proposals, state.ratchetTree)
   const proposed = proposals.flatMap(({ proposal }) =>
-    proposal.proposalType === 'add' ? [memberOf(0, proposal.add.keyPackage.leafNode)] : [],
+    proposal.proposalType === 'add' ? [memberFromLeaf(0, proposal.add.keyPackage.leafNode)] : [],
   )
   const { claim, unlistedLeaves } = decodeCommitData(message.authenticatedData)
   const summary: CommitSummary = { sender: committer.name, added: proposed, removed, claim }
@@ -326,8 +326,8 @@ async function receiveCommit(
   }
   if (countLeaves(ratchetTree) > groupDevicesMax) throw new Error('It makes the group too large.')
   expectStillSound(state.ratchetTree, ratchetTree)
-  const added = addedBy(proposals, ratchetTree)
-  const roles = rolesAfter(state, summary)
+  const added = membersAddedBy(proposals, ratchetTree)
+  const roles = rolesAfterCommit(state, summary)
   wipeAfterCommit(state, result)
   return {
     kind: 'commit',
@@ -342,7 +342,7 @@ async function receiveCommit(
   }
 }
 
-type Tree = Group['mls']['ratchetTree']
+type Tree = MlsGroupHandle['mls']['ratchetTree']
 
 /**
  * Whether a commit may contain this proposal. Only Add and Remove are allowed: a group's metadata is immutable, members
@@ -362,14 +362,14 @@ function isAdditionOf(proposal: Proposal, deviceKey: Uint8Array): boolean {
   return added !== undefined && equalBytes(added, deviceKey)
 }
 
-function removedBy(proposals: readonly ProposalWithSender[], before: Tree): Member[] {
+function membersRemovedBy(proposals: readonly ProposalWithSender[], before: Tree): Member[] {
   return proposals.flatMap(({ proposal }) => {
     if (proposal.proposalType !== 'remove') return []
     return memberAt(before, proposal.remove.removed) ?? []
   })
 }
 
-function addedBy(proposals: readonly ProposalWithSender[], after: Tree): Member[] {
+function membersAddedBy(proposals: readonly ProposalWithSender[], after: Tree): Member[] {
   const members = membersOf(after)
   return proposals.flatMap(({ proposal }) => {
     if (proposal.proposalType !== 'add') return []
@@ -386,13 +386,13 @@ function isSameDevice(a: Member, b: Member): boolean {
  * Overwrites the secrets that a commit has made obsolete, except those that late messages of recent epochs still need.
  */
 function wipeAfterCommit(
-  before: Group['mls'],
-  { newState, consumed }: { newState: Group['mls']; consumed: readonly Uint8Array[] },
+  before: MlsGroupHandle['mls'],
+  { newState, consumed }: { newState: MlsGroupHandle['mls']; consumed: readonly Uint8Array[] },
 ): void {
   for (const secret of consumed) secret.fill(0)
   for (const [epoch, old] of before.historicalReceiverData) {
     if (newState.historicalReceiverData.has(epoch)) continue
-    wipeTree(old.secretTree)
+    wipeSecretTree(old.secretTree)
     old.senderDataSecret.fill(0)
     old.resumptionPsk.fill(0)
   }

@@ -5,7 +5,7 @@ import { groupMetadataOf } from './group-metadata.js'
 import type { CommitSummary, Roles } from './roles.js'
 
 /** Returns the roles after a commit on `state`. It does not check that the committer was allowed to change them. */
-export function rolesAfter(
+export function rolesAfterCommit(
   { roles: before, ratchetTree, groupContext }: GroupState,
   { sender, added, removed, claim }: CommitSummary,
 ): Roles | undefined {

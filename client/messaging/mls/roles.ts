@@ -4,7 +4,7 @@
  * Welcome. docs/protocol/messages.md, "Admins".
  */
 import type { Extension } from 'ts-mls'
-import { decodeExact, encode } from '../../../proto/codec.js'
+import { decodeCanonical, encode } from '../../../proto/codec.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
@@ -77,26 +77,26 @@ export function encodeRoles(roles: Roles | RoleClaim): Uint8Array {
  * @throws RefusedError if they are invalid
  */
 export function decodeRoles(bytes: Uint8Array): Roles {
-  const { settings, message } = decode(bytes)
-  return { ...settings, seniority: readNames(message.seniority) }
+  const { settings, message } = decodeRoleSettings(bytes)
+  return { ...settings, seniority: readUniqueNames(message.seniority) }
 }
 
 /**
  * Decodes the roles that a commit states.
  * @throws RefusedError if they are invalid
  */
-export function decodeClaim(bytes: Uint8Array): RoleClaim {
-  const { settings, message } = decode(bytes)
+export function decodeRoleClaim(bytes: Uint8Array): RoleClaim {
+  const { settings, message } = decodeRoleSettings(bytes)
   return { ...settings, isFirst: message.isFirst ?? false, requests: message.requests ?? [] }
 }
 
-function decode(bytes: Uint8Array): {
+function decodeRoleSettings(bytes: Uint8Array): {
   settings: RoleSettings
   message: wire.GroupRoles.$Properties
 } {
-  const message = decodeExact(wire.GroupRoles, bytes, rolesBytesMax, 'Roles')
+  const message = decodeCanonical(wire.GroupRoles, bytes, rolesBytesMax, 'Roles')
   const bits = message.rights ?? 0
-  const admins = readNames(message.admins).sort()
+  const admins = readUniqueNames(message.admins).sort()
   if (admins.length === 0 || bits >= 1 << memberRights.length) {
     throw new RefusedError('malformed', 'Roles: no admin, or an unknown right.')
   }
@@ -104,7 +104,7 @@ function decode(bytes: Uint8Array): {
   return { settings: { admins, rights }, message }
 }
 
-function readNames(names: readonly string[] | null | undefined): string[] {
+function readUniqueNames(names: readonly string[] | null | undefined): string[] {
   const unique = [...new Set(names ?? [])]
   if (unique.length > groupDevicesMax) throw new RefusedError('oversized', 'Roles: too many names.')
   return unique.map(expectNormalName)

@@ -7,8 +7,8 @@ import type { CiphersuiteImpl, CiphersuiteName } from 'ts-mls'
 import { makeHashImpl } from 'ts-mls/crypto/implementation/default/makeHashImpl.js'
 import { makeKdfImpl } from 'ts-mls/crypto/implementation/default/makeKdfImpl.js'
 import { makeGenericHpke } from 'ts-mls/crypto/implementation/hpke.js'
-import { exactBuffer } from '../../core/hpke.js'
-import { sealingSuite } from '../../core/hpke-suite.js'
+import { copyToArrayBuffer } from '../../core/hpke.js'
+import { hpkeCipherSuite } from '../../core/hpke-suite.js'
 
 export const suiteName = 'MLS_128_DHKEMP256_AES128GCM_SHA256_P256' satisfies CiphersuiteName
 
@@ -22,14 +22,14 @@ const algorithms = {
  * Returns the implementation of the cipher suite.
  * @param own This device's signature implementation and source of randomness.
  */
-export async function groupSuite(
+export async function createMlsCipherSuite(
   own: Pick<CiphersuiteImpl, 'signature' | 'rng'>,
 ): Promise<CiphersuiteImpl> {
   return {
     name: suiteName,
     hash: makeHashImpl(crypto.subtle, 'SHA-256'),
     kdf: makeKdfImpl(new HkdfSha256()),
-    hpke: await makeGenericHpke(algorithms, { encrypt, decrypt }, sealingSuite()),
+    hpke: await makeGenericHpke(algorithms, { encrypt, decrypt }, hpkeCipherSuite()),
     signature: own.signature,
     rng: own.rng,
   }
@@ -41,8 +41,8 @@ async function encrypt(
   associated: Uint8Array,
   plain: Uint8Array,
 ): Promise<Uint8Array> {
-  const [iv, data, aad] = [exactBuffer(nonce), exactBuffer(plain), exactBuffer(associated)]
-  return new Uint8Array(await cipherOf(key).seal(iv, data, aad))
+  const [iv, data, aad] = [copyToArrayBuffer(nonce), copyToArrayBuffer(plain), copyToArrayBuffer(associated)]
+  return new Uint8Array(await aesGcmContextFor(key).seal(iv, data, aad))
 }
 
 async function decrypt(
@@ -51,10 +51,10 @@ async function decrypt(
   associated: Uint8Array,
   sealed: Uint8Array,
 ): Promise<Uint8Array> {
-  const [iv, data, aad] = [exactBuffer(nonce), exactBuffer(sealed), exactBuffer(associated)]
-  return new Uint8Array(await cipherOf(key).open(iv, data, aad))
+  const [iv, data, aad] = [copyToArrayBuffer(nonce), copyToArrayBuffer(sealed), copyToArrayBuffer(associated)]
+  return new Uint8Array(await aesGcmContextFor(key).open(iv, data, aad))
 }
 
-function cipherOf(key: Uint8Array) {
-  return new Aes128Gcm().createEncryptionContext(exactBuffer(key))
+function aesGcmContextFor(key: Uint8Array) {
+  return new Aes128Gcm().createEncryptionContext(copyToArrayBuffer(key))
 }

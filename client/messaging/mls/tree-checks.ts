@@ -15,8 +15,8 @@ import { treeHashRoot } from 'ts-mls/treeHash.js'
 import { directPath, isLeaf, leafWidth, toNodeIndex } from 'ts-mls/treemath.js'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
-import { credentialName, type Engine } from './engine.js'
-import { memberOf } from './group.js'
+import { nameFromCredential, type DeviceMlsEngine } from './engine.js'
+import { memberFromLeaf } from './group.js'
 import { groupMetadataType } from './group-metadata.js'
 
 /** Whether the caller will check later that the device key (33 bytes) belongs to the name. */
@@ -27,7 +27,7 @@ export type IsCheckDeferred = (name: string, deviceKey: Uint8Array) => boolean
  * @throws Error that describes the fault, or `CertificationUnknown` if `isCertified` throws
  */
 export async function expectValidTree(
-  engine: Engine,
+  engine: DeviceMlsEngine,
   tree: RatchetTree,
   context: GroupContext,
   isCheckDeferred: IsCheckDeferred = () => false,
@@ -43,8 +43,8 @@ export async function expectValidTree(
   for (const [i, node] of tree.entries()) {
     if (node?.nodeType !== 'leaf') continue
     await expectValidLeaf(engine, node.leaf, i / 2, context)
-    const { name, deviceKey } = memberOf(i / 2, node.leaf)
-    if (!isCheckDeferred(name, deviceKey)) await expectCertified(engine, node.leaf)
+    const { name, deviceKey } = memberFromLeaf(i / 2, node.leaf)
+    if (!isCheckDeferred(name, deviceKey)) await expectCertifiedLeaf(engine, node.leaf)
   }
 }
 
@@ -59,11 +59,11 @@ export function expectStillSound(before: RatchetTree, after: RatchetTree): void 
   try {
     expectSoundTree(after)
   } catch (fault) {
-    if (isSound(before)) throw fault
+    if (isWellFormedTree(before)) throw fault
   }
 }
 
-function isSound(tree: RatchetTree): boolean {
+function isWellFormedTree(tree: RatchetTree): boolean {
   try {
     expectSoundTree(tree)
     return true
@@ -80,7 +80,7 @@ function expectSoundTree(tree: RatchetTree): void {
   // A full tree of the next power of two is less than twice as wide; half of its nodes are leaves.
   const isTooLarge = tree.length >= 4 * groupDevicesMax || countLeaves(tree) > groupDevicesMax
   if (isTooLarge) throw new Error('The tree is too large.')
-  expectStructure(tree)
+  expectValidTreeLayout(tree)
   expectUniqueKeys(tree)
 }
 
@@ -92,7 +92,7 @@ export function countLeaves(tree: RatchetTree): number {
  * Checks that leaves and parents are at their proper indices, and that the lists of unmerged leaves are as Add
  * proposals produce them.
  */
-function expectStructure(tree: RatchetTree): void {
+function expectValidTreeLayout(tree: RatchetTree): void {
   const width = leafWidth(tree.length)
   for (const [i, node] of tree.entries()) {
     if (node === undefined) continue
@@ -103,12 +103,12 @@ function expectStructure(tree: RatchetTree): void {
     if (unmergedLeaves.some((leaf, at) => at > 0 && leaf <= (unmergedLeaves[at - 1] ?? 0))) {
       throw new Error('Unmerged leaves are out of order.')
     }
-    for (const leaf of unmergedLeaves) expectUnmerged(tree, leaf, i, width)
+    for (const leaf of unmergedLeaves) expectUnmergedAlongPath(tree, leaf, i, width)
   }
 }
 
 /** Checks that a leaf which is unmerged at a parent lies below it, and is unmerged at every parent between the two. */
-function expectUnmerged(tree: RatchetTree, leaf: number, parent: number, width: number): void {
+function expectUnmergedAlongPath(tree: RatchetTree, leaf: number, parent: number, width: number): void {
   const leafNode = toNodeIndex(leaf * 2)
   const path = leaf < width ? directPath(leafNode, width) : []
   const below = path.indexOf(toNodeIndex(parent))
@@ -138,7 +138,7 @@ export function expectUniqueKeys(tree: RatchetTree, added: readonly LeafNode[] =
   }
   const leaves = tree.flatMap((node) => (node?.nodeType === 'leaf' ? [node.leaf] : []))
   for (const { credential, hpkePublicKey, signaturePublicKey } of [...leaves, ...added]) {
-    const owner = `'${credentialName(credential)}'`
+    const owner = `'${nameFromCredential(credential)}'`
     recordKey(owner, 'encryption', hpkePublicKey)
     recordKey(owner, 'signature', signaturePublicKey)
   }
@@ -149,13 +149,13 @@ export function expectUniqueKeys(tree: RatchetTree, added: readonly LeafNode[] =
 }
 
 async function expectValidLeaf(
-  { suite }: Engine,
+  { suite }: DeviceMlsEngine,
   leaf: LeafNode,
   leafIndex: number,
   { groupId }: GroupContext,
 ): Promise<void> {
   const { capabilities } = leaf
-  if (!(await isSigned(leaf, groupId, leafIndex, suite))) {
+  if (!(await hasValidLeafSignature(leaf, groupId, leafIndex, suite))) {
     throw new Error('A leaf is not signed by its device.')
   }
   const isCapable =
@@ -165,14 +165,14 @@ async function expectValidLeaf(
   }
 }
 
-async function expectCertified({ config }: Engine, leaf: LeafNode): Promise<void> {
+async function expectCertifiedLeaf({ config }: DeviceMlsEngine, leaf: LeafNode): Promise<void> {
   const { credential, signaturePublicKey } = leaf
   if (!(await config.authService.validateCredential(credential, signaturePublicKey))) {
     throw new Error('A leaf is not of a certified device.')
   }
 }
 
-function isSigned(
+function hasValidLeafSignature(
   leaf: LeafNode,
   groupId: Uint8Array,
   leafIndex: number,

@@ -8,7 +8,7 @@ import type { Content } from '../content/content.js'
 import { isValidTitle } from '../content/group-title.js'
 import { hasKey, memberDevicesOf } from '../groups/group-states.js'
 import { removedAtMs, unlistedAtMs } from '../groups/removed-senders.js'
-import { type Action, hasPermission, isAdmin, mayRecreate } from '../groups/roles/permissions.js'
+import { type Action, hasPermission, isAdmin, mayRecreateGroup } from '../groups/roles/permissions.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { removalGraceMs } from '../runtime/timings.js'
@@ -21,7 +21,7 @@ import type { RowReader } from '../store/transactions.js'
  */
 export type Verdict = 'accepted' | 'after-removal' | 'refused'
 
-interface Rule {
+interface ContentSenderRule {
   /**
    * The senders that may send this content. `unblocked` matters only in direct conversations. Other content of a
    * blocked sender passes here, and is answered with `held` later.
@@ -30,7 +30,7 @@ interface Rule {
   readonly in: 'any' | 'pair' | 'group'
 }
 
-const rules: Readonly<Record<Content['kind'], Rule>> = {
+const rules: Readonly<Record<Content['kind'], ContentSenderRule>> = {
   text: { from: 'member', in: 'any' },
   edit: { from: 'member', in: 'any' },
   deletion: { from: 'member', in: 'any' },
@@ -48,7 +48,7 @@ const rules: Readonly<Record<Content['kind'], Rule>> = {
   history: { from: 'own-device', in: 'any' },
 }
 
-export interface Arrival {
+export interface ReceivedContent {
   readonly group: GroupRow
   readonly sender: Member
   readonly content: Content
@@ -60,8 +60,8 @@ export interface Arrival {
  * Checks a content against the rules, and against the time at which its sender lost the right to send.
  * @throws LookupNeeded
  */
-export function checkAuthority(deps: MessengerDeps, reading: RowReader, arrival: Arrival): Verdict {
-  if (!followsRule(deps, reading, arrival) || !isInRange(reading, arrival)) return 'refused'
+export function checkSenderMaySendContent(deps: MessengerDeps, reading: RowReader, arrival: ReceivedContent): Verdict {
+  if (!isAllowedByContentRule(deps, reading, arrival) || !isInRange(reading, arrival)) return 'refused'
   const endMs = isOpenToFormerMembers(arrival)
     ? (unlistedAtMs(deps, reading, arrival.sender) ?? Number.POSITIVE_INFINITY)
     : authorityEndMs(deps, reading, arrival)
@@ -76,10 +76,10 @@ export function checkAuthority(deps: MessengerDeps, reading: RowReader, arrival:
  * Checks the sender of a content that cannot be decoded. A removed sender must not be able to cause warnings.
  * @throws LookupNeeded
  */
-export function checkUnreadable(
+export function checkSenderOfUnreadable(
   deps: MessengerDeps,
   reading: RowReader,
-  arrival: Omit<Arrival, 'content'>,
+  arrival: Omit<ReceivedContent, 'content'>,
 ): Verdict {
   return arrival.arrivedAtMs < authorityEndMs(deps, reading, arrival) ? 'accepted' : 'refused'
 }
@@ -87,7 +87,7 @@ export function checkUnreadable(
 function authorityEndMs(
   deps: MessengerDeps,
   reading: RowReader,
-  { group, sender }: Omit<Arrival, 'content'>,
+  { group, sender }: Omit<ReceivedContent, 'content'>,
 ): number {
   return Math.min(
     unlistedAtMs(deps, reading, sender) ?? Number.POSITIVE_INFINITY,
@@ -95,18 +95,18 @@ function authorityEndMs(
   )
 }
 
-function followsRule(
+function isAllowedByContentRule(
   deps: MessengerDeps,
   reading: RowReader,
-  { group, sender, content }: Arrival,
+  { group, sender, content }: ReceivedContent,
 ): boolean {
   const rule = rules[content.kind]
   const isPair = group.conversation.startsWith('@')
   if (rule.in === (isPair ? 'group' : 'pair')) return false
   if (content.kind === 'group-note' && content.note === 'recreated') {
-    return mayRecreate(deps, reading, group, sender.name)
+    return mayRecreateGroup(deps, reading, group, sender.name)
   }
-  const action = actionOf(content)
+  const action = requiredPermissionOf(content)
   if (action !== undefined && !hasPermission(group, sender.name, action)) return false
   if (content.kind === 'deletion' && content.writer !== undefined)
     return isAdmin(group, sender.name)
@@ -115,7 +115,7 @@ function followsRule(
 }
 
 /** Returns the right that a content needs in a group with admins, if any. */
-function actionOf(content: Content): Action | undefined {
+function requiredPermissionOf(content: Content): Action | undefined {
   if (content.kind === 'lifetime') return 'timer'
   if (content.kind === 'group-link') return 'manage'
   if (content.kind !== 'group-note' || content.note === 'left') return undefined
@@ -123,7 +123,7 @@ function actionOf(content: Content): Action | undefined {
 }
 
 /** Checks the values that `decodeContent` cannot judge, or that it has to accept from older clients. */
-function isInRange(reading: RowReader, { sender, content }: Arrival): boolean {
+function isInRange(reading: RowReader, { sender, content }: ReceivedContent): boolean {
   if (content.kind !== 'group-note') return true
   if (content.note === 'renamed') return isValidTitle(content.text)
   if (content.note !== 'recreated') return true
@@ -136,7 +136,7 @@ function isInRange(reading: RowReader, { sender, content }: Arrival): boolean {
  * Whether a former member may still send this content. It can report the state of messages, and repeat its leave note
  * until its devices are removed.
  */
-function isOpenToFormerMembers({ group, sender, content }: Arrival): boolean {
+function isOpenToFormerMembers({ group, sender, content }: ReceivedContent): boolean {
   if (content.kind === 'group-note' && content.note === 'left') {
     return hasKey(memberDevicesOf(group, sender.name), sender.deviceKey)
   }

@@ -7,22 +7,22 @@ import { bytesToHex, concatBytes } from '../../../proto/basics/bytes.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import { ClientError } from '../../core/errors.js'
 import { decodeInner } from '../content/inner-message.js'
-import { arrivalOf, putNote } from '../conversations/history.js'
+import { clampedArrivalTimeMs, addSystemMessage } from '../conversations/history.js'
 import { openEnvelope } from '../envelope/envelope.js'
 import {
-  appendUnconfirmed,
+  appendUnconfirmedCommit,
   mustDeferNextCommit,
   recheckOwnCommit,
   unconfirmedCommitOf,
 } from '../groups/commits/commit-order.js'
 import { applyCommit } from '../groups/commits/incoming-commits.js'
-import { hasKey, loadGroup, memberDevicesOf } from '../groups/group-states.js'
+import { hasKey, loadMlsState, memberDevicesOf } from '../groups/group-states.js'
 import { handleJoinRequest } from '../groups/join-links/incoming-join-requests.js'
 import { handleJoinRefusal } from '../groups/join-links/outgoing-join-requests.js'
 import { repeatLeaveNote, sendLeaveNoteToNewDevices } from '../groups/leave-notes.js'
 import { handleRemovalNotice } from '../groups/own-removal.js'
 import { queueGroupChange } from '../groups/pending-changes.js'
-import { recordRemoval } from '../groups/removed-senders.js'
+import { recordRemovedDevices } from '../groups/removed-senders.js'
 import { isKeyOverdue } from '../groups/resync/missed-commits.js'
 import { handleRejoinRequest } from '../groups/resync/rejoin-requests.js'
 import { requestRejoinFromOwnDevices } from '../groups/resync/unknown-groups.js'
@@ -34,7 +34,7 @@ import {
   type MlsMessageHeader,
   type ReceivedCommit,
   readMessageHeader,
-  receive,
+  decryptAndVerifyMessage,
 } from '../mls/messages.js'
 import { seenEnvelopesMax, waitingMax, waitingPerGroupMax } from '../runtime/limits.js'
 import {
@@ -59,7 +59,7 @@ import { handleApplicationMessage } from './incoming-messages.js'
 
 /** An MLS message from an opened envelope. */
 interface OpenedMessage {
-  /** The key of its envelope, from `envelopeKeyOf`. */
+  /** The key of its envelope, from `deduplicationKeyOf`. */
   readonly key: string
   readonly message: Uint8Array
   readonly facts: MlsMessageHeader
@@ -71,15 +71,15 @@ interface OpenedMessage {
  * @throws ClientError `memory`, in which case nothing was stored and the envelope is delivered again
  */
 export async function handleEnvelope(deps: MessengerDeps, arrived: Arrived): Promise<void> {
-  const key = envelopeKeyOf(arrived)
-  const incoming = await openIncoming(deps, key, arrived)
+  const key = deduplicationKeyOf(arrived)
+  const incoming = await decryptIncomingEnvelope(deps, key, arrived)
   if (incoming === undefined) return
   const isSeen = async (transaction: Transaction) =>
     (await transaction.get('seen', key)) !== undefined
   try {
     await deps.transactions.step(async (transaction) => {
       if (await isSeen(transaction)) return
-      putSeen(transaction, key)
+      markEnvelopeSeen(transaction, key)
       if (mustWaitInOrder(transaction, incoming))
         deferMessage(deps, transaction, incoming, 'in-order')
       else await handleMlsMessage(deps, transaction, incoming)
@@ -89,7 +89,7 @@ export async function handleEnvelope(deps: MessengerDeps, arrived: Arrived): Pro
     // The message needs a name lookup. A work queue does that, so that later envelopes need not wait for it.
     await deps.transactions.step(async (transaction) => {
       if (await isSeen(transaction)) return
-      putSeen(transaction, key)
+      markEnvelopeSeen(transaction, key)
       deferMessage(deps, transaction, incoming, 'uncertified')
     })
   }
@@ -106,11 +106,11 @@ function mustWaitInOrder(transaction: Transaction, { facts }: OpenedMessage): bo
  * Returns the key by which duplicates are detected. It covers both id and content: otherwise a node that learns the id
  * of an envelope could suppress it by delivering something else under that id.
  */
-function envelopeKeyOf({ messageId, envelope }: Arrived): string {
+function deduplicationKeyOf({ messageId, envelope }: Arrived): string {
   return bytesToHex(sha256(concatBytes(messageId, envelope)))
 }
 
-async function openIncoming(
+async function decryptIncomingEnvelope(
   deps: MessengerDeps,
   key: string,
   arrived: Arrived,
@@ -145,11 +145,11 @@ async function openIncoming(
     )
     return undefined
   }
-  const arrivedAtMs = arrivalOf(arrived.storedAtMs, deps.timeMs())
+  const arrivedAtMs = clampedArrivalTimeMs(arrived.storedAtMs, deps.timeMs())
   return { key, message: inner.message, facts, arrivedAtMs }
 }
 
-function putSeen(transaction: Transaction, key: string): void {
+function markEnvelopeSeen(transaction: Transaction, key: string): void {
   const place = transaction.nextNumber()
   transaction.put('seen', { key, shelf: seenPartition, place })
   // Old rows are pruned about every 256 numbers. Two remainders count, because an envelope and its message use a number
@@ -196,8 +196,8 @@ async function handlePrivateMessage(
   if (isCommit && isNext && mustDeferNextCommit(transaction, row.key)) {
     return deferMessage(deps, transaction, incoming, 'unproven')
   }
-  const group = await loadGroup(deps, transaction, row.key)
-  const received = await receive(deps.engine, group, incoming.message)
+  const group = await loadMlsState(deps, transaction, row.key)
+  const received = await decryptAndVerifyMessage(deps.engine, group, incoming.message)
   switch (received.kind) {
     case 'application':
       await handleApplicationMessage(deps, transaction, row, received, incoming.arrivedAtMs)
@@ -245,7 +245,7 @@ async function handleUnconfirmedCommit(
 ): Promise<void> {
   const isHeld = received.isSelfRemoved
   const earlier = transaction.find('unproven', row.key)
-  const unproven = appendUnconfirmed(
+  const unproven = appendUnconfirmedCommit(
     earlier,
     await unconfirmedCommitOf(deps, transaction, row, message, isHeld),
   )
@@ -257,7 +257,7 @@ async function handleUnconfirmedCommit(
   const removed = received.removed.filter(
     (one) => !hasKey(memberDevicesOf(after, one.name), one.deviceKey),
   )
-  recordRemoval(transaction, row.key, removed, arrivedAtMs)
+  recordRemovedDevices(transaction, row.key, removed, arrivedAtMs)
   const sinceMs = behindSinceMs(transaction, row.key, arrivedAtMs)
   await resendOutdatedSettings(deps, transaction, row.key, sinceMs)
   await resendOutdatedMessages(deps, transaction, after, sinceMs)
@@ -326,7 +326,7 @@ function giveUpWaiting(deps: MessengerDeps, transaction: Transaction, row: Waiti
   transaction.remove('waiting', row.key)
   const conversation = transaction.find('groups', row.group)?.conversation
   if (conversation === undefined) return
-  putNote(deps, transaction, { conversation, note: 'messages-lost', sender: deps.name })
+  addSystemMessage(deps, transaction, { conversation, note: 'messages-lost', sender: deps.name })
   const sentence = 'A message could not be decrypted, because the keys for it never arrived.'
   transaction.tell({ kind: 'warning', code: 'given-up', sentence, conversation })
 }
@@ -335,7 +335,7 @@ function giveUpWaiting(deps: MessengerDeps, transaction: Transaction, row: Waiti
  * Returns the work queue of a waiting message. Messages of one group share a queue. A Welcome names no group, so each
  * has its own.
  */
-function queueOf({ group, key }: WaitingRow): string {
+function workQueueNameOf({ group, key }: WaitingRow): string {
   return group === '' ? `welcome ${key}` : group
 }
 
@@ -343,10 +343,10 @@ function waitingDueAtMs(deps: MessengerDeps, { dueAtMs, untilMs }: WaitingRow): 
   return Math.min(clampDueTime(deps, dueAtMs, longestRetryDelayMs(deps.timings)), untilMs)
 }
 
-export function dueWaitingMessages(deps: MessengerDeps): WorkQueue[] {
+export function waitingMessageDueTimes(deps: MessengerDeps): WorkQueue[] {
   const rows = deps.transactions.list('waiting')
   return earliestPerQueue(
-    rows.map((row) => ({ queue: queueOf(row), dueAtMs: waitingDueAtMs(deps, row) })),
+    rows.map((row) => ({ queue: workQueueNameOf(row), dueAtMs: waitingDueAtMs(deps, row) })),
   )
 }
 
@@ -359,12 +359,12 @@ export async function runWaitingMessages(deps: MessengerDeps, queue: string): Pr
   const nowMs = clock.nowMs()
   const rows = transactions
     .list('waiting')
-    .filter((row) => queueOf(row) === queue && waitingDueAtMs(deps, row) <= nowMs)
+    .filter((row) => workQueueNameOf(row) === queue && waitingDueAtMs(deps, row) <= nowMs)
     .sort((a, b) => a.epoch - b.epoch || (a.place ?? 0) - (b.place ?? 0))
   for (const row of rows) {
     if (signal.aborted) return
     try {
-      await stepWithLookups(deps, (transaction) => retryMessage(deps, transaction, row))
+      await stepWithLookups(deps, (transaction) => retryWaitingMessage(deps, transaction, row))
     } catch (error) {
       if (signal.aborted || !isLookupFailure(error)) throw error
       await transactions.step(async (transaction) => {
@@ -387,7 +387,7 @@ export async function runWaitingMessages(deps: MessengerDeps, queue: string): Pr
   })
 }
 
-async function retryMessage(
+async function retryWaitingMessage(
   deps: MessengerDeps,
   transaction: Transaction,
   row: WaitingRow,

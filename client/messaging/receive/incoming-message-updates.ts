@@ -4,13 +4,13 @@ import { hasKeyChanged } from '../contacts/contacts.js'
 import type { DeletionContent, ReactionContent } from '../content/content.js'
 import { findEarlyUpdates, storeEarlyUpdates } from '../conversations/early-message-updates.js'
 import { putChangedMessage } from '../conversations/history.js'
-import { eraseContent } from '../conversations/message-removal.js'
+import { eraseDeletedMessage } from '../conversations/message-removal.js'
 import { tombstoneOf } from '../conversations/message-versions.js'
-import { withReaction } from '../conversations/reactions.js'
+import { mergeReactionIfNewer } from '../conversations/reactions.js'
 import { mayAdminsDelete } from '../groups/roles/permissions.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import type { Transaction } from '../store/transactions.js'
-import { admitUpdate, type MessageContext, receiptTargetOf } from './message-context.js'
+import { acceptOrWithholdUpdate, type MessageContext, receiptTargetOf } from './message-context.js'
 import { scheduleReceipt } from './receipts.js'
 
 export async function handleReaction(
@@ -19,13 +19,13 @@ export async function handleReaction(
   scene: MessageContext,
   { id, writer, of, emoji, sentAtMs }: ReactionContent,
 ): Promise<void> {
-  if (!admitUpdate(deps, transaction, scene, id, emoji)) return
+  if (!acceptOrWithholdUpdate(deps, transaction, scene, id, emoji)) return
   const { conversation, sender } = scene
   const key = messageKeyOf(conversation.key, writer, of)
   const row = await transaction.get('history', key)
   const before = row ?? (await findEarlyUpdates(transaction, key))
   const reaction = { emoji, atMs: sentAtMs }
-  const reactions = withReaction(before.reactions, sender.name, reaction)
+  const reactions = mergeReactionIfNewer(before.reactions, sender.name, reaction)
   if (reactions === undefined || before.isDeleted) return
   if (row === undefined) storeEarlyUpdates(transaction, key, { reactions })
   else if (row.kind === 'text' && row.amends === undefined)
@@ -47,7 +47,7 @@ export async function handleDeletion(
   // After a key change the sender may be a different person, who must not erase anything. No receipt is sent, so the
   // sender repeats the deletion.
   if (contact && hasKeyChanged(contact)) return
-  if (!admitUpdate(deps, transaction, scene, id, '')) return
+  if (!acceptOrWithholdUpdate(deps, transaction, scene, id, '')) return
   // The deleted message is confirmed too, so that its author does not resend it.
   const isByWriter = writer === sender.name
   if (isByWriter && writer !== deps.name)
@@ -57,7 +57,7 @@ export async function handleDeletion(
   if (row === undefined) return storeEarlyUpdates(transaction, key, { isDeleted: true })
   if (row.isDeleted || row.kind !== 'text' || row.amends !== undefined) return
   if (!isByWriter && !mayAdminsDelete(transaction, scene.group.key, row.arrivedAtMs)) return
-  await eraseContent(deps, transaction, row)
+  await eraseDeletedMessage(deps, transaction, row)
   putChangedMessage(transaction, {
     ...tombstoneOf(row),
     ...(!isByWriter && { names: [sender.name] }),

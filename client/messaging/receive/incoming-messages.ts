@@ -32,20 +32,20 @@ import {
 import { conversationOf } from '../conversations/conversation-view.js'
 import { handleConversationCleared } from '../conversations/delete-conversation.js'
 import { storeEarlyReceipt } from '../conversations/early-receipts.js'
-import { putDelivery, putNote } from '../conversations/history.js'
+import { recordDeliveryReport, addSystemMessage } from '../conversations/history.js'
 import { handleTransferMessage } from '../conversations/history-transfers.js'
 import { handleReadReceipt, startOwnExpiry } from '../conversations/message-expiry.js'
 import { handleLifetime } from '../conversations/set-lifetime.js'
-import { acceptRemoval } from '../groups/announced-removals.js'
+import { recordAnnouncedRemoval } from '../groups/announced-removals.js'
 import { releaseLeafUpdate } from '../groups/commits/leaf-updates.js'
-import { offerSuccessor, sequencerGoneReason } from '../groups/commits/successors.js'
+import { recordSuccessorOffer, sequencerGoneReason } from '../groups/commits/successors.js'
 import { memberDevicesOf, memberNamesOf, saveGroupAfterMessage } from '../groups/group-states.js'
-import { handleAdmission } from '../groups/join-links/admissions.js'
+import { addAdmissionRuleToNote } from '../groups/join-links/admissions.js'
 import { handleLinkChange } from '../groups/join-links/group-link.js'
 import { handleForwardedJoinRequest } from '../groups/join-links/incoming-join-requests.js'
 import { newDirectConversation } from '../groups/new-direct-conversation.js'
 import { dropPendingAdditions, ownTurnIndex, queueGroupChange } from '../groups/pending-changes.js'
-import { recordRemoval, removedAtMs } from '../groups/removed-senders.js'
+import { recordRemovedDevices, removedAtMs } from '../groups/removed-senders.js'
 import { confirmLeafUpdates } from '../groups/resync/missed-leaf-updates.js'
 import { takeSuccessorAnswer } from '../groups/resync/missed-successors.js'
 import { checkResyncConfirmation } from '../groups/resync/stale-groups.js'
@@ -57,24 +57,24 @@ import {
 } from '../mls/leaf-capabilities.js'
 import type { ReceiveResult } from '../mls/messages.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
-import { settleInvitations } from '../send/invitations.js'
+import { stopTrackingDeviceWelcome } from '../send/invitations.js'
 import { outboxKeyOf } from '../send/outgoing-envelopes.js'
-import { flushCopies } from '../send/own-copies.js'
+import { makeOwnCopiesDueWithin } from '../send/own-copies.js'
 import { announceUpdateSupport } from '../send/own-devices.js'
 import {
   handleWithheldOrRefused,
-  resendRequested,
+  handleResendRequest,
   resendWithheldBefore,
 } from '../send/withheld-messages.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { checkAuthority, checkUnreadable } from './authority.js'
+import { checkSenderMaySendContent, checkSenderOfUnreadable } from './authority.js'
 import { handleDeletion, handleReaction } from './incoming-message-updates.js'
 import { handleText } from './incoming-texts.js'
 import { type MessageContext, receiptTargetOf } from './message-context.js'
-import { scheduleRefusal, withholdMessage } from './receipts.js'
-import { handleDecision } from './requests-and-blocking.js'
+import { scheduleRefusedReceipt, withholdMessage } from './receipts.js'
+import { applyOwnDeviceDecision } from './requests-and-blocking.js'
 
 type Application = Extract<ReceiveResult, { kind: 'application' }>
 
@@ -93,12 +93,12 @@ export async function handleApplicationMessage(
   const content = tryDecodeContent(received.content)
   const verdict =
     typeof content === 'string'
-      ? checkUnreadable(deps, transaction, { group: row, sender, arrivedAtMs })
-      : checkAuthority(deps, transaction, { group: row, sender, content, arrivedAtMs })
+      ? checkSenderOfUnreadable(deps, transaction, { group: row, sender, arrivedAtMs })
+      : checkSenderMaySendContent(deps, transaction, { group: row, sender, content, arrivedAtMs })
   const isAccepted = verdict === 'accepted'
   const isConfirmed = row.isConfirmed || (isAccepted && sender.name !== deps.name)
   const group = saveGroupAfterMessage(deps, transaction, received.group, { ...row, isConfirmed })
-  if (isAccepted) settleInvitations(transaction, group.key, sender)
+  if (isAccepted) stopTrackingDeviceWelcome(transaction, group.key, sender)
   const warnUnreadable = (sentence: string) => {
     const { conversation } = group
     transaction.tell({ kind: 'warning', code: 'unreadable', sentence, conversation })
@@ -110,7 +110,7 @@ export async function handleApplicationMessage(
   }
   if (verdict === 'refused') return
   if (typeof content === 'string') {
-    answerUnreadable(deps, transaction, group, received)
+    refuseUnreadableMessage(deps, transaction, group, received)
     return warnUnreadable(
       `'${sender.name}' sent something that this version of Rookery cannot show: ${content}`,
     )
@@ -133,7 +133,7 @@ export async function handleApplicationMessage(
   if (contactWord) storeContactToken(deps, transaction, sender.name, contactWord)
   const answersRejoinRequests = supportsMessageStates(received.group, sender.leafIndex)
   if (content.kind === 'decision') {
-    const handle = content.decision === 'cleared' ? handleConversationCleared : handleDecision
+    const handle = content.decision === 'cleared' ? handleConversationCleared : applyOwnDeviceDecision
     return handle(deps, transaction, group.conversation, content)
   }
   if (content.kind === 'history') {
@@ -155,14 +155,14 @@ export async function handleApplicationMessage(
   if (content.kind === 'profile') return handleProfile(deps, transaction, group, sender, content)
   if (content.kind === 'group-note' && content.note === 'removed') {
     const announcement = { name: content.name, by: sender.name, epoch, atMs: arrivedAtMs }
-    return acceptRemoval(deps, transaction, group.key, announcement)
+    return recordAnnouncedRemoval(deps, transaction, group.key, announcement)
   }
   if (
     content.kind === 'group-note' &&
     content.note === 'recreated' &&
     content.text === sequencerGoneReason
   ) {
-    return offerSuccessor(transaction, group.conversation, {
+    return recordSuccessorOffer(transaction, group.conversation, {
       key: bytesToHex(content.groupId),
       by: sender.name,
     })
@@ -200,7 +200,7 @@ function detectUpdateSupport(
 /**
  * Answers a message that cannot be shown with `refused`. A blocked sender is told only that the message is withheld.
  */
-function answerUnreadable(
+function refuseUnreadableMessage(
   deps: MessengerDeps,
   transaction: Transaction,
   { conversation }: GroupRow,
@@ -212,7 +212,7 @@ function answerUnreadable(
   const receiptTarget = { conversation, sender: sender.name, id, isByEarlierVersion }
   const isBlocked = transaction.find('contacts', sender.name)?.isBlocked
   if (isBlocked && conversation.startsWith('@')) withholdMessage(deps, transaction, receiptTarget)
-  else scheduleRefusal(deps, transaction, receiptTarget)
+  else scheduleRefusedReceipt(deps, transaction, receiptTarget)
 }
 
 /**
@@ -288,7 +288,7 @@ async function dispatchContent(
     case 'knock':
       return content.admitted === undefined
         ? handleForwardedJoinRequest(deps, transaction, context, content)
-        : handleAdmission(transaction, context, content.name, content.admitted)
+        : addAdmissionRuleToNote(transaction, context, content.name, content.admitted)
   }
 }
 
@@ -311,7 +311,7 @@ async function handleReceipt(
       storeEarlyReceipt(transaction, key, sender.name, 'delivered')
       continue
     }
-    await putDelivery(transaction, key, sender.name, { state: 'delivered' }, 'recipient')
+    await recordDeliveryReport(transaction, key, sender.name, { state: 'delivered' }, 'recipient')
     // The expiry timer starts here too, because the node's acknowledgement may arrive later or never.
     await startOwnExpiry(deps, transaction, key)
     const outboxKey = outboxKeyOf(key, sender.name)
@@ -344,10 +344,10 @@ async function handleTextState(
     if (state !== 'wanted') return
     // Another of our devices has become active, and asks for the copies that wait for it.
     await resendProfileToOwnDevice(deps, transaction, group)
-    return flushCopies(deps, transaction, 0)
+    return makeOwnCopiesDueWithin(deps, transaction, 0)
   }
   if (state === 'wanted') {
-    await resendRequested(deps, transaction, conversation.key, name, ids)
+    await handleResendRequest(deps, transaction, conversation.key, name, ids)
     return resendRequestedProfile(deps, transaction, group, sender, ids)
   }
   for (const id of ids) {
@@ -394,7 +394,7 @@ function putMemberNote(
   { conversation, sender, arrivedAtMs }: MessageContext,
   { note, text }: GroupNoteContent | HistoryNoteContent,
 ): void {
-  putNote(deps, transaction, {
+  addSystemMessage(deps, transaction, {
     conversation: conversation.key,
     note,
     text,
@@ -415,7 +415,7 @@ async function handleGroupNote(
   // A former member may repeat this note until a commit removes it. Its text would be shown as the cause of the departure.
   else if (removedAtMs(transaction, group, sender) === undefined)
     putMemberNote(deps, transaction, context, { ...content, text: '' })
-  const changed = afterNote(deps, conversation, sender.name, content)
+  const changed = conversationAfterGroupNote(deps, conversation, sender.name, content)
   transaction.put('conversations', changed)
   transaction.tell({
     kind: 'group-changed',
@@ -425,13 +425,13 @@ async function handleGroupNote(
   // In MLS a member cannot commit its own removal, so the remaining devices take turns until one has done it.
   const gone = memberDevicesOf(group, sender.name)
   const devices = gone.map((deviceKey) => ({ deviceKey }))
-  recordRemoval(transaction, group.key, devices, context.arrivedAtMs)
+  recordRemovedDevices(transaction, group.key, devices, context.arrivedAtMs)
   const delayMs = ownTurnIndex(group, '', gone) * deps.timings.turnMs
   dropPendingAdditions(transaction, group.key, sender.name)
   queueGroupChange(deps, transaction, group.key, { want: 'remove', name: sender.name, delayMs })
 }
 
-function afterNote(
+function conversationAfterGroupNote(
   deps: MessengerDeps,
   conversation: ConversationRow,
   sender: string,

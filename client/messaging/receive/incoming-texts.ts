@@ -5,22 +5,22 @@ import type { EditContent, TextContent } from '../content/content.js'
 import { sanitiseFileName } from '../content/safe-file-name.js'
 import { findEarlyUpdates, storeEarlyUpdates } from '../conversations/early-message-updates.js'
 import { deliveryFromEarlyReceipt } from '../conversations/early-receipts.js'
-import { historyPositionOf, putChangedMessage, putMessage } from '../conversations/history.js'
+import { positionFromTimestamps, putChangedMessage, addMessageToHistory } from '../conversations/history.js'
 import {
   applicableLifetime,
   copyExpiryMs,
   startExpiryOnReply,
 } from '../conversations/message-expiry.js'
-import { withVersion } from '../conversations/message-versions.js'
-import { isEditable } from '../conversations/open-poll.js'
-import { applyLifetime } from '../conversations/set-lifetime.js'
+import { withVersionIfNew } from '../conversations/message-versions.js'
+import { isNeitherTextAPoll } from '../conversations/open-poll.js'
+import { handleStatedLifetime } from '../conversations/set-lifetime.js'
 import { hasPermission } from '../groups/roles/permissions.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { markWithheldBy } from '../send/withheld-messages.js'
 import type { Delivery, HistoryRow, MessageVersion } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { admitMessage, type MessageContext, receiptTargetOf } from './message-context.js'
-import { scheduleReceipt, scheduleRefusal, withholdMessage } from './receipts.js'
+import { countMessageUnlessWithheld, type MessageContext, receiptTargetOf } from './message-context.js'
+import { scheduleReceipt, scheduleRefusedReceipt, withholdMessage } from './receipts.js'
 import { markRequestAccepted } from './requests-and-blocking.js'
 
 export async function handleText(
@@ -41,8 +41,8 @@ export async function handleText(
   const version = { id, text, atMs: isEdit ? content.editedAtMs : content.sentAtMs }
   const before = await transaction.get('history', key)
   if (before !== undefined && context.isAfterRemoval) return
-  const edited = before && withVersion(before, version)
-  if (edited && !isEditable(before.text, text)) {
+  const edited = before && withVersionIfNew(before, version)
+  if (edited && !isNeitherTextAPoll(before.text, text)) {
     return handleEditedPoll(deps, transaction, context, before, content)
   }
   // The receipt for an edit also confirms the original, which is no longer needed.
@@ -53,7 +53,7 @@ export async function handleText(
   const isNew = before === undefined ? !isDeleted : edited !== undefined
   if (!isOwn && isNew) {
     const length = text.length + (content.file?.preview?.length ?? 0)
-    const kept = admitMessage(transaction, conversation, sender.name, { length })
+    const kept = countMessageUnlessWithheld(transaction, conversation, sender.name, { length })
     if (kept === undefined) {
       for (const receiptTarget of before === undefined
         ? receiptTargets
@@ -83,7 +83,7 @@ export async function handleText(
   // The sender may be an impostor, who must not make messages of others disappear.
   const isTrusted = !context.isAfterRemoval && !(contact && hasKeyChanged(contact))
   if (isTrusted && hasPermission(context.group, sender.name, 'timer')) {
-    await applyLifetime(deps, transaction, context, content.lifetime, 'reported')
+    await handleStatedLifetime(deps, transaction, context, content.lifetime, 'reported')
   }
   // The user has replied on another device, which accepts the message request.
   if (isOwn && !context.isAfterRemoval) markRequestAccepted(deps, transaction, conversation.key)
@@ -100,7 +100,7 @@ function handleEditedPoll(
 ): void {
   if (content.kind === 'text') putChangedMessage(transaction, { ...before, text: content.text })
   if (context.sender.name === deps.name) return
-  const answer = content.kind === 'text' ? scheduleReceipt : scheduleRefusal
+  const answer = content.kind === 'text' ? scheduleReceipt : scheduleRefusedReceipt
   answer(deps, transaction, receiptTargetOf(context.conversation.key, context, content.id))
 }
 
@@ -168,7 +168,7 @@ async function putNewText(
   const endsAtMs = isOwn ? copyExpiryMs(deps, { lifetime, sentAtMs, arrivedAtMs }) : undefined
   // The message has already expired on the device that wrote it.
   if (endsAtMs !== undefined && endsAtMs <= deps.timeMs()) {
-    const place = historyPositionOf(sentAtMs, arrivedAtMs, 0)
+    const place = positionFromTimestamps(sentAtMs, arrivedAtMs, 0)
     const answer = { conversation: conversation.key, place, sentAtMs }
     if (!isAfterRemoval) await startExpiryOnReply(deps, transaction, answer)
     return storeEarlyUpdates(transaction, key, { isDeleted: true })
@@ -179,7 +179,7 @@ async function putNewText(
     deliveries[name] = before
     if (before.state === 'held') markWithheldBy(transaction, conversation.key, name)
   }
-  const row = await putMessage(deps, transaction, {
+  const row = await addMessageToHistory(deps, transaction, {
     conversation: conversation.key,
     sender: sender.name,
     id,

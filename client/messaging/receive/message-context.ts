@@ -33,7 +33,7 @@ export function receiptTargetOf(
  * Returns the conversation with one more message counted, or undefined if the message must be withheld because its
  * sender is blocked or over the quota.
  */
-export function admitMessage(
+export function countMessageUnlessWithheld(
   reading: RowReader,
   conversation: ConversationRow,
   sender: string,
@@ -48,7 +48,7 @@ export function admitMessage(
 /**
  * Returns whether a message update is accepted, and schedules its receipt. It is withheld wherever a message would be.
  */
-export function admitUpdate(
+export function acceptOrWithholdUpdate(
   deps: MessengerDeps,
   transaction: Transaction,
   context: MessageContext,
@@ -58,7 +58,7 @@ export function admitUpdate(
   const { conversation, sender } = context
   if (sender.name === deps.name) return true
   if (conversation.standing === 'left') return false
-  const kept = admitMessage(transaction, conversation, sender.name, text)
+  const kept = countMessageUnlessWithheld(transaction, conversation, sender.name, text)
   const target = receiptTargetOf(conversation.key, context, id)
   if (kept === undefined) {
     withholdMessage(deps, transaction, target)

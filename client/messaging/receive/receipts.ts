@@ -8,16 +8,16 @@
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { receiptIdsMax } from '../../../proto/limits.js'
-import { sendProfile } from '../contacts/send-profile.js'
+import { queueProfileIfNeeded } from '../contacts/send-profile.js'
 import type { Content } from '../content/content.js'
-import { loadGroup, receiptGroupOf } from '../groups/group-states.js'
+import { loadMlsState, groupForSendingReceipts } from '../groups/group-states.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { heldIdsMax, resendRequestsMax } from '../runtime/limits.js'
 import { clampDueTime, type MessengerDeps } from '../runtime/messenger-deps.js'
-import { backoffMs, longestDelayMs, randomDelayMs } from '../runtime/timings.js'
+import { jitteredBackoffMs, longestDelayMs, randomDelayMs } from '../runtime/timings.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
-import { queueReactions } from '../send/outgoing-message-updates.js'
-import { queueContent } from '../send/outgoing-messages.js'
+import { queuePendingReactions } from '../send/outgoing-message-updates.js'
+import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { PendingReceiptRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
@@ -51,19 +51,19 @@ export function scheduleReceipt(
   // The id joins a pending receipt and keeps its due time, unless the sender needs a quick answer.
   const earlierAtMs = before?.dueAtMs ?? randomDueAtMs
   const dueAtMs = isUrgent ? Math.min(earlierAtMs, randomDueAtMs) : earlierAtMs
-  transaction.put('owed', withId(before, target, { key: `${conversation}/${sender}`, dueAtMs }))
-  stopRequesting(transaction, target)
+  transaction.put('owed', receiptRowWithAddedId(before, target, { key: `${conversation}/${sender}`, dueAtMs }))
+  stopRequestingResend(transaction, target)
 }
 
 /**
  * Removes a message from those that we ask its sender to resend. The requests stop once all withheld messages have
  * arrived.
  */
-export function stopRequesting(
+export function stopRequestingResend(
   transaction: Transaction,
   { conversation, sender, id }: Omit<ReceiptTarget, 'isByEarlierVersion'>,
 ): void {
-  const row = transaction.find('owed', wantedKey(conversation, sender))
+  const row = transaction.find('owed', resendRequestRowKey(conversation, sender))
   const ids = row?.ids.filter((one) => !equalBytes(one, id)) ?? []
   if (row === undefined || ids.length === row.ids.length) return
   if (ids.length > 0 || row.about === 'wanted-later') transaction.put('owed', { ...row, ids })
@@ -81,13 +81,13 @@ export function withholdMessage(
 ): void {
   const { conversation, sender: name } = target
   const { clock, random, timings } = deps
-  const key = heldKey(conversation, name)
+  const key = withheldReceiptRowKey(conversation, name)
   const before = transaction.find('owed', key)
   const randomDueAtMs = clock.nowMs() + randomDelayMs(timings.receiptDelayMs, random)
   const dueAtMs = before?.dueAtMs ?? randomDueAtMs
-  transaction.put('owed', { ...withId(before, target, { key, dueAtMs }), about: 'held' })
-  const laterKey = wantedKey(conversation, name)
-  const row = withId(transaction.find('owed', laterKey), target, { key: laterKey, dueAtMs: 0 })
+  transaction.put('owed', { ...receiptRowWithAddedId(before, target, { key, dueAtMs }), about: 'held' })
+  const laterKey = resendRequestRowKey(conversation, name)
+  const row = receiptRowWithAddedId(transaction.find('owed', laterKey), target, { key: laterKey, dueAtMs: 0 })
   const isDeleted = transaction.find('conversations', conversation) === undefined
   const about = isDeleted ? 'deleted' : 'wanted-later'
   transaction.put('owed', { ...row, ids: row.ids.slice(-heldIdsMax), about })
@@ -101,14 +101,14 @@ export function rememberForRequest(
   transaction: Transaction,
   target: Omit<ReceiptTarget, 'isByEarlierVersion'>,
 ): void {
-  const key = wantedKey(target.conversation, target.sender)
+  const key = resendRequestRowKey(target.conversation, target.sender)
   const before = transaction.find('owed', key)
   const about = before?.about ?? 'deleted'
-  transaction.put('owed', { ...before, ...withId(before, target, { key, dueAtMs: 0 }), about })
+  transaction.put('owed', { ...before, ...receiptRowWithAddedId(before, target, { key, dueAtMs: 0 }), about })
 }
 
 /** Schedules a `refused` receipt for a message that this client cannot show. */
-export function scheduleRefusal(
+export function scheduleRefusedReceipt(
   deps: MessengerDeps,
   transaction: Transaction,
   target: ReceiptTarget,
@@ -117,11 +117,11 @@ export function scheduleRefusal(
   const key = `${target.conversation}/${target.sender}/refused`
   const before = transaction.find('owed', key)
   const randomDueAtMs = clock.nowMs() + randomDelayMs(timings.receiptDelayMs, random)
-  const row = withId(before, target, { key, dueAtMs: before?.dueAtMs ?? randomDueAtMs })
+  const row = receiptRowWithAddedId(before, target, { key, dueAtMs: before?.dueAtMs ?? randomDueAtMs })
   transaction.put('owed', { ...row, about: 'refused' })
 }
 
-function withId(
+function receiptRowWithAddedId(
   before: PendingReceiptRow | undefined,
   { conversation, sender: name, id }: Omit<ReceiptTarget, 'isByEarlierVersion'>,
   row: Pick<PendingReceiptRow, 'key' | 'dueAtMs'>,
@@ -130,11 +130,11 @@ function withId(
   return { ...row, conversation, name, ids: [...ids, id] }
 }
 
-function heldKey(conversation: string, name: string): string {
+function withheldReceiptRowKey(conversation: string, name: string): string {
   return `${conversation}/${name}/held`
 }
 
-function wantedKey(conversation: string, name: string): string {
+function resendRequestRowKey(conversation: string, name: string): string {
   return `${conversation}/${name}/wanted`
 }
 
@@ -142,30 +142,30 @@ function wantedKey(conversation: string, name: string): string {
  * Whether messages of a name are already withheld in a conversation. Later ones are then withheld too, so that none
  * overtakes them.
  */
-export function isWithholding(reading: RowReader, conversation: string, name: string): boolean {
-  return reading.find('owed', wantedKey(conversation, name))?.about === 'wanted-later'
+export function hasWithheldMessagesFrom(reading: RowReader, conversation: string, name: string): boolean {
+  return reading.find('owed', resendRequestRowKey(conversation, name))?.about === 'wanted-later'
 }
 
 /**
  * Asks the senders to resend their withheld messages, after the user has accepted the conversation. Pending `held`
  * receipts are dropped, because they could arrive after the request and undo it.
  */
-export function requestWithheld(
+export function requestResendOfWithheld(
   deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
 ): void {
   const { clock, random, timings } = deps
   for (const row of transaction.list('owed')) {
-    if (row.conversation !== conversation || !isUndecided(row)) continue
+    if (row.conversation !== conversation || !isWithheldAwaitingAcceptance(row)) continue
     const dueAtMs = clock.nowMs() + randomDelayMs(timings.soonReceiptDelayMs, random)
     transaction.put('owed', { ...row, about: 'wanted', attempts: 0, dueAtMs })
-    transaction.remove('owed', heldKey(conversation, row.name))
+    transaction.remove('owed', withheldReceiptRowKey(conversation, row.name))
   }
 }
 
 /** Whether the row lists withheld messages that the user has not accepted yet. */
-function isUndecided({ about }: PendingReceiptRow): boolean {
+function isWithheldAwaitingAcceptance({ about }: PendingReceiptRow): boolean {
   return about === 'wanted-later' || about === 'deleted'
 }
 
@@ -174,7 +174,7 @@ function isUndecided({ about }: PendingReceiptRow): boolean {
  * again.
  */
 export function pauseWithheldRequests(transaction: Transaction, conversation: string): void {
-  markWanted(transaction, conversation, 'wanted-later')
+  setWithheldRowsState(transaction, conversation, 'wanted-later')
 }
 
 /**
@@ -182,24 +182,24 @@ export function pauseWithheldRequests(transaction: Transaction, conversation: st
  * request.
  */
 export function markWithheldDeleted(transaction: Transaction, conversation: string): void {
-  markWanted(transaction, conversation, 'deleted')
+  setWithheldRowsState(transaction, conversation, 'deleted')
 }
 
-function markWanted(
+function setWithheldRowsState(
   transaction: Transaction,
   conversation: string,
   about: 'wanted-later' | 'deleted',
 ): void {
   for (const row of transaction.list('owed')) {
-    const isOfHeld = row.about === 'wanted' || isUndecided(row)
+    const isOfHeld = row.about === 'wanted' || isWithheldAwaitingAcceptance(row)
     if (row.conversation === conversation && isOfHeld) transaction.put('owed', { ...row, about })
   }
 }
 
-export function dueReceipts(deps: MessengerDeps): WorkQueue[] {
+export function receiptDueTimes(deps: MessengerDeps): WorkQueue[] {
   const { receiptDelayMs, soonReceiptDelayMs, loginPatienceMs, wantedMaxMs } = deps.timings
   const delayMsMax = longestDelayMs(Math.max(receiptDelayMs, soonReceiptDelayMs))
-  const pending = deps.transactions.list('owed').filter((row) => !isUndecided(row))
+  const pending = deps.transactions.list('owed').filter((row) => !isWithheldAwaitingAcceptance(row))
   return pending.map(({ key, ids, dueAtMs, about }) => {
     const isWanted = about === 'wanted'
     const isFull = !isWanted && ids.length >= receiptIdsMax
@@ -212,7 +212,7 @@ export function dueReceipts(deps: MessengerDeps): WorkQueue[] {
 }
 
 /** Queues the pending receipt for one sender. It goes only to that name, not to the whole group. */
-export async function runReceipts(deps: MessengerDeps, key: string): Promise<void> {
+export async function sendDueReceipt(deps: MessengerDeps, key: string): Promise<void> {
   await deps.transactions.step((transaction) => sendReceipt(deps, transaction, key))
 }
 
@@ -235,20 +235,20 @@ async function sendReceipt(
   key: string,
 ): Promise<void> {
   const pending = transaction.find('owed', key)
-  if (pending === undefined || isUndecided(pending)) return
+  if (pending === undefined || isWithheldAwaitingAcceptance(pending)) return
   if (pending.about === 'wanted') return sendResendRequest(deps, transaction, pending)
-  if (pending.about === 'reactions') return queueReactions(deps, transaction, pending)
+  if (pending.about === 'reactions') return queuePendingReactions(deps, transaction, pending)
   transaction.remove('owed', key)
-  const group = receiptGroupOf(transaction, pending.conversation)
+  const group = groupForSendingReceipts(transaction, pending.conversation)
   if (group === undefined || !(await canReceiveReceipt(deps, transaction, group, pending))) return
   const rest = pending.ids.slice(receiptIdsMax)
   if (rest.length > 0) transaction.put('owed', { ...pending, ids: rest })
   const addressing = { names: [pending.name], isExpendable: true }
-  await queueContent(deps, transaction, group, receiptContentOf(pending), addressing)
+  await encryptAndQueueContent(deps, transaction, group, receiptContentOf(pending), addressing)
   const conversation = transaction.find('conversations', pending.conversation)
   const isAccepted = conversation?.standing === 'open' && !conversation.isAssumed
   if (isAccepted && pending.about === undefined) {
-    await sendProfile(deps, transaction, pending.conversation)
+    await queueProfileIfNeeded(deps, transaction, pending.conversation)
   }
 }
 
@@ -263,16 +263,16 @@ async function sendResendRequest(
 ): Promise<void> {
   const { clock, random, timings } = deps
   const { key, conversation, name, ids, attempts = 0 } = pending
-  const delayMs = backoffMs(attempts, timings.wantedAgainMs, timings.wantedMaxMs, random)
+  const delayMs = jitteredBackoffMs(attempts, timings.wantedAgainMs, timings.wantedMaxMs, random)
   const dueAtMs = clock.nowMs() + delayMs
   if (ids.length === 0 || attempts >= resendRequestsMax) transaction.remove('owed', key)
   else transaction.put('owed', { ...pending, attempts: attempts + 1, dueAtMs })
   for (let asked = 0; asked === 0 || asked < ids.length; asked += receiptIdsMax) {
-    const group = receiptGroupOf(transaction, conversation)
+    const group = groupForSendingReceipts(transaction, conversation)
     if (group === undefined || !(await canReceiveReceipt(deps, transaction, group, pending))) return
     const some = ids.slice(asked, asked + receiptIdsMax)
     const content = { kind: 'text-state', state: 'wanted', ids: some } as const
-    await queueContent(deps, transaction, group, content, { names: [name], isExpendable: true })
+    await encryptAndQueueContent(deps, transaction, group, content, { names: [name], isExpendable: true })
   }
 }
 
@@ -291,6 +291,6 @@ async function canReceiveReceipt(
 ): Promise<boolean> {
   const leaves = members.filter((leaf) => leaf.name === name)
   if (about === undefined || leaves.length === 0) return leaves.length > 0
-  const group = await loadGroup(deps, transaction, key)
+  const group = await loadMlsState(deps, transaction, key)
   return leaves.some(({ leafIndex }) => supportsMessageStates(group, leafIndex))
 }

@@ -4,16 +4,16 @@
  * Decisions are sent to our other devices.
  */
 import { ClientError } from '../../core/errors.js'
-import { contactOf, pinContact } from '../contacts/contacts.js'
-import { removeProfile } from '../contacts/receive-profile.js'
+import { contactFromRow, pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
+import { removeRejectedContactProfile } from '../contacts/receive-profile.js'
 import type { DecisionContent } from '../content/content.js'
 import { conversationOf } from '../conversations/conversation-view.js'
-import { rememberDeleted } from '../conversations/early-message-updates.js'
+import { rememberDeletedMessages } from '../conversations/early-message-updates.js'
 import { readHistoryRows } from '../conversations/history.js'
 import { clearHistory, emitRemoved } from '../conversations/message-removal.js'
 import type { Contact } from '../events.js'
 import { declineInvitation } from '../groups/decline-invitation.js'
-import { groupKeysOf } from '../groups/group-states.js'
+import { mlsGroupRowKeysOf } from '../groups/group-states.js'
 import {
   allRequestsCharactersMax,
   firstCharactersMax,
@@ -27,10 +27,10 @@ import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import {
-  isWithholding,
+  hasWithheldMessagesFrom,
   markWithheldDeleted,
   pauseWithheldRequests,
-  requestWithheld,
+  requestResendOfWithheld,
 } from './receipts.js'
 
 /**
@@ -47,7 +47,7 @@ export function countAgainstQuota(
   const requestTexts = conversation.requestTexts + 1
   const requestCharacters = before + length
   const isOver = requestTexts > requestMessagesMax || requestCharacters > requestCharactersMax
-  if (isOver || isWithholding(reading, key, sender)) return undefined
+  if (isOver || hasWithheldMessagesFrom(reading, key, sender)) return undefined
   if (requestCharacters > firstCharactersMax) {
     const all = reading.list('conversations').filter(({ standing }) => standing === 'request')
     const sum = all.reduce((total, row) => total + (row.requestCharacters ?? 0), length)
@@ -61,7 +61,7 @@ export async function acceptMessageRequest(deps: MessengerDeps, key: string): Pr
   await deps.transactions.step(async (transaction) => {
     if (!markRequestAccepted(deps, transaction, key)) return
     const name = key.startsWith('@') ? key.slice(1) : ''
-    await sendDecision(deps, transaction, key, 'accepted', name)
+    await syncDecisionToOwnDevices(deps, transaction, key, 'accepted', name)
   })
 }
 
@@ -76,14 +76,14 @@ export function markRequestAccepted(
 ): boolean {
   const before = transaction.find('conversations', key)
   if (before?.standing !== 'request') return false
-  const after = asAccepted(deps, transaction, before)
+  const after = acceptRowAndRequestWithheld(deps, transaction, before)
   transaction.put('conversations', after)
   const conversation = conversationOf(transaction, after, deps.name)
   transaction.tell({ kind: 'group-changed', conversation })
   return true
 }
 
-function sendDecision(
+function syncDecisionToOwnDevices(
   deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
@@ -96,12 +96,12 @@ function sendDecision(
 }
 
 /** Returns the row of a conversation that the user has accepted, and requests its withheld messages. */
-export function asAccepted(
+export function acceptRowAndRequestWithheld(
   deps: MessengerDeps,
   transaction: Transaction,
   { requestCharacters: _, ...before }: ConversationRow,
 ): ConversationRow {
-  requestWithheld(deps, transaction, before.key)
+  requestResendOfWithheld(deps, transaction, before.key)
   const name = before.key.slice(1)
   // The stranger's profile becomes visible with the acceptance.
   if (transaction.find('profiles', name)?.said) transaction.tell({ kind: 'profile-changed', name })
@@ -116,14 +116,14 @@ export async function dismissMessageRequest(deps: MessengerDeps, key: string): P
   await deps.transactions.step(async (transaction) => {
     if (transaction.find('conversations', key)?.standing !== 'request') return
     const texts = await readHistoryRows(transaction, key)
-    await discardRequest(deps, transaction, key)
+    await discardMessageRequest(deps, transaction, key)
     if (!key.startsWith('@')) return
     const lastAtMs = texts.reduce((last, { arrivedAtMs }) => Math.max(last, arrivedAtMs), 0)
-    await sendDecision(deps, transaction, key, 'deleted', key.slice(1), lastAtMs)
+    await syncDecisionToOwnDevices(deps, transaction, key, 'deleted', key.slice(1), lastAtMs)
   })
 }
 
-async function discardRequest(
+async function discardMessageRequest(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
@@ -140,9 +140,9 @@ async function discardRequest(
     } as const
     await sendDecisionToOwnDevices(deps, transaction, key, content, { isUrgent: true })
   }
-  await removeRequest(transaction, key)
-  if (row.kind === 'pair') return removeProfile(transaction, key.slice(1))
-  for (const group of groupKeysOf(transaction, key))
+  await removeMessageRequestRows(transaction, key)
+  if (row.kind === 'pair') return removeRejectedContactProfile(transaction, key.slice(1))
+  for (const group of mlsGroupRowKeysOf(transaction, key))
     await declineInvitation(deps, transaction, group)
 }
 
@@ -151,13 +151,13 @@ export async function handleDeclinedElsewhere(
   transaction: Transaction,
   key: string,
 ): Promise<void> {
-  await removeRequest(transaction, key)
+  await removeMessageRequestRows(transaction, key)
   transaction.tell({ kind: 'conversation-deleted', conversation: key })
 }
 
-async function removeRequest(transaction: Transaction, key: string): Promise<void> {
+async function removeMessageRequestRows(transaction: Transaction, key: string): Promise<void> {
   transaction.remove('conversations', key)
-  await clearRequest(
+  await clearMessageRequestHistory(
     transaction,
     key,
     await readHistoryRows(transaction, key),
@@ -170,7 +170,7 @@ async function removeRequest(transaction: Transaction, key: string): Promise<voi
  * Removes the messages of a request that arrived until `untilMs`.
  * @param rows All rows of the request, oldest first.
  */
-async function clearRequest(
+async function clearMessageRequestHistory(
   transaction: Transaction,
   key: string,
   rows: readonly HistoryRow[],
@@ -179,7 +179,7 @@ async function clearRequest(
   const gone = rows.filter(({ arrivedAtMs }) => arrivedAtMs <= untilMs).reverse()
   const staying = rows.filter(({ arrivedAtMs }) => arrivedAtMs > untilMs)
   const below = staying.length === 0 ? Number.MAX_SAFE_INTEGER : 0
-  rememberDeleted(transaction, gone)
+  rememberDeletedMessages(transaction, gone)
   await clearHistory(transaction, key, { gone, staying, below, untilMs })
   // This stops downloads, which would otherwise store further chunks.
   for (const row of gone) if (row.file !== undefined) emitRemoved(transaction, row)
@@ -192,15 +192,15 @@ async function clearRequest(
  */
 export function blockName(deps: MessengerDeps, name: string): Promise<Contact> {
   return stepWithLookups(deps, async (transaction) => {
-    if (isInOurGroups(transaction, name)) pinContact(deps, transaction, name)
+    if (isInOurGroups(transaction, name)) pinOwnerKeyIfNewContact(deps, transaction, name)
     const atMs = deps.timeMs()
     const contact = setBlocked(transaction, name, { isBlocked: true, blockedAtMs: atMs })
-    await sendDecision(deps, transaction, directConversationKey(name), 'blocked', name, atMs)
+    await syncDecisionToOwnDevices(deps, transaction, directConversationKey(name), 'blocked', name, atMs)
     pauseWithheldRequests(transaction, directConversationKey(name))
     const requests = transaction.list('conversations').filter(({ key, inviter }) => {
       return key === directConversationKey(name) || inviter === name
     })
-    for (const { key } of requests) await discardRequest(deps, transaction, key)
+    for (const { key } of requests) await discardMessageRequest(deps, transaction, key)
     return contact
   })
 }
@@ -220,8 +220,8 @@ export function unblockName(deps: MessengerDeps, name: string): Promise<Contact>
   return deps.transactions.step(async (transaction) => {
     const atMs = deps.timeMs()
     const contact = setBlocked(transaction, name, { isBlocked: false, blockedAtMs: atMs })
-    await sendDecision(deps, transaction, directConversationKey(name), 'unblocked', name, atMs)
-    requestWithheld(deps, transaction, directConversationKey(name))
+    await syncDecisionToOwnDevices(deps, transaction, directConversationKey(name), 'unblocked', name, atMs)
+    requestResendOfWithheld(deps, transaction, directConversationKey(name))
     return contact
   })
 }
@@ -230,7 +230,7 @@ export function unblockName(deps: MessengerDeps, name: string): Promise<Contact>
  * Applies a decision that the user has made on another of our devices.
  * @throws LookupNeeded
  */
-export async function handleDecision(
+export async function applyOwnDeviceDecision(
   deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
@@ -243,15 +243,15 @@ export async function handleDecision(
   }
   if (decision === 'undecided') return revertToRequest(deps, transaction, key)
   if (decision === 'deleted') return discardRequestUntil(deps, transaction, key, atMs)
-  pinContact(deps, transaction, name)
+  pinOwnerKeyIfNewContact(deps, transaction, name)
   const contact = transaction.find('contacts', name)
   // The latest decision wins, regardless of the order of arrival.
   if (contact === undefined || (contact.blockedAtMs ?? 0) >= atMs) return
   const isBlocked = decision === 'blocked'
   setBlocked(transaction, name, { isBlocked, blockedAtMs: atMs })
-  if (!isBlocked) return requestWithheld(deps, transaction, key)
+  if (!isBlocked) return requestResendOfWithheld(deps, transaction, key)
   pauseWithheldRequests(transaction, key)
-  await discardRequest(deps, transaction, key)
+  await discardMessageRequest(deps, transaction, key)
 }
 
 /**
@@ -292,16 +292,16 @@ async function discardRequestUntil(
   const texts = await readHistoryRows(transaction, key)
   const later = texts.filter(({ arrivedAtMs }) => arrivedAtMs > untilMs)
   if (later.length === 0) {
-    await discardRequest(deps, transaction, key)
+    await discardMessageRequest(deps, transaction, key)
   } else {
-    await clearRequest(transaction, key, texts, untilMs)
+    await clearMessageRequestHistory(transaction, key, texts, untilMs)
     const requestCharacters = later.reduce((sum, { text }) => sum + text.length, 0)
     const requestTexts = later.length
     transaction.put('conversations', { ...row, requestTexts, requestCharacters })
     markWithheldDeleted(transaction, key)
   }
   const contact = transaction.find('contacts', key.slice(1))
-  if (contact) transaction.tell({ kind: 'contact-changed', contact: contactOf(contact) })
+  if (contact) transaction.tell({ kind: 'contact-changed', contact: contactFromRow(contact) })
 }
 
 function setBlocked(
@@ -315,8 +315,8 @@ function setBlocked(
   const { isBlocked: before = false, ...others } = contact
   const after = { ...others, blockedAtMs, ...(isBlocked && { isBlocked }) }
   transaction.put('contacts', after)
-  if (isBlocked) removeProfile(transaction, name)
-  const shown = contactOf(after)
+  if (isBlocked) removeRejectedContactProfile(transaction, name)
+  const shown = contactFromRow(after)
   if (before !== isBlocked) transaction.tell({ kind: 'contact-changed', contact: shown })
   return shown
 }

@@ -5,18 +5,18 @@ import { ClientError } from '../../core/errors.js'
 import type { Opener } from '../../core/hpke.js'
 import type { Clock, RandomBytes } from '../../core/ports.js'
 import type { HomeState, Mail } from '../mail/mail.js'
-import type { Engine } from '../mls/engine.js'
-import type { Transactions } from '../store/transactions.js'
+import type { DeviceMlsEngine } from '../mls/engine.js'
+import type { TransactionRunner } from '../store/transactions.js'
 import type { NameCache } from './name-cache.js'
-import { backoffMs, type Timings } from './timings.js'
+import { jitteredBackoffMs, type Timings } from './timings.js'
 
 export interface MessengerDeps {
   readonly name: string
   readonly federationId: Uint8Array
-  readonly engine: Engine
+  readonly engine: DeviceMlsEngine
   /** Opens envelopes that are sealed for this device. */
   readonly opener: Opener
-  readonly transactions: Transactions
+  readonly transactions: TransactionRunner
   readonly nameCache: NameCache
   readonly mail: Mail
   /** Returns the current state of our home nodes. */
@@ -39,18 +39,18 @@ export interface MessengerDeps {
   readonly signal: AbortSignal
 }
 
-export function callDeadline({ clock, timings, signal }: MessengerDeps): Deadline {
+export function newRequestDeadline({ clock, timings, signal }: MessengerDeps): Deadline {
   return backgroundDeadline(clock, timings.callTimeoutMs, signal)
 }
 
 /** Returns when to retry an operation that has failed this number of times. */
 export function retryAtMs(deps: MessengerDeps, attempts: number): number {
   const { clock, timings, random } = deps
-  return clock.nowMs() + backoffMs(attempts, timings.repeatFromMs, timings.repeatMaxMs, random)
+  return clock.nowMs() + jitteredBackoffMs(attempts, timings.repeatFromMs, timings.repeatMaxMs, random)
 }
 
 /** Whether at least one of our home nodes is currently reachable. */
-export function isOnline({ homes }: Pick<MessengerDeps, 'homes'>): boolean {
+export function isAnyHomeNodeOnline({ homes }: Pick<MessengerDeps, 'homes'>): boolean {
   return homes().some(({ state }) => state === 'live')
 }
 
@@ -60,7 +60,7 @@ export function isOnline({ homes }: Pick<MessengerDeps, 'homes'>): boolean {
  */
 export function hasOutboxExpired(deps: MessengerDeps, madeAtMs: number): boolean {
   const { earliestTimeMs, timings } = deps
-  return isOnline(deps) && earliestTimeMs() - madeAtMs > timings.outboxMs
+  return isAnyHomeNodeOnline(deps) && earliestTimeMs() - madeAtMs > timings.outboxMs
 }
 
 /** The most that a node's clock can be ahead. */

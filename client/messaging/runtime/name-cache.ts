@@ -80,7 +80,7 @@ export class NameCache {
    * device.
    * @throws LookupNeeded
    */
-  isUnlisted(name: string, deviceKey: Uint8Array): boolean {
+  hasDroppedDevice(name: string, deviceKey: Uint8Array): boolean {
     if (!this.known(name)?.devices.some((device) => equalBytes(device, deviceKey))) return true
     const ageMs = this.#deps.mail.remembered(name)?.ageMs ?? 0
     if (ageMs > unlistedTrustMs) throw new LookupNeeded(name, { isFresh: true })

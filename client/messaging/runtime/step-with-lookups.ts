@@ -5,7 +5,7 @@ import { ClientError } from '../../core/errors.js'
 import type { RecipientLookupOptions } from '../mail/mail.js'
 import type { Transaction } from '../store/transactions.js'
 import { stepLookupsMax } from './limits.js'
-import { callDeadline, type MessengerDeps } from './messenger-deps.js'
+import { newRequestDeadline, type MessengerDeps } from './messenger-deps.js'
 import { LookupNeeded } from './name-cache.js'
 
 /**
@@ -17,7 +17,7 @@ export async function stepWithLookups<Result>(
   deps: MessengerDeps,
   work: (transaction: Transaction) => Promise<Result>,
 ): Promise<Result> {
-  const deadline = callDeadline(deps)
+  const deadline = newRequestDeadline(deps)
   for (let lookups = 0; ; lookups++) {
     try {
       return await deps.transactions.step(work)

@@ -200,7 +200,7 @@ export function longestDelayMs(averageMs: number): number {
  * Returns a retry delay that doubles with each attempt, up to `maxMs`. It is picked at random from the upper half, so
  * that retries do not coincide.
  */
-export function backoffMs(
+export function jitteredBackoffMs(
   attempts: number,
   fromMs: number,
   maxMs: number,

@@ -70,7 +70,7 @@ export class WorkQueues {
       const pausedMs = (this.#pausedUntilMs.get(queue) ?? 0) - clock.elapsedMs()
       const atMs = Math.max(dueAtMs, nowMs + pausedMs)
       if (atMs > nowMs) nextMs = Math.min(nextMs, atMs)
-      else if (this.#running.size < runningMax) this.#start(queue)
+      else if (this.#running.size < runningMax) this.#runNextTaskOf(queue)
     }
     if (nextMs === Number.POSITIVE_INFINITY) return
     // Timers in browsers and Node.js overflow beyond 24 days. Checking again once an hour is often enough.
@@ -112,7 +112,7 @@ export class WorkQueues {
     })
   }
 
-  #start(queue: string): void {
+  #runNextTaskOf(queue: string): void {
     this.#starts += 1
     this.#pausedUntilMs.delete(queue)
     const running = this.#deps

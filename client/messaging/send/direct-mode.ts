@@ -15,7 +15,7 @@ import type { WorkQueue } from '../runtime/work-queues.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { OutboxRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { queueContent } from './outgoing-messages.js'
+import { encryptAndQueueContent } from './outgoing-messages.js'
 
 /**
  * Returns the recipient's mixnet address, or undefined if the envelope must go to a home node. Direct mode needs a
@@ -38,7 +38,7 @@ export function directAddressOf(deps: MessengerDeps, row: OutboxRow): string | u
  * Returns when each contact is due to be sent our address. Only contacts who have written in an open direct
  * conversation get it.
  */
-export function dueAddressAnnouncements(deps: MessengerDeps): WorkQueue[] {
+export function addressAnnouncementDueTimes(deps: MessengerDeps): WorkQueue[] {
   if (!deps.isDirect) return []
   return confirmedDirectConversations(deps.transactions).flatMap(({ key }) => {
     const contact = deps.transactions.find('contacts', key.slice(1))
@@ -66,6 +66,6 @@ export async function runAddressAnnouncement(deps: MessengerDeps, key: string): 
     const expiresAtMs = clock.nowMs() + timings.directLifetimeMs
     const content = { kind: 'direct-address', address: mail.address, expiresAtMs } as const
     transaction.put('contacts', { ...contact, toldUntilMs: expiresAtMs })
-    await queueContent(deps, transaction, group, content, { names: [name] })
+    await encryptAndQueueContent(deps, transaction, group, content, { names: [name] })
   })
 }

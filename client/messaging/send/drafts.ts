@@ -5,8 +5,8 @@
  */
 
 import { describeReason } from '../../../proto/reasons.js'
-import { sendProfile } from '../contacts/send-profile.js'
-import { putDelivery } from '../conversations/history.js'
+import { queueProfileIfNeeded } from '../contacts/send-profile.js'
+import { recordDeliveryReport } from '../conversations/history.js'
 import { activeGroupOf, memberNamesOf } from '../groups/group-states.js'
 import { draftsAtOnceMax, envelopesPerGroupMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -14,14 +14,14 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { DraftRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { queueMessage } from './outgoing-messages.js'
+import { encryptAndQueueMessage } from './outgoing-messages.js'
 import { isWaitingCopy } from './own-copies.js'
 
 /**
  * Queues a stored message to be encrypted later.
  * @param timesAgain How often the message has been resent for lack of a receipt.
  */
-export function putDraft(
+export function queueForLaterEncryption(
   deps: MessengerDeps,
   transaction: Transaction,
   { key, conversation }: Pick<HistoryRow, 'key' | 'conversation'>,
@@ -61,7 +61,7 @@ export function isOutboxFull(reading: RowReader, group: string): boolean {
 }
 
 /** Counts the messages that no node has accepted yet. Each counts once, however many recipients it has. */
-export function countUnsent(reading: RowReader): number {
+export function countUnsentMessages(reading: RowReader): number {
   const texts = new Set(reading.list('drafts').map(({ key }) => key))
   for (const row of reading.list('outbox')) {
     const { text, stage } = row
@@ -74,7 +74,7 @@ export function countUnsent(reading: RowReader): number {
  * Encrypts the oldest drafts of a conversation, up to the limits per transaction and of the outbox.
  * @returns False if the conversation has no MLS group to send them in.
  */
-export async function queueDrafts(
+export async function encryptOldestDrafts(
   deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
@@ -87,7 +87,7 @@ export async function queueDrafts(
     const row = await transaction.get('history', draft.key)
     const current = transaction.find('groups', group.key)
     if (row === undefined || current === undefined) continue
-    await queueMessage(
+    await encryptAndQueueMessage(
       deps,
       transaction,
       current,
@@ -95,7 +95,7 @@ export async function queueDrafts(
       pendingRecipientsOf(row, current),
       draft.timesAgain,
     )
-    await sendProfile(deps, transaction, conversation)
+    await queueProfileIfNeeded(deps, transaction, conversation)
   }
   return true
 }
@@ -117,13 +117,13 @@ export function pendingRecipientsOf(
 export async function runGroupDrafts(deps: MessengerDeps, conversation: string): Promise<void> {
   await deps.transactions.step(async (transaction) => {
     const isOpen = transaction.find('conversations', conversation)?.standing === 'open'
-    if (isOpen && (await queueDrafts(deps, transaction, conversation))) return
+    if (isOpen && (await encryptOldestDrafts(deps, transaction, conversation))) return
     const reason = describeReason({ code: 'own-leave' })
     for (const draft of draftsOf(transaction, conversation)) {
       transaction.remove('drafts', draft.key)
       const row = await transaction.get('history', draft.key)
       for (const name of Object.keys(row?.deliveries ?? {})) {
-        await putDelivery(transaction, draft.key, name, { state: 'failed', reason })
+        await recordDeliveryReport(transaction, draft.key, name, { state: 'failed', reason })
       }
     }
   })

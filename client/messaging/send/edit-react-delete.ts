@@ -3,13 +3,13 @@
 import { ClientError } from '../../core/errors.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
 import { putChangedMessage } from '../conversations/history.js'
-import { eraseContent } from '../conversations/message-removal.js'
+import { eraseDeletedMessage } from '../conversations/message-removal.js'
 import { putMessageUpdate } from '../conversations/message-updates.js'
-import { tombstoneOf, versionsOf, withVersion } from '../conversations/message-versions.js'
-import { isEditable } from '../conversations/open-poll.js'
-import { withReaction } from '../conversations/reactions.js'
+import { tombstoneOf, versionsOf, withVersionIfNew } from '../conversations/message-versions.js'
+import { isNeitherTextAPoll } from '../conversations/open-poll.js'
+import { mergeReactionIfNewer } from '../conversations/reactions.js'
 import { activeGroupOf } from '../groups/group-states.js'
-import { activeNames } from '../groups/membership.js'
+import { recipientNamesWithOwn } from '../groups/membership.js'
 import { isAdmin } from '../groups/roles/permissions.js'
 import { assertNotBlocked } from '../receive/requests-and-blocking.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -17,13 +17,13 @@ import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { expectMessageInput } from '../user-input.js'
 import { queueMessageUpdate, scheduleReaction } from './outgoing-message-updates.js'
-import { retryNow } from './retry-now.js'
+import { makePostponedWorkDueNow } from './retry-now.js'
 
 /**
  * Returns a message that can be updated.
  * @throws ClientError `unknown-name` if there is no such message, `refused` if its conversation is not open
  */
-async function requireMessage(transaction: Transaction, key: string): Promise<HistoryRow> {
+async function requireUpdatableMessage(transaction: Transaction, key: string): Promise<HistoryRow> {
   const row = await transaction.get('history', key)
   if (row?.kind !== 'text' || row.amends !== undefined || row.isDeleted) {
     throw new ClientError('unknown-name', 'Message not found.')
@@ -46,7 +46,7 @@ export function requireRecipients(
 ): readonly string[] {
   const isPair = conversation.startsWith('@')
   const group = activeGroupOf(transaction, transaction.find('conversations', conversation))
-  const members = group === undefined ? [] : activeNames(group).filter((one) => one !== name)
+  const members = group === undefined ? [] : recipientNamesWithOwn(group).filter((one) => one !== name)
   const names = isPair ? [conversation.slice(1)] : members
   assertKeysTrusted(transaction, names)
   if (isPair) assertNotBlocked(transaction, conversation.slice(1))
@@ -57,15 +57,15 @@ export function requireRecipients(
  * Sets the user's reaction to a message.
  * @param emoji An empty string removes the reaction.
  */
-export function react(deps: MessengerDeps, key: string, emoji: string): Promise<HistoryRow> {
+export function setOwnReaction(deps: MessengerDeps, key: string, emoji: string): Promise<HistoryRow> {
   return deps.transactions.step(async (transaction) => {
-    const row = await requireMessage(transaction, key)
+    const row = await requireUpdatableMessage(transaction, key)
     const { conversation, sender: writer, id, lifetime, endsAtMs } = row
     const before = row.reactions?.[deps.name]
     if (emoji === (before?.emoji ?? '')) return row
     const names = requireRecipients(deps, transaction, conversation)
     const atMs = Math.max(deps.timeMs(), (before?.atMs ?? 0) + 1)
-    const reactions = withReaction(row.reactions, deps.name, { emoji, atMs })
+    const reactions = mergeReactionIfNewer(row.reactions, deps.name, { emoji, atMs })
     const after = { ...row, ...(reactions && { reactions }) }
     putChangedMessage(transaction, after)
     const amends = { what: 'reaction', writer, id, sentAtMs: row.sentAtMs } as const
@@ -77,14 +77,14 @@ export function react(deps: MessengerDeps, key: string, emoji: string): Promise<
 
 /**
  * Returns a message that the user wrote.
- * @throws ClientError as `requireMessage`, and `refused` if another member wrote it
+ * @throws ClientError as `requireUpdatableMessage`, and `refused` if another member wrote it
  */
 async function requireOwnMessage(
   { name }: MessengerDeps,
   transaction: Transaction,
   key: string,
 ): Promise<HistoryRow> {
-  const row = await requireMessage(transaction, key)
+  const row = await requireUpdatableMessage(transaction, key)
   if (row.sender === name) return row
   throw new ClientError('refused', { code: 'edit-not-own' })
 }
@@ -98,7 +98,7 @@ function remainingRecipientsOf(
   return requireRecipients(deps, transaction, conversation).filter((name) => name in deliveries)
 }
 
-export function edit(deps: MessengerDeps, key: string, text: string): Promise<HistoryRow> {
+export function editOwnMessage(deps: MessengerDeps, key: string, text: string): Promise<HistoryRow> {
   return deps.transactions.step(async (transaction) => {
     const row = await requireOwnMessage(deps, transaction, key)
     expectMessageInput(text, { file: row.file })
@@ -109,7 +109,7 @@ export function edit(deps: MessengerDeps, key: string, text: string): Promise<Hi
         'refused',
         'This message came from a removed device. You can only delete it.',
       )
-    if (!isEditable(row.text, text)) {
+    if (!isNeitherTextAPoll(row.text, text)) {
       throw new ClientError('refused', 'A poll cannot be edited. Send a new one instead.')
     }
     const { conversation, sender: writer, id, sentAtMs, replyTo, file, lifetime, endsAtMs } = row
@@ -125,17 +125,17 @@ export function edit(deps: MessengerDeps, key: string, text: string): Promise<Hi
       ...fields,
     })
     const { deliveries: editDeliveries = {} } = updateRow
-    const after = { ...(withVersion(row, { id: updateRow.id, text, atMs }) ?? row), editDeliveries }
+    const after = { ...(withVersionIfNew(row, { id: updateRow.id, text, atMs }) ?? row), editDeliveries }
     putChangedMessage(transaction, after)
     await queueMessageUpdate(deps, transaction, updateRow)
-    retryNow(deps, transaction, conversation)
+    makePostponedWorkDueNow(deps, transaction, conversation)
     return after
   })
 }
 
 export function deleteForAll(deps: MessengerDeps, key: string): Promise<HistoryRow> {
   return deps.transactions.step(async (transaction) => {
-    const row = await requireMessage(transaction, key)
+    const row = await requireUpdatableMessage(transaction, key)
     const { conversation, sender: writer, id, sentAtMs } = row
     const isOwn = writer === deps.name
     const group = activeGroupOf(transaction, transaction.find('conversations', conversation))
@@ -146,14 +146,14 @@ export function deleteForAll(deps: MessengerDeps, key: string): Promise<HistoryR
       ? remainingRecipientsOf(deps, transaction, row)
       : requireRecipients(deps, transaction, conversation)
     const after = { ...tombstoneOf(row), ...(!isOwn && { names: [deps.name] }) }
-    await eraseContent(deps, transaction, row)
+    await eraseDeletedMessage(deps, transaction, row)
     putChangedMessage(transaction, after)
     // Without an MLS group the message was never sent, so no deletion needs to be.
     if (transaction.find('conversations', conversation)?.groups.length === 0) return after
     const amends = { what: 'deletion', writer, id, sentAtMs } as const
     const update = { conversation, names, amends, text: '', atMs: deps.timeMs() }
     await queueMessageUpdate(deps, transaction, putMessageUpdate(deps, transaction, update))
-    retryNow(deps, transaction, conversation)
+    makePostponedWorkDueNow(deps, transaction, conversation)
     return after
   })
 }

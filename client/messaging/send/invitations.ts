@@ -7,8 +7,8 @@
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { describeReason } from '../../../proto/reasons.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
-import { hasKey, loadGroup, memberDevicesOf } from '../groups/group-states.js'
-import { activeGroups, ownTurnIndex, queueGroupChange } from '../groups/pending-changes.js'
+import { hasKey, loadMlsState, memberDevicesOf } from '../groups/group-states.js'
+import { joinedUnreplacedGroups, ownTurnIndex, queueGroupChange } from '../groups/pending-changes.js'
 import { hasPermission } from '../groups/roles/permissions.js'
 import type { Member } from '../mls/group.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
@@ -23,19 +23,19 @@ import { failAsUnreadable } from './resend.js'
  * Re-invites the devices whose Welcome has expired unfetched. The old row stays in the outbox until a new Welcome
  * replaces it.
  */
-export async function repeatInvitation(
+export async function reinviteAfterExpiredWelcome(
   deps: MessengerDeps,
   transaction: Transaction,
   row: OutboxRow,
 ): Promise<void> {
   const { clock, earliestTimeMs, timings } = deps
   const { recipient: name, invited = [], invitedAtMs = row.madeAtMs } = row
-  const group = activeGroups(transaction).find(({ key }) => key === row.group)
+  const group = joinedUnreplacedGroups(transaction).find(({ key }) => key === row.group)
   const leaves = group === undefined ? [] : memberDevicesOf(group, name)
   const lost = invited.filter((key) => hasKey(leaves, key))
   if (group === undefined || lost.length === 0) return transaction.remove('outbox', row.key)
   if (earliestTimeMs() - invitedAtMs > timings.invitedMs) {
-    return withdrawInvitation(deps, transaction, group, row)
+    return removeUninvitableDevices(deps, transaction, group, row)
   }
   const dueAtMs = clock.nowMs() + timings.inviteAgainMs
   transaction.put('outbox', { ...row, stage: 'unfetched', envelope: new Uint8Array(), dueAtMs })
@@ -47,7 +47,7 @@ export async function repeatInvitation(
 }
 
 /** Removes devices that cannot be invited from the group. Warns the user if that leaves the name without a device. */
-export async function withdrawInvitation(
+export async function removeUninvitableDevices(
   deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
@@ -86,11 +86,11 @@ export async function reinviteSilentMember(
   transaction: Transaction,
   { group: key, recipient: name }: OutboxRow,
 ): Promise<void> {
-  const row = activeGroups(transaction).find((one) => one.key === key)
+  const row = joinedUnreplacedGroups(transaction).find((one) => one.key === key)
   if (row === undefined || row.conversation.startsWith('@')) return
   const sinceMs = transaction.find('contacts', name)?.devicesSinceMs
   if (await hasHeardFrom(transaction, row.conversation, name, sinceMs)) return
-  const group = await loadGroup(deps, transaction, key)
+  const group = await loadMlsState(deps, transaction, key)
   const delayMs = ownTurnIndex(row, '', memberDevicesOf(row, name)) * deps.timings.turnMs
   for (const leaf of row.members) {
     // Older clients are skipped, because they cannot report that they were in the group all along.
@@ -120,7 +120,7 @@ export async function hasHeardFrom(
  * Stops tracking the Welcome of a device that has sent a message in the group. It has evidently joined, whatever the
  * nodes report.
  */
-export function settleInvitations(
+export function stopTrackingDeviceWelcome(
   transaction: Transaction,
   group: string,
   { name, deviceKey }: Member,
@@ -135,7 +135,7 @@ export function settleInvitations(
  * Drops the earlier Welcomes of the devices that a commit has added, because they are obsolete.
  * @returns For each name with an expired Welcome, the time of its first invitation.
  */
-export function replaceInvitations(
+export function dropObsoleteWelcomes(
   transaction: Transaction,
   group: string,
   added: readonly Pick<Member, 'deviceKey'>[],

@@ -7,12 +7,12 @@
 import { describeReason } from '../../../proto/reasons.js'
 import type { DeliveryState as MailState } from '../../../proto/requests/messages.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
-import { putDelivery } from '../conversations/history.js'
+import { recordDeliveryReport } from '../conversations/history.js'
 import { startOwnExpiry } from '../conversations/message-expiry.js'
 import type { PostResult } from '../mail/mail.js'
 import { outboxQueuedChecksMax, resendsMax } from '../runtime/limits.js'
 import {
-  callDeadline,
+  newRequestDeadline,
   clampDueTime,
   directConversationKey,
   errorMessageOf,
@@ -22,7 +22,7 @@ import {
   retryAtMs,
 } from '../runtime/messenger-deps.js'
 import { lookUpIfRegistered } from '../runtime/step-with-lookups.js'
-import { backoffMs } from '../runtime/timings.js'
+import { jitteredBackoffMs } from '../runtime/timings.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
 import type { Delivery, HistoryRow } from '../store/rows/history-rows.js'
 import type { OutboxRow } from '../store/rows/queue-rows.js'
@@ -31,26 +31,26 @@ import { directAddressOf } from './direct-mode.js'
 import {
   hasHeardFrom,
   reinviteSilentMember,
-  repeatInvitation,
-  withdrawInvitation,
+  reinviteAfterExpiredWelcome,
+  removeUninvitableDevices,
 } from './invitations.js'
 import { outgoingEnvelopeOf, queueRedundantCopy } from './outgoing-envelopes.js'
 import { copyDueAtOf, isWaitingCopy } from './own-copies.js'
 import {
-  canResend,
+  hasResendsLeft,
   failAsUnreadable,
-  isExpiring,
+  isRetentionEndingOrOver,
   isFetchedButUnreadable,
   recordUndeliverable,
   resendMessage,
   restartDirectConversation,
   revertToUnconfirmed,
-  settleUnconfirmed,
+  finaliseUnconfirmedDelivery,
   wasFetched,
 } from './resend.js'
 import {
   assertHasMailbox,
-  isUnreachable,
+  isNoMailboxOrDeviceError,
   nextUnreachableRetry,
   retryDueAtOf,
   shouldWaitForUser,
@@ -62,7 +62,7 @@ import {
  */
 const rowQueuePrefix = 'row '
 
-export function dueOutbox(deps: MessengerDeps): WorkQueue[] {
+export function outboxDueTimes(deps: MessengerDeps): WorkQueue[] {
   const { timings } = deps
   const delayMsMax = {
     taken: timings.checkMaxMs,
@@ -92,7 +92,7 @@ export function dueOutbox(deps: MessengerDeps): WorkQueue[] {
   return [...first, ...queues]
 }
 
-export async function runOutbox(deps: MessengerDeps, queue: string): Promise<void> {
+export async function processNextOutboxRow(deps: MessengerDeps, queue: string): Promise<void> {
   const { transactions } = deps
   const row = queue.startsWith(rowQueuePrefix)
     ? transactions.find('outbox', queue.slice(rowQueuePrefix.length))
@@ -102,11 +102,11 @@ export async function runOutbox(deps: MessengerDeps, queue: string): Promise<voi
         .sort((a, b) => (a.place ?? 0) - (b.place ?? 0))[0]
   if (row === undefined) return
   try {
-    if (row.stage === 'taken') await checkStatus(deps, row)
+    if (row.stage === 'taken') await queryEnvelopeStatus(deps, row)
     else if (row.stage === 'fetched') await resendUnconfirmed(deps, row)
     else if (row.stage === 'unfetched') {
-      await withRow(deps, row, (transaction, current) =>
-        repeatInvitation(deps, transaction, current),
+      await withCurrentRowIfPresent(deps, row, (transaction, current) =>
+        reinviteAfterExpiredWelcome(deps, transaction, current),
       )
     } else await sendEnvelope(deps, row)
   } catch (error) {
@@ -120,8 +120,8 @@ export async function runOutbox(deps: MessengerDeps, queue: string): Promise<voi
  * to encrypt for.
  */
 async function resendUnconfirmed(deps: MessengerDeps, row: OutboxRow): Promise<void> {
-  await lookUpIfRegistered(deps, row.recipient, callDeadline(deps), { isFresh: true })
-  await withRow(deps, row, async (transaction, current) => {
+  await lookUpIfRegistered(deps, row.recipient, newRequestDeadline(deps), { isFresh: true })
+  await withCurrentRowIfPresent(deps, row, async (transaction, current) => {
     await reinviteSilentMember(deps, transaction, current)
     await resendOrStop(deps)(transaction, current)
   })
@@ -131,7 +131,7 @@ async function resendUnconfirmed(deps: MessengerDeps, row: OutboxRow): Promise<v
  * Runs `work` on the current version of an outbox row, if it still exists. A receipt can remove the row before the node
  * has answered.
  */
-function withRow(
+function withCurrentRowIfPresent(
   deps: MessengerDeps,
   row: OutboxRow,
   work: (transaction: Transaction, current: OutboxRow) => Promise<void>,
@@ -146,7 +146,7 @@ function withRow(
  * Whether the delivery of an envelope is tracked. Only messages and Welcomes to other names are, because nothing else
  * is confirmed.
  */
-function isTracked({ name }: MessengerDeps, { text, invited, recipient }: OutboxRow): boolean {
+function isDeliveryTracked({ name }: MessengerDeps, { text, invited, recipient }: OutboxRow): boolean {
   return (text !== undefined || invited !== undefined) && recipient !== name
 }
 
@@ -155,7 +155,7 @@ async function recordDelivery(
   row: OutboxRow,
   delivery: Delivery,
 ): Promise<void> {
-  if (row.text !== undefined) await putDelivery(transaction, row.text, row.recipient, delivery)
+  if (row.text !== undefined) await recordDeliveryReport(transaction, row.text, row.recipient, delivery)
 }
 
 async function sendEnvelope(deps: MessengerDeps, row: OutboxRow): Promise<void> {
@@ -163,7 +163,7 @@ async function sendEnvelope(deps: MessengerDeps, row: OutboxRow): Promise<void> 
   if (row.text !== undefined && row.stage === 'waiting') {
     const address = directAddressOf(deps, row)
     if (address !== undefined) {
-      await withRow(deps, row, async (transaction, current) => {
+      await withCurrentRowIfPresent(deps, row, async (transaction, current) => {
         const dueAtMs = clock.nowMs() + timings.directPatienceMs
         transaction.put('outbox', { ...current, stage: 'direct', dueAtMs })
         await recordDelivery(transaction, current, { state: 'sent' })
@@ -175,23 +175,23 @@ async function sendEnvelope(deps: MessengerDeps, row: OutboxRow): Promise<void> 
   }
   if (row.text !== undefined) {
     // No message is sent to a name that has no mailbox or an unaccepted key.
-    assertHasMailbox(await nameCache.ask(row.recipient, callDeadline(deps)))
+    assertHasMailbox(await nameCache.ask(row.recipient, newRequestDeadline(deps)))
     assertKeysTrusted(deps.transactions, [row.recipient])
   }
   if (row.attempts === 0 && row.text !== undefined && row.stage === 'waiting') {
-    await withRow(deps, row, (transaction, current) =>
+    await withCurrentRowIfPresent(deps, row, (transaction, current) =>
       recordDelivery(transaction, current, { state: 'sent' }),
     )
   }
   const { alreadyAt } = row
   const outgoing = { ...outgoingEnvelopeOf(row.recipient, row), ...(alreadyAt && { alreadyAt }) }
-  const posted = await mail.post(outgoing, callDeadline(deps))
-  await withRow(deps, row, (transaction, current) =>
-    handlePosted(deps, transaction, current, posted),
+  const posted = await mail.post(outgoing, newRequestDeadline(deps))
+  await withCurrentRowIfPresent(deps, row, (transaction, current) =>
+    handleSendResult(deps, transaction, current, posted),
   )
 }
 
-async function handlePosted(
+async function handleSendResult(
   deps: MessengerDeps,
   transaction: Transaction,
   row: OutboxRow,
@@ -202,7 +202,7 @@ async function handlePosted(
   if (row.recipient !== deps.name) await startOwnExpiry(deps, transaction, row.text)
   const isStored = outcome === 'stored'
   if (isStored && row.needsSpare) queueRedundantCopy(deps, transaction, row, node)
-  const isSettled = isStored ? !isTracked(deps, row) : row.isExpendable
+  const isSettled = isStored ? !isDeliveryTracked(deps, row) : row.isExpendable
   // A relay can promise any time, so its promise is capped.
   const keptUntilMs = isStored ? untilMs : Math.min(untilMs, row.madeAtMs + deps.timings.outboxMs)
   if (isSettled) return transaction.remove('outbox', row.key)
@@ -239,8 +239,8 @@ async function giveUpEnvelope(
   if (isInDirectConversation(transaction, row) && !group.isConfirmed)
     await restartDirectConversation(deps, transaction, group)
   else if (row.invited === undefined) return
-  else if (isForGood) await withdrawInvitation(deps, transaction, group, row)
-  else await repeatInvitation(deps, transaction, row)
+  else if (isForGood) await removeUninvitableDevices(deps, transaction, group, row)
+  else await reinviteAfterExpiredWelcome(deps, transaction, row)
 }
 
 function isInDirectConversation(reading: RowReader, { group, recipient }: OutboxRow): boolean {
@@ -252,25 +252,25 @@ function isInDirectConversation(reading: RowReader, { group, recipient }: Outbox
  * the envelope is still open and can be reused.
  */
 function firstCheckAtMs({ clock, timings, random }: MessengerDeps): number {
-  return clock.nowMs() + backoffMs(0, timings.firstCheckMs, timings.firstCheckMs, random)
+  return clock.nowMs() + jitteredBackoffMs(0, timings.firstCheckMs, timings.firstCheckMs, random)
 }
 
 function checkAtMs({ clock, timings, random }: MessengerDeps, attempts: number): number {
-  return clock.nowMs() + backoffMs(attempts, timings.checkFromMs, timings.checkMaxMs, random)
+  return clock.nowMs() + jitteredBackoffMs(attempts, timings.checkFromMs, timings.checkMaxMs, random)
 }
 
 /**
  * Asks the nodes now about the messages of a conversation that have no receipt yet, because the user is looking at
  * them.
  */
-export async function checkDeliveries(deps: MessengerDeps, conversation: string): Promise<void> {
+export async function queryUnconfirmedDeliveries(deps: MessengerDeps, conversation: string): Promise<void> {
   const { transactions, signal } = deps
   const rows = transactions
     .list('outbox')
     .filter(({ stage, text }) => stage === 'taken' && text !== undefined)
     .filter(({ group }) => transactions.find('groups', group)?.conversation === conversation)
   const asked = rows.map((row) =>
-    checkStatus(deps, row, { isExtra: true }).catch((error: unknown) => {
+    queryEnvelopeStatus(deps, row, { isExtra: true }).catch((error: unknown) => {
       // The check is repeated at its regular time.
       if (!signal.aborted) isRetryable(error)
     }),
@@ -282,17 +282,17 @@ export async function checkDeliveries(deps: MessengerDeps, conversation: string)
  * Asks the nodes for the status of an envelope that has no receipt.
  * @param isExtra True for an additional check, which leaves the time of the next regular one unchanged.
  */
-async function checkStatus(
+async function queryEnvelopeStatus(
   deps: MessengerDeps,
   row: OutboxRow,
   { isExtra = false } = {},
 ): Promise<void> {
   const { recipient, messageId, receiptKey, takenBy } = row
-  const deadline = callDeadline(deps)
+  const deadline = newRequestDeadline(deps)
   const state = await deps.mail.stateOf({ recipient, messageId }, receiptKey, takenBy, deadline)
   // The name is looked up again, because it may have new devices that the message must be resent to.
   if (state === 'expired') await lookUpIfRegistered(deps, recipient, deadline, { isFresh: true })
-  await withRow(deps, row, (transaction, current) =>
+  await withCurrentRowIfPresent(deps, row, (transaction, current) =>
     handleStatus(deps, transaction, current, state, isExtra),
   )
 }
@@ -310,11 +310,11 @@ async function handleStatus(
     case 'expired':
       return handleExpired(deps, transaction, row)
     case 'unknown':
-      if (!mayStillBeInMailbox(deps, row)) return handleForgotten(deps, transaction, row)
-      return checkLater(deps, transaction, row, 'stored', isExtra)
+      if (!mayStillBeInMailbox(deps, row)) return handleEnvelopeUnknownToNodes(deps, transaction, row)
+      return scheduleNextStatusCheck(deps, transaction, row, 'stored', isExtra)
     case 'stored':
     case 'queued':
-      return checkLater(deps, transaction, row, state, isExtra)
+      return scheduleNextStatusCheck(deps, transaction, row, state, isExtra)
   }
 }
 
@@ -326,7 +326,7 @@ function mayStillBeInMailbox(deps: MessengerDeps, row: OutboxRow): boolean {
   const isStored = row.text !== undefined && row.envelope.length === 0
   return (
     isStored &&
-    !canResend(row) &&
+    !hasResendsLeft(row) &&
     !isPastRetention(deps, row) &&
     !hasOutboxExpired(deps, row.madeAtMs)
   )
@@ -338,7 +338,7 @@ async function handleExpired(
   row: OutboxRow,
 ): Promise<void> {
   // An envelope expires early when the name has replaced the devices that it waited for, so the message is resent.
-  if (!isExpiring(deps, row) && canResend(row)) return resendMessage(deps, transaction, row)
+  if (!isRetentionEndingOrOver(deps, row) && hasResendsLeft(row)) return resendMessage(deps, transaction, row)
   const reason = describeReason({ code: 'recipient-away', name: row.recipient })
   await recordUndeliverable(deps, transaction, row, { state: 'expired', reason })
   await giveUpEnvelope(deps, transaction, row)
@@ -381,7 +381,7 @@ async function settleAfterLeaving(
   // Members drop a message that reaches them after its sender's removal, and we cannot tell which came first.
   const isRemoved = transaction.find('conversations', conversation)?.standing === 'removed'
   const wasActive = !isRemoved && (await hasHeardFrom(transaction, conversation, recipient))
-  await putDelivery(transaction, key, recipient, {
+  await recordDeliveryReport(transaction, key, recipient, {
     state: wasActive ? 'delivered' : 'stored',
     reason: wasActive
       ? `Confirmed by the home node of '${recipient}'.`
@@ -393,14 +393,14 @@ async function settleAfterLeaving(
  * Handles an envelope that no node knows any more. It may or may not have been fetched: nodes forget envelopes after a
  * while, and this device may have been offline for longer.
  */
-async function handleForgotten(
+async function handleEnvelopeUnknownToNodes(
   deps: MessengerDeps,
   transaction: Transaction,
   row: OutboxRow,
 ): Promise<void> {
   if (row.envelope.length > 0 && !isPastRetention(deps, row)) {
     // The relay that was to forward the envelope has lost it.
-    return postAgain(deps, transaction, row)
+    return requeueSameEnvelope(deps, transaction, row)
   }
   if (row.text !== undefined) return resendOrStop(deps)(transaction, row)
   // An unanswered Welcome to a direct conversation is repeated. A group member is re-invited only if we have never
@@ -411,14 +411,14 @@ async function handleForgotten(
 }
 
 /** Queues the identical envelope again. A recipient that has it already recognizes the duplicate. */
-function postAgain({ clock }: MessengerDeps, transaction: Transaction, row: OutboxRow): void {
+function requeueSameEnvelope({ clock }: MessengerDeps, transaction: Transaction, row: OutboxRow): void {
   transaction.put('outbox', { ...row, stage: 'waiting', attempts: 0, dueAtMs: clock.nowMs() })
 }
 
 function resendOrStop(deps: MessengerDeps) {
   return async (transaction: Transaction, row: OutboxRow): Promise<void> => {
-    if (canResend(row)) return resendMessage(deps, transaction, row)
-    return settleUnconfirmed(deps, transaction, row)
+    if (hasResendsLeft(row)) return resendMessage(deps, transaction, row)
+    return finaliseUnconfirmedDelivery(deps, transaction, row)
   }
 }
 
@@ -427,7 +427,7 @@ function isPastRetention({ earliestTimeMs }: MessengerDeps, { untilMs }: OutboxR
   return untilMs !== undefined && untilMs < earliestTimeMs()
 }
 
-async function checkLater(
+async function scheduleNextStatusCheck(
   deps: MessengerDeps,
   transaction: Transaction,
   row: OutboxRow,
@@ -435,11 +435,11 @@ async function checkLater(
   isExtra: boolean,
 ): Promise<void> {
   const isKept = state === 'stored'
-  if (isKept && !isTracked(deps, row)) return transaction.remove('outbox', row.key)
+  if (isKept && !isDeliveryTracked(deps, row)) return transaction.remove('outbox', row.key)
   if (!isKept && isPastRetention(deps, row)) return handleExpired(deps, transaction, row)
   if (!isKept && row.attempts >= outboxQueuedChecksMax && row.envelope.length > 0) {
     // The relay is not forwarding the envelope.
-    return postAgain(deps, transaction, row)
+    return requeueSameEnvelope(deps, transaction, row)
   }
   if (isKept) await recordDelivery(transaction, row, { state: 'stored' })
   const envelope = isKept ? new Uint8Array() : row.envelope
@@ -455,14 +455,14 @@ async function handleSendFailure(
 ): Promise<void> {
   const reason = errorMessageOf(error)
   const isRepeatable = isRetryable(error)
-  await withRow(deps, row, async (transaction, current) => {
+  await withCurrentRowIfPresent(deps, row, async (transaction, current) => {
     const attempts = current.attempts + 1
     const message = current.text && (await transaction.get('history', current.text))
     const shouldWait = shouldWaitForUser(error, current, message || undefined)
     if (current.stage === 'taken' || current.stage === 'fetched') {
       // The recipient's home node may be gone for good, and the envelope with it.
       if (isPastRetention(deps, current) && hasOutboxExpired(deps, current.madeAtMs)) {
-        return handleForgotten(deps, transaction, current)
+        return handleEnvelopeUnknownToNodes(deps, transaction, current)
       }
       transaction.put('outbox', { ...current, attempts, dueAtMs: checkAtMs(deps, attempts) })
     } else if (!shouldWait && !isRepeatable) {
@@ -474,7 +474,7 @@ async function handleSendFailure(
     } else if (shouldWait) {
       // An envelope that waits for the user to accept a key moves to a queue of its own, so that commits are not held
       // up behind it.
-      const lane = isUnreachable(error) ? current.lane : current.key
+      const lane = isNoMailboxOrDeviceError(error) ? current.lane : current.key
       transaction.put('outbox', { ...current, lane, ...nextUnreachableRetry(deps, current) })
       await recordDelivery(transaction, current, { state: 'waiting', reason })
     } else {

@@ -5,13 +5,13 @@
  */
 import { decodeContent } from '../content/content.js'
 import { memberNamesOf } from '../groups/group-states.js'
-import { sentSettings } from '../groups/sent-settings.js'
+import { sentSettingRowsOf } from '../groups/sent-settings.js'
 import { pastEpochsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { outdatedBeforeResyncMs } from '../runtime/timings.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { queueContent, queueHistoryRow } from './outgoing-messages.js'
+import { encryptAndQueueContent, queueHistoryRow } from './outgoing-messages.js'
 
 /**
  * Returns the time from which our messages may have been posted after a commit. After a long absence that is earlier
@@ -29,13 +29,13 @@ export async function resendOutdatedSettings(
   key: string,
   sinceMs: number,
 ): Promise<void> {
-  for (const row of sentSettings(transaction, key)) {
+  for (const row of sentSettingRowsOf(transaction, key)) {
     const group = transaction.find('groups', key)
-    if (row.setting === undefined || group === undefined || !isOutdated(group, row)) continue
+    if (row.setting === undefined || group === undefined || !areEpochKeysDeleted(group, row)) continue
     transaction.remove('returns', row.key)
     if (row.atMs < sinceMs) continue
     const names = row.setting.names.filter((name) => memberNamesOf(group).includes(name))
-    await queueContent(deps, transaction, group, decodeContent(row.setting.content), { names })
+    await encryptAndQueueContent(deps, transaction, group, decodeContent(row.setting.content), { names })
   }
 }
 
@@ -47,7 +47,7 @@ export async function resendOutdatedMessages(
 ): Promise<void> {
   const rows = transaction
     .list('outbox')
-    .filter((row) => row.group === current.key && isOutdated(current, row))
+    .filter((row) => row.group === current.key && areEpochKeysDeleted(current, row))
     .filter(({ stage, postedAtMs = sinceMs }) => stage === 'waiting' || postedAtMs >= sinceMs)
     .sort((a, b) => (a.place ?? 0) - (b.place ?? 0))
   for (const textKey of new Set(rows.map(({ text }) => text))) {
@@ -64,7 +64,7 @@ export async function resendOutdatedMessages(
 }
 
 /** Whether the members have deleted the keys of the epoch in which we sent something. */
-export function isOutdated(
+export function areEpochKeysDeleted(
   group: GroupRow,
   { epoch = group.epoch }: { readonly epoch?: number | undefined },
 ): boolean {

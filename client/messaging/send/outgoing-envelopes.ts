@@ -15,7 +15,7 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { randomBelow } from '../runtime/timings.js'
 import type { OutboxRow, StoredEnvelope } from '../store/rows/queue-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { copyQueueOf, nextCopyDueAtMs } from './own-copies.js'
+import { ownCopyQueueNameOf, nextCopyDueAtMs } from './own-copies.js'
 
 /**
  * Seals a message for the given devices of one name.
@@ -89,7 +89,7 @@ export interface OutgoingMessage {
  * Seals a message for each recipient and puts the envelopes into the outbox. They are sent once the transaction is
  * stored.
  */
-export async function queueEnvelopes(
+export async function sealAndQueueEnvelopes(
   deps: MessengerDeps,
   transaction: Transaction,
   outgoing: OutgoingMessage,
@@ -101,7 +101,7 @@ export async function queueEnvelopes(
   let dueAtMs = nowMs + delayMs
   for (const [recipient, deviceKeys] of outgoing.recipients) {
     const isCopy = outgoing.isCopy ?? (text !== undefined && recipient === deps.name)
-    const keys = recipientKeysOf(deps, transaction, recipient, deviceKeys)
+    const keys = deviceKeysToSealFor(deps, transaction, recipient, deviceKeys)
     if (keys.length === 0) continue
     const part = await sealEnvelopeFor(
       deps,
@@ -113,7 +113,7 @@ export async function queueEnvelopes(
     transaction.put('outbox', {
       key: text === undefined ? bytesToHex(part.messageId) : outboxKeyOf(text, recipient),
       place: transaction.nextNumber(),
-      lane: isCopy ? copyQueueOf(conversation) : `${conversation}>${recipient}${aside}`,
+      lane: isCopy ? ownCopyQueueNameOf(conversation) : `${conversation}>${recipient}${aside}`,
       recipient,
       group,
       isExpendable,
@@ -182,7 +182,7 @@ export function outboxKeyOf(text: string, recipient: string): string {
  * Returns the device keys to seal an envelope for, without this device. If there are more than the eight that fit, only
  * listed devices are kept.
  */
-function recipientKeysOf(
+function deviceKeysToSealFor(
   { name, engine }: MessengerDeps,
   transaction: Transaction,
   recipient: string,

@@ -9,8 +9,8 @@ import { randomDelayMs } from '../runtime/timings.js'
 import type { HistoryRow, UpdateTarget } from '../store/rows/history-rows.js'
 import type { PendingReceiptRow } from '../store/rows/queue-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { mustQueueAsDraft, pendingRecipientsOf, putDraft } from './drafts.js'
-import { queueMessage } from './outgoing-messages.js'
+import { mustQueueAsDraft, pendingRecipientsOf, queueForLaterEncryption } from './drafts.js'
+import { encryptAndQueueMessage } from './outgoing-messages.js'
 
 /** Encrypts and queues a message update, or stores it as a draft if it cannot be sent yet. */
 export async function queueMessageUpdate(
@@ -22,9 +22,9 @@ export async function queueMessageUpdate(
   if (conversation?.standing !== 'open') return
   const group = activeGroupOf(transaction, conversation)
   if (group === undefined || mustQueueAsDraft(transaction, group)) {
-    return putDraft(deps, transaction, row)
+    return queueForLaterEncryption(deps, transaction, row)
   }
-  await queueMessage(deps, transaction, group, row, pendingRecipientsOf(row, group))
+  await encryptAndQueueMessage(deps, transaction, group, row, pendingRecipientsOf(row, group))
 }
 
 /**
@@ -55,7 +55,7 @@ function hasSameTarget(one: UpdateTarget, other: UpdateTarget | undefined): bool
   return other !== undefined && one.writer === other.writer && equalBytes(one.id, other.id)
 }
 
-export async function queueReactions(
+export async function queuePendingReactions(
   deps: MessengerDeps,
   transaction: Transaction,
   { key, conversation, ids }: PendingReceiptRow,
@@ -70,6 +70,6 @@ export async function queueReactions(
 /** Queues all pending reactions at once, because the client is about to exit. */
 export async function flushReactions(deps: MessengerDeps, transaction: Transaction): Promise<void> {
   for (const pending of transaction.list('owed')) {
-    if (pending.about === 'reactions') await queueReactions(deps, transaction, pending)
+    if (pending.about === 'reactions') await queuePendingReactions(deps, transaction, pending)
   }
 }

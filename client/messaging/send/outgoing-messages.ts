@@ -9,34 +9,34 @@ import { namesSupportingUpdates, supportsMessageUpdates } from '../contacts/upda
 import { type Content, encodeContent, type TextContent } from '../content/content.js'
 import { toFallbackText } from '../content/fallback-content.js'
 import { adaptContentForOlderClients } from '../content/older-client-text.js'
-import { putDelivery } from '../conversations/history.js'
-import { dropDeliveries } from '../conversations/message-updates.js'
+import { recordDeliveryReport } from '../conversations/history.js'
+import { removeDeliveryStates } from '../conversations/message-updates.js'
 import { lastEdit } from '../conversations/message-versions.js'
 import {
   activeGroupOf,
   hasKey,
-  loadGroup,
+  loadMlsState,
   memberDevicesOf,
   memberNamesOf,
   namesWithOlderClients,
   saveGroupAfterMessage,
 } from '../groups/group-states.js'
-import { isRemoved } from '../groups/membership.js'
+import { hasUncommittedRemoval } from '../groups/membership.js'
 import { queueGroupChange } from '../groups/pending-changes.js'
 import { repeatOwnLeafUpdates } from '../groups/resync/missed-leaf-updates.js'
 import { recordSentSetting } from '../groups/sent-settings.js'
-import type { Group } from '../mls/group.js'
+import type { MlsGroupHandle } from '../mls/group.js'
 import { groupAcceptsFullText } from '../mls/leaf-capabilities.js'
-import { encrypt } from '../mls/messages.js'
+import { encryptApplicationMessage } from '../mls/messages.js'
 import { messagesPerLeafKeyMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { type OutgoingMessage, queueEnvelopes } from './outgoing-envelopes.js'
+import { type OutgoingMessage, sealAndQueueEnvelopes } from './outgoing-envelopes.js'
 
-export interface Addressing {
+export interface ContentSendOptions {
   /** The recipients. Defaults to all members of the group. */
   readonly names?: readonly string[]
   /** Restricts the recipients to these devices. */
@@ -52,23 +52,23 @@ export interface Addressing {
 }
 
 /** Encrypts a content for the group and queues an envelope for each recipient. */
-export async function queueContent(
+export async function encryptAndQueueContent(
   deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
   content: Content,
-  addressing: Addressing = {},
+  addressing: ContentSendOptions = {},
 ): Promise<void> {
   const { devices, text, isExpendable, isCopy, isAside, timesAgain, delayMs } = addressing
-  const names = await withoutRemoved(transaction, group, addressing)
+  const names = await dropAndFailRemovedRecipients(transaction, group, addressing)
   const keysOf = (name: string) =>
     memberDevicesOf(group, name).filter((key) => devices === undefined || hasKey(devices, key))
-  const opened = await loadGroup(deps, transaction, group.key)
+  const opened = await loadMlsState(deps, transaction, group.key)
   const payload = withContactToken(deps, transaction, { group, opened, names }, content)
   const bytes = encodeContent(
     groupAcceptsFullText(opened) ? payload : adaptContentForOlderClients(payload),
   )
-  const encrypted = await encrypt(deps.engine, opened, bytes)
+  const encrypted = await encryptApplicationMessage(deps.engine, opened, bytes)
   saveGroupAfterMessage(deps, transaction, encrypted.group, {
     ...group,
     encrypted: group.encrypted + 1,
@@ -88,24 +88,24 @@ export async function queueContent(
     ...(timesAgain && { timesAgain }),
     ...(delayMs && { delayMs }),
   }
-  await queueEnvelopes(deps, transaction, outgoing)
+  await sealAndQueueEnvelopes(deps, transaction, outgoing)
   if (devices === undefined) recordSentSetting(deps, transaction, group, content, names)
   if (!isExpendable && names.some((name) => name !== deps.name))
     await repeatOwnLeafUpdates(deps, transaction, transaction.find('groups', group.key) ?? group)
 }
 
 /** Returns the recipients without names whose removal is announced. A message that still waited for one of them fails. */
-async function withoutRemoved(
+async function dropAndFailRemovedRecipients(
   transaction: Transaction,
   group: GroupRow,
-  { names = memberNamesOf(group), text, includesRemoved }: Addressing,
+  { names = memberNamesOf(group), text, includesRemoved }: ContentSendOptions,
 ): Promise<string[]> {
   const current = transaction.find('groups', group.key) ?? group
-  const removed = includesRemoved ? [] : names.filter((name) => isRemoved(current, name))
+  const removed = includesRemoved ? [] : names.filter((name) => hasUncommittedRemoval(current, name))
   if (text !== undefined) {
     for (const name of removed) {
       const reason = describeReason({ code: 'recipient-left', name })
-      await putDelivery(transaction, text, name, { state: 'failed', reason })
+      await recordDeliveryReport(transaction, text, name, { state: 'failed', reason })
     }
   }
   return names.filter((name) => !removed.includes(name))
@@ -115,7 +115,7 @@ async function withoutRemoved(
 function withContactToken(
   { name }: MessengerDeps,
   transaction: Transaction,
-  { group, opened, names }: { group: GroupRow; opened: Group; names: readonly string[] },
+  { group, opened, names }: { group: GroupRow; opened: MlsGroupHandle; names: readonly string[] },
   content: Content,
 ): Content {
   const [contactWord] = transaction.find('words', name)?.words ?? []
@@ -127,7 +127,7 @@ function withContactToken(
 }
 
 /** Converts a history row to the content that is sent for it. */
-function contentOf(row: HistoryRow): Content {
+function contentFromHistoryRow(row: HistoryRow): Content {
   const { id, text, sentAtMs, replyTo, file, amends, lifetime } = row
   const payload = {
     text,
@@ -152,7 +152,7 @@ function contentOf(row: HistoryRow): Content {
 }
 
 /** Returns the plain text that older clients get instead of a content, or undefined if they get nothing. */
-function plainTextOf(row: HistoryRow, content: Content): TextContent | undefined {
+function fallbackTextForOlderClients(row: HistoryRow, content: Content): TextContent | undefined {
   if (content.kind !== 'text' && content.kind !== 'edit') return undefined
   if (row.amends !== undefined || content.kind === 'text') return toFallbackText(content)
   // The edited message is sent under its original id. Recipients that have it ignore it, and the others get the current
@@ -169,14 +169,14 @@ export async function queueHistoryRow(
   transaction: Transaction,
   group: GroupRow,
   row: HistoryRow,
-  addressing: Addressing & Required<Pick<Addressing, 'names'>>,
+  addressing: ContentSendOptions & Required<Pick<ContentSendOptions, 'names'>>,
 ): Promise<void> {
   // A lost device of our name wrote this message. Resent from here, it would arrive without its after-removal mark.
   if (row.isAfterRemoval) return
   if (row.isDeleted) return
-  const content = contentOf(row)
+  const content = contentFromHistoryRow(row)
   if (content.kind === 'text' && content.file === undefined && content.lifetime === undefined) {
-    return queueContent(deps, transaction, group, content, addressing)
+    return encryptAndQueueContent(deps, transaction, group, content, addressing)
   }
   const { names } = addressing
   const older = content.kind === 'deletion' && content.writer ? namesWithOlderClients(group) : []
@@ -184,13 +184,13 @@ export async function queueHistoryRow(
   const supporting = await namesSupportingUpdates(deps, transaction, group, able)
   const others = names.filter((name) => !supporting.includes(name))
   if (supporting.length > 0) {
-    await queueContent(deps, transaction, group, content, { ...addressing, names: supporting })
+    await encryptAndQueueContent(deps, transaction, group, content, { ...addressing, names: supporting })
   }
   if (others.length === 0) return
-  const text = plainTextOf(row, content)
-  if (text === undefined) return dropDeliveries(transaction, row.key, others)
+  const text = fallbackTextForOlderClients(row, content)
+  if (text === undefined) return removeDeliveryStates(transaction, row.key, others)
   const current = transaction.find('groups', group.key) ?? group
-  await queueContent(deps, transaction, current, text, { ...addressing, names: others })
+  await encryptAndQueueContent(deps, transaction, current, text, { ...addressing, names: others })
 }
 
 /**
@@ -198,7 +198,7 @@ export async function queueHistoryRow(
  * @param names The recipients that do not have it yet.
  * @param timesAgain How often it has been resent. Our other devices get a copy only the first time.
  */
-export async function queueMessage(
+export async function encryptAndQueueMessage(
   deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,

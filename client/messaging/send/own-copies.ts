@@ -12,7 +12,7 @@ import type { RowReader, Transaction } from '../store/transactions.js'
 /** The suffix of the queues for copies. They are separate so that commits do not wait behind copies. */
 const copyQueueSuffix = '>copies'
 
-export function copyQueueOf(conversation: string): string {
+export function ownCopyQueueNameOf(conversation: string): string {
   return `${conversation}${copyQueueSuffix}`
 }
 
@@ -42,7 +42,7 @@ export function copyDueAtOf(deps: MessengerDeps, { dueAtMs }: OutboxRow): number
  * Makes the waiting copies due within `withinMs`, because the client is about to exit or another device asks for them.
  * Read receipts become due at once.
  */
-export async function flushCopies(
+export async function makeOwnCopiesDueWithin(
   deps: MessengerDeps,
   transaction: Transaction,
   withinMs: number,

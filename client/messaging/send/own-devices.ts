@@ -5,14 +5,14 @@
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { resendProfileToOwnDevice } from '../contacts/send-profile.js'
 import type { DecisionContent, HistoryContent } from '../content/content.js'
-import { hasKey, loadGroup, receiptGroupOf } from '../groups/group-states.js'
+import { hasKey, loadMlsState, groupForSendingReceipts } from '../groups/group-states.js'
 import type { Member } from '../mls/group.js'
 import { announcesMessageUpdates, supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { ownDeviceGroupsSearchedMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { queueContent } from './outgoing-messages.js'
+import { encryptAndQueueContent } from './outgoing-messages.js'
 
 /**
  * Tells our newly added devices at once if the conversation is still a request or its peer is blocked. A device that
@@ -44,7 +44,7 @@ export async function syncNewOwnDevices(
   if (supporting.length === 0) return
   for (const content of decisions) {
     const current = transaction.find('groups', key) ?? group
-    await queueContent(deps, transaction, current, content, {
+    await encryptAndQueueContent(deps, transaction, current, content, {
       names: [deps.name],
       devices: supporting,
     })
@@ -68,7 +68,7 @@ export async function sendDecisionToOwnDevices(
   const own = transaction.find('contacts', name)?.devices ?? []
   let others = own.filter((key) => !hasKey([engine.deviceKey], key))
   if (others.length === 0) return
-  const conversationGroup = receiptGroupOf(transaction, conversation)
+  const conversationGroup = groupForSendingReceipts(transaction, conversation)
   const isShared = ({ key, members, isSuperseded }: GroupRow) =>
     key !== conversationGroup?.key &&
     !isSuperseded &&
@@ -81,7 +81,7 @@ export async function sendDecisionToOwnDevices(
   ]) {
     const devices = await devicesSupportingDecisions(deps, transaction, group, others)
     if (devices.length === 0) continue
-    await queueContent(deps, transaction, group, content, {
+    await encryptAndQueueContent(deps, transaction, group, content, {
       names: [name],
       devices,
       isCopy: !isUrgent,
@@ -111,7 +111,7 @@ export async function announceUpdateSupport(
   transaction.put('contacts', { ...own, toldDevices })
   const content = { kind: 'receipt', ids: [text], knowsReactions: true } as const
   const addressing = { names: [name], devices: [deviceKey], isCopy: true, isExpendable: true }
-  await queueContent(deps, transaction, group, content, addressing)
+  await encryptAndQueueContent(deps, transaction, group, content, addressing)
 }
 
 /**
@@ -133,11 +133,11 @@ export async function sendTransferMessage(
   content: HistoryContent,
   attempt = 0,
 ): Promise<Reachability> {
-  const groups = await groupsReaching(deps, transaction, device)
+  const groups = await groupsReachingOwnDevice(deps, transaction, device)
   if (typeof groups === 'string') return groups
   const group = groups[attempt % groups.length]
   if (group === undefined) return 'absent'
-  await queueContent(deps, transaction, group, content, { names: [deps.name], devices: [device] })
+  await encryptAndQueueContent(deps, transaction, group, content, { names: [deps.name], devices: [device] })
   return 'told'
 }
 
@@ -147,12 +147,12 @@ export async function checkReachability(
   transaction: Transaction,
   device: Uint8Array,
 ): Promise<Reachability> {
-  const groups = await groupsReaching(deps, transaction, device)
+  const groups = await groupsReachingOwnDevice(deps, transaction, device)
   return typeof groups === 'string' ? groups : 'told'
 }
 
 /** Returns at least one group in which a device can be sent transfer messages, or the reason why there is none. */
-async function groupsReaching(
+async function groupsReachingOwnDevice(
   deps: MessengerDeps,
   transaction: Transaction,
   device: Uint8Array,
@@ -170,7 +170,7 @@ async function groupsReaching(
     const leafIndex = leafIn(group)?.leafIndex ?? 0
     const isSupported =
       hasKey(knownSupporters, device) ||
-      announcesMessageUpdates(await loadGroup(deps, transaction, group.key), leafIndex)
+      announcesMessageUpdates(await loadMlsState(deps, transaction, group.key), leafIndex)
     if (isSupported) supporting.push(group)
   }
   return supporting.length === 0 ? 'earlier' : supporting
@@ -183,7 +183,7 @@ async function devicesSupportingDecisions(
   group: GroupRow,
   devices: readonly Uint8Array[],
 ): Promise<readonly Uint8Array[]> {
-  const opened = await loadGroup(deps, transaction, group.key)
+  const opened = await loadMlsState(deps, transaction, group.key)
   return group.members
     .filter(({ deviceKey }) => hasKey(devices, deviceKey))
     .filter(({ leafIndex }) => supportsMessageStates(opened, leafIndex))

@@ -3,20 +3,20 @@
  * elsewhere.
  */
 
-import { activeGroupOf, hasKey, loadGroup } from '../groups/group-states.js'
+import { activeGroupOf, hasKey, loadMlsState } from '../groups/group-states.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { requestCopyGroupsSearchedMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { queueContent } from './outgoing-messages.js'
+import { encryptAndQueueContent } from './outgoing-messages.js'
 
 /** Asks our other devices to send their waiting copies at once. Older clients do not delay copies. */
-export async function requestCopies(deps: MessengerDeps, transaction: Transaction): Promise<void> {
+export async function requestCopiesFromOwnDevices(deps: MessengerDeps, transaction: Transaction): Promise<void> {
   const group = await findSharedGroup(deps, transaction)
   if (group === undefined) return
   const content = { kind: 'text-state', state: 'wanted', ids: [] } as const
-  await queueContent(deps, transaction, group, content, {
+  await encryptAndQueueContent(deps, transaction, group, content, {
     names: [deps.name],
     isExpendable: true,
   })
@@ -37,7 +37,7 @@ async function findSharedGroup(
     return group && others.length > 0 ? [{ group, others }] : []
   })
   for (const { group, others } of shared.slice(-requestCopyGroupsSearchedMax)) {
-    const opened = await loadGroup(deps, transaction, group.key)
+    const opened = await loadMlsState(deps, transaction, group.key)
     if (others.every(({ leafIndex }) => supportsMessageStates(opened, leafIndex))) return group
   }
   return undefined

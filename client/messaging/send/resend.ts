@@ -6,9 +6,9 @@
 
 import { describeReason } from '../../../proto/reasons.js'
 import type { Reporter } from '../conversations/delivery-states.js'
-import { putDelivery } from '../conversations/history.js'
-import { activeGroupOf, hasKey, loadGroup, memberDevicesOf } from '../groups/group-states.js'
-import { activeNames } from '../groups/membership.js'
+import { recordDeliveryReport } from '../conversations/history.js'
+import { activeGroupOf, hasKey, loadMlsState, memberDevicesOf } from '../groups/group-states.js'
+import { recipientNamesWithOwn } from '../groups/membership.js'
 import type { Member } from '../mls/group.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { resendsMax } from '../runtime/limits.js'
@@ -18,12 +18,12 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Delivery } from '../store/rows/history-rows.js'
 import type { OutboxRow } from '../store/rows/queue-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { putDraft } from './drafts.js'
-import { queueHistoryRow, queueMessage } from './outgoing-messages.js'
+import { queueForLaterEncryption } from './drafts.js'
+import { queueHistoryRow, encryptAndQueueMessage } from './outgoing-messages.js'
 import { isWaitingCopy } from './own-copies.js'
 
 /** Whether the envelope carries a message that has resends left. */
-export function canResend({ text, timesAgain = 0 }: OutboxRow): boolean {
+export function hasResendsLeft({ text, timesAgain = 0 }: OutboxRow): boolean {
   return text !== undefined && timesAgain < resendsMax
 }
 
@@ -45,21 +45,21 @@ export async function resendMessage(
     // This overrides the home node's report that the message was fetched, because a recipient that had not joined yet
     // could not decrypt it.
     const reporter = (await wasFetched(transaction, row)) ? 'recipient' : 'node'
-    return putDelivery(transaction, text.key, row.recipient, unsure, reporter)
+    return recordDeliveryReport(transaction, text.key, row.recipient, unsure, reporter)
   }
   const timesAgain = (row.timesAgain ?? 0) + 1
   if (conversation.kind === 'pair') {
     // If the peer has never written, or this is the second resend, it may be unable to decrypt messages of this group.
     const mayBeUnreadable = group?.key === row.group && (!group.isConfirmed || timesAgain > 1)
     if (mayBeUnreadable) await restartDirectConversation(deps, transaction, group)
-    return putDraft(deps, transaction, text, timesAgain)
+    return queueForLaterEncryption(deps, transaction, text, timesAgain)
   }
   if (group === undefined) return
-  const isMember = activeNames(group).includes(row.recipient)
-  if (isMember) return queueMessage(deps, transaction, group, text, [row.recipient], timesAgain)
+  const isMember = recipientNamesWithOwn(group).includes(row.recipient)
+  if (isMember) return encryptAndQueueMessage(deps, transaction, group, text, [row.recipient], timesAgain)
   if (await wasFetched(transaction, row)) return failAsUnreadable(transaction, row)
   const reason = describeReason({ code: 'recipient-left', name: row.recipient })
-  await putDelivery(transaction, text.key, row.recipient, { state: 'expired', reason })
+  await recordDeliveryReport(transaction, text.key, row.recipient, { state: 'expired', reason })
 }
 
 /**
@@ -72,7 +72,7 @@ export async function isFetchedButUnreadable(
   row: OutboxRow,
 ): Promise<boolean> {
   if (!row.timesAgain) return false
-  const isAgain = !canResend(row) || (await wasFetched(transaction, row))
+  const isAgain = !hasResendsLeft(row) || (await wasFetched(transaction, row))
   return isAgain && reportsEveryOutcome(deps, transaction, row)
 }
 
@@ -98,10 +98,10 @@ export async function recordUndeliverable(
   if (
     !((await wasFetched(transaction, row)) && (await reportsEveryOutcome(deps, transaction, row)))
   ) {
-    return putDelivery(transaction, text, recipient, delivery)
+    return recordDeliveryReport(transaction, text, recipient, delivery)
   }
   const reason = describeReason({ code: 'received-never-confirmed', name: recipient })
-  await putDelivery(transaction, text, recipient, { state: 'expired', reason }, 'recipient')
+  await recordDeliveryReport(transaction, text, recipient, { state: 'expired', reason }, 'recipient')
 }
 
 /** Moves a message that only the home node reported as delivered back to `stored`. A receipt can still arrive. */
@@ -110,13 +110,13 @@ export function revertToUnconfirmed(
   { text = '', recipient }: OutboxRow,
 ): Promise<void> {
   const reason = describeReason({ code: 'received-not-yet-confirmed', name: recipient })
-  return putDelivery(transaction, text, recipient, { state: 'stored', reason }, 'recipient')
+  return recordDeliveryReport(transaction, text, recipient, { state: 'stored', reason }, 'recipient')
 }
 
 /**
  * Sets the final state of a message that is still unconfirmed after its last resend. The user can retry an expired one.
  */
-export async function settleUnconfirmed(
+export async function finaliseUnconfirmedDelivery(
   deps: MessengerDeps,
   transaction: Transaction,
   row: OutboxRow,
@@ -125,7 +125,7 @@ export async function settleUnconfirmed(
   const { text, recipient, stage } = row
   if (text === undefined) return
   const report = (delivery: Delivery, reporter?: Reporter) =>
-    putDelivery(transaction, text, recipient, delivery, reporter)
+    recordDeliveryReport(transaction, text, recipient, delivery, reporter)
   if (stage !== 'fetched') {
     const reason = describeReason({ code: 'recipient-unconfirmed', name: recipient })
     return recordUndeliverable(deps, transaction, row, { state: 'expired', reason })
@@ -153,7 +153,7 @@ async function reportsEveryOutcome(
 ): Promise<boolean> {
   const row = transaction.find('groups', key)
   if (row === undefined) return false
-  const group = await loadGroup(deps, transaction, key)
+  const group = await loadMlsState(deps, transaction, key)
   const leaves = row.members.filter(({ name }) => name === recipient)
   return leaves.some(({ leafIndex }) => supportsMessageStates(group, leafIndex))
 }
@@ -167,7 +167,7 @@ export async function failAsUnreadable(transaction: Transaction, row: OutboxRow)
   if (row.text === undefined) return
   const { recipient } = row
   const reason = describeReason({ code: 'recipient-left-unread', name: recipient })
-  await putDelivery(transaction, row.text, recipient, { state: 'failed', reason }, 'recipient')
+  await recordDeliveryReport(transaction, row.text, recipient, { state: 'failed', reason }, 'recipient')
 }
 
 /**
@@ -195,7 +195,7 @@ export async function resendToRejoined(
     const group = transaction.find('groups', before.key)
     if (text === undefined || group === undefined || row.recipient === deps.name) continue
     const isOld = text.sentAtMs < deps.earliestTimeMs() - resendAgeMsMax
-    if (row.stage === 'taken' && isExpiring(deps, row)) {
+    if (row.stage === 'taken' && isRetentionEndingOrOver(deps, row)) {
       // The envelope is expiring and we may have been away, so the nodes are asked first whether it was fetched.
       transaction.put('outbox', { ...row, dueAtMs: deps.clock.nowMs() })
     } else if (row.stage === 'taken' && isOld) {
@@ -214,7 +214,7 @@ export async function resendToRejoined(
 }
 
 /** Whether an envelope's retention has ended or is about to, so that its message is left to expire. */
-export function isExpiring({ earliestTimeMs }: MessengerDeps, { untilMs }: OutboxRow): boolean {
+export function isRetentionEndingOrOver({ earliestTimeMs }: MessengerDeps, { untilMs }: OutboxRow): boolean {
   return untilMs !== undefined && untilMs <= earliestTimeMs() + resendExpiryMarginMs
 }
 
@@ -233,7 +233,7 @@ export async function restartDirectConversation(
     // Copies stay queued, because our other devices keep reading the old group.
     .filter((row) => row.group === group.key && !isWaitingCopy(row))
     // A message that is about to expire in a mailbox is not resent.
-    .filter((row) => row.stage === 'fetched' || !isExpiring(deps, row))
+    .filter((row) => row.stage === 'fetched' || !isRetentionEndingOrOver(deps, row))
     .sort((a, b) => (a.place ?? 0) - (b.place ?? 0))
   const isPeer = ({ recipient }: OutboxRow) =>
     directConversationKey(recipient) === group.conversation
@@ -246,11 +246,11 @@ export async function restartDirectConversation(
     if (isKnownToPeer && isUnsentWelcome(row)) continue
     const isText = isPeer(row) && row.text !== undefined
     // A message without resends left stays in the outbox, and is tracked to its final state.
-    if (isText && row.stage !== 'waiting' && !canResend(row)) continue
+    if (isText && row.stage !== 'waiting' && !hasResendsLeft(row)) continue
     transaction.remove('outbox', row.key)
     if (!isText) continue
     const text = await transaction.get('history', row.text ?? '')
     const timesAgain = row.stage === 'waiting' ? row.timesAgain : (row.timesAgain ?? 0) + 1
-    if (text !== undefined) putDraft(deps, transaction, text, timesAgain)
+    if (text !== undefined) queueForLaterEncryption(deps, transaction, text, timesAgain)
   }
 }

@@ -14,7 +14,7 @@ import { retryNowAtMs } from './unreachable-names.js'
  * even if the current one fails. Rows that were refused permanently are skipped, and keep their much later retry.
  * @param conversation Limits the retries to one conversation. Defaults to all.
  */
-export function retryNow(
+export function makePostponedWorkDueNow(
   deps: MessengerDeps,
   transaction: Transaction,
   conversation?: string,

@@ -3,14 +3,14 @@
 import { messageIdBytes } from '../../../proto/limits.js'
 import { ClientError } from '../../core/errors.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
-import { sendProfile } from '../contacts/send-profile.js'
+import { queueProfileIfNeeded } from '../contacts/send-profile.js'
 import type { AttachedFile } from '../content/attached-file.js'
-import { nextSendTimeMs, putDelivery, putMessage } from '../conversations/history.js'
+import { nextSendTimeMs, recordDeliveryReport, addMessageToHistory } from '../conversations/history.js'
 import { lastEdit } from '../conversations/message-versions.js'
 import { activeGroupOf } from '../groups/group-states.js'
-import { activeNames } from '../groups/membership.js'
+import { recipientNamesWithOwn } from '../groups/membership.js'
 import { newDirectConversation } from '../groups/new-direct-conversation.js'
-import { asAccepted, assertNotBlocked } from '../receive/requests-and-blocking.js'
+import { acceptRowAndRequestWithheld, assertNotBlocked } from '../receive/requests-and-blocking.js'
 import { unsentMax } from '../runtime/limits.js'
 import {
   directConversationKey,
@@ -19,9 +19,9 @@ import {
 } from '../runtime/messenger-deps.js'
 import type { Delivery, HistoryRow, Upload } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { countUnsent, mustQueueAsDraft, putDraft } from './drafts.js'
-import { queueMessage, requireWritableGroup } from './outgoing-messages.js'
-import { retryNow } from './retry-now.js'
+import { countUnsentMessages, mustQueueAsDraft, queueForLaterEncryption } from './drafts.js'
+import { encryptAndQueueMessage, requireWritableGroup } from './outgoing-messages.js'
+import { makePostponedWorkDueNow } from './retry-now.js'
 
 export interface MessageInput {
   readonly text: string
@@ -43,11 +43,11 @@ async function putOwnMessage(
   names: readonly string[],
   { text, replyTo, file, upload, id = deps.random(messageIdBytes) }: MessageInput,
 ): Promise<HistoryRow> {
-  if (countUnsent(transaction) >= unsentMax) {
+  if (countUnsentMessages(transaction) >= unsentMax) {
     throw new ClientError('refused', { code: 'too-many-unsent', limit: String(unsentMax) })
   }
   const waiting: Delivery = { state: 'waiting' }
-  return putMessage(deps, transaction, {
+  return addMessageToHistory(deps, transaction, {
     conversation,
     sender: deps.name,
     id,
@@ -81,17 +81,17 @@ export function sendDirectMessage(
     const conversation =
       known?.standing === 'open'
         ? known
-        : asAccepted(deps, transaction, known ?? newDirectConversation(deps, transaction, peer))
+        : acceptRowAndRequestWithheld(deps, transaction, known ?? newDirectConversation(deps, transaction, peer))
     transaction.put('conversations', conversation)
     const row = await putOwnMessage(deps, transaction, key, [peer], input)
     const group = activeGroupOf(transaction, conversation)
     // A message must not overtake earlier drafts.
     const canSendNow = group !== undefined && !mustQueueAsDraft(transaction, group)
     if (canSendNow) {
-      await queueMessage(deps, transaction, group, row, [peer])
-      await sendProfile(deps, transaction, key)
-    } else putDraft(deps, transaction, row)
-    retryNow(deps, transaction, key)
+      await encryptAndQueueMessage(deps, transaction, group, row, [peer])
+      await queueProfileIfNeeded(deps, transaction, key)
+    } else queueForLaterEncryption(deps, transaction, row)
+    makePostponedWorkDueNow(deps, transaction, key)
     return row
   })
 }
@@ -107,15 +107,15 @@ export function sendGroupMessage(
       throw new ClientError('unknown-name', 'Group not found.')
     }
     const group = requireWritableGroup(transaction, conversation)
-    const names = activeNames(group).filter((name) => name !== deps.name)
+    const names = recipientNamesWithOwn(group).filter((name) => name !== deps.name)
     assertKeysTrusted(transaction, names)
     const row = await putOwnMessage(deps, transaction, key, names, input)
-    if (mustQueueAsDraft(transaction, group)) putDraft(deps, transaction, row)
+    if (mustQueueAsDraft(transaction, group)) queueForLaterEncryption(deps, transaction, row)
     else {
-      await queueMessage(deps, transaction, group, row, names)
-      await sendProfile(deps, transaction, key)
+      await encryptAndQueueMessage(deps, transaction, group, row, names)
+      await queueProfileIfNeeded(deps, transaction, key)
     }
-    retryNow(deps, transaction, key)
+    makePostponedWorkDueNow(deps, transaction, key)
     return row
   })
 }
@@ -131,7 +131,7 @@ export async function retryFailedMessage(deps: MessengerDeps, key: string): Prom
     if (text?.deliveries === undefined) {
       throw new ClientError('unknown-name', 'Message not found.')
     }
-    const row = failedRecipientsOf(text).length > 0 ? text : await lastEditOf(transaction, text)
+    const row = failedRecipientsOf(text).length > 0 ? text : await latestLocalEditRowOf(transaction, text)
     const lost = failedRecipientsOf(row)
     if (row === undefined || lost.length === 0) {
       throw new ClientError('refused', 'This message has not failed.')
@@ -140,18 +140,18 @@ export async function retryFailedMessage(deps: MessengerDeps, key: string): Prom
     if (conversation === undefined)
       throw new ClientError('refused', { code: 'conversation-deleted' })
     for (const name of lost) {
-      await putDelivery(transaction, row.key, name, { state: 'waiting' }, 'user')
+      await recordDeliveryReport(transaction, row.key, name, { state: 'waiting' }, 'user')
     }
     if (conversation.kind === 'pair') {
       assertKeysTrusted(transaction, lost)
-      return putDraft(deps, transaction, row)
+      return queueForLaterEncryption(deps, transaction, row)
     }
     const group = requireWritableGroup(transaction, conversation)
-    const members = activeNames(group)
+    const members = recipientNamesWithOwn(group)
     const names = lost.filter((name) => members.includes(name))
     if (names.length === 0) throw new ClientError('refused', { code: 'recipients-left' })
     assertKeysTrusted(transaction, names)
-    await queueMessage(deps, transaction, group, row, names)
+    await encryptAndQueueMessage(deps, transaction, group, row, names)
   })
 }
 
@@ -163,7 +163,7 @@ function failedRecipientsOf(row: HistoryRow | undefined): string[] {
 }
 
 /** Returns the row of a message's latest edit, if that edit was made on this device. */
-async function lastEditOf(
+async function latestLocalEditRowOf(
   transaction: Transaction,
   text: HistoryRow,
 ): Promise<HistoryRow | undefined> {

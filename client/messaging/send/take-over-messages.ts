@@ -13,9 +13,9 @@ import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Delivery, HistoryRow } from '../store/rows/history-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { putDraft } from './drafts.js'
+import { queueForLaterEncryption } from './drafts.js'
 import { outboxKeyOf } from './outgoing-envelopes.js'
-import { queueMessage } from './outgoing-messages.js'
+import { encryptAndQueueMessage } from './outgoing-messages.js'
 import { restartDirectConversation } from './resend.js'
 
 /**
@@ -50,8 +50,8 @@ export async function takeOverMessages(
       const group = activeGroupOf(transaction, conversation)
       if (group && isOrphanedDirectGroup(group, gone))
         await restartDirectConversation(deps, transaction, group)
-      for (const row of await unconfirmedCopies(deps, transaction, conversation)) {
-        await requeue(deps, transaction, conversation, row)
+      for (const row of await unconfirmedFromOtherDevices(deps, transaction, conversation)) {
+        await resendOtherDevicesMessage(deps, transaction, conversation, row)
       }
     }
   })
@@ -75,7 +75,7 @@ function isOrphanedDirectGroup(
 }
 
 /** Returns the recent messages of our other devices that may not have arrived, oldest first. */
-async function unconfirmedCopies(
+async function unconfirmedFromOtherDevices(
   deps: MessengerDeps,
   transaction: Transaction,
   { key }: ConversationRow,
@@ -86,7 +86,7 @@ async function unconfirmedCopies(
     const page = await transaction.page(key, before, historyPageMax)
     found.push(
       ...page.filter(
-        (row) => row.sentAtMs >= sinceMs && missingRecipientsOf(transaction, row).length > 0,
+        (row) => row.sentAtMs >= sinceMs && recipientsPossiblyLacking(transaction, row).length > 0,
       ),
     )
     const last = page.at(-1)
@@ -101,14 +101,14 @@ async function unconfirmedCopies(
  * Returns the recipients that may lack a message of another of our devices. Messages written on this device are
  * skipped, because they are in the outbox or in a final state.
  */
-function missingRecipientsOf(
+function recipientsPossiblyLacking(
   reading: RowReader,
   { key, isDeleted, isBrought = false, deliveries = {} }: HistoryRow,
 ): string[] {
   if (isDeleted || reading.find('drafts', key) !== undefined) return []
   return Object.entries(deliveries).flatMap(([name, delivery]) => {
     const isInOutbox = reading.find('outbox', outboxKeyOf(key, name)) !== undefined
-    return isUnsettled(delivery, isBrought) && !isInOutbox ? [name] : []
+    return deliveryNeedsResend(delivery, isBrought) && !isInOutbox ? [name] : []
   })
 }
 
@@ -116,24 +116,24 @@ function missingRecipientsOf(
  * Whether a delivery still needs a resend. A transferred message carries the state that it had on the other device, so
  * more states count for it.
  */
-function isUnsettled({ state, reason }: Delivery, isBrought: boolean): boolean {
+function deliveryNeedsResend({ state, reason }: Delivery, isBrought: boolean): boolean {
   if (state === 'delivered') return isBrought && reason !== undefined
   return (
     ['waiting', 'sent', 'queued', 'stored'].includes(state) && (isBrought || reason === undefined)
   )
 }
 
-async function requeue(
+async function resendOtherDevicesMessage(
   deps: MessengerDeps,
   transaction: Transaction,
   conversation: ConversationRow,
   row: HistoryRow,
 ): Promise<void> {
-  if (conversation.kind === 'pair') return putDraft(deps, transaction, row, 1)
+  if (conversation.kind === 'pair') return queueForLaterEncryption(deps, transaction, row, 1)
   const group = activeGroupOf(transaction, conversation)
-  const names = missingRecipientsOf(transaction, row).filter((name) =>
+  const names = recipientsPossiblyLacking(transaction, row).filter((name) =>
     group?.members.some((member) => member.name === name),
   )
   if (group !== undefined && names.length > 0)
-    await queueMessage(deps, transaction, group, row, names, 1)
+    await encryptAndQueueMessage(deps, transaction, group, row, names, 1)
 }

@@ -5,7 +5,7 @@
 import { ClientError } from '../../core/errors.js'
 import type { RecipientInfo } from '../mail/mail.js'
 import { clampDueTime, type MessengerDeps } from '../runtime/messenger-deps.js'
-import { backoffMs } from '../runtime/timings.js'
+import { jitteredBackoffMs } from '../runtime/timings.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { AwaitsRecipient } from '../store/rows/queue-rows.js'
 
@@ -23,7 +23,7 @@ export function assertHasMailbox({ name, homeNodes }: RecipientInfo): void {
   throw new ClientError('no-mailbox', `'${name}' has no home node and cannot receive messages.`)
 }
 
-export function isUnreachable(error: unknown): boolean {
+export function isNoMailboxOrDeviceError(error: unknown): boolean {
   return error instanceof ClientError && ['no-mailbox', 'no-device'].includes(error.code)
 }
 
@@ -42,7 +42,7 @@ export function shouldWaitForUser(
   const isFailureVisible = message?.amends === undefined || message.amends.what === 'edit'
   const state = message?.deliveries?.[recipient]?.state
   const wasSent = timesAgain > 0 || state === 'stored' || state === 'delivered'
-  return isUnreachable(error) || (isKeyChanged && (wasSent || !isFailureVisible))
+  return isNoMailboxOrDeviceError(error) || (isKeyChanged && (wasSent || !isFailureVisible))
 }
 
 /**
@@ -55,7 +55,7 @@ export function nextUnreachableRetry(
 ): Required<RetryState> {
   const nowMs = clock.nowMs()
   const attempts = unreadyAtMs === undefined ? 1 : before + 1
-  const delayMs = backoffMs(attempts, timings.unreadyFromMs, timings.unreadyMaxMs, random)
+  const delayMs = jitteredBackoffMs(attempts, timings.unreadyFromMs, timings.unreadyMaxMs, random)
   return { attempts, unreadyAtMs: nowMs, dueAtMs: nowMs + delayMs }
 }
 

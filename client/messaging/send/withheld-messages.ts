@@ -5,13 +5,13 @@
 
 import { describeReason } from '../../../proto/reasons.js'
 import { deliveryFromReceipt } from '../conversations/early-receipts.js'
-import { putDelivery, readHistoryRows } from '../conversations/history.js'
-import { receiptGroupOf } from '../groups/group-states.js'
+import { recordDeliveryReport, readHistoryRows } from '../conversations/history.js'
+import { groupForSendingReceipts } from '../groups/group-states.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { updatesPartitionOf } from '../store/update-rows.js'
-import { putDraft } from './drafts.js'
+import { queueForLaterEncryption } from './drafts.js'
 import { outboxKeyOf } from './outgoing-envelopes.js'
 import { queueHistoryRow } from './outgoing-messages.js'
 
@@ -27,7 +27,7 @@ export async function handleWithheldOrRefused(
   answer: 'held' | 'refused',
 ): Promise<boolean> {
   if (isWaitingToSend(transaction, text, name)) return false
-  await putDelivery(transaction, text, name, deliveryFromReceipt(answer, name), 'recipient')
+  await recordDeliveryReport(transaction, text, name, deliveryFromReceipt(answer, name), 'recipient')
   if (answer === 'held') markWithheldBy(transaction, conversation, name)
   const outboxKey = outboxKeyOf(text, name)
   if (transaction.find('outbox', outboxKey) !== undefined) transaction.remove('outbox', outboxKey)
@@ -54,19 +54,19 @@ function isWaitingToSend(reading: RowReader, text: string, name: string): boolea
  * Handles a recipient's request to resend the messages that it withheld.
  * @param ids The messages that the requesting device lacks, even if another device of the name has confirmed them.
  */
-export async function resendRequested(
+export async function handleResendRequest(
   deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
   name: string,
   ids: readonly Uint8Array[],
 ): Promise<void> {
-  await resendWithheld(deps, transaction, conversation, name)
+  await requeueWithheldAsDrafts(deps, transaction, conversation, name)
   for (const id of ids) {
     const text = await transaction.get('history', messageKeyOf(conversation, deps.name, id))
     // Only an original recipient gets the message, so a member cannot request messages from before it joined.
     const before = text?.deliveries?.[name]
-    const group = receiptGroupOf(transaction, conversation)
+    const group = groupForSendingReceipts(transaction, conversation)
     if (text === undefined || before === undefined || group === undefined) continue
     if (before.state === 'held' || isWaitingToSend(transaction, text.key, name)) continue
     await queueHistoryRow(deps, transaction, group, text, { names: [name], isExpendable: true })
@@ -89,14 +89,14 @@ export async function resendWithheldBefore(
   let last = 0
   for (const key of confirmed)
     last = Math.max(last, (await transaction.get('history', key))?.place ?? 0)
-  await resendWithheld(deps, transaction, conversation, name, last)
+  await requeueWithheldAsDrafts(deps, transaction, conversation, name, last)
 }
 
 /**
  * Queues the messages that a name has withheld as drafts again.
  * @param before Only messages before this history position are resent.
  */
-async function resendWithheld(
+async function requeueWithheldAsDrafts(
   deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
@@ -118,7 +118,7 @@ async function resendWithheld(
       isWaitingToSend(transaction, key, name) ||
       transaction.find('outbox', outboxKeyOf(key, name)) !== undefined
     if (place >= before || isInOutbox) continue
-    await putDelivery(transaction, key, name, { state: 'held', reason }, 'recipient')
-    putDraft(deps, transaction, { key, conversation })
+    await recordDeliveryReport(transaction, key, name, { state: 'held', reason }, 'recipient')
+    queueForLaterEncryption(deps, transaction, { key, conversation })
   }
 }

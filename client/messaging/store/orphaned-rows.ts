@@ -1,8 +1,8 @@
 /** Removes the rows that versions up to 0.2.0 left behind when a message was deleted, dismissed or had expired. */
 
 import { type MessageStore, NothingSavedError, type RowChange } from './message-store.js'
-import { readPartition } from './row-pages.js'
-import { targetKeyOf, updatesPartitionOf } from './update-rows.js'
+import { iteratePartitionDescending } from './row-pages.js'
+import { updatedMessageKeyOf, updatesPartitionOf } from './update-rows.js'
 
 /**
  * The key of a row in `endings` that marks the clean-up as done. The row is in no partition, so no version reads it as
@@ -22,8 +22,8 @@ export async function removeOrphanedRows(store: MessageStore): Promise<void> {
   }
   const changes: RowChange[] = []
   for (const { key: conversation } of await store.all('conversations')) {
-    for await (const row of readPartition(store, 'history', updatesPartitionOf(conversation))) {
-      const target = targetKeyOf(row)
+    for await (const row of iteratePartitionDescending(store, 'history', updatesPartitionOf(conversation))) {
+      const target = updatedMessageKeyOf(row)
       if (target === undefined || (await hasContent(target))) continue
       changes.push({ table: 'history', remove: row.key }, { table: 'endings', remove: row.key })
     }

@@ -22,6 +22,6 @@ export function positionInPartition({ shelf, place = 0 }: Row): number | undefin
 }
 
 /** Converts a page limit to an integer. Any limit below 1 becomes 0. */
-export function normaliseLimit(limit: number): number {
+export function normalisePageLimit(limit: number): number {
   return limit >= 1 ? Math.min(Math.floor(limit), positionMax) : 0
 }

@@ -9,7 +9,7 @@ const pageRowsMax = 200
  * @param pageRows The number of rows that are read at a time.
  * @param start Only rows with a lower position are yielded.
  */
-export async function* readPartition<T extends Table>(
+export async function* iteratePartitionDescending<T extends Table>(
   store: Pick<MessageStore, 'page'>,
   table: T,
   partition: string,

@@ -1,6 +1,6 @@
 /** Creates a message store that lasts only as long as the process, for tests and temporary conversations. */
 import type { MessageStore, RowChange, Table, Tables } from './message-store.js'
-import { normaliseLimit, positionInPartition } from './positions.js'
+import { normalisePageLimit, positionInPartition } from './positions.js'
 import type { Row } from './rows/row.js'
 
 export function createInMemoryMessageStore(): MessageStore {
@@ -23,19 +23,19 @@ export function createInMemoryMessageStore(): MessageStore {
       return [...rowsOf(table).values()]
         .filter((row) => row.shelf === partition && (row.place ?? 0) < before)
         .sort((a, b) => (b.place ?? 0) - (a.place ?? 0))
-        .slice(0, normaliseLimit(limit))
+        .slice(0, normalisePageLimit(limit))
         .map((row) => copied<T>(row))
     },
     async commit(changes) {
       // The changes are copied and checked first, so that an invalid row changes nothing.
       const copies = structuredClone(changes)
       for (const change of copies) if ('put' in change) positionInPartition(change.put)
-      for (const change of copies) apply(rowsOf(change.table), change)
+      for (const change of copies) applyRowChange(rowsOf(change.table), change)
     },
   }
 }
 
-function apply(rows: Map<string, Row>, change: RowChange): void {
+function applyRowChange(rows: Map<string, Row>, change: RowChange): void {
   if ('put' in change) rows.set(change.put.key, change.put)
   else if ('remove' in change) rows.delete(change.remove)
   else {

@@ -1,7 +1,7 @@
 /** Reads the texts of a conversation's messages page by page, for a search. */
 import type { BareText, TextPage } from './bare-texts.js'
 import type { MessageStore } from './message-store.js'
-import { readPartition } from './row-pages.js'
+import { iteratePartitionDescending } from './row-pages.js'
 import type { HistoryRow } from './rows/history-rows.js'
 
 const pageRows = 200
@@ -22,7 +22,7 @@ export async function readTextPage(
 ): Promise<TextPage> {
   if (store.texts !== undefined) return store.texts(conversation, before)
   const rows: HistoryRow[] = []
-  for await (const row of readPartition(store, 'history', conversation, pageRows + 1, before)) {
+  for await (const row of iteratePartitionDescending(store, 'history', conversation, pageRows + 1, before)) {
     const from = rows.at(-1)?.place ?? 0
     if (rows.length >= pageRows && row.place !== from) return { texts: toBareTexts(rows), from }
     rows.push(row)

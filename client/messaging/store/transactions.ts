@@ -51,7 +51,7 @@ export interface Transaction extends RowReader {
 
 export const seenPartition = 'seen'
 
-export class Transactions implements RowReader {
+export class TransactionRunner implements RowReader {
   readonly #store: MessageStore
   readonly #emit: (event: MessengerEvent) => void
   readonly #onStep: () => void
@@ -70,8 +70,8 @@ export class Transactions implements RowReader {
     memory: MessageStore,
     emit: (event: MessengerEvent) => void,
     onStep: () => void,
-  ): Promise<Transactions> {
-    const transactions = new Transactions(memory, emit, onStep)
+  ): Promise<TransactionRunner> {
+    const transactions = new TransactionRunner(memory, emit, onStep)
     for (const table of mirroredTables) {
       const rows = await memory.all(table)
       transactions.#rows.set(table, new Map(rows.map((row) => [row.key, row])))

@@ -7,7 +7,7 @@ export function updatesPartitionOf(conversation: string): string {
 }
 
 /** Returns the key of the message that an edit or a reaction belongs to, or undefined for any other row. */
-export function targetKeyOf({ conversation, amends }: HistoryRow): string | undefined {
+export function updatedMessageKeyOf({ conversation, amends }: HistoryRow): string | undefined {
   if (amends?.what !== 'edit' && amends?.what !== 'reaction') return undefined
   return messageKeyOf(conversation, amends.writer, amends.id)
 }

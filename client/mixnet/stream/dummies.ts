@@ -30,7 +30,7 @@ const keyBytes = 32
  * dummies would receive our reply dummies, and see the gaps between them.
  * @param secret The identity's X25519 key.
  */
-export function dummyPrefix(secret: Uint8Array): Uint8Array {
+export function deriveSecretDummyPrefix(secret: Uint8Array): Uint8Array {
   return blake3(secret, { context: new TextEncoder().encode('rookery dummy prefix'), dkLen: 16 })
 }
 
@@ -63,8 +63,8 @@ export class DummyGenerator {
   start(client: NymClient, secret: Uint8Array): void {
     this.#client = client
     this.#secret = secret
-    this.#mark = Uint8Array.of(...dummyPrefix(secret), ...crypto.getRandomValues(new Uint8Array(8)))
-    this.#refill()
+    this.#mark = Uint8Array.of(...deriveSecretDummyPrefix(secret), ...crypto.getRandomValues(new Uint8Array(8)))
+    this.#refillDummyQueues()
   }
 
   stop(): void {
@@ -82,12 +82,12 @@ export class DummyGenerator {
     this.#stock.set(queue, (this.#stock.get(queue) ?? 0) + 1)
     this.#deps.enqueue(queue, packet)
     // Refill in a later turn, so that the thread can handle real messages in between.
-    setTimeout(() => this.#refill())
+    setTimeout(() => this.#refillDummyQueues())
   }
 
-  noteLeft(queue: number): void {
+  onDummySent(queue: number): void {
     this.#stock.set(queue, Math.max(0, (this.#stock.get(queue) ?? 0) - 1))
-    this.#refill()
+    this.#refillDummyQueues()
   }
 
   /** Handles a dummy that has come back to us. If it has a sender tag, it brought new reply blocks. */
@@ -95,13 +95,13 @@ export class DummyGenerator {
     if (senderTag === undefined) return
     this.#ownTag = senderTag
     this.#blocks += blocksPerSupply
-    setTimeout(() => this.#refill())
+    setTimeout(() => this.#refillDummyQueues())
   }
 
   /**
    * Whether a frame that is not a reply is one of our supply dummies, and not another sender's message to our address.
    */
-  isSupply(plaintext: Uint8Array): boolean {
+  isOwnSupplyDummy(plaintext: Uint8Array): boolean {
     if (this.#secret === undefined) return false
     try {
       const shared = x25519.getSharedSecret(this.#secret, plaintext.subarray(0, keyBytes))
@@ -113,7 +113,7 @@ export class DummyGenerator {
     }
   }
 
-  #refill(): void {
+  #refillDummyQueues(): void {
     const client = this.#client
     if (client === undefined || this.#making !== undefined) return
     const fullness = (queue: number): number =>
@@ -123,10 +123,10 @@ export class DummyGenerator {
     if (fullness(queue) >= 1) return
     this.#making = { queue, timer: setTimeout(this.#deps.onStuck, dummyWriteMsMax) }
     // If the client refuses the dummy, the timeout above reports it as stuck.
-    this.#make(client, isReply).catch(() => {})
+    this.#createDummy(client, isReply).catch(() => {})
   }
 
-  #make(client: NymClient, isReply: boolean): Promise<void> {
+  #createDummy(client: NymClient, isReply: boolean): Promise<void> {
     if (isReply) {
       this.#blocks -= 1
       return client.send_reply(this.#mark, this.#ownTag)

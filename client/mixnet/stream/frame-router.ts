@@ -21,7 +21,7 @@ export interface FrameRoute {
 export class FrameRouter {
   readonly #valuesByClient = new Map<number, Map<string, Uint8Array>>()
 
-  noteRandom(client: number, bytes: Uint8Array): void {
+  addRouteFromRandomBytes(client: number, bytes: Uint8Array): void {
     if (bytes.length !== randomValueBytes) return
     const drawn = bytes.slice()
     const values = this.#valuesByClient.get(client) ?? new Map<string, Uint8Array>()

@@ -57,12 +57,12 @@ export class Lane {
   /** Starts feeding messages to the client, which has just started. */
   start(client: NymClient): void {
     this.#client = client
-    this.proceed()
+    this.reportSentAndFeedClient()
   }
 
   submit(id: number, job: LaneJob): void {
     this.#jobs.set(id, job)
-    this.proceed()
+    this.reportSentAndFeedClient()
   }
 
   withdraw(id: number): void {
@@ -70,7 +70,7 @@ export class Lane {
   }
 
   /** Rejects the messages that have not been given to the SDK yet. */
-  refuseWaiting(reason: unknown): void {
+  rejectWaitingJobs(reason: unknown): void {
     for (const id of this.#jobs.keys()) this.#deps.onDone(id, reason)
     this.#jobs.clear()
   }
@@ -78,46 +78,46 @@ export class Lane {
   /** Queues a packet that the client has written, and pauses the client's clock until it has left. */
   write(packet: Uint8Array): void {
     this.#written += 1
-    this.traffic.noteWritten()
+    this.traffic.countPacketQueued()
     const expectedKind = this.#written <= this.#bulkUntil ? 'bulk' : 'message'
     this.#deps.enqueue(packet, this.#written <= this.#expected ? expectedKind : 'unasked')
     if (this.#left < this.#written) this.#deps.clock.pause()
   }
 
-  noteLeft(): void {
+  onPacketSent(): void {
     this.#left += 1
-    this.traffic.noteLeft()
+    this.traffic.countPacketSent()
     if (this.#left === this.#written) this.#deps.clock.resume()
-    this.proceed()
+    this.reportSentAndFeedClient()
   }
 
   /** Reports the messages that have left, and gives the SDK further ones. Call it also when `isPaced` has changed. */
-  proceed(): void {
-    this.#accept(this.#deps.isPaced() ? this.#left : Number.POSITIVE_INFINITY)
+  reportSentAndFeedClient(): void {
+    this.#reportJobsSentUpTo(this.#deps.isPaced() ? this.#left : Number.POSITIVE_INFINITY)
     clearTimeout(this.#dropTimer)
     const isExpecting = this.#leaving.length > 0 || this.#expected > this.#written
-    if (isExpecting) this.#dropTimer = setTimeout(() => this.#acceptDropped(), streamLaneDropMs)
-    if (!this.#isFeeding && this.#client !== undefined) void this.#feed(this.#client)
+    if (isExpecting) this.#dropTimer = setTimeout(() => this.#reportAllDoneIfDrained(), streamLaneDropMs)
+    if (!this.#isFeeding && this.#client !== undefined) void this.#feedJobsToClient(this.#client)
   }
 
-  #accept(left: number): void {
+  #reportJobsSentUpTo(left: number): void {
     while (this.#leaving[0] !== undefined && this.#leaving[0].packets <= left) {
       this.#deps.onDone(this.#leaving[0].id)
       this.#leaving.shift()
     }
   }
 
-  #acceptDropped(): void {
+  #reportAllDoneIfDrained(): void {
     if (this.#left < this.#written) return
     this.#expected = this.#written
-    this.#accept(Number.POSITIVE_INFINITY)
-    this.proceed()
+    this.#reportJobsSentUpTo(Number.POSITIVE_INFINITY)
+    this.reportSentAndFeedClient()
   }
 
   /**
    * Gives the messages to the SDK one at a time. The client's input channel holds only one, and this keeps their order.
    */
-  async #feed(client: NymClient): Promise<void> {
+  async #feedJobsToClient(client: NymClient): Promise<void> {
     for (const [id, job] of this.#jobs) {
       if (
         this.#deps.isPaced() &&
@@ -126,17 +126,17 @@ export class Lane {
         return
       this.#jobs.delete(id)
       this.#isFeeding = true
-      const packets = this.#expectPackets(job)
+      const packets = this.#addToExpectedPacketTotal(job)
       try {
-        await handOver(client, job)
+        await sendJobWithClient(client, job)
         this.#leaving.push({ id, packets })
       } catch (error) {
         // A trap leaves the instance in an unknown state. The uncaught error makes the transport start a new thread.
         if (error instanceof WebAssembly.RuntimeError) throw error
-        this.#expected -= packetsOf(job)
+        this.#expected -= minPacketCountOf(job)
         this.#deps.onDone(id, error)
       }
-      this.proceed()
+      this.reportSentAndFeedClient()
       this.#isFeeding = false
     }
   }
@@ -145,22 +145,22 @@ export class Lane {
    * Counts a message's expected packets. Returns the total number of sent packets at which it will have left, at the
    * earliest.
    */
-  #expectPackets(job: LaneJob): number {
-    const packets = packetsOf(job)
+  #addToExpectedPacketTotal(job: LaneJob): number {
+    const packets = minPacketCountOf(job)
     this.#expected = Math.max(this.#written, this.#expected) + packets
     if (job.kind === 'send' && job.isBulk) this.#bulkUntil = this.#expected
-    this.blockRequests.noteMessage()
+    this.blockRequests.addCreditForSentMessage()
     return this.#expected
   }
 }
 
 /** Returns a lower bound for the number of packets in a message. Headers can add one more. */
-function packetsOf(job: LaneJob): number {
+function minPacketCountOf(job: LaneJob): number {
   const replySurbs = job.kind === 'send' ? job.replySurbs : 0
   return Math.max(1, Math.ceil((job.bytes.length + replySurbs * replyBlockBytes) / fragmentBytes))
 }
 
-function handOver(client: NymClient, job: LaneJob): Promise<void> {
+function sendJobWithClient(client: NymClient, job: LaneJob): Promise<void> {
   if (job.kind === 'reply') return client.send_reply(job.bytes, job.senderTag)
   if (job.replySurbs === 0) return client.send_regular_message(job.bytes, job.address)
   return client.send_anonymous_message(job.bytes, job.address, job.replySurbs)

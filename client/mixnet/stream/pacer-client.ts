@@ -1,6 +1,6 @@
 /** Controls the pacer service (`pacer-service.ts`) from the SDK's thread. */
 import type { PlainSocket } from '../gateway-websocket.js'
-import { type FromPacer, servePacer, type ToPacer } from './pacer-service.js'
+import { type FromPacer, startPacerService, type ToPacer } from './pacer-service.js'
 
 type RemoteSocket = Omit<PlainSocket, 'readyState'> & { readyState: number }
 
@@ -20,10 +20,10 @@ export class PacerClient {
   ) {
     this.#onLeft = onLeft
     if (typeof service === 'function') {
-      this.post = servePacer(service, (message) => this.#receive(message))
+      this.post = startPacerService(service, (message) => this.#handlePacerMessage(message))
     } else {
       this.post = (message) => service.postMessage(message)
-      service.onmessage = ({ data }: MessageEvent<FromPacer>) => this.#receive(data)
+      service.onmessage = ({ data }: MessageEvent<FromPacer>) => this.#handlePacerMessage(data)
     }
   }
 
@@ -57,7 +57,7 @@ export class PacerClient {
     return remote
   }
 
-  #receive(message: FromPacer): void {
+  #handlePacerMessage(message: FromPacer): void {
     if (message.kind === 'left') {
       this.#onLeft(message.queue, message.bytes)
       return

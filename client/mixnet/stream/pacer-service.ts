@@ -4,7 +4,7 @@
  * holds no keys.
  */
 import type { PlainSocket } from '../gateway-websocket.js'
-import type { Pace } from '../traffic-modes.js'
+import type { PoissonSendRate } from '../traffic-modes.js'
 import { Pacer, type PacketKind } from './pacer.js'
 
 export type ToPacer =
@@ -15,7 +15,7 @@ export type ToPacer =
   | { readonly kind: 'use'; socket: number | undefined }
   | { readonly kind: 'packet'; queue: number; packet: Uint8Array; packetKind: PacketKind }
   | { readonly kind: 'drop'; queue: number }
-  | { readonly kind: 'pace'; pace: Pace | undefined }
+  | { readonly kind: 'pace'; pace: PoissonSendRate | undefined }
   | { readonly kind: 'activity' | 'discard' }
 
 export type FromPacer =
@@ -30,7 +30,7 @@ export type FromPacer =
   | { readonly kind: 'left'; queue: number; bytes: number }
 
 /** Starts the pacer service, and returns the function that handles the messages to it. */
-export function servePacer(
+export function startPacerService(
   openSocket: (url: string) => PlainSocket,
   post: (message: FromPacer) => void,
 ): (message: ToPacer) => void {
@@ -48,7 +48,7 @@ export function servePacer(
   })
   const use = (socket: number | undefined): void => {
     used = socket
-    pacer.setOpen(sockets.has(socket ?? -1))
+    pacer.setLoggedIn(sockets.has(socket ?? -1))
   }
   const connect = (socket: number, url: string): void => {
     const opened = openSocket(url)
@@ -92,6 +92,6 @@ export function servePacer(
 
 /** Runs the service at the end of a message channel, in the pacer's own thread. */
 export function servePacerAt(port: MessagePort, openSocket: (url: string) => PlainSocket): void {
-  const receive = servePacer(openSocket, (message) => port.postMessage(message))
+  const receive = startPacerService(openSocket, (message) => port.postMessage(message))
   port.onmessage = ({ data }: MessageEvent<ToPacer>) => receive(data)
 }

@@ -1,7 +1,7 @@
 /** Sends one packet in each slot of a Poisson process: a real one if any waits, and otherwise a dummy. */
 
 import { pacerBacklogMax, pacerBulkBacklogMax, pacerCatchUpMsMax } from '../settings.js'
-import type { Pace } from '../traffic-modes.js'
+import type { PoissonSendRate } from '../traffic-modes.js'
 
 /** The id of the queue of reply dummies. When they come back to us, they look like the responses of nodes. */
 export const replyDummies = -1
@@ -47,7 +47,7 @@ export class Pacer {
     [replyDummies, []],
     [supplyDummies, []],
   ])
-  #pace: Pace | undefined
+  #pace: PoissonSendRate | undefined
   #isOpen = false
   #hasOpened = false
   #activeAtMs: number
@@ -61,27 +61,27 @@ export class Pacer {
   }
 
   /** Sets the rate of the stream. Without a pace, packets leave at once. */
-  setPace(pace: Pace | undefined): void {
+  setPace(pace: PoissonSendRate | undefined): void {
     this.#pace = pace
     this.#burstSlots = 0
-    this.#restart()
+    this.#rescheduleNextSlot()
   }
 
   /**
    * Sets whether the connection is logged in; packets wait while it is not. The first connection begins with a burst,
    * to speed up the program's start.
    */
-  setOpen(isOpen: boolean): void {
+  setLoggedIn(isOpen: boolean): void {
     this.#isOpen = isOpen
     if (isOpen && !this.#hasOpened) this.#burstSlots = this.#pace?.burst?.slots ?? 0
     this.#hasOpened ||= isOpen
-    this.#restart()
+    this.#rescheduleNextSlot()
   }
 
   noteActivity(): void {
-    const slotMs = this.#slotMs()
+    const slotMs = this.#currentMeanSlotMs()
     this.#activeAtMs = this.#deps.nowMs()
-    if (this.#slotMs() !== slotMs) this.#restart()
+    if (this.#currentMeanSlotMs() !== slotMs) this.#rescheduleNextSlot()
   }
 
   enqueue(queue: number, packet: Uint8Array, kind: PacketKind = 'message'): void {
@@ -93,7 +93,7 @@ export class Pacer {
     const waiting = this.#lanes.get(queue) ?? []
     waiting.push({ packet, kind })
     this.#lanes.set(queue, waiting)
-    if (this.#pace === undefined || this.#startBurst()) this.#restart()
+    if (this.#pace === undefined || this.#startBurstIfBacklogged()) this.#rescheduleNextSlot()
   }
 
   /** Deletes the packets of a queue, without calling `onLeft`. */
@@ -113,34 +113,34 @@ export class Pacer {
    * Schedules the next slot again. An exponential wait is memoryless, so after a change of the rate it can simply be
    * sampled anew.
    */
-  #restart(): void {
+  #rescheduleNextSlot(): void {
     this.#cancelTimer?.()
     this.#cancelTimer = undefined
     if (!this.#isOpen) return
-    if (this.#pace !== undefined) this.#schedule(this.#deps.nowMs())
-    else while (this.#sendReal());
+    if (this.#pace !== undefined) this.#scheduleNextSlot(this.#deps.nowMs())
+    else while (this.#trySendRealPacket());
   }
 
-  #schedule(fromMs: number): void {
+  #scheduleNextSlot(fromMs: number): void {
     const { nowMs, random, startTimer } = this.#deps
-    const dueMs = fromMs - this.#slotMs() * Math.log(1 - random())
+    const dueMs = fromMs - this.#currentMeanSlotMs() * Math.log(1 - random())
     this.#cancelTimer = startTimer(Math.max(0, dueMs - nowMs()), () => {
-      this.#fillSlot()
+      this.#sendRealOrDummyPacket()
       this.#burstSlots = Math.max(0, this.#burstSlots - 1)
-      this.#startBurst()
+      this.#startBurstIfBacklogged()
       this.#cancelTimer?.()
-      this.#schedule(Math.max(dueMs, nowMs() - pacerCatchUpMsMax))
+      this.#scheduleNextSlot(Math.max(dueMs, nowMs() - pacerCatchUpMsMax))
     })
   }
 
-  #slotMs(): number {
+  #currentMeanSlotMs(): number {
     const { slotMs = 0, idle, burst } = this.#pace ?? {}
     if (burst !== undefined && this.#burstSlots > 0) return burst.slotMs
     const isIdle = idle !== undefined && this.#deps.nowMs() - this.#activeAtMs >= idle.afterMs
     return isIdle ? idle.slotMs : slotMs
   }
 
-  #startBurst(): boolean {
+  #startBurstIfBacklogged(): boolean {
     const burst = this.#pace?.burst
     if (burst === undefined || this.#burstSlots > 0) return false
     const waiting = [...this.#lanes.values()].flat().filter(({ kind }) => kind !== 'unasked')
@@ -156,10 +156,10 @@ export class Pacer {
    * Sends a real packet, or else a dummy. A real packet only postpones a supply dummy: if it replaced one, a gateway
    * could count the real packets from the missing supply dummies.
    */
-  #fillSlot(): void {
+  #sendRealOrDummyPacket(): void {
     if (this.#deps.random() < supplyShare)
       this.#suppliesDue = Math.min(this.#suppliesDue + 1, pacerBacklogMax)
-    if (this.#sendReal()) return
+    if (this.#trySendRealPacket()) return
     const order =
       this.#suppliesDue > 0 ? [supplyDummies, replyDummies] : [replyDummies, supplyDummies]
     for (const queue of order) {
@@ -171,7 +171,7 @@ export class Pacer {
     }
   }
 
-  #sendReal(): boolean {
+  #trySendRealPacket(): boolean {
     const [lane, waiting] = this.#lanes.entries().next().value ?? []
     const first = waiting?.shift()
     if (lane === undefined || waiting === undefined || first === undefined) return false

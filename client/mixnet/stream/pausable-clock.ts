@@ -1,6 +1,6 @@
 type Timer = ReturnType<typeof setTimeout>
 
-interface Timeout {
+interface PendingTimeout {
   readonly call: () => void
   readonly dueMs: number
   timer?: Timer
@@ -13,9 +13,9 @@ interface Timeout {
  * A client cannot be stopped, but once its timers are cancelled it can be garbage-collected.
  */
 export class PausableClock {
-  readonly #timeouts = new Set<Timeout>()
+  readonly #timeouts = new Set<PendingTimeout>()
   /** The timeouts whose real timer fired during a pause. */
-  readonly #postponed = new Set<Timeout>()
+  readonly #postponed = new Set<PendingTimeout>()
   readonly #intervals = new Set<Timer>()
   #pausedMs = 0
   #pausedAtMs: number | undefined
@@ -23,13 +23,13 @@ export class PausableClock {
 
   /** Replacements for the globals of these names. */
   readonly globals = {
-    performance: { now: (): number => this.#nowMs() },
-    setTimeout: (call: () => void, ms = 0): Timeout => {
-      const timeout = { call, dueMs: ms > 0 ? this.#nowMs() + ms : Number.NEGATIVE_INFINITY }
-      if (!this.#isStopped) this.#arm(timeout)
+    performance: { now: (): number => this.#nowMsExcludingPauses() },
+    setTimeout: (call: () => void, ms = 0): PendingTimeout => {
+      const timeout = { call, dueMs: ms > 0 ? this.#nowMsExcludingPauses() + ms : Number.NEGATIVE_INFINITY }
+      if (!this.#isStopped) this.#startRealTimer(timeout)
       return timeout
     },
-    clearTimeout: (timeout: Timeout): void => {
+    clearTimeout: (timeout: PendingTimeout): void => {
       clearTimeout(timeout.timer)
       this.#timeouts.delete(timeout)
       this.#postponed.delete(timeout)
@@ -54,7 +54,7 @@ export class PausableClock {
     if (this.#pausedAtMs === undefined) return
     this.#pausedMs += performance.now() - this.#pausedAtMs
     this.#pausedAtMs = undefined
-    for (const timeout of this.#postponed) this.#arm(timeout)
+    for (const timeout of this.#postponed) this.#startRealTimer(timeout)
     this.#postponed.clear()
   }
 
@@ -64,24 +64,24 @@ export class PausableClock {
     for (const timer of this.#intervals) this.globals.clearInterval(timer)
   }
 
-  #nowMs(): number {
+  #nowMsExcludingPauses(): number {
     return (this.#pausedAtMs ?? performance.now()) - this.#pausedMs
   }
 
-  #arm(timeout: Timeout): void {
+  #startRealTimer(timeout: PendingTimeout): void {
     this.#timeouts.add(timeout)
     timeout.timer = setTimeout(
-      () => this.#fire(timeout),
-      Math.max(0, timeout.dueMs - this.#nowMs()),
+      () => this.#fireIfDue(timeout),
+      Math.max(0, timeout.dueMs - this.#nowMsExcludingPauses()),
     )
   }
 
-  #fire(timeout: Timeout): void {
+  #fireIfDue(timeout: PendingTimeout): void {
     // Real timers may fire up to a millisecond early.
-    if (timeout.dueMs - this.#nowMs() <= 1) {
+    if (timeout.dueMs - this.#nowMsExcludingPauses() <= 1) {
       this.#timeouts.delete(timeout)
       timeout.call()
-    } else if (this.#pausedAtMs === undefined) this.#arm(timeout)
+    } else if (this.#pausedAtMs === undefined) this.#startRealTimer(timeout)
     else this.#postponed.add(timeout)
   }
 }

@@ -16,31 +16,31 @@ export class ReplyBlockLimiter {
   #creditAtMs = performance.now()
 
   /** Adds credit for a message that the lane has sent, since its response may need more blocks. */
-  noteMessage(): void {
-    this.#add(credit.perMessage)
+  addCreditForSentMessage(): void {
+    this.#addCredit(credit.perMessage)
   }
 
   /**
    * Whether the SDK may see this reply. A request for more blocks than the credit allows is dropped; the receiver
    * repeats it later.
    */
-  admit(plaintext: Uint8Array, replyKey: Uint8Array): boolean {
-    const blocks = Math.min(blocksPerRequestMax, requestedBlocks(plaintext, replyKey))
+  admitReplyWithinCredit(plaintext: Uint8Array, replyKey: Uint8Array): boolean {
+    const blocks = Math.min(blocksPerRequestMax, requestedReplyBlockCount(plaintext, replyKey))
     const nowMs = performance.now()
-    this.#add(((nowMs - this.#creditAtMs) / 1_000) * credit.perSecond)
+    this.#addCredit(((nowMs - this.#creditAtMs) / 1_000) * credit.perSecond)
     this.#creditAtMs = nowMs
     if (blocks > this.#credit) return false
     this.#credit -= blocks
     return true
   }
 
-  #add(blocks: number): void {
+  #addCredit(blocks: number): void {
     this.#credit = Math.min(credit.max, this.#credit + blocks)
   }
 }
 
 /** Returns the number of reply blocks that a reply asks for, or 0 if it is not such a request. */
-function requestedBlocks(plaintext: Uint8Array, replyKey: Uint8Array): number {
+function requestedReplyBlockCount(plaintext: Uint8Array, replyKey: Uint8Array): number {
   const fragment = ctr(replyKey, new Uint8Array(16)).decrypt(
     plaintext.subarray(hashBytes, hashBytes + 128),
   )

@@ -2,23 +2,23 @@
  * Runs the SDK's thread, in Node.js and in browsers. It chooses the gateway, starts the stream, and handles the
  * transport's messages.
  */
-import { databaseName } from '../browser-messages.js'
-import { withTopology } from '../client-override.js'
-import { awaitGateway, GatewayChoiceError, ownGatewayAttempts } from '../gateway-choice.js'
-import { watchOutage } from '../gateway-outage.js'
+import { nymClientDatabaseName } from '../browser-messages.js'
+import { withTopologySettings } from '../client-override.js'
+import { pollForSuitableGateway, GatewayChoiceError, ownGatewayAttempts } from '../gateway-choice.js'
+import { createOutageWatcher } from '../gateway-outage.js'
 import { createGatewayUrlResolver } from '../gateway-url.js'
 import type { PlainSocket } from '../gateway-websocket.js'
 import {
   type DatabaseContent,
   decodeIdentity,
   encodeIdentity,
-  registeredGateway,
+  registeredGatewayKeyOf,
   withGatewayKey,
 } from '../identity-content.js'
-import { forgetRegistration, putRows, readDatabase, writeDatabase } from '../indexed-db-content.js'
+import { deleteGatewayRegistration, putRowsInExistingDatabase, readDatabase, createDatabaseWithContent } from '../indexed-db-content.js'
 import { NetworkDirectory } from '../network-directory.js'
 import type { FromWorker, ToWorker, WorkerStart } from '../worker-messages.js'
-import { Stream } from './stream.js'
+import { PacedMixnetStream } from './stream.js'
 
 /** The parts that differ between Node.js and browsers. */
 export interface WorkerPlatform {
@@ -34,21 +34,21 @@ const trafficReportIntervalMs = 5_000
 
 export async function runStreamWorker(start: WorkerStart, platform: WorkerPlatform): Promise<void> {
   try {
-    await run(start, platform)
+    await connectAndServe(start, platform)
   } catch (error) {
     platform.tell({
       kind: 'unready',
-      reason: describe(error),
+      reason: errorMessageOf(error),
       isFinal: error instanceof GatewayChoiceError,
     })
   }
 }
 
-async function run(start: WorkerStart, platform: WorkerPlatform): Promise<void> {
+async function connectAndServe(start: WorkerStart, platform: WorkerPlatform): Promise<void> {
   const { indexedDB, tell } = platform
-  const name = databaseName(start.clientId)
-  if (start.identity !== undefined) await writeDatabase(indexedDB, decodeIdentity(start.identity))
-  const registered = registeredGateway(await readDatabase(indexedDB, name))
+  const name = nymClientDatabaseName(start.clientId)
+  if (start.identity !== undefined) await createDatabaseWithContent(indexedDB, decodeIdentity(start.identity))
+  const registered = registeredGatewayKeyOf(await readDatabase(indexedDB, name))
   let ownGateway = registered
   const directory = new NetworkDirectory({
     apiUrls: start.apiUrls,
@@ -63,7 +63,7 @@ async function run(start: WorkerStart, platform: WorkerPlatform): Promise<void> 
   const hasFailed = registered !== undefined && start.failedBefore.includes(registered)
   const attempt = hasFailed ? Math.max(start.attempt, ownGatewayAttempts) : start.attempt
   const [gateway, module] = await Promise.all([
-    awaitGateway(directory, { ...start.wish, registered }, attempt, (reason) =>
+    pollForSuitableGateway(directory, { ...start.wish, registered }, attempt, (reason) =>
       tell({ kind: 'waiting', reason }),
     ),
     platform.compileSdk(),
@@ -71,7 +71,7 @@ async function run(start: WorkerStart, platform: WorkerPlatform): Promise<void> 
   const isRegistered = gateway.identity === registered && !start.isForgotten
   ownGateway = gateway.identity
   tell({ kind: 'starting', gateway: ownGateway })
-  if (registered !== undefined && !isRegistered) await forgetRegistration(indexedDB, name)
+  if (registered !== undefined && !isRegistered) await deleteGatewayRegistration(indexedDB, name)
   const loadIdentity = async (): Promise<DatabaseContent> => {
     const content = await readDatabase(indexedDB, name)
     if (content === undefined) throw new Error('the client stored no identity')
@@ -79,9 +79,9 @@ async function run(start: WorkerStart, platform: WorkerPlatform): Promise<void> 
   }
   const onOver = (): void => tell({ kind: 'gateway-gone' })
   const noteLink = start.wish.mayMove
-    ? watchOutage({ directory, msMax: start.outageMsMax, onOver })
+    ? createOutageWatcher({ directory, msMax: start.outageMsMax, onOver })
     : undefined
-  const stream = new Stream({
+  const stream = new PacedMixnetStream({
     sdk: {
       module,
       indexedDB,
@@ -91,7 +91,7 @@ async function run(start: WorkerStart, platform: WorkerPlatform): Promise<void> 
         nymApiUrl: start.apiUrls[0] ?? '',
         // The gateway's URL, and so the use of TLS, is chosen when the connection is opened.
         forceTls: false,
-        clientOverride: withTopology(start.clientOverride, directory.rotations),
+        clientOverride: withTopologySettings(start.clientOverride, directory.rotations),
         // If the identity has a stored gateway, the client must be given exactly that one, or it registers with
         // another.
         preferredGateway: ownGateway,
@@ -103,7 +103,7 @@ async function run(start: WorkerStart, platform: WorkerPlatform): Promise<void> 
       gatewayUrl: createGatewayUrlResolver(directory, gateway, start),
       async saveGatewayKey(key) {
         const content = withGatewayKey(await loadIdentity(), key)
-        await putRows(indexedDB, content)
+        await putRowsInExistingDatabase(indexedDB, content)
         tell({ kind: 'identity', identity: encodeIdentity(content) })
       },
       onLink({ isUp, reason }) {
@@ -122,19 +122,19 @@ async function run(start: WorkerStart, platform: WorkerPlatform): Promise<void> 
       tell(
         refusal === undefined
           ? { kind: 'accepted', lane, id }
-          : { kind: 'refused', lane, id, reason: describe(refusal) },
+          : { kind: 'refused', lane, id, reason: errorMessageOf(refusal) },
       ),
   })
   stream.setPace(start.pace)
   const address = await stream.connect()
   const identity = encodeIdentity(await loadIdentity())
-  directory.keepFresh({ isUser: start.isUser })
-  serve(stream, directory, platform)
+  directory.startPeriodicRefresh({ isUser: start.isUser })
+  serveTransportMessages(stream, directory, platform)
   tell({ kind: 'ready', address, identity, isNew: !isRegistered })
 }
 
-function serve(
-  stream: Stream,
+function serveTransportMessages(
+  stream: PacedMixnetStream,
   directory: NetworkDirectory,
   { tell, listen }: WorkerPlatform,
 ): void {
@@ -172,6 +172,6 @@ function serve(
   })
 }
 
-function describe(error: unknown): string {
+function errorMessageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error)
 }

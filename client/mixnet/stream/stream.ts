@@ -5,11 +5,11 @@
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { reencryptFrame } from '../gateway-authentication.js'
 import { type GatewayHooks, GatewayWebSocket, type PlainSocket } from '../gateway-websocket.js'
-import { type DatabaseContent, encryptionSecret, identityKeysOf } from '../identity-content.js'
-import type { Pace } from '../traffic-modes.js'
+import { type DatabaseContent, encryptionSecretKeyOf, identityKeysOf } from '../identity-content.js'
+import type { PoissonSendRate } from '../traffic-modes.js'
 import type { TransportTraffic } from '../transport.js'
 import { mainLane } from '../worker-messages.js'
-import { DummyGenerator, dummyPrefix } from './dummies.js'
+import { DummyGenerator, deriveSecretDummyPrefix } from './dummies.js'
 import { ackBytes, FrameRouter } from './frame-router.js'
 import { Lane } from './lane.js'
 import { LaneSocket } from './lane-socket.js'
@@ -45,7 +45,7 @@ interface RunningClient {
   key?: Uint8Array
 }
 
-export class Stream {
+export class PacedMixnetStream {
   readonly #deps: StreamDeps
   readonly #pacer: PacerClient
   readonly #routes = new FrameRouter()
@@ -53,14 +53,14 @@ export class Stream {
   readonly #lanes = new Map<number, Lane>()
   #connection: GatewayWebSocket | undefined
   #dummies: DummyGenerator | undefined
-  #pace: Pace | undefined
+  #pace: PoissonSendRate | undefined
   #isUp = false
   #sentBytes = 0
   #receivedBytes = 0
 
   constructor(deps: StreamDeps) {
     this.#deps = deps
-    this.#pacer = new PacerClient(deps.pacer, (queue, bytes) => this.#onLeft(queue, bytes))
+    this.#pacer = new PacerClient(deps.pacer, (queue, bytes) => this.#onPacketSent(queue, bytes))
   }
 
   get bytes(): TransportTraffic {
@@ -73,14 +73,14 @@ export class Stream {
     const lane = this.#addLane(mainLane, running)
     // The gateway may deliver dummies from an earlier run, which must be filtered out. A new identity has none.
     const prefixOf = (identity: DatabaseContent): Uint8Array =>
-      dummyPrefix(encryptionSecret(identity))
+      deriveSecretDummyPrefix(encryptionSecretKeyOf(identity))
     let prefix = await this.#deps
       .loadIdentity()
       .then(prefixOf)
       .catch(() => undefined)
     const client = await this.#startClient(mainLane, running, this.#deps.sdk, {
       openSocket: (url) => {
-        this.#connection = new GatewayWebSocket(url, this.#hooksFor(lane))
+        this.#connection = new GatewayWebSocket(url, this.#gatewayHooksFor(lane))
         running.socket = this.#connection
         return this.#connection
       },
@@ -113,8 +113,8 @@ export class Stream {
     ).then(
       ({ client }) => lane.start(client),
       (error: unknown) => {
-        lane.refuseWaiting(error)
-        this.#stop(id)
+        lane.rejectWaitingJobs(error)
+        this.#stopClient(id)
       },
     )
     return lane
@@ -123,9 +123,9 @@ export class Stream {
   /** Gives a lane's packets up to `graceMs` to leave, and then discards its client and its sender tags. */
   async closeLane(id: number, graceMs: number): Promise<void> {
     const lane = this.#lanes.get(id)
-    lane?.refuseWaiting('the lane is closed')
+    lane?.rejectWaitingJobs('the lane is closed')
     await lane?.traffic.settled(graceMs)
-    this.#stop(id)
+    this.#stopClient(id)
   }
 
   async close(graceMs: number): Promise<void> {
@@ -134,7 +134,7 @@ export class Stream {
     this.#connection?.close()
   }
 
-  setPace(pace: Pace | undefined): void {
+  setPace(pace: PoissonSendRate | undefined): void {
     this.#pace = pace
     this.#pacer.post({ kind: 'pace', pace })
     this.#applyLinkAndPace()
@@ -157,10 +157,10 @@ export class Stream {
   #applyLinkAndPace(): void {
     if (!this.#isUp || this.#pace === undefined) this.#stopDummies()
     else if (this.#dummies === undefined) this.#startDummies()
-    for (const lane of this.#lanes.values()) lane.proceed()
+    for (const lane of this.#lanes.values()) lane.reportSentAndFeedClient()
   }
 
-  #hooksFor(lane: Lane): GatewayHooks {
+  #gatewayHooksFor(lane: Lane): GatewayHooks {
     const { gateway, loadIdentity } = this.#deps
     return {
       ...gateway,
@@ -176,7 +176,7 @@ export class Stream {
         gateway.onLink(link)
       },
       onPacket: (packet) => lane.write(packet),
-      onPush: (frame, plaintext) => this.#route(frame, plaintext),
+      onPush: (frame, plaintext) => this.#routeIncomingFrame(frame, plaintext),
       onReceived: (bytes) => {
         this.#receivedBytes += bytes
       },
@@ -189,7 +189,7 @@ export class Stream {
     return running
   }
 
-  #stop(id: number): void {
+  #stopClient(id: number): void {
     const running = this.#running.get(id)
     running?.clock.stop()
     running?.stop.abort()
@@ -202,7 +202,7 @@ export class Stream {
   #addLane(id: number, running: RunningClient): Lane {
     const lane = new Lane({
       clock: running.clock,
-      enqueue: (packet, kind) => this.#enqueue(id, running, packet, kind),
+      enqueue: (packet, kind) => this.#enqueueAtPacer(id, running, packet, kind),
       isPaced: () => this.#pace !== undefined,
       onDone: (job, refusal) => this.#deps.onDone(id, job, refusal),
     })
@@ -220,7 +220,7 @@ export class Stream {
       // The main client receives every frame that no other client expects. It needs routes only to limit reply blocks,
       // which a node does not do.
       const isNeeded = id !== mainLane || this.#deps.isLimited
-      if (isNeeded && !stop.signal.aborted) this.#routes.noteRandom(id, bytes)
+      if (isNeeded && !stop.signal.aborted) this.#routes.addRouteFromRandomBytes(id, bytes)
     }
     return startSdkClient(sdk, { ...deps, clock, onRandom, stopped: stop.signal })
   }
@@ -251,19 +251,19 @@ export class Stream {
       this.#applyLinkAndPace()
     }
     const enqueue = (queue: number, packet: Uint8Array): void =>
-      this.#enqueue(queue, running, packet, 'message')
+      this.#enqueueAtPacer(queue, running, packet, 'message')
     const dummies = new DummyGenerator({ enqueue, onStuck: restart })
     this.#dummies = dummies
     const write = (packet: Uint8Array): void => dummies.write(packet)
     this.#startAdditionalClient(
       dummyClient,
       running,
-      dummyEnvironment(this.#deps.sdk),
+      dummyClientEnvironment(this.#deps.sdk),
       write,
       (_, tag) => dummies.receive(tag),
     ).then(
       ({ client, identity }) =>
-        running.stop.signal.aborted || dummies.start(client, encryptionSecret(identity)),
+        running.stop.signal.aborted || dummies.start(client, encryptionSecretKeyOf(identity)),
       () => setTimeout(restart, 1_000),
     )
   }
@@ -272,11 +272,11 @@ export class Stream {
     if (this.#dummies === undefined) return
     this.#dummies.stop()
     this.#dummies = undefined
-    this.#stop(dummyClient)
+    this.#stopClient(dummyClient)
     for (const queue of [replyDummies, supplyDummies]) this.#pacer.post({ kind: 'drop', queue })
   }
 
-  #enqueue(
+  #enqueueAtPacer(
     queue: number,
     { key, stop }: RunningClient,
     packet: Uint8Array,
@@ -291,25 +291,25 @@ export class Stream {
     })
   }
 
-  #onLeft(queue: number, bytes: number): void {
+  #onPacketSent(queue: number, bytes: number): void {
     this.#sentBytes += bytes
-    if (bytes > 0) this.#connection?.noteSent()
-    if (queue === replyDummies || queue === supplyDummies) this.#dummies?.noteLeft(queue)
-    else this.#lanes.get(queue)?.noteLeft()
+    if (bytes > 0) this.#connection?.recordPacketAwaitingAnswer()
+    if (queue === replyDummies || queue === supplyDummies) this.#dummies?.onDummySent(queue)
+    else this.#lanes.get(queue)?.onPacketSent()
   }
 
   /**
    * Delivers an incoming frame to the client that expects it, or else to the main client.
    * @param plaintext Undefined while the key is not known yet.
    */
-  #route(frame: Uint8Array, plaintext: Uint8Array | undefined): void {
+  #routeIncomingFrame(frame: Uint8Array, plaintext: Uint8Array | undefined): void {
     const isAck = plaintext?.length === ackBytes
     const route = plaintext && this.#routes.take(plaintext)
-    const isDummy = route === undefined && !isAck && plaintext && this.#dummies?.isSupply(plaintext)
+    const isDummy = route === undefined && !isAck && plaintext && this.#dummies?.isOwnSupplyDummy(plaintext)
     const id = route?.client ?? (isDummy ? dummyClient : mainLane)
     const lane = this.#lanes.get(id)
-    if (isAck) lane?.traffic.noteAck()
-    else if (route && lane?.blockRequests.admit(plaintext, route.drawn) === false) return
+    if (isAck) lane?.traffic.countAck()
+    else if (route && lane?.blockRequests.admitReplyWithinCredit(plaintext, route.drawn) === false) return
     const running = this.#running.get(id)
     running?.socket?.deliver(reencryptIfNeeded(frame, this.#connection?.key, running.key))
   }
@@ -329,7 +329,7 @@ function reencryptIfNeeded(
  * Returns the environment for the client that creates dummies. It never retransmits, and never asks itself for more
  * reply blocks.
  */
-function dummyEnvironment(sdk: SdkEnvironment): SdkEnvironment {
+function dummyClientEnvironment(sdk: SdkEnvironment): SdkEnvironment {
   const { traffic, replySurbs } = sdk.options.clientOverride
   const clientOverride = {
     ...sdk.options.clientOverride,

@@ -18,21 +18,21 @@ export function isCompletionRequest([first]: readonly string[]): boolean {
  */
 const scripts: Readonly<Record<Shell, (program: string) => string>> = {
   bash: (program) => `
-_${shellIdentifier(program)}() {
+_${toShellIdentifier(program)}() {
   local IFS=$'\\n' typed=("\${COMP_WORDS[@]:0:COMP_CWORD+1}")
   local known="$(SHELL=bash ZSH_NAME= ${program} ${completionFlag} "\${typed[@]}" 2>/dev/null)"
   COMPREPLY=($(compgen -W "$known" -- "\${COMP_WORDS[COMP_CWORD]}"))
 }
-complete -o default -F _${shellIdentifier(program)} ${program}
+complete -o default -F _${toShellIdentifier(program)} ${program}
 `,
   zsh: (program) => `
-_${shellIdentifier(program)}() {
+_${toShellIdentifier(program)}() {
   local -a known
   known=("\${(@f)$(SHELL=zsh ${program} ${completionFlag} "\${(@)words[1,CURRENT]}" 2>/dev/null)}")
   if [[ -n "$known" ]]; then _describe ${program} known; else _files; fi
 }
 (( $+functions[compdef] )) || { autoload -Uz compinit && compinit }
-compdef _${shellIdentifier(program)} ${program}
+compdef _${toShellIdentifier(program)} ${program}
 `,
   fish: (program) => `
 complete -c ${program} -a '(env SHELL=fish ${program} ${completionFlag} (commandline -opc) (commandline -ct) 2>/dev/null)'
@@ -46,13 +46,13 @@ const installRedirections: Readonly<Record<Shell, (program: string) => string>> 
 }
 
 /** Returns the shell command that installs the completion script. */
-function installCommand(program: string, shell: Shell): string {
+function completionInstallCommand(program: string, shell: Shell): string {
   return `${program} completion ${shell} ${installRedirections[shell](program)}`
 }
 
 /** Returns the hint about tab completion that is printed at the end of the help. */
-export function completionHint(program: string): string {
-  return `Tab completion: ${installCommand(program, 'bash')}
+export function completionHelpHint(program: string): string {
+  return `Tab completion: ${completionInstallCommand(program, 'bash')}
 (zsh, fish: ${program} completion --help)`
 }
 
@@ -60,7 +60,7 @@ export function completionHint(program: string): string {
  * Returns the yargs command `completion <shell>`.
  * @param write Receives the script, which ends with a newline.
  */
-export function completionCommand(
+export function createCompletionCommand(
   program: string,
   write: (script: string) => void,
   describe = 'print the tab completion script',
@@ -69,13 +69,13 @@ export function completionCommand(
     command: 'completion <shell>',
     describe,
     builder(y) {
-      for (const shell of shells) y.example(installCommand(program, shell), '')
+      for (const shell of shells) y.example(completionInstallCommand(program, shell), '')
       return y.positional('shell', { choices: shells, demandOption: true, describe: 'your shell' })
     },
     handler: ({ shell }) => write(`# Completion of ${program} by Tab${scripts[shell](program)}`),
   }
 }
 
-function shellIdentifier(program: string): string {
+function toShellIdentifier(program: string): string {
   return program.replaceAll('-', '_')
 }

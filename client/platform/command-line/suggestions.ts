@@ -1,6 +1,6 @@
 /** "Did you mean" suggestions for mistyped commands and options. */
 import { distance } from 'fastest-levenshtein'
-import { optionName } from './option-name.js'
+import { toKebabCaseOptionName } from './option-name.js'
 
 /** The minimum length at which a prefix counts as a match, provided that only one candidate begins with it. */
 const prefixLengthMin = 3
@@ -12,14 +12,14 @@ export function closestMatch(typed: string, known: readonly string[]): string | 
   if (prefixMatches.length === 1) return prefixMatches[0]
   const typosMax = Math.ceil(typed.length / 3)
   const near = known
-    .map((word) => ({ word, slips: countTypos(typed, word) }))
+    .map((word) => ({ word, slips: typoEditDistance(typed, word) }))
     .filter(({ slips }) => slips <= typosMax)
     .sort((a, b) => a.slips - b.slips)
   return near[0]?.word
 }
 
 /** Returns the edit distance between two words. A reordering of the same letters counts as one typo. */
-function countTypos(typed: string, word: string): number {
+function typoEditDistance(typed: string, word: string): number {
   const lettersOf = (text: string) => [...text].sort().join('')
   return lettersOf(typed) === lettersOf(word) ? 1 : distance(typed, word)
 }
@@ -30,7 +30,7 @@ function countTypos(typed: string, word: string): number {
  */
 export function explainUsageError(message: string, argv: readonly string[], help: string): string {
   const oneLine = message.replace(/\s*\n\s*/g, ' ')
-  const option = findUnknownOption(argv, optionsIn(help))
+  const option = findUnknownOption(argv, optionNamesInHelp(help))
   if (option !== undefined) {
     const { typed, meant: suggestion } = option
     const isCausedByOption = /^(Unknown|Not enough|Missing)/.test(oneLine)
@@ -39,7 +39,7 @@ export function explainUsageError(message: string, argv: readonly string[], help
   }
   const unknown = /^Unknown arguments?: ([^,]*)/.exec(oneLine)?.[1]
   if (unknown === undefined) return oneLine
-  const suggestion = closestMatch(unknown.toLowerCase(), commandsIn(help))
+  const suggestion = closestMatch(unknown.toLowerCase(), commandNamesInHelp(help))
   const explanation = `Unknown argument: ${unknown}`
   return suggestion === undefined ? explanation : `${explanation}. Did you mean ${suggestion}?`
 }
@@ -48,7 +48,7 @@ function findUnknownOption(argv: readonly string[], known: readonly string[]) {
   const end = argv.indexOf('--')
   const typed = (end === -1 ? argv : argv.slice(0, end)).filter((word) => /^--?[a-z]/i.test(word))
   for (const word of typed) {
-    const name = optionName(word).replace(/^no-/, '')
+    const name = toKebabCaseOptionName(word).replace(/^no-/, '')
     const isKnown = word.startsWith('--') ? known.includes(name) : /^-[hv]+$/.test(word)
     if (!isKnown) return { typed: word.replace(/=.*$/s, ''), meant: closestMatch(name, known) }
   }
@@ -56,12 +56,12 @@ function findUnknownOption(argv: readonly string[], known: readonly string[]) {
 }
 
 /** Extracts the option names from help lines such as `  -h, --help` and `      --home`. */
-function optionsIn(help: string): string[] {
+function optionNamesInHelp(help: string): string[] {
   return [...help.matchAll(/^ {2,6}(?:-\w, )?--([a-z][a-z-]*)/gm)].map(([, name = '']) => name)
 }
 
 /** Extracts the last word of each command from help lines such as `  rookery group create <title> <names..>`. */
-function commandsIn(help: string): string[] {
+function commandNamesInHelp(help: string): string[] {
   const section = /^Commands:\n((?: .*\n)+)/m.exec(`${help}\n`)?.[1] ?? ''
   const lines = section.matchAll(/^ {2}([^\s<[]+(?: [^\s<[]+)*)(?= {2}| ?[<[]|$)/gm)
   return [...lines].map(([, typed = '']) => typed.split(' ').at(-1) ?? '')

@@ -1,7 +1,7 @@
 /** Reads a passphrase from a file. The passphrase is the first line exactly as written, including spaces. */
 import { FileError } from './errors.js'
-import { findLineEnd, readBytes } from './read-bytes.js'
-import { decodeText, encodingOf } from './text-encoding.js'
+import { findLineEnd, readPathBytesSync } from './read-bytes.js'
+import { decodeTextStrictly, encodingFromByteOrderMark } from './text-encoding.js'
 
 /** The maximum length of the first line. A longer one cannot be meant as a passphrase. */
 const passphraseBytesMax = 65_536
@@ -25,7 +25,7 @@ export interface FilePassphrase {
  */
 export function readPassphraseBytes(path: string): Uint8Array {
   const what = `The passphrase file ${path}`
-  return readBytes(path, { what, bytesMax: passphraseBytesMax, firstLine: true })
+  return readPathBytesSync(path, { what, bytesMax: passphraseBytesMax, firstLine: true })
 }
 
 /**
@@ -38,10 +38,10 @@ export function readPassphraseFile(path: string): FilePassphrase {
   const line = end === -1 ? bytes : bytes.subarray(0, end)
   const [legacyReading = ''] = Buffer.from(bytes).toString('utf8').split(/\r?\n/, 1)
   try {
-    const text = decodeText(line, `The passphrase file ${path}`).replace(/\r$/, '')
+    const text = decodeTextStrictly(line, `The passphrase file ${path}`).replace(/\r$/, '')
     const earlier = new Set([
       legacyReading,
-      ...legacyLatin1Readings(text, encodingOf(bytes) === 'utf-8'),
+      ...legacyLatin1Readings(text, encodingFromByteOrderMark(bytes) === 'utf-8'),
     ])
     earlier.delete(text)
     earlier.delete('')

@@ -13,7 +13,7 @@ const sideMax = 100_000
  * Returns the dimensions of an image, or undefined if the format is unknown or the dimensions are implausible.
  * @param head The first bytes of a PNG, JPEG, GIF or WebP file.
  */
-export function pictureSize(head: Uint8Array): PictureSize | undefined {
+export function parsePictureDimensions(head: Uint8Array): PictureSize | undefined {
   const bytes = new DataView(head.buffer, head.byteOffset, head.byteLength)
   try {
     const size = pngSize(bytes) ?? gifSize(bytes) ?? webpSize(bytes) ?? jpegSize(bytes)
@@ -57,7 +57,7 @@ function jpegSize(bytes: DataView): PictureSize | undefined {
   let isRotated = false
   for (let at = 2; bytes.getUint8(at) === 0xff; at += 2 + bytes.getUint16(at + 2)) {
     const marker = bytes.getUint8(at + 1)
-    if (marker === 0xe1) isRotated ||= isSideways(bytes, at + 4)
+    if (marker === 0xe1) isRotated ||= isExifRotated90Degrees(bytes, at + 4)
     // Markers 0xC0 to 0xCF start a frame, except for three in that range that have other meanings.
     const isFrame = marker >= 0xc0 && marker <= 0xcf && ![0xc4, 0xc8, 0xcc].includes(marker)
     if (!isFrame) continue
@@ -68,7 +68,7 @@ function jpegSize(bytes: DataView): PictureSize | undefined {
 }
 
 /** Whether the Exif tag `Orientation` says that the image is rotated by 90 degrees. */
-function isSideways(bytes: DataView, at: number): boolean {
+function isExifRotated90Degrees(bytes: DataView, at: number): boolean {
   if (bytes.getUint32(at) !== 0x45786966) return false
   const begin = at + 6
   const isLittle = bytes.getUint16(begin) === 0x4949

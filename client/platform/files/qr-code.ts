@@ -9,7 +9,7 @@ const halfBlocks: Readonly<Record<string, string>> = { '00': ' ', '10': '▀', '
 
 /** Returns the width of the QR code in terminal columns. */
 export function qrCodeWidth(text: string): number {
-  return squaresOf(text).length
+  return encodeQrMatrix(text).length
 }
 
 /**
@@ -17,7 +17,7 @@ export function qrCodeWidth(text: string): number {
  * @param text Capital letters and digits give the smallest code.
  */
 export function qrCodeLines(text: string): string[] {
-  const squares = squaresOf(text)
+  const squares = encodeQrMatrix(text)
   const lines: string[] = []
   for (let row = 0; row < squares.length; row += 2) {
     const [upper = [], lower = []] = squares.slice(row, row + 2)
@@ -34,6 +34,6 @@ export function qrCodeSvg(text: string): string {
   return encodeQR(text, 'svg', { ecc: 'low', border: 2 })
 }
 
-function squaresOf(text: string): boolean[][] {
+function encodeQrMatrix(text: string): boolean[][] {
   return encodeQR(text, 'raw', { ecc: 'low', border: 2 })
 }

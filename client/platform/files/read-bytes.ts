@@ -4,7 +4,7 @@
  */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
 import { FileError } from './errors.js'
-import { encodingOf } from './text-encoding.js'
+import { encodingFromByteOrderMark } from './text-encoding.js'
 
 export interface ReadingOptions {
   /** Names the source at the start of an error message, such as `The passphrase file x`. */
@@ -29,13 +29,13 @@ const pipeCache = new Map<string, Uint8Array>()
  * Reads a file, pipe or device synchronously.
  * @throws FileError `unreadable`, `too-long`
  */
-export function readBytes(path: string, options: ReadingOptions): Uint8Array {
+export function readPathBytesSync(path: string, options: ReadingOptions): Uint8Array {
   const known = pipeCache.get(path)
   if (known !== undefined) return known
   const { what } = options
   let file: { readonly descriptor: number; readonly isOurs: boolean }
   try {
-    file = openFile(path)
+    file = openOrReuseDescriptor(path)
   } catch (cause) {
     throw new FileError('unreadable', `${what} cannot be read: ${describeReadError(cause)}`, {
       cause,
@@ -46,7 +46,7 @@ export function readBytes(path: string, options: ReadingOptions): Uint8Array {
     const stats = fstatSync(descriptor)
     const isFile = stats.isFile()
     if (isFile && !options.firstLine && stats.size > options.bytesMax) throw tooLongError(options)
-    const bytes = readDescriptor(descriptor, options)
+    const bytes = readDescriptorToEnd(descriptor, options)
     if (!isFile) pipeCache.set(path, bytes)
     return bytes
   } catch (cause) {
@@ -63,18 +63,18 @@ export function readBytes(path: string, options: ReadingOptions): Uint8Array {
  * Opens a path for reading. An inherited descriptor such as stdin may be a socket, which cannot be reopened by its
  * path, so the descriptor itself is used then.
  */
-function openFile(path: string): { readonly descriptor: number; readonly isOurs: boolean } {
+function openOrReuseDescriptor(path: string): { readonly descriptor: number; readonly isOurs: boolean } {
   try {
     return { descriptor: openSync(path, 'r'), isOurs: true }
   } catch (error) {
     const [, given] = /^\/(?:dev|proc\/self)\/fd\/(\d{1,6})$/.exec(path) ?? []
     const descriptor = path === '/dev/stdin' ? 0 : Number(given)
-    if (codeOf(error) !== 'ENXIO' || !Number.isInteger(descriptor)) throw error
+    if (errorCodeOf(error) !== 'ENXIO' || !Number.isInteger(descriptor)) throw error
     return { descriptor, isOurs: false }
   }
 }
 
-function readDescriptor(descriptor: number, options: ReadingOptions): Uint8Array {
+function readDescriptorToEnd(descriptor: number, options: ReadingOptions): Uint8Array {
   const parts: Uint8Array[] = []
   const chunk = new Uint8Array(chunkBytes)
   let length = 0
@@ -93,7 +93,7 @@ function readDescriptor(descriptor: number, options: ReadingOptions): Uint8Array
 
 /** Whether the bytes look like binary data, as those of most endless sources (such as `/dev/zero`) do. */
 function looksBinary(bytes: Uint8Array): boolean {
-  return encodingOf(bytes) === 'utf-8' && bytes.includes(0)
+  return encodingFromByteOrderMark(bytes) === 'utf-8' && bytes.includes(0)
 }
 
 function readChunkBlocking(descriptor: number, chunk: Uint8Array): number {
@@ -102,7 +102,7 @@ function readChunkBlocking(descriptor: number, chunk: Uint8Array): number {
       return readSync(descriptor, chunk)
     } catch (error) {
       // Another process has made the descriptor non-blocking, so wait and retry.
-      if (codeOf(error) !== 'EAGAIN') throw error
+      if (errorCodeOf(error) !== 'EAGAIN') throw error
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, retryIntervalMs)
     }
   }
@@ -112,7 +112,7 @@ function readChunkBlocking(descriptor: number, chunk: Uint8Array): number {
  * Reads a stream to its end.
  * @throws FileError `too-long` as soon as the limit is exceeded.
  */
-export async function readStream(
+export async function readStreamToEnd(
   stream: AsyncIterable<Uint8Array | string>,
   options: ReadingOptions,
 ): Promise<Uint8Array> {
@@ -130,7 +130,7 @@ export async function readStream(
 
 /** Returns the byte offset at which the first line ends, or -1 if there is no line break. */
 export function findLineEnd(bytes: Uint8Array): number {
-  const encoding = encodingOf(bytes)
+  const encoding = encodingFromByteOrderMark(bytes)
   if (encoding === 'utf-8') return bytes.indexOf(0x0a)
   const [first, second] = encoding === 'utf-16le' ? [0x0a, 0] : [0, 0x0a]
   for (let at = 2; at + 1 < bytes.length; at += 2) {
@@ -146,7 +146,7 @@ function tooLongError({ what, bytesMax }: ReadingOptions): FileError {
   )
 }
 
-function codeOf(error: unknown): unknown {
+function errorCodeOf(error: unknown): unknown {
   return error instanceof Error && 'code' in error ? error.code : undefined
 }
 
@@ -159,6 +159,6 @@ const reasons: Readonly<Record<string, string>> = {
 
 /** Returns the reason why a read failed, worded as the end of an error message. */
 export function describeReadError(error: unknown): string {
-  const known = reasons[String(codeOf(error))]
+  const known = reasons[String(errorCodeOf(error))]
   return known ?? (error instanceof Error ? error.message : String(error))
 }

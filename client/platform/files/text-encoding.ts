@@ -6,7 +6,7 @@ type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be'
 /**
  * Detects the encoding from the byte order mark, which is not part of the text. Without a mark the encoding is UTF-8.
  */
-export function encodingOf(bytes: Uint8Array): Encoding {
+export function encodingFromByteOrderMark(bytes: Uint8Array): Encoding {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le'
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'utf-16be'
   return 'utf-8'
@@ -18,7 +18,7 @@ export function encodingOf(bytes: Uint8Array): Encoding {
  * @param what Names the source at the start of an error message.
  * @throws FileError `no-text`
  */
-export function decodeText(bytes: Uint8Array, what: string): string {
+export function decodeTextStrictly(bytes: Uint8Array, what: string): string {
   const begin = Buffer.from(bytes.subarray(0, 16)).toString('latin1')
   const known = knownFormats.find(([text]) => begin.startsWith(text))?.[1]
   const text = known === undefined ? tryDecodeStrictly(bytes) : undefined
@@ -29,7 +29,7 @@ export function decodeText(bytes: Uint8Array, what: string): string {
 
 function tryDecodeStrictly(bytes: Uint8Array): string | undefined {
   try {
-    const text = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes)
+    const text = new TextDecoder(encodingFromByteOrderMark(bytes), { fatal: true }).decode(bytes)
     return text.includes('\0') ? undefined : text
   } catch (error) {
     if (error instanceof TypeError) return undefined

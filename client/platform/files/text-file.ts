@@ -1,14 +1,14 @@
 /** The single entry point for reading text that the user supplies in a file, a pipe or stdin. */
 import { parseJson } from './json.js'
-import { type ReadingOptions, readBytes, readStream } from './read-bytes.js'
-import { decodeText } from './text-encoding.js'
+import { type ReadingOptions, readPathBytesSync, readStreamToEnd } from './read-bytes.js'
+import { decodeTextStrictly } from './text-encoding.js'
 
 /**
  * Reads a text file.
  * @throws FileError
  */
-export function readText(path: string, options: ReadingOptions): string {
-  return decodeText(readBytes(path, { ...options, isText: true }), options.what)
+export function readTextFile(path: string, options: ReadingOptions): string {
+  return decodeTextStrictly(readPathBytesSync(path, { ...options, isText: true }), options.what)
 }
 
 /**
@@ -16,7 +16,7 @@ export function readText(path: string, options: ReadingOptions): string {
  * @throws FileError
  */
 export function readJson(path: string, options: ReadingOptions): unknown {
-  return parseJson(readText(path, options), options.what)
+  return parseJson(readTextFile(path, options), options.what)
 }
 
 /**
@@ -24,8 +24,8 @@ export function readJson(path: string, options: ReadingOptions): unknown {
  * @throws FileError
  */
 export async function readTextStream(
-  stream: Parameters<typeof readStream>[0],
+  stream: Parameters<typeof readStreamToEnd>[0],
   options: ReadingOptions,
 ): Promise<string> {
-  return decodeText(await readStream(stream, options), options.what).replaceAll('\r\n', '\n')
+  return decodeTextStrictly(await readStreamToEnd(stream, options), options.what).replaceAll('\r\n', '\n')
 }

@@ -47,7 +47,7 @@ export class PageScrubber {
    */
   step(): void {
     if (!this.hasWork) return
-    const layout = layoutOf(this.#database)
+    const layout = readPageLayout(this.#database)
     const slices = Math.ceil((layout.pages * layout.pageBytes) / sliceBytes)
     const changes = this.#changes.get()
     if (changes !== this.#changesSeen) this.#slicesLeft = layout.pages < pagesMax ? slices : 0
@@ -67,7 +67,7 @@ export class PageScrubber {
     this.#isClosed = true
   }
 
-  #scrubSlice(layout: Layout, buffer: Buffer): void {
+  #scrubSlice(layout: DatabasePageLayout, buffer: Buffer): void {
     const { pageBytes, pages } = layout
     const begin = this.#nextSlice * sliceBytes
     const start = begin === lockOffset ? begin + pageBytes : begin
@@ -89,13 +89,13 @@ export class PageScrubber {
   }
 }
 
-interface Layout {
+interface DatabasePageLayout {
   readonly pageBytes: number
   readonly pages: number
   readonly hasPointerMaps: boolean
 }
 
-function layoutOf(database: Database.Database): Layout {
+function readPageLayout(database: Database.Database): DatabasePageLayout {
   const read = (name: string): number => Number(database.pragma(name, { simple: true }))
   return {
     pageBytes: read('page_size'),
@@ -105,7 +105,7 @@ function layoutOf(database: Database.Database): Layout {
 }
 
 /** Pointer map pages (section 1.8) can begin with the same byte as a b-tree page, so they are recognised by their number. */
-function isPointerMap({ pageBytes, hasPointerMaps }: Layout, pageNumber: number): boolean {
+function isPointerMap({ pageBytes, hasPointerMaps }: DatabasePageLayout, pageNumber: number): boolean {
   if (!hasPointerMaps) return false
   const usual = pageNumber - ((pageNumber - 2) % (Math.floor(pageBytes / 5) + 1))
   const lockPage = lockOffset / pageBytes + 1

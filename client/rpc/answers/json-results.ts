@@ -15,7 +15,7 @@ import type {
   Poll,
 } from '../../library/index.js'
 
-export function contactData(messenger: Pick<Messenger, 'conversation'>, contact: Contact) {
+export function contactToJson(messenger: Pick<Messenger, 'conversation'>, contact: Contact) {
   const { name, state, trustedKey, ownerKey, firstSeenMs, isBlocked, keyChange } = contact
   return {
     name,
@@ -29,7 +29,7 @@ export function contactData(messenger: Pick<Messenger, 'conversation'>, contact:
   }
 }
 
-export function deviceData({ key, fingerprint, isHere, isOwner }: Device) {
+export function deviceToJson({ key, fingerprint, isHere, isOwner }: Device) {
   return { key: bytesToHex(key), fingerprint, isHere, isOwner }
 }
 
@@ -59,7 +59,7 @@ export function settledHomeData({ isSupplied = false, ...home }: HomeState) {
   return { ...homeStateData(home), isSupplied }
 }
 
-export function pollData({ endsAtMs, own, ...poll }: Poll) {
+export function pollToJson({ endsAtMs, own, ...poll }: Poll) {
   return { ...poll, endsAt: showTime(endsAtMs), own: ownBallotData(own) }
 }
 

@@ -3,7 +3,7 @@ import { base64 } from '@scure/base'
 import { showTime } from '../../library/helpers.js'
 import type { Conversation, Joining, Message } from '../../library/index.js'
 
-export function messageData(message: Message) {
+export function messageToJson(message: Message) {
   const { key, id, conversation, kind, direction, sender, text, note, names, replyTo } = message
   const { sentAtMs, arrivedAtMs, state, deliveries, isDoubtful, isBrought, upload, reactions } =
     message
@@ -25,9 +25,9 @@ export function messageData(message: Message) {
     isDoubtful,
     isAfterRemoval: message.isAfterRemoval,
     isBrought,
-    file: fileData(message),
+    file: fileMetadataWithoutKey(message),
     upload,
-    edited: editedData(message),
+    edited: editHistoryToJson(message),
     reactions,
   }
 }
@@ -36,21 +36,21 @@ export function messageData(message: Message) {
  * Returns the metadata of a message's file without its decryption key. Other programs have no use for the key, and it
  * would end up in their logs.
  */
-function fileData({ file }: Message) {
+function fileMetadataWithoutKey({ file }: Message) {
   if (file === undefined) return undefined
   const { name, type, size, width, height, durationMs, preview } = file
   const small = preview && base64.encode(preview)
   return { name, type, size, width, height, durationMs, preview: small }
 }
 
-function editedData({ edited }: Message) {
+function editHistoryToJson({ edited }: Message) {
   if (edited === undefined) return undefined
   const { atMs, earlier, state, deliveries } = edited
   const texts = earlier.map((one) => ({ text: one.text, at: showTime(one.atMs) }))
   return { at: showTime(atMs), earlier: texts, state, deliveries }
 }
 
-export function conversationData(conversation: Conversation) {
+export function conversationToJson(conversation: Conversation) {
   const { key, kind, title, creator, standing, members, ownDevices } = conversation
   const { successor, changesWaiting, isArchived, isAwaited, lifetimeMs, entry } = conversation
   const knocks = conversation.knocks?.map(({ name, atMs, isComing }) => {

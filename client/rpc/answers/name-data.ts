@@ -8,7 +8,7 @@ import {
 } from '../../library/helpers.js'
 import type { Certificate, LookupResult, Verified } from '../../library/index.js'
 
-export function quorumData({ epoch, needed, agreeing, members }: QuorumView) {
+export function quorumViewToJson({ epoch, needed, agreeing, members }: QuorumView) {
   return {
     epoch,
     members: members.length,
@@ -29,7 +29,7 @@ export function quorumData({ epoch, needed, agreeing, members }: QuorumView) {
  * Returns the certificate's number of votes, and the quorum and size of its epoch. This client has already verified
  * that the votes suffice.
  */
-function certifiedBy({ epoch, precommits }: Certificate, chain: ManifestChain) {
+function voteCountAndQuorumOf({ epoch, precommits }: Certificate, chain: ManifestChain) {
   const manifest = chain[epoch]?.manifest
   return {
     votes: precommits.length,
@@ -39,7 +39,7 @@ function certifiedBy({ epoch, precommits }: Certificate, chain: ManifestChain) {
 }
 
 /** Converts a certificate to JSON. Only a verified certificate is accepted, so `verified` is always true. */
-export function certificateData(certificate: Verified<Certificate>, chain: ManifestChain) {
+export function certificateToJson(certificate: Verified<Certificate>, chain: ManifestChain) {
   const { registration, epoch, round } = certificate
   return {
     verified: true,
@@ -54,16 +54,16 @@ export function certificateData(certificate: Verified<Certificate>, chain: Manif
     registrationId: bytesToHex(registration.id),
     epoch,
     round,
-    certifiedBy: certifiedBy(certificate, chain),
+    certifiedBy: voteCountAndQuorumOf(certificate, chain),
   }
 }
 
 /** Converts a lookup result of any status to JSON. */
-export function lookupData(found: LookupResult, chain: ManifestChain) {
+export function lookupResultToJson(found: LookupResult, chain: ManifestChain) {
   const { status, name, node, quorum } = found
   const asked = {
     assurance: quorum ? 'quorum' : 'one',
-    quorum: quorum && quorumData(quorum),
+    quorum: quorum && quorumViewToJson(quorum),
     node,
   }
   if (status === 'pending') {
@@ -75,7 +75,7 @@ export function lookupData(found: LookupResult, chain: ManifestChain) {
   const { certificate, formerHolder, settled } = found
   return {
     status,
-    ...certificateData(certificate, chain),
+    ...certificateToJson(certificate, chain),
     settled,
     keyChanged: formerHolder !== undefined,
     ...(formerHolder && { formerFingerprint: formerHolder.fingerprint }),

@@ -10,7 +10,7 @@ import {
 } from '../../library/helpers.js'
 import type { Verified } from '../../library/index.js'
 
-export function presenceData(presence: Verified<Presence>) {
+export function presenceToJson(presence: Verified<Presence>) {
   return {
     nodeKey: bytesToHex(presence.nodeKey),
     mixnetAddress: presence.mixnetAddress,
@@ -29,22 +29,22 @@ export interface MissingMember {
 }
 
 /** Returns the members of the newest epoch for which no presence was found. */
-export function membersWithout(
+export function membersWithoutPresence(
   found: readonly Presence[],
   chain: ManifestChain,
 ): readonly MissingMember[] {
-  return membersOf(chain)
+  return newestEpochMembersOf(chain)
     .map(({ nodeKey }, member) => ({ nodeKey, member }))
     .filter(({ nodeKey }) => !found.some((one) => equalBytes(one.nodeKey, nodeKey)))
 }
 
-function membersOf(chain: ManifestChain): readonly Member[] {
+function newestEpochMembersOf(chain: ManifestChain): readonly Member[] {
   return newestManifestOf(chain).manifest.members
 }
 
-export function nodeData({ presence, member, answer }: ListedNode) {
+export function listedNodeToJson({ presence, member, answer }: ListedNode) {
   const said: { answers?: boolean; ms?: number; reason?: string } = answer ?? {}
-  return { ...presenceData(presence), member, ...said }
+  return { ...presenceToJson(presence), member, ...said }
 }
 
 export function missingMemberData({ member, nodeKey }: MissingMember) {

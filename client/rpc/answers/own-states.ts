@@ -1,7 +1,7 @@
 /** Derives the status of each of the home's names from certificates that were verified earlier. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { HomeError, parseInvite } from '../../library/helpers.js'
-import { type Home, nameStates } from '../../library/home.js'
+import { type Home, loadAllNameStates } from '../../library/home.js'
 
 /**
  * Returns the federation id and the status of each name.
@@ -15,6 +15,6 @@ export async function loadNameStatuses(home: Home) {
   }
   return {
     federationId: bytesToHex(parseInvite(invite).federationId),
-    names: await nameStates(home),
+    names: await loadAllNameStates(home),
   }
 }

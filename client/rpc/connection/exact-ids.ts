@@ -33,7 +33,7 @@ export interface ParsedLine {
  * Parses a line of JSON, and records the source text of its numeric ids.
  * @throws SyntaxError
  */
-export function parseLine(line: string): ParsedLine {
+export function parseJsonKeepingExactIds(line: string): ParsedLine {
   const ids = new WeakMap<object, string>()
   const content = exactJson.parse(line, function revive(key, value, { source }) {
     if (key === 'id' && typeof value === 'number' && source !== undefined) ids.set(this, source)

@@ -37,7 +37,7 @@ export interface OpenSocket {
  * @throws HomeError `exists` if the path is not a socket or another process listens there; UsageError if the socket's
  *   name is too long
  */
-export async function openSocket(
+export async function listenAtSocketPath(
   requestedPath: string,
   onConnection: (socket: Socket) => void,
 ): Promise<OpenSocket> {
@@ -68,7 +68,7 @@ export async function openSocket(
 }
 
 /** Connects to a socket. Returns undefined if no process listens there. */
-export async function connectSocket(path: string): Promise<Socket | undefined> {
+export async function connectIfListening(path: string): Promise<Socket | undefined> {
   if (lstatSync(path, { throwIfNoEntry: false })?.isSocket() !== true) return undefined
   return withShortPath(
     path,
@@ -89,7 +89,7 @@ async function removeStaleSocket(path: string): Promise<void> {
   const found = lstatSync(path, { throwIfNoEntry: false })
   if (found === undefined) return
   if (!found.isSocket()) throw new HomeError('exists', `${path} exists, but is not a socket.`)
-  const other = await connectSocket(path)
+  const other = await connectIfListening(path)
   if (other !== undefined) {
     other.destroy()
     throw new HomeError('exists', `Another process already listens on ${path}.`)

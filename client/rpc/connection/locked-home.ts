@@ -10,7 +10,7 @@ import { withDiskErrors } from '../../platform/files/disk-errors.js'
 import { HomeElsewhere } from '../failures.js'
 import { lockedHomeRetryIntervalMs } from '../limits.js'
 import type { ProgressOutput } from '../progress.js'
-import { connectSocket, homeSocketPath } from './home-socket.js'
+import { connectIfListening, homeSocketPath } from './home-socket.js'
 import type { RemoteCalls, RemoteHomeInfo } from './remote-calls.js'
 
 /** The part of a command's context that is needed to wait for the home. */
@@ -35,7 +35,7 @@ export async function openWhenUnlocked<Opened>(
       return await open()
     } catch (error) {
       if (!(error instanceof HomeError) || error.code !== 'locked') throw error
-      const socket = await connectSocket(homeSocketPath(folder))
+      const socket = await connectIfListening(homeSocketPath(folder))
       if (socket !== undefined) throw new HomeElsewhere(socket)
       if (performance.now() > untilMs) throw error
     }
@@ -72,7 +72,7 @@ export async function runLocallyOrRemotely<T>(
         }
       }
     }
-    const socket = await connectSocket(homeSocketPath(folder))
+    const socket = await connectIfListening(homeSocketPath(folder))
     if (socket !== undefined) throw new HomeElsewhere(socket)
   }
 }

@@ -4,10 +4,10 @@ import type { Socket } from 'node:net'
 import { JSONRPCErrorException } from 'json-rpc-2.0'
 import { ClientError, unlessAborted } from '../../library/helpers.js'
 import { RemoteError } from '../failures.js'
-import type { ProgressOutput, Told } from '../progress.js'
+import type { ProgressOutput, ProgressUpdate } from '../progress.js'
 import { type HomeEvent, homeEventKinds } from '../server/home-events.js'
-import { isObject, openRpc, type RpcConnection, socketStreams } from './rpc-connection.js'
-import { processEndedError, rpcErrorOf } from './rpc-errors.js'
+import { isObject, openRpcConnection, type RpcConnection, socketStreams } from './rpc-connection.js'
+import { processEndedError, toJsonRpcError } from './rpc-errors.js'
 
 /** The description of the open home that the other process returns for `settings`. */
 export interface RemoteHomeInfo {
@@ -54,9 +54,9 @@ export async function openRemoteCalls(
   socket: Socket,
   { signal, feedback }: { readonly signal: AbortSignal; readonly feedback: ProgressOutput },
 ): Promise<RemoteCalls | undefined> {
-  const connection = openRpc(socketStreams(socket), {
+  const connection = openRpcConnection(socketStreams(socket), {
     lineBytesMax: Number.POSITIVE_INFINITY,
-    errorOf: rpcErrorOf,
+    errorOf: toJsonRpcError,
   })
   const close = () => {
     connection.close()
@@ -74,7 +74,7 @@ export async function openRemoteCalls(
   const gone = new AbortController()
   connection.inputEnded.addEventListener('abort', () => gone.abort(processEndedError()))
   connection.method('progress', (params) => {
-    if (isObject(params)) feedback.tell(params as Told)
+    if (isObject(params)) feedback.tell(params as ProgressUpdate)
   })
   const request = async (method: string, params: object) => {
     const response = connection.request(method, params)

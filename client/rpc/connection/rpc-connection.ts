@@ -18,7 +18,7 @@ import {
   JSONRPCServer,
 } from 'json-rpc-2.0'
 import { connectionBufferedBytesMax } from '../limits.js'
-import { type ParsedLine, parseLine } from './exact-ids.js'
+import { type ParsedLine, parseJsonKeepingExactIds } from './exact-ids.js'
 import { readLines } from './lines.js'
 import { toTerminalSafeJson } from './plain-json.js'
 
@@ -67,7 +67,7 @@ export interface RpcConnection {
   close(): void
 }
 
-export function openRpc(streams: RpcStreams, options: RpcOptions): RpcConnection {
+export function openRpcConnection(streams: RpcStreams, options: RpcOptions): RpcConnection {
   return new StreamConnection(streams, options)
 }
 
@@ -95,7 +95,7 @@ class StreamConnection implements RpcConnection {
         handling.finally(() => this.#answering.delete(handling))
       },
       onBadLine: (reason) =>
-        this.#respond(errorResponseWithoutId(JSONRPCErrorCode.ParseError, reason)),
+        this.#writeResponseIfOpen(errorResponseWithoutId(JSONRPCErrorCode.ParseError, reason)),
     })
     const close = () => this.close()
     input.on('end', () => {
@@ -151,37 +151,37 @@ class StreamConnection implements RpcConnection {
     if (output.writableLength > connectionBufferedBytesMax) this.close()
   }
 
-  #respond(message: object | undefined): void {
+  #writeResponseIfOpen(message: object | undefined): void {
     if (message !== undefined && !this.signal.aborted) this.#write(message)
   }
 
   async #handleLine(line: string): Promise<void> {
     let parsed: ParsedLine
     try {
-      parsed = parseLine(line)
+      parsed = parseJsonKeepingExactIds(line)
     } catch {
-      return this.#respond(
+      return this.#writeResponseIfOpen(
         errorResponseWithoutId(JSONRPCErrorCode.ParseError, 'This line is not JSON.'),
       )
     }
     const { content } = parsed
-    if (!Array.isArray(content)) return this.#respond(await this.#answerWithId(content, parsed))
+    if (!Array.isArray(content)) return this.#writeResponseIfOpen(await this.#answerWithId(content, parsed))
     if (content.length === 0) {
       const errorMessage = 'A batch must have at least one request.'
-      return this.#respond(errorResponseWithoutId(JSONRPCErrorCode.InvalidRequest, errorMessage))
+      return this.#writeResponseIfOpen(errorResponseWithoutId(JSONRPCErrorCode.InvalidRequest, errorMessage))
     }
     const all = await Promise.all(content.map((message) => this.#answerWithId(message, parsed)))
     const answers = all.filter((one) => one !== undefined)
-    if (answers.length > 0) this.#respond(answers)
+    if (answers.length > 0) this.#writeResponseIfOpen(answers)
   }
 
   async #answerWithId(message: unknown, { idOf }: ParsedLine): Promise<object | undefined> {
-    const answer = await this.#answerTo(message)
+    const answer = await this.#dispatchIncomingMessage(message)
     const id = answer && isObject(message) ? idOf(message) : undefined
     return id === undefined ? answer : { ...answer, id }
   }
 
-  async #answerTo(message: unknown): Promise<JSONRPCResponse | undefined> {
+  async #dispatchIncomingMessage(message: unknown): Promise<JSONRPCResponse | undefined> {
     if (isObject(message) && isJSONRPCResponse(message)) {
       this.#client.receive(message)
       return undefined

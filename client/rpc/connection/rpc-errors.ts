@@ -4,16 +4,16 @@
  */
 import { JSONRPCErrorCode, JSONRPCErrorException } from 'json-rpc-2.0'
 import { HomeError } from '../../library/helpers.js'
-import { failureOf } from '../failures.js'
+import { toReportableFailure } from '../failures.js'
 
 /** The JSON-RPC error code for a valid request that failed. */
 export const requestFailedCode = -32_000
 /** The error codes that the caller can fix by changing the request. They are reported as "Invalid params". */
 const invalidParamsCodes: readonly string[] = ['usage', 'invalid-input', 'invalid-name']
 
-export function rpcErrorOf(error: unknown): JSONRPCErrorException {
+export function toJsonRpcError(error: unknown): JSONRPCErrorException {
   if (error instanceof JSONRPCErrorException) return error
-  const failure = failureOf(error)
+  const failure = toReportableFailure(error)
   if (failure === undefined) {
     const message = `This is a bug in rookery. Please report it. ${String(error)}`
     return new JSONRPCErrorException(message, JSONRPCErrorCode.InternalError, { code: 'bug' })

@@ -12,11 +12,11 @@ import type {
 import { nymchatSilenceMs } from '../limits.js'
 import { createMethodDefiner } from '../server/define-method.js'
 import {
-  listOf,
-  optional,
+  listParameter,
+  optionalParameter,
   type Parameters,
   text,
-  wholeNumber,
+  wholeNumberParameter,
   yesOrNo,
 } from '../server/parameters.js'
 import { matchKnownName, parseNymchatName } from './names.js'
@@ -34,7 +34,7 @@ export interface NymchatRequestContext {
 
 const defineNymchatMethod = createMethodDefiner<NymchatRequestContext>()
 const nameParameter = { name: text }
-const place = wholeNumber(1, Number.MAX_SAFE_INTEGER)
+const place = wholeNumberParameter(1, Number.MAX_SAFE_INTEGER)
 
 export const nymchatRequests = {
   'nymchat.register': defineNymchatMethod({}, async (_, asked) => {
@@ -47,14 +47,14 @@ export const nymchatRequests = {
   'nymchat.login': defineNymchatMethod({}, async (_, asked) => {
     const { client, serverKeys } = useOnlineAccount(asked)
     await client.login()
-    return { serverKeys: hexOf(serverKeys()) }
+    return { serverKeys: keysToHex(serverKeys()) }
   }),
   'nymchat.fetch': defineNymchatMethod({}, async ({ signal }, asked) => {
     await waitForSilence(asked.online(), signal)
     return {}
   }),
   'nymchat.confirm': defineNymchatMethod({}, async (_, asked) => ({
-    isConfirmed: await asked.online().client.confirmed(),
+    isConfirmed: await asked.online().client.waitForDeliveryConfirmation(),
   })),
   'nymchat.noteActivity': defineNymchatMethod({}, async (_, asked) => {
     useOnlineAccount(asked)
@@ -62,18 +62,18 @@ export const nymchatRequests = {
   }),
   'nymchat.server': defineNymchatMethod({}, async (_, { account: { name, serverKeys } }) => ({
     name,
-    serverKeys: hexOf(serverKeys),
+    serverKeys: keysToHex(serverKeys),
   })),
   'nymchat.lookup': defineNymchatMethod(nameParameter, async ({ name }, asked) => {
     const key = await useOnlineAccount(asked).client.lookUp(parseNymchatName(name))
     return { ownerKey: key && bytesToHex(key) }
   }),
   'nymchat.send': defineNymchatMethod(
-    { to: text, text, isDirect: optional(yesOrNo) },
+    { to: text, text, isDirect: optionalParameter(yesOrNo) },
     async ({ to, text, isDirect }, asked) => {
       const online = useOnlineAccount(asked)
       const name = await resolveRecipient(online, parseNymchatName(to))
-      return nymchatMessageData(await sendText(online, name, text, isDirect))
+      return nymchatMessageData(await storeAndSendMessage(online, name, text, isDirect))
     },
   ),
   'nymchat.recipient': defineNymchatMethod(nameParameter, async ({ name }, asked) => ({
@@ -81,10 +81,10 @@ export const nymchatRequests = {
   })),
   'nymchat.texts': defineNymchatMethod(
     {
-      name: optional(text),
-      isExact: optional(yesOrNo),
-      isNew: optional(yesOrNo),
-      limit: optional(place),
+      name: optionalParameter(text),
+      isExact: optionalParameter(yesOrNo),
+      isNew: optionalParameter(yesOrNo),
+      limit: optionalParameter(place),
     },
     async ({ name, isExact = false, isNew = false, limit }, { memory }) => {
       const isLiteral = name === undefined || isExact
@@ -96,7 +96,7 @@ export const nymchatRequests = {
     },
   ),
   'nymchat.markRead': defineNymchatMethod(
-    { places: listOf(place) },
+    { places: listParameter(place) },
     async ({ places }, { memory }) => {
       for (const one of places.flatMap((place) => memory.text(place) ?? [])) {
         if (!one.isShown) memory.change({ ...one, isShown: true })
@@ -111,7 +111,7 @@ export const nymchatRequests = {
     return { name, address }
   }),
   'nymchat.contacts.list': defineNymchatMethod({}, async (_, { memory }) => ({
-    contacts: memory.contactList().map(contactData),
+    contacts: memory.contactList().map(nymchatContactToJson),
   })),
   'nymchat.contacts.check': defineNymchatMethod(
     nameParameter,
@@ -128,7 +128,7 @@ export const nymchatRequests = {
       const now = await client.keyAtServer(name)
       const state = now === undefined ? 'gone' : equalBytes(now, contact.key) ? 'known' : 'changed'
       return {
-        ...contactData(contact),
+        ...nymchatContactToJson(contact),
         trustedKey: bytesToHex(contact.key),
         state: state as 'gone' | 'known' | 'changed',
         ...(now !== undefined && { keyNow: bytesToHex(now) }),
@@ -174,7 +174,7 @@ function useOnlineAccount(asked: Pick<NymchatRequestContext, 'online'>): OnlineA
   return online
 }
 
-function contactData({ name, key, hasHistory, address }: NymchatContact) {
+function nymchatContactToJson({ name, key, hasHistory, address }: NymchatContact) {
   return {
     name,
     hasHistory,
@@ -183,7 +183,7 @@ function contactData({ name, key, hasHistory, address }: NymchatContact) {
   }
 }
 
-function hexOf(keys: readonly Uint8Array[] | undefined): string[] {
+function keysToHex(keys: readonly Uint8Array[] | undefined): string[] {
   return (keys ?? []).map(bytesToHex)
 }
 
@@ -212,7 +212,7 @@ async function registerOrLogIn({ client }: OnlineAccount): Promise<boolean> {
  * @param isDirect Whether to send straight to the recipient. There is no answer then.
  * @throws NymchatError
  */
-export async function sendText(
+export async function storeAndSendMessage(
   { client, memory }: OnlineAccount,
   peer: string,
   written: string,

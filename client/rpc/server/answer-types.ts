@@ -1,19 +1,19 @@
 /** The types of all JSON-RPC results and notifications. `answer-schemas.ts` is generated from them. */
 import type {
-  contactData,
-  deviceData,
+  contactToJson,
+  deviceToJson,
   historyTransferData,
-  pollData,
+  pollToJson,
   settledHomeData,
 } from '../answers/json-results.js'
-import type { conversationData, joinRequestData } from '../answers/message-data.js'
-import type { certificateData } from '../answers/name-data.js'
-import type { nodeData } from '../answers/node-data.js'
+import type { conversationToJson, joinRequestData } from '../answers/message-data.js'
+import type { certificateToJson } from '../answers/name-data.js'
+import type { listedNodeToJson } from '../answers/node-data.js'
 import type { NymchatAnswer, NymchatMessageData, NymchatMethod } from '../nymchat/requests.js'
-import type { Told } from '../progress.js'
+import type { ProgressUpdate } from '../progress.js'
 import type { HomeEvent } from './home-events.js'
 import type { fileProgressData, Method, messageDataWithPosition, ResultOf } from './methods.js'
-import type { settingsData } from './rpc-service.js'
+import type { homeSettingsToJson } from './rpc-service.js'
 import type { writeBackup } from './write-backup.js'
 
 type Nothing = Readonly<Record<never, never>>
@@ -22,7 +22,7 @@ type Nothing = Readonly<Record<never, never>>
 export type Answers = { readonly [Name in Method]: ResultOf<Name> } & {
   readonly [Name in NymchatMethod]: NymchatAnswer<Name>
 } & {
-  readonly settings: Awaited<ReturnType<typeof settingsData>>
+  readonly settings: Awaited<ReturnType<typeof homeSettingsToJson>>
   readonly backup: Awaited<ReturnType<typeof writeBackup>>
   readonly subscribe: Nothing
   readonly unsubscribe: Nothing
@@ -33,7 +33,7 @@ export type Answers = { readonly [Name in Method]: ResultOf<Name> } & {
 export type Notifications = {
   readonly [Event in HomeEvent as Event['kind']]: Event['data']
 } & {
-  readonly progress: Told
+  readonly progress: ProgressUpdate
   readonly ready: Nothing
   readonly 'nymchat.text': NymchatMessageData
 }
@@ -42,18 +42,18 @@ export type Notifications = {
  * The objects that occur in several results, under the names that the manual gives them. An object is listed before
  * those that contain it.
  */
-export interface Objects {
-  readonly registration: ReturnType<typeof certificateData>
-  readonly node: ReturnType<typeof nodeData>
+export interface SharedResultObjects {
+  readonly registration: ReturnType<typeof certificateToJson>
+  readonly node: ReturnType<typeof listedNodeToJson>
   readonly home: ReturnType<typeof settledHomeData>
   readonly message: ReturnType<typeof messageDataWithPosition>
-  readonly conversation: ReturnType<typeof conversationData>
+  readonly conversation: ReturnType<typeof conversationToJson>
   readonly joining: ReturnType<typeof joinRequestData>
-  readonly poll: ReturnType<typeof pollData>
-  readonly contact: ReturnType<typeof contactData>
+  readonly poll: ReturnType<typeof pollToJson>
+  readonly contact: ReturnType<typeof contactToJson>
   readonly transfer: ReturnType<typeof historyTransferData>
   readonly file: ReturnType<typeof fileProgressData>
-  readonly device: ReturnType<typeof deviceData>
+  readonly device: ReturnType<typeof deviceToJson>
   readonly 'sent-message': ResultOf<'send'>
   readonly 'nymchat-text': NymchatMessageData
 }

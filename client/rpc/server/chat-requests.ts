@@ -10,13 +10,13 @@ export const chatRequests = {
     return {}
   }),
   draft: defineMethod({ conversation: text }, async ({ conversation }, requestContext) => {
-    const { home, vault, key, label } = await draftSettingOf(requestContext, conversation)
+    const { home, vault, key, label } = await draftStorageKeyAndVault(requestContext, conversation)
     const sealed = home.setting(key)
     const content = sealed ? vault.unseal(base64url.decode(sealed), label) : undefined
     return { text: content === undefined ? '' : new TextDecoder().decode(content) }
   }),
   saveDraft: defineMethod({ conversation: text, text }, async (params, requestContext) => {
-    const { home, vault, key, label } = await draftSettingOf(requestContext, params.conversation)
+    const { home, vault, key, label } = await draftStorageKeyAndVault(requestContext, params.conversation)
     if (params.text === '' && !home.setting(key)) return {}
     const content = vault.seal(new TextEncoder().encode(params.text), label)
     home.saveSettings({ [key]: params.text === '' ? '' : base64url.encode(content) })
@@ -27,7 +27,7 @@ export const chatRequests = {
 /**
  * Returns the key of the setting that holds a conversation's unsent draft, and the vault and label to encrypt it with.
  */
-async function draftSettingOf({ home, rookery }: RequestContext, conversation: string) {
+async function draftStorageKeyAndVault({ home, rookery }: RequestContext, conversation: string) {
   const label = `draft ${rookery.name} ${conversation}`
   const vault = await home.keys.vault()
   return { home, vault, label, key: `draft ${base64url.encode(vault.blind(label))}` }

@@ -5,11 +5,11 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type { RookeryEvent } from '../../library/index.js'
 import { progressUpdateOf } from '../progress.js'
-import type { Caller } from './define-method.js'
+import type { MethodCallContext } from './define-method.js'
 
-const currentCaller = new AsyncLocalStorage<Caller>()
+const currentCaller = new AsyncLocalStorage<MethodCallContext>()
 
-export function runForCaller<T>(caller: Caller, work: () => Promise<T>): Promise<T> {
+export function runForCaller<T>(caller: MethodCallContext, work: () => Promise<T>): Promise<T> {
   return currentCaller.run(caller, work)
 }
 
@@ -17,7 +17,7 @@ export function runForCaller<T>(caller: Caller, work: () => Promise<T>): Promise
  * Sends an event as a progress update to the caller of the current request.
  * @param feedback This process's own output, which gets the update if there is no such caller.
  */
-export function reportProgressToCaller(feedback: Pick<Caller, 'tell'>, event: RookeryEvent): void {
+export function reportProgressToCaller(feedback: Pick<MethodCallContext, 'tell'>, event: RookeryEvent): void {
   const caller = currentCaller.getStore()
   const isConnected = caller !== undefined && !caller.signal.aborted
   ;(isConnected ? caller : feedback).tell(progressUpdateOf(event))

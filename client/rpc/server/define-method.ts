@@ -2,7 +2,7 @@
 
 import type { Home } from '../../library/home.js'
 import type { Rookery } from '../../library/index.js'
-import type { Told } from '../progress.js'
+import type { ProgressUpdate } from '../progress.js'
 import { type Parameters, type ParameterTypes, parseParameters } from './parameters.js'
 
 /** The library instance and home that most requests act on. */
@@ -11,11 +11,11 @@ export interface RequestContext {
   readonly home: Home
 }
 
-export interface Caller {
+export interface MethodCallContext {
   /** Aborts when the caller no longer waits for the result. */
   readonly signal: AbortSignal
   /** Receives the progress updates of the request. */
-  readonly tell: (update: Told) => void
+  readonly tell: (update: ProgressUpdate) => void
 }
 
 export interface MethodDefinition<Of extends ParameterTypes, Answer extends object, From> {
@@ -24,14 +24,14 @@ export interface MethodDefinition<Of extends ParameterTypes, Answer extends obje
    * Validates the parameters and runs the handler.
    * @throws UsageError if the parameters are invalid
    */
-  readonly answer: (params: unknown, context: From, call: Caller) => Promise<Answer>
+  readonly answer: (params: unknown, context: From, call: MethodCallContext) => Promise<Answer>
 }
 
 /** Returns a function that defines methods whose handlers receive a context of type `From`. */
 export function createMethodDefiner<From>() {
   return <Of extends ParameterTypes, Answer extends object>(
     kinds: Of,
-    answer: (params: Parameters<Of> & Pick<Caller, 'signal'>, context: From) => Promise<Answer>,
+    answer: (params: Parameters<Of> & Pick<MethodCallContext, 'signal'>, context: From) => Promise<Answer>,
   ): MethodDefinition<Of, Answer, From> => ({
     kinds,
     answer: async (params, context, { signal }) =>

@@ -20,7 +20,7 @@ import type {
 import { withDiskErrors } from '../../platform/files/disk-errors.js'
 import { FileError } from '../../platform/files/errors.js'
 import { expandTilde } from '../../platform/files/folders.js'
-import { pictureSize } from '../../platform/files/picture-size.js'
+import { parsePictureDimensions } from '../../platform/files/picture-size.js'
 import { describeReadError } from '../../platform/files/read-bytes.js'
 
 /**
@@ -28,7 +28,7 @@ import { describeReadError } from '../../platform/files/read-bytes.js'
  * @throws FileError, or ClientError `invalid-input` if the file is too large
  */
 export function assertSendableFile(path: string): void {
-  const size = sizeOf(path)
+  const size = regularFileSizeOf(path)
   if (size === undefined) {
     const errorMessage = `${path} is not a regular file. Save its content to a file and send that.`
     throw new FileError('unreadable', errorMessage)
@@ -39,7 +39,7 @@ export function assertSendableFile(path: string): void {
 /**
  * Returns the size of a readable regular file, or undefined for a special file such as a pipe. It throws for a folder.
  */
-function sizeOf(path: string): number | undefined {
+function regularFileSizeOf(path: string): number | undefined {
   try {
     const stats = statSync(path)
     if (!stats.isDirectory()) {
@@ -67,7 +67,7 @@ function readFileMetadata(typed: string): Pick<SendFileOptions, 'name' | 'width'
   const head = new Uint8Array(headBytes)
   const file = openSync(path, 'r')
   try {
-    const size = pictureSize(head.subarray(0, readSync(file, head)))
+    const size = parsePictureDimensions(head.subarray(0, readSync(file, head)))
     return { name: basename(path), ...size }
   } finally {
     closeSync(file)
@@ -92,10 +92,10 @@ export async function prepareAttachment({
   const options = { ...readFileMetadata(path), ...given }
   const skipsScaling = options.width === undefined || given.preview !== undefined
   const picture = skipsScaling ? undefined : await scalePictureDown(path)
-  if (picture === undefined) return [streamFile(path), options]
+  if (picture === undefined) return [streamFileLazily(path), options]
   const isReencoded = picture.content.length !== statSync(expandTilde(path)).size
   if (original || given.keepDetails || !isReencoded) {
-    return [streamFile(path), { ...options, preview: picture.options.preview }]
+    return [streamFileLazily(path), { ...options, preview: picture.options.preview }]
   }
   const name = given.name ?? options.name?.replace(/\.png$/i, '.jpg') ?? ''
   return [picture.content, { ...options, ...picture.options, name }]
@@ -105,7 +105,7 @@ export async function prepareAttachment({
 async function scalePictureDown(path: string): Promise<PictureToSend | undefined> {
   const { pictureToSend } = await import('../../library/index.js')
   try {
-    return await pictureToSend(streamFile(path))
+    return await pictureToSend(streamFileLazily(path))
   } catch (error) {
     if (error instanceof ClientError && error.code === 'invalid-input') return undefined
     throw error
@@ -116,7 +116,7 @@ async function scalePictureDown(path: string): Promise<PictureToSend | undefined
  * Streams a file. It is opened only on the first read, because an earlier error such as a missing file would have no
  * listener.
  */
-export async function* streamFile(path: string): AsyncGenerator<Uint8Array, void, undefined> {
+export async function* streamFileLazily(path: string): AsyncGenerator<Uint8Array, void, undefined> {
   yield* createReadStream(expandTilde(path))
 }
 

@@ -1,21 +1,21 @@
 /** The methods for a group's roles, join link and join requests. */
 
 import { groupEntries, memberRights } from '../../library/helpers.js'
-import { conversationData, joinRequestData } from '../answers/message-data.js'
+import { conversationToJson, joinRequestData } from '../answers/message-data.js'
 import { defineMethod } from './define-method.js'
-import { listOf, oneOf, optional, text, texts, timeoutMs, yesOrNo } from './parameters.js'
+import { listParameter, enumParameter, optionalParameter, text, texts, timeoutMs, yesOrNo } from './parameters.js'
 
 export const entryChoices = [...groupEntries, 'nobody'] as const
 const group = text
-const names = optional(texts)
-const rights = optional(listOf(oneOf(memberRights)))
+const names = optionalParameter(texts)
+const rights = optionalParameter(listParameter(enumParameter(memberRights)))
 
 export const groupRoleRequests = {
   'groups.changeRoles': defineMethod(
     { group, promote: names, demote: names, allow: rights, restrict: rights, timeoutMs },
     async ({ group, promote, demote, allow, restrict, ...options }, { rookery }) => {
       const change = { promote, demote, allow, restrict }
-      return conversationData(await rookery.groups.changeRoles(group, change, options))
+      return conversationToJson(await rookery.groups.changeRoles(group, change, options))
     },
   ),
 }
@@ -25,7 +25,7 @@ export const groupLinkRequests = {
     link: await rookery.groups.link(group),
   })),
   'groups.changeLink': defineMethod(
-    { group, entry: optional(oneOf(entryChoices)), isNew: optional(yesOrNo) },
+    { group, entry: optionalParameter(enumParameter(entryChoices)), isNew: optionalParameter(yesOrNo) },
     async ({ group, entry, isNew }, { rookery }) => ({
       link: await rookery.groups.changeLink(group, {
         ...(entry && { entry }),
@@ -36,7 +36,7 @@ export const groupLinkRequests = {
   'groups.join': defineMethod({ link: text }, async ({ link }, { rookery }) => {
     const joined = await rookery.groups.join(link)
     return {
-      group: joined.group && conversationData(joined.group),
+      group: joined.group && conversationToJson(joined.group),
       joining: joined.joining && joinRequestData(joined.joining),
     }
   }),
@@ -46,7 +46,7 @@ export const groupLinkRequests = {
   }),
   'groups.letIn': defineMethod({ group, name: text, timeoutMs }, async (params, { rookery }) => {
     const { group, name, ...options } = params
-    return conversationData(await rookery.groups.letIn(group, name, options))
+    return conversationToJson(await rookery.groups.letIn(group, name, options))
   }),
   'groups.turnAway': defineMethod({ group, name: text }, async ({ group, name }, { rookery }) => {
     await rookery.groups.turnAway(group, name)

@@ -2,15 +2,15 @@
 
 import type { Messenger, Rookery, RookeryEvent } from '../../library/index.js'
 import {
-  contactData,
+  contactToJson,
   historyTransferData,
   homeStateData,
-  pollData,
+  pollToJson,
 } from '../answers/json-results.js'
-import { conversationData, joinRequestData } from '../answers/message-data.js'
+import { conversationToJson, joinRequestData } from '../answers/message-data.js'
 import { fileProgressData, messageDataWithPosition } from './methods.js'
 
-export type HomeEvent = NonNullable<ReturnType<typeof homeEventOf>>
+export type HomeEvent = NonNullable<ReturnType<typeof toHomeNotification>>
 
 /** The method names of all event notifications. The type makes the compiler report a missing one. */
 export const homeEventKinds: Readonly<Record<HomeEvent['kind'], true>> = {
@@ -33,7 +33,7 @@ export const homeEventKinds: Readonly<Record<HomeEvent['kind'], true>> = {
 /**
  * Converts a library event to a notification. Returns undefined for an event that reports the progress of a request.
  */
-export function homeEventOf(event: RookeryEvent, messenger: Pick<Messenger, 'conversation'>) {
+export function toHomeNotification(event: RookeryEvent, messenger: Pick<Messenger, 'conversation'>) {
   switch (event.kind) {
     case 'message':
     case 'state-change':
@@ -46,11 +46,11 @@ export function homeEventOf(event: RookeryEvent, messenger: Pick<Messenger, 'con
     case 'conversation-deleted':
       return { kind: event.kind, data: { conversation: event.conversation } }
     case 'contact-changed':
-      return { kind: event.kind, data: contactData(messenger, event.contact) }
+      return { kind: event.kind, data: contactToJson(messenger, event.contact) }
     case 'profile-changed':
       return { kind: event.kind, data: { name: event.name } }
     case 'group-changed':
-      return { kind: event.kind, data: conversationData(event.conversation) }
+      return { kind: event.kind, data: conversationToJson(event.conversation) }
     case 'joining-changed':
       return { kind: event.kind, data: joinRequestData(event.joining) }
     case 'home-state':
@@ -60,7 +60,7 @@ export function homeEventOf(event: RookeryEvent, messenger: Pick<Messenger, 'con
     case 'history-progress':
       return { kind: event.kind, data: historyTransferData(event) }
     case 'poll-changed':
-      return { kind: event.kind, data: pollData(event.poll) }
+      return { kind: event.kind, data: pollToJson(event.poll) }
     case 'warning': {
       const { kind, code, sentence, conversation } = event
       return { kind, data: { code, sentence, conversation } }
@@ -80,7 +80,7 @@ export async function subscribeToHome(
 ): Promise<() => void> {
   const messenger = await rookery.messenger()
   return rookery.onEvent((event) => {
-    const homeEvent = homeEventOf(event, messenger)
+    const homeEvent = toHomeNotification(event, messenger)
     if (homeEvent !== undefined) listener(homeEvent)
   })
 }

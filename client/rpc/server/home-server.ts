@@ -1,14 +1,14 @@
 /** Serves JSON-RPC requests on the socket of a home that this process keeps open. */
 
 import type { Socket } from 'node:net'
-import { homeSocketPath, openSocket } from '../connection/home-socket.js'
+import { homeSocketPath, listenAtSocketPath } from '../connection/home-socket.js'
 import {
-  openRpc,
+  openRpcConnection,
   type RpcConnection,
   type RpcStreams,
   socketStreams,
 } from '../connection/rpc-connection.js'
-import { rpcErrorOf } from '../connection/rpc-errors.js'
+import { toJsonRpcError } from '../connection/rpc-errors.js'
 import { requestLineBytesMax } from '../limits.js'
 import type { ProgressOutput } from '../progress.js'
 import { createRpcService, type SharedHome } from './rpc-service.js'
@@ -39,7 +39,7 @@ export async function startHomeServer(
   const { folder } = shared.opened.home
   const connections = new Set<RpcConnection>()
   const answer = (streams: RpcStreams) => {
-    const connection = openRpc(streams, { lineBytesMax: requestLineBytesMax, errorOf: rpcErrorOf })
+    const connection = openRpcConnection(streams, { lineBytesMax: requestLineBytesMax, errorOf: toJsonRpcError })
     connections.add(connection)
     connection.signal.addEventListener('abort', () => connections.delete(connection))
     programs.serve(connection)
@@ -48,7 +48,7 @@ export async function startHomeServer(
   }
   const onConnection = (socket: Socket) => void answer(socketStreams(socket))
   const path = homeSocketPath(folder)
-  const socket = await openSocket(path, onConnection).catch((error: unknown) => {
+  const socket = await listenAtSocketPath(path, onConnection).catch((error: unknown) => {
     const reason = error instanceof Error ? error.message : String(error)
     feedback.show(`Warning: other commands must wait until this one ends: ${reason}`)
     return undefined

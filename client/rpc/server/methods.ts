@@ -7,40 +7,40 @@ import {
   normaliseName,
   parseDeviceCode,
 } from '../../library/helpers.js'
-import { listedDevices, loginKeyOf } from '../../library/home.js'
+import { devicesFromLookup, loginPublicKeyOf } from '../../library/home.js'
 import type { FileProgress, Message } from '../../library/index.js'
 import {
-  contactData,
-  deviceData,
+  contactToJson,
+  deviceToJson,
   historyTransferData,
   homeNodeData,
   settledHomeData,
 } from '../answers/json-results.js'
-import { conversationData, joinRequestData, messageData } from '../answers/message-data.js'
-import { certificateData } from '../answers/name-data.js'
+import { conversationToJson, joinRequestData, messageToJson } from '../answers/message-data.js'
+import { certificateToJson } from '../answers/name-data.js'
 import { loadNameStatuses } from '../answers/own-states.js'
 import { chatRequests } from './chat-requests.js'
 import { defineMethod } from './define-method.js'
-import { prepareAttachment, saveMessageFile, streamFile } from './files.js'
+import { prepareAttachment, saveMessageFile, streamFileLazily } from './files.js'
 import { groupLinkRequests, groupRoleRequests } from './group-requests.js'
 import { nameRequests } from './name-requests.js'
 import {
   bytes,
-  oneOf,
-  optional,
+  enumParameter,
+  optionalParameter,
   type Parameters,
   text,
   texts,
   timeoutMs,
-  wholeNumber,
+  wholeNumberParameter,
   yesOrNo,
 } from './parameters.js'
 import { pollRequests } from './poll-requests.js'
-import { changeProfile, loadProfileLookup, ownProfileData, pictureData } from './profiles.js'
+import { changeProfile, loadProfileLookup, ownProfileData, readProfilePictureAsBase64 } from './profiles.js'
 import {
   addDevice,
   addHomeNodes,
-  changeDevices,
+  runDeviceChangeAndSummarise,
   moveHomeNode,
   removeDevice,
   removeHomeNode,
@@ -51,27 +51,27 @@ import { trafficRequests } from './traffic-requests.js'
 
 const waitChoices = ['written', 'stored', 'delivered'] as const
 const group = text
-const pixels = optional(wholeNumber(1, 1_000_000))
+const pixels = optionalParameter(wholeNumberParameter(1, 1_000_000))
 const attachmentParameters = {
   path: text,
-  name: optional(text),
-  text: optional(text),
-  preview: optional(bytes),
+  name: optionalParameter(text),
+  text: optionalParameter(text),
+  preview: optionalParameter(bytes),
   width: pixels,
   height: pixels,
-  durationMs: optional(wholeNumber(0, 2 ** 32 - 1)),
-  keepDetails: optional(yesOrNo),
-  original: optional(yesOrNo),
-  replyTo: optional(text),
-  wait: optional(oneOf(waitChoices)),
+  durationMs: optionalParameter(wholeNumberParameter(0, 2 ** 32 - 1)),
+  keepDetails: optionalParameter(yesOrNo),
+  original: optionalParameter(yesOrNo),
+  replyTo: optionalParameter(text),
+  wait: optionalParameter(enumParameter(waitChoices)),
   timeoutMs,
 }
-const position = wholeNumber(0, Number.MAX_SAFE_INTEGER)
-const removalParameters = { leaveSilent: optional(yesOrNo), timeoutMs }
+const position = wholeNumberParameter(0, Number.MAX_SAFE_INTEGER)
+const removalParameters = { leaveSilent: optionalParameter(yesOrNo), timeoutMs }
 const messageParameters = {
   text,
-  wait: optional(oneOf(waitChoices)),
-  replyTo: optional(text),
+  wait: optionalParameter(enumParameter(waitChoices)),
+  replyTo: optionalParameter(text),
   timeoutMs,
 }
 
@@ -96,20 +96,20 @@ export const requests = {
     return { name: rookery.name, words: await rookery.words() }
   }),
   recover: defineMethod(
-    { words: text, name: optional(text), timeoutMs },
+    { words: text, name: optionalParameter(text), timeoutMs },
     async ({ words, ...options }, { rookery }) => {
       const { certificate, changed, homes } = await rookery.recover(words, options)
-      const shown = certificateData(certificate, requireClient(rookery).manifests)
+      const shown = certificateToJson(certificate, requireClient(rookery).manifests)
       return { ...shown, changed, homes: homes.map(settledHomeData) }
     },
   ),
   'devices.list': defineMethod({ name: text, timeoutMs }, async (params, { rookery, home }) => {
     const { name: nameInput, ...options } = params
-    const { name, sequence, devices } = await listedDevices(
+    const { name, sequence, devices } = await devicesFromLookup(
       home,
       await rookery.lookup(nameInput, options),
     )
-    return { name, sequence, devices: devices.map(deviceData) }
+    return { name, sequence, devices: devices.map(deviceToJson) }
   }),
   'devices.request': defineMethod({ name: text }, async ({ name: nameInput }, { rookery }) => {
     const code = await rookery.devices.request(nameInput)
@@ -125,10 +125,10 @@ export const requests = {
     async ({ device, ...options }, { rookery }) => removeDevice(rookery, device, options),
   ),
   'devices.lost': defineMethod(
-    { backup: optional(text), passphrase: optional(text), timeoutMs },
+    { backup: optionalParameter(text), passphrase: optionalParameter(text), timeoutMs },
     async ({ backup: file, ...options }, { rookery }) => {
-      const backup = file === undefined ? {} : { backup: streamFile(file) }
-      return changeDevices((callbacks) =>
+      const backup = file === undefined ? {} : { backup: streamFileLazily(file) }
+      return runDeviceChangeAndSummarise((callbacks) =>
         rookery.devices.lost({ ...options, ...backup, ...callbacks }),
       )
     },
@@ -158,7 +158,7 @@ export const requests = {
     homes: (await rookery.homeNodes.list(options)).map(homeNodeData),
   })),
   'homeNodes.add': defineMethod(
-    { nodes: optional(texts), timeoutMs },
+    { nodes: optionalParameter(texts), timeoutMs },
     async ({ nodes = [], ...options }, { rookery }) => addHomeNodes(rookery, nodes, options),
   ),
   'homeNodes.remove': defineMethod(
@@ -169,14 +169,14 @@ export const requests = {
     },
   ),
   'homeNodes.move': defineMethod(
-    { from: text, to: optional(text), ...removalParameters },
+    { from: text, to: optionalParameter(text), ...removalParameters },
     async ({ from, to, leaveSilent = false, ...options }, { rookery }) =>
       moveHomeNode(rookery, { from, to }, { ...options, leaveSilent: () => leaveSilent }),
   ),
   login: defineMethod({ timeoutMs }, async (options, { rookery, home }) => {
     const homes = (await rookery.login(options)).map(settledHomeData)
     const { name = '' } = rookery
-    const device = await loginKeyOf(home, name)
+    const device = await loginPublicKeyOf(home, name)
     return { name, device: bytesToHex(device ?? new Uint8Array()), homes }
   }),
   fetch: defineMethod({}, async ({ signal }, { rookery }) => {
@@ -188,12 +188,12 @@ export const requests = {
   send: defineMethod(
     { to: text, ...messageParameters },
     async ({ to, text, ...options }, { rookery }) =>
-      sentData(await rookery.send(to, text, options)),
+      sentMessageToJson(await rookery.send(to, text, options)),
   ),
   sendFile: defineMethod(
     { to: text, ...attachmentParameters },
     async ({ to, ...file }, { rookery }) =>
-      sentData(await rookery.sendFile(to, ...(await prepareAttachment(file)))),
+      sentMessageToJson(await rookery.sendFile(to, ...(await prepareAttachment(file)))),
   ),
   saveFile: defineMethod({ key: text, path: text, timeoutMs }, async (params, { rookery }) =>
     saveMessageFile(rookery, params),
@@ -226,27 +226,27 @@ export const requests = {
   conversations: defineMethod({}, async (_, { rookery }) => {
     const counted = (await rookery.conversations()).map(async (conversation) => {
       const unread = await rookery.unread(conversation.key)
-      return { ...conversationData(conversation), unread }
+      return { ...conversationToJson(conversation), unread }
     })
     return { conversations: await Promise.all(counted) }
   }),
   archive: defineMethod(
-    { conversation: text, stays: optional(yesOrNo) },
+    { conversation: text, stays: optionalParameter(yesOrNo) },
     async ({ conversation, signal: _, ...options }, { rookery }) =>
-      conversationData(await rookery.archive(conversation, options)),
+      conversationToJson(await rookery.archive(conversation, options)),
   ),
   unarchive: defineMethod({ conversation: text }, async ({ conversation }, { rookery }) =>
-    conversationData(await rookery.unarchive(conversation)),
+    conversationToJson(await rookery.unarchive(conversation)),
   ),
   mark: defineMethod(
-    { conversation: text, isMuted: optional(yesOrNo), isPinned: optional(yesOrNo) },
+    { conversation: text, isMuted: optionalParameter(yesOrNo), isPinned: optionalParameter(yesOrNo) },
     async ({ conversation, signal: _, ...marks }, { rookery }) =>
-      conversationData(await rookery.mark(conversation, marks)),
+      conversationToJson(await rookery.mark(conversation, marks)),
   ),
   setLifetime: defineMethod(
-    { conversation: text, lifetimeMs: wholeNumber(0, Number.MAX_SAFE_INTEGER) },
+    { conversation: text, lifetimeMs: wholeNumberParameter(0, Number.MAX_SAFE_INTEGER) },
     async ({ conversation, lifetimeMs }, { rookery }) =>
-      conversationData(await rookery.setLifetime(conversation, lifetimeMs)),
+      conversationToJson(await rookery.setLifetime(conversation, lifetimeMs)),
   ),
   deleteConversation: defineMethod(
     { conversation: text },
@@ -258,8 +258,8 @@ export const requests = {
   history: defineMethod(
     {
       conversation: text,
-      before: optional(position),
-      limit: optional(wholeNumber(1, historyPageMax)),
+      before: optionalParameter(position),
+      limit: optionalParameter(wholeNumberParameter(1, historyPageMax)),
     },
     async ({ conversation, ...page }, { rookery }) => ({
       messages: (await rookery.history(conversation, page)).map(messageDataWithPosition),
@@ -269,8 +269,8 @@ export const requests = {
   newMessages: defineMethod(
     {
       conversation: text,
-      after: optional(position),
-      limit: optional(wholeNumber(1, historyPageMax)),
+      after: optionalParameter(position),
+      limit: optionalParameter(wholeNumberParameter(1, historyPageMax)),
     },
     async ({ conversation, ...page }, { rookery }) => ({
       messages: (await rookery.newMessages(conversation, page)).map(messageDataWithPosition),
@@ -291,50 +291,50 @@ export const requests = {
   }),
 
   'groups.list': defineMethod({}, async (_, { rookery }) => ({
-    groups: (await rookery.groups.list()).map(conversationData),
+    groups: (await rookery.groups.list()).map(conversationToJson),
     joining: (await rookery.groups.joining()).map(joinRequestData),
   })),
   'groups.create': defineMethod(
-    { title: text, members: texts, hasAdmins: optional(yesOrNo) },
+    { title: text, members: texts, hasAdmins: optionalParameter(yesOrNo) },
     async ({ title, members, hasAdmins }, { rookery }) =>
-      conversationData(await rookery.groups.create(title, members, { hasAdmins })),
+      conversationToJson(await rookery.groups.create(title, members, { hasAdmins })),
   ),
   'groups.send': defineMethod(
     { group, ...messageParameters },
     async ({ group, text, ...options }, { rookery }) =>
-      sentData(await rookery.groups.send(group, text, options)),
+      sentMessageToJson(await rookery.groups.send(group, text, options)),
   ),
   'groups.sendFile': defineMethod(
     { group, ...attachmentParameters },
     async (params, { rookery }) => {
       const { group, ...file } = params
-      return sentData(await rookery.groups.sendFile(group, ...(await prepareAttachment(file))))
+      return sentMessageToJson(await rookery.groups.sendFile(group, ...(await prepareAttachment(file))))
     },
   ),
   'groups.invite': defineMethod({ group, names: texts, timeoutMs }, async (params, { rookery }) => {
     const { group, names, ...options } = params
-    return conversationData(await rookery.groups.invite(group, names, options))
+    return conversationToJson(await rookery.groups.invite(group, names, options))
   }),
   'groups.remove': defineMethod({ group, name: text, timeoutMs }, async (params, { rookery }) => {
     const { group, name, ...options } = params
-    return conversationData(await rookery.groups.remove(group, name, options))
+    return conversationToJson(await rookery.groups.remove(group, name, options))
   }),
   'groups.rename': defineMethod({ group, title: text, timeoutMs }, async (params, { rookery }) => {
     const { group, title, ...options } = params
-    return conversationData(await rookery.groups.rename(group, title, options))
+    return conversationToJson(await rookery.groups.rename(group, title, options))
   }),
   'groups.leave': defineMethod({ group, timeoutMs }, async ({ group, ...options }, { rookery }) =>
-    conversationData(await rookery.groups.leave(group, options)),
+    conversationToJson(await rookery.groups.leave(group, options)),
   ),
   'groups.accept': defineMethod({ group }, async ({ group }, { rookery }) =>
-    conversationData(await rookery.groups.accept(group)),
+    conversationToJson(await rookery.groups.accept(group)),
   ),
   'groups.dismiss': defineMethod({ group }, async ({ group }, { rookery }) => {
     await rookery.groups.dismiss(group)
     return {}
   }),
   'groups.recreate': defineMethod({ group, reason: text }, async ({ group, reason }, { rookery }) =>
-    conversationData(await rookery.groups.recreate(group, reason)),
+    conversationToJson(await rookery.groups.recreate(group, reason)),
   ),
 
   'contacts.list': defineMethod({}, async (_, { rookery }) => {
@@ -346,7 +346,7 @@ export const requests = {
     const profileOf = await loadProfileLookup(rookery)
     return {
       contacts: contacts.map((contact) => ({
-        ...contactData({ conversation }, contact),
+        ...contactToJson({ conversation }, contact),
         ...profileOf(contact),
       })),
     }
@@ -357,7 +357,7 @@ export const requests = {
       const contact = await rookery.contacts.check(name, options)
       const safetyNumber = await rookery.contacts.safetyNumber(name)
       const profile = (await loadProfileLookup(rookery))(contact)
-      return { ...contactData(await rookery.messenger(), contact), ...profile, safetyNumber }
+      return { ...contactToJson(await rookery.messenger(), contact), ...profile, safetyNumber }
     },
   ),
   'contacts.show': defineMethod({ name: text }, async ({ name }, { rookery }) => {
@@ -367,36 +367,36 @@ export const requests = {
     }
     const safetyNumber = await rookery.contacts.safetyNumber(name)
     const profile = (await loadProfileLookup(rookery))(contact)
-    return { ...contactData(await rookery.messenger(), contact), ...profile, safetyNumber }
+    return { ...contactToJson(await rookery.messenger(), contact), ...profile, safetyNumber }
   }),
   'contacts.lookAlikes': defineMethod({ name: text }, async ({ name }, { rookery }) => ({
     names: await rookery.contacts.lookAlikes(name),
   })),
   'contacts.accept': defineMethod({ name: text }, async ({ name }, { rookery }) => {
     const contact = await rookery.contacts.accept(name)
-    return contactData(await rookery.messenger(), contact)
+    return contactToJson(await rookery.messenger(), contact)
   }),
   'contacts.dismiss': defineMethod({ name: text }, async ({ name }, { rookery }) => {
     await rookery.contacts.dismiss(name)
     return {}
   }),
   'contacts.block': defineMethod({ name: text }, async ({ name }, { rookery }) =>
-    contactData(await rookery.messenger(), await rookery.contacts.block(name)),
+    contactToJson(await rookery.messenger(), await rookery.contacts.block(name)),
   ),
   'contacts.unblock': defineMethod({ name: text }, async ({ name }, { rookery }) =>
-    contactData(await rookery.messenger(), await rookery.contacts.unblock(name)),
+    contactToJson(await rookery.messenger(), await rookery.contacts.unblock(name)),
   ),
 
   'profile.show': defineMethod({}, async (_, { rookery }) =>
     ownProfileData(rookery, await rookery.profiles.own()),
   ),
   'profile.set': defineMethod(
-    { displayName: optional(text), picture: optional(text) },
+    { displayName: optionalParameter(text), picture: optionalParameter(text) },
     async ({ displayName, picture }, { rookery }) =>
       changeProfile(rookery, { displayName, picture }),
   ),
   'profile.picture': defineMethod({ name: text }, async ({ name }, { rookery }) =>
-    pictureData(rookery, name),
+    readProfilePictureAsBase64(rookery, name),
   ),
 }
 
@@ -406,13 +406,13 @@ export type ResultOf<Name extends Method> = Awaited<ReturnType<(typeof requests)
 
 /** Converts a message to JSON, including its position `place`, which `history` accepts as `before`. */
 export function messageDataWithPosition(message: Message) {
-  return { ...messageData(message), place: message.place }
+  return { ...messageToJson(message), place: message.place }
 }
 
 export function fileProgressData({ kind, ...progress }: FileProgress) {
   return progress
 }
 
-function sentData({ reason, ...message }: Message & { readonly reason?: string }) {
+function sentMessageToJson({ reason, ...message }: Message & { readonly reason?: string }) {
   return { ...messageDataWithPosition(message), ...(reason !== undefined && { reason }) }
 }

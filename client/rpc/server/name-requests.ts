@@ -4,16 +4,16 @@ import {
   ClientError,
   describeNameFault,
   isTemporaryError,
-  listNodes,
+  fetchFederationNodes,
   newestManifestOf,
   normaliseName,
 } from '../../library/helpers.js'
 import type { CallOptions, Rookery } from '../../library/index.js'
 import { settledHomeData } from '../answers/json-results.js'
-import { certificateData, lookupData } from '../answers/name-data.js'
-import { membersWithout, missingMemberData, nodeData } from '../answers/node-data.js'
+import { certificateToJson, lookupResultToJson } from '../answers/name-data.js'
+import { membersWithoutPresence, missingMemberData, listedNodeToJson } from '../answers/node-data.js'
 import { defineMethod } from './define-method.js'
-import { oneOf, optional, text, timeoutMs, yesOrNo } from './parameters.js'
+import { enumParameter, optionalParameter, text, timeoutMs, yesOrNo } from './parameters.js'
 import { requireClient } from './registration-changes.js'
 
 const nameParameters = { name: text, timeoutMs }
@@ -21,16 +21,16 @@ const noHomes: readonly ReturnType<typeof settledHomeData>[] = []
 
 export const nameRequests = {
   register: defineMethod(
-    { ...nameParameters, invitation: optional(text), login: optional(yesOrNo) },
+    { ...nameParameters, invitation: optionalParameter(text), login: optionalParameter(yesOrNo) },
     async (params, { rookery }) => {
       const { name, login = true, ...options } = params
       if (!login) {
-        const registered = await changeName(rookery, 'register', name, options)
+        const registered = await registerRotateOrRetireName(rookery, 'register', name, options)
         await syncHomeNodes(rookery, name)
         return { ...registered, homes: noHomes }
       }
       const { certificate, changed, homes } = await rookery.register(name, options)
-      const shown = certificateData(certificate, requireClient(rookery).manifests)
+      const shown = certificateToJson(certificate, requireClient(rookery).manifests)
       return { ...shown, changed, homes: homes.map(settledHomeData) }
     },
   ),
@@ -42,35 +42,35 @@ export const nameRequests = {
     return client.inviteFriends(name, options)
   }),
   rotate: defineMethod(nameParameters, ({ name, ...options }, { rookery }) =>
-    changeName(rookery, 'rotate', name, options),
+    registerRotateOrRetireName(rookery, 'rotate', name, options),
   ),
   retire: defineMethod(nameParameters, ({ name, ...options }, { rookery }) =>
-    changeName(rookery, 'retire', name, options),
+    registerRotateOrRetireName(rookery, 'retire', name, options),
   ),
   lookup: defineMethod(
-    { ...nameParameters, assurance: optional(oneOf(assurances)) },
+    { ...nameParameters, assurance: optionalParameter(enumParameter(assurances)) },
     async ({ name, ...options }, { rookery }) => {
       const found = await rookery.lookup(name, options)
       const { manifests } = requireClient(rookery)
       const { names } = newestManifestOf(manifests).manifest.policy
       const fault = found.status === 'absent' ? describeNameFault(found.name, names) : undefined
-      return { ...lookupData(found, manifests), nameFault: fault }
+      return { ...lookupResultToJson(found, manifests), nameFault: fault }
     },
   ),
-  nodes: defineMethod({ ask: optional(yesOrNo), timeoutMs }, async (params, { rookery }) => {
+  nodes: defineMethod({ ask: optionalParameter(yesOrNo), timeoutMs }, async (params, { rookery }) => {
     const { ask = false, ...options } = params
     const client = requireClient(rookery)
     rookery.traffic?.noteActivity()
-    const nodes = await listNodes(client, { ...options, ping: ask })
+    const nodes = await fetchFederationNodes(client, { ...options, ping: ask })
     const found = nodes.map(({ presence }) => presence)
     return {
-      nodes: nodes.map(nodeData),
-      missing: membersWithout(found, client.manifests).map(missingMemberData),
+      nodes: nodes.map(listedNodeToJson),
+      missing: membersWithoutPresence(found, client.manifests).map(missingMemberData),
     }
   }),
 }
 
-async function changeName(
+async function registerRotateOrRetireName(
   rookery: Rookery,
   action: 'register' | 'rotate' | 'retire',
   name: string,
@@ -80,7 +80,7 @@ async function changeName(
   rookery.traffic?.noteActivity()
   const { certificate, changed, regained } = await client[action](name, options)
   const regainedField: { regained?: boolean } = regained ? { regained } : {}
-  return { ...certificateData(certificate, client.manifests), changed, ...regainedField }
+  return { ...certificateToJson(certificate, client.manifests), changed, ...regainedField }
 }
 
 /**

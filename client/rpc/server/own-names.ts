@@ -2,7 +2,7 @@
  * Selects which of the home's names a command acts as, and explains what to do if that name does not list this device.
  */
 import { ClientError, normaliseName } from '../../library/helpers.js'
-import { type Home, namesIn, requestedCode } from '../../library/home.js'
+import { type Home, listNamesWithKeys, findRequestedDeviceCode } from '../../library/home.js'
 import { UsageError } from '../failures.js'
 
 /**
@@ -11,7 +11,7 @@ import { UsageError } from '../failures.js'
  * @throws UsageError if the home lacks that name, has no name, or has several and none was given
  */
 export async function resolveOwnName(home: Home, input: string | undefined): Promise<string> {
-  return selectOwnName(await namesIn(home), input)
+  return selectOwnName(await listNamesWithKeys(home), input)
 }
 
 /**
@@ -39,7 +39,7 @@ export function selectOwnName(names: readonly string[], input: string | undefine
  * Returns the error for a name whose registration lists no device of this home. Its message says which command to run.
  */
 export async function deviceNotListedError(home: Home, name: string): Promise<ClientError> {
-  const code = await requestedCode(home, name)
+  const code = await findRequestedDeviceCode(home, name)
   const advice =
     code === undefined
       ? `To add it, run: rookery devices request ${name}`

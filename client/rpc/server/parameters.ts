@@ -18,7 +18,7 @@ export interface ParameterType<Value> {
   take(value: unknown): Value | undefined
 }
 
-export interface Optional<Value> extends ParameterType<Value> {
+export interface OptionalParameterType<Value> extends ParameterType<Value> {
   readonly isOptional: true
 }
 
@@ -27,11 +27,11 @@ export type ParameterTypes = Readonly<Record<string, ParameterType<unknown>>>
 type ValueOf<One> = One extends ParameterType<infer Value> ? Value : never
 
 export type Parameters<Of extends ParameterTypes> = {
-  readonly [Name in keyof Of as Of[Name] extends Optional<unknown> ? never : Name]: ValueOf<
+  readonly [Name in keyof Of as Of[Name] extends OptionalParameterType<unknown> ? never : Name]: ValueOf<
     Of[Name]
   >
 } & {
-  readonly [Name in keyof Of as Of[Name] extends Optional<unknown> ? Name : never]?: ValueOf<
+  readonly [Name in keyof Of as Of[Name] extends OptionalParameterType<unknown> ? Name : never]?: ValueOf<
     Of[Name]
   >
 }
@@ -81,7 +81,7 @@ export const bytes: ParameterType<Uint8Array> = {
 
 export const yesOrNo: ParameterType<boolean> = typeFromSchema('true or false', { type: 'boolean' })
 
-export function wholeNumber(min: number, max: number): ParameterType<number> {
+export function wholeNumberParameter(min: number, max: number): ParameterType<number> {
   return typeFromSchema(`a whole number from ${min} to ${max}`, {
     type: 'integer',
     minimum: min,
@@ -89,7 +89,7 @@ export function wholeNumber(min: number, max: number): ParameterType<number> {
   })
 }
 
-export function listOf<Value>(kind: ParameterType<Value>): ParameterType<readonly Value[]> {
+export function listParameter<Value>(kind: ParameterType<Value>): ParameterType<readonly Value[]> {
   return {
     what: `a list, each ${kind.what}`,
     schema: { type: 'array', items: kind.schema },
@@ -101,16 +101,16 @@ export function listOf<Value>(kind: ParameterType<Value>): ParameterType<readonl
   }
 }
 
-export function oneOf<Word extends string>(words: readonly Word[]): ParameterType<Word> {
+export function enumParameter<Word extends string>(words: readonly Word[]): ParameterType<Word> {
   return typeFromSchema(`one of ${words.join(', ')}`, { enum: words }) as ParameterType<Word>
 }
 
-export function optional<Value>(kind: ParameterType<Value>): Optional<Value> {
+export function optionalParameter<Value>(kind: ParameterType<Value>): OptionalParameterType<Value> {
   return { ...kind, isOptional: true }
 }
 
 /** The optional parameter that limits how long a request may take, up to one day. */
-export const timeoutMs = optional(wholeNumber(1, 86_400_000))
+export const timeoutMs = optionalParameter(wholeNumberParameter(1, 86_400_000))
 
 /**
  * Validates the parameters of a request, and refuses unknown ones.

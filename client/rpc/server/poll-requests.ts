@@ -1,18 +1,18 @@
 /** The methods for polls and for service passes. */
 import { resolve } from 'node:path'
-import { dayOf, formatDay } from '../../../proto/basics/days.js'
+import { utcDayNumberOf, formatDayAsIsoDate } from '../../../proto/basics/days.js'
 import { ageDaysMax, choicesMax, passDaysMax } from '../../library/helpers.js'
 import { verifyPass } from '../../library/offline-polls.js'
 import { expandTilde } from '../../platform/files/folders.js'
-import { pollData } from '../answers/json-results.js'
+import { pollToJson } from '../answers/json-results.js'
 import { defineMethod } from './define-method.js'
 import {
-  optional,
+  optionalParameter,
   type ParameterType,
   text,
   texts,
   timeoutMs,
-  wholeNumber,
+  wholeNumberParameter,
   yesOrNo,
 } from './parameters.js'
 import { parseDayMs, tryParseDayMs } from './typed-days.js'
@@ -23,38 +23,38 @@ const day: ParameterType<string> = {
   schema: { type: 'string', format: 'date' },
   take: (value) => (typeof value === 'string' && tryParseDayMs(value) ? value : undefined),
 }
-const ageDays = optional(wholeNumber(0, ageDaysMax))
+const ageDays = optionalParameter(wholeNumberParameter(0, ageDaysMax))
 
 export const pollRequests = {
   'polls.checkAge': defineMethod({ ageDays, timeoutMs }, async (options, { rookery }) => {
     const warning = await rookery.polls.checkAge(options)
     if (warning === undefined) return {}
     const { code, lastDayMs, sentence } = warning
-    return { warning: { code, lastDay: formatDay(dayOf(lastDayMs)), sentence } }
+    return { warning: { code, lastDay: formatDayAsIsoDate(utcDayNumberOf(lastDayMs)), sentence } }
   }),
   'polls.create': defineMethod(
-    { question: text, choices: texts, lastDay: optional(day), ageDays, timeoutMs },
+    { question: text, choices: texts, lastDay: optionalParameter(day), ageDays, timeoutMs },
     async ({ question, choices, lastDay, ...options }, { rookery }) => {
       const pollOptions = {
         ...options,
         ...(lastDay !== undefined && { lastDayMs: parseDayMs(lastDay) }),
       }
-      return pollData(await rookery.polls.create(question, choices, pollOptions))
+      return pollToJson(await rookery.polls.create(question, choices, pollOptions))
     },
   ),
   'polls.open': defineMethod({ link: text, timeoutMs }, async ({ link, ...options }, { rookery }) =>
-    pollData(await rookery.polls.open(link, options)),
+    pollToJson(await rookery.polls.open(link, options)),
   ),
   'polls.list': defineMethod({}, async (_, { rookery }) => ({
-    polls: (await rookery.polls.list()).map(pollData),
+    polls: (await rookery.polls.list()).map(pollToJson),
   })),
   'polls.vote': defineMethod(
-    { link: text, choice: wholeNumber(0, choicesMax - 1), isNow: optional(yesOrNo), timeoutMs },
+    { link: text, choice: wholeNumberParameter(0, choicesMax - 1), isNow: optionalParameter(yesOrNo), timeoutMs },
     async ({ link, choice, ...options }, { rookery }) =>
-      pollData(await rookery.polls.vote(link, choice, options)),
+      pollToJson(await rookery.polls.vote(link, choice, options)),
   ),
   'polls.count': defineMethod(
-    { link: text, path: optional(text), replace: optional(yesOrNo) },
+    { link: text, path: optionalParameter(text), replace: optionalParameter(yesOrNo) },
     async ({ link, path: typed, replace = false, ...options }, { rookery }) => {
       const target =
         typed === undefined ? undefined : { path: resolve(expandTilde(typed)), replace }
@@ -65,13 +65,13 @@ export const pollRequests = {
     },
   ),
   'passes.create': defineMethod(
-    { what: text, days: optional(wholeNumber(1, passDaysMax)), ageDays, timeoutMs },
+    { what: text, days: optionalParameter(wholeNumberParameter(1, passDaysMax)), ageDays, timeoutMs },
     async ({ what, ...options }, { rookery }) => ({
       service: await rookery.passes.create(what, options),
     }),
   ),
   'passes.draw': defineMethod(
-    { service: text, day: optional(day), timeoutMs },
+    { service: text, day: optionalParameter(day), timeoutMs },
     async ({ service, day, ...options }, { rookery }) => ({
       pass: await rookery.passes.draw(service, {
         ...options,

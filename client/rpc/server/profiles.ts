@@ -1,7 +1,7 @@
 /** Reads and changes display names and profile pictures for JSON-RPC callers. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { Contact, OwnProfile, Profile, Rookery } from '../../library/index.js'
-import { streamFile } from './files.js'
+import { streamFileLazily } from './files.js'
 
 export interface ProfileChangeRequest {
   readonly displayName?: string | undefined
@@ -14,27 +14,27 @@ export async function changeProfile(
   { displayName, picture: path }: ProfileChangeRequest,
 ) {
   const { smallPicture } = await import('../../library/index.js')
-  const picture = path === '' ? new Uint8Array() : path && (await smallPicture(streamFile(path)))
+  const picture = path === '' ? new Uint8Array() : path && (await smallPicture(streamFileLazily(path)))
   const before = await rookery.profiles.own()
   const after = await rookery.profiles.set({
     ...(displayName !== undefined && { displayName }),
     ...(picture && { picture }),
   })
-  const isSamePicture = equalBytes(pictureOf(before), pictureOf(after))
+  const isSamePicture = equalBytes(pictureBytesOrEmpty(before), pictureBytesOrEmpty(after))
   const changed = before.displayName !== after.displayName || !isSamePicture
   return { changed, ...ownProfileData(rookery, after) }
 }
 
-function pictureOf({ picture = new Uint8Array() }: OwnProfile): Uint8Array {
+function pictureBytesOrEmpty({ picture = new Uint8Array() }: OwnProfile): Uint8Array {
   return picture
 }
 
 export function ownProfileData({ name = '' }: Rookery, profile: OwnProfile) {
   const { displayName } = profile
-  return { name, displayName, pictureBytes: pictureOf(profile).length }
+  return { name, displayName, pictureBytes: pictureBytesOrEmpty(profile).length }
 }
 
-export async function pictureData(rookery: Rookery, name: string) {
+export async function readProfilePictureAsBase64(rookery: Rookery, name: string) {
   const picture = await rookery.profiles.picture(name)
   return { name, picture: picture === undefined ? '' : Buffer.from(picture).toString('base64') }
 }

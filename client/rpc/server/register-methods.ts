@@ -5,10 +5,10 @@
 
 import type { OpenedHome } from '../../library/home.js'
 import { isObject, type RpcConnection } from '../connection/rpc-connection.js'
-import type { Told } from '../progress.js'
+import type { ProgressUpdate } from '../progress.js'
 import { activeNameParameters, progressParameters } from './common-parameters.js'
 import { runForCaller } from './current-caller.js'
-import type { Caller, RequestContext } from './define-method.js'
+import type { MethodCallContext, RequestContext } from './define-method.js'
 import { requests } from './methods.js'
 import { resolveOwnName } from './own-names.js'
 import { parseParameters } from './parameters.js'
@@ -56,11 +56,11 @@ function splitAsParameter(params: unknown) {
 export function registerMethod(
   connection: RpcConnection,
   method: string,
-  answer: (params: unknown, call: Caller) => Promise<unknown>,
+  answer: (params: unknown, call: MethodCallContext) => Promise<unknown>,
 ): void {
   const { signal } = connection
   const quiet = { signal, tell: () => {} }
-  const reporting = { signal, tell: (update: Told) => connection.notify('progress', update) }
+  const reporting = { signal, tell: (update: ProgressUpdate) => connection.notify('progress', update) }
   connection.method(method, (params) => {
     if (!isObject(params) || params.progress === undefined) return answer(params, quiet)
     const { progress, ...rest } = params

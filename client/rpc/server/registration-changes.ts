@@ -13,9 +13,9 @@ import type {
   LeavingOptions,
   Rookery,
 } from '../../library/index.js'
-import { deviceData, settledHomeData } from '../answers/json-results.js'
-import { resolveDevice } from './resolve-device.js'
-import { resolveMember, resolveOwnHomeNode } from './resolve-node.js'
+import { deviceToJson, settledHomeData } from '../answers/json-results.js'
+import { resolveDeviceKey } from './resolve-device.js'
+import { resolveMemberNodeKey, resolveOwnHomeNode } from './resolve-node.js'
 
 type RegistrationCallbacks = Required<Pick<ChangeOptions, 'onRegistered'>>
 type Registered = Parameters<RegistrationCallbacks['onRegistered']>
@@ -24,7 +24,7 @@ type Registered = Parameters<RegistrationCallbacks['onRegistered']>
  * Runs a change and captures its last `onRegistered` call.
  * @returns The resulting registration, whether it changed, and the change's own result.
  */
-async function captureRegistration<Result>(
+async function runAndCaptureRegistration<Result>(
   change: (told: RegistrationCallbacks) => Promise<Result>,
 ) {
   const told: Registered[] = []
@@ -35,18 +35,18 @@ async function captureRegistration<Result>(
   return { registration, changed, result }
 }
 
-export async function changeDevices(
+export async function runDeviceChangeAndSummarise(
   change: (told: RegistrationCallbacks) => Promise<readonly Device[]>,
 ) {
-  const { registration, changed, result } = await captureRegistration(change)
+  const { registration, changed, result } = await runAndCaptureRegistration(change)
   const { name, sequence } = registration
-  return { name, sequence, changed, devices: result.map(deviceData) }
+  return { name, sequence, changed, devices: result.map(deviceToJson) }
 }
 
 async function changeHomeNodes(
   change: (told: RegistrationCallbacks) => Promise<readonly HomeState[]>,
 ) {
-  const { registration, changed, result } = await captureRegistration(change)
+  const { registration, changed, result } = await runAndCaptureRegistration(change)
   const homeNodes = registration.homeNodes.map(bytesToHex)
   return { name: registration.name, changed, homeNodes, homes: result.map(settledHomeData) }
 }
@@ -58,7 +58,7 @@ async function changeHomeNodes(
  */
 export async function addDevice(rookery: Rookery, code: string, call: CallOptions) {
   const { key } = parseDeviceCode(code, hexToBytes(rookery.federationId))
-  const added = await changeDevices((told) => rookery.devices.add(code, { ...call, ...told }))
+  const added = await runDeviceChangeAndSummarise((told) => rookery.devices.add(code, { ...call, ...told }))
   return { ...added, device: bytesToHex(key) }
 }
 
@@ -72,10 +72,10 @@ export async function removeDevice(rookery: Rookery, input: string, call: CallOp
   let device = new Uint8Array()
   const pick = (devices: readonly Device[]) => {
     const keys = devices.map(({ key }) => key)
-    device = new Uint8Array(resolveDevice(keys, selector, rookery.name ?? ''))
+    device = new Uint8Array(resolveDeviceKey(keys, selector, rookery.name ?? ''))
     return device
   }
-  const removed = await changeDevices((told) => rookery.devices.remove(pick, { ...call, ...told }))
+  const removed = await runDeviceChangeAndSummarise((told) => rookery.devices.remove(pick, { ...call, ...told }))
   return { ...removed, device: bytesToHex(device) }
 }
 
@@ -89,7 +89,7 @@ export async function resolveOwnDevice(rookery: Rookery, input: string, call: Ca
   const selector = isDeviceCode(input) ? parseDeviceCode(input, federationId).key : input
   const devices = await rookery.devices.list(call)
   const keys = devices.map(({ key }) => key)
-  return new Uint8Array(resolveDevice(keys, selector, rookery.name ?? ''))
+  return new Uint8Array(resolveDeviceKey(keys, selector, rookery.name ?? ''))
 }
 
 /**
@@ -100,7 +100,7 @@ export async function resolveOwnDevice(rookery: Rookery, input: string, call: Ca
 export async function addHomeNodes(rookery: Rookery, input: readonly string[], call: CallOptions) {
   const client = requireClient(rookery)
   const nodes: Uint8Array[] = []
-  for (const text of input) nodes.push(await resolveMember(client, text, call))
+  for (const text of input) nodes.push(await resolveMemberNodeKey(client, text, call))
   return changeHomeNodes((told) => rookery.homeNodes.add({ nodes, ...call, ...told }))
 }
 
@@ -114,7 +114,7 @@ export async function removeHomeNode(rookery: Rookery, input: string, call: Leav
   return changeHomeNodes((told) => rookery.homeNodes.remove(pick, { ...call, ...told }))
 }
 
-interface Move {
+interface HomeNodeMove {
   readonly from: string
   /** The new home node. If undefined, a random member that answers. */
   readonly to: string | undefined
@@ -124,9 +124,9 @@ interface Move {
  * Replaces one home node with another.
  * @throws UsageError; ClientError from the library
  */
-export async function moveHomeNode(rookery: Rookery, { from, to }: Move, call: LeavingOptions) {
+export async function moveHomeNode(rookery: Rookery, { from, to }: HomeNodeMove, call: LeavingOptions) {
   const client = requireClient(rookery)
-  const next = to === undefined ? {} : { to: await resolveMember(client, to, call) }
+  const next = to === undefined ? {} : { to: await resolveMemberNodeKey(client, to, call) }
   const pick = (homes: readonly Uint8Array[]) => resolveOwnHomeNode(client, homes, from)
   return changeHomeNodes((told) => rookery.homeNodes.move(pick, { ...next, ...call, ...told }))
 }

@@ -11,7 +11,7 @@ import { deviceKeyDigitsMin } from '../limits.js'
  * Returns the key of the one device that matches the input.
  * @throws UsageError if no device or several match
  */
-export function resolveDevice(
+export function resolveDeviceKey(
   devices: readonly Uint8Array[],
   input: Uint8Array | string,
   name: string,

@@ -2,7 +2,7 @@
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { truncateMiddle } from '../../../proto/basics/truncate.js'
-import { type KnownNode, knownNodes, newestManifestOf } from '../../library/helpers.js'
+import { type KnownNode, describeNodesFromCache, newestManifestOf } from '../../library/helpers.js'
 import type { CallOptions, Client } from '../../library/index.js'
 import { UsageError } from '../failures.js'
 import { nodeKeyDigitsMin } from '../limits.js'
@@ -12,17 +12,17 @@ import { nodeKeyDigitsMin } from '../limits.js'
  * list is fetched only if the known members give no unique match.
  * @throws UsageError if no member or several match
  */
-export async function resolveMember(
+export async function resolveMemberNodeKey(
   client: Client,
   input: string,
   call: CallOptions,
 ): Promise<Uint8Array> {
   const keys = newestManifestOf(client.manifests).manifest.members.map(({ nodeKey }) => nodeKey)
-  const members = knownNodes(client, keys)
+  const members = describeNodesFromCache(client, keys)
   const [known, ...others] = findMatchingNodes(members, input)
   if (known !== undefined && others.length === 0) return known.nodeKey
   const presences = await client.nodes(call)
-  const resolved = resolveNode(
+  const resolved = resolveNodeKey(
     [...members, ...presences],
     input,
     'To see all nodes, run: rookery nodes',
@@ -40,7 +40,7 @@ export function resolveOwnHomeNode(
   homes: readonly Uint8Array[],
   input: string,
 ): Uint8Array {
-  return resolveNode(knownNodes(client, homes), input, 'To see yours: rookery home')
+  return resolveNodeKey(describeNodesFromCache(client, homes), input, 'To see yours: rookery home')
 }
 
 /**
@@ -49,7 +49,7 @@ export function resolveOwnHomeNode(
  * @param hint A sentence for the error message that says how to list the nodes.
  * @throws UsageError if no node or several match
  */
-function resolveNode(known: readonly KnownNode[], input: string, hint: string): Uint8Array {
+function resolveNodeKey(known: readonly KnownNode[], input: string, hint: string): Uint8Array {
   const [first, ...others] = findMatchingNodes(known, input)
   if (first === undefined) throw new UsageError(`No node '${truncateMiddle(input)}' found. ${hint}`)
   if (others.every(({ nodeKey }) => equalBytes(nodeKey, first.nodeKey))) return first.nodeKey

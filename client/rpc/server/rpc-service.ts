@@ -1,6 +1,6 @@
 /** Serves all JSON-RPC methods to programs and commands, with the home that is open in this process. */
 import { resolve } from 'node:path'
-import { homeSettingsOf, namesIn, type OpenedHome } from '../../library/home.js'
+import { storedInviteAndMixnetOf, listNamesWithKeys, type OpenedHome } from '../../library/home.js'
 import type { Rookery } from '../../library/index.js'
 import { expandTilde } from '../../platform/files/folders.js'
 import type { RpcConnection } from '../connection/rpc-connection.js'
@@ -9,7 +9,7 @@ import { processRequests } from './common-parameters.js'
 import { type HomeEvent, subscribeToHome } from './home-events.js'
 import { parseParameters } from './parameters.js'
 import { createContextOpener, registerHomeMethods, registerMethod } from './register-methods.js'
-import { createSubscriptions, type Subscriptions } from './subscriptions.js'
+import { createSubscriptions, type EventSubscriptions } from './subscriptions.js'
 import { writeBackup } from './write-backup.js'
 
 /** A home that this process keeps open and shares with other processes. */
@@ -31,9 +31,9 @@ export function createRpcService(shared: SharedHome): RpcService {
   const { opened, holder, activeName, nymchat } = shared
   const { home } = opened
   const open = createContextOpener(opened, activeName)
-  const subscriptions = new WeakMap<Rookery, Subscriptions>()
+  const subscriptions = new WeakMap<Rookery, EventSubscriptions>()
 
-  function subscriptionsOf(rookery: Rookery): Subscriptions {
+  function getOrCreateSubscriptions(rookery: Rookery): EventSubscriptions {
     const known = subscriptions.get(rookery) ?? createSubscriptions(rookery)
     subscriptions.set(rookery, known)
     return known
@@ -43,7 +43,7 @@ export function createRpcService(shared: SharedHome): RpcService {
     serve(connection) {
       registerHomeMethods(connection, open)
       registerNymchatMethods(connection, { home, holder, nymchat })
-      registerMethod(connection, 'settings', () => settingsData(shared))
+      registerMethod(connection, 'settings', () => homeSettingsToJson(shared))
       registerMethod(connection, 'backup', async (params, call) => {
         const parsed = parseParameters(params, processRequests.backup)
         const { passphrase, isNew = false, replace = false } = parsed
@@ -51,7 +51,7 @@ export function createRpcService(shared: SharedHome): RpcService {
         const path = resolve(expandTilde(parsed.path))
         return writeBackup(home, { path, replace }, passphrase, call)
       })
-      let subscribed: Subscriptions | undefined
+      let subscribed: EventSubscriptions | undefined
       let stopFollowing = () => {}
       const unsubscribe = () => {
         stopFollowing()
@@ -64,7 +64,7 @@ export function createRpcService(shared: SharedHome): RpcService {
         const { rookery } = await open(as)
         // This throws if there is no active name, in which case there would be no events.
         await rookery.messenger()
-        const target = markRead ? subscriptionsOf(rookery) : undefined
+        const target = markRead ? getOrCreateSubscriptions(rookery) : undefined
         if (target !== undefined && target === subscribed) return {}
         unsubscribe()
         subscribed = target
@@ -84,10 +84,10 @@ export function createRpcService(shared: SharedHome): RpcService {
 }
 
 /** Returns the result of `settings`: the home's configuration, and the process that has it open. */
-export async function settingsData({ opened, holder, nymchat }: SharedHome) {
+export async function homeSettingsToJson({ opened, holder, nymchat }: SharedHome) {
   return {
-    ...homeSettingsOf(opened.home),
-    names: await namesIn(opened.home),
+    ...storedInviteAndMixnetOf(opened.home),
+    names: await listNamesWithKeys(opened.home),
     isOnline: opened.client !== undefined,
     holder,
     process: process.pid,

@@ -14,7 +14,7 @@ import { requests } from './methods.js'
 import type { ParameterTypes } from './parameters.js'
 
 /** Returns the document as JSON, as specified at https://spec.open-rpc.org */
-export function serviceSchema() {
+export function buildOpenRpcDocument() {
   const common = { ...activeNameParameters, ...progressParameters }
   const nymchatCommon = { ...nymchatParameters, ...progressParameters }
   const kindsOf = (
@@ -33,7 +33,7 @@ export function serviceSchema() {
   return {
     openrpc: '1.3.2',
     info: { title: 'rookery serve', version },
-    methods: methods.map(([name, kinds]) => methodSchema(name, kinds)),
+    methods: methods.map(([name, kinds]) => buildOpenRpcMethod(name, kinds)),
     components: { schemas: objectSchemas },
     // OpenRPC cannot describe notifications from the server, so they go into an extension field.
     'x-notifications': Object.entries(notificationSchemas).map(([name, params]) => ({
@@ -51,7 +51,7 @@ const errors = [
   },
 ]
 
-function methodSchema(name: string, kinds: ParameterTypes) {
+function buildOpenRpcMethod(name: string, kinds: ParameterTypes) {
   return {
     name,
     paramStructure: 'by-name',

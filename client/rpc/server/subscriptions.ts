@@ -2,10 +2,10 @@
 
 import type { Message, MessagesOptions, Rookery, RookeryEvent } from '../../library/index.js'
 import type { RpcConnection } from '../connection/rpc-connection.js'
-import { homeEventOf } from './home-events.js'
+import { toHomeNotification } from './home-events.js'
 import { messageDataWithPosition } from './methods.js'
 
-export interface Subscriptions {
+export interface EventSubscriptions {
   add(connection: RpcConnection): void
   remove(connection: RpcConnection): void
 }
@@ -20,18 +20,18 @@ interface MessageSource extends Pick<Rookery, 'messenger' | 'onEvent'> {
  * was no subscriber goes to the next one. Once a message has been written to any subscriber, it is marked as read, as
  * it would be by `rookery inbox`.
  */
-export function createSubscriptions(rookery: MessageSource): Subscriptions {
+export function createSubscriptions(rookery: MessageSource): EventSubscriptions {
   const subscribed = new Set<RpcConnection>()
   let listening: AbortController | undefined
 
-  function broadcast(event: string, data: object): void {
+  function notifyAllSubscribers(event: string, data: object): void {
     for (const connection of subscribed) connection.notify(event, data)
   }
 
-  async function forwardMessages(signal: AbortSignal): Promise<void> {
+  async function streamMessagesToSubscribers(signal: AbortSignal): Promise<void> {
     for await (const message of rookery.messages({ notes: true, signal })) {
       // Leaving the loop keeps this message unread for the next subscriber.
-      if (signal.aborted || !(await deliverMessage(messageDataWithPosition(message)))) return
+      if (signal.aborted || !(await sendMessageToSubscribers(messageDataWithPosition(message)))) return
     }
   }
 
@@ -39,7 +39,7 @@ export function createSubscriptions(rookery: MessageSource): Subscriptions {
    * Sends a message to all subscribers.
    * @returns False if it could not be written to any, and none is left.
    */
-  async function deliverMessage(message: object): Promise<boolean> {
+  async function sendMessageToSubscribers(message: object): Promise<boolean> {
     const told = new Set<RpcConnection>()
     for (;;) {
       const others = [...subscribed].filter((one) => !told.has(one))
@@ -50,30 +50,30 @@ export function createSubscriptions(rookery: MessageSource): Subscriptions {
         return true
       } catch {
         // All of these connections have closed.
-        for (const one of others) remove(one)
+        for (const one of others) unsubscribeConnection(one)
       }
     }
   }
 
-  function startListening(): void {
+  function startForwardingToSubscribers(): void {
     const controller = new AbortController()
     listening = controller
-    const stop = rookery.onEvent((event) => void forwardEvent(event))
+    const stop = rookery.onEvent((event) => void forwardNonMessageEvent(event))
     controller.signal.addEventListener('abort', stop)
-    forwardMessages(controller.signal).catch((error: unknown) => {
+    streamMessagesToSubscribers(controller.signal).catch((error: unknown) => {
       const sentence = error instanceof Error ? error.message : String(error)
-      broadcast('warning', { code: 'trouble', sentence })
+      notifyAllSubscribers('warning', { code: 'trouble', sentence })
     })
   }
 
-  async function forwardEvent(event: RookeryEvent): Promise<void> {
+  async function forwardNonMessageEvent(event: RookeryEvent): Promise<void> {
     // Messages are sent by `forwardMessages` instead, which keeps each one until a subscriber has received it.
     const told =
-      event.kind === 'message' ? undefined : homeEventOf(event, await rookery.messenger())
-    if (told !== undefined) broadcast(told.kind, told.data)
+      event.kind === 'message' ? undefined : toHomeNotification(event, await rookery.messenger())
+    if (told !== undefined) notifyAllSubscribers(told.kind, told.data)
   }
 
-  function remove(connection: RpcConnection): void {
+  function unsubscribeConnection(connection: RpcConnection): void {
     subscribed.delete(connection)
     if (subscribed.size > 0) return
     listening?.abort()
@@ -81,12 +81,12 @@ export function createSubscriptions(rookery: MessageSource): Subscriptions {
   }
 
   return {
-    remove,
+    remove: unsubscribeConnection,
     add(connection) {
       if (subscribed.has(connection) || connection.signal.aborted) return
       subscribed.add(connection)
-      connection.signal.addEventListener('abort', () => remove(connection))
-      if (listening === undefined) startListening()
+      connection.signal.addEventListener('abort', () => unsubscribeConnection(connection))
+      if (listening === undefined) startForwardingToSubscribers()
     },
   }
 }

@@ -2,7 +2,7 @@
 import { ClientError, trafficModes } from '../../library/helpers.js'
 import type { Traffic, TrafficMode } from '../../library/index.js'
 import { defineMethod } from './define-method.js'
-import { oneOf } from './parameters.js'
+import { enumParameter } from './parameters.js'
 
 export interface TrafficData {
   readonly mode?: TrafficMode
@@ -11,8 +11,8 @@ export interface TrafficData {
 }
 
 export const trafficRequests = {
-  'traffic.show': defineMethod({}, async (_, { rookery }) => trafficData(rookery.traffic)),
-  'traffic.set': defineMethod({ mode: oneOf(trafficModes) }, async ({ mode }, { rookery }) => {
+  'traffic.show': defineMethod({}, async (_, { rookery }) => trafficToJson(rookery.traffic)),
+  'traffic.set': defineMethod({ mode: enumParameter(trafficModes) }, async ({ mode }, { rookery }) => {
     const { traffic, client } = rookery
     if (traffic === undefined) {
       throw client === undefined
@@ -20,7 +20,7 @@ export const trafficRequests = {
         : new ClientError('invalid-input', 'A nym-client has no traffic modes.')
     }
     traffic.setMode(mode)
-    return trafficData(traffic)
+    return trafficToJson(traffic)
   }),
   'traffic.noteActivity': defineMethod({}, async (_, { rookery }) => {
     rookery.traffic?.noteActivity()
@@ -28,7 +28,7 @@ export const trafficRequests = {
   }),
 }
 
-function trafficData(traffic: Traffic | undefined): TrafficData {
+function trafficToJson(traffic: Traffic | undefined): TrafficData {
   if (traffic === undefined) return {}
   const { mode, sentBytes, receivedBytes } = traffic
   return { mode, sentBytes, receivedBytes }

@@ -5,7 +5,7 @@ import { dirname } from 'node:path'
 import { HomeError } from '../../library/helpers.js'
 import { createBackup, type Home } from '../../library/home.js'
 import { withDiskErrors } from '../../platform/files/disk-errors.js'
-import type { Caller } from './define-method.js'
+import type { MethodCallContext } from './define-method.js'
 
 /** The number of messages between progress updates. Each update may be a notification to another process. */
 const messagesPerProgressUpdate = 100
@@ -38,7 +38,7 @@ export async function writeBackup(
   home: Home,
   target: FileTarget,
   passphrase: string,
-  { signal, tell }: Caller,
+  { signal, tell }: MethodCallContext,
 ) {
   const { path } = target
   assertWritableTarget(target)
@@ -49,7 +49,7 @@ export async function writeBackup(
         tell({ progress: `${messages} messages so far` })
     },
   })
-  const bytes = await withDiskErrors(dirname(path), () => writeDurably(path, backup.content))
+  const bytes = await withDiskErrors(dirname(path), () => writeFileAtomically(path, backup.content))
   return { file: path, ...backup.summary(), bytes }
 }
 
@@ -60,19 +60,19 @@ export async function writeBackup(
 export async function writeTextFile(target: FileTarget, text: string): Promise<void> {
   const { path } = target
   assertWritableTarget(target)
-  async function* content() {
+  async function* yieldEncodedText() {
     yield new TextEncoder().encode(text)
   }
-  await withDiskErrors(dirname(path), () => writeDurably(path, content(), 0o666))
+  await withDiskErrors(dirname(path), () => writeFileAtomically(path, yieldEncodedText(), 0o666))
 }
 
 /**
  * Writes a file atomically: the content goes to a temporary file, which is synced and then renamed.
  * @returns The number of bytes written.
  */
-async function writeDurably(
+async function writeFileAtomically(
   path: string,
-  content: AsyncIterable<Uint8Array>,
+  yieldEncodedText: AsyncIterable<Uint8Array>,
   mode = 0o600,
 ): Promise<number> {
   const temporaryPath = `${path}.${process.pid}.part`
@@ -80,7 +80,7 @@ async function writeDurably(
   let length = 0
   try {
     try {
-      for await (const chunk of content) {
+      for await (const chunk of yieldEncodedText) {
         await file.writeFile(chunk)
         length += chunk.length
       }

@@ -1,28 +1,28 @@
 /** Renders the input editor as screen rows. If it has too many, only those around the cursor are shown. */
 
-import type { Editor } from './editor.js'
+import type { EditorState } from './editor.js'
 import type { Row, RowStyle } from './painter.js'
 import { firstGrapheme, truncateToWidth } from './width.js'
-import { type Span, wrap } from './wrap.js'
+import { type StyledSpan, wrapSpansIntoLines } from './wrap.js'
 
 const prompt = '> '
 const rowsMax = 6
 
-export function editorRows(editor: Editor, columns: number): readonly Row[] {
+export function renderEditorRows(editor: EditorState, columns: number): readonly Row[] {
   const textColumns = Math.max(1, columns - prompt.length)
   if (editor.text === '') {
     const hint = truncateToWidth('Write here. Enter sends, /help lists commands.', textColumns - 1)
-    const pieces: Span<RowStyle>[] = [
+    const pieces: StyledSpan<RowStyle>[] = [
       { text: prompt, look: 'quiet' },
       { text: ' ', look: 'cursor' },
       { text: hint, look: 'quiet' },
     ]
     return [pieces]
   }
-  const { before, after, isFirst } = linesAround(editor)
+  const { before, after, isFirst } = visibleLinesAroundCursor(editor)
   const under = firstGrapheme(after)
   const isBreak = under === '\n' || under === ''
-  const rows = wrap<RowStyle>(
+  const rows = wrapSpansIntoLines<RowStyle>(
     [
       { text: before, look: 'plain' },
       { text: isBreak ? ' ' : under, look: 'cursor' },
@@ -40,7 +40,7 @@ export function editorRows(editor: Editor, columns: number): readonly Row[] {
 }
 
 /** Returns as many lines on each side of the cursor as could be visible, so that the others need not be measured. */
-function linesAround({ text, cursor }: Editor) {
+function visibleLinesAroundCursor({ text, cursor }: EditorState) {
   let begin = cursor
   let end = cursor
   for (let i = 0; i < rowsMax && begin > 0; i++) begin = text.lastIndexOf('\n', begin - 1)

@@ -3,64 +3,64 @@
 import type { Key } from './keyboard.js'
 import { firstGrapheme, graphemesOf, toSafeText } from './width.js'
 
-export interface Editor {
+export interface EditorState {
   readonly text: string
   /** The cursor's offset in UTF-16 code units. It is never inside a grapheme. */
   readonly cursor: number
 }
 
-export const emptyEditor: Editor = { text: '', cursor: 0 }
+export const emptyEditor: EditorState = { text: '', cursor: 0 }
 
-export function editorWith(text: string): Editor {
+export function editorWithCursorAtEnd(text: string): EditorState {
   return { text, cursor: text.length }
 }
 
 /**
  * Applies a key. Returns undefined if it is not an editing key, or would move above the first line or below the last.
  */
-export function edit(editor: Editor, key: Key): Editor | undefined {
-  if (key.kind === 'text') return insert(editor, key.text)
+export function applyEditingKey(editor: EditorState, key: Key): EditorState | undefined {
+  if (key.kind === 'text') return insertAtCursor(editor, key.text)
   switch (key.name) {
     case 'new-line':
-      return insert(editor, '\n')
+      return insertAtCursor(editor, '\n')
     case 'backspace':
-      return erase(editor, previousOffset(editor))
+      return eraseFromCursorTo(editor, previousGraphemeOffset(editor))
     case 'delete':
-      return erase(editor, nextOffset(editor))
+      return eraseFromCursorTo(editor, nextGraphemeOffset(editor))
     case 'erase-word':
-      return erase(editor, wordBegin(editor))
+      return eraseFromCursorTo(editor, previousWordStartOffset(editor))
     case 'erase-before':
-      return erase(editor, lineBegin(editor))
+      return eraseFromCursorTo(editor, lineStartOffset(editor))
     case 'erase-after':
-      return erase(editor, lineEnd(editor))
+      return eraseFromCursorTo(editor, lineEndOffset(editor))
     case 'left':
-      return withCursor(editor, previousOffset(editor))
+      return withCursor(editor, previousGraphemeOffset(editor))
     case 'right':
-      return withCursor(editor, nextOffset(editor))
+      return withCursor(editor, nextGraphemeOffset(editor))
     case 'home':
-      return withCursor(editor, lineBegin(editor))
+      return withCursor(editor, lineStartOffset(editor))
     case 'end':
-      return withCursor(editor, lineEnd(editor))
+      return withCursor(editor, lineEndOffset(editor))
     case 'word-left':
-      return withCursor(editor, wordBegin(editor))
+      return withCursor(editor, previousWordStartOffset(editor))
     case 'word-right':
-      return withCursor(editor, wordEnd(editor))
+      return withCursor(editor, nextWordEndOffset(editor))
     case 'line-up':
-      return lineBegin(editor) === 0 ? undefined : withCursor(editor, offsetAbove(editor))
+      return lineStartOffset(editor) === 0 ? undefined : withCursor(editor, cursorOffsetOneLineUp(editor))
     case 'line-down':
-      return lineEnd(editor) === editor.text.length
+      return lineEndOffset(editor) === editor.text.length
         ? undefined
-        : withCursor(editor, offsetBelow(editor))
+        : withCursor(editor, cursorOffsetOneLineDown(editor))
     default:
       return undefined
   }
 }
 
-function withCursor({ text }: Editor, cursor: number): Editor {
+function withCursor({ text }: EditorState, cursor: number): EditorState {
   return { text, cursor }
 }
 
-function insert({ text, cursor }: Editor, typed: string): Editor {
+function insertAtCursor({ text, cursor }: EditorState, typed: string): EditorState {
   const shown = toSafeText(typed)
   const joined = text.slice(0, cursor) + shown + text.slice(cursor)
   // An inserted joiner or accent may have merged two graphemes, which would leave the cursor inside one.
@@ -72,37 +72,37 @@ function insert({ text, cursor }: Editor, typed: string): Editor {
  * spans lines.
  */
 function snapToGrapheme(text: string, cursor: number): number {
-  let end = lineBegin({ text, cursor })
-  for (const grapheme of graphemesOf(text.slice(end, lineEnd({ text, cursor })))) {
+  let end = lineStartOffset({ text, cursor })
+  for (const grapheme of graphemesOf(text.slice(end, lineEndOffset({ text, cursor })))) {
     if (end >= cursor) break
     end += grapheme.length
   }
   return end
 }
 
-function erase({ text, cursor }: Editor, to: number): Editor {
+function eraseFromCursorTo({ text, cursor }: EditorState, to: number): EditorState {
   const [from, until] = to < cursor ? [to, cursor] : [cursor, to]
   const left = text.slice(0, from) + text.slice(until)
   return { text: left, cursor: snapToGrapheme(left, from) }
 }
 
-function previousOffset(editor: Editor): number {
+function previousGraphemeOffset(editor: EditorState): number {
   const { text, cursor } = editor
-  const begin = lineBegin(editor)
+  const begin = lineStartOffset(editor)
   if (begin === cursor) return Math.max(0, cursor - 1)
   return cursor - (graphemesOf(text.slice(begin, cursor)).at(-1)?.length ?? 0)
 }
 
-function nextOffset({ text, cursor }: Editor): number {
+function nextGraphemeOffset({ text, cursor }: EditorState): number {
   return cursor + firstGrapheme(text.slice(cursor)).length
 }
 
-function lineBegin({ text, cursor }: Editor): number {
+function lineStartOffset({ text, cursor }: EditorState): number {
   if (cursor === 0) return 0
   return text.lastIndexOf('\n', cursor - 1) + 1
 }
 
-function lineEnd({ text, cursor }: Editor): number {
+function lineEndOffset({ text, cursor }: EditorState): number {
   const end = text.indexOf('\n', cursor)
   return end === -1 ? text.length : end
 }
@@ -111,38 +111,38 @@ function lineEnd({ text, cursor }: Editor): number {
  * Returns the start of the word before the cursor. It scans backwards, because a regular expression anchored at the
  * cursor would be tried from every character.
  */
-function wordBegin({ text, cursor }: Editor): number {
+function previousWordStartOffset({ text, cursor }: EditorState): number {
   let begin = text.slice(0, cursor).trimEnd().length
-  while (begin > 0 && !isSpace(text[begin - 1])) begin--
+  while (begin > 0 && !isWhitespace(text[begin - 1])) begin--
   return begin
 }
 
-function wordEnd({ text, cursor }: Editor): number {
+function nextWordEndOffset({ text, cursor }: EditorState): number {
   let end = text.length - text.slice(cursor).trimStart().length
-  while (end < text.length && !isSpace(text[end])) end++
+  while (end < text.length && !isWhitespace(text[end])) end++
   return end
 }
 
-function isSpace(unit: string | undefined): boolean {
+function isWhitespace(unit: string | undefined): boolean {
   return unit !== undefined && /\s/u.test(unit)
 }
 
-function offsetAbove(editor: Editor): number {
+function cursorOffsetOneLineUp(editor: EditorState): number {
   const { text } = editor
-  const end = lineBegin(editor) - 1
-  return offsetInLine(text, lineBegin({ text, cursor: end }), columnOf(editor))
+  const end = lineStartOffset(editor) - 1
+  return offsetInLine(text, lineStartOffset({ text, cursor: end }), cursorColumnInGraphemes(editor))
 }
 
-function offsetBelow(editor: Editor): number {
-  return offsetInLine(editor.text, lineEnd(editor) + 1, columnOf(editor))
+function cursorOffsetOneLineDown(editor: EditorState): number {
+  return offsetInLine(editor.text, lineEndOffset(editor) + 1, cursorColumnInGraphemes(editor))
 }
 
 /** Returns the number of graphemes before the cursor in its line. */
-function columnOf(editor: Editor): number {
-  return graphemesOf(editor.text.slice(lineBegin(editor), editor.cursor)).length
+function cursorColumnInGraphemes(editor: EditorState): number {
+  return graphemesOf(editor.text.slice(lineStartOffset(editor), editor.cursor)).length
 }
 
 function offsetInLine(text: string, begin: number, column: number): number {
-  const line = text.slice(begin, lineEnd({ text, cursor: begin }))
+  const line = text.slice(begin, lineEndOffset({ text, cursor: begin }))
   return begin + graphemesOf(line).slice(0, column).join('').length
 }

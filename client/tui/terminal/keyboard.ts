@@ -38,7 +38,7 @@ export interface Keyboard {
 }
 
 /** A key as the readline module of Node.js reports it. */
-interface Keypress {
+interface ReadlineKeypress {
   readonly name?: string
   readonly ctrl?: boolean
   readonly meta?: boolean
@@ -97,12 +97,12 @@ const metaKeys: Readonly<Record<string, KeyName>> = {
  * Reads keys from a terminal in raw mode with bracketed paste. Pasted input, including its line endings, is treated as
  * text, so that it is not sent before the user has seen it.
  */
-export function readKeyboard(input: NodeJS.ReadableStream): Keyboard {
+export function createKeyboardReader(input: NodeJS.ReadableStream): Keyboard {
   emitKeypressEvents(input)
   return {
     onKey(listener) {
       let pasted: string[] | undefined
-      const onKeypress = (text: string | undefined, key: Keypress) => {
+      const onKeypress = (text: string | undefined, key: ReadlineKeypress) => {
         if (key.name === 'paste-start') {
           pasted = []
         } else if (key.name === 'paste-end') {
@@ -124,7 +124,7 @@ export function readKeyboard(input: NodeJS.ReadableStream): Keyboard {
 
 function parseKeypress(
   text: string | undefined,
-  { name = '', ctrl, meta }: Keypress,
+  { name = '', ctrl, meta }: ReadlineKeypress,
 ): Key | undefined {
   const keys = ctrl ? controlKeys : meta ? metaKeys : plainKeys
   const mapped = Object.hasOwn(keys, name) ? keys[name] : undefined

@@ -1,8 +1,8 @@
 /** Lays out a conversation as lines of a given width. Each message is laid out when it first becomes visible. */
 
 import type { ChatItem } from './chat-port.js'
-import { toSafeLine, toSafeText, truncateToWidth, widthOf } from './width.js'
-import { type Span, truncateRow, wrap } from './wrap.js'
+import { toSafeLine, toSafeText, truncateToWidth, textWidthInColumns } from './width.js'
+import { type StyledSpan, truncateRow, wrapSpansIntoLines } from './wrap.js'
 
 /** The style of a span of text. `painter.ts` maps the styles to colours. */
 export type TextStyle =
@@ -17,12 +17,12 @@ export type TextStyle =
 
 const peerStyles = ['peer-0', 'peer-1', 'peer-2', 'peer-3'] as const
 
-export interface Line {
+export interface ChatScreenLine {
   /** A key that is unique among the lines of the conversation. */
   readonly key: string
   /** True for a line of an item, and false for the separator at the start of a day. */
   readonly isSaid: boolean
-  readonly pieces: readonly Span<TextStyle>[]
+  readonly pieces: readonly StyledSpan<TextStyle>[]
 }
 
 /** The width of the time column, after which the text begins. */
@@ -40,7 +40,7 @@ export interface ConversationLayout {
    * Returns the lines of the item at this index, of which there is at least one. The first item of a day is preceded by
    * a date separator.
    */
-  linesAt(index: number): readonly Line[]
+  linesAt(index: number): readonly ChatScreenLine[]
 }
 
 /** Creates the layout function. It caches the lines of each item until the item, the width or the time zone changes. */
@@ -48,7 +48,7 @@ export function createLayoutCache(): (
   items: readonly ChatItem[],
   layout: LayoutOptions,
 ) => ConversationLayout {
-  let cache = new WeakMap<ChatItem, readonly Line[]>()
+  let cache = new WeakMap<ChatItem, readonly ChatScreenLine[]>()
   let cachedFor: LayoutOptions | undefined
   return (items, layout) => {
     if (cachedFor?.columns !== layout.columns || cachedFor.timeZone !== layout.timeZone) {
@@ -61,20 +61,20 @@ export function createLayoutCache(): (
       linesAt(index) {
         const item = items[index]
         if (item === undefined) return []
-        const lines = cache.get(item) ?? linesOf(item, layout, timeOf(item.atMs))
+        const lines = cache.get(item) ?? layOutChatItem(item, layout, timeOf(item.atMs))
         cache.set(item, lines)
         const before = items[index - 1]
         const day = dayOf(item.atMs)
         const isFirst = before === undefined || dayOf(before.atMs) !== day
-        return isFirst ? [dayLine(day, layout), ...lines] : lines
+        return isFirst ? [daySeparatorLine(day, layout), ...lines] : lines
       },
     }
   }
 }
 
-function linesOf(item: ChatItem, { columns }: LayoutOptions, time: string): readonly Line[] {
+function layOutChatItem(item: ChatItem, { columns }: LayoutOptions, time: string): readonly ChatScreenLine[] {
   const textColumns = Math.max(1, columns - indent)
-  const rows = wrap(spansOf(item), textColumns)
+  const rows = wrapSpansIntoLines(styledSpansOfChatItem(item), textColumns)
   return rows.map((row, i) => {
     const before = i === 0 ? time.padEnd(indent) : ' '.repeat(indent)
     return {
@@ -85,9 +85,9 @@ function linesOf(item: ChatItem, { columns }: LayoutOptions, time: string): read
   })
 }
 
-function spansOf({ kind, isOwn, sender, text, state, isAlarming }: ChatItem): Span<TextStyle>[] {
+function styledSpansOfChatItem({ kind, isOwn, sender, text, state, isAlarming }: ChatItem): StyledSpan<TextStyle>[] {
   if (kind !== 'text') return [{ text: toSafeText(text), look: isAlarming ? 'alarm' : 'quiet' }]
-  const senderStyle = isOwn ? 'own' : peerStyleOf(sender)
+  const senderStyle = isOwn ? 'own' : colourStyleForName(sender)
   // If the text has indented lines, start it on a new line, so that its first line aligns with the others.
   const gap = /\n[ \t]/.test(text) ? '\n' : ' '
   return [
@@ -100,15 +100,15 @@ function spansOf({ kind, isOwn, sender, text, state, isAlarming }: ChatItem): Sp
 }
 
 /** Derives a colour from a name, so that each sender always has the same one. */
-function peerStyleOf(name: string): TextStyle {
+function colourStyleForName(name: string): TextStyle {
   let sum = 0
   for (const unit of name) sum = (sum * 31 + (unit.codePointAt(0) ?? 0)) % 65_521
   return peerStyles[sum % peerStyles.length] ?? 'peer-0'
 }
 
-function dayLine(day: string, { columns }: LayoutOptions): Line {
+function daySeparatorLine(day: string, { columns }: LayoutOptions): ChatScreenLine {
   const text = truncateToWidth(`── ${day} `, columns)
-  const filled = text + '─'.repeat(Math.max(0, columns - widthOf(text)))
+  const filled = text + '─'.repeat(Math.max(0, columns - textWidthInColumns(text)))
   return { key: `day ${day}`, isSaid: false, pieces: [{ text: filled, look: 'quiet' }] }
 }
 

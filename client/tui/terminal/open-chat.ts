@@ -1,14 +1,14 @@
 /** Runs the chat on a real terminal: it switches to the alternate screen and raw mode, and restores both afterwards. */
 
 import { enterScreen, leaveScreen } from './alternate-screen.js'
-import { readKeyboard } from './keyboard.js'
+import { createKeyboardReader } from './keyboard.js'
 import { createPainter } from './painter.js'
-import { showPicture } from './picture-screen.js'
-import { type ScreenProps, showChat } from './screen.js'
-import type { Screen } from './tty.js'
+import { showPictureUntilKeypress } from './picture-screen.js'
+import { type ScreenProps, startChatScreen } from './screen.js'
+import type { ChatTtyStreams } from './tty.js'
 
 export interface OpenChatOptions
-  extends Screen,
+  extends ChatTtyStreams,
     Pick<ScreenProps, 'port' | 'firstText' | 'sentenceOf' | 'signal'> {
   /** Reports that the user is pressing keys. A failure is ignored: an older process that holds the home lacks the request. */
   readonly noteActivity: () => Promise<unknown>
@@ -21,7 +21,7 @@ const activityMs = 1_000
  * Runs the chat until the user quits.
  * @returns The unsent text that was left in the editor.
  */
-export async function openChat(options: OpenChatOptions): Promise<string> {
+export async function runChatAndReturnUnsentText(options: OpenChatOptions): Promise<string> {
   const { input, output, colourDepth, signal, port, sentenceOf, firstText } = options
   const terminal = {
     size: () => ({ columns: output.columns || 80, rows: output.rows || 24 }),
@@ -44,14 +44,14 @@ export async function openChat(options: OpenChatOptions): Promise<string> {
         if (bug === undefined) resolve(text)
         else reject(bug)
       }
-      showChat({
+      startChatScreen({
         port,
         terminal,
         sentenceOf,
         signal,
         onEnd,
-        showPicture: (picture, gone) => showPicture({ input, output }, picture, gone),
-        keyboard: readKeyboard(input),
+        showPicture: (picture, gone) => showPictureUntilKeypress({ input, output }, picture, gone),
+        keyboard: createKeyboardReader(input),
         painter: createPainter((text) => output.write(text), colourDepth),
         ...(firstText !== undefined && { firstText }),
       })

@@ -3,10 +3,10 @@
  * edge (see `alternate-screen.ts`). So however a terminal renders a character, the other rows stay in place.
  */
 import type { TextStyle } from './layout.js'
-import type { Span } from './wrap.js'
+import type { StyledSpan } from './wrap.js'
 
 export type RowStyle = TextStyle | 'title' | 'cursor'
-export type Row = readonly Span<RowStyle>[]
+export type Row = readonly StyledSpan<RowStyle>[]
 
 /**
  * The SGR codes for terminals with 256 colours. Each colour is legible on both black and white, with a contrast of at
@@ -44,7 +44,7 @@ const showCursor = `${esc}[?25h`
 const saveCursor = `${esc}7`
 const restoreCursor = `${esc}8`
 
-export interface Painter {
+export interface ScreenPainter {
   /** Draws the whole screen, given as rows. Only the rows that changed are written. */
   paint(rows: readonly Row[]): void
   /** Discards the record of what is on the screen, so that the next `paint` redraws everything. */
@@ -52,12 +52,12 @@ export interface Painter {
 }
 
 /** @param colourDepth The colour depth in bits, as Node.js reports it. 1 means no colours. */
-export function createPainter(write: (text: string) => void, colourDepth: number): Painter {
+export function createPainter(write: (text: string) => void, colourDepth: number): ScreenPainter {
   const codes = colourDepth >= 8 ? palette256 : colourDepth > 1 ? palette16 : undefined
   let shown: readonly string[] | undefined
   return {
     paint(rows) {
-      const painted = rows.map((row) => row.map((span) => renderSpan(span, codes)).join(''))
+      const painted = rows.map((row) => row.map((span) => spanToAnsiText(span, codes)).join(''))
       const before = shown ?? []
       const changes = painted.flatMap((text, i) =>
         text === before[i] ? [] : [`${esc}[${i + 1};1H${esc}[K${text}`],
@@ -73,8 +73,8 @@ export function createPainter(write: (text: string) => void, colourDepth: number
   }
 }
 
-function renderSpan(
-  { text, look }: Span<RowStyle>,
+function spanToAnsiText(
+  { text, look }: StyledSpan<RowStyle>,
   codes: Readonly<Record<RowStyle, string>> | undefined,
 ): string {
   // Put the terminal's real cursor here, because input methods and screen readers follow it.

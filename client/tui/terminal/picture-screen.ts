@@ -4,8 +4,8 @@
  */
 import { base64 } from '@scure/base'
 import { ClientError, mediaTypeOf } from '../../library/helpers.js'
-import { pictureSize } from '../../platform/files/picture-size.js'
-import type { Screen } from './tty.js'
+import { parsePictureDimensions } from '../../platform/files/picture-size.js'
+import type { ChatTtyStreams } from './tty.js'
 
 const esc = '\u001b'
 /**
@@ -30,13 +30,13 @@ const protocols: readonly (readonly [terminal: RegExp, protocol: Protocol])[] = 
 /** The maximum payload of one escape sequence in Kitty's protocol. */
 const kittyChunk = 4_096
 
-type TerminalStreams = Pick<Screen, 'input' | 'output'>
+type TerminalStreams = Pick<ChatTtyStreams, 'input' | 'output'>
 
 /**
  * Shows a picture, and resolves when a key is pressed or `gone` aborts.
  * @throws ClientError `refused` if this terminal cannot show it
  */
-export async function showPicture(
+export async function showPictureUntilKeypress(
   { input, output }: TerminalStreams,
   content: Uint8Array,
   gone?: AbortSignal,
@@ -66,12 +66,12 @@ export async function showPicture(
   if (protocol === 'kitty') output.write(`${esc}_Ga=d,q=2${esc}\\`)
 }
 
-interface Size {
+interface TerminalSize {
   readonly columns: number
   readonly rows: number
 }
 
-const encoders: Readonly<Record<Protocol, (content: Uint8Array, size: Size) => string>> = {
+const encoders: Readonly<Record<Protocol, (content: Uint8Array, size: TerminalSize) => string>> = {
   iterm2(content, { columns, rows }) {
     const parameters = `inline=1;size=${content.length};width=${columns};height=${rows};preserveAspectRatio=1`
     return `${esc}]1337;File=${parameters}:${base64.encode(content)}\u0007`
@@ -95,8 +95,8 @@ const encoders: Readonly<Record<Protocol, (content: Uint8Array, size: Size) => s
  * Returns Kitty's size parameter for the dimension that limits the picture; the other follows from the aspect ratio. A
  * cell is about twice as high as it is wide.
  */
-function kittySizeParameter(png: Uint8Array, { columns, rows }: Size): string {
-  const { width, height } = pictureSize(png) ?? { width: 1, height: 1 }
+function kittySizeParameter(png: Uint8Array, { columns, rows }: TerminalSize): string {
+  const { width, height } = parsePictureDimensions(png) ?? { width: 1, height: 1 }
   return width * rows * 2 > height * columns ? `c=${columns}` : `r=${rows}`
 }
 

@@ -1,17 +1,17 @@
 /** The chat screen: a title bar, the messages and the input editor. It handles keys and draws each frame. */
 
 import type { ChatPort, ChatView, SubmissionTarget, SubmitResult } from './chat-port.js'
-import { type Editor, edit, editorWith, emptyEditor } from './editor.js'
-import { editorRows } from './editor-rows.js'
+import { type EditorState, applyEditingKey, editorWithCursorAtEnd, emptyEditor } from './editor.js'
+import { renderEditorRows } from './editor-rows.js'
 import type { Key, Keyboard } from './keyboard.js'
-import { type ConversationLayout, createLayoutCache, type Line } from './layout.js'
-import type { Painter, Row } from './painter.js'
+import { type ConversationLayout, createLayoutCache, type ChatScreenLine } from './layout.js'
+import type { ScreenPainter, Row } from './painter.js'
 import { type Anchor, computeViewport, scrollBy } from './scrolling.js'
-import { anchorFor, markSelectedLine, moveSelection } from './selection.js'
-import { toSafeLine, truncateToWidth, widthOf } from './width.js'
-import { wrap } from './wrap.js'
+import { scrollAnchorShowingItem, markSelectedLine, moveSelection } from './selection.js'
+import { toSafeLine, truncateToWidth, textWidthInColumns } from './width.js'
+import { wrapSpansIntoLines } from './wrap.js'
 
-export interface Terminal {
+export interface TerminalSizeSource {
   size(): { readonly columns: number; readonly rows: number }
   /**
    * Adds a resize listener.
@@ -23,8 +23,8 @@ export interface Terminal {
 export interface ScreenProps {
   readonly port: ChatPort
   readonly keyboard: Keyboard
-  readonly terminal: Terminal
-  readonly painter: Painter
+  readonly terminal: TerminalSizeSource
+  readonly painter: ScreenPainter
   /** An IANA time zone. If undefined, this computer's. */
   readonly timeZone?: string | undefined
   /** The editor's initial text: the draft from when the chat was last closed. */
@@ -46,8 +46,8 @@ export interface ScreenProps {
   readonly showPicture?: (picture: Uint8Array, gone?: AbortSignal) => Promise<void>
 }
 
-interface State {
-  readonly editor: Editor
+interface ChatScreenState {
+  readonly editor: EditorState
   readonly anchor: Anchor
   /** The key of the selected message, to which slash commands apply. */
   readonly chosen?: string | undefined
@@ -57,7 +57,7 @@ interface State {
   readonly alarm: string
 }
 
-interface Submission {
+interface SubmittedInput {
   readonly text: string
   readonly about: SubmissionTarget
 }
@@ -71,11 +71,11 @@ const bareCommand = /^\/[a-z]+\s*$/
 const alarmRowsMax = 3
 
 /** Starts the chat screen, which runs until it calls `onEnd`. */
-export function showChat(props: ScreenProps): void {
+export function startChatScreen(props: ScreenProps): void {
   const { port, keyboard, terminal, timeZone, signal, painter, onEnd } = props
-  let state: State = { editor: editorWith(props.firstText ?? ''), anchor: undefined, alarm: '' }
+  let state: ChatScreenState = { editor: editorWithCursorAtEnd(props.firstText ?? ''), anchor: undefined, alarm: '' }
   /** The submissions that are not yet known to be saved, oldest first. */
-  const unsent: Submission[] = []
+  const unsent: SubmittedInput[] = []
   let isRedrawScheduled = false
   let isEnding = false
   let hasEnded = false
@@ -92,7 +92,7 @@ export function showChat(props: ScreenProps): void {
     for (const stop of stops) stop()
     // An unfinished edit is not returned as a draft, because its message was already sent.
     const typed = state.edited === undefined ? state.editor.text : ''
-    onEnd(joinTexts([...unsent.filter(({ about }) => !about.edited), { text: typed }]), bug)
+    onEnd(joinNonEmptyTextsAsLines([...unsent.filter(({ about }) => !about.edited), { text: typed }]), bug)
   }
   /**
    * Ends the chat once the pending submissions are done, since a failed one returns to the editor. A second call ends
@@ -117,7 +117,7 @@ export function showChat(props: ScreenProps): void {
     if (!isRedrawScheduled) setImmediate(draw)
     isRedrawScheduled = true
   }
-  const change = (changes: Partial<State>) => {
+  const change = (changes: Partial<ChatScreenState>) => {
     state = { ...state, ...changes }
     redraw()
   }
@@ -162,22 +162,22 @@ export function showChat(props: ScreenProps): void {
 }
 
 /** Empties the editor if the message that is being edited was deleted or has expired. */
-function cancelEditIfRemoved({ edited }: State, port: ChatPort): Partial<State> {
+function cancelEditIfRemoved({ edited }: ChatScreenState, port: ChatPort): Partial<ChatScreenState> {
   if (edited === undefined) return {}
   if (port.view().items.some(({ key, kind }) => key === edited && kind === 'text')) return {}
   return { edited: undefined, editor: emptyEditor, alarm: 'The message you were editing is gone.' }
 }
 
-function joinTexts(typed: readonly Pick<Submission, 'text'>[]): string {
+function joinNonEmptyTextsAsLines(typed: readonly Pick<SubmittedInput, 'text'>[]): string {
   const texts = typed.map(({ text }) => text)
   return texts.filter((text) => text !== '').join('\n')
 }
 
-interface Frame {
+interface RenderedFrame {
   readonly rows: readonly Row[]
   readonly laidOut: ConversationLayout
   /** The visible lines of the conversation. */
-  readonly lines: readonly Line[]
+  readonly lines: readonly ChatScreenLine[]
   /** The number of rows available for the conversation. */
   readonly height: number
   readonly isAtTop: boolean
@@ -185,13 +185,13 @@ interface Frame {
 }
 
 function renderFrame(
-  { editor, anchor, alarm, chosen, edited }: State,
+  { editor, anchor, alarm, chosen, edited }: ChatScreenState,
   view: ChatView,
   { columns, rows }: { readonly columns: number; readonly rows: number },
   laidOut: ConversationLayout,
-): Frame {
-  const typed = editorRows(editor, columns)
-  const alarms = alarm === '' ? [] : wrap([{ text: alarm, look: 'alarm' as const }], columns)
+): RenderedFrame {
+  const typed = renderEditorRows(editor, columns)
+  const alarms = alarm === '' ? [] : wrapSpansIntoLines([{ text: alarm, look: 'alarm' as const }], columns)
   const shownAlarms = alarms.slice(0, alarmRowsMax)
   const height = Math.max(1, rows - 2 - typed.length - shownAlarms.length)
   const { lines, below, isAtTop } = computeViewport(laidOut, anchor, height)
@@ -200,7 +200,7 @@ function renderFrame(
     headerRow(view, columns),
     ...blank,
     ...lines.map((line) => markSelectedLine(line, chosen)),
-    ruleRow(below, columns, hintOf(view, chosen, edited)),
+    separatorRowWithHint(below, columns, statusLineHint(view, chosen, edited)),
     ...shownAlarms,
     ...typed,
   ]
@@ -217,8 +217,8 @@ function renderFrame(
 
 function headerRow({ title, status }: ChatView, columns: number): Row {
   const right = truncateToWidth(toSafeLine(status), Math.max(0, columns - 10))
-  const left = truncateToWidth(toSafeLine(title), Math.max(0, columns - widthOf(right) - 2))
-  const gap = ' '.repeat(Math.max(1, columns - widthOf(left) - widthOf(right)))
+  const left = truncateToWidth(toSafeLine(title), Math.max(0, columns - textWidthInColumns(right) - 2))
+  const gap = ' '.repeat(Math.max(1, columns - textWidthInColumns(left) - textWidthInColumns(right)))
   return [
     { text: left, look: 'title' },
     { text: gap + right, look: 'quiet' },
@@ -226,7 +226,7 @@ function headerRow({ title, status }: ChatView, columns: number): Row {
 }
 
 /** Returns the hint for the status line: the keys while editing, or the commands for the selected message. */
-function hintOf(
+function statusLineHint(
   { items }: ChatView,
   chosen: string | undefined,
   edited: string | undefined,
@@ -236,22 +236,22 @@ function hintOf(
   return actions === undefined ? '' : `${actions}  (Esc)`
 }
 
-function ruleRow(below: number, columns: number, hint: string): Row {
+function separatorRowWithHint(below: number, columns: number, hint: string): Row {
   const label = hint === '' && below > 0 ? `${below} more below (Esc)` : toSafeLine(hint)
   const text = label === '' ? '' : truncateToWidth(`── ${label} `, columns)
-  return [{ text: text + '─'.repeat(Math.max(0, columns - widthOf(text))), look: 'quiet' }]
+  return [{ text: text + '─'.repeat(Math.max(0, columns - textWidthInColumns(text))), look: 'quiet' }]
 }
 
 interface KeyHandlerContext {
-  readonly state: () => State
-  readonly frame: () => Frame
-  change(changes: Partial<State>): void
+  readonly state: () => ChatScreenState
+  readonly frame: () => RenderedFrame
+  change(changes: Partial<ChatScreenState>): void
   drawAnew(): void
   end(bug?: unknown): void
   /** Hands the terminal over to a picture, and redraws the chat afterwards. */
   cover(picture: Uint8Array, gone?: AbortSignal): Promise<void>
   /** The queue of submissions. The first is being sent, and the others wait for it. */
-  readonly unsent: Submission[]
+  readonly unsent: SubmittedInput[]
   /** Called when the queue of submissions has become empty. */
   onSent(): void
 }
@@ -283,7 +283,7 @@ function createKeyHandler(
       const [failed, ...others] = unsent.splice(0)
       const restoresFailed = failed && (failed.about.edited || !bareCommand.test(failed.text))
       const restored = restoresFailed ? [failed, ...others] : others
-      const editor = editorWith(joinTexts([...restored, state().editor]))
+      const editor = editorWithCursorAtEnd(joinNonEmptyTextsAsLines([...restored, state().editor]))
       change({ editor, ...restored[0]?.about })
       fail(error)
     }
@@ -292,7 +292,7 @@ function createKeyHandler(
   const choose = (chosen: string | undefined) => {
     const { anchor } = state()
     const isNone = chosen === undefined
-    change({ chosen, anchor: isNone ? anchor : anchorFor(frame().lines, chosen, anchor) })
+    change({ chosen, anchor: isNone ? anchor : scrollAnchorShowingItem(frame().lines, chosen, anchor) })
   }
   const applyResult = (result: SubmitResult) => {
     if (result === 'quit') end()
@@ -301,7 +301,7 @@ function createKeyHandler(
     if ('picture' in result) cover(result.picture, result.gone).catch(fail)
     if (!('edit' in result)) return
     const isFree = state().editor.text === ''
-    if (isFree) change({ editor: editorWith(result.text), edited: result.edit })
+    if (isFree) change({ editor: editorWithCursorAtEnd(result.text), edited: result.edit })
     else change({ alarm: 'Send or clear your draft first, then edit.' })
   }
   const chooseNext = (by: -1 | 1) => {
@@ -323,7 +323,7 @@ function createKeyHandler(
   }
   return (key) => {
     const { editor } = state()
-    const edited = edit(editor, key)
+    const edited = applyEditingKey(editor, key)
     if (edited !== undefined) return change({ editor: edited, alarm: '' })
     if (key.kind === 'text') return
     switch (key.name) {

@@ -2,13 +2,13 @@
  * Determines which lines of a conversation are visible. New messages do not move the lines that the user is reading.
  * Only the items near the visible area are examined, so the others need no layout.
  */
-import type { ConversationLayout, Line } from './layout.js'
+import type { ConversationLayout, ChatScreenLine } from './layout.js'
 
 /** The scroll position, as the lowest visible line. Undefined means that the view follows the newest message. */
 export type Anchor = { readonly item: string; readonly line: string } | undefined
 
 export interface Viewport {
-  readonly lines: readonly Line[]
+  readonly lines: readonly ChatScreenLine[]
   /** The number of items below the visible area. */
   readonly below: number
   readonly isAtTop: boolean
@@ -26,7 +26,7 @@ export function computeViewport(
   height: number,
 ): Viewport {
   const last = lowestVisibleLine(laidOut, anchor, height)
-  const lines: Line[] = []
+  const lines: ChatScreenLine[] = []
   let { item, line } = last
   for (; item >= 0 && lines.length < height; item--) {
     const itsLines = laidOut.linesAt(item)
@@ -52,7 +52,7 @@ export function scrollBy(
   by: number,
 ): Anchor {
   const { items, linesAt } = laidOut
-  const wanted = movePosition(laidOut, lowestVisibleLine(laidOut, anchor, height), by)
+  const wanted = movePositionByLines(laidOut, lowestVisibleLine(laidOut, anchor, height), by)
   const { item, line } = clampToFullScreen(laidOut, wanted, height)
   const lines = linesAt(item)
   if (item >= items.length - 1 && line >= lines.length - 1) return undefined
@@ -84,11 +84,11 @@ function clampToFullScreen(
   for (let item = position.item - 1; item >= 0 && missing > 0; item--) {
     missing -= laidOut.linesAt(item).length
   }
-  return missing > 0 ? movePosition(laidOut, position, missing) : position
+  return missing > 0 ? movePositionByLines(laidOut, position, missing) : position
 }
 
 /** Moves a position by a number of lines, but not beyond the first or last line. */
-function movePosition(
+function movePositionByLines(
   { items, linesAt }: ConversationLayout,
   { item, line }: LinePosition,
   by: number,

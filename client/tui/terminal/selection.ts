@@ -1,9 +1,9 @@
 /** Message selection in the chat. The selected message is marked, and slash commands apply to it. */
 
 import type { ChatItem } from './chat-port.js'
-import type { Line, TextStyle } from './layout.js'
+import type { ChatScreenLine, TextStyle } from './layout.js'
 import type { Anchor } from './scrolling.js'
-import type { Span } from './wrap.js'
+import type { StyledSpan } from './wrap.js'
 
 /**
  * Moves the selection by one message.
@@ -21,7 +21,7 @@ export function moveSelection(
   return texts[Math.max(0, next)]?.key
 }
 
-export function belongsToItem(line: Line, item: string): boolean {
+export function belongsToItem(line: ChatScreenLine, item: string): boolean {
   return line.isSaid && line.key.startsWith(`${item}/`)
 }
 
@@ -29,7 +29,7 @@ export function belongsToItem(line: Line, item: string): boolean {
  * Returns a scroll anchor at which an item is visible: the current anchor if it already is, and otherwise one with the
  * item at the bottom.
  */
-export function anchorFor(lines: readonly Line[], item: string, anchor: Anchor): Anchor {
+export function scrollAnchorShowingItem(lines: readonly ChatScreenLine[], item: string, anchor: Anchor): Anchor {
   return lines.some((line) => belongsToItem(line, item)) ? anchor : { item, line: '' }
 }
 
@@ -37,9 +37,9 @@ export function anchorFor(lines: readonly Line[], item: string, anchor: Anchor):
  * Marks the lines of the selected message with `>` beside the time, so that the selection is visible without colours.
  */
 export function markSelectedLine(
-  line: Line,
+  line: ChatScreenLine,
   selected: string | undefined,
-): readonly Span<TextStyle>[] {
+): readonly StyledSpan<TextStyle>[] {
   const [time, ...others] = line.pieces
   if (selected === undefined || time === undefined || !belongsToItem(line, selected))
     return line.pieces

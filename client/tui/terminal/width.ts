@@ -18,7 +18,7 @@ export function graphemesOf(text: string): string[] {
   const found: string[] = []
   for (const { segment } of segmenter.segment(text)) {
     const last = found.at(-1)
-    if (last !== undefined && isJoined(last, segment)) found[found.length - 1] = last + segment
+    if (last !== undefined && attachesToPreviousGrapheme(last, segment)) found[found.length - 1] = last + segment
     else found.push(segment)
   }
   return found
@@ -28,13 +28,13 @@ export function graphemesOf(text: string): string[] {
 export function firstGrapheme(text: string): string {
   let first = ''
   for (const { segment } of segmenter.segment(text)) {
-    if (first !== '' && !isJoined(first, segment)) break
+    if (first !== '' && !attachesToPreviousGrapheme(first, segment)) break
     first += segment
   }
   return first
 }
 
-function isJoined(last: string, segment: string): boolean {
+function attachesToPreviousGrapheme(last: string, segment: string): boolean {
   return last !== '\n' && invisible.test(segment)
 }
 
@@ -45,14 +45,14 @@ const pictographPattern = /\p{Extended_Pictographic}/u
 /** The combining mark that turns a digit into a keycap, which some terminals show as an emoji. */
 const keycap = '\u20e3'
 
-export function widthOf(text: string): number {
+export function textWidthInColumns(text: string): number {
   if (ascii.test(text)) return text.length
   let width = 0
-  for (const character of text) width += columnsOf(character)
+  for (const character of text) width += characterWidthInColumns(character)
   return width
 }
 
-function columnsOf(character: string): number {
+function characterWidthInColumns(character: string): number {
   if (character >= ' ' && character <= '~') return 1
   if (character === keycap) return 1
   if (zeroWidthPattern.test(character)) return 0
@@ -72,11 +72,11 @@ export function toSafeText(text: string): string {
 
 /** Truncates text to a number of columns, and marks the cut with an ellipsis. */
 export function truncateToWidth(text: string, columns: number): string {
-  if (widthOf(text) <= columns) return text
+  if (textWidthInColumns(text) <= columns) return text
   let kept = ''
   let width = 1
   for (const grapheme of graphemesOf(text)) {
-    width += widthOf(grapheme)
+    width += textWidthInColumns(grapheme)
     if (width > columns) break
     kept += grapheme
   }

@@ -1,12 +1,12 @@
 /** Wraps styled text into terminal lines. */
-import { graphemesOf, widthOf } from './width.js'
+import { graphemesOf, textWidthInColumns } from './width.js'
 
-export interface Span<Look> {
+export interface StyledSpan<Look> {
   readonly text: string
   readonly look: Look
 }
 
-interface Cell<Look> extends Span<Look> {
+interface MeasuredGrapheme<Look> extends StyledSpan<Look> {
   readonly width: number
 }
 
@@ -19,13 +19,13 @@ const zeroWidthSpace = '\u200b'
  * Wraps spans into lines of a given width. A line feed starts a new line, and a tab advances to the next tab stop.
  * @param at With `words`, lines break at spaces where possible, and the space at a break is dropped.
  */
-export function wrap<Look>(
-  spans: readonly Span<Look>[],
+export function wrapSpansIntoLines<Look>(
+  spans: readonly StyledSpan<Look>[],
   columns: number,
   at: 'words' | 'anywhere' = 'words',
-): Span<Look>[][] {
-  const lines: Cell<Look>[][] = []
-  let line: Cell<Look>[] = []
+): StyledSpan<Look>[][] {
+  const lines: MeasuredGrapheme<Look>[][] = []
+  let line: MeasuredGrapheme<Look>[] = []
   let width = 0
   const end = () => {
     lines.push(line)
@@ -38,7 +38,7 @@ export function wrap<Look>(
         end()
         continue
       }
-      const cell = cellOf(grapheme, look, width)
+      const cell = measureGrapheme(grapheme, look, width)
       if (width + cell.width > columns && line.length > 0) {
         if (at === 'words' && isSpace(cell)) {
           end()
@@ -54,21 +54,21 @@ export function wrap<Look>(
     }
   }
   end()
-  return lines.map(mergeCells)
+  return lines.map(mergeCellsIntoSpans)
 }
 
 /**
  * Measures a grapheme, and expands a tab to spaces.
  * @param before The width of the line so far.
  */
-function cellOf<Look>(grapheme: string, look: Look, before: number): Cell<Look> {
-  if (!grapheme.startsWith('\t')) return { text: grapheme, look, width: widthOf(grapheme) }
+function measureGrapheme<Look>(grapheme: string, look: Look, before: number): MeasuredGrapheme<Look> {
+  if (!grapheme.startsWith('\t')) return { text: grapheme, look, width: textWidthInColumns(grapheme) }
   const width = tabColumns - (before % tabColumns)
   return { text: ' '.repeat(width), look, width }
 }
 
 /** Whether a cell is a space, or a tab that was expanded to several spaces. */
-function isSpace<Look>({ text }: Cell<Look>): boolean {
+function isSpace<Look>({ text }: MeasuredGrapheme<Look>): boolean {
   return text.startsWith(' ')
 }
 
@@ -76,7 +76,7 @@ function isSpace<Look>({ text }: Cell<Look>): boolean {
  * Removes the last word and the space before it from a line, and returns the word. It removes nothing if the word is
  * wider than `columnsMax`, as in scripts without spaces.
  */
-function detachLastWord<Look>(line: Cell<Look>[], columnsMax: number): Cell<Look>[] {
+function detachLastWord<Look>(line: MeasuredGrapheme<Look>[], columnsMax: number): MeasuredGrapheme<Look>[] {
   const last = line.findLastIndex((cell) => isSpace(cell) || cell.text.endsWith(zeroWidthSpace))
   const end = line[last]
   if (end === undefined || last === 0) return []
@@ -86,12 +86,12 @@ function detachLastWord<Look>(line: Cell<Look>[], columnsMax: number): Cell<Look
   return word
 }
 
-function widthOfCells<Look>(cells: readonly Cell<Look>[]): number {
+function widthOfCells<Look>(cells: readonly MeasuredGrapheme<Look>[]): number {
   return cells.reduce((sum, { width }) => sum + width, 0)
 }
 
-function mergeCells<Look>(line: readonly Cell<Look>[]): Span<Look>[] {
-  const spans: Span<Look>[] = []
+function mergeCellsIntoSpans<Look>(line: readonly MeasuredGrapheme<Look>[]): StyledSpan<Look>[] {
+  const spans: StyledSpan<Look>[] = []
   for (const { text, look } of line) {
     const last = spans.at(-1)
     if (last?.look === look) spans[spans.length - 1] = { text: last.text + text, look }
@@ -102,9 +102,9 @@ function mergeCells<Look>(line: readonly Cell<Look>[]): Span<Look>[] {
 
 /** Returns a row unchanged if it fits, and otherwise the part that fits. */
 export function truncateRow<Look>(
-  row: readonly Span<Look>[],
+  row: readonly StyledSpan<Look>[],
   columns: number,
-): readonly Span<Look>[] {
-  const width = row.reduce((sum, { text }) => sum + widthOf(text), 0)
-  return width <= columns ? row : (wrap(row, columns, 'anywhere')[0] ?? [])
+): readonly StyledSpan<Look>[] {
+  const width = row.reduce((sum, { text }) => sum + textWidthInColumns(text), 0)
+  return width <= columns ? row : (wrapSpansIntoLines(row, columns, 'anywhere')[0] ?? [])
 }

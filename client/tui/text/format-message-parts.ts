@@ -16,7 +16,7 @@ interface WithFile extends Pick<Message, 'id' | 'text'> {
 const fileNumberDigits = 6
 
 /** Returns the short number by which `rookery save` refers to the file of a message. */
-export function fileNumber({ id }: Pick<Message, 'id'>): string {
+export function shortFileIdOf({ id }: Pick<Message, 'id'>): string {
   return id.slice(0, fileNumberDigits)
 }
 
@@ -26,32 +26,32 @@ export function formatMessageBody(message: WithFile): string {
   if (file === undefined) return text
   const details = [
     formatFileLabel(file),
-    formatDuration(file),
-    sizeText(file.size),
-    fileNumber(message),
+    formatPlaybackDuration(file),
+    formatFileSize(file.size),
+    shortFileIdOf(message),
   ]
   return `[${details.filter((fact) => fact !== '').join(', ')}] ${text}`.trimEnd()
 }
 
 /** Formats the kind of a file and the name under which it would be saved, such as `picture tea.jpg`. */
 export function formatFileLabel({ name, type }: DescribedFile): string {
-  const kind = type.startsWith('audio/') && name === '' ? 'voice message' : kindOf(type)
+  const kind = type.startsWith('audio/') && name === '' ? 'voice message' : mediaKindOfMimeType(type)
   return `${kind} ${sanitiseFileName(name)}`.trimEnd()
 }
 
-function kindOf(type: string): string {
+function mediaKindOfMimeType(type: string): string {
   if (type.startsWith('image/')) return 'picture'
   if (type.startsWith('audio/')) return 'sound'
   return type.startsWith('video/') ? 'video' : 'file'
 }
 
-function formatDuration({ durationMs = 0 }: DescribedFile): string {
+function formatPlaybackDuration({ durationMs = 0 }: DescribedFile): string {
   if (durationMs === 0) return ''
   const seconds = Math.round(durationMs / 1_000)
   return `${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, '0')}`
 }
 
-export function sizeText(bytes: number): string {
+export function formatFileSize(bytes: number): string {
   const kilobytes = bytes / 1_024
   if (kilobytes < 1_000) return `${Math.ceil(kilobytes)} kB`
   return `${(kilobytes / 1_024).toLocaleString('en', { maximumFractionDigits: 1 })} MB`
@@ -76,7 +76,7 @@ export function formatUploadState(upload: Upload | undefined): string | undefine
 }
 
 /** Returns the hint to type `/vote` if the message contains a poll link, and otherwise undefined. */
-export function pollHintOf({ text }: Pick<Message, 'text'>): string | undefined {
+export function voteHintIfPollLink({ text }: Pick<Message, 'text'>): string | undefined {
   return text.includes('rookery-poll:') ? 'secret vote: type /vote' : undefined
 }
 

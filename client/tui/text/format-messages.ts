@@ -1,5 +1,5 @@
 /** Messages and conversations as lines for people. */
-import { type DeliveryProgress, shownAtMs, showTime, titleOf } from '../../library/helpers.js'
+import { type DeliveryProgress, shownAtMs, showTime, displayTitleOf } from '../../library/helpers.js'
 import type {
   Contact,
   Conversation,
@@ -45,10 +45,10 @@ interface SystemMessageFields extends Pick<Message, 'sender' | 'text'> {
 }
 
 /** Formats one message. The further lines of a multi-line text are indented past the timestamp. */
-export function messageLines(message: PrintableMessage): string[] {
-  const [first = '', ...others] = formatContent(message).split('\n')
+export function formatMessageLines(message: PrintableMessage): string[] {
+  const [first = '', ...others] = formatSenderAndBody(message).split('\n')
   const before = `${formatLocalMinute(shownAtMs(message))}  `
-  const remarks = formatRemarks(message)
+  const remarks = formatStatusRemarks(message)
   const lines = [before + first, ...others.map((line) => ' '.repeat(before.length) + line)]
   const after = [remarks && `(${remarks})`, formatReactions(message.reactions)].filter(Boolean)
   const last = lines.length - 1
@@ -59,7 +59,7 @@ export function messageLines(message: PrintableMessage): string[] {
  * Formats the status remarks of a message, such as `edited` and its delivery state. The result is empty if there are
  * none.
  */
-export function formatRemarks(message: MessageStatusFields): string {
+export function formatStatusRemarks(message: MessageStatusFields): string {
   const { edited, upload, isDoubtful } = message
   // For an edited message, the delivery state of the edit is more relevant than that of the original.
   const state = formatDeliveryState(
@@ -70,7 +70,7 @@ export function formatRemarks(message: MessageStatusFields): string {
   return remarks.filter((one) => one !== undefined).join(', ')
 }
 
-function formatContent(message: PrintableMessage): string {
+function formatSenderAndBody(message: PrintableMessage): string {
   if (message.kind === 'note') return formatSystemMessage(message)
   return `${message.sender}: ${formatMessageBody(message)}`
 }
@@ -93,7 +93,7 @@ export function formatSystemMessage({
     joined: `${sender} added ${affectedNames}.`,
     'joined-later':
       'This device joined here. You can copy earlier messages from your other devices.',
-    added: describeAddition(sender, affectedNames, text),
+    added: describeMembersAdded(sender, affectedNames, text),
     removed: `${sender} removed ${affectedNames}.`,
     left:
       text === 'no-device'
@@ -127,7 +127,7 @@ export function formatSystemMessage({
  * Describes how members were added.
  * @param entry The rule of the join link under which the adding member claims to have admitted them.
  */
-function describeAddition(member: string, affectedNames: string, entry: string): string {
+function describeMembersAdded(member: string, affectedNames: string, entry: string): string {
   const descriptions: Readonly<Record<string, string>> = {
     anybody: `${affectedNames} joined with the group link, through ${member}.`,
     known: `${affectedNames} joined with the group link, as a contact of ${member}.`,
@@ -166,7 +166,7 @@ export const keyChangeTexts: Readonly<Record<KeyChange, string>> = {
 }
 
 /** Returns the warning that the user must see at once for this event, if there is one. */
-export function warningOf(event: RookeryEvent): string | undefined {
+export function urgentWarningOfEvent(event: RookeryEvent): string | undefined {
   if (event.kind === 'warning') return event.sentence
   return event.kind === 'contact-changed' ? keyChangeWarningOf(event.contact) : undefined
 }
@@ -210,19 +210,19 @@ export function formatDeliveryState({
 }
 
 /** Formats the delivery state of a message for each recipient, one per line. */
-export function deliveryLines(deliveries: Readonly<Record<string, Delivery>>): string[] {
+export function formatDeliveryPerRecipient(deliveries: Readonly<Record<string, Delivery>>): string[] {
   return Object.entries(deliveries).map(([name, { state, reason }]) => {
     return `${name}: ${state}${reason === undefined ? '' : ` (${reason})`}`
   })
 }
 
-export function headingOf(
+export function formatConversationHeading(
   conversation: Pick<Conversation, 'kind' | 'key' | 'title' | 'standing' | 'members'>,
 ): string {
   const { kind, key, standing, members } = conversation
   const who = kind === 'pair' ? '' : ` [${shortKeyOf(key)}: ${members.join(', ')}]`
   const request = standing === 'request' ? ' (message request; accept or dismiss it)' : ''
-  return `${titleOf(conversation)}${who}${request}`
+  return `${displayTitleOf(conversation)}${who}${request}`
 }
 
 /** Formats a time in this computer's time zone, such as `2026-11-29 14:05`. */

@@ -1,6 +1,6 @@
 /** Parses and formats the lifetime of disappearing messages. */
 import { truncateMiddle } from '../../../proto/basics/truncate.js'
-import { durationOf } from '../../library/helpers.js'
+import { toLargestWholeUnit } from '../../library/helpers.js'
 import { UsageError } from '../../rpc/failures.js'
 
 const hourMs = 3_600_000
@@ -28,6 +28,6 @@ export function parseLifetimeMs(typed: string): number {
 
 /** Formats a lifetime, such as `4 weeks`. */
 export function formatLifetime(lifetimeMs: number): string {
-  const { count, unit } = durationOf(lifetimeMs)
+  const { count, unit } = toLargestWholeUnit(lifetimeMs)
   return `${count} ${unit}${count === 1 ? '' : 's'}`
 }

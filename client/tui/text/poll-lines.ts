@@ -1,11 +1,11 @@
 /** Shows a secret vote as lines of text, and reads the choice that a user types. */
 
 import { countWithNoun } from '../../../proto/basics/count-with-noun.js'
-import { dayOf, formatDay } from '../../../proto/basics/days.js'
+import { utcDayNumberOf, formatDayAsIsoDate } from '../../../proto/basics/days.js'
 import { truncateMiddle } from '../../../proto/basics/truncate.js'
 import { UsageError } from '../../rpc/failures.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
-import { table } from './table.js'
+import { formatLabelValueTable } from './table.js'
 
 export type Poll = ResultOf<'polls.open'>
 
@@ -14,7 +14,7 @@ export type Poll = ResultOf<'polls.open'>
  * @returns Its index, counted from 0.
  * @throws UsageError
  */
-export function resolveChoice({ choices }: Poll, typed: string): number {
+export function resolveChoiceIndex({ choices }: Poll, typed: string): number {
   const isSame = (one: string) => one.trim().toLowerCase() === typed.trim().toLowerCase()
   // Match the text first, because a choice may itself be a number, such as a year.
   const byWords = choices.findIndex(isSame)
@@ -25,8 +25,8 @@ export function resolveChoice({ choices }: Poll, typed: string): number {
   throw new UsageError(`'${truncateMiddle(typed)}' is not one of the choices: ${all}`)
 }
 
-export function lastDayOf({ endsAt }: Pick<Poll, 'endsAt'>): string {
-  return formatDay(dayOf(Date.parse(endsAt) - 1))
+export function formatLastVotingDay({ endsAt }: Pick<Poll, 'endsAt'>): string {
+  return formatDayAsIsoDate(utcDayNumberOf(Date.parse(endsAt) - 1))
 }
 
 /** Formats an ISO time, such as `2027-01-31 14:05 (UTC)`. */
@@ -45,9 +45,9 @@ export function formatPollCard(poll: Poll): string[] {
   return [
     question,
     ...choices.map((one, i) => `  ${i + 1}  ${one}`),
-    ...table([
+    ...formatLabelValueTable([
       ['created by', organiser],
-      [isOver ? 'closed at' : 'open until', `the end of ${lastDayOf(poll)} (UTC)`],
+      [isOver ? 'closed at' : 'open until', `the end of ${formatLastVotingDay(poll)} (UTC)`],
       [
         'who can vote',
         ageDays === 0 ? 'every name' : `names at least ${countWithNoun(ageDays, 'day')} old`,

@@ -33,7 +33,7 @@ const fileNumberPattern = /^[0-9a-f]{4,32}$/i
  * @param input A file number or name. If undefined, the newest received file is chosen.
  * @throws ClientError `unknown-name` if no file matches, UsageError if several do
  */
-export async function resolveFile<Of extends FileMessage>(
+export async function findMessageWithFile<Of extends FileMessage>(
   read: ReadPage<Of>,
   input: string | undefined,
   { includesOwn: isOwnToo = false, isPicture = false }: NewestFileOptions = {},

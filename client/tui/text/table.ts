@@ -1,7 +1,7 @@
 /** Aligned lines of labels and values. */
 
 /** Formats rows as aligned `label  value` lines. Each value of a list gets its own line in the value column. */
-export function table(
+export function formatLabelValueTable(
   rows: readonly (readonly [label: string, value: string | readonly string[]])[],
 ): string[] {
   const width = Math.max(...rows.map(([label]) => label.length)) + 2

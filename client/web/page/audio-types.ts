@@ -7,7 +7,7 @@ const playableTypes = ['audio/webm', 'audio/ogg', 'audio/mp4', 'audio/mpeg', 'au
  * Returns the file as an audio blob, or undefined if the page does not play its type.
  * @param parts The file's chunks. At least the first one must be complete.
  */
-export function audioBlobOf(parts: readonly Uint8Array<ArrayBuffer>[]): Blob | undefined {
+export function playableAudioBlobOf(parts: readonly Uint8Array<ArrayBuffer>[]): Blob | undefined {
   const [head] = parts
   const type = head && mediaTypeOf(head)
   return type !== undefined && playableTypes.includes(type)

@@ -4,7 +4,7 @@ import { fetchWithTimeout } from './fetch-with-timeout.js'
 import { translations } from './i18n/translations.js'
 import { configurationResponseTimeoutMs } from './limits.js'
 
-export interface Configuration {
+export interface PageConfiguration {
   /** The invite of the federation that this page serves. If it is absent, the user has to provide one. */
   readonly invite?: string
   readonly mixnet: Pick<PageMixnet, 'kind' | 'apiUrl'>
@@ -14,7 +14,7 @@ export interface Configuration {
  * Fetches the configuration.
  * @throws Error with a translated message if the server does not deliver it.
  */
-export async function loadConfiguration(): Promise<Configuration> {
+export async function fetchPageConfiguration(): Promise<PageConfiguration> {
   const response = await fetchWithTimeout(
     'configuration.json',
     configurationResponseTimeoutMs,
@@ -22,5 +22,5 @@ export async function loadConfiguration(): Promise<Configuration> {
     throw new Error(translations.value.broken.server, { cause })
   })
   if (!response.ok) throw new Error(translations.value.broken.status(response.status))
-  return (await response.json()) as Configuration
+  return (await response.json()) as PageConfiguration
 }

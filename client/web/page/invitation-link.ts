@@ -3,7 +3,7 @@
  * invitation.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { ClientError, type Invite, parseNewInvite } from '../../library/browser.js'
+import { ClientError, type FederationInvite, parseNewInvite } from '../../library/browser.js'
 
 /** The reason why a link provides no code: it is truncated (`cut`) or belongs to another federation (`foreign`). */
 export type InvitationFault = 'cut' | 'foreign'
@@ -12,12 +12,12 @@ export type InvitationFault = 'cut' | 'foreign'
  * Returns the invitation code in a link, or the reason why the link is unusable.
  * @param link The invite in the URL that the user opened.
  */
-export function invitationCodeOf(
+export function parseInvitationCodeOrFault(
   link: string | undefined,
-  { federationId }: Invite,
+  { federationId }: FederationInvite,
 ): { readonly code?: string | undefined; readonly fault?: InvitationFault } {
   if (link === undefined) return {}
-  let parsed: Invite
+  let parsed: FederationInvite
   try {
     parsed = parseNewInvite(link)
   } catch (error) {
@@ -33,7 +33,7 @@ export function invitationCodeOf(
  * Returns `invite` with the link's invitation code added, if the link is for the same federation. A truncated link is
  * ignored, so that it does not lock out a user who already has a name.
  */
-export function withInvitationCode(link: string | undefined, invite: Invite): Invite {
-  const { code } = invitationCodeOf(link, invite)
+export function withInvitationCode(link: string | undefined, invite: FederationInvite): FederationInvite {
+  const { code } = parseInvitationCodeOrFault(link, invite)
   return invite.code === undefined && code !== undefined ? { ...invite, code } : invite
 }

@@ -10,7 +10,7 @@ export interface Route {
   readonly groupLink?: string
 }
 
-export function hrefOf(conversation: string | undefined): string {
+export function conversationHrefOf(conversation: string | undefined): string {
   if (conversation === undefined) return '#/'
   return conversation.startsWith('@') ? `#/${conversation.slice(1)}` : `#/group/${conversation}`
 }
@@ -27,12 +27,12 @@ export function parseRoute(hash: string): Route {
   const [groupLink] = /rookery-group:[a-z2-7]*/i.exec(path) ?? []
   return {
     ...(groupLink && { groupLink }),
-    conversation: conversationIn(path),
+    conversation: conversationKeyFromPath(path),
     invite: inviteStart === -1 ? undefined : text.slice(inviteStart),
   }
 }
 
-function conversationIn(path: string): string | undefined {
+function conversationKeyFromPath(path: string): string | undefined {
   const group = /^\/group\/([0-9a-f]+)/.exec(path)?.[1]
   if (group !== undefined) return group
   const name = /^\/([^/?&]+)/.exec(path)?.[1]

@@ -1,10 +1,10 @@
 /** The entry point of the page. */
 import { render } from 'preact'
 import { recordProblem } from '../../library/browser.js'
-import { loadSettings } from './account/settings.js'
+import { loadSettingsIntoSignal } from './account/settings.js'
 import { loadPreferredLanguage } from './i18n/translations.js'
-import { Page } from './page.js'
-import { trackToday } from './today.js'
+import { PageController } from './page.js'
+import { keepTodaySignalCurrent } from './today.js'
 import { registerServiceWorker } from './updates.js'
 import { App } from './views/app.js'
 
@@ -14,12 +14,12 @@ addEventListener('unhandledrejection', ({ reason }) => recordProblem('page', rea
 const root = document.querySelector('#app')
 if (root === null) throw new Error('index.html has an element #app')
 // The settings are loaded before the first render, because they determine the language.
-await loadSettings().catch(() => {})
+await loadSettingsIntoSignal().catch(() => {})
 // If the translations cannot be fetched, the page stays in English.
 await loadPreferredLanguage().catch(() => {})
-const page = new Page()
+const page = new PageController()
 root.replaceChildren()
 render(<App page={page} />, root)
 void page.begin()
-trackToday()
+keepTodaySignalCurrent()
 registerServiceWorker()

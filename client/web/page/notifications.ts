@@ -3,13 +3,13 @@
  * read.
  */
 import type { Message } from '../../library/browser.js'
-import type { Chats } from './account/chats.js'
+import type { ChatListStore } from './account/chats.js'
 import { genericNotificationTag } from './account/push-to-pages.js'
 import type { RemovedMessages } from './account/removed-messages.js'
 import { settings } from './account/settings.js'
 import { translations } from './i18n/translations.js'
-import { hrefOf } from './links.js'
-import { messageSummary } from './views/message-summary.js'
+import { conversationHrefOf } from './links.js'
+import { messagePreviewText } from './views/message-summary.js'
 
 /** The key of the message that each conversation's notification quotes, if this page has shown it. */
 const quotedKeys = new Map<string, string>()
@@ -19,9 +19,9 @@ const quotedKeys = new Map<string, string>()
  * @param isLocked Whether the home has a passphrase. Browsers store notifications unencrypted, so they must then
  *   contain no names or message text.
  */
-export async function notify(
+export async function notifyOfMessageIfHidden(
   message: Pick<Message, 'key' | 'conversation' | 'sender' | 'text' | 'file'>,
-  chats: Chats,
+  chats: ChatListStore,
   isLocked: boolean,
 ): Promise<void> {
   const { conversation, sender } = message
@@ -37,10 +37,10 @@ export async function notify(
   // The old notification is closed first. A replacement would be silent, because Safari does not support `renotify`.
   for (const former of (await registration?.getNotifications({ tag })) ?? []) former.close()
   const options: NotificationOptions = {
-    body: showsDetails ? messageSummary(message).slice(0, 200) : notification.text,
+    body: showsDetails ? messagePreviewText(message).slice(0, 200) : notification.text,
     icon: 'icon.svg',
     tag,
-    data: showsDetails ? hrefOf(conversation) : undefined,
+    data: showsDetails ? conversationHrefOf(conversation) : undefined,
   }
   if (showsDetails) quotedKeys.set(conversation, message.key)
   await registration?.showNotification(showsDetails ? sender : notification.title, options)
@@ -49,7 +49,7 @@ export async function notify(
 }
 
 /** Closes the notifications of chats that have no unread messages. */
-export async function closeReadNotifications(chats: Chats): Promise<void> {
+export async function closeReadNotifications(chats: ChatListStore): Promise<void> {
   if (!chats.isRead.peek()) return
   const registration = await navigator.serviceWorker?.getRegistration()
   for (const notification of (await registration?.getNotifications()) ?? []) {
@@ -61,7 +61,7 @@ export async function closeReadNotifications(chats: Chats): Promise<void> {
 }
 
 /** Closes the notification of a conversation, unless it is known to quote a message that remains. */
-export async function closeNotificationOf({ conversation, key }: RemovedMessages): Promise<void> {
+export async function closeRemovedMessageNotification({ conversation, key }: RemovedMessages): Promise<void> {
   const quoted = quotedKeys.get(conversation)
   if (key !== undefined && quoted !== undefined && quoted !== key) return
   const registration = await navigator.serviceWorker?.getRegistration()

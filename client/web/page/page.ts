@@ -9,61 +9,61 @@ import {
   formatInvite,
   HomeError,
   homeLockName,
-  type Invite,
+  type FederationInvite,
   openBrowserHome,
   type PageMixnet,
-  parseInvite,
+  extractInviteFromText,
   parseNewInvite,
   removeHome,
   restoreHome,
 } from '../../library/browser.js'
 import { Account } from './account/account.js'
 import { BackupReminders } from './account/backup-reminders.js'
-import { Chats } from './account/chats.js'
-import { currentHome } from './account/current-home.js'
+import { ChatListStore } from './account/chats.js'
+import { loadCurrentHomeName } from './account/current-home.js'
 import { trySaveLocally } from './account/disk-full.js'
-import { Drafts, migrateDrafts } from './account/drafts.js'
+import { DraftsByConversation, migrateDraftsToLocalStorage } from './account/drafts.js'
 import { EncryptedLocalStorage } from './account/encrypted-local-storage.js'
 import { HistoryTransfers } from './account/history-transfers.js'
 import { cleanUpHomes } from './account/home-cleanup.js'
 import type { HomeCredentials } from './account/home-lock.js'
 import { replaceCurrentHome } from './account/home-restore.js'
 import {
-  isLocked,
+  isPassphraseProtected,
   loadOrCreateSecret,
-  sealSecret,
+  encryptHomeSecret,
   secretScryptCost,
-  unlockSecret,
+  decryptHomeSecret,
   wasSecretStoredPlain,
 } from './account/home-secret.js'
 import { LazyPushNotifications } from './account/lazy-push.js'
 import { MessageFiles } from './account/message-files.js'
 import { MessageSearch } from './account/message-search.js'
 import { loadPageValue, savePageValue } from './account/page-store.js'
-import { persistedSignal } from './account/persisted-signal.js'
-import { Profiles } from './account/profiles.js'
+import { createPersistedSignal } from './account/persisted-signal.js'
+import { ProfileStore } from './account/profiles.js'
 import { settings } from './account/settings.js'
 import { PageTraffic } from './account/traffic.js'
 import { UnsavedEdits } from './account/unsaved-edits.js'
 import { UnsentFiles } from './account/unsent-files.js'
 import { UnsentMessages } from './account/unsent-messages.js'
 import { syncOnVisibilityChange } from './account/visibility-sync.js'
-import { type Configuration, loadConfiguration } from './configuration.js'
-import { problemText, translations } from './i18n/translations.js'
+import { type PageConfiguration, fetchPageConfiguration } from './configuration.js'
+import { errorDisplayText, translations } from './i18n/translations.js'
 import { withInvitationCode } from './invitation-link.js'
 import { tabResponseTimeoutMs } from './limits.js'
 import { route } from './route.js'
 
 /** An open account, with the state and services that the views use. */
-export interface Session {
+export interface AccountSession {
   readonly account: Account
-  readonly chats: Chats
+  readonly chats: ChatListStore
   readonly search: MessageSearch
-  readonly profiles: Profiles
+  readonly profiles: ProfileStore
   /** The last invitation created for a friend, or an empty string. It is stored because each name gets only a few. */
   readonly lastInvitation: Signal<string>
   readonly stopVisibilitySync: () => void
-  readonly drafts: Drafts
+  readonly drafts: DraftsByConversation
   readonly unsent: UnsentMessages
   readonly unsentFiles: UnsentFiles
   readonly edits: UnsavedEdits
@@ -76,7 +76,7 @@ export interface Session {
   readonly secret: string
   /** The settings section that sets or removes the passphrase that the page asks for when it opens. */
   readonly isLocked: Signal<boolean>
-  readonly invite: Invite
+  readonly invite: FederationInvite
   /** Whether shared links must include the invite, because the page's configuration does not name a federation. */
   readonly isInviteNeeded: boolean
 }
@@ -93,7 +93,7 @@ export type Screen =
   | { readonly kind: 'locking'; readonly share: number }
   /** The browser has deleted the stored data. `name` is the name that was last active here. */
   | { readonly kind: 'lost'; readonly name: string }
-  | { readonly kind: 'open'; readonly session: Session }
+  | { readonly kind: 'open'; readonly session: AccountSession }
   | { readonly kind: 'broken'; readonly problem: string }
 
 /**
@@ -110,13 +110,13 @@ export type LockOutcome =
   /** A restored backup has replaced a locked home, so the lock is gone. */
   | { readonly kind: 'gone' }
 
-export class Page {
+export class PageController {
   readonly screen: Signal<Screen> = signal({ kind: 'opening' })
   /** The result of the last change to the lock, kept until the user has seen it. */
   readonly lockOutcome: Signal<LockOutcome | undefined> = signal(undefined)
   readonly #tabs = new BroadcastChannel('rookery')
-  #configuration: Configuration | undefined
-  #invite: Invite | undefined
+  #configuration: PageConfiguration | undefined
+  #invite: FederationInvite | undefined
   /** The name that the user wants to recover with its recovery phrase. */
   readonly nameToRecover: Signal<string | undefined> = signal(undefined)
 
@@ -128,14 +128,14 @@ export class Page {
 
   async begin(): Promise<void> {
     try {
-      this.#configuration = await loadConfiguration()
+      this.#configuration = await fetchPageConfiguration()
       const text =
         this.#configuration.invite ?? route.value.invite ?? (await loadPageValue<string>('invite'))
       if (text === undefined) this.screen.value = { kind: 'uninvited' }
       else await this.join(text)
       void cleanUpHomes().catch(() => {})
     } catch (error) {
-      this.#showError(error)
+      this.#showErrorScreen(error)
     }
   }
 
@@ -154,15 +154,15 @@ export class Page {
     if ((await loadPageValue('invite')) === undefined) {
       await savePageValue('invite', formatInvite(this.#invite))
     }
-    await this.#open()
+    await this.#openCurrentHome()
   }
 
   async unlock(passphrase: string): Promise<void> {
-    await this.#open(passphrase)
+    await this.#openCurrentHome(passphrase)
   }
 
   /** Asks the tab that has the home database open to close it, then opens it here. */
-  async useHere(): Promise<void> {
+  async takeOverFromOtherTab(): Promise<void> {
     this.screen.value = { kind: 'opening' }
     const unanswered = new AbortController()
     const timer = setTimeout(() => unanswered.abort(), tabResponseTimeoutMs)
@@ -172,31 +172,31 @@ export class Page {
     }
     this.#tabs.addEventListener('message', onMessage)
     this.#tabs.postMessage('leave')
-    const lock = homeLockName(await currentHome(this.#federation().id))
+    const lock = homeLockName(await loadCurrentHomeName(this.#federationInviteAndId().id))
     // The lock is granted as soon as the other tab has closed the home, and is released at once.
     await navigator.locks.request(lock, { signal: unanswered.signal }, () => {}).catch(() => {})
     clearTimeout(timer)
     this.#tabs.removeEventListener('message', onMessage)
-    await this.#open()
+    await this.#openCurrentHome()
   }
 
   /**
    * Starts again with an empty home, after the browser has deleted the stored data.
    * @param returning The name that the user wants to recover with its recovery phrase, if any.
    */
-  async startOver(returning?: string): Promise<void> {
+  async restartWithEmptyHome(returning?: string): Promise<void> {
     this.nameToRecover.value = returning
     localStorage.removeItem(lastNameKey)
     // Any remains of the home database cannot be decrypted without its secret.
-    await removeHome(await currentHome(this.#federation().id))
-    await this.#open()
+    await removeHome(await loadCurrentHomeName(this.#federationInviteAndId().id))
+    await this.#openCurrentHome()
   }
 
   /** Deletes a locked home whose passphrase is forgotten, and starts again with an empty one. */
-  async deleteLocked(): Promise<void> {
+  async deleteLockedHomeAndRestart(): Promise<void> {
     const noop = async () => {}
-    await replaceCurrentHome(this.#federation().id, { make: noop, leave: noop })
-    await this.#open()
+    await replaceCurrentHome(this.#federationInviteAndId().id, { make: noop, leave: noop })
+    await this.#openCurrentHome()
   }
 
   /**
@@ -204,8 +204,8 @@ export class Page {
    * @throws HomeError `passphrase` or `backup`. Nothing has changed in that case.
    */
   async restore(file: Blob, backupPassphrase: string): Promise<void> {
-    const { invite, id } = this.#federation()
-    const wasLocked = (await isLocked(await currentHome(id))) === true
+    const { invite, id } = this.#federationInviteAndId()
+    const wasLocked = (await isPassphraseProtected(await loadCurrentHomeName(id))) === true
     let hasLeft = false
     try {
       const opened = await replaceCurrentHome(id, {
@@ -223,10 +223,10 @@ export class Page {
         },
       })
       if (wasLocked) this.lockOutcome.value = { kind: 'gone' }
-      await this.#start(opened, invite)
+      await this.#startSession(opened, invite)
     } catch (error) {
       if (!hasLeft) throw error
-      this.#showError(error)
+      this.#showErrorScreen(error)
     }
   }
 
@@ -238,8 +238,8 @@ export class Page {
     const home = await openBrowserHome(options)
     const text = home.invite
     await home.close()
-    const { id } = this.#federation()
-    if (text === undefined || bytesToHex(parseInvite(text).federationId).startsWith(id)) return
+    const { id } = this.#federationInviteAndId()
+    if (text === undefined || bytesToHex(extractInviteFromText(text).federationId).startsWith(id)) return
     throw new Error(translations.value.restoring.elsewhere)
   }
 
@@ -256,20 +256,20 @@ export class Page {
     let opened: HomeCredentials = session
     let outcome: LockOutcome = { kind: 'set' }
     try {
-      opened = await this.#lockHome(session, passphrase)
+      opened = await this.#reencryptHomeWithPassphrase(session, passphrase)
     } catch (error) {
-      outcome = { kind: 'failed', problem: problemText(error) }
+      outcome = { kind: 'failed', problem: errorDisplayText(error) }
     }
     this.lockOutcome.value = outcome
-    await this.#start(opened, session.invite).catch((error: unknown) => this.#showOpenError(error))
+    await this.#startSession(opened, session.invite).catch((error: unknown) => this.#showOpenError(error))
   }
 
-  async #lockHome(opened: HomeCredentials, passphrase: string): Promise<HomeCredentials> {
+  async #reencryptHomeWithPassphrase(opened: HomeCredentials, passphrase: string): Promise<HomeCredentials> {
     const { lockWithPassphrase: lockHome } = await import('./account/home-lock.js')
     return lockHome(
-      this.#federation().id,
+      this.#federationInviteAndId().id,
       opened,
-      (secret) => sealSecret(secret, passphrase),
+      (secret) => encryptHomeSecret(secret, passphrase),
       (share) => {
         this.screen.value = { kind: 'locking', share }
       },
@@ -283,21 +283,21 @@ export class Page {
     const { home, secret, invite } = screen.session
     this.screen.value = { kind: 'opening' }
     await this.#closeSession(screen.session)
-    await this.#start({ home, secret }, invite)
+    await this.#startSession({ home, secret }, invite)
   }
 
   /** Returns the invite of this page's federation, and the short form of its id. */
-  #federation(): { readonly invite: Invite; readonly id: string } {
+  #federationInviteAndId(): { readonly invite: FederationInvite; readonly id: string } {
     const invite = this.#invite
     if (invite === undefined) throw new Error('An invite comes first')
     return { invite, id: bytesToHex(invite.federationId).slice(0, 16) }
   }
 
-  async #open(passphrase?: string): Promise<void> {
-    const { invite, id } = this.#federation()
+  async #openCurrentHome(passphrase?: string): Promise<void> {
+    const { invite, id } = this.#federationInviteAndId()
     try {
-      const home = await currentHome(id)
-      const lockState = await isLocked(home)
+      const home = await loadCurrentHomeName(id)
+      const lockState = await isPassphraseProtected(home)
       const lastName = localStorage.getItem(lastNameKey)
       if (lockState === undefined && lastName?.startsWith(`${id} `)) {
         this.screen.value = { kind: 'lost', name: lastName.slice(id.length + 1) }
@@ -310,8 +310,8 @@ export class Page {
       const opened =
         passphrase === undefined
           ? { home, secret: await loadOrCreateSecret(home) }
-          : await this.#unlock(home, passphrase)
-      await this.#start(opened, invite)
+          : await this.#unlockHomeCredentials(home, passphrase)
+      await this.#startSession(opened, invite)
     } catch (error) {
       this.#showOpenError(error)
     }
@@ -322,10 +322,10 @@ export class Page {
     // Browsers offer no Web Locks to a page that was loaded from another computer without HTTPS.
     const isInsecure = navigator.locks === undefined
     const code = error instanceof HomeError ? error.code : undefined
-    if (isInsecure) this.#showError(new Error(translations.value.broken.insecure))
+    if (isInsecure) this.#showErrorScreen(new Error(translations.value.broken.insecure))
     else if (code === 'locked') this.screen.value = { kind: 'elsewhere' }
     else if (code === 'passphrase') this.screen.value = { kind: 'locked', isWrong: true }
-    else this.#showError(error)
+    else this.#showErrorScreen(error)
   }
 
   /**
@@ -333,42 +333,42 @@ export class Page {
    * secret.
    * @throws HomeError `passphrase`
    */
-  async #unlock(home: string, passphrase: string): Promise<HomeCredentials> {
-    const opened = { home, secret: await unlockSecret(home, passphrase) }
+  async #unlockHomeCredentials(home: string, passphrase: string): Promise<HomeCredentials> {
+    const opened = { home, secret: await decryptHomeSecret(home, passphrase) }
     if (!(await wasSecretStoredPlain(home))) return opened
     this.screen.value = { kind: 'locking', share: 0 }
     // If that fails, for example on a full disk, the old home opens and the next unlock tries again.
-    return this.#lockHome(opened, passphrase).catch(() => opened)
+    return this.#reencryptHomeWithPassphrase(opened, passphrase).catch(() => opened)
   }
 
-  async #start({ home, secret }: HomeCredentials, invite: Invite): Promise<void> {
+  async #startSession({ home, secret }: HomeCredentials, invite: FederationInvite): Promise<void> {
     const { isDirect } = settings.value
-    const mixnet = this.#mixnet()
+    const mixnet = this.#mixnetOptions()
     const traffic = new PageTraffic(mixnet)
     const account = await Account.open({ home, secret, invite, isDirect, mixnet, traffic })
-    if ((await currentHome(this.#federation().id)) !== home) {
+    if ((await loadCurrentHomeName(this.#federationInviteAndId().id)) !== home) {
       // Another tab has locked the home in the meantime, which replaced it with a copy.
       await account.close()
-      return this.#open()
+      return this.#openCurrentHome()
     }
     // Drafts that do not fit into local storage stay in the page store.
-    await migrateDrafts().catch(() => {})
+    await migrateDraftsToLocalStorage().catch(() => {})
     account.name.subscribe((name) => {
       if (name === undefined) return
-      trySaveLocally(lastNameKey, `${this.#federation().id} ${name}`)
-      traffic.startCover()
+      trySaveLocally(lastNameKey, `${this.#federationInviteAndId().id} ${name}`)
+      traffic.startCoverTraffic()
     })
     traffic.trackUserActivity()
     const localEntries = new EncryptedLocalStorage(account.vault)
-    const chats = new Chats(account, localEntries)
-    const drafts = new Drafts(localEntries)
+    const chats = new ChatListStore(account, localEntries)
+    const drafts = new DraftsByConversation(localEntries)
     account.onEvent((event) => drafts.handleEvent(event))
-    const session: Session = {
+    const session: AccountSession = {
       account,
       chats,
       search: new MessageSearch(account),
-      profiles: new Profiles(account),
-      lastInvitation: persistedSignal(localEntries, 'last invitation', {
+      profiles: new ProfileStore(account),
+      lastInvitation: createPersistedSignal(localEntries, 'last invitation', {
         none: '',
         parse: String,
         format: String,
@@ -391,7 +391,7 @@ export class Page {
       traffic,
       home,
       secret,
-      isLocked: signal((await isLocked(home)) === true),
+      isLocked: signal((await isPassphraseProtected(home)) === true),
       invite,
       isInviteNeeded: this.#configuration?.invite === undefined,
     }
@@ -399,7 +399,7 @@ export class Page {
   }
 
   /** Returns the mixnet options. A page loaded over HTTPS can only use gateways that have a TLS certificate. */
-  #mixnet(): PageMixnet {
+  #mixnetOptions(): PageMixnet {
     const { kind, apiUrl } = this.#configuration?.mixnet ?? { kind: 'nym' }
     return {
       kind,
@@ -417,7 +417,7 @@ export class Page {
     await this.#closeSession(screen.session)
   }
 
-  async #closeSession(session: Session): Promise<void> {
+  async #closeSession(session: AccountSession): Promise<void> {
     const {
       chats,
       profiles,
@@ -443,7 +443,7 @@ export class Page {
     await account.close()
   }
 
-  #showError(error: unknown): void {
-    this.screen.value = { kind: 'broken', problem: problemText(error) }
+  #showErrorScreen(error: unknown): void {
+    this.screen.value = { kind: 'broken', problem: errorDisplayText(error) }
   }
 }

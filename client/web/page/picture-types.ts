@@ -23,24 +23,24 @@ const extensions: Readonly<Record<string, string>> = {
  * Returns a file's media type, or undefined if the page does not send that type as a picture.
  * @param head The first bytes of the file.
  */
-export function pictureTypeOf(head: Uint8Array): string | undefined {
+export function sendablePictureTypeOf(head: Uint8Array): string | undefined {
   const type = mediaTypeOf(head)
   return Object.hasOwn(extensions, type) ? type : undefined
 }
 
 /** Returns the picture in a received file, or undefined if the file is none that the page may decode. */
-export function pictureOf(parts: readonly Uint8Array<ArrayBuffer>[]): Blob | undefined {
+export function decodablePictureBlobOf(parts: readonly Uint8Array<ArrayBuffer>[]): Blob | undefined {
   const content = concatBytes(...parts)
   const isSmall = content.length <= pictureLimits.bytesMax
-  return checkedPicture(content, isSmall ? smallFilePixelsMax : largeFilePixelsMax)
+  return pictureBlobIfWithinLimit(content, isSmall ? smallFilePixelsMax : largeFilePixelsMax)
 }
 
 /** Returns the preview that came with a message, or undefined if the page may not decode it. */
-export function previewOf(preview: Uint8Array): Blob | undefined {
-  return checkedPicture(preview, previewPixelsMax)
+export function decodablePreviewBlobOf(preview: Uint8Array): Blob | undefined {
+  return pictureBlobIfWithinLimit(preview, previewPixelsMax)
 }
 
-function checkedPicture(content: Uint8Array, pixelsMax: number): Blob | undefined {
+function pictureBlobIfWithinLimit(content: Uint8Array, pixelsMax: number): Blob | undefined {
   const size = pictureSizeOf(content)
   if (size === undefined || !isWithinPixelLimit(size, pixelsMax)) return undefined
   return new Blob([new Uint8Array(content)], { type: size.type })

@@ -1,6 +1,6 @@
 /** The route in the page's URL: the open conversation, and any invite to a federation. */
 import { type Signal, signal } from '@preact/signals'
-import { hrefOf, parseRoute, type Route } from './links.js'
+import { conversationHrefOf, parseRoute, type Route } from './links.js'
 
 export const route: Signal<Route> = signal(parseRoute(location.hash))
 
@@ -8,6 +8,6 @@ addEventListener('hashchange', () => {
   route.value = parseRoute(location.hash)
 })
 
-export function goTo(conversation: string | undefined): void {
-  location.hash = hrefOf(conversation)
+export function navigateToConversation(conversation: string | undefined): void {
+  location.hash = conversationHrefOf(conversation)
 }

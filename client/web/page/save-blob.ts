@@ -1,5 +1,5 @@
 /** Saves a blob as a browser download. */
-export function saveBlob(content: Blob, name: string): void {
+export function saveBlobAsDownload(content: Blob, name: string): void {
   const url = URL.createObjectURL(content)
   const link = document.createElement('a')
   link.href = url

@@ -69,8 +69,8 @@ const cacheName = prefix + SITE_VERSION + headers
 /** The only file that the server may change at any time, so a fresh copy is preferred to the cached one. */
 const configurationFile = 'configuration.json'
 
-scope.addEventListener('install', (event) => event.waitUntil(install()))
-scope.addEventListener('activate', (event) => event.waitUntil(activate()))
+scope.addEventListener('install', (event) => event.waitUntil(precacheSiteFiles()))
+scope.addEventListener('activate', (event) => event.waitUntil(activateAndRemoveOldCaches()))
 
 /** The page sends `take over` when the user chooses to update to the new version. */
 scope.addEventListener('message', ({ data }) => {
@@ -97,7 +97,7 @@ scope.addEventListener('fetch', (event) => {
   if (request.method !== 'GET' || url.origin !== self.location.origin) return
   event.respondWith(
     url.pathname.endsWith(`/${configurationFile}`)
-      ? respondFresh(request)
+      ? respondNetworkFirst(request)
       : respondFromCache(request),
   )
 })
@@ -133,7 +133,7 @@ async function focusOrOpenPage(href: string | undefined): Promise<void> {
   await page.focus()
 }
 
-async function install(): Promise<void> {
+async function precacheSiteFiles(): Promise<void> {
   const files = ['./', configurationFile, ...SITE_FILES.filter((file) => file !== 'index.html')]
   const cache = await caches.open(cacheName)
   const signal = AbortSignal.timeout(serviceWorkerInstallTimeoutMs)
@@ -141,7 +141,7 @@ async function install(): Promise<void> {
   if (await hasOtherHeaders()) await scope.skipWaiting()
 }
 
-async function activate(): Promise<void> {
+async function activateAndRemoveOldCaches(): Promise<void> {
   const haveHeadersChanged = await hasOtherHeaders()
   await removeOldVersions()
   await scope.clients.claim()
@@ -174,6 +174,6 @@ async function respondFromCache(request: Request): Promise<Response> {
     : new Response(cached.body, cached)
 }
 
-async function respondFresh(request: Request): Promise<Response> {
+async function respondNetworkFirst(request: Request): Promise<Response> {
   return fetchOrCached(request, await caches.open(cacheName), serviceWorkerResponseTimeoutMs)
 }

@@ -7,7 +7,7 @@ import {
   decodePicture,
   previewLimits,
   renderWithinLimits,
-  sizeWithin,
+  scaleDownToLongestSide,
 } from '../../library/browser-pictures.js'
 
 export interface DrawnPicture {
@@ -28,7 +28,7 @@ export interface SmallerPicture extends DrawnPicture {
  * Returns a scaled-down copy of a picture, with a preview.
  * @throws DOMException if the browser cannot decode the file as a picture.
  */
-export async function shrinkPicture(file: Blob): Promise<SmallerPicture> {
+export async function shrinkPictureWithPreview(file: Blob): Promise<SmallerPicture> {
   const bitmap = await decodePicture(file)
   try {
     const drawn = await drawWithinLimits(bitmap, pictureLimits)
@@ -42,15 +42,15 @@ export async function shrinkPicture(file: Blob): Promise<SmallerPicture> {
 
 async function drawWithinLimits(bitmap: ImageBitmap, limits: PictureLimits): Promise<DrawnPicture> {
   const fitting = await renderWithinLimits(limits, async (side, quality) => {
-    const drawn = await draw(bitmap, side, quality)
+    const drawn = await drawScaledAndEncode(bitmap, side, quality)
     return { drawn, bytes: drawn.content.size }
   })
   if (fitting !== undefined) return fitting.drawn
   throw new DOMException('This picture does not get small enough.', 'EncodingError')
 }
 
-async function draw(bitmap: ImageBitmap, length: number, quality: number): Promise<DrawnPicture> {
-  const canvas = Object.assign(document.createElement('canvas'), sizeWithin(bitmap, length))
+async function drawScaledAndEncode(bitmap: ImageBitmap, length: number, quality: number): Promise<DrawnPicture> {
+  const canvas = Object.assign(document.createElement('canvas'), scaleDownToLongestSide(bitmap, length))
   const { width, height } = canvas
   const context = canvas.getContext('2d')
   if (context === null) throw new DOMException('There is no room to draw.', 'EncodingError')

@@ -15,13 +15,13 @@ const pollIntervalMs = 30_000
  * Updates `today` if the day has changed.
  * @param nowMs The current time, which tests can set.
  */
-export function updateToday(nowMs = Date.now()): void {
+export function refreshTodaySignal(nowMs = Date.now()): void {
   if (!isSameDay(currentDay.peek(), nowMs)) currentDay.value = nowMs
 }
 
-export function trackToday(): void {
-  setInterval(() => updateToday(), pollIntervalMs)
-  document.addEventListener('visibilitychange', () => updateToday())
+export function keepTodaySignalCurrent(): void {
+  setInterval(() => refreshTodaySignal(), pollIntervalMs)
+  document.addEventListener('visibilitychange', () => refreshTodaySignal())
 }
 
 export function isSameDay(a: number, b: number): boolean {

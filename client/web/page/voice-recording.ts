@@ -22,7 +22,7 @@ const types = ['audio/webm;codecs=opus', 'audio/ogg;codecs=opus', 'audio/mp4;cod
  * Starts recording.
  * @throws DOMException if there is no microphone, or access to it is denied.
  */
-export async function recordVoice(
+export async function startVoiceRecording(
   save: (content: Uint8Array, durationMs: number) => Promise<void>,
 ): Promise<VoiceRecording> {
   const stream = await navigator.mediaDevices.getUserMedia({ audio: true })

@@ -30,21 +30,21 @@ const hourMs = 3_600_000
 const spacingMs = 10_000
 const reconnectMs = 3_000
 
-async function load<Value>(path: string, into: Signal<Value | undefined>): Promise<void> {
+async function fetchJsonIntoSignal<Value>(path: string, into: Signal<Value | undefined>): Promise<void> {
   const response = await fetch(`api/${path}`, { signal: AbortSignal.timeout(requestTimeoutMs) })
   if (!response.ok) throw new Error(`${path}: status ${response.status}`)
   into.value = (await response.json()) as Value
 }
 
-async function loadAll(): Promise<void> {
+async function fetchAllDashboardData(): Promise<void> {
   try {
     await Promise.all([
-      load('status', status),
-      load('mixnet', mixnet),
-      load('presence', presence),
-      load('contests', contests),
-      load('quality', quality),
-      load('mix-nodes', mixNodes),
+      fetchJsonIntoSignal('status', status),
+      fetchJsonIntoSignal('mixnet', mixnet),
+      fetchJsonIntoSignal('presence', presence),
+      fetchJsonIntoSignal('contests', contests),
+      fetchJsonIntoSignal('quality', quality),
+      fetchJsonIntoSignal('mix-nodes', mixNodes),
     ])
     unreachableSinceMs.value = undefined
   } catch {
@@ -54,29 +54,29 @@ async function loadAll(): Promise<void> {
 
 /** Starts polling the node and receiving its live figures, for as long as the page is open. */
 export function startFollowingNode(): void {
-  void loadAll()
-  setInterval(() => document.visibilityState === 'visible' && void loadAll(), pollIntervalMs)
+  void fetchAllDashboardData()
+  setInterval(() => document.visibilityState === 'visible' && void fetchAllDashboardData(), pollIntervalMs)
   document.addEventListener('visibilitychange', () => {
-    if (document.visibilityState === 'visible') void loadAll()
+    if (document.visibilityState === 'visible') void fetchAllDashboardData()
   })
-  void followFigures()
+  void loadHistoryAndStreamFigures()
 }
 
-async function followFigures(): Promise<void> {
+async function loadHistoryAndStreamFigures(): Promise<void> {
   const history = signal<History | undefined>(undefined)
-  await load('history', history).catch(() => {})
+  await fetchJsonIntoSignal('history', history).catch(() => {})
   if (history.value !== undefined) figures.value = history.value.figures
   const url = new URL('api/live', location.href)
   url.protocol = url.protocol.replace('http', 'ws')
   const socket = new WebSocket(url)
-  socket.addEventListener('message', ({ data }) => addSample(JSON.parse(String(data)) as Figures))
-  socket.addEventListener('close', () => setTimeout(() => void followFigures(), reconnectMs))
+  socket.addEventListener('message', ({ data }) => appendOrReplaceLatestSample(JSON.parse(String(data)) as Figures))
+  socket.addEventListener('close', () => setTimeout(() => void loadHistoryAndStreamFigures(), reconnectMs))
 }
 
 /**
  * Appends a live sample. It replaces the previous one, unless that is at least `spacingMs` after its own predecessor.
  */
-function addSample(now: Figures): void {
+function appendOrReplaceLatestSample(now: Figures): void {
   const kept = figures.value.filter(({ atMs }) => atMs > now.atMs - hourMs)
   const [before, last] = kept.slice(-2)
   const isClose = last !== undefined && last.atMs - (before?.atMs ?? 0) < spacingMs

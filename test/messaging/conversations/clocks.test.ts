@@ -1,6 +1,6 @@
 /** Tests that on every device a reply is shown after the message it answers, however wrong the clocks are. */
 import t from 'tap'
-import { seededRandom } from '../../../client/mixnet/seeded-random.js'
+import { createSeededRandom } from '../../../client/mixnet/seeded-random.js'
 import { createWorld, type Device, openUser, type World } from './people.js'
 import { noFaults } from './post-office.js'
 
@@ -92,7 +92,7 @@ for (const { what, hoursMax, faults, pauseMs } of [
   t.test(`group messages stay in causal order: ${what}`, async (t) => {
     for (const seed of [1, 2]) {
       const place = createWorld(73 + seed)
-      const source = seededRandom(seed)
+      const source = createSeededRandom(seed)
       const draw = (below: number) => (source.bytes(1)[0] ?? 0) % below
       const devices = []
       for (const name of ['alice', 'bob', 'carol']) devices.push(await withClock(place, name, 0))

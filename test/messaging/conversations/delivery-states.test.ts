@@ -1,7 +1,7 @@
 /** Tests that the delivery state of each message is accurate, and gives a reason if the message cannot be sent. */
 import t from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
-import { historyPositionOf } from '../../../client/messaging/conversations/history.js'
+import { positionFromTimestamps } from '../../../client/messaging/conversations/history.js'
 import { NothingSavedError } from '../../../client/messaging/store/message-store.js'
 import { createInMemoryMessageStore } from '../../../client/messaging/store/store-in-memory.js'
 import { matches } from '../../support/matches.js'
@@ -344,10 +344,10 @@ t.test('a wrong sender clock cannot move a message far in the history', async (t
     [nowMs - 2 * day, nowMs - 2 * day],
     [0, nowMs - 30 * day],
   ] as const) {
-    t.equal(historyPositionOf(sentAtMs, nowMs, 7), shownAtMs * 1_000 + 7)
+    t.equal(positionFromTimestamps(sentAtMs, nowMs, 7), shownAtMs * 1_000 + 7)
   }
   t.ok(
-    historyPositionOf(5, 5, 3) < historyPositionOf(5, 5, 4),
+    positionFromTimestamps(5, 5, 3) < positionFromTimestamps(5, 5, 4),
     'one millisecond in the order of coming',
   )
 })

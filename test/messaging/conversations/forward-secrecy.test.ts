@@ -5,10 +5,10 @@ import { decodeInner } from '../../../client/messaging/content/inner-message.js'
 import { openEnvelope } from '../../../client/messaging/envelope/envelope.js'
 import type { MailboxOptions } from '../../../client/messaging/mail/mail.js'
 import { type MessengerOptions, openMessenger } from '../../../client/messaging/messenger.js'
-import { openEngine } from '../../../client/messaging/mls/engine.js'
-import { decodeGroup, type Group } from '../../../client/messaging/mls/group.js'
+import { createDeviceMlsEngine } from '../../../client/messaging/mls/engine.js'
+import { decodeGroup, type MlsGroupHandle } from '../../../client/messaging/mls/group.js'
 import { joinGroup } from '../../../client/messaging/mls/joining.js'
-import { readMessageHeader, receive } from '../../../client/messaging/mls/messages.js'
+import { readMessageHeader, decryptAndVerifyMessage } from '../../../client/messaging/mls/messages.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { createWorld, Device, federationId, openUser, register, type World } from './people.js'
 
@@ -38,9 +38,9 @@ async function stealHome(
   const [packages, states] = [await memory.all('packages'), await memory.all('states')]
   const { signer, opener } = options.device
   const { signatures } = options
-  const engine = await openEngine({ name, signer, signatures, random, isCertified: () => true })
+  const engine = await createDeviceMlsEngine({ name, signer, signatures, random, isCertified: () => true })
   return async (): Promise<string[]> => {
-    const groups: Group[] = states.map(({ state }) => decodeGroup(engine, state))
+    const groups: MlsGroupHandle[] = states.map(({ state }) => decodeGroup(engine, state))
     const texts = new Set<string>()
     for (const { envelope } of office.accepted) {
       const opened = await openEnvelope(envelope, { federationId, name }, [opener])
@@ -53,7 +53,7 @@ async function stealHome(
         continue
       }
       for (const [i, group] of groups.entries()) {
-        const received = await receive(engine, group, inner.message)
+        const received = await decryptAndVerifyMessage(engine, group, inner.message)
         if ('group' in received) groups[i] = received.group
         const content = received.kind === 'application' && decodeContent(received.content)
         if (content && content.kind === 'text') texts.add(content.text)

@@ -4,7 +4,7 @@
 import t from 'tap'
 import { deadlineIn } from '../../../client/core/deadlines.js'
 import { encodeInner } from '../../../client/messaging/content/inner-message.js'
-import { encodeJoinRequest, linkProof } from '../../../client/messaging/content/join-request.js'
+import { encodeJoinRequest, hashLinkSecret } from '../../../client/messaging/content/join-request.js'
 import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
 import { joinRequestsMax } from '../../../client/messaging/runtime/limits.js'
 import { formatSystemMessage } from '../../../client/tui/text/format-messages.js'
@@ -40,7 +40,7 @@ async function knockAs(place: World, name: string, to: Device, link: string): Pr
   register(place, name, [stranger], 1)
   const message = encodeJoinRequest(federationId, stranger.signer, {
     id: random(16),
-    link: linkProof(parseGroupLink(federationId, link).secret),
+    link: hashLinkSecret(parseGroupLink(federationId, link).secret),
     name,
     deviceKey: stranger.signer.publicKey,
     sentAtMs: clock.nowMs(),

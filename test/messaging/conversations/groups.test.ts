@@ -1,6 +1,6 @@
 /** Tests groups: membership, the order of commits, and what happens when members leave. */
 import t from 'tap'
-import { openEngine } from '../../../client/messaging/mls/engine.js'
+import { createDeviceMlsEngine } from '../../../client/messaging/mls/engine.js'
 import { decodeGroup } from '../../../client/messaging/mls/group.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import { matches } from '../../support/matches.js'
@@ -368,7 +368,7 @@ t.test(
     const dave = await openUser(place, 'dave')
     const mallory = new Device(place, 'mallory')
     register(place, 'mallory', [mallory], 1)
-    const engine = await openEngine({
+    const engine = await createDeviceMlsEngine({
       name: 'mallory',
       signer: mallory.signer,
       signatures: portableSignatures,

@@ -1,10 +1,10 @@
 /** Tests how a device imports the history that another device of its name has packed for it. */
 import t from 'tap'
-import { packPart } from '../../../client/library/history/pack-part.js'
+import { packNextHistoryPart } from '../../../client/library/history/pack-part.js'
 import {
-  decodePart,
+  decompressAndDecodePart,
   encodeMessageLine,
-  encodePart,
+  encodeAndCompressPart,
 } from '../../../client/library/history/part-format.js'
 import type { TransferredHistory } from '../../../client/messaging/conversations/import-history.js'
 import { transferKey } from '../../../client/messaging/conversations/transfer-rows.js'
@@ -24,9 +24,9 @@ async function packed({ memory, name, world }: Device): Promise<readonly Transfe
   let rounds = { before: Number.MAX_SAFE_INTEGER, until: 0 }
   for (let number = 1; ; number++) {
     const begunAt = world.clock.nowMs() * 1_000
-    const part = await packPart(memory, name, number, { ...rounds, begunAt })
+    const part = await packNextHistoryPart(memory, name, number, { ...rounds, begunAt })
     const { isLast } = part
-    parts.push({ ...(await decodePart(part.content)), isLast })
+    parts.push({ ...(await decompressAndDecodePart(part.content)), isLast })
     if (isLast) return parts
     rounds = part.next
   }
@@ -434,15 +434,15 @@ t.test('a late message is sorted by when it was written, and is transferred too'
   const { memory } = alice
   const begunAt = place.clock.nowMs() * 1_000
   const rounds = { before: Number.MAX_SAFE_INTEGER, until: 0, begunAt }
-  const first = await packPart(memory, 'alice', 1, rounds)
+  const first = await packNextHistoryPart(memory, 'alice', 1, rounds)
   t.equal(first.messages, 2)
   const [before] = await memory.page('history', '@bob', begunAt, 1)
   if (before === undefined) throw new Error('Nothing was said.')
   const placeOfTwo = (before.place ?? 0) - 60_000_000
   const two = { ...before, key: `${before.key}ff`, place: placeOfTwo, text: 'two' }
   await memory.commit([{ table: 'history', put: two }])
-  const second = await packPart(memory, 'alice', 2, { ...first.next, begunAt })
-  const { messages } = await decodePart(second.content)
+  const second = await packNextHistoryPart(memory, 'alice', 2, { ...first.next, begunAt })
+  const { messages } = await decompressAndDecodePart(second.content)
   t.ok(messages.some(({ text }) => text === 'two'))
   t.strictSame([second.isLast, second.messages], [true, 0], 'what goes once more does not count')
   for (const each of [alice, bob]) await each.messenger.close()
@@ -452,8 +452,8 @@ t.test('skips a message with an invalid position', async (t) => {
   const said = { conversation: '@bob', sender: 'bob', id: bytes(16), sentAtMs: 1, arrivedAtMs: 1 }
   const row = { ...said, key: '', kind: 'text', direction: 'in', text: 'one', place: 1 } as const
   const lines = [encodeMessageLine(row), encodeMessageLine({ ...row, text: 'two', place: -1 })]
-  const { messages } = await decodePart(
-    await encodePart({ conversations: [], contacts: [] }, lines),
+  const { messages } = await decompressAndDecodePart(
+    await encodeAndCompressPart({ conversations: [], contacts: [] }, lines),
   )
   t.strictSame(
     messages.map(({ text }) => text),

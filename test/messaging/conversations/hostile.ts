@@ -2,16 +2,16 @@
 import { type Content, encodeContent } from '../../../client/messaging/content/content.js'
 import { encodeInner } from '../../../client/messaging/content/inner-message.js'
 import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
-import { commit } from '../../../client/messaging/mls/committing.js'
-import { type Engine, openEngine } from '../../../client/messaging/mls/engine.js'
+import { createPendingMlsCommit } from '../../../client/messaging/mls/committing.js'
+import { type DeviceMlsEngine, createDeviceMlsEngine } from '../../../client/messaging/mls/engine.js'
 import {
   createGroup,
   decodeGroup,
   encodeGroup,
-  type Group,
+  type MlsGroupHandle,
   type NewGroup,
 } from '../../../client/messaging/mls/group.js'
-import { encrypt } from '../../../client/messaging/mls/messages.js'
+import { encryptApplicationMessage } from '../../../client/messaging/mls/messages.js'
 import type { RoleClaim } from '../../../client/messaging/mls/roles.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import { type Device, federationId } from './people.js'
@@ -32,10 +32,10 @@ export async function takeOver(device: Device, conversation: string): Promise<Fo
   return forgerOf(engine, decodeGroup(engine, row.state))
 }
 
-function forgerOf(engine: Engine, state: Group): Forger {
+function forgerOf(engine: DeviceMlsEngine, state: MlsGroupHandle): Forger {
   let group = state
   return async (victim, content, storedAtMs = victim.world.clock.nowMs()) => {
-    const encrypted = await encrypt(engine, group, encodeContent(content))
+    const encrypted = await encryptApplicationMessage(engine, group, encodeContent(content))
     group = encrypted.group
     await deliver(victim, encrypted.message, storedAtMs)
     await victim.world.clock.pass(1_000)
@@ -91,13 +91,13 @@ export async function forgeGroup(
     { ...facts, sequencerNodeKey, title: '' },
     sender.world.clock.nowMs(),
   )
-  for (let epoch = 0; epoch < 30; epoch++) group = (await commit(engine, group, {})).next
+  for (let epoch = 0; epoch < 30; epoch++) group = (await createPendingMlsCommit(engine, group, {})).next
   const packages = await victim.memory.all('packages')
   const add = packages
     .filter(({ isLastResort }) => isLastResort)
     .slice(0, 1)
     .map((row) => row.package)
-  const { next, welcome = new Uint8Array() } = await commit(engine, group, { add, claim })
+  const { next, welcome = new Uint8Array() } = await createPendingMlsCommit(engine, group, { add, claim })
   // The first Welcome makes a member ask whether its state is current. The second one is meant to replace that state.
   for (let times = 0; times < 2; times++) await deliver(victim, welcome, sender.world.clock.nowMs())
   return forgerOf(engine, next)
@@ -105,7 +105,7 @@ export async function forgeGroup(
 
 function engineOf({ name, signer, world }: Device) {
   const { random } = world
-  return openEngine({
+  return createDeviceMlsEngine({
     name,
     signer,
     signatures: portableSignatures,

@@ -1,5 +1,5 @@
 import t from 'tap'
-import { isLookAlike, lookAlikesOf } from '../../../client/messaging/contacts/look-alikes.js'
+import { isLookAlike, findLookAlikeContacts } from '../../../client/messaging/contacts/look-alikes.js'
 import type { Contact, Conversation } from '../../../client/messaging/events.js'
 
 t.test('tells look-alike names from distinct ones', async (t) => {
@@ -55,18 +55,18 @@ t.test('finds the contacts that an unfamiliar name resembles', async (t) => {
     },
   })
   const known = [contact('annabell'), contact('bob')]
-  t.strictSame(lookAlikesOf(knowing(known, {}), 'annabe11'), ['annabell'])
-  t.strictSame(lookAlikesOf(knowing(known, {}), 'annabell'), [], 'the contact itself')
-  t.strictSame(lookAlikesOf(knowing(known, { '@annabe11': 'request' }), 'annabe11'), ['annabell'])
+  t.strictSame(findLookAlikeContacts(knowing(known, {}), 'annabe11'), ['annabell'])
+  t.strictSame(findLookAlikeContacts(knowing(known, {}), 'annabell'), [], 'the contact itself')
+  t.strictSame(findLookAlikeContacts(knowing(known, { '@annabe11': 'request' }), 'annabe11'), ['annabell'])
   t.strictSame(
-    lookAlikesOf(knowing(known, { '@annabe11': 'open' }), 'annabe11'),
+    findLookAlikeContacts(knowing(known, { '@annabe11': 'open' }), 'annabe11'),
     [],
     'known by now',
   )
   t.strictSame(
-    lookAlikesOf(knowing(known, { '@annabell': 'request' }), 'annabe11'),
+    findLookAlikeContacts(knowing(known, { '@annabell': 'request' }), 'annabe11'),
     [],
     'a stranger',
   )
-  t.strictSame(lookAlikesOf(knowing([contact('annabell', true)], {}), 'annabe11'), [], 'blocked')
+  t.strictSame(findLookAlikeContacts(knowing([contact('annabell', true)], {}), 'annabe11'), [], 'blocked')
 })

@@ -18,12 +18,12 @@ import {
   NothingSavedError,
   type RowChange,
 } from '../../../client/messaging/store/message-store.js'
-import { readPartition } from '../../../client/messaging/store/row-pages.js'
+import { iteratePartitionDescending } from '../../../client/messaging/store/row-pages.js'
 import type { GroupStateRow } from '../../../client/messaging/store/rows/group-rows.js'
 import type { HistoryRow, SeenRow } from '../../../client/messaging/store/rows/history-rows.js'
 import { createInMemoryMessageStore } from '../../../client/messaging/store/store-in-memory.js'
 import { readTextPage } from '../../../client/messaging/store/text-pages.js'
-import { openDatabase } from '../../../client/store/database.js'
+import { openAndLockDatabase } from '../../../client/store/database.js'
 import { openHome } from '../../../client/store/home.js'
 import { createSqliteMessageStore } from '../../../client/store/sqlite-message-store.js'
 import { equalBytes } from '../../../proto/basics/bytes.js'
@@ -214,7 +214,7 @@ function edges(name: string, make: (t: Test) => Promise<MessageStore>): void {
       await memory.commit([...same, put({ key: 'i', shelf: 's', place: 3 })])
       t.strictSame(await memory.page('seen', 's', 8, 3), await memory.page('seen', 's', 8, 3))
       const found: string[] = []
-      for await (const { key } of readPartition(memory, 'seen', 's', 2)) found.push(key)
+      for await (const { key } of iteratePartitionDescending(memory, 'seen', 's', 2)) found.push(key)
       t.strictSame([found.slice(0, 5).sort(), found.slice(5)], [['d', 'e', 'f', 'g', 'h'], ['i']])
       await memory.commit([put({ key: 'd', place: 7 })])
       t.equal((await memory.page('seen', 's', 8, 9)).length, 5, 'it has left the shelf')
@@ -332,7 +332,7 @@ t.test(
 )
 
 t.test('a full disk reports that nothing was saved, and later commits succeed', async (t) => {
-  const database = openDatabase(join(t.testdir(), 'rookery.db'))
+  const database = openAndLockDatabase(join(t.testdir(), 'rookery.db'))
   t.teardown(() => database.close())
   const memory = createSqliteMessageStore(
     database,

@@ -10,7 +10,7 @@ import {
 } from '../../../client/messaging/messenger.js'
 import type { MessageStore } from '../../../client/messaging/store/message-store.js'
 import { createInMemoryMessageStore } from '../../../client/messaging/store/store-in-memory.js'
-import { seededRandom } from '../../../client/mixnet/seeded-random.js'
+import { createSeededRandom } from '../../../client/mixnet/seeded-random.js'
 import {
   p256PrivateKey,
   p256Signer,
@@ -25,12 +25,12 @@ export interface World {
   readonly clock: VirtualClock
   readonly office: PostOffice
   readonly random: (length: number) => Uint8Array
-  readonly source: ReturnType<typeof seededRandom>
+  readonly source: ReturnType<typeof createSeededRandom>
 }
 
 export function createWorld(seed: number): World {
   const clock = virtualClock()
-  const source = seededRandom(seed)
+  const source = createSeededRandom(seed)
   return { clock, source, random: source.bytes, office: new PostOffice(clock, seed + 1) }
 }
 

@@ -15,7 +15,7 @@ import type {
 } from '../../../client/messaging/mail/mail.js'
 import { PublishedContactTokens } from '../../../client/messaging/mail/published-contact-tokens.js'
 import { LookupCache } from '../../../client/messaging/mail/recipient-directory.js'
-import { seededRandom } from '../../../client/mixnet/seeded-random.js'
+import { createSeededRandom } from '../../../client/mixnet/seeded-random.js'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import {
   type ContactToken,
@@ -115,7 +115,7 @@ export class PostOffice {
     readonly clock: VirtualClock,
     seed: number,
   ) {
-    const source = seededRandom(seed)
+    const source = createSeededRandom(seed)
     this.#random = () => {
       const [a = 0, b = 0] = source.bytes(2)
       return (a * 256 + b) / 65_536
@@ -184,7 +184,7 @@ export class PostOffice {
         this.#lookups.set(name, this.lookups(name) + 1)
         return asked(() => this.#names.get(name)).then((addressee) => {
           if (addressee !== undefined) return remembered.keep(addressee)
-          remembered.keepUnregistered(name)
+          remembered.cacheAsUnregistered(name)
           return this.registered(name)
         })
       },

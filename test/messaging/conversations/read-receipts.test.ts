@@ -1,6 +1,6 @@
 /** Tests that a disappearing message that was read on one device also disappears from the reader's other devices. */
 import t from 'tap'
-import { readIdOf } from '../../../client/messaging/conversations/read-receipts.js'
+import { readReceiptIdOf } from '../../../client/messaging/conversations/read-receipts.js'
 import { createWorld, Device, openUser, register, type World } from './people.js'
 import { loadReleasedMessenger } from './released-messenger.js'
 
@@ -91,7 +91,7 @@ t.test('a receipt from the sender starts no timer', async (t) => {
   const { key } = await bob.messenger.send('alice', 'code')
   await clock.pass(hourMs)
   await bob.messenger.close()
-  const ids = [readIdOf(key.replace('@alice', '@bob'))]
+  const ids = [readReceiptIdOf(key.replace('@alice', '@bob'))]
   const put = { key: '@alice/alice', conversation: '@alice', name: 'alice', ids, dueAtMs: 0 }
   await bob.memory.commit([{ table: 'owed', put }])
   await bob.open()

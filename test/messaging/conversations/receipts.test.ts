@@ -5,7 +5,7 @@
 import t from 'tap'
 import { randomDelayMs } from '../../../client/messaging/runtime/timings.js'
 import type { Delivery } from '../../../client/messaging/store/rows/history-rows.js'
-import { seededRandom } from '../../../client/mixnet/seeded-random.js'
+import { createSeededRandom } from '../../../client/mixnet/seeded-random.js'
 import { matches } from '../../support/matches.js'
 import { createWorld, type Device, openUser } from './people.js'
 import { closeAll, createGroupOfThree } from './three-members.js'
@@ -19,7 +19,7 @@ async function lastDelivery(device: Device): Promise<Delivery | undefined> {
 }
 
 t.test('delays are random and have the configured mean', async (t) => {
-  const { bytes } = seededRandom(1)
+  const { bytes } = createSeededRandom(1)
   const delays = Array.from({ length: 10_000 }, () => randomDelayMs(10 * minuteMs, bytes))
   const averageMs = delays.reduce((sum, one) => sum + one, 0) / delays.length
   t.ok(averageMs > 9 * minuteMs && averageMs < 11 * minuteMs, `${averageMs} ms`)

@@ -1,7 +1,7 @@
 /** Tests that a group continues in a successor when its commits can no longer be ordered. */
 import t, { type Test } from 'tap'
 import { sequencerGoneReason } from '../../../client/messaging/groups/commits/successors.js'
-import { replacedIdOf } from '../../../client/messaging/groups/resync/missed-successors.js'
+import { groupReplacedReceiptIdOf } from '../../../client/messaging/groups/resync/missed-successors.js'
 import { takeOver } from './hostile.js'
 import { createWorld, Device, openUser, register } from './people.js'
 import { closeAll, createGroupOfThree, notesOf } from './three-members.js'
@@ -210,6 +210,6 @@ t.test('a member who is no admin cannot name a successor in its answer', async (
   await bob.memory.commit([{ table: 'doubts', put: { ...doubt, dueAtMs: nowMs + hourMs } }])
   await bob.open()
   t.teardown(() => closeAll([bob]))
-  await forge(bob, { kind: 'receipt', ids: [replacedIdOf(request)], knowsReactions: true })
+  await forge(bob, { kind: 'receipt', ids: [groupReplacedReceiptIdOf(request)], knowsReactions: true })
   t.equal(bob.messenger.currentGroup(key), key)
 })

@@ -6,9 +6,9 @@ import t from 'tap'
 import { deadlineIn } from '../../../client/core/deadlines.js'
 import { encodeInner } from '../../../client/messaging/content/inner-message.js'
 import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
-import { openEngine } from '../../../client/messaging/mls/engine.js'
+import { createDeviceMlsEngine } from '../../../client/messaging/mls/engine.js'
 import { decodeGroup, encodeGroup } from '../../../client/messaging/mls/group.js'
-import { encrypt } from '../../../client/messaging/mls/messages.js'
+import { encryptApplicationMessage } from '../../../client/messaging/mls/messages.js'
 import { envelopesPerGroupMax } from '../../../client/messaging/runtime/limits.js'
 import { messageKeyOf } from '../../../client/messaging/runtime/messenger-deps.js'
 import type { Delivery } from '../../../client/messaging/store/rows/history-rows.js'
@@ -178,11 +178,11 @@ t.test('the sender learns that the recipient cannot show a message', async (t) =
   if (said === undefined || row === undefined) throw new Error('Nothing was said.')
   const { signer, name } = alice
   const own = { name, signer, signatures: portableSignatures, random, isCertified: () => true }
-  const engine = await openEngine(own)
+  const engine = await createDeviceMlsEngine(own)
   const state = (await alice.memory.get('states', said.key))?.state ?? new Uint8Array()
   const text = { id, text: 'bell\u0007', sentAtMs: clock.nowMs() }
   const content = wire.Content.encode({ text }).finish()
-  const { group, message } = await encrypt(engine, decodeGroup(engine, state), content)
+  const { group, message } = await encryptApplicationMessage(engine, decodeGroup(engine, state), content)
   const key = messageKeyOf('@bob', 'alice', id)
   const put = { ...row, key, id, text: 'bell', deliveries: { bob: { state: 'sent' } } } as const
   await alice.memory.commit([

@@ -13,11 +13,11 @@ import {
   type MemoryNetworkOptions,
 } from '../../../client/mixnet/memory-carrier.js'
 import { createLoggers } from '../../../node/loggers.js'
-import { initialise } from '../../../node/membership/new-data-directory.js'
+import { foundSingleMemberFederation } from '../../../node/membership/new-data-directory.js'
 import { defaultSettings } from '../../../node/settings.js'
 import { startNode } from '../../../node/start-node.js'
-import { uint32Bytes } from '../../../proto/basics/bytes.js'
-import { loginKeys } from '../../../proto/names/registration.js'
+import { uint32BigEndianBytes } from '../../../proto/basics/bytes.js'
+import { keysAllowedToLogIn } from '../../../proto/names/registration.js'
 import { temporaryFolder } from '../../client/local-federation.js'
 import { fastRetransmission } from '../../client/rig.js'
 import { filled } from '../../client/small-federation.js'
@@ -34,7 +34,7 @@ async function realPlace(t: Place, options: MemoryNetworkOptions = {}) {
   const folder = temporaryFolder('rookery-node-')
   t.teardown(folder.remove)
   const dataDirectory = join(folder.path, 'node')
-  initialise({ dataDirectory, admissionBits: 4, quarantineMs: 0 })
+  foundSingleMemberFederation({ dataDirectory, admissionBits: 4, quarantineMs: 0 })
   const node = await startNode({
     dataDirectory,
     settings: defaultSettings,
@@ -75,7 +75,7 @@ async function openBob(place: Awaited<ReturnType<typeof realPlace>>) {
 async function openAs({ client, context, keys }: Person, name: string) {
   const homeNodes = client.manifests[0].manifest.members.map(({ nodeKey }) => nodeKey)
   const { certificate } = await client.register(name, { homeNodes })
-  const [key = filled(0)] = loginKeys(certificate.registration)
+  const [key = filled(0)] = keysAllowedToLogIn(certificate.registration)
   const device = await keys.signer(key)
   if (device === undefined) throw new Error('The key was made here')
   const taken: number[] = []
@@ -90,7 +90,7 @@ async function openAs({ client, context, keys }: Person, name: string) {
       keyPackages: {
         lifetimeSeconds: 86_400,
         make: async (count, { withLastResort = false } = {}) => ({
-          packages: Array.from({ length: count }, (_, i) => uint32Bytes(i)),
+          packages: Array.from({ length: count }, (_, i) => uint32BigEndianBytes(i)),
           ...(withLastResort && { lastResort: filled(9) }),
         }),
       },

@@ -79,7 +79,7 @@ export function openTestMailboxes(t: CleanUp, options: TestMailboxesOptions = {}
      * @returns The number of steps.
      */
     async sweepAll(nowMs = startMs): Promise<number> {
-      for (let steps = 1; ; steps++) if (!(await mailboxes.sweep(nowMs))) return steps
+      for (let steps = 1; ; steps++) if (!(await mailboxes.sweepOneStep(nowMs))) return steps
     },
     fileBytes: () => statSync(path).size,
     /** Checks whether the database file or its write-ahead log contains these bytes. */

@@ -8,10 +8,10 @@ import { createMemoryNetwork, type MemoryNetwork } from '../../../client/mixnet/
 import type { IdentityStore, SenderTag } from '../../../client/mixnet/transport.js'
 import { nodeP256Signer } from '../../../node/keys/signatures.js'
 import { createLoggers } from '../../../node/loggers.js'
-import { initialise } from '../../../node/membership/new-data-directory.js'
+import { foundSingleMemberFederation } from '../../../node/membership/new-data-directory.js'
 import { defaultSettings, type NodeSettings } from '../../../node/settings.js'
 import { type NodeOptions, type RunningNode, startNode } from '../../../node/start-node.js'
-import { findWork } from '../../../proto/names/proof-of-work.js'
+import { searchProofOfWorkCounter } from '../../../proto/names/proof-of-work.js'
 import {
   type Registration,
   type RegistrationContent,
@@ -85,7 +85,7 @@ export async function startTestNode(
   const dataDirectory = options.dataDirectory ?? join(temporaryDirectory(t), 'data')
   if (options.dataDirectory === undefined) {
     const { admissionBits = 0, quarantineMs = 0 } = options
-    initialise({ dataDirectory, admissionBits, quarantineMs })
+    foundSingleMemberFederation({ dataDirectory, admissionBits, quarantineMs })
   }
   const node = await startNode(nodeOptions(dataDirectory, options))
   t.teardown(() => node.close())
@@ -224,7 +224,7 @@ export function refusal(body: ResponseBody): Refusal {
 }
 
 export function work(content: RegistrationContent, bits: number): number {
-  const search = findWork(content, bits)
+  const search = searchProofOfWorkCounter(content, bits)
   for (;;) {
     const { done, value } = search.next()
     if (done) return value

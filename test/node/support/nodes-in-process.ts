@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { createMemoryNetwork, type MemoryNetwork } from '../../../client/mixnet/memory-carrier.js'
 import type { ListenAddress } from '../../../client/platform/files/listen-address.js'
 import type { HttpConfig } from '../../../node/http/config.js'
-import { type Founded, foundFederation } from '../../../node/membership/found-locally.js'
+import { type FoundingResult, foundFederationIfMissing } from '../../../node/membership/found-locally.js'
 import { buildInitialPolicy } from '../../../node/membership/new-data-directory.js'
 import type { NodeSettings } from '../../../node/settings.js'
 import { type NodeOptions, type RunningNode, startNode } from '../../../node/start-node.js'
@@ -41,7 +41,7 @@ interface StartOptions {
 export interface TestNodeCluster {
   readonly root: string
   readonly directories: readonly string[]
-  readonly founded: Founded
+  readonly founded: FoundingResult
   readonly wire: MemoryOverlay
   /** The mixnet on which clients reach the nodes. */
   readonly network: MemoryNetwork
@@ -57,7 +57,7 @@ export function foundTestNodeCluster(
   const root = temporaryDirectory(t)
   const directories = Array.from({ length: members }, (_, i) => join(root, `n${i}`))
   const addresses = directories.map((_, i) => [`/ip4/127.0.0.1/tcp/${7_001 + i}`])
-  const founded = foundFederation({ directories, addresses, policy: freePolicy })
+  const founded = foundFederationIfMissing({ directories, addresses, policy: freePolicy })
   const wire = createMemoryOverlay()
   const network = createMemoryNetwork()
   return {

@@ -2,18 +2,18 @@
 import { randomBytes } from 'node:crypto'
 import type { MemoryNetwork } from '../../../client/mixnet/memory-carrier.js'
 import type { ServerTransport } from '../../../client/mixnet/transport.js'
-import { freshSecrets } from '../../../client/nymchat/client.js'
-import { openBody, sealBody } from '../../../proto/nymchat/encryption.js'
+import { generateMessageSecrets } from '../../../client/nymchat/client.js'
+import { verifyAndDecryptBody, encryptAndSignBody } from '../../../proto/nymchat/encryption.js'
 import {
   clientFrames,
   parseNonce,
-  parseReply,
+  parseServerReply,
   type ReceivedReply,
 } from '../../../proto/nymchat/frames.js'
 import { type JsonValue, parseJsonObject } from '../../../proto/nymchat/json.js'
-import { contentText } from '../../../proto/nymchat/message.js'
+import { serialiseSendContent } from '../../../proto/nymchat/message.js'
 import { keyOfPem, pemOfKey } from '../../../proto/nymchat/public-key.js'
-import { signText } from '../../../proto/nymchat/signature.js'
+import { signTextAsDerHex } from '../../../proto/nymchat/signature.js'
 import {
   p256PrivateKey,
   p256Signer,
@@ -23,7 +23,7 @@ import type { Signer } from '../../../proto/signatures/signatures.js'
 import { until } from '../../support/until.js'
 import type { CleanUp } from './directory.js'
 
-export const randomSecrets = () => freshSecrets((length) => new Uint8Array(randomBytes(length)))
+export const randomSecrets = () => generateMessageSecrets((length) => new Uint8Array(randomBytes(length)))
 
 export class NymchatUser {
   readonly name: string
@@ -56,7 +56,7 @@ export class NymchatUser {
     this.#taken = 0
     this.#carrier = await this.#network.open({
       onFrame: ({ bytes }) => {
-        this.heard.push(parseReply(Buffer.from(bytes).toString()))
+        this.heard.push(parseServerReply(Buffer.from(bytes).toString()))
       },
     })
   }
@@ -92,7 +92,7 @@ export class NymchatUser {
     const { name, signer } = this
     const first = await this.ask(server, clientFrames.register(name, pemOfKey(signer.publicKey)))
     if (!first.startsWith('{')) return first
-    const signature = signText(signer, parseNonce(first))
+    const signature = signTextAsDerHex(signer, parseNonce(first))
     return this.ask(server, clientFrames.registrationResponse(name, signature))
   }
 
@@ -100,7 +100,7 @@ export class NymchatUser {
     const { name, signer } = this
     const first = await this.ask(server, clientFrames.login(name))
     if (!first.startsWith('{')) return first
-    const signature = signText(signer, parseNonce(first))
+    const signature = signTextAsDerHex(signer, parseNonce(first))
     return this.ask(server, clientFrames.loginResponse(name, signature))
   }
 
@@ -117,13 +117,13 @@ export class NymchatUser {
 
   /** Builds a `send` frame with an encrypted text. */
   sending(recipient: string, recipientKey: Uint8Array, text: string): string {
-    const body = sealBody({ kind: 'chat', text }, this.signer, recipientKey, randomSecrets())
+    const body = encryptAndSignBody({ kind: 'chat', text }, this.signer, recipientKey, randomSecrets())
     return this.buildSendFrameWithBody(recipient, body)
   }
 
   buildSendFrameWithBody(recipient: string, body: JsonValue): string {
-    const content = contentText({ sender: this.name, recipient, body })
-    return clientFrames.send(content, signText(this.signer, content))
+    const content = serialiseSendContent({ sender: this.name, recipient, body })
+    return clientFrames.send(content, signTextAsDerHex(this.signer, content))
   }
 
   /**
@@ -136,7 +136,7 @@ export class NymchatUser {
       const sender = String(fields.get('sender'))
       const key = keys[sender]
       if (key === undefined) throw new Error(`${sender} is not expected to write`)
-      const said = openBody(fields.get('body'), key, this.privateKey, portableSignatures)
+      const said = verifyAndDecryptBody(fields.get('body'), key, this.privateKey, portableSignatures)
       return `${sender}: ${said.kind === 'chat' ? said.text : said.address}`
     })
   }

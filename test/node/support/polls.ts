@@ -3,9 +3,9 @@
 import { randomBytes } from 'node:crypto'
 import { nodeEd25519Signer } from '../../../node/keys/signatures.js'
 import type { RunningNode } from '../../../node/start-node.js'
-import { dayOf } from '../../../proto/basics/days.js'
-import { type Ballot, makeBallot, type Ticket, ticketMessage } from '../../../proto/polls/ballot.js'
-import { type Blinded, blind, unblind } from '../../../proto/polls/blind-signatures.js'
+import { utcDayNumberOf } from '../../../proto/basics/days.js'
+import { type Ballot, signBallot, type PollTicket, ticketBytesToBlindSign } from '../../../proto/polls/ballot.js'
+import { type BlindedMessage, blind, combineAndUnblindSignatures } from '../../../proto/polls/blind-signatures.js'
 import {
   encodePollFile,
   encodePollHead,
@@ -33,7 +33,7 @@ export function signedHead(
   nowMs: number,
   content: Partial<PollHeadContent> = {},
 ): SignedPollHead {
-  const today = dayOf(nowMs)
+  const today = utcDayNumberOf(nowMs)
   const head = encodePollHead({
     federationId,
     epoch: status().epoch,
@@ -83,13 +83,13 @@ export class Voter {
   readonly key = nodeEd25519Signer(randomBytes(32))
   readonly #file: PollFile
   readonly #day: number
-  readonly #blinded: Blinded
+  readonly #blinded: BlindedMessage
 
   constructor(file: PollFile, person: Person, day = 0) {
     this.person = person
     this.#file = file
     this.#day = day
-    const message = ticketMessage(file, { key: this.key.publicKey, day })
+    const message = ticketBytesToBlindSign(file, { key: this.key.publicKey, day })
     this.#blinded = blind(message, new Uint8Array(randomBytes(48)))
   }
 
@@ -118,7 +118,7 @@ export class Voter {
    * Obtains a ticket.
    * @param callers Callers at the members that acknowledge and sign it, by member index.
    */
-  async ticket(callers: ReadonlyMap<number, Caller>): Promise<Ticket> {
+  async ticket(callers: ReadonlyMap<number, Caller>): Promise<PollTicket> {
     const answers: Uint8Array[] = []
     const notes: TicketAck[] = []
     for (const [member, caller] of callers) notes.push(await this.note(member, caller))
@@ -129,11 +129,11 @@ export class Voter {
       key: this.key.publicKey,
       day: this.#day,
       signers: [...callers.keys()],
-      signature: unblind(answers, this.#blinded),
+      signature: combineAndUnblindSignatures(answers, this.#blinded),
     }
   }
 
-  vote(ticket: Ticket, choice: number): Ballot {
-    return makeBallot(this.#file, ticket, choice, this.key)
+  vote(ticket: PollTicket, choice: number): Ballot {
+    return signBallot(this.#file, ticket, choice, this.key)
   }
 }

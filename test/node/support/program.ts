@@ -2,7 +2,7 @@
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
-import { run } from '../../../node/cli/program.js'
+import { runCommandLine } from '../../../node/cli/program.js'
 import { v8Options } from '../../../node/v8-options.js'
 import * as programs from '../../support/run-program.js'
 import type { CleanUp } from './directory.js'
@@ -36,7 +36,7 @@ export async function runInProcess(
 ): Promise<programs.Ended> {
   let stdout = ''
   let stderr = ''
-  const code = await run(args, {
+  const code = await runCommandLine(args, {
     environment,
     data: (line) => {
       stdout += `${line}\n`

@@ -10,7 +10,7 @@ import type { RegistrationContent } from '../../../proto/names/registration.js'
 import type { RelayedMessage, RelayOutcome } from '../../../proto/requests/relay.js'
 import type { Refusal } from '../../../proto/requests/responses.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
-import { type Chance, createRandomStream } from '../../../tools/simulator/random-streams.js'
+import { type RandomStream, createRandomStream } from '../../../tools/simulator/random-streams.js'
 import { createVirtualTime } from '../../../tools/simulator/virtual-time.js'
 import {
   certify,
@@ -71,7 +71,7 @@ export interface World {
   readonly relay: Relay
   readonly database: MailboxDatabase
   readonly nowMs: number
-  readonly chance: Chance
+  readonly chance: RandomStream
   readonly faults: unknown[]
   /** Records deliveries to the mailboxes of the relaying node itself. */
   readonly here: SimulatedNode

@@ -3,7 +3,7 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { chromium, type Page } from 'playwright-core'
 import type { Test } from 'tap'
 import { serveSite } from '../../../client/web/serve-site.js'
-import { readSite } from '../../../client/web/site-files.js'
+import { loadSiteFiles } from '../../../client/web/site-files.js'
 import { matches } from '../../support/matches.js'
 import { accessibilityFaults } from '../accessibility.js'
 import { ChatUser } from '../chat-user.js'
@@ -191,7 +191,7 @@ export async function chat(
     ])
   })
 
-  const again = await serveSite(readSite({ invite, mixnet }), { port: Number(new URL(url).port) })
+  const again = await serveSite(loadSiteFiles({ invite, mixnet }), { port: Number(new URL(url).port) })
   t.teardown(() => again.close())
   await t.test('restores from a backup after the browser has deleted all data', async (t) => {
     await bob.button('Settings')

@@ -2,7 +2,7 @@
 import type { Browser } from 'playwright-core'
 import type { Test } from 'tap'
 import { serveSite } from '../../../client/web/serve-site.js'
-import { readSite } from '../../../client/web/site-files.js'
+import { loadSiteFiles } from '../../../client/web/site-files.js'
 import { startLocalFederation } from '../../client/local-federation.js'
 import { runInProcess } from '../../node/support/program.js'
 import { accessibilityFaults } from '../accessibility.js'
@@ -12,7 +12,7 @@ export async function printedInvitation(t: Test, browser: Browser): Promise<void
   const { node, apiUrl, close } = await startLocalFederation()
   t.teardown(close)
   const mixnet = { kind: 'local', apiUrl, averageHopDelayMs: 0 } as const
-  const site = await serveSite(readSite({ invite: node.invite, mixnet }), { port: 0 })
+  const site = await serveSite(loadSiteFiles({ invite: node.invite, mixnet }), { port: 0 })
   t.teardown(() => site.close())
   const run = async (...words: string[]) =>
     (await runInProcess([...words, '--data', node.paths.directory])).stdout.trim()
@@ -54,7 +54,7 @@ export async function invitationByMember(t: Test, browser: Browser): Promise<voi
   const { node, apiUrl, close } = await startLocalFederation(4, () => Date.now() - agoMs)
   t.teardown(close)
   const mixnet = { kind: 'local', apiUrl, averageHopDelayMs: 0 } as const
-  const site = await serveSite(readSite({ invite: node.invite, mixnet }), { port: 0 })
+  const site = await serveSite(loadSiteFiles({ invite: node.invite, mixnet }), { port: 0 })
   t.teardown(() => site.close())
   const context = await browser.newContext()
   await context.addInitScript((agoMs) => {

@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type BrowserContext, chromium } from 'playwright-core'
 import type { Test } from 'tap'
-import { sealSecret, secretScryptCost } from '../../../client/web/page/account/home-secret.js'
+import { encryptHomeSecret, secretScryptCost } from '../../../client/web/page/account/home-secret.js'
 import { readDatabases, type StoredDatabase } from '../../support/page-storage.js'
 import { ChatUser } from '../chat-user.js'
 import { launchOptions } from '../launch-options.js'
@@ -77,7 +77,7 @@ export async function lockedProfile(t: Test, { site, register }: Stage): Promise
   await t.test(
     'a profile locked by an older version still contains the plain secret',
     async (t) => {
-      const { wasNeverPlain: _, ...sealed } = await sealSecret(
+      const { wasNeverPlain: _, ...sealed } = await encryptHomeSecret(
         secret.toString('hex'),
         'a',
         secretScryptCost,

@@ -5,12 +5,12 @@ import type { AddressInfo } from 'node:net'
 import type { Browser } from 'playwright-core'
 import type { Test } from 'tap'
 import { serveSite } from '../../../client/web/serve-site.js'
-import { readSite } from '../../../client/web/site-files.js'
+import { loadSiteFiles } from '../../../client/web/site-files.js'
 import { formatInvite } from '../../../proto/invites/invite.js'
-import { mixnetAddressOf } from '../../../proto/invites/mixnet-address.js'
+import { formatMixnetAddress } from '../../../proto/invites/mixnet-address.js'
 
 const filled = (byte: number) => new Uint8Array(32).fill(byte)
-const address = mixnetAddressOf([filled(1), filled(2), filled(3)])
+const address = formatMixnetAddress([filled(1), filled(2), filled(3)])
 const invite = formatInvite({ federationId: filled(7), addresses: [address] })
 
 /** Serves the page with a mixnet that is unavailable. */
@@ -19,7 +19,7 @@ async function serveAlone(t: Test) {
   await once(api.listen(0, '127.0.0.1'), 'listening')
   t.teardown(() => api.close())
   const apiUrl = `http://127.0.0.1:${(api.address() as AddressInfo).port}/api`
-  const site = await serveSite(readSite({ invite, mixnet: { kind: 'local', apiUrl } }), { port: 0 })
+  const site = await serveSite(loadSiteFiles({ invite, mixnet: { kind: 'local', apiUrl } }), { port: 0 })
   t.teardown(() => site.close())
   return site
 }

@@ -13,7 +13,7 @@ import { chromium, type Page } from 'playwright-core'
 import type { Test } from 'tap'
 import { exportSite } from '../../../client/web/export-site.js'
 import { type SiteServer, serveSite } from '../../../client/web/serve-site.js'
-import { readSite } from '../../../client/web/site-files.js'
+import { loadSiteFiles } from '../../../client/web/site-files.js'
 import type { PageApi } from '../../carrier/browser-page.js'
 import { startTestNetwork } from '../../carrier/test-network.js'
 import { launchOptions } from '../launch-options.js'
@@ -82,7 +82,7 @@ export async function securityPolicies(t: Test): Promise<void> {
   const otherApiUrl = apiUrl.replace('127.0.0.1', 'localhost')
   const folder = t.testdir()
   const log = join(folder, 'network.json')
-  const files = readSite({ mixnet: { kind: 'local', apiUrl } })
+  const files = loadSiteFiles({ mixnet: { kind: 'local', apiUrl } })
   let server: SiteServer = await serveSite(files, { port: 0 })
   t.teardown(() => server.close())
   exportSite(files, join(folder, 'site'))
@@ -160,7 +160,7 @@ export async function securityPolicies(t: Test): Promise<void> {
     await server.close()
     await page.reload()
     t.equal(await page.locator('#app').count(), 1, 'it opens without its server')
-    const other = readSite({ mixnet: { kind: 'local', apiUrl: otherApiUrl } })
+    const other = loadSiteFiles({ mixnet: { kind: 'local', apiUrl: otherApiUrl } })
     server = await serveSite(other, { port: Number(port) })
     await page.reload()
     const workerPolicy = () =>

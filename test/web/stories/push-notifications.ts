@@ -8,9 +8,9 @@ import type { Test } from 'tap'
 import { openRookery } from '../../../client/library/index.js'
 import { openCarrier } from '../../../client/mixnet/open-carrier.js'
 import { serveSite } from '../../../client/web/serve-site.js'
-import { readSite } from '../../../client/web/site-files.js'
+import { loadSiteFiles } from '../../../client/web/site-files.js'
 import { createLoggers } from '../../../node/loggers.js'
-import { foundFederation } from '../../../node/membership/found-locally.js'
+import { foundFederationIfMissing } from '../../../node/membership/found-locally.js'
 import { defaultPushSettings } from '../../../node/push/settings.js'
 import { defaultSettings } from '../../../node/settings.js'
 import { type RunningNode, startNode } from '../../../node/start-node.js'
@@ -33,7 +33,7 @@ async function startFederation(t: Test, service: FakePushService) {
   const { apiUrl } = mixnet
   const directories = [0, 1, 2, 3].map((i) => join(folder.path, `n${i}`))
   const addresses = directories.map((_, i) => [`/ip4/127.0.0.1/tcp/${7_001 + i}`])
-  foundFederation({ directories, addresses, policy: freePolicy })
+  foundFederationIfMissing({ directories, addresses, policy: freePolicy })
   const wire = createMemoryOverlay()
   const rings = { ...defaultPushSettings, delayMsMin: 3_000, delayMsMax: 4_000 }
   const start = (dataDirectory: string): Promise<RunningNode> =>
@@ -121,7 +121,7 @@ async function notifications(): Promise<readonly string[]> {
 export async function pushNotifications(t: Test, browser: Browser): Promise<void> {
   const service = await startFakePushService(t)
   const { nodes, invite, mixnet } = await startFederation(t, service)
-  const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
+  const site = await serveSite(loadSiteFiles({ invite, mixnet }), { port: 0 })
   t.teardown(() => site.close())
   const { url } = site
   const pocket = await browser.newContext()

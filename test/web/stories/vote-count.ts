@@ -1,9 +1,9 @@
 import type { Test } from 'tap'
 import { openRookery } from '../../../client/library/index.js'
 import { serveSite } from '../../../client/web/serve-site.js'
-import { readSite } from '../../../client/web/site-files.js'
+import { loadSiteFiles } from '../../../client/web/site-files.js'
 import { injectMixnetFault } from '../../../tools/cluster/mixnet-faults.js'
-import { setClock } from '../../../tools/cluster/operator-requests.js'
+import { setClockOffset } from '../../../tools/cluster/operator-requests.js'
 import { ChatUser } from '../chat-user.js'
 import type { Stage } from '../stage.js'
 
@@ -12,7 +12,7 @@ const dayMs = 86_400_000
 export async function voteCount(t: Test, { cluster, invite, browser }: Stage): Promise<void> {
   // These clients ask the node itself for the mixnet's topology.
   const mixnet = { kind: 'local', apiUrl: cluster.apiUrls, averageHopDelayMs: 0 } as const
-  const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
+  const site = await serveSite(loadSiteFiles({ invite, mixnet }), { port: 0 })
   t.teardown(() => site.close())
   const walt = await ChatUser.open(browser, site.url)
   await walt.register('walt')
@@ -33,7 +33,7 @@ export async function voteCount(t: Test, { cluster, invite, browser }: Stage): P
 
   // Stop the mixes from rotating their keys when the clock jumps, because the clients would keep using the old ones.
   await injectMixnetFault(cluster.mixnet.countersUrl, { fault: 'keep-epochs' })
-  for (const { name } of cluster.nodes) await setClock(cluster.paths.node(name), 3 * dayMs)
+  for (const { name } of cluster.nodes) await setClockOffset(cluster.paths.node(name), 3 * dayMs)
   await walt.page.evaluate((aheadMs) => {
     const { now } = Date
     Date.now = () => now() + aheadMs

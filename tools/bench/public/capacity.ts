@@ -15,9 +15,9 @@ import { encodeRequest } from '../../../proto/requests/requests.js'
 import { importFrom } from '../../release/installed-release.js'
 import { nextRequestId } from '../in-process-node.js'
 import type { Row } from '../measure.js'
-import { type BenchSetup, type Comparison, compare, rowsOf } from './comparison.js'
+import { type BenchSetup, type CurrentAndRelease, measureCurrentAndRelease, createComparisonRowFactory } from './comparison.js'
 import type { ConversationFigures } from './conversation.js'
-import { gateways, type Network, type Version } from './network.js'
+import { gateways, type Network, type InstalledBuild } from './network.js'
 
 const clientCount = 2
 const openRequestsEach = 48
@@ -26,10 +26,10 @@ const sampleMs = 8_000
 
 export async function benchCapacity(
   setting: BenchSetup,
-  conversation: Comparison<ConversationFigures>,
+  conversation: CurrentAndRelease<ConversationFigures>,
 ): Promise<Row[]> {
-  const figures = await compare(setting, async (network, version) => {
-    const { perSecond, answerMs } = await measureAnswers(network, version)
+  const figures = await measureCurrentAndRelease(setting, async (network, version) => {
+    const { perSecond, answerMs } = await measureLookupCapacity(network, version)
     const { answers, pushes } = conversation[version === setting.current ? 'current' : 'release']
     const {
       mailboxTimings: { pingMs, fetchMs },
@@ -44,7 +44,7 @@ export async function benchCapacity(
       users: 1 / answerMs / (1 / pingMs + 1 / fetchMs),
     }
   })
-  const row = rowsOf(figures)
+  const row = createComparisonRowFactory(figures)
   return [
     row(`Lookups at one node, ${clientCount * openRequestsEach} in flight`, 'perSecond', 'per s'),
     row('  its processor time for an answer', 'answerMs', 'ms'),
@@ -53,7 +53,7 @@ export async function benchCapacity(
   ]
 }
 
-async function measureAnswers(network: Network, version: Version) {
+async function measureLookupCapacity(network: Network, version: InstalledBuild) {
   const data = join(network.folder, `single-${version.name}`)
   await promisify(execFile)(process.execPath, [
     join(version.folder, 'dist/node/main.js'),

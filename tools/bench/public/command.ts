@@ -1,18 +1,18 @@
 /** Benchmarks one `rookery send` to a contact, from the start of its process to its exit. */
 import { join } from 'node:path'
-import { openNewcomer } from '../../people/newcomer.js'
+import { initCommandLineUser } from '../../people/newcomer.js'
 import { quantile, type Row } from '../measure.js'
-import { type BenchSetup, compare, rowsOf } from './comparison.js'
-import { gateways, type Network, type Version } from './network.js'
-import { startUser } from './user.js'
+import { type BenchSetup, measureCurrentAndRelease, createComparisonRowFactory } from './comparison.js'
+import { gateways, type Network, type InstalledBuild } from './network.js'
+import { startRegisteredUserProcess } from './user.js'
 
 const runs = 3
 
 export async function benchCommand(setting: BenchSetup): Promise<Row[]> {
-  const contact = await startUser(setting.network, setting.current, gateways.shared, 'save-data')
+  const contact = await startRegisteredUserProcess(setting.network, setting.current, gateways.shared, 'save-data')
   await contact.close()
-  const row = rowsOf(
-    await compare(setting, (network, version) => measure(network, version, contact.name)),
+  const row = createComparisonRowFactory(
+    await measureCurrentAndRelease(setting, (network, version) => measureSendCommand(network, version, contact.name)),
   )
   return [
     row('One `rookery send` to a contact', 'requests', 'requests', 8),
@@ -20,10 +20,10 @@ export async function benchCommand(setting: BenchSetup): Promise<Row[]> {
   ]
 }
 
-async function measure(network: Network, version: Version, contact: string) {
+async function measureSendCommand(network: Network, version: InstalledBuild, contact: string) {
   const { invite, apiUrl } = network
   const name = network.newName()
-  const user = await openNewcomer({
+  const user = await initCommandLineUser({
     name,
     invite,
     apiUrl,

@@ -1,9 +1,9 @@
 /** Measures the memory of a client that has just sent a message to each of 30 contacts. */
 import { openRookery } from '../../../client/library/index.js'
-import { type Row, throughput, timed } from '../measure.js'
-import { type BenchSetup, compare, rowsOf } from './comparison.js'
+import { type Row, runAndTimeConcurrentJobs, timed } from '../measure.js'
+import { type BenchSetup, measureCurrentAndRelease, createComparisonRowFactory } from './comparison.js'
 import { connectionsMin, gateways, type Network } from './network.js'
-import { startUser } from './user.js'
+import { startRegisteredUserProcess } from './user.js'
 
 const contacts = 30
 const registeredAtOnce = 10
@@ -11,15 +11,15 @@ const sendingMsMax = 60_000
 
 export async function benchContacts(setting: BenchSetup): Promise<Row[]> {
   const names = Array.from({ length: contacts }, setting.network.newName)
-  await throughput(contacts, registeredAtOnce, (i) => register(setting.network, names[i] ?? ''))
-  const figures = await compare(setting, async (network, version) => {
-    const user = await startUser(network, version, gateways.user)
+  await runAndTimeConcurrentJobs(contacts, registeredAtOnce, (i) => registerContact(setting.network, names[i] ?? ''))
+  const figures = await measureCurrentAndRelease(setting, async (network, version) => {
+    const user = await startRegisteredUserProcess(network, version, gateways.user)
     const { ms, value: stored } = await timed(user.call('sendToEach', names, sendingMsMax))
     const { memoryBytes, connections, downloads } = await user.usage()
     await user.close()
     return { megabytes: memoryBytes / 1e6, seconds: ms / 1_000, stored, connections, downloads }
   })
-  const row = rowsOf(figures)
+  const row = createComparisonRowFactory(figures)
   return [
     row(`Memory with ${contacts} contacts`, 'megabytes', 'MB', 220),
     row('  a first message to each at once', 'seconds', 's'),
@@ -29,7 +29,7 @@ export async function benchContacts(setting: BenchSetup): Promise<Row[]> {
   ]
 }
 
-async function register({ invite, apiUrl, gateway }: Network, name: string): Promise<void> {
+async function registerContact({ invite, apiUrl, gateway }: Network, name: string): Promise<void> {
   const preferredGateway = gateway(gateways.shared)
   const mixnet = { kind: 'nym', apiUrl, preferredGateway, trafficMode: 'save-data' } as const
   const rookery = await openRookery({ memory: true, invite, mixnet, timeoutMs: 180_000 })

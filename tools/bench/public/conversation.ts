@@ -1,9 +1,9 @@
 /** Benchmarks two new users with default settings, who register and then exchange messages and a picture. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { quantile, type Row, timed } from '../measure.js'
-import { type Comparison, rowsOf } from './comparison.js'
-import { connectionsMin, gateways, type Network, type Version } from './network.js'
-import { startUser, type User } from './user.js'
+import { type CurrentAndRelease, createComparisonRowFactory } from './comparison.js'
+import { connectionsMin, gateways, type Network, type InstalledBuild } from './network.js'
+import { startRegisteredUserProcess, type User } from './user.js'
 
 const laterMessages = 3
 /** The time within which the recipient acknowledges a message and the sender queries its state. */
@@ -12,13 +12,13 @@ const pictureBytes = 300_000
 
 export type ConversationFigures = Awaited<ReturnType<typeof measureConversation>>
 
-export async function measureConversation(network: Network, version: Version) {
-  const peer = await startUser(network, version, gateways.shared)
-  const user = await startUser(network, version, gateways.user)
+export async function measureConversation(network: Network, version: InstalledBuild) {
+  const peer = await startRegisteredUserProcess(network, version, gateways.shared)
+  const user = await startRegisteredUserProcess(network, version, gateways.user)
   const { requests: registerRequests } = await user.usage()
-  const first = await measureMessage(user, peer)
+  const first = await measureSendTimeAndTraffic(user, peer)
   const later: (typeof first)[] = []
-  while (later.length < laterMessages) later.push(await measureMessage(user, peer))
+  while (later.length < laterMessages) later.push(await measureSendTimeAndTraffic(user, peer))
   const median = (key: keyof typeof first) =>
     quantile(
       later.map((one) => one[key]),
@@ -43,7 +43,7 @@ export async function measureConversation(network: Network, version: Version) {
   }
 }
 
-async function measureMessage(from: User, to: User) {
+async function measureSendTimeAndTraffic(from: User, to: User) {
   const received = async () => {
     const [one, other] = await Promise.all([from.call('usage'), to.call('usage')])
     return { answers: one.answers + other.answers, pushes: one.pushes + other.pushes }
@@ -55,8 +55,8 @@ async function measureMessage(from: User, to: User) {
   return { seconds: ms / 1_000, answers: answers - before.answers, pushes: pushes - before.pushes }
 }
 
-export function conversationRows(figures: Comparison<ConversationFigures>): Row[] {
-  const row = rowsOf(figures)
+export function conversationRows(figures: CurrentAndRelease<ConversationFigures>): Row[] {
+  const row = createComparisonRowFactory(figures)
   return [
     row('Connect and register', 'registerRequests', 'requests', 12),
     row('  the same', 'registerSeconds', 's', 6),

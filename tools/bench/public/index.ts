@@ -6,19 +6,19 @@ import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { installRelease } from '../../release/installed-release.js'
 import type { Row } from '../measure.js'
-import { temporaryFolder } from '../temporary-folder.js'
+import { createTemporaryFolder } from '../temporary-folder.js'
 import { benchCapacity } from './capacity.js'
 import { benchCommand } from './command.js'
-import { compare } from './comparison.js'
+import { measureCurrentAndRelease } from './comparison.js'
 import { benchContacts } from './contacts.js'
 import { conversationRows, measureConversation } from './conversation.js'
-import { startNetwork } from './network.js'
-import { benchTraffic } from './traffic.js'
+import { startMixnetAndNodes } from './network.js'
+import { benchTrafficModes } from './traffic.js'
 
 export const publicParts = ['traffic', 'conversation', 'command', 'contacts', 'capacity'] as const
 type Part = (typeof publicParts)[number]
 
-export async function benchPublic({
+export async function benchOnPublicLikeMixnet({
   part: chosen = publicParts,
 }: {
   readonly part?: readonly Part[] | undefined
@@ -28,8 +28,8 @@ export async function benchPublic({
     folder: fileURLToPath(new URL('../../../..', import.meta.url)),
   }
   const release = { name: 'f24a687', folder: await installRelease('f24a687') }
-  const folder = temporaryFolder()
-  const network = await startNetwork(folder.path)
+  const folder = createTemporaryFolder()
+  const network = await startMixnetAndNodes(folder.path)
   const setting = { network, current, release }
   const startedMs = performance.now()
   const shouldRun = (part: Part): boolean => {
@@ -42,9 +42,9 @@ export async function benchPublic({
     return isRun
   }
   try {
-    const traffic = shouldRun('traffic') ? await benchTraffic(setting) : undefined
+    const traffic = shouldRun('traffic') ? await benchTrafficModes(setting) : undefined
     const conversation = shouldRun('conversation')
-      ? await compare(setting, measureConversation)
+      ? await measureCurrentAndRelease(setting, measureConversation)
       : undefined
     return [
       ...(conversation ? conversationRows(conversation) : []),

@@ -1,17 +1,17 @@
 /** Starts a mixnet with the public network's delay and loss, and four nodes of the current build on it. */
 import { join } from 'node:path'
 import { defaultPolicy } from '../../../node/membership/default-policy.js'
-import { foundFederation } from '../../../node/membership/found-locally.js'
+import { foundFederationIfMissing } from '../../../node/membership/found-locally.js'
 import { formatInvite, parseInvite } from '../../../proto/invites/invite.js'
-import { type ChildProgram, startProgram } from '../../cluster/child-program.js'
-import { freePorts } from '../../cluster/free-ports.js'
+import { type ChildProgram, startProgramUntilReady } from '../../cluster/child-program.js'
+import { findFreePorts } from '../../cluster/free-ports.js'
 import { fetchNodeStatus, isNodeHealthy } from '../../cluster/node-status.js'
 import type { GatewayTraffic } from '../../localnet/gateway/traffic-meter.js'
 import type { LocalnetCounters } from '../../localnet/index.js'
-import { until } from '../cluster-processes.js'
+import { pollUntil } from '../cluster-processes.js'
 import { startMixnetProcess } from '../mixnet-process.js'
 
-export interface Version {
+export interface InstalledBuild {
   readonly name: string
   /** The folder that contains this version's `dist`. */
   readonly folder: string
@@ -25,9 +25,9 @@ export const connectionsMin = 2
 
 const members = 4
 
-export type Network = Awaited<ReturnType<typeof startNetwork>>
+export type Network = Awaited<ReturnType<typeof startMixnetAndNodes>>
 
-export async function startNetwork(folder: string) {
+export async function startMixnetAndNodes(folder: string) {
   const mixnet = await startMixnetProcess(
     '--like-public',
     '--gateways',
@@ -38,9 +38,9 @@ export async function startNetwork(folder: string) {
   const startNode = (
     data: string,
     args: readonly string[],
-    version?: Version,
+    version?: InstalledBuild,
   ): Promise<ChildProgram> =>
-    startProgram({
+    startProgramUntilReady({
       program: 'rookery-node',
       ...(version && { entry: join(version.folder, 'dist/node/main.js') }),
       args: [
@@ -50,14 +50,14 @@ export async function startNetwork(folder: string) {
       logFile: `${data}.log`,
       readyMsMax: 120_000,
     })
-  const addresses = (await freePorts(members)).map((port) => [`/ip4/127.0.0.1/tcp/${port}`])
+  const addresses = (await findFreePorts(members)).map((port) => [`/ip4/127.0.0.1/tcp/${port}`])
   const directories = addresses.map((_, i) => join(folder, `node-${i + 1}`))
-  foundFederation({ directories, addresses, policy: { ...defaultPolicy, admissionBits: 0 } })
+  foundFederationIfMissing({ directories, addresses, policy: { ...defaultPolicy, admissionBits: 0 } })
   const nodes = await Promise.all(
     directories.map((data, i) => startNode(data, ['--listen', `${addresses[i]}`])),
   )
   const statuses = () => Promise.all(directories.map(fetchNodeStatus))
-  await until(
+  await pollUntil(
     async () => (await statuses()).every((status) => isNodeHealthy({ state: 'running', status })),
     { everyMs: 250 },
   )

@@ -2,9 +2,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { TrafficControl } from '../../../client/mixnet/traffic-modes.js'
 import type { Row } from '../measure.js'
-import { type BenchSetup, rowsOf } from './comparison.js'
+import { type BenchSetup, createComparisonRowFactory } from './comparison.js'
 import { gateways } from './network.js'
-import { startUser, type User } from './user.js'
+import { startRegisteredUserProcess, type User } from './user.js'
 
 /** The workload of an active user, who sends five messages a minute. */
 const inUse = { messages: 3, everyMs: 12_000 }
@@ -17,25 +17,25 @@ const fullRateSampleMs = 10_000
  * Resolves when the modes that keep the processor busy have been measured. The other modes then stay idle for three
  * minutes, which disturbs no other measurement, and `rows` resolves after that.
  */
-export async function benchTraffic({
+export async function benchTrafficModes({
   network,
   current,
   release,
 }: BenchSetup): Promise<{ readonly rows: Promise<Row[]> }> {
-  const contact = await startUser(network, current, gateways.shared, 'save-data')
+  const contact = await startRegisteredUserProcess(network, current, gateways.shared, 'save-data')
   await contact.close()
   const users = await Promise.all([
-    startUser(network, current, gateways.balanced, 'balanced'),
-    startUser(network, current, gateways['save-data'], 'save-data'),
-    startUser(network, current, gateways.maximum, 'maximum'),
-    startUser(network, release, gateways.user),
+    startRegisteredUserProcess(network, current, gateways.balanced, 'balanced'),
+    startRegisteredUserProcess(network, current, gateways['save-data'], 'save-data'),
+    startRegisteredUserProcess(network, current, gateways.maximum, 'maximum'),
+    startRegisteredUserProcess(network, release, gateways.user),
   ])
   await Promise.all(users.map((user) => user.call('send', contact.name)))
   const idleAfterMs = new TrafficControl('balanced').pace?.idle?.afterMs ?? 0
   const measure = async (user: User, waitMs: number, sampleMs: number) => {
-    const used = await ratesDuring(user, () => sendMessages(user, contact.name))
+    const used = await measureUsageRatesDuring(user, () => sendMessagesAtIntervals(user, contact.name))
     await sleep(waitMs)
-    const untouched = await ratesDuring(user, () => sleep(sampleMs))
+    const untouched = await measureUsageRatesDuring(user, () => sleep(sampleMs))
     await user.close()
     return {
       inUse: used.megabytesPerMinute,
@@ -56,7 +56,7 @@ export async function benchTraffic({
     figures: typeof maximum,
     ...atMost: (number | undefined)[]
   ): Row[] => {
-    const row = rowsOf({ current: figures, release: released })
+    const row = createComparisonRowFactory({ current: figures, release: released })
     return [
       row(`${mode}: data in use`, 'inUse', 'MB a minute', atMost[0]),
       row('  untouched', 'untouched', 'MB an hour', atMost[1]),
@@ -72,12 +72,12 @@ export async function benchTraffic({
   }
 }
 
-async function sendMessages(user: User, to: string): Promise<void> {
+async function sendMessagesAtIntervals(user: User, to: string): Promise<void> {
   for (let i = 0; i < inUse.messages; i++)
     await Promise.all([user.call('send', to), sleep(inUse.everyMs)])
 }
 
-async function ratesDuring(user: User, work: () => Promise<void>) {
+async function measureUsageRatesDuring(user: User, work: () => Promise<void>) {
   const before = await user.usage()
   await work()
   const after = await user.usage()

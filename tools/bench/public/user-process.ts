@@ -6,7 +6,7 @@ import { TrafficControl, type TrafficMode } from '../../../client/mixnet/traffic
 import type { ClientTransport, TransportEvents } from '../../../client/mixnet/transport.js'
 import { decodeResponse } from '../../../proto/requests/requests.js'
 import { importFrom } from '../../release/installed-release.js'
-import { until } from '../cluster-processes.js'
+import { pollUntil } from '../cluster-processes.js'
 
 export interface UserOptions {
   /** The folder of the version to run. */
@@ -30,9 +30,9 @@ const calls = {
   /** Connects and registers. */
   async register(name: string, options: UserOptions): Promise<void> {
     control = new TrafficControl(options.mode)
-    rookery = await open(options)
+    rookery = await openCountingClient(options)
     await rookery.register(name)
-    void receive()
+    void trackLatestReceivedFile()
   },
   /** Resolves when a node has stored the message. */
   async send(to: string): Promise<void> {
@@ -51,7 +51,7 @@ const calls = {
     const { upload } = await rookery.sendFile(to, randomBytes(bytes), { timeoutMs })
     if (upload !== undefined) throw new Error(upload.reason ?? 'The upload has not finished.')
   },
-  awaitFile: (): Promise<void> => until(async () => fileKey !== undefined, { msMax: timeoutMs }),
+  awaitFile: (): Promise<void> => pollUntil(async () => fileKey !== undefined, { msMax: timeoutMs }),
   async download(): Promise<void> {
     control.noteActivity()
     for await (const _ of rookery.fileOf(fileKey ?? '', { timeoutMs }));
@@ -69,12 +69,12 @@ const calls = {
 
 export type UserCalls = typeof calls
 
-async function receive(): Promise<void> {
+async function trackLatestReceivedFile(): Promise<void> {
   for await (const { key, file } of rookery.messages()) if (file) fileKey = key
 }
 
 /** Does what `openRookery` does for an in-memory user, but with transports that count requests and answers. */
-async function open(options: UserOptions): Promise<Rookery> {
+async function openCountingClient(options: UserOptions): Promise<Rookery> {
   const [
     { openInPlace, readInvite },
     { createInMemoryStorage },
@@ -108,11 +108,11 @@ async function open(options: UserOptions): Promise<Rookery> {
   const openSeparate = carriers.openSeparateCarrier(mixnet)
   const ways = {
     openCarrier: async (events: TransportEvents) =>
-      countRequests(await carriers.openCarrier(mixnet, countAnswers(events), undefined, control)),
+      withRequestCounting(await carriers.openCarrier(mixnet, withAnswerCounting(events), undefined, control)),
     openSeparateCarrier:
       openSeparate &&
       (async (events: TransportEvents, address: string) =>
-        countRequests(await openSeparate(countAnswers(events), address))),
+        withRequestCounting(await openSeparate(withAnswerCounting(events), address))),
   }
   const parts = {
     place: createInMemoryStorage(nativeCipher),
@@ -124,7 +124,7 @@ async function open(options: UserOptions): Promise<Rookery> {
   return openInPlace({ ...parts, invite: readInvite(options.invite) })
 }
 
-function countRequests<Carrier extends ClientTransport>(carrier: Carrier): Carrier {
+function withRequestCounting<Carrier extends ClientTransport>(carrier: Carrier): Carrier {
   const send = carrier.send.bind(carrier)
   carrier.send = (...message) => {
     counts.requests += 1
@@ -134,7 +134,7 @@ function countRequests<Carrier extends ClientTransport>(carrier: Carrier): Carri
 }
 
 /** Counts incoming answers and pushes. Answers to pings are left out, because they arrive whatever the user does. */
-function countAnswers(events: TransportEvents): TransportEvents {
+function withAnswerCounting(events: TransportEvents): TransportEvents {
   return {
     ...events,
     onFrame(frame) {

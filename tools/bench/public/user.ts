@@ -6,27 +6,27 @@ import type { AddressInfo } from 'node:net'
 import { fileURLToPath } from 'node:url'
 import type { TrafficMode } from '../../../client/mixnet/traffic-modes.js'
 import { timed } from '../measure.js'
-import type { Network, Version } from './network.js'
+import type { Network, InstalledBuild } from './network.js'
 import type { UserCalls } from './user-process.js'
 
 const program = fileURLToPath(new URL('user-process.js', import.meta.url))
 
-export type User = Awaited<ReturnType<typeof startUser>>
+export type User = Awaited<ReturnType<typeof startRegisteredUserProcess>>
 
 /**
  * Starts and registers a user.
  * @param gateway the index of its gateway. All traffic at that gateway is counted, so a measured user needs its own.
  */
-export async function startUser(
+export async function startRegisteredUserProcess(
   network: Network,
-  { folder }: Version,
+  { folder }: InstalledBuild,
   gateway: number,
   mode: TrafficMode = 'balanced',
 ) {
   const name = network.newName()
   const api = await startCountingApi(network.apiUrl)
   const before = await network.traffic(gateway)
-  const { call, kill } = await startProcess()
+  const { call, kill } = await forkUserProcess()
   const { invite } = network
   const options = { folder, invite, apiUrl: api.url, gateway: network.gateway(gateway), mode }
   const { ms: registerMs } = await timed(call('register', name, options))
@@ -53,7 +53,7 @@ export async function startUser(
   }
 }
 
-async function startProcess() {
+async function forkUserProcess() {
   const child = fork(program)
   const ended = once(child, 'exit').then(() => Promise.reject(new Error('A user has ended.')))
   await Promise.race([once(child, 'message'), ended])

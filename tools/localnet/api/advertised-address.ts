@@ -34,7 +34,7 @@ export function resolveAdvertisedAddress(
   // host name.
   if (isIPv6(inner)) return inner.includes('%') ? undefined : { ip: inner, hostname: name }
   if (!isHostName(name)) return undefined
-  return { ip: plainAddress(localAddress), hostname: name }
+  return { ip: normalizeIpOrLoopback(localAddress), hostname: name }
 }
 
 function hostWithoutPort(host: string): string | undefined {
@@ -55,7 +55,7 @@ function isHostName(name: string): boolean {
     .every((part) => label.test(part))
 }
 
-function plainAddress(localAddress: string | undefined): string {
+function normalizeIpOrLoopback(localAddress: string | undefined): string {
   const address = (localAddress ?? '').replace(/^::ffff:/, '').replace(/%.*$/, '')
   return isIP(address) === 0 ? '127.0.0.1' : address
 }

@@ -4,7 +4,7 @@ import {
   crossOriginHeaders,
   type NetworkView,
   nymApiDocuments,
-  pageNumber,
+  parsePageNumber,
 } from '../../../proto/nym-api/documents.js'
 import type { GuardLimits } from '../network/connection-guard.js'
 import { type AdvertisedAddress, resolveAdvertisedAddress } from './advertised-address.js'
@@ -46,20 +46,20 @@ export interface ApiDeps {
  * Creates the HTTP server that serves the nym-api documents under /api, the nodes' counters at /counters, and fault
  * injection at /faults.
  */
-export function createApi(deps: ApiDeps): DocumentServer {
+export function createNymApiServer(deps: ApiDeps): DocumentServer {
   return createDocumentServer({
     limits: deps.limits,
     isAway: (path) => deps.isAway() && path.startsWith('/api'),
     answer(request, response, path) {
       if (path === '/faults') deps.handleFaultRequest(request, response)
-      else serve(request, response, path, deps).catch(() => request.socket.destroy())
+      else answerDocumentRequest(request, response, path, deps).catch(() => request.socket.destroy())
     },
   })
 }
 
 const documents = new Map(nymApiDocuments.map((one) => [`/api/${one.path}`, one]))
 
-async function serve(
+async function answerDocumentRequest(
   request: IncomingMessage,
   response: ServerResponse,
   path: string,
@@ -100,7 +100,7 @@ async function serve(
       )
       return
     }
-    const documentRequest = { page: pageNumber(new URLSearchParams(query).get('page')), body }
+    const documentRequest = { page: parsePageNumber(new URLSearchParams(query).get('page')), body }
     sendJson(response, 200, document.answer(view(reached), documentRequest), crossOriginHeaders)
   }
 }

@@ -3,7 +3,7 @@ import type { Socket } from 'node:net'
 import {
   type ConnectionGuard,
   type GuardLimits,
-  guardConnections,
+  limitUnadmittedConnections,
 } from '../network/connection-guard.js'
 
 export interface DocumentServer {
@@ -41,7 +41,7 @@ export function createDocumentServer({
   server.on('clientError', (_error, socket) => socket.destroy())
   const ignore = () => {}
   const events = { onTimeout: ignore, onEvicted: ignore }
-  const guard: ConnectionGuard = guardConnections(server, limits, events)
+  const guard: ConnectionGuard = limitUnadmittedConnections(server, limits, events)
   return {
     server,
     async close() {

@@ -14,27 +14,27 @@ type Action = (faults: LocalnetFaults, fields: Fields, controls: NetworkControls
 
 /** The fault actions, keyed by their names on the command line. */
 const actions: Readonly<Record<string, Action>> = Object.assign(Object.create(null), {
-  'end-bandwidth': (faults, fields) => faults.endBandwidth(gatewayOf(fields)),
-  charge: (faults, fields) => faults.charge(gatewayOf(fields), isOn(fields)),
-  'forget-clients': (faults, fields) => faults.forgetClients(gatewayOf(fields)),
+  'end-bandwidth': (faults, fields) => faults.endBandwidth(readGatewayIndexField(fields)),
+  charge: (faults, fields) => faults.charge(readGatewayIndexField(fields), readOnFieldDefaultTrue(fields)),
+  'forget-clients': (faults, fields) => faults.forgetClients(readGatewayIndexField(fields)),
   'set-clock': (faults, fields) =>
-    faults.setClock(gatewayOf(fields), numberOf(fields, 'aheadSeconds')),
+    faults.setClock(readGatewayIndexField(fields), requireNumberField(fields, 'aheadSeconds')),
   'move-gateway': async (faults, fields) => {
-    const port = fields.port === undefined ? undefined : numberOf(fields, 'port')
-    return { url: await faults.moveGateway(gatewayOf(fields), port) }
+    const port = fields.port === undefined ? undefined : requireNumberField(fields, 'port')
+    return { url: await faults.moveGateway(readGatewayIndexField(fields), port) }
   },
-  'hide-gateway': (faults, fields) => faults.hideGateway(gatewayOf(fields), isOn(fields)),
+  'hide-gateway': (faults, fields) => faults.hideGateway(readGatewayIndexField(fields), readOnFieldDefaultTrue(fields)),
   'rate-performance': (faults, fields) =>
-    faults.ratePerformance(gatewayOf(fields), numberOf(fields, 'performance')),
+    faults.ratePerformance(readGatewayIndexField(fields), requireNumberField(fields, 'performance')),
   'rotate-keys': (faults) => faults.rotateKeys(),
   'keep-epochs': (faults) => faults.keepEpochs(),
-  'lose-packets': (faults, fields) => faults.losePackets(numberOf(fields, 'part')),
-  'stop-mix': (faults, fields) => faults.powerMix(numberOf(fields, 'mix'), false),
-  'start-mix': (faults, fields) => faults.powerMix(numberOf(fields, 'mix'), true),
+  'lose-packets': (faults, fields) => faults.losePackets(requireNumberField(fields, 'part')),
+  'stop-mix': (faults, fields) => faults.powerMix(requireNumberField(fields, 'mix'), false),
+  'start-mix': (faults, fields) => faults.powerMix(requireNumberField(fields, 'mix'), true),
   'stop-api': (faults) => faults.stopApi(),
   'start-api': (faults) => faults.startApi(),
-  'stop-gateway': (_faults, fields, controls) => controls.stopGateway(gatewayOf(fields)),
-  'start-gateway': (_faults, fields, controls) => controls.startGateway(gatewayOf(fields)),
+  'stop-gateway': (_faults, fields, controls) => controls.stopGateway(readGatewayIndexField(fields)),
+  'start-gateway': (_faults, fields, controls) => controls.startGateway(readGatewayIndexField(fields)),
 } satisfies Record<string, Action>)
 
 /**
@@ -90,15 +90,15 @@ function isLocalName(host = ''): boolean {
   return /^\[.*\]$/.test(name) || /^[\d.]+$/.test(name) || /^[\w-]+$/.test(name)
 }
 
-function gatewayOf(fields: Fields): number {
-  return numberOf(fields, 'gateway')
+function readGatewayIndexField(fields: Fields): number {
+  return requireNumberField(fields, 'gateway')
 }
 
 /**
  * Returns a numeric field of the request.
  * @throws RangeError if it is missing or not a number
  */
-function numberOf(fields: Fields, name: string): number {
+function requireNumberField(fields: Fields, name: string): number {
   const value = fields[name]
   if (typeof value === 'number') return value
   throw new RangeError(`${name} must be a number`)
@@ -108,7 +108,7 @@ function numberOf(fields: Fields, name: string): number {
  * Returns the request's `on` field, which defaults to true.
  * @throws RangeError if it is not a boolean
  */
-function isOn({ on = true }: Fields): boolean {
+function readOnFieldDefaultTrue({ on = true }: Fields): boolean {
   if (typeof on === 'boolean') return on
   throw new RangeError('on must be true or false')
 }

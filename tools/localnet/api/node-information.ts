@@ -1,6 +1,6 @@
 /** The HTTP API through which a nym-node describes itself. See docs/protocol/nym.md, "HTTP API of a nym-node". */
 import { base58 } from '@scure/base'
-import type { Epoch } from '../../../proto/nym-api/epochs.js'
+import type { NymEpoch } from '../../../proto/nym-api/epochs.js'
 import type { GuardLimits } from '../network/connection-guard.js'
 import type { NodeCounts } from '../network/counters.js'
 import { signBytes } from '../protocol/signing-keys.js'
@@ -14,7 +14,7 @@ export interface NodeInformationDeps {
   readonly host: string
   /** The host name of the TLS certificate, if there is one. */
   readonly hostname: string | undefined
-  readonly epoch: () => Epoch
+  readonly epoch: () => NymEpoch
   readonly limits: GuardLimits
 }
 
@@ -22,11 +22,11 @@ type Document = (node: RunningNode, deps: NodeInformationDeps) => unknown
 
 const documents = new Map<string, Document>([
   ['/api/v1/health', () => ({ status: 'up', uptime: Math.floor(process.uptime()) })],
-  ['/api/v1/host-information', hostInformation],
-  ['/api/v1/roles', rolesOf],
-  ['/api/v1/auxiliary-details', auxiliaryDetails],
-  ['/api/v1/gateway/client-interfaces/mixnet-websockets', websocketsOf],
-  ['/api/v1/metrics/packets-stats', ({ counters }) => packetsStats(counters.snapshot())],
+  ['/api/v1/host-information', signedHostInformation],
+  ['/api/v1/roles', rolesDocumentOf],
+  ['/api/v1/auxiliary-details', auxiliaryDetailsDocument],
+  ['/api/v1/gateway/client-interfaces/mixnet-websockets', websocketPortsDocumentOf],
+  ['/api/v1/metrics/packets-stats', ({ counters }) => packetStatsDocument(counters.snapshot())],
 ])
 
 export function createNodeInformationServer(deps: NodeInformationDeps): DocumentServer {
@@ -49,7 +49,7 @@ export function createNodeInformationServer(deps: NodeInformationDeps): Document
  * Builds the `host-information` document. The signature covers `data` exactly as it is serialized. A new key is
  * announced one epoch before its rotation begins.
  */
-function hostInformation(
+function signedHostInformation(
   { state: { signing }, keys }: RunningNode,
   { host, hostname, epoch }: NodeInformationDeps,
 ) {
@@ -74,7 +74,7 @@ function hostInformation(
   return { data, signature: base58.encode(signature) }
 }
 
-function rolesOf({ state: { kind } }: RunningNode) {
+function rolesDocumentOf({ state: { kind } }: RunningNode) {
   return {
     mixnode_enabled: kind === 'mix',
     gateway_enabled: kind === 'gateway',
@@ -83,7 +83,7 @@ function rolesOf({ state: { kind } }: RunningNode) {
   }
 }
 
-function auxiliaryDetails({ state: { mixPort } }: RunningNode) {
+function auxiliaryDetailsDocument({ state: { mixPort } }: RunningNode) {
   return {
     location: null,
     announce_ports: { verloc_port: null, mix_port: mixPort },
@@ -91,14 +91,14 @@ function auxiliaryDetails({ state: { mixPort } }: RunningNode) {
   }
 }
 
-function websocketsOf({ state }: RunningNode, { hostname }: NodeInformationDeps) {
+function websocketPortsDocumentOf({ state }: RunningNode, { hostname }: NodeInformationDeps) {
   return {
     ws_port: state.gatewayPort,
     wss_port: hostname === undefined ? null : state.gatewayTlsPort,
   }
 }
 
-function packetsStats({ receivedTotal, sentTotal, droppedTotal }: NodeCounts) {
+function packetStatsDocument({ receivedTotal, sentTotal, droppedTotal }: NodeCounts) {
   return {
     ingress_mixing: {
       forward_hop_packets_received: receivedTotal,

@@ -1,5 +1,5 @@
 import type { Connection } from './connection.js'
-import { alreadyConnected, refusedAuthentication } from './refusal.js'
+import { alreadyConnected, authenticationRefusedError } from './refusal.js'
 
 /** A connected client that has authenticated or registered. */
 export interface ActiveClient {
@@ -57,9 +57,9 @@ export class ActiveClients {
     if (older === undefined) return
     if (startsAtMs <= older.startedAtMs) {
       const reason = 'attempted to overwrite client session with a stale authentication'
-      throw refusedAuthentication(reason)
+      throw authenticationRefusedError(reason)
     }
-    if (await older.connection.answersPing()) throw refusedAuthentication(alreadyConnected)
+    if (await older.connection.pingAndAwaitPong()) throw authenticationRefusedError(alreadyConnected)
     this.remove(older)
     older.connection.cut()
   }

@@ -6,9 +6,9 @@ import {
 import { authenticated, gatewayProtocol } from '../protocol/responses.js'
 import { nonceBytes } from '../protocol/sealed-frame.js'
 import type { Connection } from './connection.js'
-import type { Registration } from './gateway-store.js'
+import type { RegisteredClient } from './gateway-store.js'
 import { pushQueuedMessages } from './queued-messages.js'
-import { refusedAuthentication, storageFailed } from './refusal.js'
+import { authenticationRefusedError, storageFailed } from './refusal.js'
 import type { SessionDeps } from './session-deps.js'
 
 /** The maximum difference between the clocks of client and gateway. */
@@ -38,10 +38,10 @@ export async function authenticate(
   const { protocol, timestampSeconds } = request
   const startedAtMs = timestampSeconds * 1000
   const id = request.identity.toString('hex')
-  const { key } = verifyAuthentication(request, id, deps)
+  const { key } = verifyAndGetRegistration(request, id, deps)
   await clients.replace(id, startedAtMs)
   await store.setAuthenticated(id, timestampSeconds).catch(() => {
-    throw refusedAuthentication(storageFailed)
+    throw authenticationRefusedError(storageFailed)
   })
   await pushQueuedMessages({ id, key, connection }, deps)
   return { id, key, startedAtMs, answer: authenticated(protocol, bandwidth.available(id)) }
@@ -51,36 +51,36 @@ export async function authenticate(
  * Verifies an authentication request, and returns the client's registration.
  * @throws RefusedError
  */
-function verifyAuthentication(
+function verifyAndGetRegistration(
   request: AuthenticationRequest,
   id: string,
   { store, clock }: SessionDeps,
-): Registration {
+): RegisteredClient {
   const { protocol, timestampSeconds, nonce } = request
   if (protocol < protocolMin || protocol > gatewayProtocol) {
-    throw refusedAuthentication(
+    throw authenticationRefusedError(
       `Attempted to negotiate connection with client using incompatible protocol version. Ours is ${gatewayProtocol} and the client reports ${protocol}`,
     )
   }
   const nowMs = clock()
   if (Math.abs(timestampSeconds * 1000 - nowMs) > skewMsMax) {
-    throw refusedAuthentication(
+    throw authenticationRefusedError(
       `the provided request timestamp is excessively skewed. got ${formatGatewayTime(timestampSeconds * 1000)} whilst the server time is ${formatGatewayTime(nowMs)}`,
     )
   }
-  if (!hasValidSignature(request)) throw refusedAuthentication('failed to verify request signature')
+  if (!hasValidSignature(request)) throw authenticationRefusedError('failed to verify request signature')
   const registration = store.registration(id)
-  if (registration === undefined) throw refusedAuthentication('the client is not registered')
+  if (registration === undefined) throw authenticationRefusedError('the client is not registered')
   if (nonce.length !== nonceBytes) {
-    throw refusedAuthentication(
+    throw authenticationRefusedError(
       'the provided nonce (or legacy IV) did not have the expected length',
     )
   }
   if (!isSealedWith(registration.key, request)) {
-    throw refusedAuthentication('failed to verify provided address ciphertext')
+    throw authenticationRefusedError('failed to verify provided address ciphertext')
   }
   if (timestampSeconds <= registration.authenticatedAtSeconds) {
-    throw refusedAuthentication(
+    throw authenticationRefusedError(
       'the provided request timestamp is smaller or equal to one previously used',
     )
   }

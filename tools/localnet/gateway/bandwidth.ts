@@ -1,5 +1,5 @@
 import type { Clock } from '../network/counters.js'
-import { type Bandwidth, type GatewayStore, noBandwidth } from './gateway-store.js'
+import { type BandwidthAllowance, type GatewayStore, noBandwidth } from './gateway-store.js'
 
 /** The free bandwidth that each claim grants: 64 GiB. */
 const claimedBytes = 64 * 1024 ** 3
@@ -49,11 +49,11 @@ export class BandwidthMeter {
   }
 
   /** Expires the bandwidth of all clients, as happens at midnight. */
-  endAll(): void {
+  expireAllBandwidth(): void {
     for (const client of this.#store.clients()) this.#store.setBandwidth(client, noBandwidth)
   }
 
-  #unexpiredBandwidth(client: string): Bandwidth {
+  #unexpiredBandwidth(client: string): BandwidthAllowance {
     const bandwidth = this.#store.registration(client)?.bandwidth ?? noBandwidth
     return this.#clock() < bandwidth.endsAtMs ? bandwidth : noBandwidth
   }

@@ -40,9 +40,9 @@ export function handleClientRequest(
     case 'oldCredential':
       throw outOfContextError('coconut credential are not longer supported')
     case 'oldAuthentication':
-      throw outOfContextError(illegalMessage('Authenticate'))
+      throw outOfContextError(illegalMessageErrorText('Authenticate'))
     case 'registration':
-      throw outOfContextError(illegalMessage('RegisterHandshakeInitRequest'))
+      throw outOfContextError(illegalMessageErrorText('RegisterHandshakeInitRequest'))
     case 'authentication':
       throw new WrongRequestError('received a text request of an unknown type')
   }
@@ -54,7 +54,7 @@ function outOfContextError(reason: string): WrongRequestError {
   )
 }
 
-function illegalMessage(type: string): string {
+function illegalMessageErrorText(type: string): string {
   return `received illegal message of type ${type} in an authenticated client`
 }
 

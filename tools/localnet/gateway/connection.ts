@@ -66,7 +66,7 @@ export class Connection {
     webSocket.on('ping', (data: Buffer) => {
       this.#pendingPong = data
       this.#handleFrame({ type: 'ping', data })
-      if (this.#isListening) this.#sendPong()
+      if (this.#isListening) this.#sendPendingPong()
     })
     webSocket.on('pong', (data: Buffer) => {
       if (this.#pendingPing?.payload.equals(data)) this.#pendingPing.answer(true)
@@ -87,7 +87,7 @@ export class Connection {
 
   /** Resolves with the next frame in order of arrival, or with `silence` after `withinMs`. */
   next(withinMs: number): Promise<Frame> {
-    this.#sendPong()
+    this.#sendPendingPong()
     const waiting = this.#queuedFrames.shift()
     if (waiting !== undefined) return Promise.resolve(waiting)
     if (this.#isClosed) return Promise.resolve({ type: 'end' })
@@ -108,7 +108,7 @@ export class Connection {
   /** Passes each frame to `handler` as soon as it arrives, starting with those that are queued. */
   listen(handler: (frame: Frame) => void): void {
     this.#isListening = true
-    this.#sendPong()
+    this.#sendPendingPong()
     this.#handler = handler
     for (const frame of this.#queuedFrames.splice(0)) this.#handler(frame)
     if (this.#isClosed) this.#handler({ type: 'end' })
@@ -118,7 +118,7 @@ export class Connection {
   say(text: string): void {
     this.#webSocket.send(text, this.#onWritten)
     this.#pauseIfBackedUp()
-    this.#sendPong()
+    this.#sendPendingPong()
   }
 
   /** Whether the client has read enough of its pushed messages to be sent another. */
@@ -156,7 +156,7 @@ export class Connection {
    * Pings the client, and resolves with whether it answers in time. Resolves with true at once if another ping is
    * pending.
    */
-  async answersPing(): Promise<boolean> {
+  async pingAndAwaitPong(): Promise<boolean> {
     if (this.#pendingPing !== undefined) return true
     if (!this.isOpen()) return false
     const payload = randomBytes(8)
@@ -174,7 +174,7 @@ export class Connection {
   }
 
   /** Whether pushed messages are pending and the socket has accepted none for longer than `confirmMsMax`. */
-  isStuck(): boolean {
+  arePushesStalled(): boolean {
     const { messages, sinceMs } = this.#unwritten
     return messages > 0 && performance.now() - sinceMs > this.#limits.confirmMsMax
   }
@@ -214,7 +214,7 @@ export class Connection {
   }
 
   /** Sends the pending pong, if any. Real gateways send it after their own response to the ping. */
-  #sendPong(): void {
+  #sendPendingPong(): void {
     if (this.#pendingPong === undefined) return
     this.#webSocket.pong(this.#pendingPong, undefined, this.#onWritten)
     this.#pendingPong = undefined

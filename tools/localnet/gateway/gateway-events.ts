@@ -19,7 +19,7 @@ export function publishGatewayEvent(event: GatewayEvent): void {
 }
 
 /** Subscribes to the events of all gateways in this process. Returns a function that ends the subscription. */
-export function watchGateways(listener: (event: GatewayEvent) => void): () => void {
+export function subscribeToGatewayEvents(listener: (event: GatewayEvent) => void): () => void {
   const onEvent = (event: unknown): void => listener(event as GatewayEvent)
   events.subscribe(onEvent)
   return () => events.unsubscribe(onEvent)

@@ -1,25 +1,25 @@
 /** The bytes that a client may still send, and when that allowance expires. */
-export interface Bandwidth {
+export interface BandwidthAllowance {
   readonly bytes: number
   readonly endsAtMs: number
 }
 
-export const noBandwidth: Bandwidth = { bytes: 0, endsAtMs: 0 }
+export const noBandwidth: BandwidthAllowance = { bytes: 0, endsAtMs: 0 }
 
 /** A gateway's record of a registered client. */
-export interface Registration {
+export interface RegisteredClient {
   /** The AES-256-GCM-SIV key that client and gateway share. */
   readonly key: Buffer
   /**
    * The timestamp of the client's last authentication, or 0 before the first. Each must be later than the previous one.
    */
   readonly authenticatedAtSeconds: number
-  readonly bandwidth: Bandwidth
+  readonly bandwidth: BandwidthAllowance
 }
 
 /** A gateway's store: its registered clients, and the messages queued for those that are offline. */
 export interface GatewayStore {
-  registration(client: string): Registration | undefined
+  registration(client: string): RegisteredClient | undefined
   clients(): readonly string[]
   clientCount(): number
   /**
@@ -34,7 +34,7 @@ export interface GatewayStore {
    * Updates the client's bandwidth in memory immediately. A crash may lose the record of the last half MiB that it
    * used.
    */
-  setBandwidth(client: string, bandwidth: Bandwidth): void
+  setBandwidth(client: string, bandwidth: BandwidthAllowance): void
   /** Deletes the client's registration and its queued messages. */
   forget(client: string): void
   /** Deletes all clients and messages. Resolves once that is durable. */

@@ -7,7 +7,7 @@ import { NodeAddressError } from '../protocol/node-address.js'
 import { pushedMessageKind, sealFrame } from '../protocol/sealed-frame.js'
 import type { SigningKeyPair } from '../protocol/signing-keys.js'
 import { SphinxError } from '../sphinx/errors.js'
-import { type FinalHop, recoverPlaintext } from '../sphinx/hop.js'
+import { type FinalHop, removePayloadPadding } from '../sphinx/hop.js'
 import { ActiveClients } from './active-clients.js'
 import { BandwidthMeter } from './bandwidth.js'
 import { Connection } from './connection.js'
@@ -71,7 +71,7 @@ export class Gateway {
     return this.#server !== undefined
   }
 
-  connectedClients(): number {
+  connectedClientCount(): number {
     return this.#deps.clients.size()
   }
 
@@ -106,8 +106,8 @@ export class Gateway {
   }
 
   /** Expires the bandwidth of all clients, as happens at midnight. */
-  endBandwidth(): void {
-    this.#deps.bandwidth.endAll()
+  expireAllBandwidth(): void {
+    this.#deps.bandwidth.expireAllBandwidth()
   }
 
   charge(isOn: boolean): void {
@@ -115,7 +115,7 @@ export class Gateway {
   }
 
   /** Simulates the loss of the database: closes all connections, and deletes all clients and queued messages. */
-  async forgetClients(): Promise<void> {
+  async wipeClientsAndMessages(): Promise<void> {
     this.#server?.endConnections()
     this.#deps.clients.clear()
     await this.#deps.store.forgetAll()
@@ -125,7 +125,7 @@ export class Gateway {
    * Handles a packet's last hop. The ack is sent as soon as the message has been pushed to the client or queued
    * durably.
    */
-  deliver(final: FinalHop, transit: PacketInTransit): void {
+  deliverOrQueueAndAck(final: FinalHop, transit: PacketInTransit): void {
     const { clients, store, router, counters } = this.#deps
     const parsed = parseFinalPayload(final, transit, counters)
     if (parsed === undefined) return
@@ -179,7 +179,7 @@ export class Gateway {
   #runHousekeeping(): void {
     const { clients, store, counters } = this.#deps
     for (const { connection } of clients.all()) {
-      if (!connection.isStuck()) continue
+      if (!connection.arePushesStalled()) continue
       counters.dropped('slow-client')
       connection.cut()
     }
@@ -190,7 +190,7 @@ export class Gateway {
 
 function parseFinalPayload(final: FinalHop, transit: PacketInTransit, counters: NodeCounters) {
   try {
-    return splitFinalMessage(recoverPlaintext(final.payload), transit.packet.length)
+    return splitFinalMessage(removePayloadPadding(final.payload), transit.packet.length)
   } catch (error) {
     if (error instanceof SphinxError) counters.dropped(error.kind)
     else if (error instanceof NodeAddressError || error instanceof RangeError) {

@@ -4,7 +4,7 @@ import * as responses from '../protocol/responses.js'
 import { authenticate, type LoginResult } from './authentication.js'
 import type { Connection, Frame } from './connection.js'
 import { RefusedError } from './refusal.js'
-import { register } from './registration.js'
+import { registerClientByHandshake } from './registration.js'
 import type { SessionDeps } from './session-deps.js'
 
 /**
@@ -32,7 +32,7 @@ export async function handleLogin(
       }
       errorCopies = 2
       if (request.type === 'registration') {
-        return await register(request.protocol, request.data, connection, deps)
+        return await registerClientByHandshake(request.protocol, request.data, connection, deps)
       }
       return await authenticate(request.request, connection, deps)
     } catch (error) {

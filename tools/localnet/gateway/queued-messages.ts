@@ -1,6 +1,6 @@
 import { pushedMessageKind, sealFrame } from '../protocol/sealed-frame.js'
 import type { ActiveClient } from './active-clients.js'
-import { refusedAuthentication } from './refusal.js'
+import { authenticationRefusedError } from './refusal.js'
 import type { SessionDeps } from './session-deps.js'
 
 /** The number of messages that are encrypted in one batch. The event loop is blocked meanwhile. */
@@ -21,7 +21,7 @@ export async function pushQueuedMessages(
     if (last === undefined) return
     const frames = batch.map(({ message }) => sealFrame(key, pushedMessageKind, message))
     if (!(await connection.write(frames))) {
-      throw refusedAuthentication('the connection has unexpectedly closed')
+      throw authenticationRefusedError('the connection has unexpectedly closed')
     }
     for (const _ of batch) counters.sent()
     store.removeThrough(id, last.sequence)

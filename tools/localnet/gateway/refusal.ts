@@ -12,12 +12,12 @@ export class RefusedError extends Error {
 }
 
 /** Creates the error that refuses an authentication, for the reason in `message`. */
-export function refusedAuthentication(message: string): RefusedError {
+export function authenticationRefusedError(message: string): RefusedError {
   return new RefusedError(message, 'refused-authentication')
 }
 
 /** Creates the error that refuses a registration, for the reason in `message`. */
-export function refusedRegistration(message: string): RefusedError {
+export function registrationRefusedError(message: string): RefusedError {
   return new RefusedError(message, 'refused-handshake')
 }
 

@@ -2,7 +2,7 @@ import {
   answerHandshake,
   HandshakeError,
   malformedRequest,
-  verifyFinalization,
+  verifyFinalHandshakeMessage,
 } from '../protocol/handshake.js'
 import { parseHandshakeMessage } from '../protocol/requests.js'
 import * as responses from '../protocol/responses.js'
@@ -10,7 +10,7 @@ import { generateEncryptionKeyPair } from '../sphinx/keys.js'
 import type { LoginResult } from './authentication.js'
 import type { Connection } from './connection.js'
 import { pushQueuedMessages } from './queued-messages.js'
-import { alreadyConnected, refusedRegistration, storageFailed } from './refusal.js'
+import { alreadyConnected, registrationRefusedError, storageFailed } from './refusal.js'
 import type { SessionDeps } from './session-deps.js'
 
 const identityBytes = 32
@@ -21,7 +21,7 @@ const identityBytes = 32
  *   needs.
  * @throws RefusedError
  */
-export async function register(
+export async function registerClientByHandshake(
   protocol: number,
   init: Buffer,
   connection: Connection,
@@ -30,23 +30,23 @@ export async function register(
   const { store, clients, clock } = deps
   if (init.length < identityBytes) throw handshakeFailedError(malformedRequest)
   const id = init.toString('hex', 0, identityBytes)
-  if (clients.get(id) !== undefined) throw refusedRegistration(alreadyConnected)
+  if (clients.get(id) !== undefined) throw registrationRefusedError(alreadyConnected)
   const version = Math.min(protocol, responses.gatewayProtocol)
-  const key = await performHandshake(version, init, connection, deps).catch((error: unknown) => {
+  const key = await negotiateSharedKey(version, init, connection, deps).catch((error: unknown) => {
     if (!(error instanceof HandshakeError)) throw error
     connection.say(responses.handshakeError(error.message))
     throw handshakeFailedError(error.message)
   })
   const isOffline = (client: string): boolean => clients.get(client) === undefined
   await store.register(id, key, isOffline).catch(() => {
-    throw refusedRegistration(storageFailed)
+    throw registrationRefusedError(storageFailed)
   })
   await pushQueuedMessages({ id, key, connection }, deps)
   return { id, key, startedAtMs: clock(), answer: responses.registered(version) }
 }
 
 function handshakeFailedError(message: string) {
-  return refusedRegistration(`Failed to perform registration handshake: ${message}`)
+  return registrationRefusedError(`Failed to perform registration handshake: ${message}`)
 }
 
 /**
@@ -54,7 +54,7 @@ function handshakeFailedError(message: string) {
  * @returns the shared key
  * @throws HandshakeError
  */
-async function performHandshake(
+async function negotiateSharedKey(
   version: number,
   init: Buffer,
   connection: Connection,
@@ -62,7 +62,7 @@ async function performHandshake(
 ): Promise<Buffer> {
   const { pending, answer } = answerHandshake(init, identity, generateEncryptionKeyPair())
   connection.say(responses.handshakePayload(version, answer))
-  verifyFinalization(pending, await nextPayload(connection, limits.handshakeMsMax))
+  verifyFinalHandshakeMessage(pending, await waitForHandshakePayload(connection, limits.handshakeMsMax))
   connection.say(responses.handshakePayload(version, Buffer.from([1])))
   return pending.sharedKey
 }
@@ -71,7 +71,7 @@ async function performHandshake(
  * Waits for the next handshake payload, skipping frames that do not belong to the handshake.
  * @throws HandshakeError
  */
-async function nextPayload(connection: Connection, withinMs: number): Promise<Buffer> {
+async function waitForHandshakePayload(connection: Connection, withinMs: number): Promise<Buffer> {
   const endMs = performance.now() + withinMs
   for (;;) {
     const frame = await connection.next(Math.max(0, endMs - performance.now()))

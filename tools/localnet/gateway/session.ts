@@ -3,7 +3,7 @@ import { decodeMixPacket, MixPacketError } from '../protocol/mix-packet.js'
 import { RequestError } from '../protocol/request-fields.js'
 import { parseClientRequest } from '../protocol/requests.js'
 import * as responses from '../protocol/responses.js'
-import { openFrame, SealError } from '../protocol/sealed-frame.js'
+import { parseAndDecryptFrame, SealError } from '../protocol/sealed-frame.js'
 import type { ActiveClient } from './active-clients.js'
 import { handleClientRequest, WrongRequestError } from './client-requests.js'
 import type { Connection, Frame } from './connection.js'
@@ -34,12 +34,12 @@ export async function serveSession(
   }
   onAdmitted()
   publishGatewayEvent({ kind: 'login', client: client.id })
-  serveClient(client, deps)
+  serveLoggedInClient(client, deps)
 }
 
-function serveClient(client: ActiveClient, deps: SessionDeps): void {
+function serveLoggedInClient(client: ActiveClient, deps: SessionDeps): void {
   const { connection } = client
-  const origin = createOrigin(connection, deps.limits)
+  const origin = createInTransitLimiter(connection, deps.limits)
   let failures = 0
   /**
    * Sends an error to the client. Both SDKs stop listening after an error, and tests of an SDK must be able to observe
@@ -51,7 +51,7 @@ function serveClient(client: ActiveClient, deps: SessionDeps): void {
     if (failures >= deps.limits.clientFailuresMax) connection.closeGracefully()
   }
   connection.listen((frame: Frame) => {
-    if (frame.type === 'binary') handlePacket(client, frame.data, origin, deps, refuse)
+    if (frame.type === 'binary') chargeAndInjectPacket(client, frame.data, origin, deps, refuse)
     else if (frame.type === 'text')
       handleTextRequest(client, frame.data.toString('utf8'), deps, refuse)
     else if (frame.type === 'end') deps.clients.remove(client)
@@ -60,7 +60,7 @@ function serveClient(client: ActiveClient, deps: SessionDeps): void {
 
 type Refuse = (message: string) => void
 
-function handlePacket(
+function chargeAndInjectPacket(
   { id, key, connection }: ActiveClient,
   frame: Buffer,
   origin: PacketOrigin,
@@ -68,7 +68,7 @@ function handlePacket(
   refuse: Refuse,
 ): void {
   try {
-    const { kind, plaintext } = openFrame(key, frame)
+    const { kind, plaintext } = parseAndDecryptFrame(key, frame)
     const { firstHop, keyRotation, packet } = decodeMixPacket(kind, plaintext)
     const { isEnough, left } = bandwidth.use(id, packet.length)
     if (!isEnough) {
@@ -77,7 +77,7 @@ function handlePacket(
       return
     }
     publishGatewayEvent({ kind: 'sent', client: id, bytes: frame.length })
-    router.inject(counters, firstHop.port, { packet, keyRotation, origin })
+    router.sendClientPacketToFirstHop(counters, firstHop.port, { packet, keyRotation, origin })
     connection.say(responses.sent(left))
   } catch (error) {
     const prefix = 'Provided binary request was malformed -'
@@ -115,7 +115,7 @@ function handleTextRequest(
  * Creates the counter of a client's packets in transit. It applies backpressure to a client that sends faster than the
  * network forwards, without slowing other clients.
  */
-function createOrigin(connection: Connection, limits: SessionLimits): PacketOrigin {
+function createInTransitLimiter(connection: Connection, limits: SessionLimits): PacketOrigin {
   let packets = 0
   let bytes = 0
   return {

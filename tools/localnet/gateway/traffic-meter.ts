@@ -15,16 +15,16 @@ export class TrafficMeter {
     this.#open.add(socket)
     socket.once('close', () => {
       this.#open.delete(socket)
-      this.#closed = withSocket(this.#closed, socket)
+      this.#closed = plusSocketTraffic(this.#closed, socket)
     })
   }
 
   total(): GatewayTraffic {
-    return [...this.#open].reduce(withSocket, this.#closed)
+    return [...this.#open].reduce(plusSocketTraffic, this.#closed)
   }
 }
 
-function withSocket(traffic: GatewayTraffic, socket: Socket): GatewayTraffic {
+function plusSocketTraffic(traffic: GatewayTraffic, socket: Socket): GatewayTraffic {
   return {
     connections: traffic.connections + 1,
     receivedBytes: traffic.receivedBytes + socket.bytesRead,

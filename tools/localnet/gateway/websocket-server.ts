@@ -2,9 +2,9 @@ import { createServer, type Server } from 'node:http'
 import { createServer as createTcpServer, type Socket } from 'node:net'
 import { type SecureContext, TLSSocket } from 'node:tls'
 import { type WebSocket, WebSocketServer } from 'ws'
-import { type GuardLimits, guardConnections } from '../network/connection-guard.js'
+import { type GuardLimits, limitUnadmittedConnections } from '../network/connection-guard.js'
 import type { NodeCounters } from '../network/counters.js'
-import { listen } from '../network/listen.js'
+import { listenAndGetPort } from '../network/listen.js'
 
 export interface GatewayServerLimits extends GuardLimits {
   /** The maximum size of a websocket frame. The frame of the largest packet has 33,182 bytes. */
@@ -55,7 +55,7 @@ export async function startGatewayServer(
     response.writeHead(426, { connection: 'close', upgrade: 'websocket' })
     response.end('This is the websocket of a gateway.\n')
   })
-  const guard = guardConnections(server, limits, {
+  const guard = limitUnadmittedConnections(server, limits, {
     onTimeout: () => counters.dropped('handshake-timeout'),
     onEvicted: () => counters.dropped('evicted-connection'),
   })
@@ -80,7 +80,7 @@ export async function startGatewayServer(
   server.on('clientError', (_error, socket) => socket.destroy())
 
   const secure = tls === undefined ? undefined : createTlsListener(server, tls)
-  const ws = await listen(server, host, ports.ws, 'a gateway')
+  const ws = await listenAndGetPort(server, host, ports.ws, 'a gateway')
   const close = async (): Promise<void> => {
     const closed = [server, secure].map(
       (one) => new Promise<void>((resolve) => (one ? one.close(() => resolve()) : resolve())),
@@ -91,7 +91,7 @@ export async function startGatewayServer(
   const wss =
     secure === undefined
       ? 0
-      : await listen(secure, host, ports.wss, 'a gateway').catch(async (error: unknown) => {
+      : await listenAndGetPort(secure, host, ports.wss, 'a gateway').catch(async (error: unknown) => {
           await close()
           throw error
         })

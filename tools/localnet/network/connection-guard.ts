@@ -30,7 +30,7 @@ export interface GuardEvents {
  * client that opens them. When there are too many, the oldest is evicted: a legitimate client is admitted within
  * milliseconds, so the newest is more likely to be one.
  */
-export function guardConnections(
+export function limitUnadmittedConnections(
   server: Server,
   limits: GuardLimits,
   events: GuardEvents,

@@ -49,8 +49,8 @@ export type DropReason =
   | 'evicted-connection'
 
 export function createCounters(clock: Clock): NodeCounters {
-  const received = createMeter(clock)
-  const sent = createMeter(clock)
+  const received = createSlidingWindowCounter(clock)
+  const sent = createSlidingWindowCounter(clock)
   const dropped = new Map<DropReason, number>()
   let droppedTotal = 0
   return {
@@ -75,7 +75,7 @@ const sliceMs = 100
 const slices = 10
 
 /** Creates a counter with buckets of a tenth of a second, so that the window of `lastSecond` slides smoothly. */
-function createMeter(clock: Clock) {
+function createSlidingWindowCounter(clock: Clock) {
   const counts = new Array<number>(slices).fill(0)
   let current = Math.floor(clock() / sliceMs)
   let total = 0

@@ -1,4 +1,4 @@
-import { type Epoch, type EpochOrigin, epochAt } from '../../../proto/nym-api/epochs.js'
+import { type NymEpoch, type EpochOrigin, epochAt } from '../../../proto/nym-api/epochs.js'
 import type { Clock } from './counters.js'
 
 export interface EpochLengths {
@@ -18,10 +18,10 @@ const firstEpochId = 1001
  * directory resumes its saved schedule. Clients derive the rotation from the epoch by division, so the two ids must be
  * consistent: see `initialEpochId`.
  */
-export class Epochs {
+export class EpochSchedule {
   readonly #clock: Clock
   #origin: EpochOrigin
-  #current: Epoch
+  #current: NymEpoch
   /** Whether to keep the current schedule and ignore that of an external nym-api. */
   isKept = false
 
@@ -30,7 +30,7 @@ export class Epochs {
    */
   constructor(clock: Clock, lengths: EpochLengths, saved: EpochOrigin | undefined) {
     this.#clock = clock
-    this.#origin = saved ?? originOf(firstRotationId, firstEpochId, clock(), lengths)
+    this.#origin = saved ?? scheduleOriginForRotation(firstRotationId, firstEpochId, clock(), lengths)
     this.#current = epochAt(this.#origin, clock())
     const { epochMs, rotationEpochs } = this.#origin
     const hasSameLengths = epochMs === lengths.epochMs && rotationEpochs === lengths.rotationEpochs
@@ -42,7 +42,7 @@ export class Epochs {
   }
 
   /** Returns the current epoch. It is the same object until the next epoch begins. */
-  current(): Epoch {
+  current(): NymEpoch {
     const nowMs = this.#clock()
     const { id, startMs } = this.#current
     if (nowMs < startMs || nowMs >= startMs + this.#origin.epochMs) {
@@ -65,7 +65,7 @@ export class Epochs {
 
   #beginRotation(lengths: EpochLengths): void {
     const { id, rotationId } = this.current()
-    this.follow(originOf(rotationId + 1, id + 1, this.#clock(), lengths))
+    this.follow(scheduleOriginForRotation(rotationId + 1, id + 1, this.#clock(), lengths))
   }
 }
 
@@ -73,7 +73,7 @@ export class Epochs {
  * Returns the origin of a schedule in which rotation `rotationId` begins at `startMs`.
  * @param epochIdMin The epoch id to use. It is raised if rotation 0 would otherwise have begun before epoch 0.
  */
-function originOf(
+function scheduleOriginForRotation(
   rotationId: number,
   epochIdMin: number,
   startMs: number,

@@ -1,7 +1,7 @@
 import type { EpochOrigin } from '../../../proto/nym-api/epochs.js'
 import { fetchFromNymApi } from '../api/fetch-nym-api.js'
 import type { NetworkStorage } from '../store/storage.js'
-import type { Epochs } from './epochs.js'
+import type { EpochSchedule } from './epochs.js'
 
 /** The intervals at which nym-api is polled: short until its first response, and long afterwards. */
 const initialPollMs = 200
@@ -29,17 +29,17 @@ export interface EpochFollower {
 }
 
 /** Polls an external nym-api and adopts its epoch schedule, as Nym's own nodes do. */
-export function followEpochs(
+export function followExternalEpochSchedule(
   apiUrls: readonly string[],
-  epochs: Epochs,
+  epochs: EpochSchedule,
   storage: NetworkStorage,
 ): EpochFollower {
   const abortController = new AbortController()
   const request = { path: 'v1/epoch/key-rotation-info', ending: abortController.signal }
   let areKnown = false
   let timer: NodeJS.Timeout
-  async function poll(): Promise<void> {
-    const origin = await fetchFromNymApi(apiUrls, request, readOrigin)
+  async function fetchAndAdoptSchedule(): Promise<void> {
+    const origin = await fetchFromNymApi(apiUrls, request, parseEpochOriginResponse)
     if (abortController.signal.aborted) return
     if (origin !== undefined && !epochs.isKept && !isSameOrigin(origin, epochs.origin)) {
       epochs.follow(origin)
@@ -48,9 +48,9 @@ export function followEpochs(
       storage.saveState().catch(() => {})
     }
     areKnown ||= origin !== undefined
-    timer = setTimeout(poll, areKnown ? pollMs : initialPollMs).unref()
+    timer = setTimeout(fetchAndAdoptSchedule, areKnown ? pollMs : initialPollMs).unref()
   }
-  void poll()
+  void fetchAndAdoptSchedule()
   return {
     get areKnown() {
       return areKnown
@@ -62,13 +62,13 @@ export function followEpochs(
   }
 }
 
-async function readOrigin(response: Response): Promise<EpochOrigin> {
+async function parseEpochOriginResponse(response: Response): Promise<EpochOrigin> {
   if (!response.ok) throw new Error(`nym-api answers ${response.status}`)
-  return originOf((await response.json()) as RotationInfo)
+  return currentRotationOriginOf((await response.json()) as RotationInfo)
 }
 
 /** Returns the schedule's origin at the start of the current rotation. */
-function originOf(info: RotationInfo): EpochOrigin {
+function currentRotationOriginOf(info: RotationInfo): EpochOrigin {
   const { current_key_rotation_id: rotationId, current_rotation_starting_epoch: epochId } =
     info.progress
   const epochMs = info.epoch_duration.secs * 1_000 + info.epoch_duration.nanos / 1e6

@@ -17,7 +17,7 @@ export class ListenError extends Error {
  * @returns the actual port
  * @throws ListenError with a message that says what to change
  */
-export async function listen(
+export async function listenAndGetPort(
   server: Server,
   host: string,
   port: number,

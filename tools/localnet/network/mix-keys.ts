@@ -1,10 +1,10 @@
 import { hkdfSync, type KeyObject } from 'node:crypto'
-import type { Epoch } from '../../../proto/nym-api/epochs.js'
+import type { NymEpoch } from '../../../proto/nym-api/epochs.js'
 import { type EncryptionKeyPair, encryptionKeyPair } from '../sphinx/keys.js'
-import type { Epochs } from './epochs.js'
+import type { EpochSchedule } from './epochs.js'
 
 interface ActiveKeys {
-  readonly epoch: Epoch
+  readonly epoch: NymEpoch
   readonly primary: EncryptionKeyPair
   readonly any: readonly KeyObject[]
   readonly odd: readonly KeyObject[]
@@ -20,19 +20,19 @@ const lastStaticRotationId = 1
  */
 export class MixKeys {
   readonly #root: EncryptionKeyPair
-  readonly #epochs: Epochs
+  readonly #epochs: EpochSchedule
   #active: ActiveKeys
 
-  constructor(root: EncryptionKeyPair, epochs: Epochs) {
+  constructor(root: EncryptionKeyPair, epochs: EpochSchedule) {
     this.#root = root
     this.#epochs = epochs
-    this.#active = this.#keysOf(epochs.current())
+    this.#active = this.#activeKeysForEpoch(epochs.current())
   }
 
   /** Returns the 32-byte public key to which clients encrypt packets in the given rotation. */
-  publicKey({ rotationId }: Pick<Epoch, 'rotationId'>): Buffer {
-    const { epoch, primary } = this.#current()
-    const pair = epoch.rotationId === rotationId ? primary : this.#keyOf(rotationId)
+  publicKey({ rotationId }: Pick<NymEpoch, 'rotationId'>): Buffer {
+    const { epoch, primary } = this.#currentActiveKeys()
+    const pair = epoch.rotationId === rotationId ? primary : this.#deriveRotationKeyPair(rotationId)
     return pair.rawPublicKey
   }
 
@@ -42,23 +42,23 @@ export class MixKeys {
    * @param keyRotation From the packet's frame: 1 for odd rotations, 2 for even ones, 0 if unknown.
    */
   openers(keyRotation: number): readonly KeyObject[] {
-    const { any, odd, even } = this.#current()
+    const { any, odd, even } = this.#currentActiveKeys()
     if (keyRotation === 0) return any
     return keyRotation === 1 ? odd : even
   }
 
-  #current(): ActiveKeys {
+  #currentActiveKeys(): ActiveKeys {
     const epoch = this.#epochs.current()
-    if (epoch !== this.#active.epoch) this.#active = this.#keysOf(epoch)
+    if (epoch !== this.#active.epoch) this.#active = this.#activeKeysForEpoch(epoch)
     return this.#active
   }
 
-  #keysOf(epoch: Epoch): ActiveKeys {
+  #activeKeysForEpoch(epoch: NymEpoch): ActiveKeys {
     const { rotationId, isFirst, isLast } = epoch
-    const primary = this.#keyOf(rotationId)
+    const primary = this.#deriveRotationKeyPair(rotationId)
     const secondaryId = isFirst ? rotationId - 1 : isLast ? rotationId + 1 : undefined
     const first = [primary.privateKey]
-    const second = secondaryId === undefined ? [] : [this.#keyOf(secondaryId).privateKey]
+    const second = secondaryId === undefined ? [] : [this.#deriveRotationKeyPair(secondaryId).privateKey]
     const isOdd = rotationId % 2 === 1
     return {
       epoch,
@@ -69,7 +69,7 @@ export class MixKeys {
     }
   }
 
-  #keyOf(rotationId: number): EncryptionKeyPair {
+  #deriveRotationKeyPair(rotationId: number): EncryptionKeyPair {
     if (rotationId <= lastStaticRotationId) return this.#root
     const { rawPrivateKey } = this.#root
     const info = `rookery localnet mix key ${rotationId}`

@@ -5,8 +5,8 @@ import {
   type FinalHop,
   type Hop,
   type OpenedPacket,
-  openPacket,
-  unwrapPacket,
+  deriveSecretsAndVerifyMac,
+  removeEncryptionLayer,
 } from '../sphinx/hop.js'
 import type { NodeCounters } from './counters.js'
 import { createReplayFilter } from './replay-filter.js'
@@ -42,7 +42,7 @@ export function createMixNode(deps: NodeDeps): PacketReceiver {
         counters.dropped('replayed')
         return undefined
       }
-      return unwrapPacket(opened)
+      return removeEncryptionLayer(opened)
     } catch (error) {
       if (!(error instanceof SphinxError)) throw error
       counters.dropped(error.kind)
@@ -65,7 +65,7 @@ export function createMixNode(deps: NodeDeps): PacketReceiver {
         else deliver(hop, transit)
         return
       }
-      const port = nextPort(hop.nextAddress)
+      const port = tryDecodeNextHopPort(hop.nextAddress)
       if (port === undefined) {
         counters.dropped('unknown-next-hop')
         return
@@ -85,14 +85,14 @@ function openWithAny(keys: readonly KeyObject[], packet: Buffer): OpenedPacket |
   const [first, ...others] = keys
   if (first === undefined) return undefined
   try {
-    return openPacket(first, packet)
+    return deriveSecretsAndVerifyMac(first, packet)
   } catch (error) {
     if (!(error instanceof SphinxError) || others.length === 0) throw error
     return openWithAny(others, packet)
   }
 }
 
-function nextPort(address: Buffer): number | undefined {
+function tryDecodeNextHopPort(address: Buffer): number | undefined {
   try {
     return decodeNodeAddress(address).port
   } catch {

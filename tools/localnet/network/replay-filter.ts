@@ -14,8 +14,8 @@ export const replayGenerationTags = 131_072
  * Filters are not persisted: after a restart, an old packet may pass once more.
  */
 export function createReplayFilter(generationTags = replayGenerationTags): ReplayFilter {
-  let young = createTable(generationTags)
-  let old = createTable(generationTags)
+  let young = createFingerprintSet(generationTags)
+  let old = createFingerprintSet(generationTags)
   return (tag) => {
     const high = tag.readUInt32LE(0)
     // Avoid zero, which marks an empty slot.
@@ -23,14 +23,14 @@ export function createReplayFilter(generationTags = replayGenerationTags): Repla
     if (young.has(high, low) || old.has(high, low)) return true
     if (young.size() === generationTags) {
       old = young
-      young = createTable(generationTags)
+      young = createFingerprintSet(generationTags)
     }
     young.add(high, low)
     return false
   }
 }
 
-function createTable(capacity: number) {
+function createFingerprintSet(capacity: number) {
   let slots = 256
   let table = new Uint32Array(slots * 2)
   let size = 0

@@ -1,5 +1,5 @@
 import type { NodeCounters } from './counters.js'
-import { exponential, type Random } from './seeded-random.js'
+import { sampleExponential, type Random } from './seeded-random.js'
 
 /** A packet in transit between two nodes, or from a client to its first hop. */
 export interface PacketInTransit {
@@ -92,14 +92,14 @@ export class Router {
    * Sends a client's packet to its first hop. This link loses nothing, but the packet is dropped if the network is
    * full.
    */
-  inject(from: NodeCounters, port: number, transit: PacketInTransit): void {
-    if (this.#isFull(transit)) from.dropped('overload')
+  sendClientPacketToFirstHop(from: NodeCounters, port: number, transit: PacketInTransit): void {
+    if (this.#wouldExceedTransitLimits(transit)) from.dropped('overload')
     else this.acknowledge(from, port, transit)
   }
 
   /** Sends an ack from the gateway that unpacked it to its first hop. This link loses nothing. */
   acknowledge(from: NodeCounters, port: number, transit: PacketInTransit): void {
-    const receiver = this.#admit(from, port, transit)
+    const receiver = this.#admitAndFindReceiver(from, port, transit)
     if (receiver !== undefined) this.#deliverAfterDelay({ station: receiver, transit }, 0)
   }
 
@@ -109,7 +109,7 @@ export class Router {
       from.dropped('lost')
       return
     }
-    const receiver = this.#admit(from, port, transit)
+    const receiver = this.#admitAndFindReceiver(from, port, transit)
     if (receiver !== undefined)
       this.#deliverAfterDelay({ station: receiver, transit }, this.#delayMs(delayNs))
   }
@@ -129,7 +129,7 @@ export class Router {
     this.#receivers.clear()
   }
 
-  #isFull({ packet }: PacketInTransit): boolean {
+  #wouldExceedTransitLimits({ packet }: PacketInTransit): boolean {
     const { transitPacketsMax, transitBytesMax } = this.#options.limits
     return this.#packets >= transitPacketsMax || this.#bytes + packet.length > transitBytesMax
   }
@@ -137,7 +137,7 @@ export class Router {
   #delayMs(requestedNs: bigint): number {
     const { random, meanDelayMs, limits } = this.#options
     const delayMs =
-      meanDelayMs === undefined ? Number(requestedNs) / 1e6 : exponential(random, meanDelayMs)
+      meanDelayMs === undefined ? Number(requestedNs) / 1e6 : sampleExponential(random, meanDelayMs)
     return Math.min(delayMs, limits.delayMsMax)
   }
 
@@ -145,7 +145,7 @@ export class Router {
    * Counts a packet as in transit, and returns its destination.
    * @returns undefined if no node has this port
    */
-  #admit(from: NodeCounters, port: number, transit: PacketInTransit): PacketReceiver | undefined {
+  #admitAndFindReceiver(from: NodeCounters, port: number, transit: PacketInTransit): PacketReceiver | undefined {
     const receiver = this.#receivers.get(port)
     if (receiver === undefined) {
       from.dropped('unknown-next-hop')
@@ -176,10 +176,10 @@ export class Router {
 
   #enqueue(item: QueuedPacket): void {
     this.#queue.push(item)
-    this.#schedule()
+    this.#scheduleDeliveryBatch()
   }
 
-  #schedule(): void {
+  #scheduleDeliveryBatch(): void {
     this.#scheduled ??= setImmediate(() => this.#deliverBatch())
   }
 
@@ -202,7 +202,7 @@ export class Router {
         this.#queue = this.#queue.slice(this.#next)
         this.#next = 0
       }
-      this.#schedule()
+      this.#scheduleDeliveryBatch()
     }
   }
 }

@@ -24,7 +24,7 @@ export function seededRandom(seed: string): Random {
 }
 
 /** Returns a sample of the exponential distribution with the given mean. */
-export function exponential(random: Random, mean: number): number {
+export function sampleExponential(random: Random, mean: number): number {
   return -mean * Math.log(1 - random())
 }
 

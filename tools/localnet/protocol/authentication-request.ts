@@ -1,7 +1,7 @@
 import {
-  base64Field,
-  byteField,
-  bytesField,
+  decodeBase64Field,
+  readUint8Field,
+  readByteArrayField,
   RequestError,
   type RequestFields,
   requireFields,
@@ -39,12 +39,12 @@ export function parseAuthentication(fields: RequestFields): AuthenticationReques
     throw new RequestError('requestUnixTimestamp is not a time')
   }
   return {
-    protocol: byteField(fields, 'protocolVersion'),
-    identity: bytesField(fields, 'clientIdentity', 32),
-    addressCiphertext: base64Field(fields, 'addressCiphertext'),
-    nonce: base64Field(fields, 'nonce'),
+    protocol: readUint8Field(fields, 'protocolVersion'),
+    identity: readByteArrayField(fields, 'clientIdentity', 32),
+    addressCiphertext: decodeBase64Field(fields, 'addressCiphertext'),
+    nonce: decodeBase64Field(fields, 'nonce'),
     timestampSeconds: timestampSeconds as number,
-    signature: bytesField(fields, 'requestSignature', 64),
+    signature: readByteArrayField(fields, 'requestSignature', 64),
   }
 }
 

@@ -59,7 +59,7 @@ export function answerHandshake(
  * Verifies the client's second handshake message, which proves that it has the shared key and its identity key.
  * @throws HandshakeError
  */
-export function verifyFinalization(pending: PendingHandshake, finalization: Buffer): void {
+export function verifyFinalHandshakeMessage(pending: PendingHandshake, finalization: Buffer): void {
   if (finalization.length !== finalizationBytes) {
     throw new HandshakeError('received response was malformed:')
   }

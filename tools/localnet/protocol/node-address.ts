@@ -43,7 +43,7 @@ export function encodedAddressBytes({ ip }: NodeAddress): number {
 }
 
 /** Encodes an address and pads it with zeros, to 32 bytes for Sphinx headers or 19 for acks. */
-export function padAddress(address: NodeAddress, length: 19 | 32): Buffer {
+export function encodePaddedAddress(address: NodeAddress, length: 19 | 32): Buffer {
   return Buffer.concat([encodeNodeAddress(address)], length)
 }
 
@@ -52,7 +52,7 @@ export function padAddress(address: NodeAddress, length: 19 | 32): Buffer {
  * @param text An IPv4 or IPv6 literal without brackets.
  * @throws RangeError for anything else
  */
-export function nodeAddress(text: string, port: number): NodeAddress {
+export function parseNodeAddress(text: string, port: number): NodeAddress {
   const family = isIP(text)
   if (family === 4) return { ip: Buffer.from(text.split('.').map(Number)), port }
   if (family === 6) return { ip: encodeIpv6(text), port }

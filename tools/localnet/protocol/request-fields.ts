@@ -19,7 +19,7 @@ export function requireFields(fields: RequestFields, names: readonly string[]): 
  * Returns a field that holds a number from 0 to 255.
  * @throws RequestError
  */
-export function byteField(fields: RequestFields, name: string, fallback?: number): number {
+export function readUint8Field(fields: RequestFields, name: string, fallback?: number): number {
   const value = fields[name] === undefined ? fallback : fields[name]
   if (value === undefined) throw new RequestError(`missing field \`${name}\``)
   if (!isByte(value)) throw new RequestError(`${name} is not a number from 0 to 255`)
@@ -30,7 +30,7 @@ export function byteField(fields: RequestFields, name: string, fallback?: number
  * Returns a field that holds an array of bytes, optionally of a fixed length.
  * @throws RequestError
  */
-export function bytesField(fields: RequestFields, name: string, length?: number): Buffer {
+export function readByteArrayField(fields: RequestFields, name: string, length?: number): Buffer {
   requireFields(fields, [name])
   const value = fields[name]
   if (!Array.isArray(value) || !value.every(isByte)) {
@@ -46,7 +46,7 @@ export function bytesField(fields: RequestFields, name: string, length?: number)
  * Returns the decoded bytes of a base64 field.
  * @throws RequestError
  */
-export function base64Field(fields: RequestFields, name: string): Buffer {
+export function decodeBase64Field(fields: RequestFields, name: string): Buffer {
   const value = fields[name]
   if (typeof value !== 'string' || !/^[A-Za-z0-9+/]*={0,2}$/.test(value)) {
     throw new RequestError(`${name} is not base64`)

@@ -1,7 +1,7 @@
 import { type AuthenticationRequest, parseAuthentication } from './authentication-request.js'
 import {
-  byteField,
-  bytesField,
+  readUint8Field,
+  readByteArrayField,
   RequestError,
   type RequestFields,
   requireFields,
@@ -34,8 +34,8 @@ const requestParsers = new Map<string, RequestParser>([
     (fields) => {
       // Clients send the nonce as either `iv` or `nonce`.
       const named = { ...fields, iv: fields.iv ?? fields.nonce }
-      const ciphertext = bytesField(named, 'enc_credential')
-      return { type: 'credential', ciphertext, nonce: bytesField(named, 'iv') }
+      const ciphertext = readByteArrayField(named, 'enc_credential')
+      return { type: 'credential', ciphertext, nonce: readByteArrayField(named, 'iv') }
     },
   ],
   [
@@ -50,8 +50,8 @@ const requestParsers = new Map<string, RequestParser>([
     'encryptedRequest',
     (fields) => ({
       type: 'encrypted',
-      ciphertext: bytesField(fields, 'ciphertext'),
-      nonce: bytesField(fields, 'nonce'),
+      ciphertext: readByteArrayField(fields, 'ciphertext'),
+      nonce: readByteArrayField(fields, 'nonce'),
     }),
   ],
   ['supportedProtocol', () => ({ type: 'supportedProtocol' })],
@@ -93,7 +93,7 @@ export function parseHandshakeMessage(text: string): HandshakeMessage | undefine
   try {
     const fields = parseObject(text)
     if (fields.type === 'handshakePayload') {
-      return { type: 'payload', data: bytesField(fields, 'data') }
+      return { type: 'payload', data: readByteArrayField(fields, 'data') }
     }
     if (fields.type !== 'handshakeError' || typeof fields.message !== 'string') return undefined
     return { type: 'error', message: fields.message }
@@ -104,8 +104,8 @@ export function parseHandshakeMessage(text: string): HandshakeMessage | undefine
 }
 
 function parseRegistration(fields: RequestFields): ClientRequest {
-  const protocol = byteField(fields, 'protocol_version', 0)
-  return { type: 'registration', protocol, data: bytesField(fields, 'data') }
+  const protocol = readUint8Field(fields, 'protocol_version', 0)
+  return { type: 'registration', protocol, data: readByteArrayField(fields, 'data') }
 }
 
 function parseOldCredential(fields: RequestFields): ClientRequest {

@@ -52,7 +52,7 @@ export interface OpenedFrame {
  * gateways accept that.
  * @throws SealError
  */
-export function openFrame(key: Uint8Array, frame: Buffer): OpenedFrame {
+export function parseAndDecryptFrame(key: Uint8Array, frame: Buffer): OpenedFrame {
   const [kind = 0, flag = 0] = frame
   if (frame.length < 2) throw new SealError('the request is too short')
   if (flag > 1) throw new SealError('the encryption flag had an unexpected value')

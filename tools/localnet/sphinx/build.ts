@@ -75,7 +75,7 @@ export function buildHeader(inputs: HeaderInputs): BuiltHeader {
   assertLength('identifier', inputs.identifier, identifierBytes)
   assertLength('final padding', inputs.finalPadding, finalPaddingBytes(hops))
   const form = payloadKeyForm(inputs.version)
-  const secrets = routeSecrets(inputs)
+  const secrets = deriveHopSecrets(inputs)
   const { routing, mac } = encapsulateRouting(inputs, secrets)
   const alpha = multiplyBasePoint(importPrivateKey(inputs.initialSecret))
   return {
@@ -108,7 +108,7 @@ export function buildPacket(
  * @param keys 192 bytes each, in the order of the route.
  * @throws SphinxError `InvalidPayload` if the message does not fit
  */
-export function wrapPayload(
+export function padAndEncryptPayload(
   message: Uint8Array,
   keys: readonly Uint8Array[],
   payloadBytes: number,
@@ -138,7 +138,7 @@ function encryptPayload(padded: Buffer, keys: readonly Uint8Array[]): Buffer {
  * Derives the secrets of each hop. The shared secret of a hop is its public key multiplied by the sender's key, then by
  * the blinding factor of every earlier hop. Each multiplication is clamped, as always in X25519.
  */
-function routeSecrets(inputs: HeaderInputs): HopSecrets[] {
+function deriveHopSecrets(inputs: HeaderInputs): HopSecrets[] {
   const scalars = [importPrivateKey(inputs.initialSecret)]
   const secrets: HopSecrets[] = []
   for (const node of inputs.route) {

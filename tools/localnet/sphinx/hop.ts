@@ -11,7 +11,7 @@ import {
   routingBytes,
 } from './constants.js'
 import { SphinxError } from './errors.js'
-import { importPrivateKey, importPublicKey, multiply } from './keys.js'
+import { importPrivateKey, importPublicKey, sharedSecretWithImportedKey } from './keys.js'
 import { lionessDecrypt } from './lioness.js'
 import {
   applyHeaderStream,
@@ -56,14 +56,14 @@ export interface FinalHop {
  * @throws SphinxError `InvalidPacket`, `InvalidHeader`. A low-order alpha counts as an invalid header: Nym's crate
  *   continues with an all-zero secret, but OpenSSL refuses it, and no honest sender produces one.
  */
-export function openPacket(privateKey: KeyObject, packet: Buffer): OpenedPacket {
+export function deriveSecretsAndVerifyMac(privateKey: KeyObject, packet: Buffer): OpenedPacket {
   if (packet.length < headerBytes + payloadOverheadBytes) {
     throw new SphinxError('InvalidPacket', `a packet of ${packet.length} bytes is too short`)
   }
   const alpha = importPublicKey(packet.subarray(0, alphaBytes))
   let shared: Buffer
   try {
-    shared = multiply(privateKey, alpha)
+    shared = sharedSecretWithImportedKey(privateKey, alpha)
   } catch {
     throw new SphinxError('InvalidHeader', 'the group element is of low order')
   }
@@ -80,7 +80,7 @@ export function openPacket(privateKey: KeyObject, packet: Buffer): OpenedPacket 
  * Performs the second half of a hop: removes one layer of encryption.
  * @throws SphinxError `InvalidRouting`, `InvalidPayload`, `UnsupportedVersion`
  */
-export function unwrapPacket({ packet, alpha, secrets }: OpenedPacket): Hop {
+export function removeEncryptionLayer({ packet, alpha, secrets }: OpenedPacket): Hop {
   const padded = Buffer.alloc(keystreamBytes)
   packet.copy(padded, 0, alphaBytes + macBytes, headerBytes)
   const block = applyHeaderStream(secrets.streamKey, padded)
@@ -100,7 +100,7 @@ export function unwrapPacket({ packet, alpha, secrets }: OpenedPacket): Hop {
     return { kind: 'final', version, destination, identifier: block.subarray(36, 52), payload }
   }
   const out = Buffer.allocUnsafe(packet.length)
-  multiply(importPrivateKey(secrets.blindingFactor), alpha).copy(out, 0)
+  sharedSecretWithImportedKey(importPrivateKey(secrets.blindingFactor), alpha).copy(out, 0)
   block.copy(out, alphaBytes, hopBlockBytes - macBytes, hopBlockBytes + routingBytes)
   payload.copy(out, headerBytes)
   return {
@@ -114,7 +114,7 @@ export function unwrapPacket({ packet, alpha, secrets }: OpenedPacket): Hop {
 
 /** Performs both halves of a hop, for callers without a replay filter. */
 export function processHop(privateKey: KeyObject, packet: Buffer): Hop {
-  return unwrapPacket(openPacket(privateKey, packet))
+  return removeEncryptionLayer(deriveSecretsAndVerifyMac(privateKey, packet))
 }
 
 /**
@@ -122,7 +122,7 @@ export function processHop(privateKey: KeyObject, packet: Buffer): Hop {
  * byte.
  * @throws SphinxError `InvalidPayload`, which is also how a payload that was modified in transit is detected
  */
-export function recoverPlaintext(payload: Buffer): Buffer {
+export function removePayloadPadding(payload: Buffer): Buffer {
   for (let i = 0; i < payloadZeroPrefixBytes; i++) {
     if (payload[i] !== 0) throw new SphinxError('InvalidPayload', 'the zero prefix is missing')
   }

@@ -22,15 +22,15 @@ const unusedPublicHalf = Buffer.alloc(32, 9).toString('base64url')
  * Imports an X25519 private key.
  * @param raw 32 bytes. They are clamped on use, as always in X25519.
  */
-export const importPrivateKey = supportsRawKeys() ? importRaw : importJwk
+export const importPrivateKey = supportsRawKeys() ? importRawPrivateKey : importPrivateKeyViaJwk
 
-function importRaw(raw: Uint8Array): KeyObject {
+function importRawPrivateKey(raw: Uint8Array): KeyObject {
   const key = { key: Buffer.from(raw), format: 'raw-private', asymmetricKeyType: 'x25519' }
   // The cast is needed because the type definitions are those of the oldest supported Node.js.
   return createPrivateKey(key as unknown as JsonWebKeyInput)
 }
 
-function importJwk(raw: Uint8Array): KeyObject {
+function importPrivateKeyViaJwk(raw: Uint8Array): KeyObject {
   const d = base64url(raw)
   return createPrivateKey({
     key: { kty: 'OKP', crv: 'X25519', x: unusedPublicHalf, d },
@@ -40,7 +40,7 @@ function importJwk(raw: Uint8Array): KeyObject {
 
 function supportsRawKeys(): boolean {
   try {
-    importRaw(new Uint8Array(32))
+    importRawPrivateKey(new Uint8Array(32))
     return true
   } catch {
     return false
@@ -61,11 +61,11 @@ export function importPublicKey(raw: Uint8Array): KeyObject {
  * @throws if the result is zero, which happens only for a low-order point
  */
 export function sharedSecret(privateKey: KeyObject, rawPublicKey: Uint8Array): Buffer {
-  return multiply(privateKey, importPublicKey(rawPublicKey))
+  return sharedSecretWithImportedKey(privateKey, importPublicKey(rawPublicKey))
 }
 
 /** Like {@link sharedSecret}, but takes an imported public key, for keys that are used more than once. */
-export function multiply(privateKey: KeyObject, publicKey: KeyObject): Buffer {
+export function sharedSecretWithImportedKey(privateKey: KeyObject, publicKey: KeyObject): Buffer {
   return diffieHellman({ privateKey, publicKey })
 }
 

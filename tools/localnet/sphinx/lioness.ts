@@ -21,9 +21,9 @@ export function lionessEncrypt(key: Uint8Array, block: Uint8Array): Buffer {
   const { k1, k2, k3, k4 } = splitKey(key)
   const left = Buffer.from(block.subarray(0, leftBytes))
   let right: Uint8Array = block.subarray(leftBytes)
-  right = applyStream(left, k1, right)
+  right = applyStreamCipherRound(left, k1, right)
   xorInto(left, keyedHash(k2, right))
-  right = applyStream(left, k3, right)
+  right = applyStreamCipherRound(left, k3, right)
   xorInto(left, keyedHash(k4, right))
   return Buffer.concat([left, right], block.length)
 }
@@ -34,9 +34,9 @@ export function lionessDecrypt(key: Uint8Array, block: Uint8Array): Buffer {
   const left = Buffer.from(block.subarray(0, leftBytes))
   let right: Uint8Array = block.subarray(leftBytes)
   xorInto(left, keyedHash(k4, right))
-  right = applyStream(left, k3, right)
+  right = applyStreamCipherRound(left, k3, right)
   xorInto(left, keyedHash(k2, right))
-  right = applyStream(left, k1, right)
+  right = applyStreamCipherRound(left, k1, right)
   return Buffer.concat([left, right], block.length)
 }
 
@@ -49,7 +49,7 @@ function splitKey(key: Uint8Array) {
   }
 }
 
-function applyStream(left: Buffer, key: Uint8Array, data: Uint8Array): Buffer {
+function applyStreamCipherRound(left: Buffer, key: Uint8Array, data: Uint8Array): Buffer {
   const streamKey = Buffer.from(left)
   xorInto(streamKey, key)
   return createCipheriv('chacha20', streamKey, zeroIv).update(data)

@@ -1,4 +1,4 @@
-import { buildHeader, type HeaderInputs, wrapPayload } from './build.js'
+import { buildHeader, type HeaderInputs, padAndEncryptPayload } from './build.js'
 import { headerBytes, nodeAddressBytes, payloadKeyBytes, payloadSeedBytes } from './constants.js'
 import { SphinxError } from './errors.js'
 import { payloadKey } from './secrets.js'
@@ -61,9 +61,9 @@ export function parseSurb(bytes: Uint8Array): Surb {
  * Turns a SURB and a message into the packet that goes to `surb.firstHop`.
  * @throws SphinxError `InvalidPayload` when the message does not fit
  */
-export function useSurb(surb: Surb, message: Uint8Array, payloadBytes: number): Buffer {
+export function buildPacketFromSurb(surb: Surb, message: Uint8Array, payloadBytes: number): Buffer {
   const keys = surb.keyMaterial.map((material) =>
     payloadKey(material.length === payloadSeedBytes ? 'seed' : 'explicit', material),
   )
-  return Buffer.concat([surb.header, wrapPayload(message, keys, payloadBytes)])
+  return Buffer.concat([surb.header, padAndEncryptPayload(message, keys, payloadBytes)])
 }

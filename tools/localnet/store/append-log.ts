@@ -51,7 +51,7 @@ export class AppendLog {
   static async open(deps: AppendLogDeps): Promise<AppendLog> {
     const file = await openPrivateFile(deps.path, 'a+')
     try {
-      return new AppendLog(deps, file, await replay(file, deps))
+      return new AppendLog(deps, file, await replayAndTruncateCorruptTail(file, deps))
     } catch (error) {
       await file.close()
       throw error
@@ -85,7 +85,7 @@ export class AppendLog {
     }
     this.#pending.push({ body, durable, lost })
     // Start in a microtask, so that records appended in the same tick share one write.
-    this.#running ??= Promise.resolve().then(() => this.#write())
+    this.#running ??= Promise.resolve().then(() => this.#flushPendingAndCompact())
   }
 
   /**
@@ -107,11 +107,11 @@ export class AppendLog {
     await this.#file.close()
   }
 
-  async #write(): Promise<void> {
+  async #flushPendingAndCompact(): Promise<void> {
     try {
       while (this.#pending.length > 0) {
         await this.#writeBatch()
-        if (this.#deps.shouldRewrite(this.#bytes)) await this.#rewrite()
+        if (this.#deps.shouldRewrite(this.#bytes)) await this.#compact()
       }
     } catch (error) {
       const fault = error as Error
@@ -124,7 +124,7 @@ export class AppendLog {
 
   async #writeBatch(): Promise<void> {
     const batch = [...this.#pending]
-    await writeAll(this.#file, Buffer.concat(batch.map(({ body }) => frame(body))))
+    await writeAll(this.#file, Buffer.concat(batch.map(({ body }) => prependLengthAndChecksum(body))))
     await this.#file.datasync()
     this.#pending.splice(0, batch.length)
     for (const { body, durable } of batch) {
@@ -134,7 +134,7 @@ export class AppendLog {
   }
 
   /** Compacts the log: writes the live records to a new file, which then replaces the old one. */
-  async #rewrite(): Promise<void> {
+  async #compact(): Promise<void> {
     const { path, liveRecords } = this.#deps
     const temporary = `${path}.new`
     const next = await openPrivateFile(temporary, 'w+')
@@ -143,7 +143,7 @@ export class AppendLog {
     let chunk: Buffer[] = [magic]
     let chunkSize = magic.length
     for (const record of liveRecords()) {
-      const framed = frame(record.body())
+      const framed = prependLengthAndChecksum(record.body())
       const offset = size + headBytes
       moves.push(() => record.moved(offset))
       size += framed.length
@@ -157,7 +157,7 @@ export class AppendLog {
     await writeAll(next, Buffer.concat(chunk))
     await next.sync()
     await rename(temporary, path)
-    await syncDirectory(path)
+    await syncParentDirectory(path)
     const old = this.#file
     this.#file = next
     this.#bytes = size
@@ -169,12 +169,12 @@ export class AppendLog {
 /**
  * Reads all records in order, and truncates the file at the first incomplete or corrupt one. Returns the file's size.
  */
-async function replay(file: FileHandle, { path, onRecord }: AppendLogDeps): Promise<number> {
+async function replayAndTruncateCorruptTail(file: FileHandle, { path, onRecord }: AppendLogDeps): Promise<number> {
   const { size } = await file.stat()
   if (size === 0) {
     await writeAll(file, magic)
     await file.sync()
-    await syncDirectory(path)
+    await syncParentDirectory(path)
     return magic.length
   }
   const start = Buffer.alloc(magic.length)
@@ -184,7 +184,7 @@ async function replay(file: FileHandle, { path, onRecord }: AppendLogDeps): Prom
   let at = magic.length
   for (;;) {
     const { bytesRead } = await file.read(buffer, 0, chunkBytes, at)
-    const used = replayChunk(buffer.subarray(0, bytesRead), at, onRecord)
+    const used = replayRecordsInChunk(buffer.subarray(0, bytesRead), at, onRecord)
     at += used
     if (used === 0) break
   }
@@ -196,7 +196,7 @@ async function replay(file: FileHandle, { path, onRecord }: AppendLogDeps): Prom
  * Passes the records in `chunk` to `onRecord`.
  * @returns the number of bytes that held complete, valid records
  */
-function replayChunk(chunk: Buffer, base: number, onRecord: AppendLogDeps['onRecord']): number {
+function replayRecordsInChunk(chunk: Buffer, base: number, onRecord: AppendLogDeps['onRecord']): number {
   let at = 0
   while (chunk.length - at >= headBytes) {
     const length = chunk.readUInt32BE(at)
@@ -210,7 +210,7 @@ function replayChunk(chunk: Buffer, base: number, onRecord: AppendLogDeps['onRec
   return at
 }
 
-function frame(body: Buffer): Buffer {
+function prependLengthAndChecksum(body: Buffer): Buffer {
   const framed = Buffer.allocUnsafe(headBytes + body.length)
   framed.writeUInt32BE(body.length, 0)
   framed.writeUInt32BE(crc32(body), 4)
@@ -232,7 +232,7 @@ export function openPrivateFile(path: string, flags: 'a+' | 'w+' | 'wx'): Promis
 }
 
 /** Syncs the directory that contains `path`. A new or renamed file is durable only after that. */
-export async function syncDirectory(path: string): Promise<void> {
+export async function syncParentDirectory(path: string): Promise<void> {
   const directory = await open(dirname(path), 'r')
   try {
     await directory.sync()

@@ -1,7 +1,7 @@
 import {
-  type Bandwidth,
+  type BandwidthAllowance,
   noBandwidth,
-  type Registration,
+  type RegisteredClient,
   StoreFullError,
 } from '../gateway/gateway-store.js'
 
@@ -10,16 +10,16 @@ import {
  * return, so a full table evicts the least recently seen.
  */
 export interface ClientTable {
-  get(client: string): Registration | undefined
+  get(client: string): RegisteredClient | undefined
   size(): number
   clients(): readonly string[]
-  all(): readonly (readonly [string, Registration])[]
+  all(): readonly (readonly [string, RegisteredClient])[]
   /** Adds a client, or replaces the key of a known one. */
   setKey(client: string, key: Buffer): void
   /** Records a login and marks the client as most recently seen. Does nothing if the client is not registered. */
   setAuthenticated(client: string, timestampSeconds: number): void
   /** Updates a client's bandwidth. Does nothing if the client is not registered. */
-  setBandwidth(client: string, bandwidth: Bandwidth): void
+  setBandwidth(client: string, bandwidth: BandwidthAllowance): void
   delete(client: string): void
   /**
    * Returns the client that must be evicted to make space for `client`, or undefined if there is space.
@@ -30,8 +30,8 @@ export interface ClientTable {
 
 export function createClientTable(clientsMax: number): ClientTable {
   // A Map keeps insertion order, so reinserting an entry marks it as most recently seen.
-  const registrations = new Map<string, Registration>()
-  const touch = (client: string, registration: Registration): void => {
+  const registrations = new Map<string, RegisteredClient>()
+  const touch = (client: string, registration: RegisteredClient): void => {
     registrations.delete(client)
     registrations.set(client, registration)
   }

@@ -48,14 +48,14 @@ export async function lockDirectory(directory: string): Promise<() => Promise<vo
       if (await tryCreateLock(path, owner)) {
         return async () => {
           heldLockIds.delete(owner.id)
-          await unlink(path).catch(ignoreMissing)
+          await unlink(path).catch(ignoreFileNotFound)
         }
       }
-      const text = await readFile(path, 'utf8').catch(ignoreMissing)
+      const text = await readFile(path, 'utf8').catch(ignoreFileNotFound)
       if (text === undefined) continue
       const pid = findLiveOwnerPid(text)
       if (pid !== undefined) throw inUseError(directory, path, pid)
-      await removeStale(path, text)
+      await removeStaleLock(path, text)
     }
     throw new DirectoryInUseError(`${directory} is being opened by another process`)
   } catch (error) {
@@ -88,24 +88,24 @@ async function tryCreateLock(path: string, owner: LockOwner): Promise<boolean> {
  * Removes a stale lock, one process at a time. Otherwise, if two processes found it stale, the slower one could remove
  * the new lock of the faster one.
  */
-async function removeStale(path: string, text: string): Promise<void> {
+async function removeStaleLock(path: string, text: string): Promise<void> {
   const guard = `${path}.takeover`
   try {
     await (await openPrivateFile(guard, 'wx')).close()
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
-    const made = await stat(guard).catch(ignoreMissing)
+    const made = await stat(guard).catch(ignoreFileNotFound)
     const isLeftOver = made !== undefined && Date.now() - made.mtimeMs > takeoverMsMax
-    if (isLeftOver) await unlink(guard).catch(ignoreMissing)
+    if (isLeftOver) await unlink(guard).catch(ignoreFileNotFound)
     else await pause(retryMs)
     return
   }
   try {
     // While the stale lock file exists, no other process can have created a new one.
-    const current = await readFile(path, 'utf8').catch(ignoreMissing)
-    if (current === text) await unlink(path).catch(ignoreMissing)
+    const current = await readFile(path, 'utf8').catch(ignoreFileNotFound)
+    if (current === text) await unlink(path).catch(ignoreFileNotFound)
   } finally {
-    await unlink(guard).catch(ignoreMissing)
+    await unlink(guard).catch(ignoreFileNotFound)
   }
 }
 
@@ -134,6 +134,6 @@ function inUseError(directory: string, path: string, pid: number): DirectoryInUs
   )
 }
 
-function ignoreMissing(error: NodeJS.ErrnoException): undefined {
+function ignoreFileNotFound(error: NodeJS.ErrnoException): undefined {
   if (error.code !== 'ENOENT') throw error
 }

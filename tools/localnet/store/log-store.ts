@@ -1,7 +1,7 @@
 import type {
-  Bandwidth,
+  BandwidthAllowance,
   GatewayStore,
-  Registration,
+  RegisteredClient,
   StoreLimits,
 } from '../gateway/gateway-store.js'
 import type { Clock } from '../network/counters.js'
@@ -65,8 +65,8 @@ export async function openLogStore(
   const state: LogState = { clients, index, sequence: 0 }
   const log: AppendLog = await AppendLog.open({
     path,
-    onRecord: (body, offset) => replay(state, body, offset),
-    liveRecords: () => liveRecords(state, log),
+    onRecord: (body, offset) => applyRecordToState(state, body, offset),
+    liveRecords: () => recordsToKeepOnCompaction(state, log),
     shouldRewrite: (bytes) => bytes > rewriteBytesMin && bytes > 2 * estimateLiveBytes(state),
     onFault,
   })
@@ -92,13 +92,13 @@ export async function openLogStore(
     },
     async setAuthenticated(client, timestampSeconds) {
       clients.setAuthenticated(client, timestampSeconds)
-      await write(encodeRecord(authenticated, client, encodeNumber(timestampSeconds)))
+      await write(encodeRecord(authenticated, client, encodeUint64(timestampSeconds)))
     },
     setBandwidth(client, next) {
       const before = clients.get(client)?.bandwidth
       if (before === undefined) return
       clients.setBandwidth(client, next)
-      const isMinorChange = before.endsAtMs === next.endsAtMs && stepOf(before) === stepOf(next)
+      const isMinorChange = before.endsAtMs === next.endsAtMs && wholeBandwidthStepsOf(before) === wholeBandwidthStepsOf(next)
       if (!isMinorChange) log.append(encodeBandwidth(client, next), () => {})
     },
     forget,
@@ -134,7 +134,7 @@ export async function openLogStore(
     },
     removeThrough(client, through) {
       if (index.removeThrough(client, through) === 0) return
-      log.append(encodeRecord(delivered, client, encodeNumber(through)), () => {})
+      log.append(encodeRecord(delivered, client, encodeUint64(through)), () => {})
     },
     totals: index.totals,
     // Expiry is not logged, because the same messages expire again after a restart.
@@ -143,7 +143,7 @@ export async function openLogStore(
   }
 }
 
-function replay(state: LogState, body: Buffer, offset: number): void {
+function applyRecordToState(state: LogState, body: Buffer, offset: number): void {
   const { clients, index } = state
   const client = body.toString('hex', 1, 33)
   const number = (at: number): number => Number(body.readBigUInt64BE(at))
@@ -163,7 +163,7 @@ function replay(state: LogState, body: Buffer, offset: number): void {
   }
 }
 
-function* liveRecords({ clients, index }: LogState, log: AppendLog): Generator<LiveRecord> {
+function* recordsToKeepOnCompaction({ clients, index }: LogState, log: AppendLog): Generator<LiveRecord> {
   for (const [client, registration] of clients.all()) {
     for (const body of encodeRegistration(client, registration)) {
       yield { body: () => body, moved: () => {} }
@@ -191,21 +191,21 @@ const emptyBody = Buffer.alloc(0)
 /** A client id that cannot belong to a real client, because an all-zero identity cannot sign. */
 const dummyClientId = '00'.repeat(32)
 
-function stepOf({ bytes }: Bandwidth): number {
+function wholeBandwidthStepsOf({ bytes }: BandwidthAllowance): number {
   return Math.floor(bytes / bandwidthStepBytes)
 }
 
-function encodeRegistration(client: string, registration: Registration): Buffer[] {
+function encodeRegistration(client: string, registration: RegisteredClient): Buffer[] {
   const { key, authenticatedAtSeconds, bandwidth: left } = registration
   return [
     encodeRecord(registered, client, key),
-    encodeRecord(authenticated, client, encodeNumber(authenticatedAtSeconds)),
+    encodeRecord(authenticated, client, encodeUint64(authenticatedAtSeconds)),
     encodeBandwidth(client, left),
   ]
 }
 
-function encodeBandwidth(client: string, { bytes, endsAtMs }: Bandwidth): Buffer {
-  const rest = Buffer.concat([encodeNumber(bytes), encodeNumber(endsAtMs)])
+function encodeBandwidth(client: string, { bytes, endsAtMs }: BandwidthAllowance): Buffer {
+  const rest = Buffer.concat([encodeUint64(bytes), encodeUint64(endsAtMs)])
   return encodeRecord(bandwidth, client, rest)
 }
 
@@ -214,11 +214,11 @@ function encodeRecord(kind: number, client: string, rest: Buffer): Buffer {
 }
 
 function encodeMessage(client: string, sequence: number, atMs: number, message: Buffer): Buffer {
-  const rest = Buffer.concat([encodeNumber(sequence), encodeNumber(atMs), message])
+  const rest = Buffer.concat([encodeUint64(sequence), encodeUint64(atMs), message])
   return encodeRecord(queued, client, rest)
 }
 
-function encodeNumber(value: number): Buffer {
+function encodeUint64(value: number): Buffer {
   const bytes = Buffer.alloc(8)
   bytes.writeBigUInt64BE(BigInt(value))
   return bytes

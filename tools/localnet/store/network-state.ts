@@ -110,11 +110,11 @@ export function decodeState(text: string): NetworkState {
     }
   }
   const epochs =
-    value.epochs === undefined ? undefined : decodeEpochs(value.epochs as Record<string, unknown>)
+    value.epochs === undefined ? undefined : decodeEpochOrigin(value.epochs as Record<string, unknown>)
   return { apiPort: integerField(value, 'apiPort', 0, 65_535), epochs, nodes }
 }
 
-function decodeEpochs(epochs: Record<string, unknown>): EpochOrigin {
+function decodeEpochOrigin(epochs: Record<string, unknown>): EpochOrigin {
   return {
     rotationId: integerField(epochs, 'rotationId', 1, 2 ** 32 - 2),
     epochId: integerField(epochs, 'epochId', 0, 2 ** 32 - 1),
@@ -132,8 +132,8 @@ function decodeNode(node: Record<string, unknown>): NodeState {
     kind,
     layer: kind === 'mix' ? integerField(node, 'layer', 1, 3) : 0,
     mixPort: integerField(node, 'mixPort', 1, 65_535),
-    signing: signingKeyPair(keyField(node, 'signingKey')),
-    encryption: encryptionKeyPair(keyField(node, 'encryptionKey')),
+    signing: signingKeyPair(decodeHexKeyField(node, 'signingKey')),
+    encryption: encryptionKeyPair(decodeHexKeyField(node, 'encryptionKey')),
     gatewayPort: integerField(node, 'gatewayPort', 0, 65_535),
     // Older versions did not store this field.
     gatewayTlsPort: integerField({ gatewayTlsPort: 0, ...node }, 'gatewayTlsPort', 0, 65_535),
@@ -153,7 +153,7 @@ function integerField(
   return value as number
 }
 
-function keyField(from: Record<string, unknown>, name: string): Buffer {
+function decodeHexKeyField(from: Record<string, unknown>, name: string): Buffer {
   const value = from[name]
   if (typeof value !== 'string' || !/^[0-9a-f]{64}$/.test(value)) {
     throw new Error(`${name} is no 32-byte key in hexadecimal`)

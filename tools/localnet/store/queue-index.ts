@@ -8,7 +8,7 @@ export interface QueueEntry<B> {
   readonly body: B
 }
 
-interface Queue<B> {
+interface ClientMessageQueue<B> {
   entries: QueueEntry<B>[]
   /** The index of the first live entry. Earlier ones have been removed, and are trimmed from the array occasionally. */
   head: number
@@ -22,13 +22,13 @@ export type QueueIndex<B> = ReturnType<typeof createQueueIndex<B>>
  * increase across all clients, so each queue is sorted by them.
  */
 export function createQueueIndex<B>(limits: StoreLimits) {
-  const queues = new Map<string, Queue<B>>()
+  const queues = new Map<string, ClientMessageQueue<B>>()
   let messages = 0
   let bytes = 0
 
   const removeFromHead = (
     client: string,
-    queue: Queue<B>,
+    queue: ClientMessageQueue<B>,
     gone: (entry: QueueEntry<B>) => boolean,
   ): number => {
     const before = queue.head

@@ -2,7 +2,7 @@ import { mkdir, readFile, rename } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import type { GatewayStore, StoreLimits } from '../gateway/gateway-store.js'
 import type { Clock } from '../network/counters.js'
-import { openPrivateFile, syncDirectory } from './append-log.js'
+import { openPrivateFile, syncParentDirectory } from './append-log.js'
 import { lockDirectory } from './directory-lock.js'
 import { openLogStore } from './log-store.js'
 import { createMemoryStore } from './memory-store.js'
@@ -47,10 +47,10 @@ export async function openStorage(
       async close() {},
     }
   }
-  return withStorageError(directory, () => openDirectory(resolve(directory), limits))
+  return withStorageError(directory, () => openDiskStorage(resolve(directory), limits))
 }
 
-async function openDirectory(directory: string, limits: StoreLimits): Promise<NetworkStorage> {
+async function openDiskStorage(directory: string, limits: StoreLimits): Promise<NetworkStorage> {
   await mkdir(directory, { recursive: true, mode: 0o700 })
   const unlock = await lockDirectory(directory)
   const statePath = join(directory, 'network.json')
@@ -62,7 +62,7 @@ async function openDirectory(directory: string, limits: StoreLimits): Promise<Ne
     return {
       state,
       saveState() {
-        const save = () => replaceFile(statePath, encodeState(state))
+        const save = () => replaceFileAtomically(statePath, encodeState(state))
         lastSave = lastSave.then(save, save)
         return withStorageError(directory, () => lastSave)
       },
@@ -102,7 +102,7 @@ async function loadState(path: string): Promise<NetworkState> {
 }
 
 /** Replaces a file atomically, by writing a temporary file and renaming it. */
-async function replaceFile(path: string, text: string): Promise<void> {
+async function replaceFileAtomically(path: string, text: string): Promise<void> {
   const temporary = `${path}.new`
   const file = await openPrivateFile(temporary, 'w+')
   try {
@@ -112,7 +112,7 @@ async function replaceFile(path: string, text: string): Promise<void> {
     await file.close()
   }
   await rename(temporary, path)
-  await syncDirectory(path)
+  await syncParentDirectory(path)
 }
 
 async function withStorageError<T>(directory: string, action: () => Promise<T>): Promise<T> {

@@ -10,7 +10,7 @@ import type { CheckSigners } from '../../../proto/polls/poll-checks.js'
 const order = 2n ** 61n - 1n
 
 /** Returns the "point" that members sign for this message. */
-export function pointOf(message: Uint8Array): Uint8Array {
+export function hashToFakePoint(message: Uint8Array): Uint8Array {
   return encodeNumber(decodeNumber(sha256(message).subarray(0, 8)) % order, blsSignatureBytes)
 }
 
@@ -18,7 +18,7 @@ export function pointOf(message: Uint8Array): Uint8Array {
  * Returns a key that serves as both the public and the secret key.
  * @param secret A number from 1 up.
  */
-export function cheapKey(secret: number): Uint8Array {
+export function fakeKeyFromSecret(secret: number): Uint8Array {
   return encodeNumber(BigInt(secret), blsKeyBytes)
 }
 
@@ -27,14 +27,14 @@ export function signPoint(key: Uint8Array, point: Uint8Array): Uint8Array {
 }
 
 export function aggregateSignatures(answers: readonly Uint8Array[]): Uint8Array {
-  return encodeNumber(sumOf(answers), blsSignatureBytes)
+  return encodeNumber(sumModuloOrder(answers), blsSignatureBytes)
 }
 
 export const isSignedCheaply: CheckSigners = (keys, message, signature) => {
-  return (sumOf(keys) * decodeNumber(pointOf(message))) % order === decodeNumber(signature)
+  return (sumModuloOrder(keys) * decodeNumber(hashToFakePoint(message))) % order === decodeNumber(signature)
 }
 
-function sumOf(all: readonly Uint8Array[]): bigint {
+function sumModuloOrder(all: readonly Uint8Array[]): bigint {
   return all.reduce((sum, one) => (sum + decodeNumber(one)) % order, 0n)
 }
 

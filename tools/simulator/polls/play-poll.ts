@@ -1,6 +1,6 @@
 /** Plays a poll, counts it as any participant would, and checks the promises of docs/protocol/polls.md. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { quorumOf } from '../../../proto/decisions/quorum.js'
+import { quorumSizeOf } from '../../../proto/decisions/quorum.js'
 import { type Ballot, ballotId } from '../../../proto/polls/ballot.js'
 import {
   type BallotCount,
@@ -14,7 +14,7 @@ import { startColluders } from './poll-colluders.js'
 import type { PollFault } from './poll-faults.js'
 import { createMember } from './poll-member.js'
 import { choices, endMs, type PollScenario, slackMs } from './poll-scenario.js'
-import { startVoter, type Voter } from './poll-voters.js'
+import { startVoter, type VoterOutcome } from './poll-voters.js'
 import { createPollWorld, idOf, type PollWorld } from './poll-world.js'
 
 export type PollPromise = 'one vote' | 'counted' | 'closed' | 'kept' | 'same numbers'
@@ -32,7 +32,7 @@ export interface PlayPollOptions {
   readonly trace?: ((line: string) => void) | undefined
 }
 
-export function playPoll(
+export function runPollScenario(
   scenario: PollScenario,
   { planted, trace = () => {} }: PlayPollOptions = {},
 ): PollResult {
@@ -48,8 +48,8 @@ export function playPoll(
     })
   }
   time.runUntil(endMs + 3 * slackMs)
-  const published = publish(world)
-  const count = countAll(world, published)
+  const published = collectPublishedBallots(world)
+  const count = countPublishedBallots(world, published)
   const broken = findBrokenPromise(world, voters, published, count)
   world.trace(() => `${count.votes} votes, ${count.double} double, ${count.late} late`)
   if (broken !== undefined) world.trace(() => `BROKEN ${broken.promise}: ${broken.sentence}`)
@@ -62,7 +62,7 @@ interface PublishedBallots {
   readonly lists: readonly BallotList[]
 }
 
-function publish({ members, isBallot }: PollWorld): PublishedBallots {
+function collectPublishedBallots({ members, isBallot }: PollWorld): PublishedBallots {
   const all = members.flatMap((one, member) => one.lists().map((list) => ({ member, list })))
   const ballots = new Map(all.flatMap(({ list }) => list.map((one) => [idOf(one), one] as const)))
   return {
@@ -71,7 +71,7 @@ function publish({ members, isBallot }: PollWorld): PublishedBallots {
   }
 }
 
-function countAll(
+function countPublishedBallots(
   { scenario, planted }: PollWorld,
   { ballots, lists }: PublishedBallots,
 ): BallotCount {
@@ -80,21 +80,21 @@ function countAll(
     planted === 'last-list-counts'
       ? [...new Map(lists.map((one) => [one.member, one])).values()]
       : lists
-  return countBallots(choices, members, ballots, counted, rulesWith(planted))
+  return countBallots(choices, members, ballots, counted, countRulesWithPlantedFault(planted))
 }
 
-function rulesWith(planted: PollFault | undefined): CountRules {
+function countRulesWithPlantedFault(planted: PollFault | undefined): CountRules {
   if (planted === 'one-holder-is-enough') return { ...countRules, isHeldBy: (few) => few > 0 }
   if (planted === 'key-votes-twice') return { ...countRules, countsDouble: true }
   if (planted !== 'quorum-has-to-hold') return countRules
-  return { ...countRules, isHeldBy: (holders, members) => holders >= quorumOf(members) }
+  return { ...countRules, isHeldBy: (holders, members) => holders >= quorumSizeOf(members) }
 }
 
 // ---------------------------------------------------------------- promises
 
 function findBrokenPromise(
   world: PollWorld,
-  voters: readonly Voter[],
+  voters: readonly VoterOutcome[],
   published: PublishedBallots,
   count: BallotCount,
 ): PollResult['broken'] {
@@ -121,14 +121,14 @@ function findBrokenPromise(
     const sentence = `${scenario.friends.length} names have ${colluderBallots.length} votes, by ${keys.size} keys.`
     return { promise: 'one vote', sentence }
   }
-  return recount(world, honestIds, published, count)
+  return checkRecountInOtherOrder(world, honestIds, published, count)
 }
 
 /**
  * Counts again as another participant who receives the same lists one by one in a different order. No honest ballot may
  * stop counting on the way, and the final numbers must be the same.
  */
-function recount(
+function checkRecountInOtherOrder(
   world: PollWorld,
   honest: ReadonlySet<string>,
   { ballots, lists }: PublishedBallots,
@@ -139,7 +139,7 @@ function recount(
   const others = chance.some(ballots, ballots.length)
   let before: BallotCount | undefined
   for (const i of shuffled.keys()) {
-    const next = countAll(world, { ballots: others, lists: shuffled.slice(0, i + 1) })
+    const next = countPublishedBallots(world, { ballots: others, lists: shuffled.slice(0, i + 1) })
     const gone = [...(before?.counted ?? [])].find((id) => honest.has(id) && !next.counted.has(id))
     if (gone !== undefined) {
       const sentence = `With ${i + 1} lists, ballot ${gone.slice(0, 6)} does not count any more.`

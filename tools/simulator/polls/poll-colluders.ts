@@ -2,9 +2,9 @@
  * Colluding voters (`friends` in a scenario), who try to get more ballots than they have names. They pool their names
  * and unsigned tickets, and lying members help them.
  */
-import { makeBallot, type Ticket } from '../../../proto/polls/ballot.js'
+import { signBallot, type PollTicket } from '../../../proto/polls/ballot.js'
 import type { TicketAck, TicketRequest } from '../../../proto/polls/ticket-request.js'
-import { type Chance, createRandomStream } from '../random-streams.js'
+import { type RandomStream, createRandomStream } from '../random-streams.js'
 import { choices, endMs, slackMs, type Trick } from './poll-scenario.js'
 import type { PollWorld } from './poll-world.js'
 import {
@@ -14,7 +14,7 @@ import {
   type UnsignedTicket,
 } from './unsigned-ticket.js'
 
-interface Sides {
+interface HonestAndLyingMembers {
   readonly honest: readonly number[]
   readonly liars: readonly number[]
 }
@@ -63,7 +63,7 @@ interface PendingTicket {
  */
 function planTicketRequests(
   { quorum, signers }: PollWorld,
-  { honest, liars }: Sides,
+  { honest, liars }: HonestAndLyingMembers,
   { isDividing }: { readonly isDividing: boolean },
 ): (friend: number, turn: number) => readonly PendingTicket[] {
   const needed = Math.max(1, Math.min(quorum, signers) - liars.length)
@@ -84,7 +84,7 @@ function planTicketRequests(
 interface TicketPool {
   ask(name: string, label: string, memberIndex: number): void
   /** Asks all members to sign, and returns the tickets that get enough signatures. */
-  tickets(): readonly { readonly paper: UnsignedTicket; readonly ticket: Ticket }[]
+  tickets(): readonly { readonly paper: UnsignedTicket; readonly ticket: PollTicket }[]
 }
 
 interface AcknowledgedRequest {
@@ -105,7 +105,7 @@ function createTicketPool(world: PollWorld): TicketPool {
     return paper
   }
 
-  function answersTo({ draw, notes }: AcknowledgedRequest) {
+  function collectTicketSignatures({ draw, notes }: AcknowledgedRequest) {
     const sent = notes.toSorted((a, b) => a.member - b.member).slice(0, quorum)
     return [...members.entries()].flatMap(([memberIndex, member]) => {
       const answer = member.sign(draw, sent)
@@ -130,7 +130,7 @@ function createTicketPool(world: PollWorld): TicketPool {
         const ticket = assembleTicket(
           world,
           paper,
-          new Map([...byName.values()].flatMap(answersTo)),
+          new Map([...byName.values()].flatMap(collectTicketSignatures)),
         )
         return ticket === undefined ? [] : [{ paper, ticket }]
       })
@@ -140,19 +140,19 @@ function createTicketPool(world: PollWorld): TicketPool {
 
 interface CastOptions {
   readonly trick: Trick
-  readonly ticket: Ticket
+  readonly ticket: PollTicket
   readonly paper: UnsignedTicket
-  readonly chance: Chance
+  readonly chance: RandomStream
 }
 
 function castWithTrick(
   { file, members, time }: PollWorld,
-  { honest, liars }: Sides,
+  { honest, liars }: HonestAndLyingMembers,
   { trick, ticket, paper, chance }: CastOptions,
 ): void {
   const first = chance.below(choices)
   const castTo = (memberIndexes: readonly number[], choice = first) => {
-    const ballot = makeBallot(file, ticket, choice, paper.signer)
+    const ballot = signBallot(file, ticket, choice, paper.signer)
     for (const memberIndex of memberIndexes) members[memberIndex]?.cast(ballot)
   }
   if (trick !== 'to-liars' && trick !== 'late') {

@@ -7,7 +7,7 @@ import {
   ticketAckSigningBytes,
 } from '../../../proto/polls/ticket-request.js'
 import { createRandomStream } from '../random-streams.js'
-import { cheapKey, signPoint } from './cheap-tickets.js'
+import { fakeKeyFromSecret, signPoint } from './cheap-tickets.js'
 import { choices, endMs, type PollLie } from './poll-scenario.js'
 import { idOf, type PollMember, type PollWorld } from './poll-world.js'
 
@@ -40,7 +40,7 @@ function createHonestMember(world: PollWorld, memberIndex: number): PollMember {
     sign(draw, notes) {
       const isOwn = noted.get(draw.name) === bytesToHex(draw.blinded)
       const isGood = planted === 'signs-what-few-noted' ? isOwn : world.isNoted(draw, notes)
-      return isGood ? signPoint(cheapKey(memberIndex + 1), draw.blinded) : undefined
+      return isGood ? signPoint(fakeKeyFromSecret(memberIndex + 1), draw.blinded) : undefined
     },
     cast(ballot) {
       if (!world.isBallot(ballot)) return false
@@ -85,7 +85,7 @@ function createLyingMember(
     },
     sign(draw) {
       const isWrong = lies.includes('signs-wrongly') && !isColluder(draw.name)
-      return signPoint(cheapKey(memberIndex + (isWrong ? 2 : 1)), draw.blinded)
+      return signPoint(fakeKeyFromSecret(memberIndex + (isWrong ? 2 : 1)), draw.blinded)
     },
     cast(ballot) {
       if (!lies.includes('drops-ballots')) known.set(idOf(ballot), ballot)

@@ -3,7 +3,7 @@
  * shrinking.
  */
 import { faultsTolerated } from '../../../proto/decisions/quorum.js'
-import { type Chance, createRandomStream } from '../random-streams.js'
+import { type RandomStream, createRandomStream } from '../random-streams.js'
 
 /**
  * The lies of a Byzantine member. In addition, every liar acknowledges and signs whatever the colluding voters request.
@@ -89,7 +89,7 @@ export function makePollScenario(seed: number, memberCount?: number): PollScenar
   }
 }
 
-function planVoter(chance: Chance, i: number, members: readonly number[]): VoterPlan {
+function planVoter(chance: RandomStream, i: number, members: readonly number[]): VoterPlan {
   const drawsAtMs = chance.between(0, 500)
   return {
     name: `voter ${i}`,
@@ -103,7 +103,7 @@ function planVoter(chance: Chance, i: number, members: readonly number[]): Voter
   }
 }
 
-function planColluder(chance: Chance, i: number): ColluderPlan {
+function planColluder(chance: RandomStream, i: number): ColluderPlan {
   const drawsAtMs = Array.from({ length: 1 + chance.below(3) }, () => chance.between(0, 500))
   return {
     name: `friend ${i}`,

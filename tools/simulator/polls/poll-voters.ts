@@ -1,18 +1,18 @@
 /** Honest voters, who follow the rules. */
-import { type Ballot, makeBallot } from '../../../proto/polls/ballot.js'
+import { type Ballot, signBallot } from '../../../proto/polls/ballot.js'
 import { createRandomStream } from '../random-streams.js'
 import { slackMs, type VoterPlan } from './poll-scenario.js'
 import { idOf, type PollWorld } from './poll-world.js'
 import { assembleTicket, createTicketRequest, createUnsignedTicket } from './unsigned-ticket.js'
 
-export interface Voter {
+export interface VoterOutcome {
   /** The voter's ballot, or undefined if the voter has not obtained a ticket. */
   readonly ballot: Ballot | undefined
   /** The number of members that claimed to hold the ballot. */
   readonly holders: number
 }
 
-export function startVoter(world: PollWorld, plan: VoterPlan): Voter {
+export function startVoter(world: PollWorld, plan: VoterPlan): VoterOutcome {
   const { time, members, scenario, file, quorum } = world
   const { name, choice, lost, drawsAtMs, castsAtMs } = plan
   const chance = createRandomStream(scenario.seed, name)
@@ -29,7 +29,7 @@ export function startVoter(world: PollWorld, plan: VoterPlan): Voter {
       return answer === undefined ? [] : [[memberIndex, answer] as const]
     })
     const ticket = assembleTicket(world, unsignedTicket, new Map(answers))
-    ballot = ticket && makeBallot(file, ticket, choice, unsignedTicket.signer)
+    ballot = ticket && signBallot(file, ticket, choice, unsignedTicket.signer)
     world.trace(() => `${name} ${ticket ? `has a ticket by ${ticket.signers}` : 'gets no ticket'}`)
   }
 

@@ -1,7 +1,7 @@
 /** The state that all actors in a poll share: the poll file and the rules, one of which may have a planted fault. */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { faultsTolerated, quorumOf } from '../../../proto/decisions/quorum.js'
+import { faultsTolerated, quorumSizeOf } from '../../../proto/decisions/quorum.js'
 import { keyProofBytes, signatureBytes } from '../../../proto/limits.js'
 import { type Ballot, ballotId } from '../../../proto/polls/ballot.js'
 import { isValidBallot } from '../../../proto/polls/poll-checks.js'
@@ -11,10 +11,10 @@ import {
   type TicketAck,
   type TicketRequest,
 } from '../../../proto/polls/ticket-request.js'
-import type { Signatures, Signer } from '../../../proto/signatures/signatures.js'
-import { nodeSigner, ownerSigner, simulatedSignatures } from '../signatures.js'
+import type { SignatureVerifier, Signer } from '../../../proto/signatures/signatures.js'
+import { fakeEd25519Signer, fakeP256Signer, simulatedSignatures } from '../signatures.js'
 import { createVirtualTime, type VirtualTime } from '../virtual-time.js'
-import { cheapKey, isSignedCheaply } from './cheap-tickets.js'
+import { fakeKeyFromSecret, isSignedCheaply } from './cheap-tickets.js'
 import type { PollFault } from './poll-faults.js'
 import { choices, type PollScenario } from './poll-scenario.js'
 
@@ -53,7 +53,7 @@ export interface PollWorld {
 
 const eventsMax = 10_000
 const federation = new Uint8Array(32).fill(1)
-const organiser = ownerSigner('organiser')
+const organiser = fakeP256Signer('organiser')
 
 export function createPollWorld(
   scenario: PollScenario,
@@ -62,15 +62,15 @@ export function createPollWorld(
 ): PollWorld {
   const time = createVirtualTime(eventsMax)
   const count = scenario.members.length
-  const quorum = quorumOf(count)
+  const quorum = quorumSizeOf(count)
   const signers = planted === 'liars-make-tickets' ? Math.max(1, faultsTolerated(count)) : quorum
-  const nodes = scenario.members.map((_, i) => nodeSigner(`node ${i}`))
-  const file = fileFor(count)
+  const nodes = scenario.members.map((_, i) => fakeEd25519Signer(`node ${i}`))
+  const file = pollFileForMemberCount(count)
   const manifest = {
     members: nodes.map(({ publicKey: nodeKey }) => ({ nodeKey })),
     quorum: planted === 'noted-by-too-few' ? Math.max(1, quorum - 1) : quorum,
   }
-  const signatures: Signatures =
+  const signatures: SignatureVerifier =
     planted === 'ticket-needs-no-key'
       ? { ...simulatedSignatures, verifyEd25519: () => true }
       : simulatedSignatures
@@ -96,7 +96,7 @@ const files = new Map<number, PollFile>()
  * Returns the poll file, which all worlds with this many members share. Its signatures are dummies and are never
  * verified.
  */
-function fileFor(members: number): PollFile {
+function pollFileForMemberCount(members: number): PollFile {
   const known = files.get(members)
   if (known !== undefined) return known
   const head = encodePollHead({
@@ -117,7 +117,7 @@ function fileFor(members: number): PollFile {
   const file = encodePollFile(
     { head, signature },
     Array.from({ length: members }, (_, member) => {
-      return { member, keys: [{ key: cheapKey(member + 1), proof, signature }] }
+      return { member, keys: [{ key: fakeKeyFromSecret(member + 1), proof, signature }] }
     }),
   )
   files.set(members, file)

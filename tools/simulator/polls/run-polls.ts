@@ -1,6 +1,6 @@
 /** Plays the polls of many seeds on one thread, since each takes only a few milliseconds. */
 
-import { type PollResult, playPoll } from './play-poll.js'
+import { type PollResult, runPollScenario } from './play-poll.js'
 import type { PollFault } from './poll-faults.js'
 import { makePollScenario, type PollScenario } from './poll-scenario.js'
 
@@ -19,7 +19,7 @@ export function runPolls(from: number, seeds: number, options: PollRunOptions): 
   let counted = 0
   let others = 0
   for (let seed = from; seed < from + seeds; seed++) {
-    const result = playPoll(makePollScenario(seed, options.members), options)
+    const result = runPollScenario(makePollScenario(seed, options.members), options)
     counted += result.counted
     others += result.others
     if (result.broken !== undefined) failures.push(result)
@@ -39,16 +39,16 @@ export function findPollFault(
 ): PollResult | undefined {
   for (let seed = from; seed < from + seeds; seed++) {
     const scenario = makePollScenario(seed)
-    const result = playPoll(scenario, { planted })
-    if (result.broken !== undefined && playPoll(scenario).broken === undefined) return result
+    const result = runPollScenario(scenario, { planted })
+    if (result.broken !== undefined && runPollScenario(scenario).broken === undefined) return result
   }
   return undefined
 }
 
 /** Shrinks a failing scenario by removing everything that the failure does not depend on. */
-export function shrinkPoll(failing: PollResult, planted: PollFault | undefined): PollScenario {
+export function shrinkFailingPollScenario(failing: PollResult, planted: PollFault | undefined): PollScenario {
   const stillFails = (one: PollScenario) =>
-    playPoll(one, { planted }).broken?.promise === failing.broken?.promise
+    runPollScenario(one, { planted }).broken?.promise === failing.broken?.promise
   let smallest = failing.scenario
   for (;;) {
     const next = smallerScenarios(smallest).find(stillFails)

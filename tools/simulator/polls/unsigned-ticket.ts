@@ -1,9 +1,9 @@
 /** An unsigned ticket: a ballot's key, and the values derived from it until members have signed it. */
-import { type Ticket, ticketMessage } from '../../../proto/polls/ballot.js'
+import { type PollTicket, ticketBytesToBlindSign } from '../../../proto/polls/ballot.js'
 import type { TicketRequest } from '../../../proto/polls/ticket-request.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
-import { nodeSigner } from '../signatures.js'
-import { aggregateSignatures, cheapKey, isSignedCheaply, pointOf } from './cheap-tickets.js'
+import { fakeEd25519Signer } from '../signatures.js'
+import { aggregateSignatures, fakeKeyFromSecret, isSignedCheaply, hashToFakePoint } from './cheap-tickets.js'
 import type { PollWorld } from './poll-world.js'
 
 export interface UnsignedTicket {
@@ -13,9 +13,9 @@ export interface UnsignedTicket {
 }
 
 export function createUnsignedTicket({ file }: PollWorld, label: string): UnsignedTicket {
-  const signer = nodeSigner(label)
-  const message = ticketMessage(file, { key: signer.publicKey, day: 0 })
-  return { signer, message, point: pointOf(message) }
+  const signer = fakeEd25519Signer(label)
+  const message = ticketBytesToBlindSign(file, { key: signer.publicKey, day: 0 })
+  return { signer, message, point: hashToFakePoint(message) }
 }
 
 export function createTicketRequest(
@@ -35,9 +35,9 @@ export function assembleTicket(
   { signers: needed }: PollWorld,
   { signer, message }: UnsignedTicket,
   answers: ReadonlyMap<number, Uint8Array>,
-): Ticket | undefined {
+): PollTicket | undefined {
   const good = [...answers].filter(([member, answer]) => {
-    return isSignedCheaply([cheapKey(member + 1)], message, answer)
+    return isSignedCheaply([fakeKeyFromSecret(member + 1)], message, answer)
   })
   if (good.length < needed) return undefined
   const chosen = good.slice(0, needed).sort(([a], [b]) => a - b)

@@ -13,7 +13,7 @@ interface Box {
 }
 
 /** The byte range of one part of an item. */
-interface Extent {
+interface ItemByteRange {
   readonly item: number
   readonly from: number
   readonly to: number
@@ -36,10 +36,10 @@ const metadataProperties = new Set(['udes', 'crtt', 'mdft', 'uuid'])
 const emptyExif = Uint8Array.of(0, 0, 0, 0, 0x4d, 0x4d, 0, 0x2a, 0, 0, 0, 8, 0, 0, 0, 0, 0, 0)
 
 /** Returns the picture without metadata, or undefined if it is damaged, animated, or has an unsupported structure. */
-export function stripHeif(given: Uint8Array): StrippedPicture | undefined {
+export function stripHeifMetadata(given: Uint8Array): StrippedPicture | undefined {
   const content = given.slice()
   try {
-    const end = zeroMetadata(content)
+    const end = zeroMetadataAndFindEnd(content)
     return end === undefined ? undefined : { parts: [content.subarray(0, end)], end: given.length }
   } catch (error) {
     // A size or offset points outside the file.
@@ -51,7 +51,7 @@ export function stripHeif(given: Uint8Array): StrippedPicture | undefined {
 /**
  * Zeroes the metadata in place. Returns the end of the last needed box, or undefined if the structure is not supported.
  */
-function zeroMetadata(content: Uint8Array): number | undefined {
+function zeroMetadataAndFindEnd(content: Uint8Array): number | undefined {
   const view = new DataView(content.buffer)
   const outside = boxesIn(view, 0, content.length)
   const meta = outside.filter(({ type }) => type === 'meta')
@@ -67,18 +67,18 @@ function zeroMetadata(content: Uint8Array): number | undefined {
     findBox('iprp'),
   ]
   if (info === undefined || location === undefined || properties === undefined) return undefined
-  const types = itemTypes(view, info)
-  const extents = extentsIn(view, location, data)
+  const types = itemTypesById(view, info)
+  const extents = itemByteRangesIn(view, location, data)
   if (types === undefined || extents === undefined) return undefined
   if ([...types.values()].some((type) => !imageItemTypes.has(type) && !metadataItemTypes.has(type)))
     return undefined
 
   const stores = [...outside.filter(({ type }) => type === 'mdat'), ...(data ? [data] : [])]
-  const isStored = ({ from, to }: Extent) =>
+  const isStored = ({ from, to }: ItemByteRange) =>
     stores.some((store) => from >= store.from && to <= store.to)
   if (!extents.every((extent) => types.has(extent.item) && isStored(extent))) return undefined
   const needed = extents.filter(({ item }) => imageItemTypes.has(types.get(item) ?? ''))
-  for (const store of stores) clearBetween(content, store, needed)
+  for (const store of stores) zeroBytesOutsideRanges(content, store, needed)
   for (const { item, from, to } of extents) {
     if (types.get(item) === 'Exif' && to - from >= emptyExif.length) content.set(emptyExif, from)
   }
@@ -86,9 +86,9 @@ function zeroMetadata(content: Uint8Array): number | undefined {
   const described = lists
     .filter(({ type }) => type === 'ipco')
     .flatMap(({ from, to }) => boxesIn(view, from, to))
-  for (const box of described) if (metadataProperties.has(box.type)) freeBox(content, box)
-  for (const box of inside) if (!keptInMeta.has(box.type)) freeBox(content, box)
-  for (const box of outside) if (!keptTopLevelBoxes.has(box.type)) freeBox(content, box)
+  for (const box of described) if (metadataProperties.has(box.type)) convertToZeroedFreeBox(content, box)
+  for (const box of inside) if (!keptInMeta.has(box.type)) convertToZeroedFreeBox(content, box)
+  for (const box of outside) if (!keptTopLevelBoxes.has(box.type)) convertToZeroedFreeBox(content, box)
   return outside.findLast(({ type }) => keptTopLevelBoxes.has(type))?.to
 }
 
@@ -113,7 +113,7 @@ function boxesIn(view: DataView, from: number, to: number): Box[] {
 }
 
 /** Returns the type of each item, by id. Returns undefined for old versions of the entry, which no phone writes. */
-function itemTypes(view: DataView, { from, to }: Box): Map<number, string> | undefined {
+function itemTypesById(view: DataView, { from, to }: Box): Map<number, string> | undefined {
   const isShort = view.getUint8(from) === 0
   const types = new Map<number, string>()
   for (const entry of boxesIn(view, from + (isShort ? 6 : 8), to)) {
@@ -130,7 +130,7 @@ function itemTypes(view: DataView, { from, to }: Box): Map<number, string> | und
  * Returns the byte ranges of all items, or undefined if one is in another file, is in another item, or has no stated
  * length.
  */
-function extentsIn(view: DataView, { from }: Box, data: Box | undefined): Extent[] | undefined {
+function itemByteRangesIn(view: DataView, { from }: Box, data: Box | undefined): ItemByteRange[] | undefined {
   let at = from + 4
   const next = (bytes: number): number => {
     let value = 0
@@ -144,7 +144,7 @@ function extentsIn(view: DataView, { from }: Box, data: Box | undefined): Extent
   const [offsetBytes, lengthBytes, baseBytes] = [sizes >> 4, sizes & 15, more >> 4]
   const indexBytes = version === 0 ? 0 : more & 15
   const idBytes = version === 2 ? 4 : 2
-  const extents: Extent[] = []
+  const extents: ItemByteRange[] = []
   for (let left = next(idBytes); left > 0; left--) {
     const item = next(idBytes)
     const method = version === 0 ? 0 : next(2) & 15
@@ -163,7 +163,7 @@ function extentsIn(view: DataView, { from }: Box, data: Box | undefined): Extent
   return extents
 }
 
-function clearBetween(content: Uint8Array, store: Box, needed: readonly Extent[]): void {
+function zeroBytesOutsideRanges(content: Uint8Array, store: Box, needed: readonly ItemByteRange[]): void {
   let at = store.from
   const inOrder = needed.filter(({ from, to }) => from >= store.from && to <= store.to)
   for (const { from, to } of inOrder.sort((a, b) => a.from - b.from)) {
@@ -174,7 +174,7 @@ function clearBetween(content: Uint8Array, store: Box, needed: readonly Extent[]
 }
 
 /** Turns a box into a zeroed `free` box, which decoders skip. */
-function freeBox(content: Uint8Array, { at, from, to }: Box): void {
+function convertToZeroedFreeBox(content: Uint8Array, { at, from, to }: Box): void {
   content.set([0x66, 0x72, 0x65, 0x65], at + 4)
   content.fill(0, from, to)
 }

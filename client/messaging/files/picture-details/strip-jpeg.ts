@@ -14,7 +14,7 @@ const exifPrefix = 'Exif\0\0'
 const jfifBytes = 18
 
 /** Returns the picture without metadata, or undefined if it is damaged or not a JPEG. */
-export function stripJpeg(content: Uint8Array): StrippedPicture | undefined {
+export function stripJpegMetadata(content: Uint8Array): StrippedPicture | undefined {
   const parts = [content.subarray(0, 2)]
   let [hasFrame, hasScan, hasExif] = [false, false, false]
   let at = 2
@@ -42,18 +42,18 @@ export function stripJpeg(content: Uint8Array): StrippedPicture | undefined {
     if (marker === startOfScan) {
       if (!hasFrame) return undefined
       hasScan = true
-      at = scanEnd(content, end)
+      at = findEndOfScanData(content, end)
       parts.push(segment, content.subarray(end, at))
     } else if (marker === 0xe1 && asciiAt(segment, 4, 6) === exifPrefix) {
-      if (!hasExif) parts.push(orientationSegment(segment))
+      if (!hasExif) parts.push(orientationOnlyExifSegment(segment))
       hasExif = true
-    } else parts.push(stripSegment(marker, segment))
+    } else parts.push(neededPartOfSegment(marker, segment))
   }
   // A truncated picture is kept, because viewers show the part that exists.
   return hasScan ? { parts, end: content.length } : undefined
 }
 
-function scanEnd(content: Uint8Array, from: number): number {
+function findEndOfScanData(content: Uint8Array, from: number): number {
   for (let at = content.indexOf(0xff, from); at !== -1; at = content.indexOf(0xff, at + 1)) {
     const next = content[at + 1] ?? 0
     // 0xff 0x00 is an escaped byte and not a marker, and restart markers belong to the scan.
@@ -64,7 +64,7 @@ function scanEnd(content: Uint8Array, from: number): number {
 
 const nothing = new Uint8Array()
 
-function orientationSegment(segment: Uint8Array): Uint8Array {
+function orientationOnlyExifSegment(segment: Uint8Array): Uint8Array {
   const exif = encodeOrientationExif(readOrientation(segment.subarray(10)))
   if (exif === undefined) return nothing
   const head = Uint8Array.of(0xff, 0xe1, 0, 2 + exifPrefix.length + exif.length)
@@ -72,7 +72,7 @@ function orientationSegment(segment: Uint8Array): Uint8Array {
 }
 
 /** Returns the part of a segment that the picture needs to look the same, which may be nothing. */
-function stripSegment(marker: number, segment: Uint8Array): Uint8Array {
+function neededPartOfSegment(marker: number, segment: Uint8Array): Uint8Array {
   const mayBeMetadata = (marker >= 0xe0 && marker <= 0xef) || marker === comment
   if (!mayBeMetadata) return segment
   if (marker === 0xe0 && asciiAt(segment, 4, 5) === 'JFIF\0' && segment.length >= jfifBytes) {

@@ -1,19 +1,19 @@
 /** Removes the metadata that reveals where, when and with which camera a picture was taken. No pixel changes. */
-import { concatBytes, plainBytes } from '../../../../proto/basics/bytes.js'
+import { concatBytes, asPlainUint8Array } from '../../../../proto/basics/bytes.js'
 import { ClientError } from '../../../core/errors.js'
 import { mediaTypeOf, unknownMediaType } from '../media-type.js'
-import { stripHeif } from './strip-heif.js'
-import { stripJpeg } from './strip-jpeg.js'
-import { stripPng } from './strip-png.js'
-import { stripWebp } from './strip-webp.js'
+import { stripHeifMetadata } from './strip-heif.js'
+import { stripJpegMetadata } from './strip-jpeg.js'
+import { stripPngMetadata } from './strip-png.js'
+import { stripWebpMetadata } from './strip-webp.js'
 import type { StrippedPicture } from './stripped-picture.js'
 
 const strippers: Readonly<Record<string, (content: Uint8Array) => StrippedPicture | undefined>> = {
-  'image/jpeg': stripJpeg,
-  'image/png': stripPng,
-  'image/webp': stripWebp,
-  'image/heic': stripHeif,
-  'image/avif': stripHeif,
+  'image/jpeg': stripJpegMetadata,
+  'image/png': stripPngMetadata,
+  'image/webp': stripWebpMetadata,
+  'image/heic': stripHeifMetadata,
+  'image/avif': stripHeifMetadata,
 }
 
 /** The byte sequences with which Exif, XMP and Photoshop metadata begin, in any container. */
@@ -32,7 +32,7 @@ const cameraTrailerBytesMax = 65_536
  */
 export function stripMetadata(given: Uint8Array): Uint8Array {
   // `slice` of a Node.js Buffer does not copy, unlike that of a plain Uint8Array.
-  const content = plainBytes(given)
+  const content = asPlainUint8Array(given)
   const type = mediaTypeOf(content)
   const stripped = Object.hasOwn(strippers, type) ? strippers[type]?.(content) : undefined
   if (stripped !== undefined) {

@@ -1,5 +1,5 @@
 /** Strips metadata from a PNG. The file is a sequence of chunks, each with a length, a name and a checksum. */
-import { asciiBytes, concatBytes, uint32Bytes } from '../../../../proto/basics/bytes.js'
+import { asciiBytes, concatBytes, uint32BigEndianBytes } from '../../../../proto/basics/bytes.js'
 import { encodeOrientationExif, readOrientation } from './orientation.js'
 import { asciiAt, type StrippedPicture } from './stripped-picture.js'
 
@@ -14,7 +14,7 @@ const keptChunks = new Set([
 const headBytes = 8
 
 /** Returns the picture without metadata, or undefined if it is damaged or not a PNG. */
-export function stripPng(content: Uint8Array): StrippedPicture | undefined {
+export function stripPngMetadata(content: Uint8Array): StrippedPicture | undefined {
   const parts = [content.subarray(0, headBytes)]
   const view = new DataView(content.buffer, content.byteOffset, content.length)
   let at = headBytes
@@ -24,18 +24,18 @@ export function stripPng(content: Uint8Array): StrippedPicture | undefined {
     if (end > content.length || !/^[a-z]{4}$/i.test(name)) return undefined
     // A name that begins with a capital marks a critical chunk, without which the picture cannot be decoded.
     if (/^[A-Z]/.test(name) || keptChunks.has(name)) parts.push(content.subarray(at, end))
-    if (name === 'eXIf') parts.push(orientationChunk(content.subarray(at + 8, end - 4)))
+    if (name === 'eXIf') parts.push(orientationOnlyExifChunk(content.subarray(at + 8, end - 4)))
     at = end
     if (name === 'IEND') return { parts, end }
   }
   return undefined
 }
 
-function orientationChunk(given: Uint8Array): Uint8Array {
+function orientationOnlyExifChunk(given: Uint8Array): Uint8Array {
   const exif = encodeOrientationExif(readOrientation(given))
   if (exif === undefined) return new Uint8Array()
   const named = concatBytes(asciiBytes('eXIf'), exif)
-  return concatBytes(uint32Bytes(exif.length), named, uint32Bytes(crc32(named)))
+  return concatBytes(uint32BigEndianBytes(exif.length), named, uint32BigEndianBytes(crc32(named)))
 }
 
 function crc32(bytes: Uint8Array): number {

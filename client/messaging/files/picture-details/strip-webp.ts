@@ -12,7 +12,7 @@ const headBytes = 12
 const flags = { exif: 0x08, xmp: 0x04 }
 
 /** Returns the picture without metadata, or undefined if it is damaged or not a WebP. */
-export function stripWebp(content: Uint8Array): StrippedPicture | undefined {
+export function stripWebpMetadata(content: Uint8Array): StrippedPicture | undefined {
   const view = new DataView(content.buffer, content.byteOffset, content.length)
   if (content.length < headBytes || asciiAt(content, 0, 4) !== 'RIFF') return undefined
   const end = 8 + view.getUint32(4, true)
@@ -27,7 +27,7 @@ export function stripWebp(content: Uint8Array): StrippedPicture | undefined {
     if (at + 8 + size > end) return undefined
     // Each chunk begins at an even offset.
     const next = Math.min(end, at + 8 + size + (size % 2))
-    if (name === 'EXIF') exif ??= orientationChunk(content.subarray(at + 8, at + 8 + size))
+    if (name === 'EXIF') exif ??= orientationOnlyExifChunk(content.subarray(at + 8, at + 8 + size))
     else if (keptChunks.has(name)) {
       const chunk = content.slice(at, next)
       if (name === 'VP8X') extended = chunk
@@ -42,18 +42,18 @@ export function stripWebp(content: Uint8Array): StrippedPicture | undefined {
     if (exif !== undefined) chunks.push(exif)
   }
   const body = concatBytes(asciiBytes('WEBP'), ...chunks)
-  return { parts: [asciiBytes('RIFF'), littleEndian(body.length), body], end }
+  return { parts: [asciiBytes('RIFF'), littleEndianUint32Bytes(body.length), body], end }
 }
 
-function orientationChunk(given: Uint8Array): Uint8Array {
+function orientationOnlyExifChunk(given: Uint8Array): Uint8Array {
   // Some programs prepend the `Exif` prefix that JPEG uses.
   const begin = asciiAt(given, 0, 4) === 'Exif' ? 6 : 0
   const exif = encodeOrientationExif(readOrientation(given.subarray(begin)))
   if (exif === undefined) return new Uint8Array()
-  return concatBytes(asciiBytes('EXIF'), littleEndian(exif.length), exif)
+  return concatBytes(asciiBytes('EXIF'), littleEndianUint32Bytes(exif.length), exif)
 }
 
-function littleEndian(size: number): Uint8Array {
+function littleEndianUint32Bytes(size: number): Uint8Array {
   const bytes = new Uint8Array(4)
   new DataView(bytes.buffer).setUint32(0, size, true)
   return bytes

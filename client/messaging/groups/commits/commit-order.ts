@@ -9,8 +9,8 @@ import type { CommitOrder } from '../../../../proto/requests/messages.js'
 import { ClientError } from '../../../core/errors.js'
 import { decodeInner } from '../../content/inner-message.js'
 import { openEnvelope } from '../../envelope/envelope.js'
-import { epochKey } from '../../mls/epoch-key.js'
-import { decodeGroup, type Group } from '../../mls/group.js'
+import { deriveEpochKeyPair } from '../../mls/epoch-key.js'
+import { decodeGroup, type MlsGroupHandle } from '../../mls/group.js'
 import { nextCommitOrder } from '../../mls/order.js'
 import { unprovenCommitsMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
@@ -22,7 +22,7 @@ import type {
   UnprovenCommitRow,
 } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
-import { dropCommits } from '../group-states.js'
+import { dropUnsettledCommitRows } from '../group-states.js'
 
 /**
  * Seals a commit for the sequencer. The envelope is addressed to the group's creator, whose devices receive the commit
@@ -33,10 +33,10 @@ export async function sealForSequencer(
   deps: MessengerDeps,
   transaction: Transaction,
   row: GroupRow,
-  group: Group,
+  group: MlsGroupHandle,
   message: Uint8Array,
 ): Promise<StoredCommitEnvelope> {
-  const { publicKey } = await epochKey(deps.engine, group)
+  const { publicKey } = await deriveEpochKeyPair(deps.engine, group)
   const leaves = row.members.filter(({ name }) => name === row.creator)
   const listed = transaction.find('contacts', row.creator)?.devices ?? []
   const devices = leaves.length > 0 ? leaves.map(({ deviceKey }) => deviceKey) : listed
@@ -66,11 +66,11 @@ export function isSlotForgotten(error: unknown): boolean {
  */
 export async function openWinningCommit(
   deps: MessengerDeps,
-  group: Group,
+  group: MlsGroupHandle,
   creator: string,
   envelope: Uint8Array,
 ): Promise<Uint8Array | undefined> {
-  const { opener } = await epochKey(deps.engine, group)
+  const { opener } = await deriveEpochKeyPair(deps.engine, group)
   const recipient = { federationId: deps.federationId, name: creator }
   const bytes = await openEnvelope(envelope, recipient, [opener, deps.opener])
   const inner = bytes && decodeInner(bytes)
@@ -149,8 +149,8 @@ async function readGroupState(transaction: Transaction, key: string): Promise<Ui
 }
 
 /** Removes the pending changes and commits of a group that another group has replaced. */
-export function dropChanges(transaction: Transaction, key: string): void {
-  dropCommits(transaction, key)
+export function dropPendingChangesAndCommits(transaction: Transaction, key: string): void {
+  dropUnsettledCommitRows(transaction, key)
   for (const change of transaction.list('wishes'))
     if (change.group === key) transaction.remove('wishes', change.key)
 }
@@ -187,7 +187,7 @@ export function mustDeferNextCommit(transaction: Pick<Transaction, 'find'>, key:
  * Appends a commit to the chain of unconfirmed commits.
  * @param earlier The commit that was unconfirmed when `next` arrived, if any.
  */
-export function appendUnconfirmed(
+export function appendUnconfirmedCommit(
   earlier: UnprovenCommitRow | undefined,
   next: UnprovenCommitRow,
 ): UnprovenCommitRow {

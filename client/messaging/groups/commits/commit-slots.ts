@@ -8,13 +8,13 @@ import { sha256OfParts } from '../../../../proto/signatures/sha256.js'
 import { ClientError } from '../../../core/errors.js'
 import type { OrderedPostResult } from '../../mail/mail.js'
 import { decodeGroup, describeGroup } from '../../mls/group.js'
-import { receive } from '../../mls/messages.js'
+import { decryptAndVerifyMessage } from '../../mls/messages.js'
 import { commitSlotsMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import type { GroupRow, PendingCommitRow, UnprovenCommitRow } from '../../store/rows/group-rows.js'
 import { isUnconfirmedAfterAbsence } from '../resync/stale-groups.js'
-import { isCommitAllowed, isTakeover } from '../roles/permissions.js'
+import { isCommitAllowed, isAdminTakeoverCommit } from '../roles/permissions.js'
 import { commitSlotOf, openWinningCommit } from './commit-order.js'
 import { postToSequencer } from './sequencer-failover.js'
 
@@ -49,7 +49,7 @@ export async function claimSlot(
     const isOther =
       ordered.outcome === 'conflict' && !equalBytes(ordered.messageId, commit.messageId)
     const verdict =
-      isOther && group.roles ? await judge(deps, group, commit, ordered.envelope) : 'counts'
+      isOther && group.roles ? await judgeSlotCommitAgainstRoles(deps, group, commit, ordered.envelope) : 'counts'
     if (verdict !== 'forbidden')
       return { ...ordered, isLater: slot > 0, isDisputed: verdict === 'disputed' }
     order = nextSlot(order)
@@ -65,7 +65,7 @@ function nextSlot({ group, epoch }: CommitOrder): CommitOrder {
  * Whether the commit in a slot breaks the group's roles. It is judged on a copy of the state that our commit was made
  * for.
  */
-function judge(
+function judgeSlotCommitAgainstRoles(
   deps: MessengerDeps,
   group: GroupRow,
   commit: PendingCommitRow | UnprovenCommitRow,
@@ -81,11 +81,11 @@ function judge(
     // Another member may have offered the same commit, and it has been judged already.
     if (roles === undefined || winner === undefined || equalBytes(winner, commit.commit))
       return 'counts'
-    const received = await receive(deps.engine, state, winner)
+    const received = await decryptAndVerifyMessage(deps.engine, state, winner)
     const before = { ...group, members, roles, olderDevices }
     if (received.kind !== 'commit' || isCommitAllowed(deps, transaction, before, received.summary))
       return 'counts'
     const isUnsure = !('before' in commit) && isUnconfirmedAfterAbsence(transaction, group.key)
-    return isUnsure && isTakeover(roles, received.summary) ? 'disputed' : 'forbidden'
+    return isUnsure && isAdminTakeoverCommit(roles, received.summary) ? 'disputed' : 'forbidden'
   })
 }

@@ -7,7 +7,7 @@
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import type { OrderedPostResult } from '../../mail/mail.js'
 import { decodeGroup, describeGroup } from '../../mls/group.js'
-import { type ReceivedCommit, receive } from '../../mls/messages.js'
+import { type ReceivedCommit, decryptAndVerifyMessage } from '../../mls/messages.js'
 import { commitTriesMax } from '../../runtime/limits.js'
 import {
   clampDueTime,
@@ -19,13 +19,13 @@ import {
 } from '../../runtime/messenger-deps.js'
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
-import { queueEnvelopes } from '../../send/outgoing-envelopes.js'
-import { queueMessage } from '../../send/outgoing-messages.js'
+import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
+import { encryptAndQueueMessage } from '../../send/outgoing-messages.js'
 import type { GroupRow, UnprovenCommitRow } from '../../store/rows/group-rows.js'
 import type { OutboxRow } from '../../store/rows/queue-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { isOnlyUnlisted } from '../departures.js'
-import { loadGroup, memberDevicesOf } from '../group-states.js'
+import { loadMlsState, memberDevicesOf } from '../group-states.js'
 import { deviceKeysByName } from '../new-group.js'
 import { isOnlyLeafUpdatePending, queueGroupChange } from '../pending-changes.js'
 import { isKeptLeafUpdate } from '../resync/missed-leaf-updates.js'
@@ -33,9 +33,9 @@ import { markStateStale } from '../resync/stale-groups.js'
 import { isSlotForgotten, openWinningCommit } from './commit-order.js'
 import { claimSlot } from './commit-slots.js'
 import { applyCommit, retryWaitingMessages } from './incoming-commits.js'
-import { needsMembers, recreateIfSequencerGone, silentSinceMs } from './sequencer-failover.js'
+import { needsCommitsFromMembers, recreateIfSequencerGone, silentSinceMs } from './sequencer-failover.js'
 
-export function dueCommitConfirmations(deps: MessengerDeps): WorkQueue[] {
+export function commitConfirmationDueTimes(deps: MessengerDeps): WorkQueue[] {
   const delayMsMax = longestRetryDelayMs(deps.timings)
   return deps.transactions.list('unproven').map(({ key, dueAtMs }) => {
     return { queue: key, dueAtMs: clampDueTime(deps, dueAtMs, delayMsMax) }
@@ -55,7 +55,7 @@ export async function runCommitConfirmation(deps: MessengerDeps, key: string): P
   } catch (error) {
     if (signal.aborted) return
     if (isSlotForgotten(error))
-      return deps.transactions.step((transaction) => markConfirmed(deps, transaction, row))
+      return deps.transactions.step((transaction) => confirmAndApplyCommit(deps, transaction, row))
     const sinceMs = silentSinceMs(deps, error, row.silentSinceMs)
     // Our own changes wait for this confirmation, so they would never find out by themselves that the sequencer is
     // gone.
@@ -66,7 +66,7 @@ export async function runCommitConfirmation(deps: MessengerDeps, key: string): P
       signal.aborted
     )
       return
-    if (needsMembers(deps, group, error, sinceMs))
+    if (needsCommitsFromMembers(deps, group, error, sinceMs))
       await deps.transactions.step(async (transaction) => markStateStale(deps, transaction, key))
     await postponeConfirmation(
       deps,
@@ -89,14 +89,14 @@ async function handleSequencerAnswer(
     // The slot was free, so the committer had not sent the commit to the sequencer, and perhaps not to the other
     // members.
     if (!row.isOwn) await forwardCommit(deps, transaction, row, group)
-    return markConfirmed(deps, transaction, row)
+    return confirmAndApplyCommit(deps, transaction, row)
   }
   const before = decodeGroup(deps.engine, row.before)
   const winner = await openWinningCommit(deps, before, group.creator, ordered.envelope)
   if (winner !== undefined && equalBytes(winner, row.commit))
-    return markConfirmed(deps, transaction, row)
-  const received = winner && (await receive(deps.engine, before, winner))
-  if (received?.kind === 'commit') return rollBack(deps, transaction, row, group, received)
+    return confirmAndApplyCommit(deps, transaction, row)
+  const received = winner && (await decryptAndVerifyMessage(deps.engine, before, winner))
+  if (received?.kind === 'commit') return replaceLostCommitWithWinner(deps, transaction, row, group, received)
   transaction.remove('unproven', row.key)
   // The winning commit belongs to another branch. A member on that branch can add this device again.
   markStateStale(deps, transaction, row.key)
@@ -106,14 +106,14 @@ async function handleSequencerAnswer(
  * Replaces a commit that lost its slot with the winner, and resends the messages that were encrypted since.
  * @param received The winning commit, processed in the state before the losing one.
  */
-async function rollBack(
+async function replaceLostCommitWithWinner(
   deps: MessengerDeps,
   transaction: Transaction,
   row: UnprovenCommitRow,
   group: GroupRow,
   received: ReceivedCommit,
 ): Promise<void> {
-  const lost = row.isHeld ? [] : envelopesSince(transaction, row)
+  const lost = row.isHeld ? [] : envelopesQueuedSinceCommit(transaction, row)
   for (const outboxRow of lost) transaction.remove('outbox', outboxRow.key)
   if (!row.isHeld) {
     const sentence = `The last change of this group was replaced by another one (number ${row.epoch}).`
@@ -125,7 +125,7 @@ async function rollBack(
   const origin = { ...rest, members, ...(roles && { roles }) }
   await applyCommit(deps, transaction, group, received, { origin })
   if (transaction.find('groups', row.key) === undefined) return
-  if (row.isOwn) requeueChanges(deps, transaction, row, group)
+  if (row.isOwn) requeueRolledBackChanges(deps, transaction, row, group)
   for (const outboxRow of lost) await resendAfterRollback(deps, transaction, outboxRow)
 }
 
@@ -140,7 +140,7 @@ function groupIfStillUnconfirmed(
 }
 
 /** Marks a commit as confirmed, applies it if it was deferred, and retries the messages that waited for it. */
-async function markConfirmed(
+async function confirmAndApplyCommit(
   deps: MessengerDeps,
   transaction: Transaction,
   row: UnprovenCommitRow,
@@ -152,9 +152,9 @@ async function markConfirmed(
   else transaction.put('unproven', { ...next, ...(later.length > 0 && { later }) })
   retryWaitingMessages(transaction, row.key)
   if (!row.isHeld) return
-  const received = await receive(
+  const received = await decryptAndVerifyMessage(
     deps.engine,
-    await loadGroup(deps, transaction, row.key),
+    await loadMlsState(deps, transaction, row.key),
     row.commit,
   )
   if (received.kind === 'commit') await applyCommit(deps, transaction, group, received)
@@ -170,13 +170,13 @@ async function forwardCommit(
   const { members } = describeGroup(decodeGroup(deps.engine, before))
   const recipients = deviceKeysByName(members)
   recipients.delete(creator)
-  await queueEnvelopes(deps, transaction, { conversation, group, message, recipients })
+  await sealAndQueueEnvelopes(deps, transaction, { conversation, group, message, recipients })
 }
 
 /**
  * Returns the envelopes queued since the commit was applied. Only members who applied the same commit can decrypt them.
  */
-function envelopesSince(
+function envelopesQueuedSinceCommit(
   transaction: Transaction,
   { key, takenAtMs }: UnprovenCommitRow,
 ): OutboxRow[] {
@@ -187,7 +187,7 @@ function envelopesSince(
  * Queues the additions and removals of our rolled-back commit again. Those that the winning commit has made too are
  * skipped later.
  */
-function requeueChanges(
+function requeueRolledBackChanges(
   deps: MessengerDeps,
   transaction: Transaction,
   { key, before }: UnprovenCommitRow,
@@ -224,7 +224,7 @@ async function resendAfterRollback(
   const text = key === undefined ? undefined : await transaction.get('history', key)
   if (group === undefined || text === undefined || recipient === deps.name) return
   if (memberDevicesOf(group, recipient).length > 0)
-    await queueMessage(deps, transaction, group, text, [recipient])
+    await encryptAndQueueMessage(deps, transaction, group, text, [recipient])
 }
 
 async function postponeConfirmation(

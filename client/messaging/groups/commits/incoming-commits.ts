@@ -4,31 +4,31 @@
  */
 
 import { describeReason } from '../../../../proto/reasons.js'
-import { pinContact } from '../../contacts/contacts.js'
+import { pinOwnerKeyIfNewContact } from '../../contacts/contacts.js'
 import { conversationOf } from '../../conversations/conversation-view.js'
-import { putNote } from '../../conversations/history.js'
-import { sendLifetime } from '../../conversations/set-lifetime.js'
-import type { Group } from '../../mls/group.js'
-import { type ReceivedCommit, receive } from '../../mls/messages.js'
+import { addSystemMessage } from '../../conversations/history.js'
+import { sendLifetimeToNewDevices } from '../../conversations/set-lifetime.js'
+import type { MlsGroupHandle } from '../../mls/group.js'
+import { type ReceivedCommit, decryptAndVerifyMessage } from '../../mls/messages.js'
 import { commitTriesMax } from '../../runtime/limits.js'
 import { type MessengerDeps, retryAtMs } from '../../runtime/messenger-deps.js'
-import { replaceInvitations } from '../../send/invitations.js'
+import { dropObsoleteWelcomes } from '../../send/invitations.js'
 import { syncNewOwnDevices } from '../../send/own-devices.js'
 import { resendToRejoined } from '../../send/resend.js'
 import type { GroupRow, PendingCommitRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { repeatAnnouncements } from '../announced-removals.js'
-import { departureOf, handleDepartures } from '../departures.js'
-import { dropCommits, dropGroup, loadGroup, memberNamesOf, saveGroup } from '../group-states.js'
+import { deviceRemovalReasonOf, handleNamesWithoutDevices } from '../departures.js'
+import { dropUnsettledCommitRows, removeMlsGroupRows, loadMlsState, memberNamesOf, saveMlsStateAndRow } from '../group-states.js'
 import type { Admission } from '../join-links/admissions.js'
 import { sendLinkState } from '../join-links/group-link.js'
 import { settleJoinRequests } from '../join-links/incoming-join-requests.js'
 import { applyOwnRemoval } from '../own-removal.js'
 import { giveUpChange, syncGroupsWithRegistration } from '../pending-changes.js'
-import { recordCommit } from '../removed-senders.js'
+import { updateRemovalsAfterCommit } from '../removed-senders.js'
 import { resendToNewDevices } from '../resend-to-new-devices.js'
 import { keepLeafUpdate, pruneLeafUpdates } from '../resync/missed-leaf-updates.js'
-import { recordRejoins } from '../resync/rejoin-requests.js'
+import { markRejoinRequestsDone } from '../resync/rejoin-requests.js'
 import { markStateStale, postponeResync } from '../resync/stale-groups.js'
 import { hasPermission, isAdmin } from '../roles/permissions.js'
 import { applyRoleEffects, sendMissedRoles } from '../roles/role-effects.js'
@@ -49,14 +49,14 @@ export async function applyCommit(
   received: ReceivedCommit,
   { message, origin = before }: CommitContext = {},
 ): Promise<void> {
-  dropCommits(transaction, before.key)
+  dropUnsettledCommitRows(transaction, before.key)
   if (received.isSelfRenewed)
-    return awaitWelcome(deps, transaction, before.key, received.committer.name)
+    return markWaitingForWelcome(deps, transaction, before.key, received.committer.name)
   const conversation = transaction.find('conversations', before.conversation)
   if (received.isSelfRemoved) {
     const isUnlisted =
       received.unlistedLeaves.includes(before.ownLeaf) &&
-      deps.nameCache.isUnlisted(deps.name, deps.engine.deviceKey)
+      deps.nameCache.hasDroppedDevice(deps.name, deps.engine.deviceKey)
     return applyOwnRemoval(
       deps,
       transaction,
@@ -64,20 +64,20 @@ export async function applyCommit(
       isUnlisted ? undefined : received.committer.name,
     )
   }
-  for (const { name } of received.added) pinContact(deps, transaction, name)
+  for (const { name } of received.added) pinOwnerKeyIfNewContact(deps, transaction, name)
   const isConfirmed = before.isConfirmed || received.committer.name !== deps.name
   const unlisted = received.added.filter(
     ({ name, deviceKey }) => !deps.nameCache.isListed(name, deviceKey),
   )
   const unchecked = [...(before.unchecked ?? []), ...unlisted.map(({ deviceKey }) => deviceKey)]
-  const after = saveGroup(transaction, withVerifiedRoles(deps, before, received), {
+  const after = saveMlsStateAndRow(transaction, withVerifiedRoles(deps, before, received), {
     ...before,
     isConfirmed,
     unchecked,
   })
   if (conversation?.kind === 'pair' && memberNamesOf(after).length > 2) {
     // A direct conversation must not have a third name, so this MLS group is no longer read or written.
-    dropGroup(transaction, after.key)
+    removeMlsGroupRows(transaction, after.key)
     const sentence = `'${received.committer.name}' added people to a one-to-one conversation.`
     transaction.tell({
       kind: 'warning',
@@ -91,23 +91,23 @@ export async function applyCommit(
   if (message !== undefined && received.added.length + received.removed.length === 0)
     keepLeafUpdate(deps, transaction, before, message, received.committer)
   postponeResync(deps, transaction, after.key)
-  const departure = departureOf(deps, transaction, before, after, received)
-  const explained = handleDepartures(deps, transaction, before, after, departure)
+  const departure = deviceRemovalReasonOf(deps, transaction, before, after, received)
+  const explained = handleNamesWithoutDevices(deps, transaction, before, after, departure)
   recordMembershipChanges(deps, transaction, received.committer.name, before, after, explained, {
     origin,
   })
   sendMissedRoles(deps, transaction, after, received)
-  replaceInvitations(transaction, before.key, received.added)
+  dropObsoleteWelcomes(transaction, before.key, received.added)
   await resendToNewDevices(deps, transaction, before, after, received.added)
   await syncNewOwnDevices(deps, transaction, after.key, received.added)
   if (isAdmin(after, deps.name) && !isAdmin(before, received.committer.name)) {
     // The new devices accept these settings only from a member who may change them.
     await sendLinkState(deps, transaction, after, received.added)
     if (!hasPermission(after, received.committer.name, 'timer'))
-      await sendLifetime(deps, transaction, after.key, received.added)
+      await sendLifetimeToNewDevices(deps, transaction, after.key, received.added)
   }
   await resendToRejoined(deps, transaction, before, received.added)
-  recordRejoins(deps, transaction, before, received.added)
+  markRejoinRequestsDone(deps, transaction, before, received.added)
   await repeatAnnouncements(deps, transaction, after.key)
   for (const { name } of unlisted) {
     const contact = transaction.find('contacts', name)
@@ -126,7 +126,7 @@ function withVerifiedRoles(
   deps: MessengerDeps,
   before: GroupRow,
   { group, committer }: ReceivedCommit,
-): Group {
+): MlsGroupHandle {
   if (before.roles !== undefined || group.mls.roles === undefined) return group
   const isPair = before.conversation.startsWith('@')
   const isValid = !isPair && deps.nameCache.isListed(committer.name, committer.deviceKey)
@@ -136,7 +136,7 @@ function withVerifiedRoles(
 /**
  * Waits for the Welcome of a commit that has removed and re-added this device. If none arrives, the members are asked.
  */
-function awaitWelcome(
+function markWaitingForWelcome(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
@@ -169,27 +169,27 @@ export function recordMembershipChanges(
   explained: readonly string[],
   { admissions = [], origin = before }: { admissions?: readonly Admission[]; origin?: GroupRow },
 ): void {
-  recordCommit(deps, transaction, before, after)
+  updateRemovalsAfterCommit(deps, transaction, before, after)
   const known = transaction.find('conversations', after.conversation)
   if (known === undefined) return
   const conversation = settleJoinRequests(
     transaction,
     known,
     after.key,
-    changedNames(before, after),
+    addedAndRemovedNames(before, after),
   )
-  const { added, removed } = changedNames(origin, after)
+  const { added, removed } = addedAndRemovedNames(origin, after)
   applyRoleEffects(deps, transaction, sender, origin, after)
   const { key } = conversation
   const adding = { conversation: key, note: 'added', sender } as const
   const invited = added.filter((name) => !admissions.some((one) => one.name === name))
-  if (invited.length > 0) putNote(deps, transaction, { ...adding, names: invited })
+  if (invited.length > 0) addSystemMessage(deps, transaction, { ...adding, names: invited })
   for (const { name, admitted } of admissions) {
-    putNote(deps, transaction, { ...adding, names: [name], text: admitted })
+    addSystemMessage(deps, transaction, { ...adding, names: [name], text: admitted })
   }
   const unexplained = removed.filter((name) => !explained.includes(name))
   if (unexplained.length > 0) {
-    putNote(deps, transaction, { conversation: key, note: 'removed', sender, names: unexplained })
+    addSystemMessage(deps, transaction, { conversation: key, note: 'removed', sender, names: unexplained })
   }
   transaction.tell({
     kind: 'group-changed',
@@ -197,7 +197,7 @@ export function recordMembershipChanges(
   })
 }
 
-function changedNames(before: GroupRow, after: GroupRow): { added: string[]; removed: string[] } {
+function addedAndRemovedNames(before: GroupRow, after: GroupRow): { added: string[]; removed: string[] } {
   const [had, has] = [memberNamesOf(before), memberNamesOf(after)]
   return {
     added: has.filter((name) => !had.includes(name)),
@@ -218,9 +218,9 @@ export async function handleCommitConflict(
 ): Promise<void> {
   const row = transaction.find('groups', pending.key)
   if (row === undefined || transaction.find('pendings', pending.key) === undefined) return
-  const group = await loadGroup(deps, transaction, pending.key)
+  const group = await loadMlsState(deps, transaction, pending.key)
   const winner = await openWinningCommit(deps, group, row.creator, envelope)
-  const received = winner && (await receive(deps.engine, group, winner))
+  const received = winner && (await decryptAndVerifyMessage(deps.engine, group, winner))
   for (const change of transaction.list('wishes')) {
     if (change.group !== pending.key) continue
     const attempts = change.attempts + 1

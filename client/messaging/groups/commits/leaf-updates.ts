@@ -5,7 +5,7 @@
  *
  * `../resync/missed-leaf-updates.ts` helps members who were away for longer than their mailboxes kept the commit.
  */
-import { announcesRemovals } from '../../mls/leaf-capabilities.js'
+import { supportsAnnouncedRemovals } from '../../mls/leaf-capabilities.js'
 import { clampDueTime, type MessengerDeps } from '../../runtime/messenger-deps.js'
 import {
   leafUpdateFirstDelayMs,
@@ -18,8 +18,8 @@ import {
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
-import { activeGroupOf, loadGroup } from '../group-states.js'
-import { activeGroups, queueGroupChange } from '../pending-changes.js'
+import { activeGroupOf, loadMlsState } from '../group-states.js'
+import { joinedUnreplacedGroups, queueGroupChange } from '../pending-changes.js'
 import { isUpToDate } from '../resync/absence.js'
 
 type Schedule = NonNullable<GroupRow['leafUpdate']>
@@ -49,10 +49,10 @@ export async function scheduleLeafUpdates(
   transaction: Transaction,
 ): Promise<void> {
   const { clock, timings, random } = deps
-  for (const group of activeGroups(transaction)) {
+  for (const group of joinedUnreplacedGroups(transaction)) {
     if (group.leafUpdate !== undefined) continue
-    const isCurrent = announcesRemovals(
-      await loadGroup(deps, transaction, group.key),
+    const isCurrent = supportsAnnouncedRemovals(
+      await loadMlsState(deps, transaction, group.key),
       group.ownLeaf,
     )
     const leafUpdate = isCurrent
@@ -77,13 +77,13 @@ export function releaseLeafUpdate(
   transaction.put('groups', { ...group, leafUpdate: { dueAtMs, isReady: true } })
 }
 
-export function dueLeafUpdates(deps: MessengerDeps): WorkQueue[] {
+export function leafUpdateDueTimes(deps: MessengerDeps): WorkQueue[] {
   const { transactions, timings, clock } = deps
   if (!deps.homes().some(({ state }) => state === 'live')) return []
   // Commits of others may still wait in the mailbox.
   const readAtMs = isUpToDate(deps) ? 0 : clock.nowMs() + timings.repeatFromMs
   return transactions.list('groups').flatMap((group) => {
-    if (!group.leafUpdate?.isReady || !mayUpdate(transactions, group)) return []
+    if (!group.leafUpdate?.isReady || !mayUpdateOwnLeaf(transactions, group)) return []
     const dueAtMs = clampDueTime(deps, group.leafUpdate.dueAtMs, leafUpdateIntervalMsMax)
     return [{ queue: group.key, dueAtMs: Math.max(readAtMs, dueAtMs + timings.loginPatienceMs) }]
   })
@@ -93,7 +93,7 @@ export function dueLeafUpdates(deps: MessengerDeps): WorkQueue[] {
 export async function runLeafUpdate(deps: MessengerDeps, key: string): Promise<void> {
   await deps.transactions.step(async (transaction) => {
     const group = transaction.find('groups', key)
-    if (group === undefined || !mayUpdate(transaction, group)) return
+    if (group === undefined || !mayUpdateOwnLeaf(transaction, group)) return
     queueGroupChange(deps, transaction, key, { want: 'refresh', name: deps.name })
     const leafUpdate = { dueAtMs: deps.clock.nowMs() + dayMs, isReady: true }
     transaction.put('groups', { ...group, leafUpdate })
@@ -104,7 +104,7 @@ export async function runLeafUpdate(deps: MessengerDeps, key: string): Promise<v
  * Whether this device may update its leaf now. A commit shows that the device is online, so none is made in a message
  * request or for a blocked name.
  */
-function mayUpdate(reading: RowReader, group: GroupRow): boolean {
+function mayUpdateOwnLeaf(reading: RowReader, group: GroupRow): boolean {
   const conversation = reading.find('conversations', group.conversation)
   if (conversation?.standing !== 'open' || conversation.continuedIn !== undefined) return false
   // Only a successor that we have joined stops updates, because any member can name one that does not exist.

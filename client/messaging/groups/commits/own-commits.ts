@@ -8,13 +8,13 @@ import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
 import { groupDevicesMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
-import { pinContact } from '../../contacts/contacts.js'
-import { sendLifetime } from '../../conversations/set-lifetime.js'
-import { commit, describeDuplicateKey, type MembershipChange } from '../../mls/committing.js'
-import { decodeGroup, describeGroup, encodeGroup, wipeGroup } from '../../mls/group.js'
+import { pinOwnerKeyIfNewContact } from '../../contacts/contacts.js'
+import { sendLifetimeToNewDevices } from '../../conversations/set-lifetime.js'
+import { createPendingMlsCommit, describeDuplicateKey, type MembershipChange } from '../../mls/committing.js'
+import { decodeGroup, describeGroup, encodeGroup, wipeGroupSecrets } from '../../mls/group.js'
 import { commitTriesMax } from '../../runtime/limits.js'
 import {
-  callDeadline,
+  newRequestDeadline,
   clampDueTime,
   errorMessageOf,
   isRetryable,
@@ -23,8 +23,8 @@ import {
 } from '../../runtime/messenger-deps.js'
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import { earliestPerQueue, type WorkQueue } from '../../runtime/work-queues.js'
-import { replaceInvitations } from '../../send/invitations.js'
-import { queueEnvelopes, queueRedundantCopy } from '../../send/outgoing-envelopes.js'
+import { dropObsoleteWelcomes } from '../../send/invitations.js'
+import { sealAndQueueEnvelopes, queueRedundantCopy } from '../../send/outgoing-envelopes.js'
 import { syncNewOwnDevices } from '../../send/own-devices.js'
 import { resendToRejoined } from '../../send/resend.js'
 import type {
@@ -35,27 +35,27 @@ import type {
 } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { repeatAnnouncements } from '../announced-removals.js'
-import { handleDepartures, isOnlyUnlisted } from '../departures.js'
-import { hasKey, loadGroup, saveGroup } from '../group-states.js'
-import { admissionsOf, announceAdmissions } from '../join-links/admissions.js'
+import { handleNamesWithoutDevices, isOnlyUnlisted } from '../departures.js'
+import { hasKey, loadMlsState, saveMlsStateAndRow } from '../group-states.js'
+import { fulfilledJoinRequestsOf, announceAdmissions } from '../join-links/admissions.js'
 import { sendLinkState } from '../join-links/group-link.js'
-import { isRemoved } from '../membership.js'
+import { hasUncommittedRemoval } from '../membership.js'
 import { type AddableDevice, deviceKeysByName, fetchKeyPackagesOf } from '../new-group.js'
 import { giveUpChange, isOnlyLeafUpdatePending } from '../pending-changes.js'
 import { resendToNewDevices } from '../resend-to-new-devices.js'
 import { isUpToDate } from '../resync/absence.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
 import { keepLeafUpdate, pruneLeafUpdates } from '../resync/missed-leaf-updates.js'
-import { recordRejoins } from '../resync/rejoin-requests.js'
+import { markRejoinRequestsDone } from '../resync/rejoin-requests.js'
 import {
   askAboutAbsence,
-  forgetAbsence,
+  removeAbsenceRecord,
   markStateStale,
   mayCommit,
 } from '../resync/stale-groups.js'
 import { isCommitAllowed } from '../roles/permissions.js'
 import {
-  claimOf,
+  roleClaimForNextCommit,
   filterAllowedChanges,
   isRoleChange,
   isRoleChangeDone,
@@ -71,12 +71,12 @@ import { handleCommitConflict, recordMembershipChanges } from './incoming-commit
 import { nextLeafUpdate } from './leaf-updates.js'
 import {
   isSequencerGone,
-  needsMembers,
+  needsCommitsFromMembers,
   recreateIfSequencerGone,
   silentSinceMs,
 } from './sequencer-failover.js'
 
-export function dueGroupChanges(deps: MessengerDeps): WorkQueue[] {
+export function groupChangeDueTimes(deps: MessengerDeps): WorkQueue[] {
   const { transactions, timings } = deps
   // Changes wait until the mailbox has been read, because it may hold commits of other members.
   const readAtMs = isUpToDate(deps) ? 0 : deps.clock.nowMs() + timings.repeatFromMs
@@ -89,7 +89,7 @@ export function dueGroupChanges(deps: MessengerDeps): WorkQueue[] {
     transactions.find('pendings', group) !== undefined ||
     hasUnconfirmedCommit(transactions, group) ||
     !mayCommit(deps, group)
-  const changes = possibleChanges(deps).filter(({ group }) => !isBusy(group))
+  const changes = committableChanges(deps).filter(({ group }) => !isBusy(group))
   const ofChanges = changes.map((change) => {
     return { queue: change.group, dueAtMs: Math.max(readAtMs, changeDueAtMs(deps, change)) }
   })
@@ -100,10 +100,10 @@ export function dueGroupChanges(deps: MessengerDeps): WorkQueue[] {
  * Returns the pending changes that can be committed. The invitation of a name whose removal is announced waits until
  * that removal is committed.
  */
-function possibleChanges({ transactions }: MessengerDeps): GroupChangeRow[] {
+function committableChanges({ transactions }: MessengerDeps): GroupChangeRow[] {
   return transactions.list('wishes').filter(({ group, want, name }) => {
     const row = transactions.find('groups', group)
-    return want === 'remove' || row === undefined || !isRemoved(row, name)
+    return want === 'remove' || row === undefined || !hasUncommittedRemoval(row, name)
   })
 }
 
@@ -116,10 +116,10 @@ export async function runGroupChanges(deps: MessengerDeps, key: string): Promise
   const pending = deps.transactions.find('pendings', key)
   if (pending !== undefined) return postPendingCommit(deps, pending)
   const nowMs = deps.clock.nowMs()
-  const due = possibleChanges(deps).filter(
+  const due = committableChanges(deps).filter(
     (change) => change.group === key && changeDueAtMs(deps, change) <= nowMs,
   )
-  const changes = await withoutForbidden(deps, key, due)
+  const changes = await giveUpForbiddenChanges(deps, key, due)
   const { addable, failed } = await fetchPackagesForChanges(deps, key, changes)
   if (deps.signal.aborted) return
   for (const { change, error } of failed) {
@@ -141,7 +141,7 @@ export async function runGroupChanges(deps: MessengerDeps, key: string): Promise
  * Gives up forbidden changes before they use up key packages. An admin succession needs lookups, so
  * `createPendingCommit` checks it.
  */
-function withoutForbidden(
+function giveUpForbiddenChanges(
   deps: MessengerDeps,
   key: string,
   changes: readonly GroupChangeRow[],
@@ -153,7 +153,7 @@ function withoutForbidden(
   )
 }
 
-interface Gathered {
+interface GatheredKeyPackages {
   readonly addable: readonly AddableDevice[]
   /** The changes whose key packages could not be fetched. The other changes proceed without them. */
   readonly failed: readonly { readonly change: GroupChangeRow; readonly error: unknown }[]
@@ -164,7 +164,7 @@ async function fetchPackagesForChanges(
   deps: MessengerDeps,
   key: string,
   changes: readonly GroupChangeRow[],
-): Promise<Gathered> {
+): Promise<GatheredKeyPackages> {
   const members = deps.transactions.find('groups', key)?.members ?? []
   const addable: AddableDevice[] = []
   const failed: { change: GroupChangeRow; error: unknown }[] = []
@@ -174,7 +174,7 @@ async function fetchPackagesForChanges(
     if (want === 'renew' ? !isIn : want !== 'add' || isIn) continue
     if (addable.some((one) => matchesDevice(one, name, deviceKey))) continue
     try {
-      addable.push(...(await fetchKeyPackagesOf(deps, name, callDeadline(deps), deviceKey)))
+      addable.push(...(await fetchKeyPackagesOf(deps, name, newRequestDeadline(deps), deviceKey)))
     } catch (error) {
       failed.push({ change, error })
     }
@@ -208,24 +208,24 @@ async function createPendingCommit(
   const changes = filterAllowedChanges(deps, transaction, row, wanted)
   const addable = gathered.filter((one) =>
     changes.some(
-      (change) => changeTargets('add', change, one) || changeTargets('renew', change, one),
+      (change) => doesChangeTargetLeaf('add', change, one) || doesChangeTargetLeaf('renew', change, one),
     ),
   )
   // A device that is re-added has its old leaf removed in the same commit.
   const isRenewed = (leaf: LeafRow) =>
-    changes.some((change) => changeTargets('renew', change, leaf)) &&
+    changes.some((change) => doesChangeTargetLeaf('renew', change, leaf)) &&
     addable.some((one) => equalBytes(one.deviceKey, leaf.deviceKey))
   const remove = row.members
     .filter((leaf) => leaf.leafIndex !== row.ownLeaf)
     .filter(
-      (leaf) => isRenewed(leaf) || changes.some((change) => changeTargets('remove', change, leaf)),
+      (leaf) => isRenewed(leaf) || changes.some((change) => doesChangeTargetLeaf('remove', change, leaf)),
     )
   const removed = remove.map(({ leafIndex }) => leafIndex)
   const staying = row.members.filter((leaf) => !isRenewed(leaf))
   const keys = staying.map(({ deviceKey }) => deviceKey)
   const isFirst = ({ deviceKey }: AddableDevice, i: number) =>
     addable.findIndex((one) => equalBytes(one.deviceKey, deviceKey)) === i
-  const group = await loadGroup(deps, transaction, key)
+  const group = await loadMlsState(deps, transaction, key)
   const added = addable.filter((one, i) => {
     if (hasKey(keys, one.deviceKey) || !isFirst(one, i)) return false
     const fault = describeDuplicateKey(group, one.package, removed)
@@ -238,7 +238,7 @@ async function createPendingCommit(
       : needsNoCommit(change, added, remove)
   for (const change of changes.filter(isIdle)) transaction.remove('wishes', change.key)
   if (changes.every(isIdle)) return
-  const claim = claimOf(row, deps.name, changes)
+  const claim = roleClaimForNextCommit(row, deps.name, changes)
   if (
     !isCommitAllowed(deps, transaction, row, { sender: deps.name, added, removed: remove, claim })
   ) {
@@ -258,9 +258,9 @@ async function createPendingCommit(
     ...(remove.length > 0 && { remove: removed, unlisted }),
     claim,
   }
-  const made = await commit(deps.engine, group, contents)
-  for (const { name } of added) pinContact(deps, transaction, name)
-  saveGroup(transaction, made.current, row)
+  const made = await createPendingMlsCommit(deps.engine, group, contents)
+  for (const { name } of added) pinOwnerKeyIfNewContact(deps, transaction, name)
+  saveMlsStateAndRow(transaction, made.current, row)
   transaction.put('pendings', {
     key,
     epoch: row.epoch,
@@ -284,11 +284,11 @@ function giveUpChangesFor(
   reason: string,
 ): void {
   for (const change of changes) {
-    if (changeTargets('add', change, one)) giveUpChange(deps, transaction, change, reason)
+    if (doesChangeTargetLeaf('add', change, one)) giveUpChange(deps, transaction, change, reason)
   }
 }
 
-function changeTargets(
+function doesChangeTargetLeaf(
   want: GroupChangeRow['want'],
   change: GroupChangeRow,
   leaf: { readonly name: string; readonly deviceKey: Uint8Array },
@@ -318,7 +318,7 @@ async function postPendingCommit(deps: MessengerDeps, pending: PendingCommitRow)
     if (deps.signal.aborted) return
     const sinceMs = silentSinceMs(deps, error, pending.silentSinceMs)
     if ((await recreateIfSequencerGone(deps, row, error, sinceMs)) || deps.signal.aborted) return
-    if (isSlotForgotten(error) || needsMembers(deps, row, error, sinceMs))
+    if (isSlotForgotten(error) || needsCommitsFromMembers(deps, row, error, sinceMs))
       return deps.transactions.step(markStale)
     const silent = { ...pending, silentSinceMs: sinceMs }
     return postponePendingCommit(deps, silent, isRetryable(error), errorMessageOf(error))
@@ -359,7 +359,7 @@ async function applyOwnCommit(
 ): Promise<void> {
   const before = transaction.find('groups', pending.key)
   if (before === undefined || transaction.find('pendings', pending.key) === undefined) return
-  const current = await loadGroup(deps, transaction, pending.key)
+  const current = await loadMlsState(deps, transaction, pending.key)
   const next = decodeGroup(deps.engine, pending.next)
   transaction.remove('pendings', pending.key)
   transaction.put('unproven', await ownUnconfirmedCommitOf(deps, transaction, before, pending))
@@ -367,35 +367,35 @@ async function applyOwnCommit(
   const isRemoving = describeGroup(next).members.length < before.members.length + added.length
   // A commit that only adds members keeps our leaf.
   const schedule = (isRemoving || added.length === 0) && { leafUpdate: nextLeafUpdate(deps) }
-  const after = saveGroup(transaction, next, { ...before, encrypted: 0, ...schedule })
+  const after = saveMlsStateAndRow(transaction, next, { ...before, encrypted: 0, ...schedule })
   pruneLeafUpdates(transaction, before.key, before.epoch)
-  forgetAbsence(transaction, before.key)
+  removeAbsenceRecord(transaction, before.key)
   if (!isRemoving && added.length === 0)
     keepLeafUpdate(deps, transaction, before, pending.commit, deps.engine)
-  wipeGroup(current)
+  wipeGroupSecrets(current)
   const departure = { unlisted: pending.unlisted ?? [], mayReturn: true }
-  const explained = handleDepartures(deps, transaction, before, after, departure)
+  const explained = handleNamesWithoutDevices(deps, transaction, before, after, departure)
   for (const change of transaction.list('wishes')) {
     if (change.group !== after.key) continue
     const isDone = isRoleChange(change)
       ? after.roles === undefined || isRoleChangeDone(after, deps.name, change)
-      : isFulfilled(change, after, pending.added)
+      : isChangeFulfilled(change, after, pending.added)
     if (isDone) transaction.remove('wishes', change.key)
   }
-  await distributeCommit(deps, transaction, before, pending)
-  const admissions = admissionsOf(transaction, after)
+  await queueCommitAndWelcome(deps, transaction, before, pending)
+  const admissions = fulfilledJoinRequestsOf(transaction, after)
   recordMembershipChanges(deps, transaction, deps.name, before, after, explained, { admissions })
   await announceAdmissions(deps, transaction, after.key, admissions)
   await resendToNewDevices(deps, transaction, before, after, pending.added)
   await syncNewOwnDevices(deps, transaction, after.key, pending.added)
-  await sendLifetime(deps, transaction, after.key, pending.added)
+  await sendLifetimeToNewDevices(deps, transaction, after.key, pending.added)
   await sendLinkState(deps, transaction, after, pending.added)
   await resendToRejoined(deps, transaction, before, pending.added)
-  recordRejoins(deps, transaction, before, pending.added)
+  markRejoinRequestsDone(deps, transaction, before, pending.added)
   await repeatAnnouncements(deps, transaction, after.key)
 }
 
-function isFulfilled(
+function isChangeFulfilled(
   { want, name, deviceKey }: GroupChangeRow,
   { members }: GroupRow,
   added: PendingCommitRow['added'],
@@ -410,7 +410,7 @@ function isFulfilled(
  * Queues the commit for all previous members except the creator, who gets it from the sequencer, and the Welcome for
  * the new members.
  */
-async function distributeCommit(
+async function queueCommitAndWelcome(
   deps: MessengerDeps,
   transaction: Transaction,
   before: GroupRow,
@@ -418,7 +418,7 @@ async function distributeCommit(
 ): Promise<void> {
   const { commit: message, welcome, added } = pending
   const { conversation, key: group, creator } = before
-  const invitedAtMs = replaceInvitations(transaction, group, added)
+  const invitedAtMs = dropObsoleteWelcomes(transaction, group, added)
   // A re-added device cannot apply this commit and does not need to, because it gets the Welcome.
   const isRenewed = ({ deviceKey }: LeafRow) =>
     added.some((one) => equalBytes(one.deviceKey, deviceKey))
@@ -436,10 +436,10 @@ async function distributeCommit(
   }
   recipients.delete(creator)
   const change = { conversation, group, isChange: true }
-  await queueEnvelopes(deps, transaction, { ...change, message, recipients })
+  await sealAndQueueEnvelopes(deps, transaction, { ...change, message, recipients })
   if (welcome === undefined) return
   const outgoing = { ...change, message: welcome, recipients: deviceKeysByName(added) }
-  await queueEnvelopes(deps, transaction, { ...outgoing, isInvitation: true, invitedAtMs })
+  await sealAndQueueEnvelopes(deps, transaction, { ...outgoing, isInvitation: true, invitedAtMs })
 }
 
 async function postponePendingCommit(

@@ -11,15 +11,15 @@ import { ClientError } from '../../../core/errors.js'
 import { isNodeUnresponsive } from '../../../core/requests/failures.js'
 import type { OrderedPostResult } from '../../mail/mail.js'
 import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
-import { callDeadline, isOnline, type MessengerDeps } from '../../runtime/messenger-deps.js'
+import { newRequestDeadline, isAnyHomeNodeOnline, type MessengerDeps } from '../../runtime/messenger-deps.js'
 import { recreateTurnMs } from '../../runtime/timings.js'
 import { outgoingEnvelopeOf } from '../../send/outgoing-envelopes.js'
 import type { GroupRow, PendingCommitRow, UnprovenCommitRow } from '../../store/rows/group-rows.js'
-import { recreateConversation } from '../change-group.js'
-import { hasKey, loadGroup } from '../group-states.js'
+import { continueInNewMlsGroup } from '../change-group.js'
+import { hasKey, loadMlsState } from '../group-states.js'
 import { ownTurnIndex } from '../pending-changes.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
-import { commitSlotOf, dropChanges } from './commit-order.js'
+import { commitSlotOf, dropPendingChangesAndCommits } from './commit-order.js'
 import { sequencerGoneReason } from './successors.js'
 
 /**
@@ -32,7 +32,7 @@ export function silentSinceMs(
   error: unknown,
   beforeMs: number | undefined,
 ): number | undefined {
-  return isNodeUnresponsive(error) && isOnline(deps) ? (beforeMs ?? deps.timeMs()) : undefined
+  return isNodeUnresponsive(error) && isAnyHomeNodeOnline(deps) ? (beforeMs ?? deps.timeMs()) : undefined
 }
 
 /**
@@ -47,18 +47,18 @@ export async function postToSequencer(
 ): Promise<OrderedPostResult> {
   const envelope = outgoingEnvelopeOf(group.creator, commit)
   const ask = (sequencer: Uint8Array) =>
-    deps.mail.postInOrder(envelope, commitSlotOf(commit), sequencer, callDeadline(deps))
+    deps.mail.postInOrder(envelope, commitSlotOf(commit), sequencer, newRequestDeadline(deps))
   try {
     return await ask(group.sequencer)
   } catch (error) {
-    const next = await nextSequencer(deps, group, error)
+    const next = await replacementSequencerAfterError(deps, group, error)
     if (next === undefined) throw error
     return ask(next)
   }
 }
 
 /** Returns the node that replaces the group's original sequencer after this error, or undefined if none does. */
-async function nextSequencer(
+async function replacementSequencerAfterError(
   deps: MessengerDeps,
   { key, creator, sequencer, members }: GroupRow,
   error: unknown,
@@ -66,23 +66,23 @@ async function nextSequencer(
   const isRefused = isNotHome(error)
   const { transactions } = deps
   if (!(isRefused || isNodeUnresponsive(error))) return undefined
-  const { homeNodes } = await deps.nameCache.ask(creator, callDeadline(deps), {
+  const { homeNodes } = await deps.nameCache.ask(creator, newRequestDeadline(deps), {
     isFresh: isRefused,
   })
   if (hasKey(homeNodes, sequencer)) return undefined
   // Older clients know only the original sequencer, so switching would split the group.
   const allSupportFailover = await transactions.step(async (transaction) => {
-    const group = await loadGroup(deps, transaction, key)
+    const group = await loadMlsState(deps, transaction, key)
     return members.every(({ leafIndex }) => supportsMessageStates(group, leafIndex))
   })
-  return allSupportFailover ? chooseSequencer(homeNodes, key) : undefined
+  return allSupportFailover ? sequencerByRendezvousHash(homeNodes, key) : undefined
 }
 
 /**
  * Picks the replacement sequencer by rendezvous hashing. All members get the same node, which stays chosen when other
  * nodes leave the list.
  */
-function chooseSequencer(nodes: readonly Uint8Array[], group: string): Uint8Array | undefined {
+function sequencerByRendezvousHash(nodes: readonly Uint8Array[], group: string): Uint8Array | undefined {
   const rank = (node: Uint8Array) => bytesToHex(sha256(concatBytes(hexToBytes(group), node)))
   return [...nodes].sort((a, b) => (rank(a) < rank(b) ? -1 : 1))[0]
 }
@@ -128,12 +128,12 @@ export async function recreateIfSequencerGone(
     // Another device may have recreated the group already. Then only the old group's pending changes remain to be
     // dropped.
     if (transactions.find('groups', key)?.isSuperseded === false && !hasSuccessor && !isReplaced)
-      await recreateConversation(deps, conversation, isPair ? '' : sequencerGoneReason)
+      await continueInNewMlsGroup(deps, conversation, isPair ? '' : sequencerGoneReason)
   } catch (failure) {
     if (failure instanceof ClientError) return false
     throw failure
   }
-  await deps.transactions.step(async (transaction) => dropChanges(transaction, key))
+  await deps.transactions.step(async (transaction) => dropPendingChangesAndCommits(transaction, key))
   return true
 }
 
@@ -141,7 +141,7 @@ export async function recreateIfSequencerGone(
  * Whether we have missed commits of a group that its sequencer will not show: it refuses for good, or has been silent for a day.
  * Only the members can help then.
  */
-export function needsMembers(
+export function needsCommitsFromMembers(
   deps: MessengerDeps,
   { key, conversation }: GroupRow,
   error: unknown,
@@ -162,7 +162,7 @@ async function mustRecreateDirect(
   const isRefused = isNotHome(error)
   if (!(isRefused || isNodeUnresponsive(error))) return false
   const turnMs = ownTurnIndex(group, '', []) * recreateTurnMs
-  const { homeNodes } = await deps.nameCache.ask(group.creator, callDeadline(deps), {
+  const { homeNodes } = await deps.nameCache.ask(group.creator, newRequestDeadline(deps), {
     isFresh: isRefused,
   })
   return (
@@ -178,10 +178,10 @@ async function mustRecreateGroup(
   sinceMs: number | undefined,
 ): Promise<boolean> {
   const { transactions, timings, nameCache } = deps
-  if (!knowsMembers(deps, group)) return false
+  if (!hasCurrentMemberList(deps, group)) return false
   if (isNotHome(error) || isUnknownName(error)) {
     try {
-      const { homeNodes } = await nameCache.ask(group.creator, callDeadline(deps), {
+      const { homeNodes } = await nameCache.ask(group.creator, newRequestDeadline(deps), {
         isFresh: true,
       })
       return !hasKey(homeNodes, group.sequencer)
@@ -208,7 +208,7 @@ function isUnknownName(error: unknown): boolean {
  * Whether this device knows the membership well enough to create a successor. One that has missed a commit would bring
  * removed members back, and one that is being removed must not decide.
  */
-function knowsMembers({ transactions }: MessengerDeps, { key, conversation }: GroupRow): boolean {
+function hasCurrentMemberList({ transactions }: MessengerDeps, { key, conversation }: GroupRow): boolean {
   const unproven = transactions.find('unproven', key)
   return (
     transactions.find('conversations', conversation)?.standing === 'open' &&

@@ -8,30 +8,30 @@ import { groupDevicesMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import { hasKeyChanged } from '../../contacts/contacts.js'
 import { conversationOf } from '../../conversations/conversation-view.js'
-import { putNote } from '../../conversations/history.js'
+import { addSystemMessage } from '../../conversations/history.js'
 import { changesPerGroupMax } from '../../runtime/limits.js'
-import { callDeadline, isRetryable, type MessengerDeps } from '../../runtime/messenger-deps.js'
+import { newRequestDeadline, isRetryable, type MessengerDeps } from '../../runtime/messenger-deps.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
-import { queueContent } from '../../send/outgoing-messages.js'
+import { encryptAndQueueContent } from '../../send/outgoing-messages.js'
 import type { SuccessorOffer } from '../../store/rows/conversation-rows.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
-import { acceptRemoval, notifyRemoved, removeName } from '../announced-removals.js'
-import { activeNames, currentGroupOf, isRemoved } from '../membership.js'
+import { recordAnnouncedRemoval, notifyNameOfRemoval, announceAndQueueRemoval } from '../announced-removals.js'
+import { recipientNamesWithOwn, latestSuccessorKeyOf, hasUncommittedRemoval } from '../membership.js'
 import { type AddableDevice, fetchKeyPackagesOf, gatherKeyPackages } from '../new-group.js'
 import {
   isRemovalQueued,
   queueGroupChange,
   syncGroupsWithRegistration,
 } from '../pending-changes.js'
-import { dropChanges } from './commit-order.js'
+import { dropPendingChangesAndCommits } from './commit-order.js'
 
 /** The text of a `RECREATED` note that no user asked for. It is part of the protocol, and older clients show it as the reason. */
 export const sequencerGoneReason = 'its changes could no longer be confirmed'
 
 /** Returns the names that belong in a successor, including our own. */
-export function remainingNames(reading: RowReader, group: GroupRow): string[] {
-  const names = [...activeNames(group), ...(group.awaited ?? [])]
+export function namesForSuccessorGroup(reading: RowReader, group: GroupRow): string[] {
+  const names = [...recipientNamesWithOwn(group), ...(group.awaited ?? [])]
   return names.filter((name) => !isRemovalQueued(reading, group.key, name))
 }
 
@@ -53,7 +53,7 @@ export async function gatherSuccessorMembers(
   group: GroupRow,
 ): Promise<SuccessorMembers> {
   const { transactions } = deps
-  const deadline = callDeadline(deps)
+  const deadline = newRequestDeadline(deps)
   const absent = [...(group.awaited ?? [])]
   const failures: unknown[] = []
   const packagesOf = async (name: string) => {
@@ -68,12 +68,12 @@ export async function gatherSuccessorMembers(
     absent.push(name)
     return []
   }
-  const others = remainingNames(transactions, group).filter(
+  const others = namesForSuccessorGroup(transactions, group).filter(
     (name) => name !== deps.name && !absent.includes(name),
   )
   const members = (await Promise.all(others.map(packagesOf))).flat()
   if (members.length === 0 && failures.length > 0) throw failures[0]
-  members.push(...(await gatherKeyPackages(deps, [], callDeadline(deps))))
+  members.push(...(await gatherKeyPackages(deps, [], newRequestDeadline(deps))))
   if (members.length < groupDevicesMax) return { members, absent }
   throw new ClientError('invalid-input', {
     code: 'group-too-large',
@@ -82,7 +82,7 @@ export async function gatherSuccessorMembers(
 }
 
 /** Records that a member has created a successor of the group `key`. Its Welcome may arrive before or after this. */
-export function offerSuccessor(transaction: Transaction, key: string, offer: SuccessorOffer): void {
+export function recordSuccessorOffer(transaction: Transaction, key: string, offer: SuccessorOffer): void {
   const row = transaction.find('conversations', key)
   if (row?.kind !== 'group') return
   const others = (row.successorOffers ?? []).filter(({ by }) => by !== offer.by)
@@ -90,7 +90,7 @@ export function offerSuccessor(transaction: Transaction, key: string, offer: Suc
   transaction.put('conversations', { ...row, successorOffers })
 }
 
-export function dueSuccessors({ transactions }: MessengerDeps): WorkQueue[] {
+export function successorOfferDueTimes({ transactions }: MessengerDeps): WorkQueue[] {
   const isJoined = ({ key }: SuccessorOffer) => transactions.find('groups', key) !== undefined
   return transactions
     .list('conversations')
@@ -98,7 +98,7 @@ export function dueSuccessors({ transactions }: MessengerDeps): WorkQueue[] {
     .map(({ key }) => ({ queue: key, dueAtMs: 0 }))
 }
 
-export function runSuccessors(deps: MessengerDeps, key: string): Promise<void> {
+export function acceptJoinedSuccessors(deps: MessengerDeps, key: string): Promise<void> {
   return deps.transactions.step(async (transaction) => {
     const row = transaction.find('conversations', key)
     if (row?.successorOffers === undefined) return
@@ -119,17 +119,17 @@ export async function acceptSuccessor(
   const old = transaction.find('groups', key)
   const offered = transaction.find('groups', offeredKey)
   if (old === undefined || offered?.creator !== by || offered.conversation !== offeredKey) return
-  if (![old, offered].every((group) => activeNames(group).includes(by))) return
-  const currentKey = currentGroupOf(transaction, key)
+  if (![old, offered].every((group) => recipientNamesWithOwn(group).includes(by))) return
+  const currentKey = latestSuccessorKeyOf(transaction, key)
   // Accepting the offer would make the two groups each other's successor.
-  if (currentGroupOf(transaction, offeredKey) === currentKey) return
-  if (currentKey === key) return continueIn(deps, transaction, old, offered)
+  if (latestSuccessorKeyOf(transaction, offeredKey) === currentKey) return
+  if (currentKey === key) return switchToSuccessorGroup(deps, transaction, old, offered)
   const rival = transaction.find('groups', currentKey)
   const { formerMembers = [] } = transaction.find('conversations', currentKey) ?? {}
   // A name that was removed from the successor is still in the old group, and must not replace the successor from there.
-  if (rival === undefined || isRemoved(rival, by) || formerMembers.includes(by)) return
+  if (rival === undefined || hasUncommittedRemoval(rival, by) || formerMembers.includes(by)) return
   const [winner, loser] = offeredKey < currentKey ? [offered, rival] : [rival, offered]
-  await continueIn(deps, transaction, loser, winner)
+  await switchToSuccessorGroup(deps, transaction, loser, winner)
   // A member who never joined the old group has not seen that the two are rivals.
   if (winner.creator === deps.name) await announceSuccessor(deps, transaction, loser, winner)
 }
@@ -142,10 +142,10 @@ async function announceSuccessor(
 ): Promise<void> {
   if (transaction.find('conversations', old.key)?.standing !== 'open') return
   const note = { kind: 'group-note', note: 'recreated', text: sequencerGoneReason } as const
-  await queueContent(deps, transaction, old, { ...note, groupId: hexToBytes(next.key) })
+  await encryptAndQueueContent(deps, transaction, old, { ...note, groupId: hexToBytes(next.key) })
 }
 
-async function continueIn(
+async function switchToSuccessorGroup(
   deps: MessengerDeps,
   transaction: Transaction,
   old: GroupRow,
@@ -153,17 +153,17 @@ async function continueIn(
 ): Promise<void> {
   const row = transaction.find('conversations', old.key)
   if (row === undefined || row.continuedIn !== undefined) return
-  await moveChanges(deps, transaction, old, next)
+  await moveChangesToSuccessor(deps, transaction, old, next)
   const replaced = { ...row, successor: next.key, continuedIn: next.key }
   transaction.put('conversations', replaced)
   const note = { note: 'recreated', sender: next.creator, text: sequencerGoneReason } as const
-  for (const { key } of [old, next]) putNote(deps, transaction, { ...note, conversation: key })
+  for (const { key } of [old, next]) addSystemMessage(deps, transaction, { ...note, conversation: key })
   const conversation = conversationOf(transaction, replaced, deps.name)
   transaction.tell({ kind: 'group-changed', conversation })
 }
 
 /** Moves the changes that waited for the old sequencer to the successor. */
-async function moveChanges(
+async function moveChangesToSuccessor(
   deps: MessengerDeps,
   transaction: Transaction,
   old: GroupRow,
@@ -174,10 +174,10 @@ async function moveChanges(
     transaction.list('wishes').filter(({ group }) => group === key)
   const canQueueMore = () => changesOf(next).length < changesPerGroupMax
   for (const { name, by } of old.removals ?? []) {
-    if (by === deps.name) await notifyRemoved(deps, transaction, old.key, name)
-    if (!activeNames(next).includes(name)) continue
-    if (by === deps.name && canQueueMore()) await removeName(deps, transaction, next, name)
-    else await acceptRemoval(deps, transaction, key, { name, by, epoch, atMs: deps.timeMs() })
+    if (by === deps.name) await notifyNameOfRemoval(deps, transaction, old.key, name)
+    if (!recipientNamesWithOwn(next).includes(name)) continue
+    if (by === deps.name && canQueueMore()) await announceAndQueueRemoval(deps, transaction, next, name)
+    else await recordAnnouncedRemoval(deps, transaction, key, { name, by, epoch, atMs: deps.timeMs() })
   }
   // Only its creator can turn admins on in the successor.
   const mayChangeRoles = next.roles !== undefined || next.creator === deps.name
@@ -192,5 +192,5 @@ async function moveChanges(
     else if (deviceKey !== undefined && contact)
       syncGroupsWithRegistration(deps, transaction, contact)
   }
-  dropChanges(transaction, old.key)
+  dropPendingChangesAndCommits(transaction, old.key)
 }

@@ -8,7 +8,7 @@ import type { GroupEntry, JoinRequestContent } from '../../content/group-link-co
 import { putChangedMessage } from '../../conversations/history.js'
 import type { MessageContext } from '../../receive/message-context.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
-import { queueContent } from '../../send/outgoing-messages.js'
+import { encryptAndQueueContent } from '../../send/outgoing-messages.js'
 import type { StoredJoinRequest } from '../../store/rows/conversation-rows.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
@@ -23,7 +23,7 @@ const rowsSearched = 50
 export type Admission = StoredJoinRequest & { readonly admitted: GroupEntry }
 
 /** Returns the join requests that our own commit has fulfilled. Call it before `settleJoinRequests` removes them. */
-export function admissionsOf(reading: RowReader, after: GroupRow): readonly Admission[] {
+export function fulfilledJoinRequestsOf(reading: RowReader, after: GroupRow): readonly Admission[] {
   const joinRequests = reading.find('conversations', after.conversation)?.door?.knocks ?? []
   const members = memberNamesOf(after)
   return joinRequests.filter(
@@ -50,12 +50,12 @@ export async function announceAdmissions(
       sentAtMs: atMs,
       admitted,
     }
-    await queueContent(deps, transaction, group, content, { names })
+    await encryptAndQueueContent(deps, transaction, group, content, { names })
   }
 }
 
 /** Adds the rule of an admission to its `added` note. Only the member who added the name can supply it. */
-export async function handleAdmission(
+export async function addAdmissionRuleToNote(
   transaction: Transaction,
   { conversation, sender }: Pick<MessageContext, 'conversation' | 'sender'>,
   name: string,

@@ -3,7 +3,7 @@
  * group has no admins. `door` is the stored name of the link's state.
  */
 import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
-import { formatGroupLink, groupMarkOf, linkNamesMax } from '../../../../proto/invites/group-link.js'
+import { formatGroupLink, groupFingerprintOf, linkNamesMax } from '../../../../proto/invites/group-link.js'
 import { linkSecretBytes, messageIdBytes } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import { namesSupportingUpdates } from '../../contacts/update-support.js'
@@ -17,7 +17,7 @@ import type { Member } from '../../mls/group.js'
 import type { MessageContext } from '../../receive/message-context.js'
 import { formerLinksMax } from '../../runtime/limits.js'
 import { isFromFuture, type MessengerDeps } from '../../runtime/messenger-deps.js'
-import { queueContent, requireWritableGroup } from '../../send/outgoing-messages.js'
+import { encryptAndQueueContent, requireWritableGroup } from '../../send/outgoing-messages.js'
 import type {
   ConversationRow,
   JoinLinkState,
@@ -66,7 +66,7 @@ export async function changeLink(
     }
     applyLinkChange(deps, transaction, row, content)
     const names = await namesSupportingUpdates(deps, transaction, group, memberNamesOf(group))
-    await queueContent(deps, transaction, group, content, { names })
+    await encryptAndQueueContent(deps, transaction, group, content, { names })
   })
 }
 
@@ -91,7 +91,7 @@ export function readJoinLink(deps: MessengerDeps, key: string): Promise<string |
     }
     return formatGroupLink(deps.federationId, {
       secret,
-      mark: groupMarkOf(secret, hexToBytes(group.key)),
+      mark: groupFingerprintOf(secret, hexToBytes(group.key)),
       names: names.slice(0, linkNamesMax),
       title: row.title,
     })
@@ -123,7 +123,7 @@ function applyLinkChange(
   const before = row.door
   const replacesFutureSetting =
     before && isFromFuture(deps, before.setAtMs) && !isFromFuture(deps, setAtMs)
-  const isLater = before === undefined || replacesFutureSetting || isAfter({ id, setAtMs }, before)
+  const isLater = before === undefined || replacesFutureSetting || isNewerLinkState({ id, setAtMs }, before)
   const present = isLater ? link : before.link
   const isSame = before?.link && present && equalBytes(before.link.secret, present.secret)
   const knocks = before?.knocks ?? []
@@ -142,7 +142,7 @@ function applyLinkChange(
   transaction.tell({ kind: 'group-changed', conversation })
 }
 
-function isAfter(
+function isNewerLinkState(
   one: Pick<JoinLinkState, 'id' | 'setAtMs'>,
   other: Pick<JoinLinkState, 'id' | 'setAtMs'>,
 ): boolean {
@@ -179,7 +179,7 @@ export async function sendLinkState(
   const supporting = await namesSupportingUpdates(deps, transaction, group, names)
   if (supporting.length === 0) return
   const devices = added.map(({ deviceKey }) => deviceKey)
-  await queueContent(
+  await encryptAndQueueContent(
     deps,
     transaction,
     group,

@@ -15,14 +15,14 @@ import {
   encodeJoinRefusal,
   type JoinRefusalReason,
   type JoinRequest,
-  matchesLink,
+  provesLinkSecret,
 } from '../../content/join-request.js'
 import { conversationOf } from '../../conversations/conversation-view.js'
 import { acceptsSignedRequests } from '../../mls/leaf-capabilities.js'
 import type { MessageContext } from '../../receive/message-context.js'
 import { joinRequestsMax, joinRequestsPerDayMax } from '../../runtime/limits.js'
 import {
-  callDeadline,
+  newRequestDeadline,
   clampDueTime,
   directConversationKey,
   isRetryable,
@@ -32,8 +32,8 @@ import {
 import { lookUpIfRegistered, stepWithLookups } from '../../runtime/step-with-lookups.js'
 import { joinRequestAgeMsMax, randomBelow } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
-import { queueEnvelopes } from '../../send/outgoing-envelopes.js'
-import { queueContent, requireWritableGroup } from '../../send/outgoing-messages.js'
+import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
+import { encryptAndQueueContent, requireWritableGroup } from '../../send/outgoing-messages.js'
 import type {
   ConversationRow,
   JoinLinkState,
@@ -44,7 +44,7 @@ import type { RowReader, Transaction } from '../../store/transactions.js'
 import {
   activeGroupOf,
   hasKey,
-  loadGroup,
+  loadMlsState,
   memberNamesOf,
   requireGroupConversation,
 } from '../group-states.js'
@@ -63,7 +63,7 @@ export async function handleJoinRequest(deps: MessengerDeps, message: Uint8Array
   if (knock === undefined) return
   await transactions.step(async (transaction) => {
     const rows = transaction.list('conversations').filter(hasLinkState)
-    const row = rows.find(({ door }) => door.link && matchesLink(knock, door.link.secret))
+    const row = rows.find(({ door }) => door.link && provesLinkSecret(knock, door.link.secret))
     const isGone = row && (row.standing === 'left' || row.standing === 'removed')
     if (isGone) return refuseJoinRequest(deps, transaction, row, knock, 'not-in-group')
     // Only a successor that we have joined counts, because any member can name one that does not exist.
@@ -74,7 +74,7 @@ export async function handleJoinRequest(deps: MessengerDeps, message: Uint8Array
       return
     }
     const ended =
-      row ?? rows.find(({ door }) => door.former.some((secret) => matchesLink(knock, secret)))
+      row ?? rows.find(({ door }) => door.former.some((secret) => provesLinkSecret(knock, secret)))
     if (ended !== undefined) await refuseJoinRequest(deps, transaction, ended, knock, 'withdrawn')
   })
 }
@@ -97,7 +97,7 @@ function hasLinkState(row: ConversationRow): row is ConversationWithLink {
 }
 
 /** Returns the group's daily request counter after one more request, or undefined if the daily limit is reached. */
-function countRequest(deps: MessengerDeps, { knocksOfDay }: JoinLinkState) {
+function incrementedDailyRequestCount(deps: MessengerDeps, { knocksOfDay }: JoinLinkState) {
   const day = Math.floor(deps.timeMs() / dayMs)
   const count = knocksOfDay?.day === day ? knocksOfDay.count + 1 : 1
   return count > joinRequestsPerDayMax ? undefined : { day, count }
@@ -111,10 +111,10 @@ async function refuseJoinRequest(
   reason: JoinRefusalReason,
 ): Promise<void> {
   const { federationId, engine } = deps
-  const knocksOfDay = countRequest(deps, row.door)
+  const knocksOfDay = incrementedDailyRequestCount(deps, row.door)
   if (knocksOfDay === undefined) return
   transaction.put('conversations', { ...row, door: { ...row.door, knocksOfDay } })
-  await queueEnvelopes(deps, transaction, {
+  await sealAndQueueEnvelopes(deps, transaction, {
     conversation: row.key,
     group: '',
     message: encodeJoinRefusal(federationId, engine.signer, {
@@ -148,7 +148,7 @@ function storeJoinRequest(
   const others = knocks.filter((one) => one !== known)
   const waiting = others.filter((one) => one.state !== 'declined')
   const declined = others.filter((one) => one.state === 'declined').slice(-joinRequestsPerDayMax)
-  const knocksOfDay = countRequest(deps, door)
+  const knocksOfDay = incrementedDailyRequestCount(deps, door)
   // The limits apply only to strangers, so that a flood through a published link cannot lock out our contacts.
   if (!isTrustedContact(transaction, { name, deviceKey })) {
     if (knocksOfDay === undefined || waiting.length >= joinRequestsMax) return undefined
@@ -171,11 +171,11 @@ function storeJoinRequest(
       ...(knocksOfDay && { knocksOfDay }),
     },
   }
-  putRow(deps, transaction, after)
+  putConversationAndEmit(deps, transaction, after)
   return after
 }
 
-function putRow(deps: MessengerDeps, transaction: Transaction, row: ConversationRow): void {
+function putConversationAndEmit(deps: MessengerDeps, transaction: Transaction, row: ConversationRow): void {
   transaction.put('conversations', row)
   const conversation = conversationOf(transaction, row, deps.name)
   transaction.tell({ kind: 'group-changed', conversation })
@@ -193,7 +193,7 @@ function updateJoinRequest(
     if (one.name !== name) return [one]
     return change === undefined ? [] : [{ ...one, ...change }]
   })
-  putRow(deps, transaction, { ...row, door: { ...row.door, knocks } })
+  putConversationAndEmit(deps, transaction, { ...row, door: { ...row.door, knocks } })
 }
 
 /**
@@ -225,7 +225,7 @@ function isAutoApproved(
 
 // ---------------------------------------------------------------- Verifying the requester's device
 
-export function dueJoinRequests(deps: MessengerDeps): WorkQueue[] {
+export function joinRequestDueTimes(deps: MessengerDeps): WorkQueue[] {
   const rows = deps.transactions.list('conversations').filter(hasLinkState)
   return rows.flatMap(({ key, door }) =>
     door.knocks
@@ -240,7 +240,7 @@ export function dueJoinRequests(deps: MessengerDeps): WorkQueue[] {
 export async function runJoinRequest(deps: MessengerDeps, queue: string): Promise<void> {
   const [key = '', name = ''] = queue.split(' ')
   try {
-    await lookUpIfRegistered(deps, name, callDeadline(deps))
+    await lookUpIfRegistered(deps, name, newRequestDeadline(deps))
     await stepWithLookups(deps, (transaction) => decideJoinRequest(deps, transaction, key, name))
   } catch (error) {
     if (deps.signal.aborted) return
@@ -282,7 +282,7 @@ async function decideJoinRequest(
     return updateJoinRequest(deps, transaction, row, name, undefined)
   if (hasPermission(group, deps.name, 'invite') && isAutoApproved(transaction, row, knock)) {
     queueGroupChange(deps, transaction, group.key, { want: 'add', name })
-    return updateJoinRequest(deps, transaction, row, name, { state: 'waiting', ...admittedBy(row) })
+    return updateJoinRequest(deps, transaction, row, name, { state: 'waiting', ...admissionRuleFieldOf(row) })
   }
   updateJoinRequest(deps, transaction, row, name, { state: 'waiting' })
   await forwardJoinRequest(deps, transaction, group, knock)
@@ -295,7 +295,7 @@ async function forwardJoinRequest(
   { id, name, deviceKey, atMs, request }: StoredJoinRequest,
 ): Promise<void> {
   const names = await namesSupportingUpdates(deps, transaction, group, memberNamesOf(group))
-  const state = await loadGroup(deps, transaction, group.key)
+  const state = await loadMlsState(deps, transaction, group.key)
   const older = group.members
     .filter(
       ({ leafIndex }) => leafIndex !== group.ownLeaf && !acceptsSignedRequests(state, leafIndex),
@@ -309,7 +309,7 @@ async function forwardJoinRequest(
   for (const [content, recipients] of variants) {
     const current = transaction.find('groups', group.key) ?? group
     if (recipients.length === 0) continue
-    await queueContent(deps, transaction, current, content, { names: recipients })
+    await encryptAndQueueContent(deps, transaction, current, content, { names: recipients })
   }
 }
 
@@ -344,7 +344,7 @@ export function handleForwardedJoinRequest(
   // Several members may know the requester, and one commit is enough, so each waits a random time.
   const delayMs = randomBelow(deps.timings.spreadMs, deps.random)
   queueGroupChange(deps, transaction, group.key, { want: 'add', name, delayMs })
-  updateJoinRequest(deps, transaction, kept, name, admittedBy(kept))
+  updateJoinRequest(deps, transaction, kept, name, admissionRuleFieldOf(kept))
 }
 
 /** Whether the request is by the named device, and for the current link of this group. */
@@ -355,11 +355,11 @@ function isSignedBy(
   request: Uint8Array,
 ): boolean {
   const knock = verifyJoinRequest(deps, request)
-  if (knock === undefined || link === undefined || !matchesLink(knock, link.secret)) return false
+  if (knock === undefined || link === undefined || !provesLinkSecret(knock, link.secret)) return false
   return knock.name === name && hasKey([knock.deviceKey], deviceKey)
 }
 
-function admittedBy({ door }: ConversationWithLink): Pick<StoredJoinRequest, 'admitted'> {
+function admissionRuleFieldOf({ door }: ConversationWithLink): Pick<StoredJoinRequest, 'admitted'> {
   return door.link === undefined ? {} : { admitted: door.link.entry }
 }
 

@@ -5,23 +5,23 @@
  */
 import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
-import { type GroupLink, groupMarkOf } from '../../../../proto/invites/group-link.js'
+import { type GroupLink, groupFingerprintOf } from '../../../../proto/invites/group-link.js'
 import { messageIdBytes } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import {
   decodeJoinRefusal,
   encodeJoinRequest,
   type JoinRefusal,
-  linkProof,
+  hashLinkSecret,
 } from '../../content/join-request.js'
 import { parseShowableGroupLink } from '../../content/showable-group-link.js'
 import type { Joining } from '../../events.js'
 import type { RecipientInfo } from '../../mail/mail.js'
 import { ownJoinRequestsMax } from '../../runtime/limits.js'
-import { callDeadline, type MessengerDeps } from '../../runtime/messenger-deps.js'
+import { newRequestDeadline, type MessengerDeps } from '../../runtime/messenger-deps.js'
 import { joinRequestSpacingMs, joinRequestUnansweredAfterMs } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
-import { queueEnvelopes } from '../../send/outgoing-envelopes.js'
+import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
 import { sendDecisionToOwnDevices } from '../../send/own-devices.js'
 import type { ConversationRow, JoiningRow } from '../../store/rows/conversation-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
@@ -53,7 +53,7 @@ function linkMatchesGroup(
   { secret, mark }: Pick<GroupLink, 'secret' | 'mark'>,
   group: string,
 ): boolean {
-  return equalBytes(groupMarkOf(secret, hexToBytes(group)), mark)
+  return equalBytes(groupFingerprintOf(secret, hexToBytes(group)), mark)
 }
 
 /**
@@ -67,7 +67,7 @@ export async function sendJoinRequest(deps: MessengerDeps, link: GroupLink): Pro
   const askedAtMs = timeMs()
   const message = encodeJoinRequest(federationId, engine.signer, {
     id,
-    link: linkProof(link.secret),
+    link: hashLinkSecret(link.secret),
     name,
     deviceKey: engine.deviceKey,
     sentAtMs: askedAtMs,
@@ -81,8 +81,8 @@ export async function sendJoinRequest(deps: MessengerDeps, link: GroupLink): Pro
     evictOldestRequests(transaction, key)
     transaction.put('joining', row)
     for (const [i, member] of members.entries()) {
-      await queueEnvelopes(deps, transaction, {
-        conversation: queueOf(key),
+      await sealAndQueueEnvelopes(deps, transaction, {
+        conversation: joinRequestQueueNameOf(key),
         group: '',
         message,
         messageKind: 'knock',
@@ -91,7 +91,7 @@ export async function sendJoinRequest(deps: MessengerDeps, link: GroupLink): Pro
         delayMs: i * joinRequestSpacingMs,
       })
     }
-    return joiningOf(row)
+    return ownJoinRequestFromRow(row)
   })
 }
 
@@ -99,7 +99,7 @@ async function lookUpApprovers(
   deps: MessengerDeps,
   { names }: GroupLink,
 ): Promise<readonly RecipientInfo[]> {
-  const deadline = callDeadline(deps)
+  const deadline = newRequestDeadline(deps)
   const found: RecipientInfo[] = []
   for (const name of names) {
     if (name === deps.name) continue
@@ -117,22 +117,22 @@ async function lookUpApprovers(
   )
 }
 
-function queueOf(key: string): string {
+function joinRequestQueueNameOf(key: string): string {
   return `joining ${key}`
 }
 
 function dropQueuedRequests(transaction: Transaction, key: string): void {
   for (const { key: rowKey, lane } of transaction.list('outbox'))
-    if (lane.startsWith(`${queueOf(key)}>`)) transaction.remove('outbox', rowKey)
+    if (lane.startsWith(`${joinRequestQueueNameOf(key)}>`)) transaction.remove('outbox', rowKey)
 }
 
 function evictOldestRequests(transaction: Transaction, key: string): void {
   const others = transaction.list('joining').filter((row) => row.key !== key)
   const oldest = others.sort((a, b) => b.askedAtMs - a.askedAtMs).slice(ownJoinRequestsMax - 1)
-  for (const row of oldest) forgetJoining(transaction, row.key)
+  for (const row of oldest) dropOwnJoinRequest(transaction, row.key)
 }
 
-export function joiningOf({ key, title, askedAtMs, asked, isUnanswered }: JoiningRow): Joining {
+export function ownJoinRequestFromRow({ key, title, askedAtMs, asked, isUnanswered }: JoiningRow): Joining {
   const isWithdrawn = asked.some(({ refusal }) => refusal === 'withdrawn')
   const isNoApproverLeft = asked.every(({ refusal }) => refusal === 'not-in-group')
   const waiting = isUnanswered ? 'unanswered' : 'asked'
@@ -140,12 +140,12 @@ export function joiningOf({ key, title, askedAtMs, asked, isUnanswered }: Joinin
   return { key, title, names: asked.map(({ name }) => name), askedAtMs, state }
 }
 
-export function dueJoinTimeouts({
+export function joinTimeoutDueTimes({
   transactions,
   clock,
   earliestTimeMs,
 }: MessengerDeps): WorkQueue[] {
-  const waiting = transactions.list('joining').filter((row) => joiningOf(row).state === 'asked')
+  const waiting = transactions.list('joining').filter((row) => ownJoinRequestFromRow(row).state === 'asked')
   return waiting.map(({ key, askedAtMs }) => ({
     queue: key,
     dueAtMs: askedAtMs + joinRequestUnansweredAfterMs + clock.nowMs() - earliestTimeMs(),
@@ -160,12 +160,12 @@ export async function runJoinTimeout(deps: MessengerDeps, key: string): Promise<
       return
     const after = { ...row, isUnanswered: true }
     transaction.put('joining', after)
-    transaction.tell({ kind: 'joining-changed', joining: joiningOf(after) })
+    transaction.tell({ kind: 'joining-changed', joining: ownJoinRequestFromRow(after) })
   })
 }
 
 /** Drops a join request and its unsent envelopes. A member who has already received it can still add us. */
-export function forgetJoining(transaction: Transaction, key: string): void {
+export function dropOwnJoinRequest(transaction: Transaction, key: string): void {
   dropQueuedRequests(transaction, key)
   transaction.remove('joining', key)
 }
@@ -174,12 +174,12 @@ export function forgetJoining(transaction: Transaction, key: string): void {
  * Ends our join request for a group that has added us.
  * @returns Whether there was such a request.
  */
-export function settleJoining(transaction: Transaction, group: string): boolean {
+export function endFulfilledJoinRequest(transaction: Transaction, group: string): boolean {
   const rows = transaction.list('joining')
   const row = rows.find(({ key, secret }) =>
     linkMatchesGroup({ secret, mark: hexToBytes(key) }, group),
   )
-  if (row !== undefined) forgetJoining(transaction, row.key)
+  if (row !== undefined) dropOwnJoinRequest(transaction, row.key)
   return row !== undefined
 }
 
@@ -219,8 +219,8 @@ export async function handleJoinRefusal(deps: MessengerDeps, message: Uint8Array
       return isFrom ? { ...one, refusal: refusal.reason } : one
     })
     const after = { ...row, asked }
-    const joining = joiningOf(after)
-    if (joining.state === joiningOf(row).state) return transaction.put('joining', after)
+    const joining = ownJoinRequestFromRow(after)
+    if (joining.state === ownJoinRequestFromRow(row).state) return transaction.put('joining', after)
     dropQueuedRequests(transaction, row.key)
     transaction.put('joining', after)
     transaction.tell({ kind: 'joining-changed', joining })

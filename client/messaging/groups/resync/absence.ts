@@ -8,7 +8,7 @@ import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { absenceClockSkewMsMax, absenceRecordIntervalMs } from '../../runtime/timings.js'
 import { groupsLeftSince } from '../leave-notes.js'
-import { activeGroups } from '../pending-changes.js'
+import { joinedUnreplacedGroups } from '../pending-changes.js'
 import { startResync } from './stale-groups.js'
 
 /** The key of the row that stands for all home nodes, for the time before reads were recorded per node. */
@@ -37,7 +37,7 @@ export async function initializeLastRead(deps: MessengerDeps): Promise<void> {
  * Returns the time from the latest of `timesMs` to `atMs`. Times far in the future are ignored, because they were
  * recorded while the clock was wrong.
  */
-function sinceLast(atMs: number, timesMs: readonly number[]): number {
+function msSinceLatestTime(atMs: number, timesMs: readonly number[]): number {
   return atMs - Math.max(0, ...timesMs.filter((timeMs) => timeMs <= atMs + absenceClockSkewMsMax))
 }
 
@@ -61,11 +61,11 @@ export async function recordMailboxRead(
     if (reads.length === 0) return
     const byNodes = reads.map((read) => read.readAtMs)
     const byUs = reads.map((read) => read.readAtOwnMs ?? read.readAtMs)
-    const awayMs = Math.min(sinceLast(atMs, byNodes), sinceLast(readAtOwnMs, byUs))
+    const awayMs = Math.min(msSinceLatestTime(atMs, byNodes), msSinceLatestTime(readAtOwnMs, byUs))
     if (awayMs <= deps.timings.awayMs) return
     const sinceMs = Math.min(atMs, deps.timeMs())
     // A leave note that was written during the absence may be unreadable for the others.
-    const groups = [...activeGroups(transaction), ...groupsLeftSince(transaction, sinceMs - awayMs)]
+    const groups = [...joinedUnreplacedGroups(transaction), ...groupsLeftSince(transaction, sinceMs - awayMs)]
     for (const group of groups)
       startResync(deps, transaction, group.key, sinceMs, { isAfterAbsence: true })
   })

@@ -16,11 +16,11 @@ import type { Member } from '../../mls/group.js'
 import { keptUpdatesMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { missedLeafUpdateRepeatIntervalMs } from '../../runtime/timings.js'
-import { queueEnvelopes } from '../../send/outgoing-envelopes.js'
+import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
 import type { GroupRow, RejoinRow, UnprovenCommitRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { memberDevicesOf } from '../group-states.js'
-import { activeNames, isRemoved } from '../membership.js'
+import { recipientNamesWithOwn, hasUncommittedRemoval } from '../membership.js'
 
 type KeptUpdate = RejoinRow & Required<Pick<RejoinRow, 'commit' | 'committer'>>
 
@@ -28,14 +28,14 @@ type KeptUpdate = RejoinRow & Required<Pick<RejoinRow, 'commit' | 'committer'>>
 const prefixOf = (group: string): string => `${group}/update/`
 
 /** Returns the kept commit that ended `epoch`, if any. */
-function findUpdate(reading: RowReader, group: string, epoch: number): KeptUpdate | undefined {
+function findKeptUpdateEndingEpoch(reading: RowReader, group: string, epoch: number): KeptUpdate | undefined {
   const row = reading.find('returns', prefixOf(group) + epoch)
   return row?.commit && row.committer && { ...row, commit: row.commit, committer: row.committer }
 }
 
 /** Whether the commit that ended this epoch of the group changed no membership. */
 export function isKeptLeafUpdate(reading: RowReader, { key, epoch }: UnprovenCommitRow): boolean {
-  return findUpdate(reading, key, epoch) !== undefined
+  return findKeptUpdateEndingEpoch(reading, key, epoch) !== undefined
 }
 
 /** Deletes the kept commits that are too old, and those from `epoch` on, which belong to a branch that this device has left. */
@@ -62,15 +62,15 @@ export function keepLeafUpdate(
 }
 
 /** Returns the updates of our own name that lead to `epoch` and that no other name has confirmed, oldest first. */
-function unconfirmedUpdates(reading: RowReader, group: string, epoch: number): KeptUpdate[] {
-  const update = findUpdate(reading, group, epoch - 1)
+function unconfirmedOwnLeafUpdates(reading: RowReader, group: string, epoch: number): KeptUpdate[] {
+  const update = findKeptUpdateEndingEpoch(reading, group, epoch - 1)
   if (update?.repeatedAtMs === undefined) return []
-  return [...unconfirmedUpdates(reading, group, epoch - 1), update]
+  return [...unconfirmedOwnLeafUpdates(reading, group, epoch - 1), update]
 }
 
 /** Stops the repeats of updates before `epoch`, since another name has sent something in that epoch. */
 export function confirmLeafUpdates(transaction: Transaction, group: string, epoch: number): void {
-  for (const { repeatedAtMs: _, ...update } of unconfirmedUpdates(transaction, group, epoch))
+  for (const { repeatedAtMs: _, ...update } of unconfirmedOwnLeafUpdates(transaction, group, epoch))
     transaction.put('returns', update)
 }
 
@@ -81,12 +81,12 @@ export async function repeatOwnLeafUpdates(
   group: GroupRow,
 ): Promise<void> {
   const nowMs = deps.clock.nowMs()
-  for (const update of unconfirmedUpdates(transaction, group.key, group.epoch)) {
+  for (const update of unconfirmedOwnLeafUpdates(transaction, group.key, group.epoch)) {
     if (Math.abs(nowMs - (update.repeatedAtMs ?? 0)) < missedLeafUpdateRepeatIntervalMs) continue
     transaction.put('returns', { ...update, repeatedAtMs: nowMs })
-    const names = activeNames(group).filter((name) => name !== deps.name)
+    const names = recipientNamesWithOwn(group).filter((name) => name !== deps.name)
     const recipients = new Map(names.map((name) => [name, memberDevicesOf(group, name)]))
-    await queueUpdate(deps, transaction, group, update, recipients)
+    await queueKeptLeafUpdate(deps, transaction, group, update, recipients)
   }
 }
 
@@ -101,10 +101,10 @@ export async function sendMissedLeafUpdates(
   { name, deviceKey, epoch: firstEpoch, sentAtMs }: RejoinClaim,
 ): Promise<boolean> {
   const { timeMs, timings } = deps
-  if (isRemoved(group, name)) return false
+  if (hasUncommittedRemoval(group, name)) return false
   const missed: KeptUpdate[] = []
   for (let epoch = firstEpoch; epoch < group.epoch; epoch++) {
-    const update = findUpdate(transaction, group.key, epoch)
+    const update = findKeptUpdateEndingEpoch(transaction, group.key, epoch)
     if (update === undefined) break
     // A device cannot apply its own commit once it has lost the state that follows it.
     if (equalBytes(update.committer, deviceKey)) return false
@@ -121,12 +121,12 @@ export async function sendMissedLeafUpdates(
   const epoch = firstEpoch + missed.length
   transaction.put('returns', { key, shelf: group.key, atMs: timeMs(), epoch })
   for (const update of missed)
-    await queueUpdate(deps, transaction, group, update, new Map([[name, [deviceKey]]]))
+    await queueKeptLeafUpdate(deps, transaction, group, update, new Map([[name, [deviceKey]]]))
   return true
 }
 
 /** Queues a kept commit. Its envelopes have queues of their own, so that no message waits for them. */
-function queueUpdate(
+function queueKeptLeafUpdate(
   deps: MessengerDeps,
   transaction: Transaction,
   { conversation, key: group }: GroupRow,
@@ -134,5 +134,5 @@ function queueUpdate(
   recipients: ReadonlyMap<string, readonly Uint8Array[]>,
 ): Promise<void> {
   const outgoing = { conversation, group, message, recipients, isAside: true, isExpendable: true }
-  return queueEnvelopes(deps, transaction, outgoing)
+  return sealAndQueueEnvelopes(deps, transaction, outgoing)
 }

@@ -11,13 +11,13 @@ import { scheduleReceipt } from '../../receive/receipts.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
-import { offerSuccessor } from '../commits/successors.js'
+import { recordSuccessorOffer } from '../commits/successors.js'
 import { hasKey, memberDevicesOf } from '../group-states.js'
-import { currentGroupOf } from '../membership.js'
+import { latestSuccessorKeyOf } from '../membership.js'
 import { hasPermission } from '../roles/permissions.js'
 import { sendMissedLeafUpdates } from './missed-leaf-updates.js'
 
-export function replacedIdOf(request: Uint8Array): Uint8Array {
+export function groupReplacedReceiptIdOf(request: Uint8Array): Uint8Array {
   const label = new TextEncoder().encode(`replaced ${bytesToHex(request)}`)
   return sha256(label).slice(0, messageIdBytes)
 }
@@ -30,11 +30,11 @@ export async function answerInSuccessor(
   request: RejoinClaim,
 ): Promise<void> {
   const { name, deviceKey } = request
-  const next = transaction.find('groups', currentGroupOf(transaction, old.key))
+  const next = transaction.find('groups', latestSuccessorKeyOf(transaction, old.key))
   if (next === undefined || !hasKey(memberDevicesOf(next, name), deviceKey)) return
   await sendMissedLeafUpdates(deps, transaction, old, request)
   if (next.creator !== deps.name) return
-  const id = replacedIdOf(request.id)
+  const id = groupReplacedReceiptIdOf(request.id)
   const { conversation } = next
   scheduleReceipt(deps, transaction, { conversation, sender: name, id, isByEarlierVersion: true })
 }
@@ -47,13 +47,13 @@ export function takeSuccessorAnswer(
   ids: readonly Uint8Array[],
 ): void {
   const isAnswered = (request: Uint8Array): boolean => {
-    const expected = replacedIdOf(request)
+    const expected = groupReplacedReceiptIdOf(request)
     return ids.some((id) => equalBytes(id, expected))
   }
   for (const { key, asked, isAfterAbsence } of transaction.list('doubts')) {
     const old = transaction.find('groups', key)
     if (old === undefined || !asked.some(isAnswered)) continue
     if (isAfterAbsence || hasPermission(old, sender, 'manage'))
-      offerSuccessor(transaction, key, { key: next.key, by: sender })
+      recordSuccessorOffer(transaction, key, { key: next.key, by: sender })
   }
 }

@@ -15,11 +15,11 @@ import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { rejoinRequestAgeMsMax } from '../../runtime/timings.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
-import { hasKey, loadGroup, memberDevicesOf } from '../group-states.js'
+import { hasKey, loadMlsState, memberDevicesOf } from '../group-states.js'
 import { sendLinkState } from '../join-links/group-link.js'
-import { currentGroupOf } from '../membership.js'
+import { latestSuccessorKeyOf } from '../membership.js'
 import { queueRemovalNotice } from '../own-removal.js'
-import { activeGroups, queueGroupChange } from '../pending-changes.js'
+import { joinedUnreplacedGroups, queueGroupChange } from '../pending-changes.js'
 import { sendMissedLeafUpdates } from './missed-leaf-updates.js'
 import { answerInSuccessor } from './missed-successors.js'
 import { rejoinRecordKey } from './stale-groups.js'
@@ -47,8 +47,8 @@ async function answerRejoinRequest(
 ): Promise<void> {
   const { name, deviceKey, sentAtMs } = request
   const key = bytesToHex(request.groupId)
-  const isReplaced = currentGroupOf(transaction, key) !== key
-  const groups = isReplaced ? transaction.list('groups') : activeGroups(transaction)
+  const isReplaced = latestSuccessorKeyOf(transaction, key) !== key
+  const groups = isReplaced ? transaction.list('groups') : joinedUnreplacedGroups(transaction)
   const row = groups.find((one) => one.key === key)
   if (row === undefined || equalBytes(deviceKey, deps.engine.deviceKey)) return
   const isOut = memberDevicesOf(row, name).length === 0
@@ -67,7 +67,7 @@ async function answerRejoinRequest(
     transaction.put('returns', { key: rejoinRecordKey(key, deviceKey), shelf: key, atMs: sentAtMs })
     return queueRemovalNotice(deps, transaction, row, request)
   }
-  const group = await loadGroup(deps, transaction, key)
+  const group = await loadMlsState(deps, transaction, key)
   const isSame = equalBytes(epochAuthenticator(group), request.epochAuthenticator)
   // During our own resync we cannot vouch for the state, unless both states match and the group has no third device
   // that could have committed.
@@ -101,7 +101,7 @@ async function answerRejoinRequest(
  * Marks the earlier rejoin requests of the devices that a commit has re-added as done, and drops our own pending
  * re-additions.
  */
-export function recordRejoins(
+export function markRejoinRequestsDone(
   deps: MessengerDeps,
   transaction: Transaction,
   { key: group, members: before }: GroupRow,

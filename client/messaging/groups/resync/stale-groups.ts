@@ -11,7 +11,7 @@ import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/byt
 import { messageIdBytes } from '../../../../proto/limits.js'
 import type { Content } from '../../content/content.js'
 import { encodeRejoinRequest, type RejoinClaim } from '../../content/rejoin-request.js'
-import { putNote } from '../../conversations/history.js'
+import { addSystemMessage } from '../../conversations/history.js'
 import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
 import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
@@ -23,21 +23,21 @@ import {
   type MessengerDeps,
   retryAtMs,
 } from '../../runtime/messenger-deps.js'
-import { backoffMs } from '../../runtime/timings.js'
+import { jitteredBackoffMs } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { behindSinceMs, resendOutdatedSettings } from '../../send/outdated-messages.js'
-import { queueEnvelopes } from '../../send/outgoing-envelopes.js'
-import { queueHistoryRow, queueMessage } from '../../send/outgoing-messages.js'
+import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
+import { queueHistoryRow, encryptAndQueueMessage } from '../../send/outgoing-messages.js'
 import { restartDirectConversation } from '../../send/resend.js'
 import type { GroupRow, LeafRow, ResyncRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { updatesPartitionOf } from '../../store/update-rows.js'
-import { recreateConversation } from '../change-group.js'
-import { dropChanges } from '../commits/commit-order.js'
-import { loadGroup } from '../group-states.js'
+import { continueInNewMlsGroup } from '../change-group.js'
+import { dropPendingChangesAndCommits } from '../commits/commit-order.js'
+import { loadMlsState } from '../group-states.js'
 import { groupsLeftSince } from '../leave-notes.js'
 import { deviceKeysByName } from '../new-group.js'
-import { activeGroups, dropPendingAdditions, queueGroupChange } from '../pending-changes.js'
+import { joinedUnreplacedGroups, dropPendingAdditions, queueGroupChange } from '../pending-changes.js'
 import { isMissingCommits, recordFalseAlarm } from './missed-commits.js'
 
 /**
@@ -102,7 +102,7 @@ export function isUnconfirmedAfterAbsence(reading: RowReader, key: string): bool
   return hasTimedOut || reading.find('doubts', key)?.isAfterAbsence === true
 }
 
-export function forgetAbsence(transaction: Transaction, key: string): void {
+export function removeAbsenceRecord(transaction: Transaction, key: string): void {
   if (transaction.find('returns', absenceKey(key))) transaction.remove('returns', absenceKey(key))
 }
 
@@ -128,7 +128,7 @@ export function postponeResync(deps: MessengerDeps, transaction: Transaction, ke
 export function finishResync(deps: MessengerDeps, transaction: Transaction, key: string): void {
   if (transaction.find('doubts', key)?.isForgotten) recordFalseAlarm(deps, transaction, key)
   transaction.remove('doubts', key)
-  forgetAbsence(transaction, key)
+  removeAbsenceRecord(transaction, key)
   const nowMs = deps.clock.nowMs()
   for (const change of transaction.list('wishes')) {
     if (change.group === key && change.dueAtMs > nowMs)
@@ -150,7 +150,7 @@ function dropWaitingMessages(
   const lost = transaction.list('waiting').filter((row) => row.group === group && row.epoch < epoch)
   for (const row of lost) transaction.remove('waiting', row.key)
   if (lost.length > 0)
-    putNote(deps, transaction, { conversation, note: 'messages-lost', sender: deps.name })
+    addSystemMessage(deps, transaction, { conversation, note: 'messages-lost', sender: deps.name })
 }
 
 /**
@@ -184,7 +184,7 @@ export async function completeRejoin(
       .filter((name) => group.members.some((leaf) => leaf.name === name))
     const current = transaction.find('groups', key)
     if (current !== undefined && names.length > 0)
-      await queueMessage(deps, transaction, current, row, names)
+      await encryptAndQueueMessage(deps, transaction, current, row, names)
   }
 }
 
@@ -228,7 +228,7 @@ export function checkResyncConfirmation(
   if (writtenAtMs >= sinceMs) finishResync(deps, transaction, group.key)
 }
 
-export function dueResyncs(deps: MessengerDeps): WorkQueue[] {
+export function resyncDueTimes(deps: MessengerDeps): WorkQueue[] {
   const delayMsMax = longestRetryDelayMs(deps.timings)
   return deps.transactions.list('doubts').map(({ key, dueAtMs }) => {
     return { queue: key, dueAtMs: clampDueTime(deps, dueAtMs, delayMsMax) }
@@ -240,10 +240,10 @@ export async function runResync(deps: MessengerDeps, key: string): Promise<void>
   const pair = await transactions.step((transaction) => advanceResync(deps, transaction, key))
   if (pair === undefined) return
   try {
-    await recreateConversation(deps, pair, '')
+    await continueInNewMlsGroup(deps, pair, '')
     await transactions.step(async (transaction) => {
       transaction.remove('doubts', key)
-      dropChanges(transaction, key)
+      dropPendingChangesAndCommits(transaction, key)
       const old = transaction.find('groups', key)
       if (old !== undefined) await restartDirectConversation(deps, transaction, old)
       dropWaitingMessages(deps, transaction, key, pair, Number.MAX_SAFE_INTEGER)
@@ -268,11 +268,11 @@ async function advanceResync(
   // A group that we have left is still resynced for as long as the outbox keeps an envelope, so that the members can
   // decrypt our leave note.
   const left = groupsLeftSince(transaction, timeMs() - timings.outboxMs)
-  const group = [...activeGroups(transaction), ...left].find((one) => one.key === key)
+  const group = [...joinedUnreplacedGroups(transaction), ...left].find((one) => one.key === key)
   if (resync === undefined) return undefined
   if (group === undefined) {
     transaction.remove('doubts', key)
-    dropChanges(transaction, key)
+    dropPendingChangesAndCommits(transaction, key)
     return undefined
   }
   if (resync.isForgotten && (resync.forgottenEpoch ?? group.epoch) < group.epoch) {
@@ -280,7 +280,7 @@ async function advanceResync(
     return undefined
   }
   const attempts = resync.attempts + 1
-  const delayMs = backoffMs(attempts, timings.catchUpMs, timings.checkMaxMs, deps.random)
+  const delayMs = jitteredBackoffMs(attempts, timings.catchUpMs, timings.checkMaxMs, deps.random)
   // A start time in the future came from a wrong clock.
   const sinceMs = Math.min(resync.sinceMs, timeMs())
   const next: ResyncRow = { ...resync, sinceMs, attempts, dueAtMs: clock.nowMs() + delayMs }
@@ -307,7 +307,7 @@ async function advanceResync(
       transaction.put('returns', { key: absenceKey(key), shelf: key, atMs: timeMs() })
     return undefined
   }
-  await askMembers(deps, transaction, group, next)
+  await askMembersIfStateIsCurrent(deps, transaction, group, next)
   return undefined
 }
 
@@ -324,29 +324,29 @@ async function awaitsLeafUpdates(
   if (!transaction.list('waiting').some(({ group }) => group === row.key)) return false
   const isWriting = transaction.list('outbox').some(({ group, text }) => group === row.key && text)
   if (attempts > 1 && (isWriting || deps.timeMs() - sinceMs > deps.timings.doubtMs)) return false
-  return (await answeringLeaves(deps, transaction, row)).length > 0
+  return (await leavesSupportingRejoin(deps, transaction, row)).length > 0
 }
 
 /** Returns the other devices whose clients answer rejoin requests. */
-async function answeringLeaves(
+async function leavesSupportingRejoin(
   deps: MessengerDeps,
   transaction: Transaction,
   { key, members, ownLeaf }: GroupRow,
 ): Promise<LeafRow[]> {
-  const group = await loadGroup(deps, transaction, key)
+  const group = await loadMlsState(deps, transaction, key)
   return members.filter(
     ({ leafIndex }) => leafIndex !== ownLeaf && supportsMessageStates(group, leafIndex),
   )
 }
 
 /** Asks a few members whether our state is current, different ones on each attempt. */
-async function askMembers(
+async function askMembersIfStateIsCurrent(
   deps: MessengerDeps,
   transaction: Transaction,
   row: GroupRow,
   resync: ResyncRow,
 ): Promise<void> {
-  const able = await answeringLeaves(deps, transaction, row)
+  const able = await leavesSupportingRejoin(deps, transaction, row)
   if (able.length > 0) return sendRejoinRequests(deps, transaction, row, resync, able)
   if (!resync.isForgotten) return probeWithLastMessage(deps, transaction, row)
   if (resync.attempts > 1) return
@@ -371,7 +371,7 @@ async function sendRejoinRequests(
     id: random(messageIdBytes),
     groupId: hexToBytes(row.key),
     epoch: row.epoch,
-    epochAuthenticator: epochAuthenticator(await loadGroup(deps, transaction, row.key)),
+    epochAuthenticator: epochAuthenticator(await loadMlsState(deps, transaction, row.key)),
     name,
     deviceKey: engine.deviceKey,
     sentAtMs: timeMs(),
@@ -379,7 +379,7 @@ async function sendRejoinRequests(
   const devices = deviceKeysByName(able)
   const names = namesToAsk([...devices.keys()], resync.attempts)
   for (const [turn, recipient] of names.entries()) {
-    await queueEnvelopes(deps, transaction, {
+    await sealAndQueueEnvelopes(deps, transaction, {
       conversation: row.conversation,
       group: row.key,
       message: encodeRejoinRequest(federationId, engine.signer, { ...claim, turn }),

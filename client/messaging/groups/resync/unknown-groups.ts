@@ -9,9 +9,9 @@ import { encodeRejoinRequest } from '../../content/rejoin-request.js'
 import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
 import { resyncGroupsSearchedMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
-import { queueEnvelopes } from '../../send/outgoing-envelopes.js'
+import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
 import type { Transaction } from '../../store/transactions.js'
-import { loadGroup } from '../group-states.js'
+import { loadMlsState } from '../group-states.js'
 
 /**
  * The attempts to decrypt the group's oldest message after which our other devices are asked: some minutes after its
@@ -45,7 +45,7 @@ export async function requestRejoinFromOwnDevices(
     sentAtMs: timeMs(),
     turn: 0,
   })
-  await queueEnvelopes(deps, transaction, {
+  await sealAndQueueEnvelopes(deps, transaction, {
     conversation: group,
     group,
     message,
@@ -69,7 +69,7 @@ async function supportsRejoinRequests(
     return leaf ? [{ key, leafIndex: leaf.leafIndex }] : []
   })
   for (const { key, leafIndex } of shared.slice(-resyncGroupsSearchedMax)) {
-    if (supportsMessageStates(await loadGroup(deps, transaction, key), leafIndex)) return true
+    if (supportsMessageStates(await loadMlsState(deps, transaction, key), leafIndex)) return true
   }
   return false
 }

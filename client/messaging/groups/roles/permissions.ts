@@ -111,18 +111,18 @@ export function isCommitAllowed(
   const { roles, members } = group
   if (roles === undefined) return true
   if (claim === 'malformed') return false
-  const staying = [...members.filter((leaf) => !includes(removed, leaf)), ...added]
+  const staying = [...members.filter((leaf) => !includesDevice(removed, leaf)), ...added]
   const admins = claim?.admins ?? roles.admins
   if (!staying.some(({ name }) => admins.includes(name))) return false
   if (isAdmin(group, sender)) return true
   if (claim !== undefined && !areSameSettings(claim, roles)) {
-    return isTakeover(roles, commit) && isAdminSuccessor(deps, reading, group, sender)
+    return isAdminTakeoverCommit(roles, commit) && isAdminSuccessor(deps, reading, group, sender)
   }
   // Re-adding a device needs its signed rejoin request. Otherwise a member could lock the device out by withholding the
   // Welcome.
-  const requesters = (claim?.requests ?? []).flatMap((bytes) => requesterOf(deps, group, bytes))
+  const requesters = (claim?.requests ?? []).flatMap((bytes) => rejoinRequestSignerOf(deps, group, bytes))
   const isRenewed = (device: Device): boolean =>
-    [added, removed, requesters].every((devices) => includes(devices, device))
+    [added, removed, requesters].every((devices) => includesDevice(devices, device))
   // A device under the name of another member could be a fake, and would have that member's role.
   const isInvited = ({ name }: Device): boolean =>
     hasPermission(group, sender, 'invite') && !members.some((leaf) => leaf.name === name)
@@ -133,7 +133,7 @@ export function isCommitAllowed(
 }
 
 /** Whether a commit makes its sender the only admin, and changes nothing else. */
-export function isTakeover(
+export function isAdminTakeoverCommit(
   { rights }: Roles,
   { sender, added, removed, claim }: CommitSummary,
 ): boolean {
@@ -147,7 +147,7 @@ export function isTakeover(
  * the takeover may be gone.
  * @throws LookupNeeded
  */
-export function mayRecreate(
+export function mayRecreateGroup(
   deps: MessengerDeps,
   reading: RowReader,
   group: GroupRow,
@@ -190,12 +190,12 @@ export function adminSuccessorOf(
   )
 }
 
-function includes(devices: readonly Device[], { name, deviceKey }: Device): boolean {
+function includesDevice(devices: readonly Device[], { name, deviceKey }: Device): boolean {
   return devices.some((one) => one.name === name && equalBytes(one.deviceKey, deviceKey))
 }
 
 /** Returns the device that has signed this request to be added to the group again, or nothing. */
-function requesterOf(deps: MessengerDeps, group: GroupRow, bytes: Uint8Array): Device[] {
+function rejoinRequestSignerOf(deps: MessengerDeps, group: GroupRow, bytes: Uint8Array): Device[] {
   try {
     const request = decodeRejoinRequest(deps.federationId, deps.engine.signatures, bytes)
     return bytesToHex(request.groupId) === group.key ? [request] : []

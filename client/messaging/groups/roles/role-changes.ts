@@ -22,8 +22,8 @@ import type { GroupChangeRow, GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { hasKey, memberNamesOf, requireGroupConversation } from '../group-states.js'
 import {
-  activeGroups,
-  changeKey,
+  joinedUnreplacedGroups,
+  pendingChangeRowKey,
   type GroupChange,
   giveUpChange,
   queueGroupChange,
@@ -65,7 +65,7 @@ export function isRoleChange({ want }: Pick<GroupChangeRow, 'want'>): boolean {
 }
 
 /** Returns the claim with which the creator turns admins on. */
-export function firstClaim(creator: string): RoleClaim {
+export function initialRoleClaim(creator: string): RoleClaim {
   return { admins: [creator], rights: memberRights, isFirst: true, requests: [] }
 }
 
@@ -73,7 +73,7 @@ export function firstClaim(creator: string): RoleClaim {
  * Validates a change of roles and queues it for the next commit.
  * @throws ClientError `refused`, `unknown-name`, `invalid-input`, `key-changed`, or an error of the lookups
  */
-export async function changeRoles(
+export async function queueRoleChange(
   deps: MessengerDeps,
   key: string,
   change: RoleChange,
@@ -97,11 +97,11 @@ export async function changeRoles(
       ([want, names]) => names.map((name) => ({ want: want as keyof typeof opposites, name })),
     )
     for (const one of wanted) {
-      transaction.remove('wishes', changeKey(group.key, { ...one, want: opposites[one.want] }))
+      transaction.remove('wishes', pendingChangeRowKey(group.key, { ...one, want: opposites[one.want] }))
       queueGroupChange(deps, transaction, group.key, one)
     }
     const waiting = transaction.list('wishes').filter((row) => row.group === group.key)
-    if (settingsAfter(group, deps.name, waiting).admins.length === 0) {
+    if (roleSettingsAfterChanges(group, deps.name, waiting).admins.length === 0) {
       throw new ClientError('refused', { code: 'last-admin' })
     }
   })
@@ -132,12 +132,12 @@ function assertValidRoleChange(
   }
 }
 
-function settingsAfter(
+function roleSettingsAfterChanges(
   group: GroupRow,
   ownName: string,
   changes: readonly GroupChange[],
 ): RoleSettings {
-  const before = group.roles ?? firstClaim(ownName)
+  const before = group.roles ?? initialRoleClaim(ownName)
   const has = (want: GroupChange['want'], name: string): boolean =>
     changes.some((change) => change.want === want && change.name === name)
   if (has('succeed', ownName)) return { admins: [ownName], rights: before.rights }
@@ -154,18 +154,18 @@ function settingsAfter(
 /** Whether the roles already reflect a change. */
 export function isRoleChangeDone(group: GroupRow, ownName: string, change: GroupChange): boolean {
   if (group.roles === undefined) return false
-  return areSameSettings(settingsAfter(group, ownName, [change]), group.roles)
+  return areSameSettings(roleSettingsAfterChanges(group, ownName, [change]), group.roles)
 }
 
 /** Returns the claim of our next commit. Every commit in a group with admins has one, which shows that we know the roles. */
-export function claimOf(
+export function roleClaimForNextCommit(
   group: GroupRow,
   ownName: string,
   changes: readonly GroupChangeRow[],
 ): RoleClaim | undefined {
   if (group.roles === undefined && !changes.some(isRoleChange)) return undefined
   const requests = isAdmin(group, ownName) ? [] : changes.flatMap(({ request }) => request ?? [])
-  return { ...settingsAfter(group, ownName, changes), isFirst: group.roles === undefined, requests }
+  return { ...roleSettingsAfterChanges(group, ownName, changes), isFirst: group.roles === undefined, requests }
 }
 
 /**
@@ -179,7 +179,7 @@ export function filterAllowedChanges(
   group: GroupRow,
   changes: readonly GroupChangeRow[],
 ): GroupChangeRow[] {
-  const allowed = changes.filter((change) => isAllowed(deps, transaction, group, change))
+  const allowed = changes.filter((change) => isOwnChangePermitted(deps, transaction, group, change))
   for (const change of changes.filter((one) => !allowed.includes(one))) {
     if (isByUser(group, deps.name, change)) {
       giveUpChange(
@@ -202,7 +202,7 @@ function isByUser(group: GroupRow, ownName: string, change: GroupChangeRow): boo
   return group.removals?.some((one) => one.name === name && one.by === ownName) ?? false
 }
 
-function isAllowed(
+function isOwnChangePermitted(
   deps: MessengerDeps,
   reading: RowReader,
   group: GroupRow,
@@ -211,7 +211,7 @@ function isAllowed(
   const { name: sender } = deps
   const { want, name, request } = change
   if (want === 'succeed') {
-    const commit = { sender, added: [], removed: [], claim: claimOf(group, sender, [change]) }
+    const commit = { sender, added: [], removed: [], claim: roleClaimForNextCommit(group, sender, [change]) }
     return !hasPermission(group, sender, 'manage') && isCommitAllowed(deps, reading, group, commit)
   }
   if (hasPermission(group, sender, 'manage')) return true
@@ -224,7 +224,7 @@ function isAllowed(
 }
 
 /** Returns the groups in which we appear to be the successor of the admins. The commit looks their registrations up again. */
-export function dueAdminSuccessions({
+export function adminSuccessionDueTimes({
   transactions,
   mail,
   name: ownName,
@@ -233,11 +233,11 @@ export function dueAdminSuccessions({
     const answer = mail.remembered(name)
     return answer !== undefined && !hasKey(answer.addressee?.devices ?? [], deviceKey)
   }
-  return activeGroups(transactions)
+  return joinedUnreplacedGroups(transactions)
     .filter((group) => !hasPermission(group, ownName, 'manage'))
     .filter(
       ({ key }) =>
-        transactions.find('wishes', changeKey(key, { want: 'succeed', name: ownName })) ===
+        transactions.find('wishes', pendingChangeRowKey(key, { want: 'succeed', name: ownName })) ===
         undefined,
     )
     .filter((group) => adminSuccessorOf(transactions, group, isUnlisted) === ownName)

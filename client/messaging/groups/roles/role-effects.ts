@@ -1,7 +1,7 @@
 /** Handles accepted and refused commits in a group with admins: adds notes, and queues the changes that an admin must make. */
 
 import { describeReason } from '../../../../proto/reasons.js'
-import { putNote } from '../../conversations/history.js'
+import { addSystemMessage } from '../../conversations/history.js'
 import type { Member } from '../../mls/group.js'
 import type { ReceivedCommit } from '../../mls/messages.js'
 import { memberRights } from '../../mls/roles.js'
@@ -29,11 +29,11 @@ export function applyRoleEffects(
   )
   for (const note of ['promoted', 'demoted'] as const) {
     const names = changed.filter((name) => isAdmin(after, name) === (note === 'promoted'))
-    if (names.length > 0) putNote(deps, transaction, { conversation, note, sender, names })
+    if (names.length > 0) addSystemMessage(deps, transaction, { conversation, note, sender, names })
   }
   const text = roles.rights.join()
   if (text !== (before.roles?.rights ?? memberRights).join()) {
-    putNote(deps, transaction, { conversation, note: 'rights', sender, text })
+    addSystemMessage(deps, transaction, { conversation, note: 'rights', sender, text })
   }
   if (!changed.includes(deps.name) || !isAdmin(after, deps.name)) return
   for (const member of after.members) {

@@ -1,4 +1,4 @@
-import type { Receipt } from '../../../core/polls/cast-ballot.js'
+import type { BallotReceipt } from '../../../core/polls/cast-ballot.js'
 import type { TicketRequest } from '../../../core/polls/obtain-ticket.js'
 import type { Row } from './row.js'
 
@@ -32,7 +32,7 @@ export interface VoteRow {
   readonly further?: number
   /** The encoded ballot, once it was ready to be sent. Every attempt sends these same bytes. */
   readonly ballot?: Uint8Array
-  readonly receipts: readonly Receipt[]
+  readonly receipts: readonly BallotReceipt[]
 }
 
 /**

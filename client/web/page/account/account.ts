@@ -8,7 +8,7 @@ import {
   type BrowserHome,
   ClientError,
   type ConnectionOptions,
-  type Invite,
+  type FederationInvite,
   openBrowserHome,
   type PageMixnet,
   type Rookery,
@@ -24,7 +24,7 @@ import type { PageTraffic } from './traffic.js'
 export interface AccountOptions {
   readonly home: string
   readonly secret: string
-  readonly invite: Invite
+  readonly invite: FederationInvite
   readonly mixnet: PageMixnet
   readonly isDirect: boolean
   readonly traffic: PageTraffic
@@ -92,7 +92,7 @@ export class Account {
     const stored = await openBrowserHome({ home, passphrase: secret, scryptCost: secretScryptCost })
     const former = await stored.droppedName(options.invite.federationId)
     // Cover traffic starts before connecting, because a returning user's first packets must be paced too.
-    if ((await stored.names()).length > 0) options.traffic.startCover()
+    if ((await stored.names()).length > 0) options.traffic.startCoverTraffic()
     const account = new Account(options, stored, await stored.vault(), former)
     const { name, devices } = await account.#current
     const requests = await devices.requests()
@@ -133,8 +133,8 @@ export class Account {
     })
     addEventListener('online', this.#handleNetworkChange)
     addEventListener('offline', this.#handleNetworkChange)
-    this.#current = this.#open(undefined)
-    this.#connecting = this.#stayConnected()
+    this.#current = this.#openRookery(undefined)
+    this.#connecting = this.#runReconnectLoop()
   }
 
   /**
@@ -149,7 +149,7 @@ export class Account {
    * this waits until the name lists this browser as a device.
    */
   speaking(): Promise<Rookery> {
-    return this.#isRestored(this.name.value) ? this.#listed.rookery : this.#current
+    return this.#isRestoredFromBackup(this.name.value) ? this.#listed.rookery : this.#current
   }
 
   /**
@@ -214,7 +214,7 @@ export class Account {
 
   readonly #handleNetworkChange = (): void => void this.#monitor.handleNetworkChange()
 
-  #open(connection: ConnectionOptions | undefined): Promise<Rookery> {
+  #openRookery(connection: ConnectionOptions | undefined): Promise<Rookery> {
     const { invite, mixnet, isDirect } = this.#options
     return this.#home.openRookery({
       invite,
@@ -228,12 +228,12 @@ export class Account {
     })
   }
 
-  async #stayConnected(): Promise<void> {
+  async #runReconnectLoop(): Promise<void> {
     const { signal: closed } = this.#closing
     for (let attempt = 0; !closed.aborted; attempt++) {
       this.#monitor.begin()
       try {
-        await this.#runConnection(() => {
+        await this.#connectAndRunUntilLost(() => {
           attempt = 0
         })
       } catch (error) {
@@ -248,7 +248,7 @@ export class Account {
    * Connects, and runs until the connection fails for good or the account is closed.
    * @throws ClientError
    */
-  async #runConnection(onOnline: () => void): Promise<void> {
+  async #connectAndRunUntilLost(onOnline: () => void): Promise<void> {
     let onFailed = (_reason: string | undefined) => {}
     const failed = new Promise<string | undefined>((resolve) => {
       onFailed = resolve
@@ -257,19 +257,19 @@ export class Account {
       if (state === 'failed' || state === 'closed') onFailed(reason)
       else this.#monitor.handleTransportState(state, reason)
     }
-    const online = await this.#open({ trafficControl: this.#options.traffic.control, onState })
-    const isListed = await this.#switchInstance(online)
+    const online = await this.#openRookery({ trafficControl: this.#options.traffic.control, onState })
+    const isListed = await this.#replaceRookeryInstance(online)
     onOnline()
     this.isDeviceRemoved.value = !isListed
     this.#monitor.opened()
     this.#online.tell(online)
     if (isListed) this.#listed.tell(online)
-    else void this.#awaitListing(online)
+    else void this.#pollUntilDeviceListed(online)
     const reason = await failed
     this.#online = createDeferredRookery()
     if (this.#listed.isHere()) this.#listed = createDeferredRookery()
     if (this.#closing.signal.aborted) return
-    await this.#switchInstance(undefined)
+    await this.#replaceRookeryInstance(undefined)
     throw new ClientError('unreachable', reason ?? 'The connection has ended.')
   }
 
@@ -281,18 +281,18 @@ export class Account {
    *   if it has the owner key.
    * @throws ClientError if the new messenger cannot start for another reason. The account then continues offline.
    */
-  async #switchInstance(next: Rookery | undefined): Promise<boolean> {
+  async #replaceRookeryInstance(next: Rookery | undefined): Promise<boolean> {
     const former = this.#current
     const changing = (async () => {
       await (await former).close()
-      if (next === undefined) return { rookery: await this.#open(undefined) }
+      if (next === undefined) return { rookery: await this.#openRookery(undefined) }
       try {
         await this.#startMessenger(next)
         return { rookery: next }
       } catch (error) {
         if (isNotOwner(error)) return { rookery: next, isListed: false }
         await next.close()
-        return { rookery: await this.#open(undefined), error }
+        return { rookery: await this.#openRookery(undefined), error }
       }
     })()
     this.#current = changing.then(({ rookery }) => rookery)
@@ -317,7 +317,7 @@ export class Account {
   }
 
   /** Polls until the name lists this browser. The user may add it on another device, or here with the owner key. */
-  async #awaitListing(online: Rookery): Promise<void> {
+  async #pollUntilDeviceListed(online: Rookery): Promise<void> {
     for (let attempt = 0; ; attempt++) {
       await this.#waitBeforeRetry(retryDelayMs(attempt, reconnectDelays))
       if (this.#closing.signal.aborted || (await this.#current) !== online) return
@@ -345,7 +345,7 @@ export class Account {
     this.isDeviceRemoved.value = !devices.some(({ isHere }) => isHere)
   }
 
-  #isRestored(name: string | undefined): boolean {
+  #isRestoredFromBackup(name: string | undefined): boolean {
     return name !== undefined && this.#home.isRestored(name)
   }
 

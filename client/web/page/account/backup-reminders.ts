@@ -33,7 +33,7 @@ interface BackupRecord {
 }
 
 /** Records that the user has postponed the reminder. */
-interface Postponement {
+interface ReminderPostponement {
   readonly untilMs: number
   /** The fingerprint of the owner key at that time, if it was here. A new key is a new reason to remind the user. */
   readonly key?: string
@@ -62,7 +62,7 @@ export class BackupReminders {
     this.#account = account
     this.#home = home
     // Updates on each new day too, because some reminders become due later.
-    const stops = [account.turn, today].map((one) => one.subscribe(() => void this.#update()))
+    const stops = [account.turn, today].map((one) => one.subscribe(() => void this.#tryRefreshReminder()))
     stops.push(
       account.keysFinished.subscribe((count) => void (count > 0 && this.recordKeyReplaced())),
     )
@@ -92,22 +92,22 @@ export class BackupReminders {
    * Updates the reminder and ignores errors: if the Rookery instance closes meanwhile, its successor triggers another
    * update.
    */
-  async #update(): Promise<void> {
-    await this.#computeReminder().catch(() => {})
+  async #tryRefreshReminder(): Promise<void> {
+    await this.#refreshReminder().catch(() => {})
   }
 
-  async #computeReminder(): Promise<void> {
+  async #refreshReminder(): Promise<void> {
     const [backup, later, paper, key] = await Promise.all([
       loadPageValue<BackupRecord | LegacyTimestamp>(backupRecordKey(this.#home)),
-      loadPageValue<Postponement | LegacyTimestamp>(postponementKey(this.#home)),
+      loadPageValue<ReminderPostponement | LegacyTimestamp>(postponementKey(this.#home)),
       loadPageValue<PhraseRecord>(phraseRecordKey(this.#home)),
       this.ownerKeyFingerprint(),
     ])
-    if (typeof backup === 'number') await this.#saveBackup(backup, key).catch(() => {})
-    const matchesKey = (one: BackupRecord | Postponement | LegacyTimestamp) =>
+    if (typeof backup === 'number') await this.#saveBackupRecord(backup, key).catch(() => {})
+    const matchesKey = (one: BackupRecord | ReminderPostponement | LegacyTimestamp) =>
       typeof one === 'number' || one.key === key
     const isWritten = key !== undefined && paper?.key === key
-    const untilMs = later === undefined || !matchesKey(later) ? 0 : untilOf(later)
+    const untilMs = later === undefined || !matchesKey(later) ? 0 : postponedUntilMs(later)
     this.isRecoverable.value = isWritten || (backup !== undefined && matchesKey(backup))
     this.reminder.value = (() => {
       if (isWritten && paper?.askAtMs !== undefined) {
@@ -121,7 +121,7 @@ export class BackupReminders {
 
   async later(): Promise<void> {
     if (this.reminder.value === 'check') return this.written()
-    const later: Postponement = {
+    const later: ReminderPostponement = {
       untilMs: Date.now() + backupPostponeMs,
       ...keyField(await this.ownerKeyFingerprint()),
     }
@@ -133,7 +133,7 @@ export class BackupReminders {
    * @param key The fingerprint of the owner key in the backup, as read when the backup began.
    */
   async backupMade(key: string | undefined): Promise<void> {
-    await this.#saveAndUpdate(this.#saveBackup(Date.now(), key))
+    await this.#saveAndUpdate(this.#saveBackupRecord(Date.now(), key))
   }
 
   /** Returns the fingerprint of the name's current owner key, or undefined if that key is on another device. */
@@ -142,7 +142,7 @@ export class BackupReminders {
     return key && fingerprintOf(key)
   }
 
-  #saveBackup(madeAtMs: number, key: string | undefined): Promise<void> {
+  #saveBackupRecord(madeAtMs: number, key: string | undefined): Promise<void> {
     const backup: BackupRecord = { madeAtMs, ...keyField(key) }
     return savePageValue(backupRecordKey(this.#home), backup)
   }
@@ -152,7 +152,7 @@ export class BackupReminders {
   }
 
   /** Records that the user has entered three words of the recovery phrase correctly. */
-  async checked(): Promise<void> {
+  async recordPhraseCheckPassed(): Promise<void> {
     await this.#savePhraseRecord({})
   }
 
@@ -180,12 +180,12 @@ export class BackupReminders {
   /** Awaits a write, then updates the reminder. A failed write, as with a full disk, only makes a reminder reappear. */
   async #saveAndUpdate(work: Promise<void>): Promise<void> {
     await work.catch(() => {})
-    await this.#update()
+    await this.#tryRefreshReminder()
   }
 }
 
 const keyField = (key: string | undefined) => (key === undefined ? {} : { key })
 
-function untilOf(later: Postponement | LegacyTimestamp): number {
+function postponedUntilMs(later: ReminderPostponement | LegacyTimestamp): number {
   return typeof later === 'number' ? later : later.untilMs
 }

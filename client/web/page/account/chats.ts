@@ -12,21 +12,21 @@ import type { Account } from './account.js'
 import type { EncryptedLocalStorage } from './encrypted-local-storage.js'
 import { migrateChatMarks } from './migrate-chat-marks.js'
 
-export interface Chat {
+export interface ChatListEntry {
   readonly conversation: Conversation
   readonly last: Message | undefined
   readonly unread: number
 }
 
-export class Chats {
+export class ChatListStore {
   /** The chats, by conversation key. */
-  readonly byKey: Signal<ReadonlyMap<string, Chat>> = signal(new Map())
+  readonly byKey: Signal<ReadonlyMap<string, ChatListEntry>> = signal(new Map())
   readonly contacts: Signal<ReadonlyMap<string, Contact>> = signal(new Map())
   /** False until the chats have been loaded once. */
   readonly isRead = signal(false)
   /** The chats, with the most recent message first. */
-  readonly ordered: ReadonlySignal<readonly Chat[]> = computed(() =>
-    [...this.byKey.value.values()].sort((a, b) => lastPositionOf(b) - lastPositionOf(a)),
+  readonly ordered: ReadonlySignal<readonly ChatListEntry[]> = computed(() =>
+    [...this.byKey.value.values()].sort((a, b) => lastMessagePositionOf(b) - lastMessagePositionOf(a)),
   )
   /**
    * The total number of unread messages in accepted chats. Muted chats are left out, so that they do not disturb the
@@ -46,7 +46,7 @@ export class Chats {
   constructor(account: Account, localEntries: EncryptedLocalStorage) {
     this.#account = account
     this.#localEntries = localEntries
-    const unsubscribeReload = account.turn.subscribe(() => this.#reload())
+    const unsubscribeReload = account.turn.subscribe(() => this.#reloadAllChats())
     const unsubscribeEvents = account.onEvent((event) => this.#handleEvent(event))
     this.#stop = () => {
       unsubscribeReload()
@@ -105,7 +105,7 @@ export class Chats {
    * Returns the user's membership state in a conversation. A new conversation may not be loaded yet, and is loaded
    * first.
    */
-  async standingOf(key: string): Promise<Conversation['standing'] | undefined> {
+  async loadMembershipState(key: string): Promise<Conversation['standing'] | undefined> {
     if (!this.byKey.peek().has(key)) await this.refresh(key)
     return this.byKey.peek().get(key)?.conversation.standing
   }
@@ -114,7 +114,7 @@ export class Chats {
   async refresh(key: string): Promise<void> {
     const rookery = await this.#account.rookery()
     const conversation = (await rookery.conversations()).find((one) => one.key === key)
-    const chat = conversation && (await loadChat(rookery, conversation))
+    const chat = conversation && (await loadChatListEntry(rookery, conversation))
     // The map is copied only after the awaits, because other chats may have been updated in the meantime.
     const chats = new Map(this.byKey.value)
     if (chat === undefined) chats.delete(key)
@@ -128,14 +128,14 @@ export class Chats {
     this.contacts.value = new Map(contacts.map((one) => [one.name, one]))
   }
 
-  #reload(): void {
+  #reloadAllChats(): void {
     this.#loading = this.#loading.then(async () => {
       if (this.#account.name.value === undefined) return
       const rookery = await this.#account.rookery()
       if (rookery.name === undefined) return
       await migrateChatMarks(this.#localEntries, rookery).catch(() => {})
       const conversations = await rookery.conversations()
-      const chats = await Promise.all(conversations.map((one) => loadChat(rookery, one)))
+      const chats = await Promise.all(conversations.map((one) => loadChatListEntry(rookery, one)))
       this.byKey.value = new Map(chats.map((chat) => [chat.conversation.key, chat]))
       await this.#loadContacts()
       this.isRead.value = true
@@ -159,7 +159,7 @@ export class Chats {
       if (known === undefined) void this.refresh(conversation.key).catch(() => {})
       else this.#updateChat(conversation.key, (chat) => ({ ...chat, conversation }))
     } else if (event.kind === 'history-progress') {
-      if (event.direction === 'in') this.#reload()
+      if (event.direction === 'in') this.#reloadAllChats()
     } else if (event.kind === 'message-removed') {
       const last = this.byKey.value.get(event.conversation)
       if (last?.last?.key === event.key || last?.unread)
@@ -194,14 +194,14 @@ export class Chats {
     }))
   }
 
-  #updateChat(key: string, change: (chat: Chat) => Chat): void {
+  #updateChat(key: string, change: (chat: ChatListEntry) => ChatListEntry): void {
     const chat = this.byKey.value.get(key)
     if (chat === undefined) return
     this.byKey.value = new Map(this.byKey.value).set(key, change(chat))
   }
 }
 
-async function loadChat(rookery: Rookery, conversation: Conversation): Promise<Chat> {
+async function loadChatListEntry(rookery: Rookery, conversation: Conversation): Promise<ChatListEntry> {
   const [[last], unread] = await Promise.all([
     rookery.history(conversation.key, { limit: 1 }),
     rookery.unread(conversation.key),
@@ -209,6 +209,6 @@ async function loadChat(rookery: Rookery, conversation: Conversation): Promise<C
   return { conversation, last, unread }
 }
 
-function lastPositionOf({ last }: Chat): number {
+function lastMessagePositionOf({ last }: ChatListEntry): number {
   return last?.place ?? 0
 }

@@ -43,13 +43,13 @@ export class ConnectionMonitor {
     this.#isOpen = false
     this.#homes = []
     this.#statusWhileClosed = { ...this.#statusWhileClosed, state: 'connecting', isPausing: false }
-    this.#publish()
+    this.#publishStatusIfChanged()
   }
 
   failed(reason: string): void {
     this.#isOpen = false
     this.#statusWhileClosed = { state: 'offline', reason, isPausing: true }
-    this.#publish()
+    this.#publishStatusIfChanged()
   }
 
   /** Records that the connection is open, because a node has responded. */
@@ -57,17 +57,17 @@ export class ConnectionMonitor {
     this.#isOpen = true
     this.#isUnconfirmed = false
     this.#statusWhileClosed = { state: 'connecting' }
-    this.#publish()
+    this.#publishStatusIfChanged()
   }
 
   handleTransportState(state: TransportState, reason: string | undefined): void {
     this.#transport = { state, reason }
-    this.#publish()
+    this.#publishStatusIfChanged()
   }
 
   handleHomeStates(homes: readonly HomeNodeState[]): void {
     this.#homes = homes
-    this.#publish()
+    this.#publishStatusIfChanged()
   }
 
   /**
@@ -77,7 +77,7 @@ export class ConnectionMonitor {
   async handleNetworkChange(): Promise<void> {
     const change = ++this.#networkChanges
     this.#isUnconfirmed = true
-    this.#publish()
+    this.#publishStatusIfChanged()
     while (change === this.#networkChanges && this.#isUnconfirmed) {
       const isAnswered = await this.#deps.ping().then(
         () => true,
@@ -87,14 +87,14 @@ export class ConnectionMonitor {
       if (isAnswered) this.#isUnconfirmed = false
       else await new Promise((resolve) => setTimeout(resolve, pingEveryMs))
     }
-    this.#publish()
+    this.#publishStatusIfChanged()
   }
 
   close(): void {
     this.#networkChanges += 1
   }
 
-  #publish(): void {
+  #publishStatusIfChanged(): void {
     const reach = this.#currentStatus()
     const { state, reason, isPausing = false } = this.reach.value
     const isSame = reach.state === state && reach.reason === reason

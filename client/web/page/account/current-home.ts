@@ -13,7 +13,7 @@ export const currentHomeKey = (federation: string) => `home ${federation}`
 /** Returns the name of the initial home database, which is used until a backup is restored or a passphrase is set. */
 export const firstHomeName = (federation: string) => `chat-${federation}`
 
-export async function currentHome(federation: string): Promise<string> {
+export async function loadCurrentHomeName(federation: string): Promise<string> {
   return (await loadPageValue<string>(currentHomeKey(federation))) ?? firstHomeName(federation)
 }
 

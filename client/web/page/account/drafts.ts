@@ -8,7 +8,7 @@ import { base64 } from '@scure/base'
 import type { Message, RookeryEvent } from '../../../library/browser.js'
 import { type EncryptedLocalStorage, localStorageKeyOf } from './encrypted-local-storage.js'
 import { deletePageValue, pageValuesWithPrefix } from './page-store.js'
-import { persistedSignal, type ValueCodec } from './persisted-signal.js'
+import { createPersistedSignal, type ValueCodec } from './persisted-signal.js'
 
 /** The fields of a message that the composer shows while the user replies to it. */
 export type ReplyTarget = Pick<Message, 'id' | 'direction' | 'sender' | 'text'>
@@ -57,12 +57,12 @@ export class Draft {
   constructor(localEntries: EncryptedLocalStorage, conversation: string) {
     this.#localEntries = localEntries
     this.#conversation = conversation
-    this.text = persistedSignal(localEntries, conversation, textCodec)
+    this.text = createPersistedSignal(localEntries, conversation, textCodec)
   }
 
   /** The message that the new message replies to. */
   get answered(): Signal<ReplyTarget | undefined> {
-    this.#replyTarget ??= persistedSignal(
+    this.#replyTarget ??= createPersistedSignal(
       this.#localEntries,
       replyEntryName(this.#conversation),
       replyTargetCodec,
@@ -71,7 +71,7 @@ export class Draft {
   }
 
   get edited(): Signal<EditTarget | undefined> {
-    this.#editTarget ??= persistedSignal(
+    this.#editTarget ??= createPersistedSignal(
       this.#localEntries,
       `edit ${this.#conversation}`,
       editTargetCodec,
@@ -81,7 +81,7 @@ export class Draft {
 
   /** The new text for the message being edited. */
   get words(): Signal<string> {
-    this.#editText ??= persistedSignal(
+    this.#editText ??= createPersistedSignal(
       this.#localEntries,
       `edited words ${this.#conversation}`,
       textCodec,
@@ -103,7 +103,7 @@ export class Draft {
   }
 
   /** Drops references to a message that has expired, including any unsaved edit of it. */
-  handleExpired({ id, key }: Pick<Message, 'id' | 'key'>): void {
+  dropExpiredMessageRefs({ id, key }: Pick<Message, 'id' | 'key'>): void {
     if (this.answered.peek()?.id === id) this.answered.value = undefined
     if (this.edited.peek()?.key !== key) return
     this.edited.value = undefined
@@ -124,7 +124,7 @@ export class Draft {
   }
 }
 
-export class Drafts {
+export class DraftsByConversation {
   readonly #notes: EncryptedLocalStorage
   readonly #all = new Map<string, Draft>()
 
@@ -142,7 +142,7 @@ export class Drafts {
 
   handleEvent(event: RookeryEvent): void {
     if (event.kind === 'conversation-deleted') this.of(event.conversation).forgetAll()
-    if (event.kind === 'message-removed') this.of(event.conversation).handleExpired(event)
+    if (event.kind === 'message-removed') this.of(event.conversation).dropExpiredMessageRefs(event)
     if (event.kind !== 'message-changed' || event.message.note !== 'deleted') return
     this.of(event.conversation).forget(event.message)
   }
@@ -158,7 +158,7 @@ export function draftEntryNames(conversation: string): readonly string[] {
 const legacyDraftPrefix = 'draft '
 
 /** Moves drafts from the page store, where older versions kept them, to local storage. The encryption is the same. */
-export async function migrateDrafts(): Promise<void> {
+export async function migrateDraftsToLocalStorage(): Promise<void> {
   for (const { name, content } of await pageValuesWithPrefix(legacyDraftPrefix)) {
     const key = localStorageKeyOf(name.slice(legacyDraftPrefix.length))
     if (localStorage.getItem(key) === null) {

@@ -34,10 +34,10 @@ export class EncryptedLocalStorage {
 
   /** Returns the decrypted entry, or undefined if it is missing or damaged. */
   read(name: string, number?: number): string | undefined {
-    const sealed = this.#storage.getItem(this.keyOf(name, number))
+    const sealed = this.#storage.getItem(this.blindedStorageKeyOf(name, number))
     if (sealed === null) return undefined
     try {
-      const content = this.#vault.unseal(base64.decode(sealed), labelOf(name))
+      const content = this.#vault.unseal(base64.decode(sealed), sealingLabelOf(name))
       return content && new TextDecoder().decode(content)
     } catch {
       return undefined
@@ -50,9 +50,9 @@ export class EncryptedLocalStorage {
       const names = [...this.#names, name]
       if (this.write(indexEntryName, JSON.stringify(names))) this.#names.add(name)
     }
-    const sealed = this.#vault.seal(new TextEncoder().encode(text), labelOf(name))
+    const sealed = this.#vault.seal(new TextEncoder().encode(text), sealingLabelOf(name))
     try {
-      this.#storage.setItem(this.keyOf(name, number), base64.encode(sealed))
+      this.#storage.setItem(this.blindedStorageKeyOf(name, number), base64.encode(sealed))
       return true
     } catch {
       return false
@@ -60,12 +60,12 @@ export class EncryptedLocalStorage {
   }
 
   remove(name: string, number?: number): void {
-    this.#storage.removeItem(this.keyOf(name, number))
+    this.#storage.removeItem(this.blindedStorageKeyOf(name, number))
   }
 
   /** Returns the numbers of all entries with this name, in ascending order. */
   numbers(name: string): readonly number[] {
-    const baseKey = this.keyOf(name, undefined)
+    const baseKey = this.blindedStorageKeyOf(name, undefined)
     return Object.keys(this.#storage)
       .filter((key) => key.startsWith(`${baseKey} `))
       .map((key) => Number(key.slice(baseKey.length + 1)))
@@ -80,12 +80,12 @@ export class EncryptedLocalStorage {
     const names = new Set([...this.#names, ...others, indexEntryName])
     return [...names].flatMap((name) =>
       [undefined, ...this.numbers(name)]
-        .map((number) => ({ name, number, key: this.keyOf(name, number) }))
+        .map((number) => ({ name, number, key: this.blindedStorageKeyOf(name, number) }))
         .filter(({ key }) => this.#storage.getItem(key) !== null),
     )
   }
 
-  keyOf(name: string, number: number | undefined): string {
+  blindedStorageKeyOf(name: string, number: number | undefined): string {
     const key = localStorageKeyOf(bytesToHex(this.#vault.blind(`page ${name}`)))
     return number === undefined ? key : `${key} ${number}`
   }
@@ -96,6 +96,6 @@ export function localStorageKeyOf(blinded: string): string {
   return prefix + blinded
 }
 
-function labelOf(name: string): string {
+function sealingLabelOf(name: string): string {
   return `rookery page ${name}`
 }

@@ -12,7 +12,7 @@ export class HistoryTransfers {
 
   constructor(account: Account) {
     this.#account = account
-    const read = () => void this.#reload().catch(() => {})
+    const read = () => void this.#reloadTransfers().catch(() => {})
     const unsubscribeEvents = account.onEvent(({ kind }) => {
       if (kind === 'history-progress') read()
     })
@@ -35,7 +35,7 @@ export class HistoryTransfers {
     })
   }
 
-  async #reload(): Promise<void> {
+  async #reloadTransfers(): Promise<void> {
     if (this.#account.name.value === undefined) return
     this.transfers.value = await (await this.#account.rookery()).devices.bringing()
   }

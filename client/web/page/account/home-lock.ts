@@ -5,12 +5,12 @@
  * and a record tells the next page what to remove.
  */
 
-import { type CopiedHome, copyHome, listHomes } from '../../../library/browser.js'
+import { type CopiedHome, copyHomeUnderNewKey, listHomes } from '../../../library/browser.js'
 import { currentHomeKey, newHomeName } from './current-home.js'
-import { draftEntryNames, migrateDrafts } from './drafts.js'
+import { draftEntryNames, migrateDraftsToLocalStorage } from './drafts.js'
 import { EncryptedLocalStorage, indexEntryName } from './encrypted-local-storage.js'
 import { markStrayHomes, removalMarkKey, removeMarkedHomes, withHomesLock } from './home-cleanup.js'
-import { homeSecretKey, newSecret, type SealedSecret, secretScryptCost } from './home-secret.js'
+import { homeSecretKey, generateHomeSecret, type SealedSecret, secretScryptCost } from './home-secret.js'
 import { moveToNewPageStore, savePageValue } from './page-store.js'
 import { unsentEntryName } from './unsent-messages.js'
 
@@ -23,7 +23,7 @@ export interface HomeCredentials {
  * @param former is closed
  * @param seal seals the new secret under the passphrase
  * @returns what takes its place
- * @throws what `copyHome` does; then nothing has changed
+ * @throws what `copyHomeUnderNewKey` does; then nothing has changed
  */
 export async function lockWithPassphrase(
   federation: string,
@@ -40,12 +40,12 @@ async function replaceWithLockedCopy(
   seal: (secret: string) => Promise<SealedSecret>,
   onProgress: ((share: number) => void) | undefined,
 ): Promise<HomeCredentials> {
-  const locked: HomeCredentials = { home: newHomeName(federation), secret: newSecret() }
-  await migrateDrafts()
+  const locked: HomeCredentials = { home: newHomeName(federation), secret: generateHomeSecret() }
+  await migrateDraftsToLocalStorage()
   const sealed = await seal(locked.secret)
   await savePageValue(removalMarkKey(locked.home), [])
   try {
-    await copyHome({
+    await copyHomeUnderNewKey({
       from: { home, passphrase: secret },
       to: { home: locked.home, passphrase: locked.secret, scryptCost: secretScryptCost },
       onProgress,
@@ -87,7 +87,7 @@ async function copyLocalEntries(
   const all = from.all([unsentEntryName, ...conversations.flatMap(draftEntryNames)])
   await savePageValue(
     removalMarkKey(home),
-    all.map(({ name, number }) => to.keyOf(name, number)),
+    all.map(({ name, number }) => to.blindedStorageKeyOf(name, number)),
   )
   for (const { name, number } of all) {
     if (name === indexEntryName) continue

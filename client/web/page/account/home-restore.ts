@@ -2,7 +2,7 @@
  * Replaces the current home database with one restored from a backup. If the page closes midway, exactly one of the two
  * remains.
  */
-import { currentHome, currentHomeKey, newHomeName } from './current-home.js'
+import { loadCurrentHomeName, currentHomeKey, newHomeName } from './current-home.js'
 import { removalMarkKey, removeMarkedHomes, withHomesLock } from './home-cleanup.js'
 import type { HomeCredentials } from './home-lock.js'
 import { loadOrCreateSecret } from './home-secret.js'
@@ -24,7 +24,7 @@ export function replaceCurrentHome(
   { make, leave }: ReplaceHomeSteps,
 ): Promise<HomeCredentials> {
   return withHomesLock(async () => {
-    const former = await currentHome(federation)
+    const former = await loadCurrentHomeName(federation)
     const home = newHomeName(federation)
     await savePageValue(removalMarkKey(home), [])
     try {

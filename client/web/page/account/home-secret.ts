@@ -28,7 +28,7 @@ const label = 'rookery home secret'
 export const homeSecretKey = (home: string) => `secret ${home}`
 
 /** Returns whether a passphrase protects the home, or undefined if this browser has no such home. */
-export async function isLocked(home: string): Promise<boolean | undefined> {
+export async function isPassphraseProtected(home: string): Promise<boolean | undefined> {
   const stored = await loadPageValue<StoredSecret>(homeSecretKey(home))
   return stored && 'sealed' in stored
 }
@@ -47,7 +47,7 @@ export async function loadOrCreateSecret(home: string): Promise<string> {
  * Decrypts the home's secret with the passphrase.
  * @throws HomeError `passphrase` if the passphrase is wrong.
  */
-export async function unlockSecret(home: string, passphrase: string): Promise<string> {
+export async function decryptHomeSecret(home: string, passphrase: string): Promise<string> {
   const stored = await loadPageValue<StoredSecret>(homeSecretKey(home))
   if (stored === undefined || 'plain' in stored) return loadOrCreateSecret(home)
   const secret = await unsealWithPassphrase(passphrase, stored, label)
@@ -66,7 +66,7 @@ export async function savePlainSecret(home: string, secret: string): Promise<voi
   await savePageValue(homeSecretKey(home), { plain: hexToBytes(secret) } satisfies StoredSecret)
 }
 
-export function newSecret(): string {
+export function generateHomeSecret(): string {
   return bytesToHex(crypto.getRandomValues(new Uint8Array(secretBytes)))
 }
 
@@ -74,7 +74,7 @@ export function newSecret(): string {
  * Encrypts a home's secret with a passphrase.
  * @param secret A secret that has never been stored in any other form.
  */
-export async function sealSecret(
+export async function encryptHomeSecret(
   secret: string,
   passphrase: string,
   cost?: ScryptCost,

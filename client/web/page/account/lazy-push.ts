@@ -20,7 +20,7 @@ export class LazyPushNotifications {
    * @throws TypeError if its script cannot be fetched.
    */
   open(): Promise<PushNotifications> {
-    this.#loading ??= this.#load().catch((error: unknown) => {
+    this.#loading ??= this.#importAndCreate().catch((error: unknown) => {
       this.#loading = undefined
       throw error
     })
@@ -45,7 +45,7 @@ export class LazyPushNotifications {
     if (isEnabled && !this.#isClosed) await this.open()
   }
 
-  async #load(): Promise<PushNotifications> {
+  async #importAndCreate(): Promise<PushNotifications> {
     const { PushNotifications: Waking } = await import('./push-notifications.js')
     const push = new Waking(this.#account, this.#home)
     if (this.#isClosed) push.close()

@@ -3,10 +3,10 @@ import { type ReadonlySignal, type Signal, signal } from '@preact/signals'
 import type { FileProgress, RookeryEvent } from '../../../library/browser.js'
 import type { Account } from './account.js'
 
-export type FileDeps = Uint8Array<ArrayBuffer>[]
+export type FileChunks = Uint8Array<ArrayBuffer>[]
 
-interface Download {
-  readonly content: Promise<FileDeps>
+interface RunningDownload {
+  readonly content: Promise<FileChunks>
   readonly stopping: AbortController
 }
 
@@ -15,7 +15,7 @@ export class MessageFiles {
   readonly #stop: () => void
   /** The progress of each transfer, by message key. */
   readonly #progress = new Map<string, Signal<FileProgress | undefined>>()
-  readonly #downloads = new Map<string, Download>()
+  readonly #downloads = new Map<string, RunningDownload>()
   /** The keys of messages whose file is being read from local storage only. */
   readonly #localReads = new Set<string>()
 
@@ -40,15 +40,15 @@ export class MessageFiles {
    * Returns a signal with the progress of a file's transfer. Its value is undefined if no transfer is running.
    * @param key The key of the message.
    */
-  progressOf(key: string): ReadonlySignal<FileProgress | undefined> {
-    return this.#signalOf(key)
+  transferProgressSignalOf(key: string): ReadonlySignal<FileProgress | undefined> {
+    return this.#getOrCreateProgressSignal(key)
   }
 
   /**
    * Reads a file from local storage without contacting a node. Returns undefined if the file is missing or incomplete.
    */
-  async here(key: string): Promise<FileDeps | undefined> {
-    if (this.#signalOf(key).peek()?.direction === 'down' || this.#localReads.has(key))
+  async here(key: string): Promise<FileChunks | undefined> {
+    if (this.#getOrCreateProgressSignal(key).peek()?.direction === 'down' || this.#localReads.has(key))
       return undefined
     this.#localReads.add(key)
     try {
@@ -77,11 +77,11 @@ export class MessageFiles {
    * Returns a file from local storage, or downloads it once nodes are reachable.
    * @throws ClientError, also if the download was stopped.
    */
-  fetch(key: string): Promise<FileDeps> {
+  fetch(key: string): Promise<FileChunks> {
     const known = this.#downloads.get(key)
     if (known !== undefined) return known.content
     const stopping = new AbortController()
-    const content = this.#download(key, stopping.signal).finally(() => this.#downloads.delete(key))
+    const content = this.#downloadWhenOnline(key, stopping.signal).finally(() => this.#downloads.delete(key))
     this.#downloads.set(key, { content, stopping })
     return content
   }
@@ -101,7 +101,7 @@ export class MessageFiles {
     await (await this.#account.speaking()).retryFile(key)
   }
 
-  async #download(key: string, signal: AbortSignal): Promise<FileDeps> {
+  async #downloadWhenOnline(key: string, signal: AbortSignal): Promise<FileChunks> {
     const stopped = new Promise<never>((_, reject) => {
       signal.addEventListener('abort', () => reject(signal.reason), { once: true })
     })
@@ -116,7 +116,7 @@ export class MessageFiles {
     }
   }
 
-  #signalOf(key: string): Signal<FileProgress | undefined> {
+  #getOrCreateProgressSignal(key: string): Signal<FileProgress | undefined> {
     const known = this.#progress.get(key)
     if (known !== undefined) return known
     const made = signal<FileProgress | undefined>(undefined)
@@ -128,14 +128,14 @@ export class MessageFiles {
     if (event.kind !== 'file-progress') return
     if (event.direction === 'down' && this.#localReads.has(event.message)) return
     const isUnderWay = event.state === 'waiting' || event.state === 'going'
-    this.#signalOf(event.message).value = isUnderWay ? event : undefined
+    this.#getOrCreateProgressSignal(event.message).value = isUnderWay ? event : undefined
   }
 
   async #reloadProgress(): Promise<void> {
     const all = await (await this.#account.rookery()).filesUnderWay()
     const byMessage = new Map(all.map((one) => [one.message, one]))
     for (const [key, progress] of this.#progress) progress.value = byMessage.get(key)
-    for (const [key, progress] of byMessage) this.#signalOf(key).value = progress
+    for (const [key, progress] of byMessage) this.#getOrCreateProgressSignal(key).value = progress
   }
 }
 
@@ -143,8 +143,8 @@ function isDownloadEvent(event: RookeryEvent): event is FileProgress {
   return event.kind === 'file-progress' && event.direction === 'down'
 }
 
-async function collectChunks(content: AsyncIterable<Uint8Array<ArrayBuffer>>): Promise<FileDeps> {
-  const parts: FileDeps = []
+async function collectChunks(content: AsyncIterable<Uint8Array<ArrayBuffer>>): Promise<FileChunks> {
+  const parts: FileChunks = []
   for await (const part of content) parts.push(part)
   return parts
 }

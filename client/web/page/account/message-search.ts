@@ -9,7 +9,7 @@ import {
   type RookeryEvent,
 } from '../../../library/browser.js'
 import type { Account } from './account.js'
-import { foldForSearch, searchWords } from './search-matching.js'
+import { foldForSearch, splitQueryIntoWords } from './search-matching.js'
 
 /** The interval at which partial results are reported during a search. */
 const reportIntervalMs = 150
@@ -66,11 +66,11 @@ export class MessageSearch {
    * meanwhile, another Rookery instance takes over and the search restarts.
    */
   async find(query: string, options: SearchOptions): Promise<readonly Message[]> {
-    const words = searchWords(query)
+    const words = splitQueryIntoWords(query)
     for (;;) {
       const rookery = await this.#account.rookery()
       try {
-        return words.length === 0 ? [] : await this.#search(rookery, words, options)
+        return words.length === 0 ? [] : await this.#searchAllChats(rookery, words, options)
       } catch (error) {
         const isClosed = error instanceof ClientError && error.code === 'closed'
         if (!isClosed || (await this.#account.rookery()) === rookery) throw error
@@ -78,7 +78,7 @@ export class MessageSearch {
     }
   }
 
-  async #search(
+  async #searchAllChats(
     rookery: Rookery,
     words: readonly string[],
     { countMax, signal, onFound }: SearchOptions,
@@ -86,7 +86,7 @@ export class MessageSearch {
     if (this.#source !== rookery) this.#chats.clear()
     this.#source = rookery
     const chats = (await rookery.conversations()).map(({ key }) => ({
-      chat: this.#chatOf(key),
+      chat: this.#getOrCreateCachedChat(key),
       pagesSeen: 0,
     }))
     const messages = new Map<string, Message | undefined>()
@@ -109,23 +109,23 @@ export class MessageSearch {
       const [next] = unread.sort((a, b) => b.from - a.from)
       // The search can stop if the results are full and every message not yet read is older than all of them.
       const isEnough = found.length === countMax && (found.at(-1)?.place ?? 0) >= (next?.from ?? 0)
-      if (next === undefined || isEnough) return loadMessages(rookery, found, messages)
+      if (next === undefined || isEnough) return loadMatchedMessages(rookery, found, messages)
       if (signal.aborted) return []
       if (
         hasNewResults &&
         onFound !== undefined &&
         performance.now() - shownAtMs >= reportIntervalMs
       ) {
-        onFound(await loadMessages(rookery, found, messages))
+        onFound(await loadMatchedMessages(rookery, found, messages))
         shownAtMs = performance.now()
         hasNewResults = false
         continue
       }
-      await this.#readMore(rookery, next)
+      await this.#cacheOlderPageShared(rookery, next)
     }
   }
 
-  #chatOf(key: string): CachedChat {
+  #getOrCreateCachedChat(key: string): CachedChat {
     const chat = this.#chats.get(key) ?? {
       key,
       pages: [],
@@ -137,14 +137,14 @@ export class MessageSearch {
   }
 
   /** Reads one more batch of a conversation. Concurrent searches share the read. */
-  #readMore(rookery: Rookery, chat: CachedChat): Promise<void> {
-    chat.reading ??= this.#readPage(rookery, chat).finally(() => {
+  #cacheOlderPageShared(rookery: Rookery, chat: CachedChat): Promise<void> {
+    chat.reading ??= this.#cacheOlderPage(rookery, chat).finally(() => {
       chat.reading = undefined
     })
     return chat.reading
   }
 
-  async #readPage(rookery: Rookery, chat: CachedChat): Promise<void> {
+  async #cacheOlderPage(rookery: Rookery, chat: CachedChat): Promise<void> {
     const { texts, from } = await rookery.texts(chat.key, { before: chat.from })
     const page: CachedPage = new Map()
     for (const { key, place, text } of texts) page.set(key, { place, folded: foldForSearch(text) })
@@ -155,12 +155,12 @@ export class MessageSearch {
   #handleEvent(event: RookeryEvent): void {
     if (event.kind === 'message' || event.kind === 'message-changed') {
       const { message } = event
-      this.#replaceCached(message.conversation, message.key, (chat) => {
+      this.#replaceCachedMessage(message.conversation, message.key, (chat) => {
         const [newest] = chat.pages
         if (newest !== undefined && message.place >= chat.from) addToCache(newest, message)
       })
     } else if (event.kind === 'message-removed') {
-      this.#replaceCached(event.conversation, event.key, () => {})
+      this.#replaceCachedMessage(event.conversation, event.key, () => {})
     } else if (event.kind === 'conversation-deleted') {
       this.#chats.delete(event.conversation)
     } else if (event.kind === 'history-progress' && event.direction === 'in') {
@@ -170,7 +170,7 @@ export class MessageSearch {
   }
 
   /** Removes a message from the cache, then lets `putAgain` insert its current version. */
-  #replaceCached(conversation: string, key: string, putAgain: (chat: CachedChat) => void): void {
+  #replaceCachedMessage(conversation: string, key: string, putAgain: (chat: CachedChat) => void): void {
     const chat = this.#chats.get(conversation)
     if (chat === undefined) return
     const change = () => {
@@ -191,7 +191,7 @@ function addToCache(page: CachedPage, { key, kind, text, place }: Message): void
  * Loads the current versions of the matching messages.
  * @param known The messages loaded earlier. Newly loaded ones are added to it.
  */
-async function loadMessages(
+async function loadMatchedMessages(
   rookery: Rookery,
   found: readonly { readonly key: string }[],
   known: Map<string, Message | undefined>,

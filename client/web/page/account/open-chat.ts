@@ -35,8 +35,8 @@ export class OpenChat {
     this.key = key
     const unsubscribeEvents = account.onEvent((event) => this.#handleEvent(event))
     const unsubscribeReload = account.turn.subscribe(() => {
-      this.#enqueue(() =>
-        at === undefined || this.isRead.peek() ? this.#loadNewest() : this.#loadAround(at),
+      this.#enqueueLoad(() =>
+        at === undefined || this.isRead.peek() ? this.#loadNewest() : this.#loadPageAroundPosition(at),
       )
     })
     this.#stop = () => {
@@ -52,7 +52,7 @@ export class OpenChat {
   }
 
   older(): Promise<void> {
-    return this.#enqueue(async () => {
+    return this.#enqueueLoad(async () => {
       const [oldest] = this.messages.value
       if (oldest === undefined) return
       const page = await this.#loadPage(oldest.place, olderPageLength)
@@ -64,14 +64,14 @@ export class OpenChat {
   }
 
   /** Unloads all but the newest page, for when the user jumps to the end from far above. */
-  dropOlder(): void {
+  unloadAllButNewestPage(): void {
     if (this.messages.value.length <= pageLength) return
     this.messages.value = this.messages.value.slice(-pageLength)
     this.hasOlder.value = true
   }
 
   newest(): Promise<void> {
-    return this.#enqueue(async () => {
+    return this.#enqueueLoad(async () => {
       this.messages.value = []
       this.hasNewer.value = false
       await this.#loadNewest()
@@ -124,7 +124,7 @@ export class OpenChat {
   }
 
   /** Loads the page around a position, with as many later messages as fit while the target is still on the page. */
-  async #loadAround(place: number): Promise<void> {
+  async #loadPageAroundPosition(place: number): Promise<void> {
     let found = await this.#loadPage(place + 1)
     for (let afterMs = hourMs; afterMs < 1e12; afterMs *= 4) {
       const page = await this.#loadPage(place + afterMs * positionsPerMs)
@@ -134,7 +134,7 @@ export class OpenChat {
       }
       found = page
     }
-    const [newest] = await this.#history({ limit: 1 })
+    const [newest] = await this.#readHistory({ limit: 1 })
     this.messages.value = found
     this.hasOlder.value = found.length === pageLength
     this.hasNewer.value = newest !== undefined && newest.place > (found.at(-1)?.place ?? 0)
@@ -142,10 +142,10 @@ export class OpenChat {
   }
 
   #loadPage(before: number | undefined, limit = pageLength): Promise<readonly Message[]> {
-    return this.#history({ limit, ...(before !== undefined && { before }) })
+    return this.#readHistory({ limit, ...(before !== undefined && { before }) })
   }
 
-  async #history(options: { limit: number; before?: number }): Promise<readonly Message[]> {
+  async #readHistory(options: { limit: number; before?: number }): Promise<readonly Message[]> {
     const rookery = await this.#account.rookery()
     return rookery.history(this.key, options)
   }
@@ -168,7 +168,7 @@ export class OpenChat {
       )
     } else if (event.kind === 'history-progress' && event.direction === 'in') {
       // A history transfer has added older messages, which may precede the loaded ones.
-      this.#enqueue(async () => {
+      this.#enqueueLoad(async () => {
         await this.#loadNewest()
         const [oldest] = this.messages.value
         if (this.hasOlder.value || oldest === undefined) return
@@ -177,7 +177,7 @@ export class OpenChat {
     }
   }
 
-  #enqueue(work: () => Promise<void>): Promise<void> {
+  #enqueueLoad(work: () => Promise<void>): Promise<void> {
     const done = this.#loading.then(work)
     // If the Rookery instance closes during a load, its successor triggers another load.
     this.#loading = done.catch(() => {})

@@ -24,7 +24,7 @@ const databaseNameOf = (number: number) =>
   number === 1 ? firstDatabaseName : `${firstDatabaseName}-${number}`
 
 /** Returns the numbers of the existing databases in ascending order. The last one is current. */
-async function databaseNumbers(): Promise<readonly number[]> {
+async function listDatabaseNumbers(): Promise<readonly number[]> {
   const all = await indexedDB.databases()
   const numbers = all.flatMap(({ name = '', version }) => {
     if (name === firstDatabaseName) return version === blockedVersion ? [] : [1]
@@ -36,7 +36,7 @@ async function databaseNumbers(): Promise<readonly number[]> {
 }
 
 async function currentDatabaseNumber(): Promise<number> {
-  return (await databaseNumbers()).at(-1) ?? ((await isFirstDatabaseBlocked()) ? 2 : 1)
+  return (await listDatabaseNumbers()).at(-1) ?? ((await isFirstDatabaseBlocked()) ? 2 : 1)
 }
 
 async function isFirstDatabaseBlocked(): Promise<boolean> {
@@ -45,7 +45,7 @@ async function isFirstDatabaseBlocked(): Promise<boolean> {
 }
 
 /** Runs `work` on the current database and closes it at once, so that it never blocks another tab from deleting it. */
-async function withDatabase<Result>(
+async function withCurrentDatabase<Result>(
   work: (store: KeyValueStore) => Promise<Result>,
 ): Promise<Result> {
   const store = await openKeyValueStore(databaseNameOf(await currentDatabaseNumber()))
@@ -57,7 +57,7 @@ async function withDatabase<Result>(
 }
 
 export async function loadPageValue<Content>(name: string): Promise<Content | undefined> {
-  return (await withStoreLock('shared', () => withDatabase((store) => store.get(name)))) as
+  return (await withStoreLock('shared', () => withCurrentDatabase((store) => store.get(name)))) as
     | Content
     | undefined
 }
@@ -66,7 +66,7 @@ export async function loadPageValue<Content>(name: string): Promise<Content | un
 export async function pageValuesWithPrefix(
   prefix: string,
 ): Promise<readonly { readonly name: string; readonly content: unknown }[]> {
-  const values = await withStoreLock('shared', () => withDatabase((store) => store.entries(prefix)))
+  const values = await withStoreLock('shared', () => withCurrentDatabase((store) => store.entries(prefix)))
   return [...values].map(([name, content]) => ({ name, content }))
 }
 
@@ -86,7 +86,7 @@ export function updatePageValues(
   saved: Readonly<Record<string, unknown>>,
   deleted: readonly string[],
 ): Promise<void> {
-  return withStoreLock('shared', () => withDatabase((store) => store.update(saved, deleted)))
+  return withStoreLock('shared', () => withCurrentDatabase((store) => store.update(saved, deleted)))
 }
 
 /**
@@ -97,7 +97,7 @@ export async function moveToNewPageStore(
   change: (values: Map<string, unknown>) => void,
 ): Promise<void> {
   await withStoreLock('exclusive', async () => {
-    const values = await withDatabase((store) => store.entries())
+    const values = await withCurrentDatabase((store) => store.entries())
     change(values)
     const moved = await openKeyValueStore(
       databaseNameOf((await currentDatabaseNumber()) + 1),
@@ -116,11 +116,11 @@ const movedMarkerKey = 'moved'
 /** Deletes the databases that `moveToNewPageStore` has replaced. Does nothing if no cleanup is due. */
 export async function removeOldPageStores(): Promise<void> {
   await withStoreLock('exclusive', async () => {
-    const former = (await databaseNumbers()).slice(0, -1)
+    const former = (await listDatabaseNumbers()).slice(0, -1)
     const isRepeat = former.length === 0
-    if (isRepeat && (await withDatabase((store) => store.get(movedMarkerKey))) === undefined) return
+    if (isRepeat && (await withCurrentDatabase((store) => store.get(movedMarkerKey))) === undefined) return
     // Once this write is on disk, so is everything that was written before it.
-    await withDatabase((store) =>
+    await withCurrentDatabase((store) =>
       isRepeat ? store.update({}, [movedMarkerKey]) : store.update({ [movedMarkerKey]: true }),
     )
     for (const number of former) {
@@ -128,7 +128,7 @@ export async function removeOldPageStores(): Promise<void> {
       if (!(await tryDeleteDatabase(databaseNameOf(number)))) return
     }
     if (!(await isFirstDatabaseBlocked())) await blockFirstDatabase()
-    await forceCompaction()
+    await eraseDeletedDataFromDisk()
   })
 }
 
@@ -137,7 +137,7 @@ export async function removeOldPageStores(): Promise<void> {
  * which deleting a database triggers. In experiments, two deletions were enough for all data that was searched for
  * afterwards.
  */
-async function forceCompaction(): Promise<void> {
+async function eraseDeletedDataFromDisk(): Promise<void> {
   for (let times = 0; times < compactionRounds; times++) {
     const database = await openKeyValueStore(scratchDatabaseName, new Map([['x', true]]))
     database.close()

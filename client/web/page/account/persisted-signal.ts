@@ -13,7 +13,7 @@ export interface ValueCodec<Value> {
  * Returns a signal that is loaded from and saved to the entry `name`. If storage is full, the value is kept in memory
  * only.
  */
-export function persistedSignal<Value>(
+export function createPersistedSignal<Value>(
   localEntries: EncryptedLocalStorage,
   name: string,
   { none, parse, format }: ValueCodec<Value>,

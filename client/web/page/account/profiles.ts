@@ -11,7 +11,7 @@ interface ShownPicture {
   readonly url: Signal<string | undefined>
 }
 
-export class Profiles {
+export class ProfileStore {
   readonly byName: Signal<ReadonlyMap<string, Profile>> = signal(new Map())
   readonly #account: Account
   readonly #pictures = new Map<string, ShownPicture>()
@@ -31,19 +31,19 @@ export class Profiles {
   close(): void {
     this.#stop()
     clearTimeout(this.#timer)
-    for (const name of this.#pictures.keys()) this.#releasePicture(name)
+    for (const name of this.#pictures.keys()) this.#revokePictureUrl(name)
   }
 
   /**
    * Returns a signal with the URL of a contact's picture, or undefined if there is no picture. The signal's value is
    * undefined while the picture loads.
    */
-  pictureOf(name: string): ReadonlySignal<string | undefined> | undefined {
+  pictureUrlSignalOf(name: string): ReadonlySignal<string | undefined> | undefined {
     const version = this.byName.value.get(name)?.picture
     if (version === undefined) return undefined
     const known = this.#pictures.get(name)
     if (known?.version === version) return known.url
-    this.#releasePicture(name)
+    this.#revokePictureUrl(name)
     const url = signal<string | undefined>(undefined)
     this.#pictures.set(name, { version, url })
     void this.#loadPicture(name, url).catch(() => {})
@@ -61,7 +61,7 @@ export class Profiles {
     if (this.#pictures.get(name)?.url === url) url.value = URL.createObjectURL(picture)
   }
 
-  #releasePicture(name: string): void {
+  #revokePictureUrl(name: string): void {
     const url = this.#pictures.get(name)?.url.peek()
     if (url !== undefined) URL.revokeObjectURL(url)
     this.#pictures.delete(name)

@@ -23,7 +23,7 @@ import type { Account } from './account.js'
 import { deletePageValue, loadPageValue, savePageValue } from './page-store.js'
 import { type PushMessageToPage, pushRegistrationKey } from './push-to-pages.js'
 
-interface Rung extends PushRegistration {
+interface StoredPushRegistration extends PushRegistration {
   readonly leftAtMs: number
   /** True if the user has turned push notifications off and the push relay has not been told yet. */
   readonly isOver?: true
@@ -60,7 +60,7 @@ export class PushNotifications {
     const { signal } = this.#closing
     // After a failure, the next connection tries again.
     const stop = account.turn.subscribe(
-      () => void this.#enqueue(() => this.#reconcile()).catch(() => {}),
+      () => void this.#enqueue(() => this.#reconcileRegistration()).catch(() => {}),
     )
     signal.addEventListener('abort', stop)
     navigator.serviceWorker?.addEventListener('message', this.#handlePush, { signal })
@@ -78,30 +78,30 @@ export class PushNotifications {
    */
   turnOn(): Promise<void> {
     return this.#enqueue(async () => {
-      const rookery = await this.#online()
-      await this.#register(rookery)
+      const rookery = await this.#requireOnlineRookery()
+      await this.#registerAtPushRelay(rookery)
       if (await this.#waitForTokenAccepted(rookery)) {
         this.isOn.value = true
         return
       }
-      await this.#disable()
+      await this.#unsubscribeAndRevoke()
       throw new PushSetupError('old-homes')
     })
   }
 
   /** Turns push notifications off. None arrives after this resolves. Nodes are told as soon as they are reachable. */
   turnOff(): Promise<void> {
-    return this.#enqueue(() => this.#disable())
+    return this.#enqueue(() => this.#unsubscribeAndRevoke())
   }
 
-  async #disable(): Promise<void> {
-    const registration = await loadPageValue<Rung>(pushRegistrationKey(this.#home))
+  async #unsubscribeAndRevoke(): Promise<void> {
+    const registration = await loadPageValue<StoredPushRegistration>(pushRegistrationKey(this.#home))
     if (registration !== undefined)
       await savePageValue(pushRegistrationKey(this.#home), { ...registration, isOver: true })
     await (await currentSubscription())?.unsubscribe()
     this.isOn.value = false
     // If the nodes cannot be told now, the next connection tells them.
-    await this.#reconcile().catch(() => {})
+    await this.#reconcileRegistration().catch(() => {})
   }
 
   #enqueue(work: () => Promise<void>): Promise<void> {
@@ -111,33 +111,33 @@ export class PushNotifications {
   }
 
   /** Applies the stored choice to the current connection: it revokes, replaces or renews the registration as needed. */
-  async #reconcile(): Promise<void> {
-    const registration = await loadPageValue<Rung>(pushRegistrationKey(this.#home))
+  async #reconcileRegistration(): Promise<void> {
+    const registration = await loadPageValue<StoredPushRegistration>(pushRegistrationKey(this.#home))
     this.isOn.value = registration !== undefined && registration.isOver !== true
     if (registration === undefined) return
-    const rookery = await this.#online()
+    const rookery = await this.#requireOnlineRookery()
     // If the notification permission was withdrawn, the browser has dropped the endpoint too.
     if (registration.isOver || Notification.permission !== 'granted')
-      return this.#revoke(registration, rookery)
+      return this.#revokeRegistration(registration, rookery)
     const { endpoint } = (await currentSubscription()) ?? {}
     const isRelayHomeNode = rookery.homes.some(({ node }) => equalBytes(node, registration.node))
     if (endpoint !== registration.address || isRelayHomeNode)
-      return this.#reregister(registration, rookery)
+      return this.#replaceRegistration(registration, rookery)
     await setPushRegistration(rookery, registration)
     if (Date.now() - registration.leftAtMs > pushRenewMs) this.#scheduleRenewal()
   }
 
-  async #revoke(registration: Rung, rookery: Rookery): Promise<void> {
+  async #revokeRegistration(registration: StoredPushRegistration, rookery: Rookery): Promise<void> {
     this.isOn.value = false
     await setPushRegistration(rookery, undefined)
     await unregisterPush(rookery, registration, this.#callOptions())
     await deletePageValue(pushRegistrationKey(this.#home))
   }
 
-  async #register(rookery: Rookery): Promise<void> {
-    const left = await registerPush(rookery, subscribe, this.#callOptions())
+  async #registerAtPushRelay(rookery: Rookery): Promise<void> {
+    const left = await registerPush(rookery, subscribeAndGetEndpoint, this.#callOptions())
     if (left === undefined) throw new PushSetupError('no-node')
-    const registration: Rung = { ...left, leftAtMs: Date.now() }
+    const registration: StoredPushRegistration = { ...left, leftAtMs: Date.now() }
     await savePageValue(pushRegistrationKey(this.#home), registration)
     await setPushRegistration(rookery, registration)
   }
@@ -146,9 +146,9 @@ export class PushNotifications {
    * Registers again, because the browser's endpoint has changed or the push relay can no longer be used. Push
    * notifications are off until that succeeds, and the next visit tries again.
    */
-  async #reregister(former: Rung, rookery: Rookery): Promise<void> {
+  async #replaceRegistration(former: StoredPushRegistration, rookery: Rookery): Promise<void> {
     this.isOn.value = false
-    await this.#register(rookery)
+    await this.#registerAtPushRelay(rookery)
     this.isOn.value = true
     // If the old push relay cannot be told, it finds out when it next pushes to the old endpoint.
     await unregisterPush(rookery, former, this.#callOptions()).catch(() => {})
@@ -160,20 +160,20 @@ export class PushNotifications {
    */
   #scheduleRenewal(): void {
     clearTimeout(this.#renewTimer)
-    const renew = () => void this.#enqueue(() => this.#renew()).catch(() => {})
+    const renew = () => void this.#enqueue(() => this.#renewRegistration()).catch(() => {})
     this.#renewTimer = setTimeout(renew, Math.random() * pushRenewDelayMsMax)
   }
 
-  async #renew(): Promise<void> {
-    const registration = await loadPageValue<Rung>(pushRegistrationKey(this.#home))
+  async #renewRegistration(): Promise<void> {
+    const registration = await loadPageValue<StoredPushRegistration>(pushRegistrationKey(this.#home))
     if (registration === undefined || registration.isOver || this.#closing.signal.aborted) return
-    const rookery = await this.#online()
+    const rookery = await this.#requireOnlineRookery()
     if (await renewPush(rookery, registration, this.#callOptions())) {
       await savePageValue(pushRegistrationKey(this.#home), {
         ...registration,
         leftAtMs: Date.now(),
       })
-    } else await this.#reregister(registration, rookery)
+    } else await this.#replaceRegistration(registration, rookery)
   }
 
   /** Waits until a home node has accepted the push token. Returns false if none does in time. */
@@ -197,7 +197,7 @@ export class PushNotifications {
    * Returns the current Rookery instance and its client.
    * @throws ClientError `unreachable` if the account is offline.
    */
-  async #online(): Promise<Rookery> {
+  async #requireOnlineRookery(): Promise<Rookery> {
     const rookery = await this.#account.rookery()
     if (rookery.client !== undefined) return rookery
     throw new ClientError('unreachable', 'There is no connection now.')
@@ -221,7 +221,7 @@ export class PushNotifications {
     // If the fetch fails, the service worker gets no reply and shows its generic notification.
     fetchNow().catch(() => {})
     // The browser's push endpoint may have changed.
-    void this.#enqueue(() => this.#reconcile()).catch(() => {})
+    void this.#enqueue(() => this.#reconcileRegistration()).catch(() => {})
   }
 }
 
@@ -235,7 +235,7 @@ async function currentSubscription(): Promise<PushSubscription | null | undefine
  * @returns An endpoint that only the holder of the given key can push to.
  * @throws DOMException
  */
-async function subscribe(relayKey: Uint8Array): Promise<string> {
+async function subscribeAndGetEndpoint(relayKey: Uint8Array): Promise<string> {
   // An existing subscription for another node's key would make `subscribe` fail.
   await (await currentSubscription())?.unsubscribe()
   const { pushManager } = await navigator.serviceWorker.ready

@@ -34,10 +34,10 @@ export class SaveQueue<Item extends { readonly number: number }> {
     if (this.#isSaving || this.#deps.left().length === 0) return
     this.#isSaving = true
     clearTimeout(this.#retryTimer)
-    void this.#saveAll()
+    void this.#saveAllPending()
   }
 
-  async #saveAll(): Promise<void> {
+  async #saveAllPending(): Promise<void> {
     const { left, save, tryDelays } = this.#deps
     const tried = new Set<number>()
     while (!this.#isClosed) {

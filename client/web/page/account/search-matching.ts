@@ -6,7 +6,7 @@ import { messagesRemovedBy } from './removed-messages.js'
  * Returns whether a query is long enough. A single letter would match nearly every message, but a single CJK character
  * or emoji can be a word.
  */
-export function isSearchable(query: string): boolean {
+export function isQueryLongEnough(query: string): boolean {
   const [first, ...more] = query.trim()
   return first !== undefined && (more.length > 0 || singleCharacterWord.test(first))
 }
@@ -32,7 +32,7 @@ export function foldForSearch(text: string): string {
 }
 
 /** Returns the words that a message must all contain to be found. */
-export function searchWords(query: string): string[] {
+export function splitQueryIntoWords(query: string): string[] {
   return foldForSearch(query)
     .split(/\s+/)
     .filter((word) => word !== '')
@@ -52,6 +52,6 @@ export function applyEventToResults(
   }
   if (event.kind !== 'message-changed') return results
   const { message } = event
-  const isMatch = searchWords(query).every((word) => foldForSearch(message.text).includes(word))
+  const isMatch = splitQueryIntoWords(query).every((word) => foldForSearch(message.text).includes(word))
   return results.flatMap((one) => (one.key !== message.key ? [one] : isMatch ? [message] : []))
 }

@@ -18,11 +18,11 @@ const settingsKey = 'settings'
 
 export const settings: Signal<Settings> = signal({ notifications: 'off', isDirect: false })
 
-export async function loadSettings(): Promise<void> {
+export async function loadSettingsIntoSignal(): Promise<void> {
   settings.value = { ...settings.value, ...(await loadPageValue<Partial<Settings>>(settingsKey)) }
 }
 
-export async function changeSettings(changed: Partial<Settings>): Promise<void> {
+export async function updateAndSaveSettings(changed: Partial<Settings>): Promise<void> {
   settings.value = { ...settings.value, ...changed }
   await savePageValue(settingsKey, settings.value).catch((error: unknown) => {
     // If the disk is full, the settings apply until the page closes. The page shows its own warning about the disk.

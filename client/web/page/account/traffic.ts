@@ -9,11 +9,11 @@ import {
   TrafficControl,
   type TrafficMode,
 } from '../../../library/browser.js'
-import { isSameDay, today, updateToday } from '../today.js'
+import { isSameDay, today, refreshTodaySignal } from '../today.js'
 import { trySaveLocally } from './disk-full.js'
 import { settings } from './settings.js'
 
-interface Usage {
+interface DailyDataUsage {
   /** A time within the day to which the count belongs. */
   readonly dayMs: number
   readonly bytes: number
@@ -35,7 +35,7 @@ export class PageTraffic {
   readonly mode: ReadonlySignal<TrafficMode>
   /** The bytes sent and received since local midnight, including those before a reload. */
   readonly bytesToday: ReadonlySignal<number>
-  readonly #usage = signal(loadUsage())
+  readonly #usage = signal(loadDailyDataUsage())
   readonly #closing = new AbortController()
   #countedBytes = 0
   #stopCover: (() => void) | undefined
@@ -46,14 +46,14 @@ export class PageTraffic {
       const { trafficMode } = settings.value
       return isTrafficMode(trafficMode) ? trafficMode : fallback
     })
-    this.bytesToday = computed(() => bytesOn(this.#usage.value, today.value))
+    this.bytesToday = computed(() => bytesUsedToday(this.#usage.value, today.value))
     this.control.subscribe((change) => {
-      if (change === 'bytes') this.#count()
+      if (change === 'bytes') this.#addNewBytesToDailyUsage()
     })
   }
 
   /** Applies the mode from now on. The page calls this once it has a name: before that, there is nothing to hide. */
-  startCover(): void {
+  startCoverTraffic(): void {
     this.#stopCover ??= this.mode.subscribe((mode) => this.control.setMode(mode))
   }
 
@@ -76,18 +76,18 @@ export class PageTraffic {
     this.#stopCover?.()
   }
 
-  #count(): void {
+  #addNewBytesToDailyUsage(): void {
     const { sentBytes, receivedBytes } = this.control.bytes
     const addedBytes = sentBytes + receivedBytes - this.#countedBytes
     this.#countedBytes += addedBytes
     const dayMs = Date.now()
-    updateToday(dayMs)
-    this.#usage.value = { dayMs, bytes: bytesOn(this.#usage.peek(), dayMs) + addedBytes }
+    refreshTodaySignal(dayMs)
+    this.#usage.value = { dayMs, bytes: bytesUsedToday(this.#usage.peek(), dayMs) + addedBytes }
     trySaveLocally(usageKey, `${new Date(dayMs).setHours(12, 0, 0, 0)} ${this.#usage.peek().bytes}`)
   }
 }
 
-function bytesOn({ dayMs, bytes }: Usage, nowMs: number): number {
+function bytesUsedToday({ dayMs, bytes }: DailyDataUsage, nowMs: number): number {
   return isSameDay(dayMs, nowMs) ? bytes : 0
 }
 
@@ -95,7 +95,7 @@ function bytesOn({ dayMs, bytes }: Usage, nowMs: number): number {
  * Loads the usage from local storage. The entry is not encrypted, so it holds noon of its day instead of the time of
  * last use.
  */
-function loadUsage(): Usage {
+function loadDailyDataUsage(): DailyDataUsage {
   const [, dayMs = 0, bytes = 0] = /^(\d+) (\d+)$/.exec(localStorage.getItem(usageKey) ?? '') ?? []
   return { dayMs: Number(dayMs), bytes: Number(bytes) }
 }

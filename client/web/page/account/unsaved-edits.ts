@@ -31,7 +31,7 @@ export class UnsavedEdits {
   readonly #onMessageDeleted: (conversation: string, text: string) => void
   readonly #queue = new SaveQueue<UnsavedEdit>({
     left: () => this.all.peek(),
-    save: (edit) => this.#saveOne(edit),
+    save: (edit) => this.#submitEditToLibrary(edit),
     tryDelays,
   })
 
@@ -80,7 +80,7 @@ export class UnsavedEdits {
     this.#queue.retry()
   }
 
-  async #saveOne(edit: UnsavedEdit): Promise<void> {
+  async #submitEditToLibrary(edit: UnsavedEdit): Promise<void> {
     const { number, conversation, key, text } = edit
     const instance = this.#account.speaking()
     try {

@@ -80,7 +80,7 @@ export class UnsentFiles {
   readonly #queue = new SaveQueue<UnsentFile>({
     left: () => this.all.peek().filter(isReadyToSend),
     save: (file) => {
-      this.#saved = this.#saveOne(file)
+      this.#saved = this.#submitFileToLibrary(file)
       return this.#saved
     },
     tryDelays,
@@ -98,7 +98,7 @@ export class UnsentFiles {
     this.#onSaved = onSaved
     const found = localEntries.numbers(entryName).flatMap((number) => {
       const entry = this.#readEntry(number)
-      return entry === undefined ? [] : [fileOf(entry)]
+      return entry === undefined ? [] : [unsentFileFromEntry(entry)]
     })
     this.all = signal(found)
     void this.#removeOrphanedContents(Date.now()).catch(() => {})
@@ -115,8 +115,8 @@ export class UnsentFiles {
    * @throws DOMException `QuotaExceededError` if storage is full. Nothing of the file is kept then.
    */
   async add(conversation: string, content: Uint8Array, metadata: FileMetadata): Promise<void> {
-    const number = this.#newNumber()
-    await this.#store({ ...metadata, number, conversation, size: content.length }, content)
+    const number = this.#nextEntryNumber()
+    await this.#encryptAndStoreFile({ ...metadata, number, conversation, size: content.length }, content)
     this.retry()
   }
 
@@ -132,9 +132,9 @@ export class UnsentFiles {
     metadata: FileMetadata,
     former?: number,
   ): Promise<number> {
-    const number = former ?? this.#newNumber()
+    const number = former ?? this.#nextEntryNumber()
     const size = content.length
-    await this.#store({ ...metadata, number, conversation, size, isHeld: true }, content)
+    await this.#encryptAndStoreFile({ ...metadata, number, conversation, size, isHeld: true }, content)
     return number
   }
 
@@ -148,13 +148,13 @@ export class UnsentFiles {
   }
 
   /** Returns the decrypted content of a file, or undefined if it is missing or damaged. */
-  async contentOf({ number }: Pick<UnsentFile, 'number'>): Promise<Uint8Array | undefined> {
+  async loadDecryptedContent({ number }: Pick<UnsentFile, 'number'>): Promise<Uint8Array | undefined> {
     const entry = this.#readEntry(number)
     const sealed = await loadPageValue<Uint8Array>(contentKeyOf(number, this.#home))
     return entry && sealed && unsealWithKey(hexToBytes(entry.key), sealed, label)
   }
 
-  #newNumber(): number {
+  #nextEntryNumber(): number {
     const last = Math.max(
       0,
       ...this.#localEntries.numbers(entryName),
@@ -163,7 +163,7 @@ export class UnsentFiles {
     return Math.max(Date.now(), last + 1)
   }
 
-  async #store(file: UnsentFile, content: Uint8Array): Promise<void> {
+  async #encryptAndStoreFile(file: UnsentFile, content: Uint8Array): Promise<void> {
     const { number } = file
     const name = contentKeyOf(number, this.#home)
     const former = this.#readEntry(number)
@@ -191,16 +191,16 @@ export class UnsentFiles {
   }
 
   /** Removes all pending files of a conversation that is being deleted, without sending them. */
-  async discardAll(conversation: string): Promise<void> {
+  async discardAllInConversation(conversation: string): Promise<void> {
     const all = this.all.peek().filter((file) => file.conversation === conversation)
     await Promise.all(all.map((file) => this.#remove(file)))
   }
 
-  async #saveOne(file: UnsentFile): Promise<void> {
+  async #submitFileToLibrary(file: UnsentFile): Promise<void> {
     const { number, conversation } = file
     const instance = this.#account.speaking()
     try {
-      await this.#send(await instance, file)
+      await this.#sendUnlessAlreadySent(await instance, file)
     } catch (problem) {
       // If the Rookery instance was replaced meanwhile, the error is ignored and the file is retried with the new one.
       if (this.#queue.isClosed || instance !== this.#account.speaking()) return
@@ -211,7 +211,7 @@ export class UnsentFiles {
     this.#onSaved(conversation)
   }
 
-  async #send(rookery: Rookery, file: UnsentFile): Promise<void> {
+  async #sendUnlessAlreadySent(rookery: Rookery, file: UnsentFile): Promise<void> {
     const { number, conversation, size: _, triedAtMs, ...options } = file
     const entry = this.#readEntry(number)
     if (entry === undefined) return
@@ -221,7 +221,7 @@ export class UnsentFiles {
       const last = await rookery.history(conversation, { limit: recentMessagesChecked })
       if (last.some((message) => isSentAs(entry, message))) return
     }
-    const content = await this.contentOf(file)
+    const content = await this.loadDecryptedContent(file)
     if (content === undefined) throw new LostFileError()
     const tried: UnsentFile = { ...file, size: content.length, triedAtMs: Date.now() }
     this.#writeEntry(tried, entry.key)
@@ -277,7 +277,7 @@ class LostFileError extends Error {
   readonly code = 'lost-file'
 }
 
-function fileOf({ key: _, preview, ...file }: StoredFileEntry): UnsentFile {
+function unsentFileFromEntry({ key: _, preview, ...file }: StoredFileEntry): UnsentFile {
   return { ...file, ...(preview !== undefined && { preview: base64.decode(preview) }) }
 }
 

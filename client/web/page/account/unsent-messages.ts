@@ -97,7 +97,7 @@ export class UnsentMessages {
     // If local storage is full, the message exists only in memory until the home database has saved it.
     this.#localEntries.write(unsentEntryName, JSON.stringify(unsent), unsent.number)
     this.all.value = [...this.all.value, unsent]
-    this.#save()
+    this.#startSubmittingIfIdle()
   }
 
   retry(conversation: string): void {
@@ -109,7 +109,7 @@ export class UnsentMessages {
    * Withdraws a pending message, which unblocks the ones behind it.
    * @returns False if the message was sent in the meantime.
    */
-  async takeBack(unsent: UnsentMessage): Promise<boolean> {
+  async tryWithdraw(unsent: UnsentMessage): Promise<boolean> {
     await this.#saved
     if (!this.all.value.includes(unsent)) return false
     this.#remove(unsent)
@@ -118,7 +118,7 @@ export class UnsentMessages {
   }
 
   /** Removes all pending messages of a conversation that is being deleted, without sending them. */
-  discardAll(conversation: string): void {
+  discardAllInConversation(conversation: string): void {
     const all = this.all.peek().filter((unsent) => unsent.conversation === conversation)
     for (const unsent of all) this.#remove(unsent)
     // The error that blocked the discarded messages must not hold back later ones.
@@ -140,32 +140,32 @@ export class UnsentMessages {
       })
     if (found.length === 0) return
     this.all.value = [...this.all.value, ...found].sort((a, b) => a.number - b.number)
-    this.#save()
+    this.#startSubmittingIfIdle()
   }
 
   #retryAll(): void {
     this.problems.value = new Map()
-    this.#save()
+    this.#startSubmittingIfIdle()
   }
 
   #retryConversation(conversation: string): void {
     const problems = new Map(this.problems.value)
     problems.delete(conversation)
     this.problems.value = problems
-    this.#save()
+    this.#startSubmittingIfIdle()
   }
 
-  #save(): void {
+  #startSubmittingIfIdle(): void {
     if (this.#isSaving) return
     this.#isSaving = true
-    void this.#saveAll()
+    void this.#submitAllToLibrary()
   }
 
-  async #saveAll(): Promise<void> {
+  async #submitAllToLibrary(): Promise<void> {
     while (!this.#isClosed) {
-      const next = this.#next()
+      const next = this.#nextMessageToSubmit()
       if (next === undefined) break
-      this.#saved = this.#saveOne(next)
+      this.#saved = this.#submitMessageToLibrary(next)
       await this.#saved
     }
     this.#isSaving = false
@@ -173,7 +173,7 @@ export class UnsentMessages {
       this.#scheduleDiskRetry()
   }
 
-  #next(): UnsentMessage | undefined {
+  #nextMessageToSubmit(): UnsentMessage | undefined {
     const { value: problems } = this.problems
     const free = this.all.value.find(({ conversation }) => !problems.has(conversation))
     if (free !== undefined || !this.#isDiskRetryDue) return free
@@ -186,7 +186,7 @@ export class UnsentMessages {
     clearTimeout(this.#retryTimer)
     const retry = () => {
       this.#isDiskRetryDue = true
-      this.#save()
+      this.#startSubmittingIfIdle()
     }
     this.#retryTimer = setTimeout(retry, retryDelayMs(this.#diskFullFailures++, diskFullDelays))
   }
@@ -197,14 +197,14 @@ export class UnsentMessages {
     if (others.length < this.problems.value.size) this.problems.value = new Map(others)
   }
 
-  async #saveOne(unsent: UnsentMessage): Promise<void> {
+  async #submitMessageToLibrary(unsent: UnsentMessage): Promise<void> {
     const { conversation } = unsent
     const instance = this.#account.speaking()
     try {
       const rookery = await instance
       // The message may have been discarded while no Rookery instance was available.
       if (!this.all.peek().includes(unsent)) return
-      await sendMessage(rookery, unsent)
+      await sendDirectOrGroupMessage(rookery, unsent)
     } catch (problem) {
       // If the Rookery instance was replaced meanwhile, the error is ignored and the message is retried with the new
       // one.
@@ -223,7 +223,7 @@ export class UnsentMessages {
   }
 }
 
-async function sendMessage(
+async function sendDirectOrGroupMessage(
   rookery: Rookery,
   { conversation, text, id, replyTo }: UnsentMessage,
 ): Promise<void> {

@@ -1,7 +1,7 @@
 /** Translations for polls and secret votes. They are loaded with the dialogs and cards that show them. */
 import { computed, type ReadonlySignal } from '@preact/signals'
 import { type BallotWarning, ClientError, type NoBallotCode } from '../../../library/browser.js'
-import { language, problemText } from './translations.js'
+import { language, errorDisplayText } from './translations.js'
 
 const english = {
   /** The items of the attachment menu. */
@@ -236,7 +236,7 @@ export async function withPollErrorText<Result>(
     const { code = '', details } = error instanceof ClientError ? error : {}
     const refusal = overrides[details?.refusal?.code ?? '']
     const errorMessage =
-      refusal ?? overrides[code] ?? pollTranslations.value.problems[code] ?? problemText(error)
+      refusal ?? overrides[code] ?? pollTranslations.value.problems[code] ?? errorDisplayText(error)
     throw new Error(errorMessage, { cause: error })
   }
 }

@@ -2,7 +2,7 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals'
 import { describeReason, reasonOf } from '../../../library/browser.js'
 import { isQuotaExceeded } from '../../../library/browser-storage.js'
-import { changeSettings, settings } from '../account/settings.js'
+import { updateAndSaveSettings, settings } from '../account/settings.js'
 import { english, type Translations } from './english.js'
 
 interface Language {
@@ -24,7 +24,7 @@ const active = signal<{ readonly tag: string; readonly words: Translations }>({
 
 const languageOf = (tag: string) => tag.slice(0, 2).toLowerCase()
 
-function preferredTag(): string {
+function preferredLanguageTag(): string {
   const preferred = [settings.value.language ?? [], navigator.languages].flat()
   return preferred.map(languageOf).find((tag) => tag in languages) ?? 'en'
 }
@@ -34,18 +34,18 @@ function preferredTag(): string {
  * @throws TypeError if they cannot be fetched.
  */
 export async function loadPreferredLanguage(): Promise<void> {
-  const tag = preferredTag()
+  const tag = preferredLanguageTag()
   const words = (await languages[tag]?.load()) ?? english
   // The user may have chosen another language while this one was loading.
-  if (tag === preferredTag()) active.value = { tag, words }
+  if (tag === preferredLanguageTag()) active.value = { tag, words }
 }
 
 /**
  * Saves the user's choice of language and activates it.
  * @throws TypeError as `loadPreferredLanguage` does.
  */
-export async function chooseLanguage(tag: string): Promise<void> {
-  await changeSettings({ language: tag })
+export async function saveAndActivateLanguage(tag: string): Promise<void> {
+  await updateAndSaveSettings({ language: tag })
   await loadPreferredLanguage()
 }
 
@@ -60,7 +60,7 @@ export const locale: ReadonlySignal<string> = computed(
 export const translations: ReadonlySignal<Translations> = computed(() => active.value.words)
 
 /** Returns undefined if the error or text has no code, or the user's language has no entry for it. */
-function translatedReason(source: unknown): string | undefined {
+function findTranslationByErrorCode(source: unknown): string | undefined {
   const reason = reasonOf(source)
   const { reasons } = translations.value
   return reason !== undefined && reason.code in reasons
@@ -69,25 +69,25 @@ function translatedReason(source: unknown): string | undefined {
 }
 
 /** Returns the text to show for an error: a translation if the error is known, otherwise its original message. */
-export function problemText(error: unknown): string {
+export function errorDisplayText(error: unknown): string {
   if (isQuotaExceeded(error)) return translations.value.diskFull.problem
   const code = error instanceof Error && 'code' in error ? String(error.code) : ''
   const message = error instanceof Error ? error.message : String(error)
   const { problems, otherProblem } = translations.value
-  return translatedReason(error) ?? problems[code] ?? otherProblem(code, message)
+  return findTranslationByErrorCode(error) ?? problems[code] ?? otherProblem(code, message)
 }
 
 /**
- * The reasons that `translatedReasonOf` has already translated. There are few distinct ones, so the set stays small.
+ * The reasons that `errorToMarkedDeliveryReason` has already translated. There are few distinct ones, so the set stays small.
  */
 const translatedReasons = new Set<string>()
 
 /**
- * Translates an error for a delivery state that the page creates itself, and marks the result so that `reasonText`
+ * Translates an error for a delivery state that the page creates itself, and marks the result so that `translateStateReason`
  * leaves it unchanged.
  */
-export function translatedReasonOf(error: unknown): string {
-  const text = problemText(error)
+export function errorToMarkedDeliveryReason(error: unknown): string {
+  const text = errorDisplayText(error)
   translatedReasons.add(text)
   return text
 }
@@ -96,7 +96,7 @@ export function translatedReasonOf(error: unknown): string {
  * Translates a reason that the library reports with a state. Returns undefined if the active language has no
  * translation.
  */
-export function reasonText(reason: string): string | undefined {
+export function translateStateReason(reason: string): string | undefined {
   const isReadable = language.value === 'en' || translatedReasons.has(reason)
-  return translatedReason(reason) ?? (isReadable ? reason : undefined)
+  return findTranslationByErrorCode(reason) ?? (isReadable ? reason : undefined)
 }

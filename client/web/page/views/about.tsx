@@ -1,7 +1,7 @@
 import { translations } from '../i18n/translations.js'
 
 /** The logo and a short description of Rookery, for first-time visitors. */
-export function About() {
+export function AboutRookeryIntro() {
   return (
     <header class="about">
       <img src="icon.svg" alt="" />

@@ -1,18 +1,18 @@
 /** The root component, which renders the current screen. */
 import { useEffect } from 'preact/hooks'
 import { language, translations } from '../i18n/translations.js'
-import type { Page } from '../page.js'
+import type { PageController } from '../page.js'
 import { ChatScreen } from './chat-screen.js'
 import { RegistrationScreen } from './registration-screen.js'
 import {
   DataLostScreen,
-  InviteScreen,
-  LockingScreen,
+  EnterInviteScreen,
+  ReencryptionProgressScreen,
   OtherTabScreen,
   UnlockScreen,
 } from './startup-screens.js'
 
-export function App({ page }: { readonly page: Page }) {
+export function App({ page }: { readonly page: PageController }) {
   const screen = page.screen.value
   useEffect(() => {
     document.documentElement.lang = language.value
@@ -21,13 +21,13 @@ export function App({ page }: { readonly page: Page }) {
     case 'opening':
       return <p class="loading">{translations.value.opening}</p>
     case 'uninvited':
-      return <InviteScreen page={page} problem={screen.problem} />
+      return <EnterInviteScreen page={page} problem={screen.problem} />
     case 'elsewhere':
       return <OtherTabScreen page={page} />
     case 'locked':
       return <UnlockScreen page={page} isWrong={screen.isWrong} />
     case 'locking':
-      return <LockingScreen share={screen.share} />
+      return <ReencryptionProgressScreen share={screen.share} />
     case 'lost':
       return <DataLostScreen page={page} name={screen.name} />
     case 'broken':

@@ -2,7 +2,7 @@ import { useRef } from 'preact/hooks'
 import { pollTranslations } from '../i18n/poll-translations.js'
 import { translations } from '../i18n/translations.js'
 import { Icon } from './icon.js'
-import { type AnchorRect, Sheet } from './sheet.js'
+import { type AnchorRect, PopupMenuSheet } from './sheet.js'
 
 export interface AttachMenuProps {
   readonly spot: AnchorRect
@@ -21,13 +21,13 @@ export function AttachMenu({ spot, onFile, onPoll, onClose }: AttachMenuProps) {
     action()
   }
   return (
-    <Sheet dialog={dialog} label={translations.value.files.attach} spot={spot} onClose={onClose}>
+    <PopupMenuSheet dialog={dialog} label={translations.value.files.attach} spot={spot} onClose={onClose}>
       <button type="button" class="item" onClick={() => closeAndRun(onFile)}>
         <Icon name="file" /> {labels.file}
       </button>
       <button type="button" class="item" onClick={() => closeAndRun(onPoll)}>
         <Icon name="poll" /> {labels.poll}
       </button>
-    </Sheet>
+    </PopupMenuSheet>
   )
 }

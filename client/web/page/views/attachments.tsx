@@ -3,16 +3,16 @@ import { useSignal } from '@preact/signals'
 import type { RefObject } from 'preact'
 import { useMemo } from 'preact/hooks'
 import type { AttachedFile, Message } from '../../../library/browser.js'
-import type { FileDeps, MessageFiles } from '../account/message-files.js'
-import { audioBlobOf } from '../audio-types.js'
+import type { FileChunks, MessageFiles } from '../account/message-files.js'
+import { playableAudioBlobOf } from '../audio-types.js'
 import { translations } from '../i18n/translations.js'
 import { autoLoadBytesMax } from '../limits.js'
-import { pictureFileName, pictureOf } from '../picture-types.js'
-import { saveBlob } from '../save-blob.js'
+import { pictureFileName, decodablePictureBlobOf } from '../picture-types.js'
+import { saveBlobAsDownload } from '../save-blob.js'
 import { AudioPlayer } from './audio-player.js'
-import { percentText, sizeText } from './format-sizes.js'
+import { formatPercentDone, formatFileSize } from './format-sizes.js'
 import { Icon } from './icon.js'
-import { Problem } from './problem.js'
+import { ErrorAlert } from './problem.js'
 import { useContentWhenNear, useFileLoading } from './use-file-content.js'
 import { useObjectUrl } from './use-object-url.js'
 import { viewedPicture } from './viewed-picture.js'
@@ -41,13 +41,13 @@ export function PictureAttachment({
   const { isComing, problem, load } = loading
   const { size, name } = file
   const loadsAutomatically = isAccepted && !message.isDoubtful && size <= autoLoadBytesMax
-  const deps = useContentWhenNear(message, files, frame, loading, loadsAutomatically)
-  const { value: content } = deps
-  const picture = useMemo(() => content && pictureOf(content), [content])
+  const fileChunks = useContentWhenNear(message, files, frame, loading, loadsAutomatically)
+  const { value: content } = fileChunks
+  const picture = useMemo(() => content && decodablePictureBlobOf(content), [content])
   const url = useObjectUrl(picture)
-  const isTransferring = isComing.value || files.progressOf(message.key).value !== undefined
+  const isTransferring = isComing.value || files.transferProgressSignalOf(message.key).value !== undefined
   const fetch = async () => {
-    deps.value = await load()
+    fileChunks.value = await load()
   }
   const open = () => {
     if (picture === undefined) return
@@ -62,33 +62,33 @@ export function PictureAttachment({
         </button>
       )}
       {content === undefined && !isTransferring && (
-        <button type="button" class="open" aria-label={labels.load(sizeText(size))} onClick={fetch}>
+        <button type="button" class="open" aria-label={labels.load(formatFileSize(size))} onClick={fetch}>
           <span class="chip">
-            <Icon name="save" /> {sizeText(size)}
+            <Icon name="save" /> {formatFileSize(size)}
           </span>
         </button>
       )}
       {/* The file is not a picture, or the page may not decode it. */}
       {content !== undefined && picture === undefined && (
-        <button type="button" class="open" onClick={() => saveFile(content, name)}>
+        <button type="button" class="open" onClick={() => saveAsUntypedDownload(content, name)}>
           <span class="chip">
             <Icon name="save" /> {labels.save}
           </span>
         </button>
       )}
-      <TransferProgress message={message} isComing={isComing.value} files={files} />
-      <Problem text={problem.value} />
+      <TransferProgressStopButton message={message} isComing={isComing.value} files={files} />
+      <ErrorAlert text={problem.value} />
     </>
   )
 }
 
 /** A button that saves the file. During a transfer, it shows the progress instead. */
-export function FileButton({ message, file, files }: FileButtonProps) {
+export function SaveFileButton({ message, file, files }: FileButtonProps) {
   const { save } = translations.value.files
   const { isComing, problem, load } = useFileLoading(message, files)
-  const isTransferring = isComing.value || files.progressOf(message.key).value !== undefined
+  const isTransferring = isComing.value || files.transferProgressSignalOf(message.key).value !== undefined
   if (isTransferring || message.upload?.state === 'waiting') {
-    return <TransferProgress message={message} isComing={isComing.value} files={files} />
+    return <TransferProgressStopButton message={message} isComing={isComing.value} files={files} />
   }
   return (
     <>
@@ -99,40 +99,40 @@ export function FileButton({ message, file, files }: FileButtonProps) {
         title={save}
         onClick={async () => {
           const parts = await load()
-          if (parts !== undefined) saveFile(parts, file.name)
+          if (parts !== undefined) saveAsUntypedDownload(parts, file.name)
         }}
       >
         <Icon name="save" />
       </button>
-      <Problem text={problem.value} />
+      <ErrorAlert text={problem.value} />
     </>
   )
 }
 
 export function VoiceAttachment({ message, file, files }: FileButtonProps) {
   const { isComing, problem, load } = useFileLoading(message, files)
-  const deps = useSignal<FileDeps | undefined>(undefined)
-  const { value: content } = deps
-  const sound = useMemo(() => content && audioBlobOf(content), [content])
+  const fileChunks = useSignal<FileChunks | undefined>(undefined)
+  const { value: content } = fileChunks
+  const sound = useMemo(() => content && playableAudioBlobOf(content), [content])
   // The sender has labelled the file as audio, but it is not a playable type.
   if (content !== undefined && sound === undefined) {
-    return <FileButton message={message} file={file} files={files} />
+    return <SaveFileButton message={message} file={file} files={files} />
   }
   const fetch = async () => {
-    deps.value = await load()
+    fileChunks.value = await load()
   }
   return (
     <>
       <AudioPlayer content={sound} durationMs={file.durationMs ?? 0} onLoadRequest={fetch} />
-      <TransferProgress message={message} isComing={isComing.value} files={files} />
-      <Problem text={problem.value} />
+      <TransferProgressStopButton message={message} isComing={isComing.value} files={files} />
+      <ErrorAlert text={problem.value} />
     </>
   )
 }
 
 /** Saves the file without a media type, so that the browser does not open it automatically. */
-function saveFile(parts: FileDeps, name: string): void {
-  saveBlob(new Blob(parts), name || translations.peek().files.other)
+function saveAsUntypedDownload(parts: FileChunks, name: string): void {
+  saveBlobAsDownload(new Blob(parts), name || translations.peek().files.other)
 }
 
 interface ProgressProps {
@@ -143,13 +143,13 @@ interface ProgressProps {
 }
 
 /** Shows the progress of a transfer, as a button that stops it. */
-function TransferProgress({ message: { key, upload }, isComing, files }: ProgressProps) {
+function TransferProgressStopButton({ message: { key, upload }, isComing, files }: ProgressProps) {
   const labels = translations.value.files
-  const progress = files.progressOf(key).value
+  const progress = files.transferProgressSignalOf(key).value
   const isUploading = upload?.state === 'waiting'
   if (progress === undefined && !isComing && !isUploading) return null
   const share =
-    progress?.state === 'going' ? percentText(progress.doneBytes, progress.bytes) : labels.waiting
+    progress?.state === 'going' ? formatPercentDone(progress.doneBytes, progress.bytes) : labels.waiting
   // The upload has not started yet. It starts as soon as a node is reachable.
   if (progress === undefined && !isComing) return <span class="chip">{share}</span>
   const stop = isUploading ? labels.stopSending : labels.stopLoading

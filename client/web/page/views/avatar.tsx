@@ -1,4 +1,4 @@
-import type { Session } from '../page.js'
+import type { AccountSession } from '../page.js'
 
 interface AvatarProps {
   readonly name: string
@@ -29,12 +29,12 @@ export function Avatar({ name, isGroup = false, picture }: AvatarProps) {
 }
 
 interface PersonProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly name: string
 }
 
 export function PersonAvatar({ session: { profiles }, name }: PersonProps) {
-  return <Avatar name={name} picture={profiles.pictureOf(name)?.value} />
+  return <Avatar name={name} picture={profiles.pictureUrlSignalOf(name)?.value} />
 }
 
 /** A person's display name, always followed by the registered name, which is unique. */

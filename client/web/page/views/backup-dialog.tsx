@@ -1,13 +1,13 @@
 /** Offers a full backup or the recovery phrase. It appears in the settings, and as a dialog that a reminder opens. */
 
 import { translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
-import { CreateBackup } from './create-backup.js'
+import type { AccountSession } from '../page.js'
+import { CreateBackupForm } from './create-backup.js'
 import { Modal } from './modal.js'
-import { StorageState } from './storage-state.js'
+import { PersistentStorageStatus } from './storage-state.js'
 
 interface BackupProps {
-  readonly session: Session
+  readonly session: AccountSession
   /** Opens the dialog that shows the recovery phrase. */
   readonly onShowPhrase: () => void
 }
@@ -16,8 +16,8 @@ export function BackupSection({ session, onShowPhrase: onWords }: BackupProps) {
   const labels = translations.value.settings
   return (
     <>
-      <StorageState />
-      <CreateBackup session={session} />
+      <PersistentStorageStatus />
+      <CreateBackupForm session={session} />
       <p>
         {labels.wordsText}{' '}
         <button type="button" class="link" onClick={onWords}>

@@ -1,13 +1,13 @@
 /** The list of blocked contacts, and the controls for blocking and unblocking. */
 
 import { translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
-import { Problem } from './problem.js'
-import { useTask } from './use-task.js'
+import type { AccountSession } from '../page.js'
+import { ErrorAlert } from './problem.js'
+import { useAsyncTaskState } from './use-task.js'
 
-export function BlockedPeople({ session: { account, chats } }: { readonly session: Session }) {
+export function BlockedContactsList({ session: { account, chats } }: { readonly session: AccountSession }) {
   const labels = translations.value.blocked
-  const task = useTask()
+  const task = useAsyncTaskState()
   const names = [...chats.contacts.value.values()]
     .flatMap(({ name, isBlocked }) => (isBlocked ? [name] : []))
     .sort()
@@ -32,20 +32,20 @@ export function BlockedPeople({ session: { account, chats } }: { readonly sessio
           </li>
         ))}
       </ul>
-      <Problem text={task.problem} />
+      <ErrorAlert text={task.problem} />
     </section>
   )
 }
 
 interface BlockControlProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly name: string
 }
 
 /** The button that blocks or unblocks a person. It renders nothing for a name that is not a known contact. */
-export function BlockControl({ session: { account, chats }, name }: BlockControlProps) {
+export function BlockToggleButton({ session: { account, chats }, name }: BlockControlProps) {
   const labels = translations.value.blocked
-  const task = useTask()
+  const task = useAsyncTaskState()
   const contact = chats.contacts.value.get(name)
   if (contact === undefined) return null
   const { isBlocked } = contact
@@ -68,7 +68,7 @@ export function BlockControl({ session: { account, chats }, name }: BlockControl
           {isBlocked ? labels.unblockOne(name) : labels.block(name)}
         </button>
       </p>
-      <Problem text={task.problem} />
+      <ErrorAlert text={task.problem} />
     </section>
   )
 }

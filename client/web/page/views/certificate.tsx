@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { FoundName, ManifestChain, Member } from '../../../library/browser.js'
-import { problemText, translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
-import { dateText } from './format-text.js'
+import { errorDisplayText, translations } from '../i18n/translations.js'
+import type { AccountSession } from '../page.js'
+import { formatLongDate } from './format-text.js'
 
 interface CertifiedName {
   readonly found: FoundName
@@ -10,11 +10,11 @@ interface CertifiedName {
 }
 
 /** Shows which members of the federation have certified a name's key, and since when the name has had it. */
-export function Certificate({
+export function NameCertificateView({
   session,
   name,
 }: {
-  readonly session: Session
+  readonly session: AccountSession
   readonly name: string
 }) {
   const { person, start } = translations.value
@@ -30,7 +30,7 @@ export function Certificate({
         setCertified({ found, chain: client.manifests })
       } else setProblem(start.nobody(name))
     }
-    lookUp().catch((error: unknown) => setProblem(problemText(error)))
+    lookUp().catch((error: unknown) => setProblem(errorDisplayText(error)))
   }, [session, name, start])
   if (problem !== undefined) return <p role="alert">{problem}</p>
   if (certified === undefined) return <p role="status">{person.asking}</p>
@@ -43,15 +43,15 @@ export function Certificate({
       <p>{person.certified(precommits.length, members.length)}</p>
       <ul class="members">
         {precommits.map(({ member }) => (
-          <li key={member}>{memberLabel(members[member])}</li>
+          <li key={member}>{federationMemberLabel(members[member])}</li>
         ))}
       </ul>
-      <p>{person.since(dateText(registration.issuedAtMs))}</p>
+      <p>{person.since(formatLongDate(registration.issuedAtMs))}</p>
       {contact !== undefined && (
         <p class={contact.state === 'changed' ? 'bad' : ''}>
           {contact.state === 'changed'
             ? person.keyChanged
-            : person.known(dateText(contact.firstSeenMs))}
+            : person.known(formatLongDate(contact.firstSeenMs))}
         </p>
       )}
     </section>
@@ -62,7 +62,7 @@ export function Certificate({
  * Returns a label for a member. Members have no names, so it is the host, plus a key prefix that distinguishes members
  * on one host.
  */
-function memberLabel(member: Member | undefined): string {
+function federationMemberLabel(member: Member | undefined): string {
   if (member === undefined) return '?'
   const [address = ''] = member.multiaddrs
   const host = /^\/(?:dns[46]?|ip[46])\/([^/]+)/.exec(address)?.[1]

@@ -1,17 +1,17 @@
 /** Renders the open dialog of the chat screen. This module is loaded when the user first opens a dialog. */
-import type { Page, Session } from '../page.js'
+import type { PageController, AccountSession } from '../page.js'
 import { BackupDialog } from './backup-dialog.js'
 import { ChatMenu } from './chat-menu.js'
-import { ContactDetails } from './contact-details.js'
-import { DeleteChat } from './delete-chat.js'
+import { ContactDetailsDialog } from './contact-details.js'
+import { DeleteChatDialog } from './delete-chat.js'
 import type { Dialog } from './dialogs.js'
-import { GroupDetails } from './group-details.js'
-import { JoinGroup } from './join-group.js'
+import { GroupDetailsDialog } from './group-details.js'
+import { JoinGroupDialog } from './join-group.js'
 import { lazyComponent } from './lazy-component.js'
-import { LifetimeDialog } from './lifetime-dialog.js'
-import { NewGroup } from './new-group.js'
+import { DisappearingMessagesDialog } from './lifetime-dialog.js'
+import { NewGroupDialog } from './new-group.js'
 import { SettingsScreen } from './settings-screen.js'
-import { StartChat } from './start-chat.js'
+import { StartChatDialog } from './start-chat.js'
 
 const RecoveryPhraseDialog = lazyComponent(
   async () => (await import('./recovery-phrase.js')).RecoveryPhraseDialog,
@@ -21,8 +21,8 @@ const RecoveryPhraseCheck = lazyComponent(
 )
 
 export interface ChatDialogsProps {
-  readonly page: Page
-  readonly session: Session
+  readonly page: PageController
+  readonly session: AccountSession
   readonly dialog: Dialog
   readonly onDialog: (dialog: Dialog) => void
   readonly onClose: () => void
@@ -30,7 +30,7 @@ export interface ChatDialogsProps {
   readonly onOpen: (conversation: string) => void
 }
 
-export function ChatDialogs(props: ChatDialogsProps) {
+export function ActiveChatDialog(props: ChatDialogsProps) {
   const { page, session, dialog, onDialog, onClose, onOpen } = props
   const showPhrase = () => onDialog({ kind: 'words' })
   switch (dialog.kind) {
@@ -38,7 +38,7 @@ export function ChatDialogs(props: ChatDialogsProps) {
       const showGroup = () => onDialog({ kind: 'new-group' })
       const join = (link: string) => onDialog({ kind: 'join', link })
       return (
-        <StartChat
+        <StartChatDialog
           session={session}
           onClose={onClose}
           onOpen={onOpen}
@@ -48,7 +48,7 @@ export function ChatDialogs(props: ChatDialogsProps) {
       )
     }
     case 'new-group':
-      return <NewGroup session={session} onClose={onClose} onOpen={onOpen} />
+      return <NewGroupDialog session={session} onClose={onClose} onOpen={onOpen} />
     case 'settings':
       return (
         <SettingsScreen page={page} session={session} onClose={onClose} onShowPhrase={showPhrase} />
@@ -60,9 +60,9 @@ export function ChatDialogs(props: ChatDialogsProps) {
     case 'check-words':
       return <RecoveryPhraseCheck session={session} onClose={onClose} onWords={showPhrase} />
     case 'person':
-      return <ContactDetails session={session} name={dialog.name} onClose={onClose} />
+      return <ContactDetailsDialog session={session} name={dialog.name} onClose={onClose} />
     case 'join':
-      return <JoinGroup session={session} link={dialog.link} onClose={onClose} onOpen={onOpen} />
+      return <JoinGroupDialog session={session} link={dialog.link} onClose={onClose} onOpen={onOpen} />
     case 'chat-menu': {
       const { conversation, title, spot } = dialog
       return (
@@ -78,14 +78,14 @@ export function ChatDialogs(props: ChatDialogsProps) {
     }
     case 'lifetime':
       return (
-        <LifetimeDialog session={session} conversation={dialog.conversation} onClose={onClose} />
+        <DisappearingMessagesDialog session={session} conversation={dialog.conversation} onClose={onClose} />
       )
     case 'delete-chat':
-      return <DeleteChat session={session} conversation={dialog.conversation} onClose={onClose} />
+      return <DeleteChatDialog session={session} conversation={dialog.conversation} onClose={onClose} />
     case 'group': {
       const { conversation } = dialog
       return (
-        <GroupDetails
+        <GroupDetailsDialog
           session={session}
           conversation={conversation}
           onClose={onClose}

@@ -6,7 +6,7 @@ import { useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
 import type { OpenChat } from '../account/open-chat.js'
 import { translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
+import type { AccountSession } from '../page.js'
 import type { ComposerState } from './composer-state.js'
 import { lazyComponent } from './lazy-component.js'
 import { viewedPicture } from './viewed-picture.js'
@@ -18,13 +18,13 @@ const PictureViewer = lazyComponent(async () => (await import('./picture-viewer.
 const VoiceRecorder = lazyComponent(async () => (await import('./voice-recorder.js')).VoiceRecorder)
 
 interface ChatFilesProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly conversation: string
   readonly writing: ComposerState
   readonly isWritable: boolean
 }
 
-export function ChatFiles({ session, conversation, writing, isWritable }: ChatFilesProps) {
+export function FileDropAndVoiceRecorder({ session, conversation, writing, isWritable }: ChatFilesProps) {
   const { unsentFiles } = session
   const held = unsentFiles.all.value.find((file) => {
     return file.isHeld && file.conversation === conversation
@@ -62,21 +62,21 @@ export function ChatFiles({ session, conversation, writing, isWritable }: ChatFi
   )
 }
 
-function closeViewer(): void {
+function closePictureViewer(): void {
   viewedPicture.value = undefined
 }
 
 /** Shows the viewed picture for as long as its message is in the open chat. */
-export function ChatViewer({ open }: { readonly open: OpenChat }) {
+export function ChatPictureViewer({ open }: { readonly open: OpenChat }) {
   const { value: viewed } = viewedPicture
   const message =
     viewed && open.messages.value.find(({ key, kind }) => key === viewed.key && kind === 'text')
   useEffect(() => {
-    if (message === undefined && viewedPicture.peek() === viewed) closeViewer()
+    if (message === undefined && viewedPicture.peek() === viewed) closePictureViewer()
   }, [viewed, message])
-  useEffect(() => closeViewer, [])
+  useEffect(() => closePictureViewer, [])
   if (viewed === undefined || message === undefined) return null
-  return <PictureViewer picture={viewed} text={message.text} onClose={closeViewer} />
+  return <PictureViewer picture={viewed} text={message.text} onClose={closePictureViewer} />
 }
 
 /**

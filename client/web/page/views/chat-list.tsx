@@ -6,15 +6,15 @@ import {
   type Message,
   type RookeryEvent,
   shownAtMs,
-  titleOf,
+  displayTitleOf,
 } from '../../../library/browser.js'
-import type { Chat } from '../account/chats.js'
+import type { ChatListEntry } from '../account/chats.js'
 import { isTransferActive } from '../account/history-transfers.js'
-import { applyEventToResults, foldForSearch, isSearchable } from '../account/search-matching.js'
+import { applyEventToResults, foldForSearch, isQueryLongEnough } from '../account/search-matching.js'
 import { translations } from '../i18n/translations.js'
 import { searchDelayMs, searchResultsMax } from '../limits.js'
-import { hrefOf } from '../links.js'
-import type { Session } from '../page.js'
+import { conversationHrefOf } from '../links.js'
+import type { AccountSession } from '../page.js'
 import { newVersion } from '../updates.js'
 import { Avatar, PersonAvatar, PersonName } from './avatar.js'
 import { ConnectionStatusLine } from './connection-status-line.js'
@@ -23,8 +23,8 @@ import type { Dialog, SearchResultPosition } from './dialogs.js'
 import { shortTimeText, systemMessageText } from './format-text.js'
 import { Icon } from './icon.js'
 import { lazyComponent } from './lazy-component.js'
-import { messageSummary } from './message-summary.js'
-import { ReminderBanner } from './reminder-banner.js'
+import { messagePreviewText } from './message-summary.js'
+import { BackupOrDiskFullBanner } from './reminder-banner.js'
 import { useLongPress } from './use-long-press.js'
 
 const HistoryTransferBanner = lazyComponent(
@@ -32,7 +32,7 @@ const HistoryTransferBanner = lazyComponent(
 )
 
 interface ChatListProps {
-  readonly session: Session
+  readonly session: AccountSession
   /** The key of the open conversation. */
   readonly opened: string | undefined
   readonly onDialog: (dialog: Dialog) => void
@@ -43,11 +43,11 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
   const { chats: text, settings } = translations.value
   const { account, chats, transfers: oldMessages } = session
   const query = useSignal('')
-  const isRequest = ({ conversation }: Chat) => conversation.standing === 'request'
+  const isRequest = ({ conversation }: ChatListEntry) => conversation.standing === 'request'
   const all = chats.ordered.value
   const requests = all.filter(isRequest)
-  const isPinned = ({ conversation }: Chat) => conversation.isPinned ?? false
-  const isArchived = ({ conversation }: Chat) => conversation.isArchived
+  const isPinned = ({ conversation }: ChatListEntry) => conversation.isPinned ?? false
+  const isArchived = ({ conversation }: ChatListEntry) => conversation.isArchived
   const archived = all.filter((chat) => isArchived(chat) && !isRequest(chat))
   const known = all.filter((chat) => !isRequest(chat) && !isArchived(chat))
   const isInArchive = useSignal(false)
@@ -70,7 +70,7 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
     const chat = all.find(({ conversation }) => row?.id === `chat-${conversation.key}`)
     if (row === null || chat === undefined) return undefined
     const { key: conversation } = chat.conversation
-    const title = titleOf(chat.conversation)
+    const title = displayTitleOf(chat.conversation)
     const anchor = row.getBoundingClientRect()
     return () => onDialog({ kind: 'chat-menu', conversation, title, spot: anchor })
   })
@@ -103,7 +103,7 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
       {account.isDeviceRemoved.value ? (
         <DeviceRemovedBanner account={account} />
       ) : (
-        <ReminderBanner session={session} onDialog={onDialog} />
+        <BackupOrDiskFullBanner session={session} onDialog={onDialog} />
       )}
       {oldMessages.transfers.value.some(isTransferActive) && (
         <HistoryTransferBanner session={session} />
@@ -119,8 +119,8 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
           query.value = event.currentTarget.value
         }}
       />
-      {isSearchable(query.value) ? (
-        <SearchResults session={session} typed={query.value} opened={opened} onFound={onFound} />
+      {isQueryLongEnough(query.value) ? (
+        <MessageSearchResults session={session} typed={query.value} opened={opened} onFound={onFound} />
       ) : isInArchive.value && !isArchiveEmpty ? (
         <div class="chats">
           <button
@@ -132,18 +132,18 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
           >
             <Icon name="back" /> {text.archived}
           </button>
-          <Rows session={session} rows={archived} opened={opened} />
+          <ChatListRows session={session} rows={archived} opened={opened} />
         </div>
       ) : (
         <div class="chats">
           {requests.length > 0 && (
             <section>
               <h2>{text.requests}</h2>
-              <Rows session={session} rows={requests} opened={opened} />
+              <ChatListRows session={session} rows={requests} opened={opened} />
             </section>
           )}
           {requests.length > 0 && known.length > 0 && <h2>{text.title}</h2>}
-          <Rows session={session} rows={sorted} opened={opened} />
+          <ChatListRows session={session} rows={sorted} opened={opened} />
           {!isArchiveEmpty && (
             <button
               type="button"
@@ -166,35 +166,35 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
 const previewLength = 200
 
 interface RowsProps extends Pick<ChatListProps, 'session' | 'opened'> {
-  readonly rows: readonly Chat[]
+  readonly rows: readonly ChatListEntry[]
 }
 
-function Rows({ session, rows, opened }: RowsProps) {
+function ChatListRows({ session, rows, opened }: RowsProps) {
   return (
     <ul>
       {rows.map((chat) => (
         <li key={chat.conversation.key}>
-          <Row session={session} chat={chat} isOpen={chat.conversation.key === opened} />
+          <ChatListRow session={session} chat={chat} isOpen={chat.conversation.key === opened} />
         </li>
       ))}
     </ul>
   )
 }
 
-function Row({
+function ChatListRow({
   session,
   chat,
   isOpen,
 }: {
-  readonly session: Session
-  readonly chat: Chat
+  readonly session: AccountSession
+  readonly chat: ChatListEntry
   readonly isOpen: boolean
 }) {
   const { conversation, last, unread } = chat
   const { key } = conversation
   const { drafts } = session
   const text = translations.value.chats
-  const title = titleOf(conversation)
+  const title = displayTitleOf(conversation)
   const isGroup = conversation.kind === 'group'
   const { isMuted, isPinned } = conversation
   const mayApprove = isAllowedTo(conversation, session.account.name.value ?? '', 'invite')
@@ -202,14 +202,14 @@ function Row({
   // The open chat's draft is already visible in the composer.
   const draft = isOpen ? '' : drafts.of(key).text.value.trim()
   return (
-    <a href={hrefOf(key)} id={`chat-${key}`} class="row" aria-current={isOpen ? 'page' : undefined}>
+    <a href={conversationHrefOf(key)} id={`chat-${key}`} class="row" aria-current={isOpen ? 'page' : undefined}>
       {isGroup ? <Avatar name={title} isGroup /> : <PersonAvatar session={session} name={title} />}
       <span class="title">{isGroup ? title : <PersonName session={session} name={title} />}</span>
       {last !== undefined && <time>{shortTimeText(shownAtMs(last))}</time>}
       {draft === '' ? (
         <span class="last">
           {joinRequest === undefined
-            ? last !== undefined && previewTextOf(session, chat, last)
+            ? last !== undefined && lastMessagePreviewText(session, chat, last)
             : text.knocks(joinRequest.name)}
         </span>
       ) : (
@@ -218,8 +218,8 @@ function Row({
         </span>
       )}
       <span class="signs">
-        {isMuted && <StatusIcon name="muted" text={text.muted} />}
-        {isPinned && <StatusIcon name="pin" text={text.pinned} />}
+        {isMuted && <MutedOrPinnedIcon name="muted" text={text.muted} />}
+        {isPinned && <MutedOrPinnedIcon name="pin" text={text.pinned} />}
         {unread > 0 && (
           <span class={isMuted ? 'unread muted' : 'unread'}>
             <span aria-hidden="true">{unread > 99 ? '99+' : unread}</span>
@@ -231,7 +231,7 @@ function Row({
   )
 }
 
-function StatusIcon({ name, text }: { readonly name: 'muted' | 'pin'; readonly text: string }) {
+function MutedOrPinnedIcon({ name, text }: { readonly name: 'muted' | 'pin'; readonly text: string }) {
   return (
     <span title={text}>
       <Icon name={name} />
@@ -240,9 +240,9 @@ function StatusIcon({ name, text }: { readonly name: 'muted' | 'pin'; readonly t
   )
 }
 
-function previewTextOf(
-  { account, chats }: Session,
-  { conversation }: Chat,
+function lastMessagePreviewText(
+  { account, chats }: AccountSession,
+  { conversation }: ChatListEntry,
   message: Message,
 ): string {
   const own = account.name.value ?? ''
@@ -251,8 +251,8 @@ function previewTextOf(
   }
   if (message.kind === 'note') return systemMessageText(message, own)
   if (message.direction === 'out')
-    return `${translations.value.chats.you}: ${messageSummary(message)}`
-  const text = messageSummary(message)
+    return `${translations.value.chats.you}: ${messagePreviewText(message)}`
+  const text = messagePreviewText(message)
   return conversation.kind === 'group' ? `${message.sender}: ${text}` : text
 }
 
@@ -260,7 +260,7 @@ interface SearchResultsProps extends Omit<ChatListProps, 'onDialog'> {
   readonly typed: string
 }
 
-function SearchResults({ session, typed: query, opened, onFound }: SearchResultsProps) {
+function MessageSearchResults({ session, typed: query, opened, onFound }: SearchResultsProps) {
   const text = translations.value.search
   const found = useSignal<readonly Message[]>([])
   const isRunning = useSignal(true)
@@ -294,7 +294,7 @@ function SearchResults({ session, typed: query, opened, onFound }: SearchResults
   const { byName } = session.profiles
   const named = session.chats.ordered.value.filter(({ conversation }) => {
     const displayName = byName.value.get(conversation.key.slice(1))?.displayName ?? ''
-    const names = foldForSearch(`${titleOf(conversation)}\n${displayName}`)
+    const names = foldForSearch(`${displayTitleOf(conversation)}\n${displayName}`)
     return names.includes(foldForSearch(query.trim()))
   })
   // No event reports a dismissed message request.
@@ -303,7 +303,7 @@ function SearchResults({ session, typed: query, opened, onFound }: SearchResults
   const summary = count === 0 ? text.none : text.title(count)
   return (
     <div class="chats">
-      <Rows session={session} rows={named} opened={opened} />
+      <ChatListRows session={session} rows={named} opened={opened} />
       <p class="hint" role="status">
         {isRunning.value ? text.running : summary}
         {!isRunning.value && count === searchResultsMax && ` ${text.more}`}
@@ -315,7 +315,7 @@ function SearchResults({ session, typed: query, opened, onFound }: SearchResults
               <span class="title">{conversationTitle(session, message)}</span>
               <time>{shortTimeText(shownAtMs(message))}</time>
               <span class="last">
-                {message.sender}: {messageSummary(message)}
+                {message.sender}: {messagePreviewText(message)}
               </span>
             </button>
           </li>
@@ -325,7 +325,7 @@ function SearchResults({ session, typed: query, opened, onFound }: SearchResults
   )
 }
 
-function conversationTitle({ chats }: Session, { conversation }: Message): string {
+function conversationTitle({ chats }: AccountSession, { conversation }: Message): string {
   const chat = chats.byKey.value.get(conversation)
-  return chat === undefined ? conversation.slice(1) : titleOf(chat.conversation)
+  return chat === undefined ? conversation.slice(1) : displayTitleOf(chat.conversation)
 }

@@ -1,13 +1,13 @@
 /** The menu of a chat: pin, mute, archive, disappearing messages and delete. */
 import { useRef } from 'preact/hooks'
 import { translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
+import type { AccountSession } from '../page.js'
 import type { Dialog } from './dialogs.js'
 import { Icon } from './icon.js'
-import { type AnchorRect, Sheet } from './sheet.js'
+import { type AnchorRect, PopupMenuSheet } from './sheet.js'
 
 interface ChatMenuProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly conversation: string
   readonly title: string
   readonly spot: AnchorRect
@@ -31,7 +31,7 @@ export function ChatMenu(props: ChatMenuProps) {
     change.catch(() => {})
   }
   return (
-    <Sheet dialog={dialog} label={labels.menu(title)} spot={spot} onClose={onClose}>
+    <PopupMenuSheet dialog={dialog} label={labels.menu(title)} spot={spot} onClose={onClose}>
       {!isRequest && (
         <>
           <button
@@ -74,6 +74,6 @@ export function ChatMenu(props: ChatMenuProps) {
         <Icon name="delete" /> {labels.delete}
       </button>
       {!isRequest && <p class="explained">{labels.marksText}</p>}
-    </Sheet>
+    </PopupMenuSheet>
   )
 }

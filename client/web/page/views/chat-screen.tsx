@@ -2,19 +2,19 @@
 import { useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import { translations } from '../i18n/translations.js'
-import type { Page, Session } from '../page.js'
-import { goTo, route } from '../route.js'
+import type { PageController, AccountSession } from '../page.js'
+import { navigateToConversation, route } from '../route.js'
 import { ChatList } from './chat-list.js'
-import { Conversation } from './conversation.js'
+import { ConversationView } from './conversation.js'
 import type { Dialog, SearchResultPosition } from './dialogs.js'
 import { lazyComponent } from './lazy-component.js'
 import { useNotifications } from './use-notifications.js'
 import { useVisibleHeight } from './use-visible-height.js'
-import { Welcome } from './welcome.js'
+import { NewNameWelcomePanel } from './welcome.js'
 
-const ChatDialogs = lazyComponent(async () => (await import('./chat-dialogs.js')).ChatDialogs)
+const ChatDialogs = lazyComponent(async () => (await import('./chat-dialogs.js')).ActiveChatDialog)
 
-export function ChatScreen({ page, session }: { readonly page: Page; readonly session: Session }) {
+export function ChatScreen({ page, session }: { readonly page: PageController; readonly session: AccountSession }) {
   const dialog = useSignal<Dialog | undefined>(
     // Setting a passphrase reopens the account, so the settings open again to show the result.
     page.lockOutcome.peek() && { kind: 'settings' },
@@ -33,7 +33,7 @@ export function ChatScreen({ page, session }: { readonly page: Page; readonly se
   const close = () => {
     dialog.value = undefined
     // Removes the group link from the URL, so that the same link can be opened again.
-    if (route.peek().groupLink !== undefined) goTo(undefined)
+    if (route.peek().groupLink !== undefined) navigateToConversation(undefined)
     page.lockOutcome.value = undefined
   }
   const show = (wanted: Dialog) => {
@@ -41,7 +41,7 @@ export function ChatScreen({ page, session }: { readonly page: Page; readonly se
   }
   const open = (key: string) => {
     close()
-    goTo(key)
+    navigateToConversation(key)
   }
   const hasNoChats = session.chats.isRead.value && session.chats.byKey.value.size === 0
   const state = conversation === undefined ? hasNoChats && 'fresh' : 'talking'
@@ -54,15 +54,15 @@ export function ChatScreen({ page, session }: { readonly page: Page; readonly se
         onDialog={show}
         onFound={(result) => {
           found.value = result
-          goTo(result.conversation)
+          navigateToConversation(result.conversation)
         }}
       />
       {conversation === undefined ? (
         <main class="nothing">
-          {hasNoChats ? <Welcome session={session} /> : <p>{translations.value.chats.pick}</p>}
+          {hasNoChats ? <NewNameWelcomePanel session={session} /> : <p>{translations.value.chats.pick}</p>}
         </main>
       ) : (
-        <Conversation
+        <ConversationView
           // The key includes the position, so that jumping to a search result creates a new view of the conversation.
           key={`${conversation} ${at ?? ''}`}
           session={session}

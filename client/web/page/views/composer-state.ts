@@ -7,7 +7,7 @@ import type { Message } from '../../../library/browser.js'
 import type { Draft, ReplyTarget } from '../account/drafts.js'
 import type { OpenChat } from '../account/open-chat.js'
 import type { FileMetadata, UnsentFile } from '../account/unsent-files.js'
-import type { Session } from '../page.js'
+import type { AccountSession } from '../page.js'
 
 export class ComposerState {
   readonly draft: Draft
@@ -17,10 +17,10 @@ export class ComposerState {
   readonly files: Signal<readonly File[]> = signal([])
   /** The state of voice recording. `ending` means that the user has released the button. */
   readonly recording: Signal<'off' | 'on' | 'ending'> = signal('off')
-  readonly #session: Session
+  readonly #session: AccountSession
   readonly #open: OpenChat
 
-  constructor(session: Session, open: OpenChat) {
+  constructor(session: AccountSession, open: OpenChat) {
     this.#session = session
     this.#open = open
     this.draft = session.drafts.of(open.key)
@@ -39,13 +39,13 @@ export class ComposerState {
     unsent.add(key, typed, answered.peek()?.id)
     text.value = ''
     answered.value = undefined
-    this.#afterSend()
+    this.#updateViewAfterSend()
   }
 
   /** Sends a message that was composed elsewhere, such as a poll, and leaves the draft unchanged. */
   sendKeepingDraft(text: string): void {
     this.#session.unsent.add(this.#open.key, text, undefined)
-    this.#afterSend()
+    this.#updateViewAfterSend()
   }
 
   /**
@@ -79,10 +79,10 @@ export class ComposerState {
 
   #afterSendFile(): void {
     this.draft.answered.value = undefined
-    this.#afterSend()
+    this.#updateViewAfterSend()
   }
 
-  #afterSend(): void {
+  #updateViewAfterSend(): void {
     // The chat is shown as accepted at once, although the message is saved only a moment later.
     this.#session.chats.answered(this.#open.key)
     this.written.value += 1
@@ -111,7 +111,7 @@ export class ComposerState {
     edited.value = { key, text: shown, isLeft: false }
   }
 
-  editLast(): void {
+  startEditingLastOwnMessage(): void {
     const { key, messages } = this.#open
     // The user's last message may still be unsaved, and then the wrong message would be edited.
     if (this.#session.unsent.all.peek().some(({ conversation }) => conversation === key)) return
@@ -121,7 +121,7 @@ export class ComposerState {
   }
 
   /** Leaves edit mode. Any changes are kept, so that the user can resume them. */
-  leaveEdit(): void {
+  leaveEditKeepingChanges(): void {
     const { edited, words } = this.draft
     const former = edited.peek()
     if (former === undefined) return

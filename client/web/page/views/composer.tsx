@@ -3,19 +3,19 @@ import { useSignal } from '@preact/signals'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { inputLimits } from '../../../library/browser.js'
 import { translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
+import type { AccountSession } from '../page.js'
 import { AttachButton } from './attach-button.js'
 import type { ComposerState } from './composer-state.js'
 import { EmojiPicker } from './emoji-picker.js'
 import { Icon } from './icon.js'
 import { lazyComponent } from './lazy-component.js'
 import { isSendKey } from './send-key.js'
-import { canRecord, VoiceButton } from './voice-button.js'
+import { canRecord, RecordVoiceButton } from './voice-button.js'
 
-const NewPoll = lazyComponent(async () => (await import('./new-poll.js')).NewPoll)
+const NewPoll = lazyComponent(async () => (await import('./new-poll.js')).NewPollDialog)
 
 interface ComposerProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly conversation: string
   readonly writing: ComposerState
   readonly title: string
@@ -70,10 +70,10 @@ export function Composer(props: ComposerProps) {
     if (event.isComposing) return
     if (event.key === 'Escape' && isEditing) {
       event.preventDefault()
-      writing.leaveEdit()
+      writing.leaveEditKeepingChanges()
     } else if (event.key === 'ArrowUp' && isAccepted && !isEditing && field.current?.value === '') {
       event.preventDefault()
-      writing.editLast()
+      writing.startEditingLastOwnMessage()
     } else if (isSendKey(event) && matchMedia('(pointer: fine)').matches) {
       // Enter sends only on devices with a mouse. On a phone it starts a new line.
       event.preventDefault()
@@ -116,7 +116,7 @@ export function Composer(props: ComposerProps) {
             onKeyDown={onKeyDown}
           />
           {text === '' && !isEditing && canRecord ? (
-            <VoiceButton writing={writing} />
+            <RecordVoiceButton writing={writing} />
           ) : (
             <button type="submit" class="primary" disabled={text.trim() === ''}>
               {isEditing ? talk.save : talk.send}
@@ -158,7 +158,7 @@ function ReplyOrEditBar({ writing }: { readonly writing: ComposerState }) {
           class="icon"
           aria-label={talk.stopEditing}
           title={talk.stopEditing}
-          onClick={() => writing.leaveEdit()}
+          onClick={() => writing.leaveEditKeepingChanges()}
         >
           <Icon name="close" />
         </button>

@@ -1,5 +1,5 @@
 import type { Account } from '../account/account.js'
-import { reasonText, translations } from '../i18n/translations.js'
+import { translateStateReason, translations } from '../i18n/translations.js'
 
 /** Shows the connection status. While offline, it offers the reason and a button to retry at once. */
 export function ConnectionStatusLine({ account }: { readonly account: Account }) {
@@ -9,7 +9,7 @@ export function ConnectionStatusLine({ account }: { readonly account: Account })
   return (
     <p class={`reach ${state}`} role="status">
       <span class="dot" aria-hidden="true" />
-      <span title={reason && reasonText(reason)}>
+      <span title={reason && translateStateReason(reason)}>
         {isOfflineWithoutName ? reach.offlineFirst : reach[state]}
       </span>
       {state === 'offline' && isPausing && (

@@ -1,35 +1,35 @@
 /** The details of a contact: the profile, the safety number, the name's certificate, and blocking. */
 import { useCallback, useEffect, useState } from 'preact/hooks'
 import { translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
-import { BlockControl } from './blocked-people.js'
-import { Certificate } from './certificate.js'
+import type { AccountSession } from '../page.js'
+import { BlockToggleButton } from './blocked-people.js'
+import { NameCertificateView } from './certificate.js'
 import { Modal } from './modal.js'
 import { PersonProfile } from './person-profile.js'
 import { QrImage } from './qr-image.js'
 import { QrScanner } from './qr-scanner.js'
 
 interface ContactDetailsProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly name: string
   readonly onClose: () => void
 }
 
-export function ContactDetails({ session, name, onClose }: ContactDetailsProps) {
+export function ContactDetailsDialog({ session, name, onClose }: ContactDetailsProps) {
   const { person } = translations.value
   return (
     <Modal title={person.title(name)} onClose={onClose}>
       <PersonProfile session={session} name={name} />
-      <SafetyNumber session={session} name={name} />
-      <Certificate session={session} name={name} />
-      <BlockControl session={session} name={name} />
+      <SafetyNumberSection session={session} name={name} />
+      <NameCertificateView session={session} name={name} />
+      <BlockToggleButton session={session} name={name} />
     </Modal>
   )
 }
 
 type PersonProps = Pick<ContactDetailsProps, 'session' | 'name'>
 
-function SafetyNumber({ session, name }: PersonProps) {
+function SafetyNumberSection({ session, name }: PersonProps) {
   const { person } = translations.value
   const [digits, setDigits] = useState<string | undefined>(undefined)
   const [shown, setShown] = useState<'digits' | 'code' | 'scanner'>('digits')

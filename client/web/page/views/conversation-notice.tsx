@@ -3,18 +3,18 @@
  * a blocked contact, or a group that the user is not in.
  */
 
-import { type Conversation, lookAlikesOf } from '../../../library/browser.js'
+import { type Conversation, findLookAlikeContacts } from '../../../library/browser.js'
 import { translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
-import { goTo } from '../route.js'
+import type { AccountSession } from '../page.js'
+import { navigateToConversation } from '../route.js'
 import type { Dialog } from './dialogs.js'
 import { keyChangeText } from './format-text.js'
-import { Problem } from './problem.js'
-import { acquaintancesIn } from './use-look-alike-warnings.js'
-import { useTask } from './use-task.js'
+import { ErrorAlert } from './problem.js'
+import { contactLookupFromChats } from './use-look-alike-warnings.js'
+import { useAsyncTaskState } from './use-task.js'
 
 interface NoticeProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly conversation: string
   readonly facts: Conversation | undefined
   readonly onDialog: (dialog: Dialog) => void
@@ -23,7 +23,7 @@ interface NoticeProps {
 export function ConversationNotice({ session, conversation, facts, onDialog }: NoticeProps) {
   const { request, changed, talk, blocked, notes } = translations.value
   const { account, chats } = session
-  const task = useTask()
+  const task = useAsyncTaskState()
   const isGroup = !conversation.startsWith('@')
   const members = facts?.members ?? [conversation.slice(1)]
   /** The person who started the conversation, or added the user to the group. */
@@ -45,11 +45,11 @@ export function ConversationNotice({ session, conversation, facts, onDialog }: N
     const rookery = await account.speaking()
     if (isGroup) await rookery.groups.dismiss(conversation)
     else await rookery.contacts.dismiss(conversation.slice(1))
-    goTo(undefined)
+    navigateToConversation(undefined)
   }
   const block = async () => {
     await (await account.speaking()).contacts.block(initiator)
-    goTo(undefined)
+    navigateToConversation(undefined)
   }
   if (!isGroup && chats.contacts.value.get(initiator)?.isBlocked) {
     return (
@@ -64,7 +64,7 @@ export function ConversationNotice({ session, conversation, facts, onDialog }: N
         >
           {blocked.unblock}
         </button>
-        <Problem text={task.problem} />
+        <ErrorAlert text={task.problem} />
       </section>
     )
   }
@@ -94,15 +94,15 @@ export function ConversationNotice({ session, conversation, facts, onDialog }: N
         >
           {changed.accept}
         </button>
-        <Problem text={task.problem} />
+        <ErrorAlert text={task.problem} />
       </section>
     )
   }
-  const [similarContact] = isGroup ? [] : lookAlikesOf(acquaintancesIn(chats), initiator)
+  const [similarContact] = isGroup ? [] : findLookAlikeContacts(contactLookupFromChats(chats), initiator)
   const lookAlikeWarning = similarContact !== undefined && (
     <>
       <p>{request.lookAlike(initiator, similarContact)}</p>
-      <button type="button" onClick={() => goTo(`@${similarContact}`)}>
+      <button type="button" onClick={() => navigateToConversation(`@${similarContact}`)}>
         {request.toKnown(similarContact)}
       </button>
     </>
@@ -132,7 +132,7 @@ export function ConversationNotice({ session, conversation, facts, onDialog }: N
           <dt>{request.block}</dt>
           <dd>{isGroup ? request.blockInviterText(initiator) : request.blockText(initiator)}</dd>
         </dl>
-        <Problem text={task.problem} />
+        <ErrorAlert text={task.problem} />
       </section>
     )
   }
@@ -141,7 +141,7 @@ export function ConversationNotice({ session, conversation, facts, onDialog }: N
     return (
       <section class="notice">
         <p>{talk.successor}</p>
-        <button type="button" onClick={() => goTo(successor)}>
+        <button type="button" onClick={() => navigateToConversation(successor)}>
           {talk.toSuccessor}
         </button>
       </section>

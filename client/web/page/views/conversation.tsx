@@ -1,17 +1,17 @@
 /** The open conversation: its header, its messages and the composer. */
 import { useEffect, useMemo } from 'preact/hooks'
-import { isAllowedTo, titleOf } from '../../../library/browser.js'
+import { isAllowedTo, displayTitleOf } from '../../../library/browser.js'
 import { OpenChat } from '../account/open-chat.js'
 import { translations } from '../i18n/translations.js'
-import { hrefOf } from '../links.js'
-import type { Session } from '../page.js'
+import { conversationHrefOf } from '../links.js'
+import type { AccountSession } from '../page.js'
 import { Avatar, PersonAvatar } from './avatar.js'
-import { ChatFiles, ChatViewer } from './chat-files.js'
+import { FileDropAndVoiceRecorder, ChatPictureViewer } from './chat-files.js'
 import { Composer } from './composer.js'
 import { ComposerState } from './composer-state.js'
 import { ConversationNotice } from './conversation-notice.js'
 import type { Dialog } from './dialogs.js'
-import { durationText } from './format-text.js'
+import { formatDuration } from './format-text.js'
 import { Icon } from './icon.js'
 import { lazyComponent } from './lazy-component.js'
 import { MessageLog } from './message-log.js'
@@ -20,14 +20,14 @@ import { DiskFullBanner } from './reminder-banner.js'
 const JoinRequests = lazyComponent(async () => (await import('./join-requests.js')).JoinRequests)
 
 interface ConversationProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly conversation: string
   /** The position of the search result to show first, if any. */
   readonly at: number | undefined
   readonly onDialog: (dialog: Dialog) => void
 }
 
-export function Conversation({ session, conversation, at, onDialog }: ConversationProps) {
+export function ConversationView({ session, conversation, at, onDialog }: ConversationProps) {
   const { account, chats, profiles } = session
   const labels = translations.value.chats
   const open = useMemo(() => new OpenChat(account, conversation, at), [account, conversation, at])
@@ -35,7 +35,7 @@ export function Conversation({ session, conversation, at, onDialog }: Conversati
   const writing = useMemo(() => new ComposerState(session, open), [session, open])
   const chat = chats.byKey.value.get(conversation)
   const info = chat?.conversation
-  const title = info === undefined ? conversation.replace(/^@/, '') : titleOf(info)
+  const title = info === undefined ? conversation.replace(/^@/, '') : displayTitleOf(info)
   const isGroup = !conversation.startsWith('@')
   const detailsDialog: Dialog = isGroup
     ? { kind: 'group', conversation }
@@ -48,7 +48,7 @@ export function Conversation({ session, conversation, at, onDialog }: Conversati
   return (
     <main class="conversation">
       <header>
-        <a href={hrefOf(undefined)} class="icon back" aria-label={labels.back}>
+        <a href={conversationHrefOf(undefined)} class="icon back" aria-label={labels.back}>
           <Icon name="back" />
         </a>
         <button type="button" class="who" onClick={() => onDialog(detailsDialog)}>
@@ -65,13 +65,13 @@ export function Conversation({ session, conversation, at, onDialog }: Conversati
           <button
             type="button"
             class="lifetime"
-            aria-label={translations.value.notes.lifetimeIs(durationText(info.lifetimeMs))}
-            title={translations.value.notes.lifetimeIs(durationText(info.lifetimeMs))}
+            aria-label={translations.value.notes.lifetimeIs(formatDuration(info.lifetimeMs))}
+            title={translations.value.notes.lifetimeIs(formatDuration(info.lifetimeMs))}
             disabled={!isAccepted}
             onClick={() => onDialog({ kind: 'lifetime', conversation })}
           >
             <Icon name="clock" />
-            <span aria-hidden="true">{durationText(info.lifetimeMs)}</span>
+            <span aria-hidden="true">{formatDuration(info.lifetimeMs)}</span>
           </button>
         )}
         {info !== undefined && (
@@ -109,13 +109,13 @@ export function Conversation({ session, conversation, at, onDialog }: Conversati
         facts={info}
         onDialog={onDialog}
       />
-      <ChatFiles
+      <FileDropAndVoiceRecorder
         session={session}
         conversation={conversation}
         writing={writing}
         isWritable={isWritable}
       />
-      <ChatViewer open={open} />
+      <ChatPictureViewer open={open} />
       {isWritable && (
         <Composer
           session={session}

@@ -1,18 +1,18 @@
 import { signal, useSignal } from '@preact/signals'
 import { translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
-import { saveBlob } from '../save-blob.js'
-import { NewPassphrase } from './new-passphrase.js'
-import { Problem } from './problem.js'
-import { useTask } from './use-task.js'
+import type { AccountSession } from '../page.js'
+import { saveBlobAsDownload } from '../save-blob.js'
+import { NewPassphraseForm } from './new-passphrase.js'
+import { ErrorAlert } from './problem.js'
+import { useAsyncTaskState } from './use-task.js'
 
 /** The number of backups made since the page was opened. */
 export const backupsMade = signal(0)
 
 /** The form that saves the whole home as an encrypted backup file. */
-export function CreateBackup({ session }: { readonly session: Session }) {
+export function CreateBackupForm({ session }: { readonly session: AccountSession }) {
   const labels = translations.value.settings
-  const task = useTask()
+  const task = useAsyncTaskState()
   const saved = useSignal<string | undefined>(undefined)
   const createBackup = async (passphrase: string) => {
     saved.value = undefined
@@ -24,7 +24,7 @@ export function CreateBackup({ session }: { readonly session: Session }) {
     // The Swedish locale formats the user's local date as YYYY-MM-DD.
     const day = new Intl.DateTimeFormat('sv').format()
     const file = `${rookery.name}-${day}.rookery-backup`
-    saveBlob(new Blob(parts), file)
+    saveBlobAsDownload(new Blob(parts), file)
     saved.value = file
     await session.reminders.backupMade(key)
     backupsMade.value += 1
@@ -32,13 +32,13 @@ export function CreateBackup({ session }: { readonly session: Session }) {
   return (
     <>
       <p>{labels.backupText}</p>
-      <Problem text={task.problem} />
+      <ErrorAlert text={task.problem} />
       {/* This element is always rendered, so that screen readers announce its changes. */}
       <p role="status" class={saved.value === undefined ? 'answer' : 'good'}>
         {task.isRunning && labels.backupRunning}
         {saved.value !== undefined && labels.backupMade(saved.value)}
       </p>
-      <NewPassphrase
+      <NewPassphraseForm
         // The changing key clears the form after each backup.
         key={backupsMade.value}
         action={labels.makeBackup}

@@ -1,47 +1,47 @@
 /** The dialog that explains the consequences of deleting a chat, and asks for confirmation. */
-import { needsSuccessor, titleOf } from '../../../library/browser.js'
+import { needsSuccessorAdminOnLeave, displayTitleOf } from '../../../library/browser.js'
 import { groupAdminTranslations } from '../i18n/group-admin-translations.js'
 import { translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
-import { goTo, route } from '../route.js'
+import type { AccountSession } from '../page.js'
+import { navigateToConversation, route } from '../route.js'
 import { Modal } from './modal.js'
-import { Problem } from './problem.js'
-import { useTask } from './use-task.js'
+import { ErrorAlert } from './problem.js'
+import { useAsyncTaskState } from './use-task.js'
 
 interface DeleteChatProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly conversation: string
   readonly onClose: () => void
 }
 
-export function DeleteChat({ session, conversation: key, onClose }: DeleteChatProps) {
+export function DeleteChatDialog({ session, conversation: key, onClose }: DeleteChatProps) {
   const { chats, deleting, talk } = translations.value
-  const task = useTask()
+  const task = useAsyncTaskState()
   const info = session.chats.byKey.value.get(key)?.conversation
   if (info === undefined) return null
   const { kind, standing } = info
   const isGroup = kind === 'group'
-  const title = titleOf(info)
+  const title = displayTitleOf(info)
   const remove = async () => {
     const isDone = await task.run(async () => {
       // Unsent messages are discarded first, because one that was sent afterwards would recreate the chat.
-      session.unsent.discardAll(key)
-      await session.unsentFiles.discardAll(key)
+      session.unsent.discardAllInConversation(key)
+      await session.unsentFiles.discardAllInConversation(key)
       await session.chats.delete(key)
     })
     if (!isDone) return
     onClose()
-    if (route.peek().conversation === key) goTo(undefined)
+    if (route.peek().conversation === key) navigateToConversation(undefined)
   }
   return (
     <Modal title={isGroup ? deleting.groupTitle(title) : deleting.title(title)} onClose={onClose}>
       {isGroup && standing === 'open' && <p>{deleting.leaving}</p>}
-      {standing === 'open' && needsSuccessor(info, session.account.name.value ?? '') && (
+      {standing === 'open' && needsSuccessorAdminOnLeave(info, session.account.name.value ?? '') && (
         <p>{groupAdminTranslations.value.succession}</p>
       )}
       <p>{deleting.text}</p>
       <p>{isGroup ? deleting.groupLater : deleting.later(title)}</p>
-      <Problem text={task.problem} />
+      <ErrorAlert text={task.problem} />
       <p class="buttons">
         <button type="button" onClick={onClose}>
           {talk.cancel}

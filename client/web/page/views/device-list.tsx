@@ -4,18 +4,18 @@ import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { type Device, parseDeviceCode, type Rookery } from '../../../library/browser.js'
 import { isTransferActive } from '../account/history-transfers.js'
 import { translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
+import type { AccountSession } from '../page.js'
 import { ConfirmButton } from './confirm-button.js'
-import { CreateBackup } from './create-backup.js'
-import { submitHandler } from './form.js'
+import { CreateBackupForm } from './create-backup.js'
+import { createSubmitHandler } from './form.js'
 import { HistoryTransferOffer, HistoryTransferProgress } from './history-transfer.js'
-import { LostDevice } from './lost-device.js'
-import { Problem } from './problem.js'
+import { RemoveLostDevicesForm } from './lost-device.js'
+import { ErrorAlert } from './problem.js'
 import { QrScanner } from './qr-scanner.js'
 import { runAsOwner } from './run-as-owner.js'
-import { useTask } from './use-task.js'
+import { useAsyncTaskState } from './use-task.js'
 
-export function DeviceList({ session }: { readonly session: Session }) {
+export function DeviceList({ session }: { readonly session: AccountSession }) {
   const { devices: labels, bringing } = translations.value
   const { account, reminders: keeping, transfers: oldMessages } = session
   const [devices, setDevices] = useState<readonly Device[] | undefined>(undefined)
@@ -24,7 +24,7 @@ export function DeviceList({ session }: { readonly session: Session }) {
   const [pendingCode, setPendingCode] = useState<string | undefined>(undefined)
   /** The key of the device for which a history transfer is being offered. */
   const [offered, setOffered] = useState<Uint8Array | undefined>(undefined)
-  const task = useTask()
+  const task = useAsyncTaskState()
   const { run } = task
   const change = useCallback(
     (work: (devices: Rookery['devices']) => Promise<readonly Device[]>) =>
@@ -39,7 +39,7 @@ export function DeviceList({ session }: { readonly session: Session }) {
   const add = (code: string) => {
     setPendingCode(undefined)
     void run(async () => {
-      const key = deviceKeyOf(code, session)
+      const key = publicKeyFromDeviceCode(code, session)
       setDevices(await runAsOwner(async () => (await account.online()).devices.add(code)))
       setOffered(key)
     })
@@ -49,7 +49,7 @@ export function DeviceList({ session }: { readonly session: Session }) {
     if (keeping.isRecoverable.value) return add(code)
     // The code is validated before the user is asked about a backup.
     void run(async () => {
-      deviceKeyOf(code, session)
+      publicKeyFromDeviceCode(code, session)
       setPendingCode(code)
     })
   }
@@ -98,9 +98,9 @@ export function DeviceList({ session }: { readonly session: Session }) {
           onAnswer={() => setOffered(undefined)}
         />
       )}
-      <Problem text={task.problem} />
+      <ErrorAlert text={task.problem} />
       {task.isRunning && <p role="status">{labels.asking}</p>}
-      <form class="one-line" onSubmit={submitHandler(({ code }) => handleCode(code ?? ''))}>
+      <form class="one-line" onSubmit={createSubmitHandler(({ code }) => handleCode(code ?? ''))}>
         <label>
           {labels.code}
           <input name="code" required autocomplete="off" spellcheck={false} />
@@ -117,13 +117,13 @@ export function DeviceList({ session }: { readonly session: Session }) {
         <section class="banner" aria-label={labels.first}>
           <h3>{labels.first}</h3>
           <p>{labels.firstText}</p>
-          <CreateBackup session={session} />
+          <CreateBackupForm session={session} />
           <button type="button" disabled={task.isRunning} onClick={() => add(pendingCode)}>
             {keeping.isRecoverable.value ? labels.addNow : labels.addWithout}
           </button>
         </section>
       )}
-      <LostDevice session={session} onDropped={setDevices} />
+      <RemoveLostDevicesForm session={session} onDropped={setDevices} />
     </>
   )
 }
@@ -132,7 +132,7 @@ export function DeviceList({ session }: { readonly session: Session }) {
  * Returns the public key in a device code.
  * @throws Error with a translated message if the code is invalid or for another federation.
  */
-function deviceKeyOf(code: string, { invite }: Session): Uint8Array {
+function publicKeyFromDeviceCode(code: string, { invite }: AccountSession): Uint8Array {
   try {
     return parseDeviceCode(code, invite.federationId).key
   } catch (cause) {

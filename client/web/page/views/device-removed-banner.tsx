@@ -3,8 +3,8 @@ import { ClientError } from '../../../library/browser.js'
 import type { Account } from '../account/account.js'
 import { translations } from '../i18n/translations.js'
 import { CopyButton } from './copy-button.js'
-import { Problem } from './problem.js'
-import { useTask } from './use-task.js'
+import { ErrorAlert } from './problem.js'
+import { useAsyncTaskState } from './use-task.js'
 
 /** The way to add this browser to the name again: by a device code, or directly if it has the owner key. */
 type RelistMethod = { readonly code: string } | 'owner-key'
@@ -17,7 +17,7 @@ export function DeviceRemovedBanner({ account }: { readonly account: Account }) 
   const name = account.name.value ?? ''
   const { dropped } = translations.value
   const [method, setMethod] = useState<RelistMethod | undefined>(undefined)
-  const task = useTask()
+  const task = useAsyncTaskState()
   useEffect(() => {
     void account
       .rookery()
@@ -35,7 +35,7 @@ export function DeviceRemovedBanner({ account }: { readonly account: Account }) 
     return (
       <aside class="banner">
         <p role="status">{dropped.ownerText(name)}</p>
-        <Problem text={task.problem} />
+        <ErrorAlert text={task.problem} />
         <button
           type="button"
           disabled={task.isRunning}

@@ -3,21 +3,21 @@
  */
 import { useEffect, useState } from 'preact/hooks'
 import type { DeviceRequest as Request } from '../../../library/browser.js'
-import { problemText, translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
+import { errorDisplayText, translations } from '../i18n/translations.js'
+import type { AccountSession } from '../page.js'
 import { parseTypedName, requirePossibleName } from '../typed-names.js'
 import { CopyButton } from './copy-button.js'
-import { submitHandler } from './form.js'
-import { NameField } from './name-field.js'
-import { Problem } from './problem.js'
+import { createSubmitHandler } from './form.js'
+import { ExistingNameInput } from './name-field.js'
+import { ErrorAlert } from './problem.js'
 import { QrImage } from './qr-image.js'
-import { useTask } from './use-task.js'
+import { useAsyncTaskState } from './use-task.js'
 
-export function DeviceRequest({ session }: { readonly session: Session }) {
+export function AddThisDeviceSection({ session }: { readonly session: AccountSession }) {
   const { joining } = translations.value
   const { account } = session
   const [request, setRequest] = useState<Request | undefined>(undefined)
-  const task = useTask()
+  const task = useAsyncTaskState()
   useEffect(() => {
     // Restores a request that was shown before the page was reloaded.
     void account
@@ -33,10 +33,10 @@ export function DeviceRequest({ session }: { readonly session: Session }) {
   }
   if (request !== undefined) return <DeviceCodeView session={session} request={request} />
   return (
-    <form onSubmit={submitHandler(({ name }) => task.run(() => createRequest(name ?? '')))}>
+    <form onSubmit={createSubmitHandler(({ name }) => task.run(() => createRequest(name ?? '')))}>
       <h2>{joining.title}</h2>
-      <NameField account={account} label={joining.name} name="name" />
-      <Problem text={task.problem} />
+      <ExistingNameInput account={account} label={joining.name} name="name" />
+      <ErrorAlert text={task.problem} />
       <button type="submit" disabled={task.isRunning}>
         {joining.ask}
       </button>
@@ -48,7 +48,7 @@ function DeviceCodeView({
   session,
   request,
 }: {
-  readonly session: Session
+  readonly session: AccountSession
   readonly request: Request
 }) {
   const { joining } = translations.value
@@ -65,7 +65,7 @@ function DeviceCodeView({
       await rookery.login()
     }
     wait().catch((error: unknown) => {
-      if (!signal.aborted) setProblem(problemText(error))
+      if (!signal.aborted) setProblem(errorDisplayText(error))
     })
     return () => controller.abort()
   }, [account, name])
@@ -77,7 +77,7 @@ function DeviceCodeView({
       <p class="code">{code}</p>
       <CopyButton text={code} />
       {problem === undefined && <p role="status">{joining.waiting}</p>}
-      <Problem text={problem} />
+      <ErrorAlert text={problem} />
     </section>
   )
 }

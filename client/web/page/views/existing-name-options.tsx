@@ -2,22 +2,22 @@
  * The options for a user who already has a name: enter the recovery phrase, restore a backup, or add this browser as a
  * device.
  */
-import type { Page, Session } from '../page.js'
-import { DeviceRequest } from './device-request.js'
-import { RecoverName } from './recover-name.js'
-import { RestoreBackup } from './restore-backup.js'
+import type { PageController, AccountSession } from '../page.js'
+import { AddThisDeviceSection } from './device-request.js'
+import { RecoverNameForm } from './recover-name.js'
+import { RestoreBackupForm } from './restore-backup.js'
 
 interface ExistingNameOptionsProps {
-  readonly page: Page
-  readonly session: Session
+  readonly page: PageController
+  readonly session: AccountSession
 }
 
 export function ExistingNameOptions({ page, session }: ExistingNameOptionsProps) {
   return (
     <>
-      <RecoverName session={session} name={page.nameToRecover.value} />
-      <RestoreBackup page={page} />
-      <DeviceRequest session={session} />
+      <RecoverNameForm session={session} name={page.nameToRecover.value} />
+      <RestoreBackupForm page={page} />
+      <AddThisDeviceSection session={session} />
     </>
   )
 }

@@ -4,7 +4,7 @@ const kilobyte = 1_024
 const megabyte = kilobyte * kilobyte
 
 /** Formats a file size, such as `2.4 MB`. */
-export function sizeText(bytes: number): string {
+export function formatFileSize(bytes: number): string {
   const isLarge = bytes >= megabyte
   const size = bytes / (isLarge ? megabyte : kilobyte)
   return new Intl.NumberFormat(locale.value, {
@@ -14,7 +14,7 @@ export function sizeText(bytes: number): string {
   }).format(isLarge ? size : Math.ceil(size))
 }
 
-export function percentText(done: number, all: number): string {
+export function formatPercentDone(done: number, all: number): string {
   const share = all === 0 ? 0 : Math.min(1, done / all)
   return new Intl.NumberFormat(locale.value, { style: 'percent' }).format(share)
 }

@@ -1,6 +1,6 @@
 /** Formats times, durations and system messages in the active language. */
 import { computed, type ReadonlySignal } from '@preact/signals'
-import { durationOf, type KeyChange, type Message } from '../../../library/browser.js'
+import { toLargestWholeUnit, type KeyChange, type Message } from '../../../library/browser.js'
 import { locale, translations } from '../i18n/translations.js'
 import { isSameDay, today } from '../today.js'
 
@@ -12,35 +12,35 @@ const days = cachedFormat({ dateStyle: 'full' })
 const dates = cachedFormat({ dateStyle: 'long' })
 const shortDates = cachedFormat({ day: 'numeric', month: 'short' })
 
-export function timeText(ms: number): string {
+export function formatTimeOfDay(ms: number): string {
   return times.value.format(ms)
 }
 
-export function dayText(ms: number): string {
+export function formatDateWithWeekday(ms: number): string {
   return days.value.format(ms)
 }
 
-export function dateText(ms: number): string {
+export function formatLongDate(ms: number): string {
   return dates.value.format(ms)
 }
 
 /** Formats a duration, such as `4 weeks`. */
-export function durationText(ms: number): string {
-  const { count, unit } = durationOf(ms)
+export function formatDuration(ms: number): string {
+  const { count, unit } = toLargestWholeUnit(ms)
   const options = { style: 'unit', unit, unitDisplay: 'long' } as const
   return new Intl.NumberFormat(locale.value, options).format(count)
 }
 
 /** Formats a timestamp for a list: the time if it is today, otherwise the date. */
 export function shortTimeText(ms: number): string {
-  return isSameDay(ms, today.value) ? timeText(ms) : shortDates.value.format(ms)
+  return isSameDay(ms, today.value) ? formatTimeOfDay(ms) : shortDates.value.format(ms)
 }
 
 /** Formats a timestamp as a time, preceded by the date unless it is today. */
 export function dateTimeText(ms: number): string {
   return isSameDay(ms, today.value)
-    ? timeText(ms)
-    : `${shortDates.value.format(ms)}, ${timeText(ms)}`
+    ? formatTimeOfDay(ms)
+    : `${shortDates.value.format(ms)}, ${formatTimeOfDay(ms)}`
 }
 
 /** Returns the translated text of a system message (kind `note`). */
@@ -50,7 +50,7 @@ export function systemMessageText(
 ): string {
   const { notes } = translations.value
   const actorOf = (name: string) => (name === ownName ? undefined : name)
-  const listed = (you: string) => listText(names.map((name) => actorOf(name) ?? you))
+  const listed = (you: string) => formatListWithAnd(names.map((name) => actorOf(name) ?? you))
   const who = actorOf(sender)
   switch (note) {
     case 'created':
@@ -85,7 +85,7 @@ export function systemMessageText(
     case 'demoted': {
       const others = names.filter((name) => name !== sender)
       const you = note === 'promoted' ? notes.you : notes.youAfterWith
-      const whom = listText(others.map((name) => actorOf(name) ?? you))
+      const whom = formatListWithAnd(others.map((name) => actorOf(name) ?? you))
       const ofSender = note === 'promoted' ? notes.becameAdmin(who) : notes.steppedDown(who)
       return [
         ...(names.includes(sender) ? [ofSender] : []),
@@ -93,13 +93,13 @@ export function systemMessageText(
       ].join(' ')
     }
     case 'rights': {
-      const restricted = restrictedActions(text.split(','))
+      const restricted = adminOnlyActionLabels(text.split(','))
       return restricted.length === 0
-        ? notes.allowed(who, listText(Object.values(notes.actions)))
-        : notes.restricted(who, listText(restricted))
+        ? notes.allowed(who, formatListWithAnd(Object.values(notes.actions)))
+        : notes.restricted(who, formatListWithAnd(restricted))
     }
     case 'lifetime': {
-      const time = text === '0' ? undefined : durationText(Number(text) * 1_000)
+      const time = text === '0' ? undefined : formatDuration(Number(text) * 1_000)
       return names.length === 0 ? notes.lifetimeIs(time, who) : notes.lifetime(who, time)
     }
     case 'unknown-members':
@@ -114,7 +114,7 @@ export function systemMessageText(
 }
 
 /** Returns the actions that only admins can take, in words, if the other members have these rights. */
-export function restrictedActions(rights: readonly string[]): string[] {
+export function adminOnlyActionLabels(rights: readonly string[]): string[] {
   return Object.entries(translations.value.notes.actions)
     .filter(([right]) => !rights.includes(right))
     .map(([, action]) => action)
@@ -130,6 +130,6 @@ export function keyChangeText(announcement: string, reason: string | undefined):
   return isKnown ? `${announcement} ${keyChanges[reason as KeyChange]}` : announcement
 }
 
-export function listText(names: readonly string[]): string {
+export function formatListWithAnd(names: readonly string[]): string {
   return new Intl.ListFormat(locale.value, { type: 'conjunction' }).format(names)
 }

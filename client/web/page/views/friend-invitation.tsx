@@ -7,27 +7,27 @@ import { useCallback, useEffect } from 'preact/hooks'
 import type { FriendInvites } from '../../../library/browser.js'
 import type { Account } from '../account/account.js'
 import { friendTranslations } from '../i18n/friend-translations.js'
-import { hrefOf } from '../links.js'
-import type { Session } from '../page.js'
+import { conversationHrefOf } from '../links.js'
+import type { AccountSession } from '../page.js'
 import { ShareableLink } from './own-link.js'
-import { Problem } from './problem.js'
-import { useTask } from './use-task.js'
+import { ErrorAlert } from './problem.js'
+import { useAsyncTaskState } from './use-task.js'
 
 /** Requests `count` invitations. A count of 0 only asks how many are left. */
-async function inviteFriends(account: Account, count: number): Promise<FriendInvites | undefined> {
+async function requestFriendInvitations(account: Account, count: number): Promise<FriendInvites | undefined> {
   const { client, name = '' } = await account.online()
   return client?.inviteFriends(name, { count })
 }
 
-export function FriendInvitation({ session }: { readonly session: Session }) {
+export function InviteFriendSection({ session }: { readonly session: AccountSession }) {
   const labels = friendTranslations.value
   const { account, lastInvitation } = session
-  const { run, isRunning, problem } = useTask()
+  const { run, isRunning, problem } = useAsyncTaskState()
   const answer = useSignal<FriendInvites | undefined>(undefined)
   const requestInvitations = useCallback(
     (count: number) =>
       run(async () => {
-        answer.value = await inviteFriends(account, count)
+        answer.value = await requestFriendInvitations(account, count)
         lastInvitation.value = answer.value?.links[0] ?? lastInvitation.value
       }),
     [account, answer, lastInvitation, run],
@@ -43,7 +43,7 @@ export function FriendInvitation({ session }: { readonly session: Session }) {
         {isRegistrationOpen && <p>{labels.open}</p>}
         {left !== undefined && <p role="status">{`${labels.needed} ${labels.left(left)}`}</p>}
         {answer.value === undefined && isRunning && <p role="status">{labels.asking}</p>}
-        <Problem text={problem} />
+        <ErrorAlert text={problem} />
         {left !== undefined && left > 0 && (
           <p class="buttons">
             <button type="button" disabled={isRunning} onClick={() => requestInvitations(1)}>
@@ -57,7 +57,7 @@ export function FriendInvitation({ session }: { readonly session: Session }) {
           session={session}
           title={labels.last}
           text={labels.once}
-          path={`${hrefOf(`@${account.name.value}`)}?${invite}`}
+          path={`${conversationHrefOf(`@${account.name.value}`)}?${invite}`}
         />
       )}
     </>

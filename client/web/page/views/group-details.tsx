@@ -2,38 +2,38 @@
 import {
   ClientError,
   isAllowedTo,
-  needsSuccessor,
+  needsSuccessorAdminOnLeave,
   type RoleChange,
   type Rookery,
-  titleOf,
+  displayTitleOf,
 } from '../../../library/browser.js'
 import { groupAdminTranslations } from '../i18n/group-admin-translations.js'
 import { translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
+import type { AccountSession } from '../page.js'
 import { parseTypedNames, requirePossibleName } from '../typed-names.js'
 import { ConfirmButton } from './confirm-button.js'
-import { submitHandler } from './form.js'
-import { GroupLink } from './group-link.js'
+import { createSubmitHandler } from './form.js'
+import { GroupJoinLinkSection } from './group-link.js'
 import { GroupMembers } from './group-members.js'
 import { GroupPermissions } from './group-permissions.js'
 import { LookAlikeWarning } from './look-alike-warning.js'
 import { Modal } from './modal.js'
-import { NameField } from './name-field.js'
-import { Problem } from './problem.js'
+import { ExistingNameInput } from './name-field.js'
+import { ErrorAlert } from './problem.js'
 import { useLookAlikeWarnings } from './use-look-alike-warnings.js'
-import { useTask } from './use-task.js'
+import { useAsyncTaskState } from './use-task.js'
 
 interface GroupDetailsProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly conversation: string
   readonly onClose: () => void
   readonly onOpen: (conversation: string) => void
 }
 
-export function GroupDetails({ session, conversation: key, onClose, onOpen }: GroupDetailsProps) {
+export function GroupDetailsDialog({ session, conversation: key, onClose, onOpen }: GroupDetailsProps) {
   const { group } = translations.value
   const { account, chats } = session
-  const task = useTask()
+  const task = useAsyncTaskState()
   const lookAlikes = useLookAlikeWarnings(chats)
   const info = chats.byKey.value.get(key)?.conversation
   if (info === undefined) return null
@@ -45,16 +45,16 @@ export function GroupDetails({ session, conversation: key, onClose, onOpen }: Gr
   const invite = (typed: readonly string[]) =>
     change(async (groups) => {
       const names = typed.map(requirePossibleName)
-      if (lookAlikes.confirmNames(names)) await groups.invite(key, names).catch(ignoreTimeout)
+      if (lookAlikes.confirmNames(names)) await groups.invite(key, names).catch(rethrowUnlessTimeout)
     })
   const changeRoles = (wanted: RoleChange) =>
-    change((groups) => groups.changeRoles(key, wanted).catch(ignoreTimeout))
+    change((groups) => groups.changeRoles(key, wanted).catch(rethrowUnlessTimeout))
   const ownName = account.name.value ?? ''
   const mayInvite = isAllowedTo(info, ownName, 'invite')
-  const succession = needsSuccessor(info, ownName)
+  const succession = needsSuccessorAdminOnLeave(info, ownName)
     ? ` ${groupAdminTranslations.value.succession}`
     : ''
-  const title = titleOf(info)
+  const title = displayTitleOf(info)
   const isMember = info.standing === 'open'
   return (
     <Modal title={group.title(title)} onClose={onClose}>
@@ -64,19 +64,19 @@ export function GroupDetails({ session, conversation: key, onClose, onOpen }: Gr
         session={session}
         group={info}
         isBusy={task.isRunning}
-        onRemove={(name) => change((groups) => groups.remove(key, name).catch(ignoreTimeout))}
+        onRemove={(name) => change((groups) => groups.remove(key, name).catch(rethrowUnlessTimeout))}
         onChangeRoles={changeRoles}
       />
       {(task.isRunning || info.changesWaiting > 0) && <p role="status">{group.waiting}</p>}
-      <Problem text={task.problem} />
+      <ErrorAlert text={task.problem} />
       {isMember && (
         <>
           {mayInvite && (
             <form
               class="one-line"
-              onSubmit={submitHandler(({ names }) => invite(parseTypedNames(names)))}
+              onSubmit={createSubmitHandler(({ names }) => invite(parseTypedNames(names)))}
             >
-              <NameField account={account} label={group.invited} name="names" isList />
+              <ExistingNameInput account={account} label={group.invited} name="names" isList />
               <button type="submit" disabled={task.isRunning}>
                 {group.invite}
               </button>
@@ -89,11 +89,11 @@ export function GroupDetails({ session, conversation: key, onClose, onOpen }: Gr
             isBusy={task.isRunning}
             onChange={changeRoles}
           />
-          {mayInvite && <GroupLink session={session} facts={info} />}
+          {mayInvite && <GroupJoinLinkSection session={session} facts={info} />}
           {isAllowedTo(info, ownName, 'rename') && (
             <form
               class="one-line"
-              onSubmit={submitHandler(({ name }) =>
+              onSubmit={createSubmitHandler(({ name }) =>
                 change((groups) => groups.rename(key, name ?? '')),
               )}
             >
@@ -146,6 +146,6 @@ export function GroupDetails({ session, conversation: key, onClose, onOpen }: Gr
  * Ignores a timeout. Nodes order changes of membership, a slow node is asked again, and the dialog shows that the
  * change is pending.
  */
-function ignoreTimeout(error: unknown): void {
+function rethrowUnlessTimeout(error: unknown): void {
   if (!(error instanceof ClientError && error.code === 'timeout')) throw error
 }

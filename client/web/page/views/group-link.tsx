@@ -10,22 +10,22 @@ import {
 } from '../../../library/browser.js'
 import { groupLinkTranslations } from '../i18n/group-link-translations.js'
 import { hrefOfGroupLink } from '../links.js'
-import type { Session } from '../page.js'
+import type { AccountSession } from '../page.js'
 import { ConfirmButton } from './confirm-button.js'
 import { ShareableLink } from './own-link.js'
-import { Problem } from './problem.js'
-import { useTask } from './use-task.js'
+import { ErrorAlert } from './problem.js'
+import { useAsyncTaskState } from './use-task.js'
 
 interface GroupLinkProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly facts: Conversation
 }
 
-export function GroupLink({ session, facts }: GroupLinkProps) {
+export function GroupJoinLinkSection({ session, facts }: GroupLinkProps) {
   const { account, chats } = session
   const labels = groupLinkTranslations.value
   const { key, entry } = facts
-  const task = useTask()
+  const task = useAsyncTaskState()
   const [link, setLink] = useState<string | undefined>(undefined)
   /** The option that the user has selected, shown until the change has been applied. */
   const [chosen, setChosen] = useState<GroupEntry | undefined>(undefined)
@@ -50,7 +50,7 @@ export function GroupLink({ session, facts }: GroupLinkProps) {
         <p>
           {labels.who}: {entries[entry]}
         </p>
-        <Problem text={task.problem} />
+        <ErrorAlert text={task.problem} />
       </section>
     )
   }
@@ -62,7 +62,7 @@ export function GroupLink({ session, facts }: GroupLinkProps) {
         <button type="button" disabled={task.isRunning} onClick={() => change({})}>
           {labels.make}
         </button>
-        <Problem text={task.problem} />
+        <ErrorAlert text={task.problem} />
       </section>
     )
   }
@@ -105,7 +105,7 @@ export function GroupLink({ session, facts }: GroupLinkProps) {
           {labels.end}
         </ConfirmButton>
       </div>
-      <Problem text={task.problem} />
+      <ErrorAlert text={task.problem} />
     </section>
   )
 }

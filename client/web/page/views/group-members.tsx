@@ -7,13 +7,13 @@ import {
 } from '../../../library/browser.js'
 import { groupAdminTranslations } from '../i18n/group-admin-translations.js'
 import { translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
+import type { AccountSession } from '../page.js'
 import { PersonAvatar, PersonName } from './avatar.js'
 import { ConfirmButton } from './confirm-button.js'
 import { Icon } from './icon.js'
 
 interface GroupMembersProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly group: Conversation
   readonly isBusy: boolean
   readonly onRemove: (name: string) => unknown
@@ -26,13 +26,13 @@ export function GroupMembers(props: GroupMembersProps) {
   return (
     <ul class="members">
       {[...own, ...group.members].map((name) => (
-        <Member key={name} {...props} name={name} />
+        <GroupMemberRow key={name} {...props} name={name} />
       ))}
     </ul>
   )
 }
 
-function Member(props: GroupMembersProps & { readonly name: string }) {
+function GroupMemberRow(props: GroupMembersProps & { readonly name: string }) {
   const { session, group, name, isBusy, onRemove, onChangeRoles } = props
   const labels = groupAdminTranslations.value
   const { remove, removeSure } = translations.value.group

@@ -9,7 +9,7 @@ import {
 } from '../../../library/browser.js'
 import { groupAdminTranslations } from '../i18n/group-admin-translations.js'
 import { ConfirmButton } from './confirm-button.js'
-import { listText, restrictedActions } from './format-text.js'
+import { formatListWithAnd, adminOnlyActionLabels } from './format-text.js'
 
 interface GroupPermissionsProps {
   readonly group: Conversation
@@ -27,17 +27,17 @@ export function GroupPermissions(props: GroupPermissionsProps) {
     <section>
       <h3>{labels.title}</h3>
       {roles === undefined ? (
-        <WithoutAdmins {...props} />
+        <GroupWithoutAdminsNotice {...props} />
       ) : isAdminOf(group, ownName) ? (
-        <RightChoices {...props} rights={roles.rights} />
+        <MemberRightsCheckboxes {...props} rights={roles.rights} />
       ) : (
         <p>
           {labels.onlyAdmins(
-            listText([...labels.adminActions, ...restrictedActions(roles.rights)]),
+            formatListWithAnd([...labels.adminActions, ...adminOnlyActionLabels(roles.rights)]),
           )}
         </p>
       )}
-      {older.length > 0 && <p class="older-clients">{labels.olderClients(listText(older))}</p>}
+      {older.length > 0 && <p class="older-clients">{labels.olderClients(formatListWithAnd(older))}</p>}
       {roles?.olderClients.includes(ownName) && (
         <p class="older-clients">{labels.ownOlderClient}</p>
       )}
@@ -45,7 +45,7 @@ export function GroupPermissions(props: GroupPermissionsProps) {
   )
 }
 
-function WithoutAdmins({ group, ownName, isBusy, onChange }: GroupPermissionsProps) {
+function GroupWithoutAdminsNotice({ group, ownName, isBusy, onChange }: GroupPermissionsProps) {
   const labels = groupAdminTranslations.value
   return (
     <>
@@ -65,7 +65,7 @@ function WithoutAdmins({ group, ownName, isBusy, onChange }: GroupPermissionsPro
   )
 }
 
-function RightChoices(props: GroupPermissionsProps & { readonly rights: readonly MemberRight[] }) {
+function MemberRightsCheckboxes(props: GroupPermissionsProps & { readonly rights: readonly MemberRight[] }) {
   const { rights, isBusy, onChange } = props
   const labels = groupAdminTranslations.value
   // The checkboxes show the user's choice until the group has accepted or refused it.

@@ -2,13 +2,13 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { HistoryProgress, HistorySize } from '../../../library/browser.js'
 import { isTransferActive } from '../account/history-transfers.js'
-import { locale, reasonText, translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
-import { Problem } from './problem.js'
-import { useTask } from './use-task.js'
+import { locale, translateStateReason, translations } from '../i18n/translations.js'
+import type { AccountSession } from '../page.js'
+import { ErrorAlert } from './problem.js'
+import { useAsyncTaskState } from './use-task.js'
 
 interface TransferProps {
-  readonly session: Session
+  readonly session: AccountSession
   /** The public key of the other device. */
   readonly device: Uint8Array
 }
@@ -21,7 +21,7 @@ interface OfferProps extends TransferProps {
 export function HistoryTransferOffer({ session: { account }, device, onAnswer }: OfferProps) {
   const labels = translations.value.bringing
   const [size, setSize] = useState<HistorySize | undefined>(undefined)
-  const task = useTask()
+  const task = useAsyncTaskState()
   useEffect(() => {
     void account
       .speaking()
@@ -43,8 +43,8 @@ export function HistoryTransferOffer({ session: { account }, device, onAnswer }:
   return (
     <section class="banner" aria-label={labels.question}>
       <h3>{labels.question}</h3>
-      <p>{labels.size(countText(size.messages), minutesText(size.aboutMs))}</p>
-      <Problem text={task.problem} />
+      <p>{labels.size(formatLocalizedCount(size.messages), formatWholeMinutes(size.aboutMs))}</p>
+      <ErrorAlert text={task.problem} />
       <p class="buttons">
         <button type="button" class="primary" disabled={task.isRunning} onClick={startTransfer}>
           {labels.yes}
@@ -58,18 +58,18 @@ export function HistoryTransferOffer({ session: { account }, device, onAnswer }:
 }
 
 interface ProgressProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly progress: HistoryProgress
 }
 
 export function HistoryTransferProgress({ session: { account }, progress }: ProgressProps) {
   const labels = translations.value.bringing
   const { direction, state, doneMessages, messages, remainingMs, reason, trouble } = progress
-  const task = useTask()
+  const task = useAsyncTaskState()
   const title = labels[direction]
-  const why = trouble === undefined ? reason && reasonText(reason) : labels.troubles[trouble]
+  const why = trouble === undefined ? reason && translateStateReason(reason) : labels.troubles[trouble]
   if (!isTransferActive(progress)) {
-    const count = countText(doneMessages)
+    const count = formatLocalizedCount(doneMessages)
     return (
       <p class="hint" role="status">
         {state === 'done' ? labels.done(count) : labels.ended(count)} {why}
@@ -81,11 +81,11 @@ export function HistoryTransferProgress({ session: { account }, progress }: Prog
       <p>{title}</p>
       <progress max={Math.max(1, messages)} value={doneMessages} aria-label={title} />
       <p class="hint" role="status">
-        {labels.far(countText(doneMessages), countText(messages))}
-        {remainingMs !== undefined && ` ${labels.left(minutesText(remainingMs))}`}
+        {labels.far(formatLocalizedCount(doneMessages), formatLocalizedCount(messages))}
+        {remainingMs !== undefined && ` ${labels.left(formatWholeMinutes(remainingMs))}`}
         {why !== undefined && ` ${why}`}
       </p>
-      <Problem text={task.problem} />
+      <ErrorAlert text={task.problem} />
       <p class="buttons">
         <button
           type="button"
@@ -116,12 +116,12 @@ export function HistoryTransferBanner({ session }: Pick<TransferProps, 'session'
   )
 }
 
-function countText(count: number): string {
+function formatLocalizedCount(count: number): string {
   return new Intl.NumberFormat(locale.value).format(count)
 }
 
 /** Formats a duration in whole minutes, such as `6 minutes`. */
-function minutesText(ms: number): string {
+function formatWholeMinutes(ms: number): string {
   const options = { style: 'unit', unit: 'minute', unitDisplay: 'long' } as const
   return new Intl.NumberFormat(locale.value, options).format(Math.max(1, Math.ceil(ms / 60_000)))
 }

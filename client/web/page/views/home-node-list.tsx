@@ -3,15 +3,15 @@ import { useCallback, useEffect, useState } from 'preact/hooks'
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { type HomeNode, inputLimits, type Rookery } from '../../../library/browser.js'
 import { translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
-import { Problem } from './problem.js'
+import type { AccountSession } from '../page.js'
+import { ErrorAlert } from './problem.js'
 import { runAsOwner } from './run-as-owner.js'
-import { useTask } from './use-task.js'
+import { useAsyncTaskState } from './use-task.js'
 
-export function HomeNodeList({ session: { account } }: { readonly session: Session }) {
+export function HomeNodeList({ session: { account } }: { readonly session: AccountSession }) {
   const labels = translations.value.homes
   const [nodes, setNodes] = useState<readonly HomeNode[] | undefined>(undefined)
-  const task = useTask()
+  const task = useAsyncTaskState()
   const { run } = task
   const change = useCallback(
     (work: (nodes: Rookery['homeNodes']) => Promise<unknown>) =>
@@ -54,7 +54,7 @@ export function HomeNodeList({ session: { account } }: { readonly session: Sessi
           </li>
         ))}
       </ul>
-      <Problem text={task.problem} />
+      <ErrorAlert text={task.problem} />
       {task.isRunning && <p role="status">{labels.asking}</p>}
       {nodes !== undefined && nodes.length < inputLimits.homeNodesMax && (
         <button type="button" disabled={task.isRunning} onClick={() => change((all) => all.add())}>

@@ -5,23 +5,23 @@ import { useEffect, useState } from 'preact/hooks'
 import { ClientError, type Joining, previewGroupLink } from '../../../library/browser.js'
 import { groupLinkTranslations } from '../i18n/group-link-translations.js'
 import { joinAskAgainMs } from '../limits.js'
-import type { Session } from '../page.js'
+import type { AccountSession } from '../page.js'
 import { Icon } from './icon.js'
 import { Modal } from './modal.js'
-import { Problem } from './problem.js'
-import { useTask } from './use-task.js'
+import { ErrorAlert } from './problem.js'
+import { useAsyncTaskState } from './use-task.js'
 
 interface JoinGroupProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly link: string
   readonly onClose: () => void
   readonly onOpen: (conversation: string) => void
 }
 
-export function JoinGroup({ session, link, onClose, onOpen }: JoinGroupProps) {
+export function JoinGroupDialog({ session, link, onClose, onOpen }: JoinGroupProps) {
   const labels = groupLinkTranslations.value
   const { account, chats } = session
-  const task = useTask()
+  const task = useAsyncTaskState()
   const parsedLink = previewGroupLink(session.invite.federationId, link)
   const [joining, setJoining] = useState<Joining | undefined>(undefined)
   const isForThisLink = ({ key }: Joining) => key === parsedLink?.joiningKey
@@ -67,7 +67,7 @@ export function JoinGroup({ session, link, onClose, onOpen }: JoinGroupProps) {
       <p role="status">
         {joining === undefined ? labels.whom(names) : labels.states[joining.state]}
       </p>
-      <Problem text={task.problem} />
+      <ErrorAlert text={task.problem} />
       {canAsk && (
         <button
           type="button"
@@ -83,10 +83,10 @@ export function JoinGroup({ session, link, onClose, onOpen }: JoinGroupProps) {
 }
 
 /** Lists the user's pending join requests, in the dialog for a new chat. */
-export function OwnJoinRequests({ session }: { readonly session: Session }) {
+export function OwnJoinRequests({ session }: { readonly session: AccountSession }) {
   const labels = groupLinkTranslations.value
   const { account } = session
-  const task = useTask()
+  const task = useAsyncTaskState()
   const [all, setAll] = useState<readonly Joining[]>([])
   const read = async () => setAll(await (await account.rookery()).groups.joining())
   useEffect(() => {
@@ -120,7 +120,7 @@ export function OwnJoinRequests({ session }: { readonly session: Session }) {
           </li>
         ))}
       </ul>
-      <Problem text={task.problem} />
+      <ErrorAlert text={task.problem} />
     </section>
   )
 }

@@ -1,17 +1,17 @@
 /** Shows the join requests of people who have the group's link, with buttons to approve or ignore them. */
 import type { Conversation, Knocking } from '../../../library/browser.js'
 import { groupLinkTranslations } from '../i18n/group-link-translations.js'
-import type { Session } from '../page.js'
+import type { AccountSession } from '../page.js'
 import { LookAlikeWarning } from './look-alike-warning.js'
-import { Problem } from './problem.js'
+import { ErrorAlert } from './problem.js'
 import { useLookAlikeWarnings } from './use-look-alike-warnings.js'
-import { useTask } from './use-task.js'
+import { useAsyncTaskState } from './use-task.js'
 
 /** The number of requests shown at once, to leave space for messages. Further ones appear as these are answered. */
 const shownMax = 2
 
 interface JoinRequestsProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly group: Conversation
 }
 
@@ -30,7 +30,7 @@ export function JoinRequests({ session, group }: JoinRequestsProps) {
 }
 
 interface JoinRequestRowProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly group: string
   readonly knocking: Knocking
 }
@@ -38,7 +38,7 @@ interface JoinRequestRowProps {
 function JoinRequestRow({ session, group, knocking: { name, isComing } }: JoinRequestRowProps) {
   const labels = groupLinkTranslations.value
   const { account, chats } = session
-  const task = useTask()
+  const task = useAsyncTaskState()
   const lookAlikes = useLookAlikeWarnings(chats)
   const approve = async () => {
     if (lookAlikes.confirmNames([name])) await (await account.online()).groups.letIn(group, name)
@@ -66,7 +66,7 @@ function JoinRequestRow({ session, group, knocking: { name, isComing } }: JoinRe
         {labels.notNow}
       </button>
       <LookAlikeWarning likenesses={lookAlikes} />
-      <Problem text={task.problem} />
+      <ErrorAlert text={task.problem} />
     </div>
   )
 }

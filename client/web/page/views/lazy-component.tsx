@@ -2,8 +2,8 @@
 import { signal } from '@preact/signals'
 import type { FunctionComponent } from 'preact'
 import { useEffect } from 'preact/hooks'
-import { problemText } from '../i18n/translations.js'
-import { Problem } from './problem.js'
+import { errorDisplayText } from '../i18n/translations.js'
+import { ErrorAlert } from './problem.js'
 
 /**
  * Returns a component that loads its implementation on first use.
@@ -21,7 +21,7 @@ export function lazyComponent<Props extends object>(
       loaded.value = await load()
       problem.value = undefined
     } catch (error) {
-      problem.value = problemText(error)
+      problem.value = errorDisplayText(error)
     }
   }
   return function Later(props: Props) {
@@ -30,6 +30,6 @@ export function lazyComponent<Props extends object>(
     }, [])
     const Component = loaded.value
     if (Component !== undefined) return <Component {...props} />
-    return Fallback === undefined ? <Problem text={problem.value} /> : <Fallback {...props} />
+    return Fallback === undefined ? <ErrorAlert text={problem.value} /> : <Fallback {...props} />
   }
 }

@@ -5,33 +5,33 @@
 import { isAllowedTo } from '../../../library/browser.js'
 import { groupAdminTranslations } from '../i18n/group-admin-translations.js'
 import { translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
-import { submitHandler } from './form.js'
-import { durationText } from './format-text.js'
+import type { AccountSession } from '../page.js'
+import { createSubmitHandler } from './form.js'
+import { formatDuration } from './format-text.js'
 import { Modal } from './modal.js'
-import { Problem } from './problem.js'
-import { useTask } from './use-task.js'
+import { ErrorAlert } from './problem.js'
+import { useAsyncTaskState } from './use-task.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
 const choicesMs: readonly number[] = [0, hourMs, dayMs, 7 * dayMs, 28 * dayMs]
 
 interface LifetimeDialogProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly conversation: string
   readonly onClose: () => void
 }
 
-export function LifetimeDialog({ session, conversation: key, onClose }: LifetimeDialogProps) {
+export function DisappearingMessagesDialog({ session, conversation: key, onClose }: LifetimeDialogProps) {
   const { lifetime, notes, talk } = translations.value
   const { account, chats } = session
-  const task = useTask()
+  const task = useAsyncTaskState()
   const info = chats.byKey.value.get(key)?.conversation
   if (info === undefined) return null
   if (!isAllowedTo(info, account.name.value ?? '', 'timer')) {
     return (
       <Modal title={lifetime.title} onClose={onClose}>
-        <p>{notes.lifetimeIs(info.lifetimeMs > 0 ? durationText(info.lifetimeMs) : undefined)}</p>
+        <p>{notes.lifetimeIs(info.lifetimeMs > 0 ? formatDuration(info.lifetimeMs) : undefined)}</p>
         <p>{groupAdminTranslations.value.onlyAdmins(notes.actions.timer)}</p>
       </Modal>
     )
@@ -47,7 +47,7 @@ export function LifetimeDialog({ session, conversation: key, onClose }: Lifetime
   return (
     <Modal title={lifetime.title} onClose={onClose}>
       <p>{lifetime.text}</p>
-      <form onSubmit={submitHandler(({ chosen }) => save(chosen))}>
+      <form onSubmit={createSubmitHandler(({ chosen }) => save(chosen))}>
         <fieldset aria-label={lifetime.title}>
           {all.map((ms) => (
             <label key={ms} class="check">
@@ -57,12 +57,12 @@ export function LifetimeDialog({ session, conversation: key, onClose }: Lifetime
                 value={ms}
                 defaultChecked={ms === info.lifetimeMs}
               />
-              {ms === 0 ? lifetime.off : durationText(ms)}
+              {ms === 0 ? lifetime.off : formatDuration(ms)}
             </label>
           ))}
         </fieldset>
         <p class="hint">{lifetime.kept}</p>
-        <Problem text={task.problem} />
+        <ErrorAlert text={task.problem} />
         <button type="submit" class="primary" disabled={task.isRunning}>
           {talk.save}
         </button>

@@ -2,23 +2,23 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { Device, LossOptions } from '../../../library/browser.js'
 import { translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
-import { Problem } from './problem.js'
-import { RecoverName } from './recover-name.js'
-import { useTask } from './use-task.js'
+import type { AccountSession } from '../page.js'
+import { ErrorAlert } from './problem.js'
+import { RecoverNameForm } from './recover-name.js'
+import { useAsyncTaskState } from './use-task.js'
 
 interface LostDeviceProps {
-  readonly session: Session
+  readonly session: AccountSession
   /** Called with the remaining devices. */
   readonly onDropped: (devices: readonly Device[]) => void
 }
 
-export function LostDevice({ session, onDropped }: LostDeviceProps) {
+export function RemoveLostDevicesForm({ session, onDropped }: LostDeviceProps) {
   const { loss, restoring } = translations.value
   const { account, reminders: keeping } = session
   const [isOwner, setOwner] = useState(true)
   const [isDone, setDone] = useState(false)
-  const task = useTask()
+  const task = useAsyncTaskState()
   useEffect(() => {
     void keeping.words().then((phrase) => setOwner(phrase !== undefined))
   }, [keeping])
@@ -60,7 +60,7 @@ export function LostDevice({ session, onDropped }: LostDeviceProps) {
             </label>
           </>
         )}
-        <Problem text={task.problem} />
+        <ErrorAlert text={task.problem} />
         <p role="status" class={isDone ? 'good' : ''}>
           {task.isRunning && loss.running}
           {isDone && loss.done}
@@ -69,7 +69,7 @@ export function LostDevice({ session, onDropped }: LostDeviceProps) {
           {loss.drop}
         </button>
       </form>
-      {!isOwner && <RecoverName session={session} name={account.name.value} />}
+      {!isOwner && <RecoverNameForm session={session} name={account.name.value} />}
     </details>
   )
 }

@@ -5,16 +5,16 @@
 import type { RefObject } from 'preact'
 import { useRef } from 'preact/hooks'
 import type { AttachedFile, Message } from '../../../library/browser.js'
-import { FileName } from './file-name.js'
+import { FileIconNameAndSize } from './file-name.js'
 import { lazyComponent } from './lazy-component.js'
-import { isVoice } from './message-summary.js'
+import { isVoiceMessageFile } from './message-summary.js'
 import { PictureFrame } from './picture-frame.js'
 import type { MessageActions } from './use-message-actions.js'
 
 const PictureAttachment = lazyComponent(
   async () => (await import('./attachments.js')).PictureAttachment,
 )
-const FileButton = lazyComponent(async () => (await import('./attachments.js')).FileButton)
+const FileButton = lazyComponent(async () => (await import('./attachments.js')).SaveFileButton)
 const VoiceAttachment = lazyComponent(
   async () => (await import('./attachments.js')).VoiceAttachment,
 )
@@ -27,7 +27,7 @@ interface MessageFileProps {
   readonly actions: RefObject<MessageActions>
 }
 
-export function MessageFile({ message, file, isAccepted, actions }: MessageFileProps) {
+export function MessageAttachment({ message, file, isAccepted, actions }: MessageFileProps) {
   const frame = useRef<HTMLDivElement>(null)
   const { files } = actions.current ?? {}
   if (files === undefined) return null
@@ -45,7 +45,7 @@ export function MessageFile({ message, file, isAccepted, actions }: MessageFileP
       </PictureFrame>
     )
   }
-  if (isVoice(file)) {
+  if (isVoiceMessageFile(file)) {
     return (
       <div class="attached">
         <VoiceAttachment message={message} file={file} files={files} />
@@ -54,7 +54,7 @@ export function MessageFile({ message, file, isAccepted, actions }: MessageFileP
   }
   return (
     <div class="attached">
-      <FileName name={name} size={size} />
+      <FileIconNameAndSize name={name} size={size} />
       <FileButton message={message} file={file} files={files} />
     </div>
   )

@@ -9,10 +9,10 @@ import {
 } from '../../../library/browser.js'
 import type { OpenChat } from '../account/open-chat.js'
 import { translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
+import type { AccountSession } from '../page.js'
 import { isSameDay } from '../today.js'
 import type { ComposerState } from './composer-state.js'
-import { dayText } from './format-text.js'
+import { formatDateWithWeekday } from './format-text.js'
 import { Icon } from './icon.js'
 import { lazyComponent } from './lazy-component.js'
 import { MessageRow } from './message-row.js'
@@ -31,7 +31,7 @@ const groupingWindowMs = 300_000
 const preloadScreens = 2
 
 interface MessageLogProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly open: OpenChat
   readonly at: number | undefined
   readonly facts: Facts | undefined
@@ -133,7 +133,7 @@ export function MessageLog(props: MessageLogProps) {
             return [
               isNewDay && (
                 <li key={`day ${message.key}`} class="day">
-                  {dayText(shownAtMs(message))}
+                  {formatDateWithWeekday(shownAtMs(message))}
                 </li>
               ),
               <MessageRow
@@ -176,7 +176,7 @@ export function MessageLog(props: MessageLogProps) {
         )}
         <span class="spoken">{chats.isRead.value ? '' : translations.value.opening}</span>
       </div>
-      <ActionProblem problem={problem} />
+      <MessageActionErrorNotice problem={problem} />
       {menu.value !== undefined && menuMessage !== undefined && (
         <MessageMenu
           key={menuMessage.key}
@@ -198,7 +198,7 @@ export function MessageLog(props: MessageLogProps) {
 }
 
 /** Shows why a reaction or deletion failed, until the user dismisses it. */
-function ActionProblem({ problem }: { readonly problem: Signal<string | undefined> }) {
+function MessageActionErrorNotice({ problem }: { readonly problem: Signal<string | undefined> }) {
   if (problem.value === undefined) return null
   return (
     <div class="notice" role="alert">
@@ -236,7 +236,7 @@ function isSameMessageGroup(previous: Message | undefined, message: Message): bo
 }
 
 /** Marks the rendered messages as read while the page is visible. */
-function useMarkAsRead({ chats }: Session, messages: readonly Message[]): void {
+function useMarkAsRead({ chats }: AccountSession, messages: readonly Message[]): void {
   const marked = useRef(new Set<string>())
   useEffect(() => {
     const mark = () => {

@@ -5,9 +5,9 @@ import { type Message, readOpenPoll } from '../../../library/browser.js'
 import { translations } from '../i18n/translations.js'
 import { EmojiButtons } from './emoji-picker.js'
 import { Icon } from './icon.js'
-import { messageSummary } from './message-summary.js'
-import { groupReactions, reactorNamesText } from './reactions.js'
-import { type AnchorRect, Sheet } from './sheet.js'
+import { messagePreviewText } from './message-summary.js'
+import { groupReactionsByEmoji, reactorNamesText } from './reactions.js'
+import { type AnchorRect, PopupMenuSheet } from './sheet.js'
 import type { MessageActions } from './use-message-actions.js'
 
 /** The most commonly used reactions. */
@@ -54,7 +54,7 @@ export function MessageMenu(props: MessageMenuProps) {
   const react = (emoji: string) =>
     closeAndRun(() => actions.react(message, emoji === ownReaction ? '' : emoji))
   return (
-    <Sheet dialog={dialog} label={talk.tools} spot={spot} view={view.value} onClose={onClose}>
+    <PopupMenuSheet dialog={dialog} label={talk.tools} spot={spot} view={view.value} onClose={onClose}>
       {view.value === 'emoji' && (
         <div class="all-emoji">
           <EmojiButtons onPick={react} />
@@ -63,7 +63,7 @@ export function MessageMenu(props: MessageMenuProps) {
       {view.value === 'delete' && (
         <div class="question">
           <h2>{talk.deleteTitle}</h2>
-          <p class="reacted">{messageSummary(message).slice(0, excerptLength)}</p>
+          <p class="reacted">{messagePreviewText(message).slice(0, excerptLength)}</p>
           <p>{isOwn ? talk.deleteText : talk.deleteAsAdminText(message.sender)}</p>
           <p class="buttons">
             <button type="button" onClick={() => dialog.current?.close()}>
@@ -106,7 +106,7 @@ export function MessageMenu(props: MessageMenuProps) {
       )}
       {view.value === 'actions' && !isShort && (
         <>
-          <ReactionList message={message} ownName={ownName} />
+          <WhoReactedList message={message} ownName={ownName} />
           {/* On a phone, this is the only place where part of the text can be selected. */}
           <p class="whole" dir="auto">
             {message.text}
@@ -154,17 +154,17 @@ export function MessageMenu(props: MessageMenuProps) {
           )}
         </>
       )}
-    </Sheet>
+    </PopupMenuSheet>
   )
 }
 
 /** Lists who has reacted, for users who cannot hover over a reaction. */
-function ReactionList({ message, ownName }: Pick<MessageMenuProps, 'message' | 'ownName'>) {
+function WhoReactedList({ message, ownName }: Pick<MessageMenuProps, 'message' | 'ownName'>) {
   const { reactions = [] } = message
   if (reactions.length === 0) return null
   return (
     <ul class="reacted">
-      {groupReactions(reactions, ownName).map((group) => (
+      {groupReactionsByEmoji(reactions, ownName).map((group) => (
         <li key={group.emoji}>
           {group.emoji} {reactorNamesText(group)}
         </li>

@@ -12,15 +12,15 @@ import type { UnsavedEdit } from '../account/unsaved-edits.js'
 import { translations } from '../i18n/translations.js'
 import { findPollLink } from '../links.js'
 import { DisplayAndRegisteredName } from './avatar.js'
-import { dateTimeText, systemMessageText, timeText } from './format-text.js'
+import { dateTimeText, systemMessageText, formatTimeOfDay } from './format-text.js'
 import { Icon } from './icon.js'
-import { MessageFile } from './message-file.js'
-import { Deliveries, deliveryProgressOf, stateIcons, stateText } from './message-state.js'
-import { messageSummary } from './message-summary.js'
-import { MessageText } from './message-text.js'
+import { MessageAttachment } from './message-file.js'
+import { RecipientDeliveryList, shownTextDeliveryProgress, stateIcons, overallDeliveryText } from './message-state.js'
+import { messagePreviewText } from './message-summary.js'
+import { CollapsibleMessageText } from './message-text.js'
 import { MessageToolbar } from './message-toolbar.js'
 import { PollCard } from './poll-card.js'
-import { Reactions } from './reactions.js'
+import { ReactionChips } from './reactions.js'
 import type { MessageActions } from './use-message-actions.js'
 
 interface MessageRowProps {
@@ -71,7 +71,7 @@ export function MessageRow(props: MessageRowProps) {
   const isPoll = poll !== undefined || findPollLink(text) !== undefined
   const { reactions = [] } = message
   const voters = poll === undefined ? [] : openPollVotes(poll, reactions).flat()
-  const progress = deliveryProgressOf(message, edit)
+  const progress = shownTextDeliveryProgress(message, edit)
   const { state } = progress
   const hasFailed = state === 'failed' || state === 'expired'
   // If the last message is withheld, the reason is shown automatically, because the sender is waiting for a reply.
@@ -79,18 +79,18 @@ export function MessageRow(props: MessageRowProps) {
   const classes = ['message', direction, isNext && 'next', isFound && 'found'].filter(Boolean)
   const atMs = shownAtMs(message)
   const isBeingSaved = !(isSaved && edit === undefined) && !hasFailed
-  const stateShown = isBeingSaved ? talk.saving : stateText(progress)
+  const stateShown = isBeingSaved ? talk.saving : overallDeliveryText(progress)
   return (
     <li class={classes.join(' ')} id={`message-${message.key}`} tabIndex={-1}>
-      <article aria-label={`${isOwn ? chats.you : sender}, ${timeText(atMs)}`}>
+      <article aria-label={`${isOwn ? chats.you : sender}, ${formatTimeOfDay(atMs)}`}>
         {isGroup && !isOwn && !isNext && (
           <p class="sender">
             <DisplayAndRegisteredName name={sender} called={called} />
           </p>
         )}
-        {answered !== undefined && <Quote answered={answered} ownName={ownName} />}
+        {answered !== undefined && <RepliedMessageQuote answered={answered} ownName={ownName} />}
         {message.file !== undefined && (
-          <MessageFile
+          <MessageAttachment
             message={message}
             file={message.file}
             isAccepted={isChangeable}
@@ -108,7 +108,7 @@ export function MessageRow(props: MessageRowProps) {
           />
         )}
         <div class="said">
-          {text !== '' && !isPoll && <MessageText text={text} />}
+          {text !== '' && !isPoll && <CollapsibleMessageText text={text} />}
           <footer>
             {edited !== undefined && (
               <button
@@ -122,7 +122,7 @@ export function MessageRow(props: MessageRowProps) {
                 {talk.edited}
               </button>
             )}
-            <time dateTime={new Date(atMs).toISOString()}>{timeText(atMs)}</time>
+            <time dateTime={new Date(atMs).toISOString()}>{formatTimeOfDay(atMs)}</time>
             {state !== undefined && (
               <button
                 type="button"
@@ -142,7 +142,7 @@ export function MessageRow(props: MessageRowProps) {
         {isDoubtful && <p class="doubtful">{talk.doubtful}</p>}
         {message.isAfterRemoval && <p class="doubtful">{talk.afterRemoval}</p>}
         {isHistoryOpen.value && edited !== undefined && <EditHistory edited={edited} />}
-        {showsDeliveries && <Deliveries progress={progress} />}
+        {showsDeliveries && <RecipientDeliveryList progress={progress} />}
         {hasFailed && (
           <button type="button" class="link" onClick={() => actions.current?.retry(message)}>
             {talk.again}
@@ -153,7 +153,7 @@ export function MessageRow(props: MessageRowProps) {
             {talk.edit}
           </button>
         )}
-        <Reactions
+        <ReactionChips
           message={message}
           reactions={reactions.filter(({ name }) => !voters.includes(name))}
           ownName={ownName}
@@ -171,14 +171,14 @@ export function MessageRow(props: MessageRowProps) {
   )
 }
 
-function Quote({ answered, ownName }: { readonly answered: Message; readonly ownName: string }) {
+function RepliedMessageQuote({ answered, ownName }: { readonly answered: Message; readonly ownName: string }) {
   const { direction, sender, kind } = answered
   // The quoted message was deleted, and a system message has replaced it.
   if (kind === 'note') return <blockquote>{systemMessageText(answered, ownName)}</blockquote>
   return (
     <blockquote>
       <strong>{direction === 'out' ? translations.value.chats.you : sender}</strong>{' '}
-      {messageSummary(answered).slice(0, 200)}
+      {messagePreviewText(answered).slice(0, 200)}
     </blockquote>
   )
 }

@@ -2,7 +2,7 @@
 
 import { type Delivery, type Message, reasonOf } from '../../../library/browser.js'
 import type { UnsavedEdit } from '../account/unsaved-edits.js'
-import { reasonText, translatedReasonOf, translations } from '../i18n/translations.js'
+import { translateStateReason, errorToMarkedDeliveryReason, translations } from '../i18n/translations.js'
 
 export type DeliveryProgress = Pick<Message, 'state' | 'deliveries'>
 
@@ -21,7 +21,7 @@ export const stateIcons = {
  * Returns the delivery state of the text that is shown. For an edited message that is the edit's state, since the
  * original may have arrived long ago.
  */
-export function deliveryProgressOf(
+export function shownTextDeliveryProgress(
   message: Message,
   edit: UnsavedEdit | undefined,
 ): DeliveryProgress {
@@ -29,27 +29,27 @@ export function deliveryProgressOf(
   if (edit === undefined) {
     const progress = edited?.state === undefined ? message : edited
     // The message may arrive long before its file, so the upload's state takes precedence.
-    const isUploadPending = upload !== undefined && !hasFailed(progress)
+    const isUploadPending = upload !== undefined && !hasFailedOrExpired(progress)
     return isUploadPending
       ? { state: upload.state, deliveries: { [conversation]: upload } }
       : progress
   }
   if (edit.problem === undefined) return { state: 'waiting' }
-  const reason = translatedReasonOf(edit.problem)
+  const reason = errorToMarkedDeliveryReason(edit.problem)
   return { state: 'failed', deliveries: { [conversation]: { state: 'failed', reason } } }
 }
 
-export function hasFailed({ state }: DeliveryProgress): boolean {
+export function hasFailedOrExpired({ state }: DeliveryProgress): boolean {
   return state === 'failed' || state === 'expired'
 }
 
 /** Returns whether the message itself was sent but the upload of its file has failed. */
 export function hasUploadFailed(message: Message): boolean {
-  return message.upload?.state === 'failed' && !hasFailed(message)
+  return message.upload?.state === 'failed' && !hasFailedOrExpired(message)
 }
 
 /** Lists the delivery state for each recipient, with its reason. */
-export function Deliveries({
+export function RecipientDeliveryList({
   progress: { deliveries = {} },
 }: {
   readonly progress: DeliveryProgress
@@ -60,25 +60,25 @@ export function Deliveries({
       {all.map(([name, delivery]) => (
         <li key={name}>
           {all.length > 1 && `${name}: `}
-          {deliveryText(name, delivery)}
+          {recipientDeliveryText(name, delivery)}
         </li>
       ))}
     </ul>
   )
 }
 
-function deliveryText(name: string, { state, reason }: Delivery): string {
+function recipientDeliveryText(name: string, { state, reason }: Delivery): string {
   const { states, heldLater, toldByNode, recipientNotRegistered } = translations.value
   if (state === 'held') return heldLater(name)
   if (reason === undefined) return states[state]
   if (state === 'delivered') return toldByNode(name)
   const coded = reasonOf(reason)
   const isUnregistered = coded?.code === 'name-not-registered' && coded.name === name
-  const why = isUnregistered ? recipientNotRegistered(name) : reasonText(reason)
+  const why = isUnregistered ? recipientNotRegistered(name) : translateStateReason(reason)
   return why === undefined ? states[state] : `${states[state]}. ${why}`
 }
 
-export function stateText({ state, deliveries = {} }: DeliveryProgress): string {
+export function overallDeliveryText({ state, deliveries = {} }: DeliveryProgress): string {
   const { states, deliveredTo, heldBy } = translations.value
   const all = Object.values(deliveries)
   const [only = ''] = Object.keys(deliveries)

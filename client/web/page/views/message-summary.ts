@@ -6,16 +6,16 @@ import { findPollLink } from '../links.js'
 /**
  * Returns whether a file is a voice message: audio without a file name. Other audio files, such as songs, have a name.
  */
-export function isVoice({ type, name }: Pick<AttachedFile, 'type' | 'name'>): boolean {
+export function isVoiceMessageFile({ type, name }: Pick<AttachedFile, 'type' | 'name'>): boolean {
   return type.startsWith('audio/') && name === ''
 }
 
-export function messageSummary({ text, file }: Pick<Message, 'text' | 'file'>): string {
+export function messagePreviewText({ text, file }: Pick<Message, 'text' | 'file'>): string {
   const vote = findPollLink(text)
   if (file === undefined)
     return vote ? text.replace(vote, translations.value.chats.secretVote) : text
   const { picture, voice, other } = translations.value.files
-  const unnamed = isVoice(file) ? voice : other
+  const unnamed = isVoiceMessageFile(file) ? voice : other
   const fileLabel = file.type.startsWith('image/') ? picture : file.name || unnamed
   return text === '' ? fileLabel : `${fileLabel}: ${text}`
 }

@@ -14,10 +14,10 @@ const collapsedLines = 16
 const urlPattern =
   /(?:https?:\/\/|(?<![\w@/.:-])www\.(?=[^\s.]+\.[^\s.]))[^\s<>"`\p{Emoji_Presentation}\u200b\u200e\u200f\u2028-\u202e\u2060-\u2069\u3000-\u3003\u3008-\u301f\uff01\uff08\uff09\uff0c\uff0e\uff1a\uff1b\uff1f\uff5e\uff61-\uff64]+/giu
 
-export function MessageText({ text }: { readonly text: string }) {
+export function CollapsibleMessageText({ text }: { readonly text: string }) {
   const [isOpen, setOpen] = useState(false)
   const { more, less } = translations.value.talk
-  const short = collapseText(text)
+  const short = truncateForCollapsedView(text)
   const isLong = short.length < text.length
   return (
     <>
@@ -33,7 +33,7 @@ export function MessageText({ text }: { readonly text: string }) {
   )
 }
 
-function collapseText(text: string): string {
+function truncateForCollapsedView(text: string): string {
   const lines = text.split('\n')
   const few = lines.length > collapsedLines ? lines.slice(0, collapsedLines).join('\n') : text
   if (few.length <= collapsedLength) return few

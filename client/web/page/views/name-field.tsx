@@ -17,7 +17,7 @@ interface NameFieldProps {
 }
 
 /** An input for existing names. It reports an invalid name while the user types. */
-export function NameField(props: NameFieldProps) {
+export function ExistingNameInput(props: NameFieldProps) {
   const { account, label, name, known, isList = false, isRequired = true } = props
   const grammar = useNameGrammar(account)
   const problem = useSignal<string | undefined>(undefined)

@@ -1,25 +1,25 @@
 import { translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
+import type { AccountSession } from '../page.js'
 import { parseTypedNames, requirePossibleName } from '../typed-names.js'
 import { PersonName } from './avatar.js'
-import { submitHandler } from './form.js'
+import { createSubmitHandler } from './form.js'
 import { LookAlikeWarning } from './look-alike-warning.js'
 import { Modal } from './modal.js'
-import { NameField } from './name-field.js'
-import { Problem } from './problem.js'
+import { ExistingNameInput } from './name-field.js'
+import { ErrorAlert } from './problem.js'
 import { useLookAlikeWarnings } from './use-look-alike-warnings.js'
-import { useTask } from './use-task.js'
+import { useAsyncTaskState } from './use-task.js'
 
 interface NewGroupProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly onClose: () => void
   readonly onOpen: (conversation: string) => void
 }
 
 /** The dialog for creating a group, with a title and members chosen from the contacts or typed by name. */
-export function NewGroup({ session, onClose, onOpen }: NewGroupProps) {
+export function NewGroupDialog({ session, onClose, onOpen }: NewGroupProps) {
   const { group } = translations.value
-  const task = useTask()
+  const task = useAsyncTaskState()
   const contactNames = [...session.chats.contacts.value.keys()].sort()
   const lookAlikes = useLookAlikeWarnings(session.chats)
   const createGroup = async (title: string, names: readonly string[]) => {
@@ -32,7 +32,7 @@ export function NewGroup({ session, onClose, onOpen }: NewGroupProps) {
   return (
     <Modal title={group.create} onClose={onClose}>
       <form
-        onSubmit={submitHandler(({ title, others, ...chosen }) => {
+        onSubmit={createSubmitHandler(({ title, others, ...chosen }) => {
           const names = [...Object.keys(chosen), ...parseTypedNames(others)]
           return task.run(() => createGroup(title ?? '', names))
         })}
@@ -49,7 +49,7 @@ export function NewGroup({ session, onClose, onOpen }: NewGroupProps) {
               <PersonName session={session} name={name} />
             </label>
           ))}
-          <NameField
+          <ExistingNameInput
             account={session.account}
             label={group.invited}
             name="others"
@@ -58,7 +58,7 @@ export function NewGroup({ session, onClose, onOpen }: NewGroupProps) {
           />
         </fieldset>
         <LookAlikeWarning likenesses={lookAlikes} />
-        <Problem text={task.problem} />
+        <ErrorAlert text={task.problem} />
         {task.isRunning && <p role="status">{group.making}</p>}
         <button type="submit" class="primary" disabled={task.isRunning}>
           {group.make}

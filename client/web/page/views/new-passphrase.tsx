@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks'
 import { translations } from '../i18n/translations.js'
-import { submitHandler } from './form.js'
-import { Problem } from './problem.js'
-import { useTask } from './use-task.js'
+import { createSubmitHandler } from './form.js'
+import { ErrorAlert } from './problem.js'
+import { useAsyncTaskState } from './use-task.js'
 
 /** A form that asks for a new passphrase twice, and rejects one that is easy to guess. */
-export function NewPassphrase({
+export function NewPassphraseForm({
   action,
   isRunning,
   onChosen,
@@ -16,7 +16,7 @@ export function NewPassphrase({
 }) {
   const labels = translations.value.settings
   const [fault, setFault] = useState<string | undefined>(undefined)
-  const check = useTask()
+  const check = useAsyncTaskState()
   const choose = async (first: string, second: string | undefined) => {
     setFault(undefined)
     if (first !== second) return setFault(labels.differ)
@@ -26,7 +26,7 @@ export function NewPassphrase({
   }
   return (
     <form
-      onSubmit={submitHandler(({ first = '', second }) => check.run(() => choose(first, second)))}
+      onSubmit={createSubmitHandler(({ first = '', second }) => check.run(() => choose(first, second)))}
     >
       <label>
         {labels.passphrase}
@@ -36,7 +36,7 @@ export function NewPassphrase({
         {labels.passphraseAgain}
         <input type="password" name="second" required autocomplete="new-password" />
       </label>
-      <Problem text={fault ?? check.problem} />
+      <ErrorAlert text={fault ?? check.problem} />
       <button type="submit" disabled={isRunning || check.isRunning}>
         {action}
       </button>

@@ -5,14 +5,14 @@ import { dayMs } from '../../../../proto/basics/days.js'
 import { type AgeWarning, inputLimits, openPollText } from '../../../library/browser.js'
 import { pollTranslations, withPollErrorText } from '../i18n/poll-translations.js'
 import { language } from '../i18n/translations.js'
-import type { Session } from '../page.js'
+import type { AccountSession } from '../page.js'
 import type { ComposerState } from './composer-state.js'
-import { submitHandler } from './form.js'
-import { durationText } from './format-text.js'
+import { createSubmitHandler } from './form.js'
+import { formatDuration } from './format-text.js'
 import { Modal } from './modal.js'
-import { Problem } from './problem.js'
+import { ErrorAlert } from './problem.js'
 import { isSendKey } from './send-key.js'
-import { useTask } from './use-task.js'
+import { useAsyncTaskState } from './use-task.js'
 
 const defaultDays = 7
 const ageChoicesDays: readonly number[] = [0, defaultDays, 30, 90]
@@ -29,15 +29,15 @@ interface PollDraft {
 const savedDraft = signal<PollDraft | undefined>(undefined)
 
 export interface NewPollProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly conversation: string
   readonly writing: ComposerState
   readonly onClose: () => void
 }
 
-export function NewPoll({ session, conversation, writing, onClose }: NewPollProps) {
+export function NewPollDialog({ session, conversation, writing, onClose }: NewPollProps) {
   const labels = pollTranslations.value
-  const task = useTask()
+  const task = useAsyncTaskState()
   const ageWarning = useSignal<AgeWarning | undefined>(undefined)
   const draft =
     savedDraft.value?.conversation === conversation
@@ -76,7 +76,7 @@ export function NewPoll({ session, conversation, writing, onClose }: NewPollProp
     <Modal title={labels.title} onClose={onClose}>
       <form
         class="asking"
-        onSubmit={submitHandler(({ lastDay = '', age }) =>
+        onSubmit={createSubmitHandler(({ lastDay = '', age }) =>
           task.run(() => createPoll(lastDay, Number(age))),
         )}
       >
@@ -92,7 +92,7 @@ export function NewPoll({ session, conversation, writing, onClose }: NewPollProp
             onKeyDown={focusNextOnEnter}
           />
         </label>
-        <Choices choices={draft.choices} onChange={(choices) => change({ choices })} />
+        <PollChoiceInputs choices={draft.choices} onChange={(choices) => change({ choices })} />
         <label class="check">
           <input
             type="checkbox"
@@ -103,7 +103,7 @@ export function NewPoll({ session, conversation, writing, onClose }: NewPollProp
         </label>
         <p class="hint">{isSecret ? labels.secretText : labels.openText}</p>
         {isSecret && <SecretVoteOptions warning={ageWarning} />}
-        <Problem text={task.problem} />
+        <ErrorAlert text={task.problem} />
         {task.isRunning && <p role="status">{labels.making}</p>}
         <button type="submit" class="primary" disabled={task.isRunning}>
           {isSecret ? (ageWarning.value ? labels.makeAnyway : labels.make) : labels.send}
@@ -119,7 +119,7 @@ interface ChoicesProps {
 }
 
 /** The inputs for the choices. One empty field is always offered, until the maximum number of choices is reached. */
-function Choices({ choices, onChange }: ChoicesProps) {
+function PollChoiceInputs({ choices, onChange }: ChoicesProps) {
   const labels = pollTranslations.value
   const length = Math.min(
     Math.max(choices.length + 1, inputLimits.choicesMin),
@@ -192,19 +192,19 @@ function SecretVoteOptions({ warning }: { readonly warning: Signal<AgeWarning | 
           >
             {ageChoicesDays.map((days) => (
               <option key={days} value={days} selected={days === defaultDays}>
-                {days === 0 ? labels.anyAge : durationText(days * dayMs)}
+                {days === 0 ? labels.anyAge : formatDuration(days * dayMs)}
               </option>
             ))}
           </select>
         </label>
       </div>
       <p class="hint">{labels.ageText}</p>
-      <Problem text={warning.value && warningText(warning.value)} />
+      <ErrorAlert text={warning.value && nameAgeWarningText(warning.value)} />
     </>
   )
 }
 
-function warningText({ code, lastDayMs }: AgeWarning): string {
+function nameAgeWarningText({ code, lastDayMs }: AgeWarning): string {
   const { ageWarnings, lowerAge } = pollTranslations.value
   const format = { dateStyle: 'long', timeZone: 'UTC' } as const
   const day = new Date(lastDayMs).toLocaleDateString(language.value, format)

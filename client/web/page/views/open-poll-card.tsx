@@ -3,9 +3,9 @@ import { useRef } from 'preact/hooks'
 import { type OpenPoll, openPollVotes } from '../../../library/browser.js'
 import { pollTranslations } from '../i18n/poll-translations.js'
 import { translations } from '../i18n/translations.js'
-import { listText } from './format-text.js'
+import { formatListWithAnd } from './format-text.js'
 import type { PollCardProps } from './poll-card-props.js'
-import { PollChoice } from './poll-choice.js'
+import { PollChoiceButton } from './poll-choice.js'
 import { useKeepEndInView } from './use-log-scroll.js'
 
 export function OpenPollCard(props: PollCardProps & { readonly poll: OpenPoll }) {
@@ -28,13 +28,13 @@ export function OpenPollCard(props: PollCardProps & { readonly poll: OpenPoll })
             const voters = isOwn ? [translations.value.chats.you, ...others] : others
             return (
               <li key={emoji}>
-                <PollChoice
+                <PollChoiceButton
                   text={text}
                   isOwn={isOwn}
                   isDisabled={!isChangeable}
                   votes={names.length}
                   share={names.length / Math.max(count, 1)}
-                  voters={listText(voters)}
+                  voters={formatListWithAnd(voters)}
                   onPick={() => actions.current?.react(message, isOwn ? '' : emoji)}
                 />
               </li>

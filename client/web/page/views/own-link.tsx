@@ -1,18 +1,18 @@
 import { formatInvite } from '../../../library/browser.js'
 import { translations } from '../i18n/translations.js'
-import { hrefOf, parseRoute } from '../links.js'
-import type { Session } from '../page.js'
+import { conversationHrefOf, parseRoute } from '../links.js'
+import type { AccountSession } from '../page.js'
 import { CopyButton } from './copy-button.js'
 import { QrImage } from './qr-image.js'
 
 /** Shows the link that opens a chat with the user, as text and as a QR code. */
-export function OwnLink({ session }: { readonly session: Session }) {
-  const path = hrefOf(`@${session.account.name.value}`)
+export function OwnChatLinkSection({ session }: { readonly session: AccountSession }) {
+  const path = conversationHrefOf(`@${session.account.name.value}`)
   return <ShareableLink session={session} title={translations.value.start.link} path={path} />
 }
 
 interface ShareableLinkProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly title: string
   /** An explanation of what the link is for. */
   readonly text?: string
@@ -41,7 +41,7 @@ export function ShareableLink({ session, title, text, path }: ShareableLinkProps
  * Returns the invite to append to a link, if one is needed. It names only one node, which is enough to connect and
  * keeps the link short.
  */
-function inviteSuffixFor({ invite, isInviteNeeded }: Session, path: string): string {
+function inviteSuffixFor({ invite, isInviteNeeded }: AccountSession, path: string): string {
   const { federationId, addresses } = invite
   return isInviteNeeded && parseRoute(path).invite === undefined
     ? `${path.includes('?') ? '&' : '?'}${formatInvite({ federationId, addresses: addresses.slice(0, 1) })}`

@@ -11,17 +11,17 @@ import {
   smallPicture,
 } from '../../../library/browser.js'
 import { profileTranslations } from '../i18n/profile-translations.js'
-import type { Session } from '../page.js'
+import type { AccountSession } from '../page.js'
 import { Avatar } from './avatar.js'
-import { submitHandler } from './form.js'
-import { Problem } from './problem.js'
+import { createSubmitHandler } from './form.js'
+import { ErrorAlert } from './problem.js'
 import { useObjectUrl } from './use-object-url.js'
-import { useTask } from './use-task.js'
+import { useAsyncTaskState } from './use-task.js'
 
-export function OwnProfile({ session: { account, chats } }: { readonly session: Session }) {
+export function OwnProfileEditor({ session: { account, chats } }: { readonly session: AccountSession }) {
   const labels = profileTranslations.value
   const name = account.name.value ?? ''
-  const task = useTask()
+  const task = useAsyncTaskState()
   const [shown, setShown] = useState<Profile | undefined>(undefined)
   const [picture, setPicture] = useState<Blob | undefined>(undefined)
   const url = useObjectUrl(picture)
@@ -80,7 +80,7 @@ export function OwnProfile({ session: { account, chats } }: { readonly session: 
       </p>
       <form
         class="one-line"
-        onSubmit={submitHandler(({ displayName: typed }) =>
+        onSubmit={createSubmitHandler(({ displayName: typed }) =>
           change(() => displayNameChangeFor(typed)),
         )}
       >
@@ -124,7 +124,7 @@ export function OwnProfile({ session: { account, chats } }: { readonly session: 
           currentTarget.value = ''
         }}
       />
-      <Problem text={task.problem} />
+      <ErrorAlert text={task.problem} />
       <p class="hint">{labels.text(name)}</p>
     </section>
   )

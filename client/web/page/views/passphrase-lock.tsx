@@ -1,21 +1,21 @@
 import { useEffect, useRef } from 'preact/hooks'
 import { savePlainSecret } from '../account/home-secret.js'
 import { translations } from '../i18n/translations.js'
-import type { Page, Session } from '../page.js'
-import { NewPassphrase } from './new-passphrase.js'
-import { Problem } from './problem.js'
-import { useTask } from './use-task.js'
+import type { PageController, AccountSession } from '../page.js'
+import { NewPassphraseForm } from './new-passphrase.js'
+import { ErrorAlert } from './problem.js'
+import { useAsyncTaskState } from './use-task.js'
 
 /** The settings section that sets or removes the passphrase that the page asks for when it opens. */
-export function PassphraseLock({
+export function PassphraseLockSettings({
   page,
   session: { home, secret, isLocked },
 }: {
-  readonly page: Page
-  readonly session: Session
+  readonly page: PageController
+  readonly session: AccountSession
 }) {
   const labels = translations.value.settings
-  const task = useTask()
+  const task = useAsyncTaskState()
   const outcome = page.lockOutcome.value
   const section = useRef<HTMLDetailsElement>(null)
   // Setting a passphrase reopens the account, so this section scrolls into view to show the result.
@@ -33,7 +33,7 @@ export function PassphraseLock({
     <details ref={section} open={outcome !== undefined}>
       <summary>{labels.lock}</summary>
       <p>{labels.lockText}</p>
-      <Problem text={task.problem ?? failure} />
+      <ErrorAlert text={task.problem ?? failure} />
       {outcome?.kind === 'gone' && <p role="alert">{labels.lockGone}</p>}
       {outcome?.kind === 'set' && (
         <p role="status" class="good">
@@ -45,7 +45,7 @@ export function PassphraseLock({
           {labels.unlockNow}
         </button>
       ) : (
-        <NewPassphrase
+        <NewPassphraseForm
           action={labels.lockNow}
           isRunning={false}
           onChosen={(passphrase) => void page.lock(passphrase)}

@@ -1,11 +1,11 @@
 /** Shows a contact's display name and picture. The contact chooses both, and neither is verified. */
 import type { HiddenDisplayName } from '../../../library/browser.js'
 import { profileTranslations } from '../i18n/profile-translations.js'
-import type { Session } from '../page.js'
+import type { AccountSession } from '../page.js'
 import { PersonAvatar } from './avatar.js'
 
 interface PersonProfileProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly name: string
 }
 
@@ -23,12 +23,12 @@ export function PersonProfile({ session, name }: PersonProfileProps) {
         </span>
       </p>
       {displayName !== undefined && <p class="hint">{profileTranslations.value.ownWord(name)}</p>}
-      {hidden !== undefined && <p role="alert">{hiddenText(name, hidden)}</p>}
+      {hidden !== undefined && <p role="alert">{whyDisplayNameHiddenText(name, hidden)}</p>}
     </section>
   )
 }
 
-function hiddenText(name: string, hidden: HiddenDisplayName): string {
+function whyDisplayNameHiddenText(name: string, hidden: HiddenDisplayName): string {
   const labels = profileTranslations.value
   return hidden.why === 'alike' ? labels.hiddenAlike(name, hidden.alike) : labels.hidden(name)
 }

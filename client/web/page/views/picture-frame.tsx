@@ -31,7 +31,7 @@ export function PictureFrame(props: PictureFrameProps) {
     <div
       ref={frame ?? null}
       class="picture"
-      style={frameSize(isKnown ? { width, height } : unknownSize, isKnown)}
+      style={frameCssSize(isKnown ? { width, height } : unknownSize, isKnown)}
     >
       {preview !== undefined && <PicturePreview id={id} preview={preview} />}
       {children}
@@ -43,7 +43,7 @@ export function PictureFrame(props: PictureFrameProps) {
  * Returns the CSS size of a frame. Each side is at least `sideMin`, to leave space for the controls on it, and a small
  * picture is not enlarged beyond that.
  */
-function frameSize({ width, height }: { width: number; height: number }, isKnown: boolean) {
+function frameCssSize({ width, height }: { width: number; height: number }, isKnown: boolean) {
   const scale = Math.min(isKnown ? 1 : widthMax, widthMax / width, heightMax / height)
   const shown = {
     width: Math.max(sideMin, Math.round(width * scale)),

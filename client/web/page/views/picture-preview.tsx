@@ -1,6 +1,6 @@
 /** The blurred preview that came with a message. The page fetches this, with the code that measures pictures, on first use. */
 import { useMemo } from 'preact/hooks'
-import { previewOf } from '../picture-types.js'
+import { decodablePreviewBlobOf } from '../picture-types.js'
 import { useObjectUrl } from './use-object-url.js'
 
 interface PicturePreviewProps {
@@ -10,6 +10,6 @@ interface PicturePreviewProps {
 }
 
 export function PicturePreview({ id, preview }: PicturePreviewProps) {
-  const url = useObjectUrl(useMemo(() => previewOf(preview), [id]))
+  const url = useObjectUrl(useMemo(() => decodablePreviewBlobOf(preview), [id]))
   return url === undefined ? null : <img class="preview" src={url} alt="" />
 }

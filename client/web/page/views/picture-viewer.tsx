@@ -1,7 +1,7 @@
 /** Shows a picture at full screen size. */
 import { useRef } from 'preact/hooks'
 import { translations } from '../i18n/translations.js'
-import { saveBlob } from '../save-blob.js'
+import { saveBlobAsDownload } from '../save-blob.js'
 import { Icon } from './icon.js'
 import { useModalDialog } from './use-modal-dialog.js'
 import { useObjectUrl } from './use-object-url.js'
@@ -23,7 +23,7 @@ export function PictureViewer({ picture, text, onClose }: PictureViewerProps) {
   return (
     <dialog ref={dialog} class="viewer" aria-label={labels.picture} onClose={handleClose}>
       <header>
-        <button type="button" onClick={() => saveBlob(content, name)}>
+        <button type="button" onClick={() => saveBlobAsDownload(content, name)}>
           <Icon name="save" /> {labels.save}
         </button>
         <button

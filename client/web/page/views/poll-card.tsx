@@ -5,16 +5,16 @@
 import type { OpenPoll } from '../../../library/browser.js'
 import { findPollLink } from '../links.js'
 import { lazyComponent } from './lazy-component.js'
-import { MessageText } from './message-text.js'
+import { CollapsibleMessageText } from './message-text.js'
 import type { PollCardProps } from './poll-card-props.js'
 
 const OpenPollCard = lazyComponent(
   async () => (await import('./open-poll-card.js')).OpenPollCard,
-  MessageText,
+  CollapsibleMessageText,
 )
 const SecretPollCard = lazyComponent(
   async () => (await import('./secret-poll-card.js')).SecretPollCard,
-  MessageText,
+  CollapsibleMessageText,
 )
 
 export function PollCard(props: PollCardProps & { readonly poll: OpenPoll | undefined }) {

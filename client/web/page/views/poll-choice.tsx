@@ -15,7 +15,7 @@ interface PollChoiceProps {
 }
 
 /** A button for one choice of a poll, with its votes. */
-export function PollChoice(props: PollChoiceProps) {
+export function PollChoiceButton(props: PollChoiceProps) {
   const { text, isOwn, isDisabled, votes, share, voters = '', onPick } = props
   return (
     <button

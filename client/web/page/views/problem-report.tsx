@@ -1,15 +1,15 @@
 /** Creates a diagnostic report for a person who helps the user. The user sees all of it, and decides who gets it. */
 import { useState } from 'preact/hooks'
 import { reportTranslations } from '../i18n/report-translations.js'
-import type { Session } from '../page.js'
+import type { AccountSession } from '../page.js'
 import { CopyButton } from './copy-button.js'
-import { Problem } from './problem.js'
-import { useTask } from './use-task.js'
+import { ErrorAlert } from './problem.js'
+import { useAsyncTaskState } from './use-task.js'
 
-export function ProblemReport({ session }: { readonly session: Session }) {
+export function ProblemReportSection({ session }: { readonly session: AccountSession }) {
   const labels = reportTranslations.value
   const [text, setText] = useState<string | undefined>(undefined)
-  const { run, isRunning, problem } = useTask()
+  const { run, isRunning, problem } = useAsyncTaskState()
   const createReport = () =>
     run(async () => setText((await (await session.account.rookery()).report()).text))
   return (
@@ -27,7 +27,7 @@ export function ProblemReport({ session }: { readonly session: Session }) {
         {labels.show}
       </button>
       {isRunning && <p role="status">{labels.making}</p>}
-      <Problem text={problem} />
+      <ErrorAlert text={problem} />
     </section>
   )
 }

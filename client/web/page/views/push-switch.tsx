@@ -2,17 +2,17 @@ import { useEffect, useState } from 'preact/hooks'
 import { type PushNotifications, PushSetupError } from '../account/push-notifications.js'
 import { pushSettingTranslations } from '../i18n/push-translations.js'
 import { language } from '../i18n/translations.js'
-import type { Session } from '../page.js'
-import { Problem } from './problem.js'
-import { useTask } from './use-task.js'
+import type { AccountSession } from '../page.js'
+import { ErrorAlert } from './problem.js'
+import { useAsyncTaskState } from './use-task.js'
 
 /** The switch for push notifications, which arrive while the page is closed. */
-export function PushSwitch({
+export function PushNotificationSwitch({
   session,
   isAllowed,
   allow,
 }: {
-  readonly session: Session
+  readonly session: AccountSession
   /** Whether notifications are turned on. */
   readonly isAllowed: boolean
   /**
@@ -23,7 +23,7 @@ export function PushSwitch({
 }) {
   const labels = pushSettingTranslations[language.value] ?? pushSettingTranslations.en
   const [push, setPush] = useState<PushNotifications | undefined>(undefined)
-  const task = useTask()
+  const task = useAsyncTaskState()
   useEffect(() => {
     void task.run(async () => setPush(await session.waking.open()))
   }, [session, task.run])
@@ -62,7 +62,7 @@ export function PushSwitch({
         {labels.text}
       </p>
       {push !== undefined && task.isRunning && <p role="status">{labels.running}</p>}
-      <Problem text={task.problem} />
+      <ErrorAlert text={task.problem} />
     </>
   )
 }

@@ -5,7 +5,7 @@ type Encode = (text: string) => boolean[][]
 /** The QR encoder, which is loaded when the first code is shown. */
 const encoder = signal<Encode | undefined>(undefined)
 
-async function fetchEncoder(): Promise<void> {
+async function lazyLoadQrEncoder(): Promise<void> {
   const { default: encodeQR } = await import('qr')
   encoder.value = (text) => encodeQR(text, 'raw', { ecc: 'low', border: 2 })
 }
@@ -14,7 +14,7 @@ async function fetchEncoder(): Promise<void> {
 export function QrImage({ text, label }: { readonly text: string; readonly label: string }) {
   useEffect(() => {
     // A failure is ignored, because the same content is also shown as text.
-    if (encoder.peek() === undefined) fetchEncoder().catch(() => {})
+    if (encoder.peek() === undefined) lazyLoadQrEncoder().catch(() => {})
   }, [])
   const squares = encoder.value?.(text) ?? []
   const path = squares.flatMap((row, y) =>

@@ -12,7 +12,7 @@ export function QrScanner({ onRead }: { readonly onRead: (text: string) => void 
   const [isBlocked, setBlocked] = useState(false)
   useEffect(() => {
     const controller = new AbortController()
-    scanCamera(video.current, controller.signal).then(
+    scanCameraForQrCode(video.current, controller.signal).then(
       (text) => text !== undefined && onRead(text),
       () => setBlocked(true),
     )
@@ -32,7 +32,7 @@ export function QrScanner({ onRead }: { readonly onRead: (text: string) => void 
  * @returns The code's text, or undefined if the scan was aborted first.
  * @throws If there is no camera, or access to it is denied.
  */
-async function scanCamera(
+async function scanCameraForQrCode(
   video: HTMLVideoElement | null,
   signal: AbortSignal,
 ): Promise<string | undefined> {

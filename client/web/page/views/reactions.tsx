@@ -2,7 +2,7 @@
 import type { RefObject } from 'preact'
 import type { Message, Reaction } from '../../../library/browser.js'
 import { translations } from '../i18n/translations.js'
-import { listText } from './format-text.js'
+import { formatListWithAnd } from './format-text.js'
 import type { MessageActions } from './use-message-actions.js'
 
 export interface ReactionGroup {
@@ -13,7 +13,7 @@ export interface ReactionGroup {
 }
 
 /** Groups reactions by emoji. The order is stable, so that no chip moves away under the user's finger. */
-export function groupReactions(
+export function groupReactionsByEmoji(
   reactions: readonly Reaction[],
   ownName: string,
 ): readonly ReactionGroup[] {
@@ -28,7 +28,7 @@ export function groupReactions(
 
 /** Formats the names of those who reacted as a list in the active language. */
 export function reactorNamesText({ names, isOurs }: ReactionGroup): string {
-  return listText(isOurs ? [translations.value.chats.you, ...names.slice(1)] : names)
+  return formatListWithAnd(isOurs ? [translations.value.chats.you, ...names.slice(1)] : names)
 }
 
 interface ReactionsProps {
@@ -41,12 +41,12 @@ interface ReactionsProps {
   readonly actions: RefObject<MessageActions>
 }
 
-export function Reactions(props: ReactionsProps) {
+export function ReactionChips(props: ReactionsProps) {
   const { message, reactions, ownName, isChangeable, actions } = props
   if (reactions.length === 0) return null
   return (
     <ul class="reactions" aria-label={translations.value.talk.reactions}>
-      {groupReactions(reactions, ownName).map((group) => {
+      {groupReactionsByEmoji(reactions, ownName).map((group) => {
         const { emoji, names, isOurs } = group
         return (
           <li key={emoji}>

@@ -2,25 +2,25 @@
 import { useSignal } from '@preact/signals'
 import { ClientError } from '../../../library/browser.js'
 import { translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
+import type { AccountSession } from '../page.js'
 import { parseTypedName, requirePossibleName } from '../typed-names.js'
-import { submitHandler } from './form.js'
-import { NameField } from './name-field.js'
-import { Problem } from './problem.js'
-import { useTask } from './use-task.js'
+import { createSubmitHandler } from './form.js'
+import { ExistingNameInput } from './name-field.js'
+import { ErrorAlert } from './problem.js'
+import { useAsyncTaskState } from './use-task.js'
 
 interface RecoverNameProps {
-  readonly session: Session
+  readonly session: AccountSession
   /** The name to recover, if it is already known. */
   readonly name: string | undefined
 }
 
-export function RecoverName({
+export function RecoverNameForm({
   session: { account, reminders: keeping },
   name: known,
 }: RecoverNameProps) {
   const { recovering } = translations.value
-  const task = useTask()
+  const task = useAsyncTaskState()
   const text = useSignal('')
   const recover = async (typed: string) => {
     const name = requirePossibleName(parseTypedName(typed))
@@ -42,10 +42,10 @@ export function RecoverName({
     account.spoken(name)
   }
   return (
-    <form onSubmit={submitHandler(({ name }) => task.run(() => recover(name ?? '')))}>
+    <form onSubmit={createSubmitHandler(({ name }) => task.run(() => recover(name ?? '')))}>
       <h2>{recovering.title}</h2>
       <p>{recovering.text}</p>
-      <NameField account={account} label={recovering.name} name="name" known={known} />
+      <ExistingNameInput account={account} label={recovering.name} name="name" known={known} />
       <label>
         {recovering.words}
         <textarea
@@ -61,7 +61,7 @@ export function RecoverName({
           }}
         />
       </label>
-      <Problem text={task.problem} />
+      <ErrorAlert text={task.problem} />
       {task.isRunning && <p role="status">{recovering.running}</p>}
       <button type="submit" disabled={task.isRunning}>
         {recovering.open}

@@ -2,13 +2,13 @@
 import { useEffect, useState } from 'preact/hooks'
 import { recoveryPhraseLength, splitRecoveryPhrase } from '../../../library/browser-words.js'
 import { translations as said } from '../i18n/translations.js'
-import type { Session } from '../page.js'
-import { submitHandler } from './form.js'
-import { listText } from './format-text.js'
+import type { AccountSession } from '../page.js'
+import { createSubmitHandler } from './form.js'
+import { formatListWithAnd } from './format-text.js'
 import { Modal } from './modal.js'
 
 interface PhraseDialogProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly onClose: () => void
 }
 
@@ -16,7 +16,7 @@ interface PhraseDialogProps {
  * Returns the words of the recovery phrase. The result is undefined while they load, and empty if the owner key is on
  * another device.
  */
-function useRecoveryPhrase({ reminders: keeping }: Session): readonly string[] | undefined {
+function useRecoveryPhrase({ reminders: keeping }: AccountSession): readonly string[] | undefined {
   const [phrase, setPhrase] = useState<readonly string[] | undefined>(undefined)
   useEffect(() => {
     void keeping.words().then((text) => setPhrase(text?.split(' ') ?? []))
@@ -63,7 +63,7 @@ export function RecoveryPhraseDialog({ session, onClose }: PhraseDialogProps) {
 const askedCount = 3
 
 /** Picks the positions of the words to ask for at random. They count from 1, in ascending order. */
-function pickPositions(count: number): readonly number[] {
+function pickRandomWordPositions(count: number): readonly number[] {
   const positions = new Set<number>()
   while (positions.size < askedCount) positions.add(1 + Math.floor(Math.random() * count))
   return [...positions].sort((a, b) => a - b)
@@ -79,7 +79,7 @@ export function RecoveryPhraseCheck({
 }) {
   const { paper } = said.value
   const phrase = useRecoveryPhrase(session)
-  const [positions] = useState(() => pickPositions(recoveryPhraseLength))
+  const [positions] = useState(() => pickRandomWordPositions(recoveryPhraseLength))
   const [wrong, setWrong] = useState<readonly number[]>([])
   const check = async (typed: Readonly<Record<string, string | undefined>>) => {
     const isWrong = (position: number) =>
@@ -87,13 +87,13 @@ export function RecoveryPhraseCheck({
     const mismatches = positions.filter(isWrong)
     setWrong(mismatches)
     if (mismatches.length > 0) return
-    await session.reminders.checked()
+    await session.reminders.recordPhraseCheckPassed()
     onClose()
   }
   return (
     <Modal title={paper.checkTitle} onClose={onClose}>
       <p>{paper.checkText}</p>
-      <form onSubmit={submitHandler(check)}>
+      <form onSubmit={createSubmitHandler(check)}>
         {positions.map((position) => (
           <label key={position}>
             {paper.word(position)}
@@ -108,7 +108,7 @@ export function RecoveryPhraseCheck({
           </label>
         ))}
         {wrong.length > 0 && (
-          <p role="alert">{paper.otherWords(listText(wrong.map(String)), wrong.length)}</p>
+          <p role="alert">{paper.otherWords(formatListWithAnd(wrong.map(String)), wrong.length)}</p>
         )}
         <button type="submit" class="primary" disabled={phrase === undefined}>
           {paper.check}

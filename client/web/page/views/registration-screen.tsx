@@ -1,15 +1,15 @@
 /** The screen of the first visit, where the user chooses and registers a name. */
 import { useEffect, useState } from 'preact/hooks'
 import { ClientError, type NameGrammar, type RookeryEvent } from '../../../library/browser.js'
-import { problemText, translations } from '../i18n/translations.js'
-import { invitationCodeOf } from '../invitation-link.js'
+import { errorDisplayText, translations } from '../i18n/translations.js'
+import { parseInvitationCodeOrFault } from '../invitation-link.js'
 import { nameLookupDelayMs } from '../limits.js'
-import type { Page, Session } from '../page.js'
+import type { PageController, AccountSession } from '../page.js'
 import { route } from '../route.js'
 import { nameErrorText, parseTypedName, partialNameErrorText } from '../typed-names.js'
-import { About } from './about.js'
+import { AboutRookeryIntro } from './about.js'
 import { ConnectionStatusLine } from './connection-status-line.js'
-import { submitHandler } from './form.js'
+import { createSubmitHandler } from './form.js'
 import { lazyComponent } from './lazy-component.js'
 import { useNameGrammar } from './use-name-grammar.js'
 
@@ -27,8 +27,8 @@ export function RegistrationScreen({
   page,
   session,
 }: {
-  readonly page: Page
-  readonly session: Session
+  readonly page: PageController
+  readonly session: AccountSession
 }) {
   const { begin } = translations.value
   const { account } = session
@@ -45,7 +45,7 @@ export function RegistrationScreen({
     setAnswer({ kind: 'looking' })
     let isCancelled = false
     const timer = setTimeout(async () => {
-      const found = await checkAvailability(session, name, grammar)
+      const found = await checkNameAvailability(session, name, grammar)
       if (!isCancelled) setAnswer(found)
     }, nameLookupDelayMs)
     return () => {
@@ -59,23 +59,23 @@ export function RegistrationScreen({
     if (sentence !== undefined) return setAnswer({ kind: 'fault', sentence })
     setRegistering(true)
     // The route is read again, because the invitation link may have been pasted after the page opened.
-    const link = invitationCodeOf(route.peek().invite, session.invite)
+    const link = parseInvitationCodeOrFault(route.peek().invite, session.invite)
     try {
       await account.register(current, link.code)
     } catch (error) {
       const isUninvited = error instanceof ClientError && error.code === 'not-invited'
       const fault = isUninvited ? link.fault : undefined
-      setAnswer({ kind: 'fault', sentence: fault ? begin.invitation[fault] : problemText(error) })
+      setAnswer({ kind: 'fault', sentence: fault ? begin.invitation[fault] : errorDisplayText(error) })
       setRegistering(false)
     }
   }
   if (isRegistering) return <RegistrationProgress session={session} name={name} />
   return (
     <main class="card">
-      <About />
+      <AboutRookeryIntro />
       <h1>{begin.title}</h1>
       <p>{begin.text}</p>
-      <form onSubmit={submitHandler((typed) => register(parseTypedName(typed.name ?? '')))}>
+      <form onSubmit={createSubmitHandler((typed) => register(parseTypedName(typed.name ?? '')))}>
         <label>
           {begin.name}
           <input
@@ -112,8 +112,8 @@ export function RegistrationScreen({
   )
 }
 
-async function checkAvailability(
-  { account }: Session,
+async function checkNameAvailability(
+  { account }: AccountSession,
   name: string,
   grammar: NameGrammar,
 ): Promise<Availability> {
@@ -154,13 +154,13 @@ function RegistrationProgress({
   session,
   name,
 }: {
-  readonly session: Session
+  readonly session: AccountSession
   readonly name: string
 }) {
   const { registering } = translations.value
   const [step, setStep] = useState<Step>('connecting')
   useEffect(
-    () => session.account.onEvent((event) => setStep((current) => stepAfter(current, event))),
+    () => session.account.onEvent((event) => setStep((current) => nextRegistrationStep(current, event))),
     [session],
   )
   return (
@@ -182,7 +182,7 @@ function RegistrationProgress({
   )
 }
 
-function stepAfter(current: Step, event: RookeryEvent): Step {
+function nextRegistrationStep(current: Step, event: RookeryEvent): Step {
   if (event.kind === 'working') return 'working'
   if (event.kind === 'home-state') return 'homes'
   if (event.kind !== 'stage') return current

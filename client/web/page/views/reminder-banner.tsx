@@ -6,11 +6,11 @@
 import type { Reminder } from '../account/backup-reminders.js'
 import { isDiskFull } from '../account/disk-full.js'
 import { translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
+import type { AccountSession } from '../page.js'
 import type { Dialog } from './dialogs.js'
 
 interface BannerProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly onDialog: (dialog: Dialog) => void
 }
 
@@ -46,7 +46,7 @@ export function DiskFullBanner({
   )
 }
 
-export function ReminderBanner({ session: { chats, reminders: keeping }, onDialog }: BannerProps) {
+export function BackupOrDiskFullBanner({ session: { chats, reminders: keeping }, onDialog }: BannerProps) {
   const { reminders } = translations.value
   // A separate component has its own button, so a click that began on a reminder cannot end on this banner's button.
   if (isDiskFull.value) return <DiskFullBanner onDialog={onDialog} />

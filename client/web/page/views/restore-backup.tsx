@@ -3,13 +3,13 @@
  */
 
 import { translations } from '../i18n/translations.js'
-import type { Page } from '../page.js'
-import { Problem } from './problem.js'
-import { useTask } from './use-task.js'
+import type { PageController } from '../page.js'
+import { ErrorAlert } from './problem.js'
+import { useAsyncTaskState } from './use-task.js'
 
-export function RestoreBackup({ page }: { readonly page: Page }) {
+export function RestoreBackupForm({ page }: { readonly page: PageController }) {
   const { restoring } = translations.value
-  const task = useTask()
+  const task = useAsyncTaskState()
   const restore = (form: HTMLFormElement) => {
     const formData = new FormData(form)
     const file = formData.get('file')
@@ -33,7 +33,7 @@ export function RestoreBackup({ page }: { readonly page: Page }) {
         {restoring.passphrase}
         <input type="password" name="passphrase" required autocomplete="off" />
       </label>
-      <Problem text={task.problem} />
+      <ErrorAlert text={task.problem} />
       {task.isRunning && <p role="status">{restoring.running}</p>}
       <button type="submit" disabled={task.isRunning}>
         {restoring.open}

@@ -4,12 +4,12 @@ import { useLayoutEffect, useRef } from 'preact/hooks'
 import type { BallotWarning, OwnBallot, Poll, PollCount } from '../../../library/browser.js'
 import { pollTranslations } from '../i18n/poll-translations.js'
 import { translations } from '../i18n/translations.js'
-import { saveBlob } from '../save-blob.js'
-import { dateTimeText, listText } from './format-text.js'
-import { MessageText } from './message-text.js'
+import { saveBlobAsDownload } from '../save-blob.js'
+import { dateTimeText, formatListWithAnd } from './format-text.js'
+import { CollapsibleMessageText } from './message-text.js'
 import type { PollCardProps } from './poll-card-props.js'
-import { PollChoice } from './poll-choice.js'
-import { Problem } from './problem.js'
+import { PollChoiceButton } from './poll-choice.js'
+import { ErrorAlert } from './problem.js'
 import { useKeepEndInView } from './use-log-scroll.js'
 import { type SecretPoll, useSecretPoll } from './use-secret-poll.js'
 
@@ -27,7 +27,7 @@ export function SecretPollCard(props: PollCardProps & { readonly link: string })
   return (
     <div class="poll" ref={card}>
       {surroundingText !== '' && surroundingText !== poll?.question && (
-        <MessageText text={surroundingText} />
+        <CollapsibleMessageText text={surroundingText} />
       )}
       {poll !== undefined && <SecretPollBody poll={poll} secret={secret} />}
       {poll === undefined && isShown && task.problem === undefined && (
@@ -45,7 +45,7 @@ export function SecretPollCard(props: PollCardProps & { readonly link: string })
           {labels.show}
         </button>
       )}
-      <Problem text={task.problem} />
+      <ErrorAlert text={task.problem} />
       {task.problem !== undefined && poll === undefined && (
         <button type="button" class="link" onClick={secret.open}>
           {labels.again}
@@ -72,7 +72,7 @@ function SecretPollBody({ poll, secret }: { readonly poll: Poll; readonly secret
         <ul aria-label={question}>
           {choices.map((choice, i) => (
             <li key={choice}>
-              <PollChoice
+              <PollChoiceButton
                 text={choice}
                 isOwn={chosen === i}
                 isDisabled={!canVote}
@@ -87,7 +87,7 @@ function SecretPollBody({ poll, secret }: { readonly poll: Poll; readonly secret
         </ul>
       </div>
       {picked.value !== undefined && canVote ? (
-        <Confirmation
+        <VoteConfirmation
           choice={choices[picked.value] ?? ''}
           onAnswer={(isSure) => {
             const { value: choice } = picked
@@ -97,10 +97,10 @@ function SecretPollBody({ poll, secret }: { readonly poll: Poll; readonly secret
         />
       ) : (
         <p class="hint" role="status">
-          {counted === undefined ? statusTextOf(poll) : null}
+          {counted === undefined ? ballotAndPollStatusText(poll) : null}
         </p>
       )}
-      {own.warning !== undefined && !isOver && <p class="doubtful">{warningText(own.warning)}</p>}
+      {own.warning !== undefined && !isOver && <p class="doubtful">{ballotWarningText(own.warning)}</p>}
       {!isOver && canRetryBallot(own) && (
         <button type="button" class="link" disabled={task.isRunning} onClick={secret.open}>
           {labels.again}
@@ -110,8 +110,8 @@ function SecretPollBody({ poll, secret }: { readonly poll: Poll; readonly secret
         <p class="hint">{`${labels.whoVotes(poll.ageDays)} ${labels.honest}`}</p>
       )}
       {!isOver && <p class="hint">{labels.until(dateTimeText(endsAtMs))}</p>}
-      {counted !== undefined && <Result count={counted.count} file={counted.file} />}
-      {isOver && !isComplete(counted?.count) && (
+      {counted !== undefined && <PollCountResult count={counted.count} file={counted.file} />}
+      {isOver && !hasBallotListsOfAllMembers(counted?.count) && (
         <button type="button" disabled={task.isRunning} onClick={secret.count}>
           {task.isRunning && labels.counting}
           {!task.isRunning && (counted === undefined ? labels.count : labels.countAgain)}
@@ -122,7 +122,7 @@ function SecretPollBody({ poll, secret }: { readonly poll: Poll; readonly secret
 }
 
 /** Asks the user to confirm a vote, because a cast ballot cannot be withdrawn. */
-function Confirmation({
+function VoteConfirmation({
   choice,
   onAnswer,
 }: {
@@ -154,7 +154,7 @@ function Confirmation({
 }
 
 /** Returns the status text for the user's ballot and for the vote. */
-function statusTextOf({ own, isOver }: Poll): string {
+function ballotAndPollStatusText({ own, isOver }: Poll): string {
   const labels = pollTranslations.value
   if (own.state === 'refused' && (!isOver || own.code === 'too-late'))
     return labels.refused[own.code]
@@ -172,16 +172,16 @@ function canRetryBallot(own: OwnBallot): boolean {
   return own.state === 'refused' && (own.code === 'other-device' || own.code === 'refused')
 }
 
-function warningText({ code, members }: BallotWarning): string {
-  return pollTranslations.value.warnings[code](listText(members.map(String)))
+function ballotWarningText({ code, members }: BallotWarning): string {
+  return pollTranslations.value.warnings[code](formatListWithAnd(members.map(String)))
 }
 
 /** Returns whether the count includes the ballot lists of all members. A missing list can only add votes. */
-function isComplete(count: PollCount | undefined): boolean {
+function hasBallotListsOfAllMembers(count: PollCount | undefined): boolean {
   return count !== undefined && count.members.counted === count.members.all
 }
 
-function Result({ count, file }: { readonly count: PollCount; readonly file: string }) {
+function PollCountResult({ count, file }: { readonly count: PollCount; readonly file: string }) {
   const labels = pollTranslations.value
   const { isOwnCounted, members, double, late, question } = count
   const own = { true: labels.counted, false: labels.uncounted, undefined: labels.notVoted }
@@ -190,13 +190,13 @@ function Result({ count, file }: { readonly count: PollCount; readonly file: str
       <p>{own[`${isOwnCounted}`]}</p>
       <p class="hint">
         {labels.byNodes(members.counted, members.all)}
-        {!isComplete(count) && ` ${labels.incomplete}`}
+        {!hasBallotListsOfAllMembers(count) && ` ${labels.incomplete}`}
         {double + late > 0 && ` ${labels.dropped(double + late)}`} {labels.saveText}
       </p>
       <button
         type="button"
         onClick={() =>
-          saveBlob(new Blob([file], { type: 'application/json' }), resultFileName(question))
+          saveBlobAsDownload(new Blob([file], { type: 'application/json' }), resultFileName(question))
         }
       >
         {labels.save}

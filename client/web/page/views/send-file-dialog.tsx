@@ -8,15 +8,15 @@ import { ClientError, fileSizeMax, inputLimits } from '../../../library/browser.
 import { stripMetadata } from '../../../library/browser-pictures.js'
 import { isDiskFull } from '../account/disk-full.js'
 import { translations } from '../i18n/translations.js'
-import { pictureTypeOf } from '../picture-types.js'
-import { type SmallerPicture, shrinkPicture } from '../shrink-picture.js'
+import { sendablePictureTypeOf } from '../picture-types.js'
+import { type SmallerPicture, shrinkPictureWithPreview } from '../shrink-picture.js'
 import type { ComposerState } from './composer-state.js'
-import { FileName } from './file-name.js'
-import { sizeText } from './format-sizes.js'
+import { FileIconNameAndSize } from './file-name.js'
+import { formatFileSize } from './format-sizes.js'
 import { Modal } from './modal.js'
-import { Problem } from './problem.js'
+import { ErrorAlert } from './problem.js'
 import { useObjectUrl } from './use-object-url.js'
-import { useTask } from './use-task.js'
+import { useAsyncTaskState } from './use-task.js'
 
 /** The number of leading bytes from which the file type is detected. */
 const headBytes = 4_096
@@ -48,7 +48,7 @@ export function SendFileDialog({ file, writing, onClose }: SendFileDialogProps) 
   const { files: labels, talk } = translations.value
   const inspection = useSignal<FileInspection | undefined>(undefined)
   const isOriginal = useSignal(false)
-  const task = useTask()
+  const task = useAsyncTaskState()
   const form = useRef<HTMLFormElement>(null)
   const { text } = writing.draft
   useEffect(() => {
@@ -65,7 +65,7 @@ export function SendFileDialog({ file, writing, onClose }: SendFileDialogProps) 
   const mayLeakMetadata = isUnscaled && plain === undefined
   const problem =
     inspection.value &&
-    problemOf(inspection.value, sent.size, text.value.length, { isTelling: mayLeakMetadata })
+    reasonFileCannotBeSent(inspection.value, sent.size, text.value.length, { isTelling: mayLeakMetadata })
   const send = async () => {
     const content = new Uint8Array(await sent.arrayBuffer())
     const { width, height } = (isOriginal.value ? picture?.original : picture) ?? {}
@@ -93,7 +93,7 @@ export function SendFileDialog({ file, writing, onClose }: SendFileDialogProps) 
         {inspection.value === undefined && <p role="status">{translations.value.opening}</p>}
         {inspection.value !== undefined && picture === undefined && (
           <div class="attached">
-            <FileName name={file.name} size={file.size} />
+            <FileIconNameAndSize name={file.name} size={file.size} />
           </div>
         )}
         {picture !== undefined && (
@@ -106,12 +106,12 @@ export function SendFileDialog({ file, writing, onClose }: SendFileDialogProps) 
               }}
             />
             <span>
-              {labels.original(sizeText(file.size))}
+              {labels.original(formatFileSize(file.size))}
               <small>{labels.originalText}</small>
             </span>
           </label>
         )}
-        <Problem text={problem ?? task.problem} />
+        <ErrorAlert text={problem ?? task.problem} />
         <div class="line">
           <textarea
             rows={1}
@@ -140,10 +140,10 @@ export function SendFileDialog({ file, writing, onClose }: SendFileDialogProps) 
 async function inspectFile(file: File): Promise<FileInspection> {
   const freeBytes = await freeStorageBytes()
   try {
-    const type = pictureTypeOf(new Uint8Array(await file.slice(0, headBytes).arrayBuffer()))
+    const type = sendablePictureTypeOf(new Uint8Array(await file.slice(0, headBytes).arrayBuffer()))
     // A file that looks like a picture but cannot be decoded is sent as an ordinary file.
-    const picture = type && (await shrinkPicture(file).catch(() => undefined))
-    const plain = await withoutMetadata(file)
+    const picture = type && (await shrinkPictureWithPreview(file).catch(() => undefined))
+    const plain = await tryStripFileMetadata(file)
     return { isReadable: true, picture: picture || undefined, plain, type, freeBytes }
   } catch {
     // Reading fails for a folder, for example.
@@ -151,7 +151,7 @@ async function inspectFile(file: File): Promise<FileInspection> {
   }
 }
 
-async function withoutMetadata(file: File): Promise<Blob | undefined> {
+async function tryStripFileMetadata(file: File): Promise<Blob | undefined> {
   // An oversized file is not read: it cannot be sent anyway, and may not fit into memory.
   if (file.size > fileSizeMax) return file
   const content = new Uint8Array(await file.arrayBuffer())
@@ -171,7 +171,7 @@ async function freeStorageBytes(): Promise<number> {
 }
 
 /** Returns the reason why the file cannot be sent, if any. */
-function problemOf(
+function reasonFileCannotBeSent(
   { isReadable, freeBytes }: FileInspection,
   size: number,
   length: number,
@@ -180,7 +180,7 @@ function problemOf(
   const { files: labels, talk } = translations.value
   if (!isReadable) return labels.unreadable
   if (mayLeakMetadata) return labels.mayTell
-  if (size > fileSizeMax) return labels.tooLarge(sizeText(size), sizeText(fileSizeMax))
+  if (size > fileSizeMax) return labels.tooLarge(formatFileSize(size), formatFileSize(fileSizeMax))
   if (spaceNeededFor(size) > freeBytes) return labels.noRoom
   if (length > inputLimits.fileWordsLengthMax)
     return talk.tooLong(length, inputLimits.fileWordsLengthMax)

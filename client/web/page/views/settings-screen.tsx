@@ -1,42 +1,42 @@
 /** The settings dialog, with the user's preferences and the state of the account. Most sections have their own file. */
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { formatInvite } from '../../../library/browser.js'
-import { changeSettings, settings } from '../account/settings.js'
-import { chooseLanguage, language, languages, translations } from '../i18n/translations.js'
-import type { Page, Session } from '../page.js'
+import { updateAndSaveSettings, settings } from '../account/settings.js'
+import { saveAndActivateLanguage, language, languages, translations } from '../i18n/translations.js'
+import type { PageController, AccountSession } from '../page.js'
 import { BackupSection } from './backup-dialog.js'
-import { BlockedPeople } from './blocked-people.js'
+import { BlockedContactsList } from './blocked-people.js'
 import { DeviceList } from './device-list.js'
 import { HomeNodeList } from './home-node-list.js'
 import { Modal } from './modal.js'
-import { OwnProfile } from './own-profile.js'
-import { PassphraseLock } from './passphrase-lock.js'
-import { Problem } from './problem.js'
-import { ProblemReport } from './problem-report.js'
-import { PushSwitch } from './push-switch.js'
-import { TrafficSetting } from './traffic-setting.js'
-import { useTask } from './use-task.js'
+import { OwnProfileEditor } from './own-profile.js'
+import { PassphraseLockSettings } from './passphrase-lock.js'
+import { ErrorAlert } from './problem.js'
+import { ProblemReportSection } from './problem-report.js'
+import { PushNotificationSwitch } from './push-switch.js'
+import { CoverTrafficModeSetting } from './traffic-setting.js'
+import { useAsyncTaskState } from './use-task.js'
 
 interface SettingsProps {
-  readonly page: Page
-  readonly session: Session
+  readonly page: PageController
+  readonly session: AccountSession
   readonly onClose: () => void
   readonly onShowPhrase: () => void
 }
 
 export function SettingsScreen({ page, session, onClose, onShowPhrase: onWords }: SettingsProps) {
   const labels = translations.value.settings
-  const languageTask = useTask()
+  const languageTask = useAsyncTaskState()
   return (
     <Modal title={labels.title} onClose={onClose}>
-      <OwnProfile session={session} />
+      <OwnProfileEditor session={session} />
       <label>
         {labels.language}
         <select
           value={language.value}
           onChange={({ currentTarget }) => {
             const { value } = currentTarget
-            void languageTask.run(() => chooseLanguage(value))
+            void languageTask.run(() => saveAndActivateLanguage(value))
           }}
         >
           {Object.entries(languages).map(([tag, { name }]) => (
@@ -46,9 +46,9 @@ export function SettingsScreen({ page, session, onClose, onShowPhrase: onWords }
           ))}
         </select>
       </label>
-      <Problem text={languageTask.problem} />
+      <ErrorAlert text={languageTask.problem} />
       <NotificationSettings session={session} />
-      <TrafficSetting traffic={session.traffic} />
+      <CoverTrafficModeSetting traffic={session.traffic} />
       <section>
         <h3>{labels.devices}</h3>
         <DeviceList session={session} />
@@ -57,8 +57,8 @@ export function SettingsScreen({ page, session, onClose, onShowPhrase: onWords }
         <h3>{labels.backup}</h3>
         <BackupSection session={session} onShowPhrase={onWords} />
       </section>
-      <PassphraseLock page={page} session={session} />
-      <BlockedPeople session={session} />
+      <PassphraseLockSettings page={page} session={session} />
+      <BlockedContactsList session={session} />
       <section>
         <h3>{labels.direct}</h3>
         <label class="check">
@@ -66,7 +66,7 @@ export function SettingsScreen({ page, session, onClose, onShowPhrase: onWords }
             type="checkbox"
             checked={settings.value.isDirect}
             onChange={async ({ currentTarget }) => {
-              await changeSettings({ isDirect: currentTarget.checked })
+              await updateAndSaveSettings({ isDirect: currentTarget.checked })
               await page.reopen()
             }}
           />
@@ -78,7 +78,7 @@ export function SettingsScreen({ page, session, onClose, onShowPhrase: onWords }
         <p>{labels.homesText}</p>
         <HomeNodeList session={session} />
       </section>
-      <ProblemReport session={session} />
+      <ProblemReportSection session={session} />
       <details>
         <summary>{labels.about}</summary>
         <p class="code">
@@ -92,7 +92,7 @@ export function SettingsScreen({ page, session, onClose, onShowPhrase: onWords }
 
 const notificationKinds = ['off', 'plain', 'names'] as const
 
-function NotificationSettings({ session }: { readonly session: Session }) {
+function NotificationSettings({ session }: { readonly session: AccountSession }) {
   const labels = translations.value.settings
   const isLocked = session.isLocked.value
   const { notifications } = settings.value
@@ -101,7 +101,7 @@ function NotificationSettings({ session }: { readonly session: Session }) {
     if (kind !== 'off' && Notification.permission !== 'granted') {
       if ((await Notification.requestPermission()) !== 'granted') return false
     }
-    await changeSettings({ notifications: kind })
+    await updateAndSaveSettings({ notifications: kind })
     return true
   }
   if (!('Notification' in globalThis)) return null
@@ -122,7 +122,7 @@ function NotificationSettings({ session }: { readonly session: Session }) {
       ))}
       {isLocked && <p class="hint">{labels.namesLocked}</p>}
       {Notification.permission === 'denied' && <p class="hint">{labels.blocked}</p>}
-      <PushSwitch
+      <PushNotificationSwitch
         session={session}
         isAllowed={notifications !== 'off'}
         allow={async () => notifications !== 'off' || choose('plain')}

@@ -19,7 +19,7 @@ interface SheetProps {
 }
 
 /** A small menu. It opens beside the pressed element, or on a phone at the bottom edge, within reach of the thumb. */
-export function Sheet({ dialog, label, spot, view, onClose, children }: SheetProps) {
+export function PopupMenuSheet({ dialog, label, spot, view, onClose, children }: SheetProps) {
   const handleClose = useModalDialog(dialog, onClose)
   const shownView = useRef(view)
   useLayoutEffect(() => {
@@ -28,7 +28,7 @@ export function Sheet({ dialog, label, spot, view, onClose, children }: SheetPro
   }, [dialog, view])
   // Repositions after every render, because the content may have grown.
   useLayoutEffect(() => {
-    if (dialog.current !== null) positionBeside(dialog.current, spot)
+    if (dialog.current !== null) positionBesideAnchor(dialog.current, spot)
   })
   useLayoutEffect(() => {
     const { current: element } = dialog
@@ -46,7 +46,7 @@ export function Sheet({ dialog, label, spot, view, onClose, children }: SheetPro
   )
 }
 
-function positionBeside(element: HTMLElement, { left, right, top, bottom }: AnchorRect): void {
+function positionBesideAnchor(element: HTMLElement, { left, right, top, bottom }: AnchorRect): void {
   const { offsetWidth: width, offsetHeight: height, style } = element
   const middle = (left + right - width) / 2
   const x = Math.max(gapPixels, Math.min(middle, innerWidth - width - gapPixels))

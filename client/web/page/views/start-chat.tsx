@@ -4,23 +4,23 @@
 
 import { translations } from '../i18n/translations.js'
 import { findChatLink, parseRoute } from '../links.js'
-import type { Session } from '../page.js'
+import type { AccountSession } from '../page.js'
 import { isLinkToOtherFederation, parseTypedName, requirePossibleName } from '../typed-names.js'
-import { submitHandler } from './form.js'
+import { createSubmitHandler } from './form.js'
 import { OwnJoinRequests } from './join-group.js'
 import { lazyComponent } from './lazy-component.js'
 import { Modal } from './modal.js'
-import { NameField } from './name-field.js'
-import { OwnLink } from './own-link.js'
-import { Problem } from './problem.js'
-import { useTask } from './use-task.js'
+import { ExistingNameInput } from './name-field.js'
+import { OwnChatLinkSection } from './own-link.js'
+import { ErrorAlert } from './problem.js'
+import { useAsyncTaskState } from './use-task.js'
 
 const FriendInvitation = lazyComponent(
-  async () => (await import('./friend-invitation.js')).FriendInvitation,
+  async () => (await import('./friend-invitation.js')).InviteFriendSection,
 )
 
 interface StartChatProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly onClose: () => void
   readonly onOpen: (conversation: string) => void
   readonly onGroup: () => void
@@ -28,10 +28,10 @@ interface StartChatProps {
   readonly onJoin: (link: string) => void
 }
 
-export function StartChat({ session, onClose, onOpen, onGroup, onJoin }: StartChatProps) {
+export function StartChatDialog({ session, onClose, onOpen, onGroup, onJoin }: StartChatProps) {
   const { start } = translations.value
   const { account, chats } = session
-  const task = useTask()
+  const task = useAsyncTaskState()
   const open = async (typed: string) => {
     if (isLinkToOtherFederation(typed, session.invite.federationId))
       throw new Error(start.elsewhere)
@@ -54,9 +54,9 @@ export function StartChat({ session, onClose, onOpen, onGroup, onJoin }: StartCh
   }
   return (
     <Modal title={start.title} onClose={onClose}>
-      <form onSubmit={submitHandler(({ name }) => task.run(() => open(name ?? '')))}>
-        <NameField account={account} label={start.name} name="name" />
-        <Problem text={task.problem} />
+      <form onSubmit={createSubmitHandler(({ name }) => task.run(() => open(name ?? '')))}>
+        <ExistingNameInput account={account} label={start.name} name="name" />
+        <ErrorAlert text={task.problem} />
         <p class="buttons">
           <button type="submit" class="primary" disabled={task.isRunning}>
             {start.open}
@@ -68,7 +68,7 @@ export function StartChat({ session, onClose, onOpen, onGroup, onJoin }: StartCh
       </form>
       <OwnJoinRequests session={session} />
       <FriendInvitation session={session} />
-      <OwnLink session={session} />
+      <OwnChatLinkSection session={session} />
     </Modal>
   )
 }

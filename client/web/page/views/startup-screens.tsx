@@ -4,27 +4,27 @@
  */
 
 import { translations } from '../i18n/translations.js'
-import type { Page } from '../page.js'
-import { About } from './about.js'
+import type { PageController } from '../page.js'
+import { AboutRookeryIntro } from './about.js'
 import { ConfirmButton } from './confirm-button.js'
-import { submitHandler } from './form.js'
-import { Problem } from './problem.js'
-import { RestoreBackup } from './restore-backup.js'
-import { useTask } from './use-task.js'
+import { createSubmitHandler } from './form.js'
+import { ErrorAlert } from './problem.js'
+import { RestoreBackupForm } from './restore-backup.js'
+import { useAsyncTaskState } from './use-task.js'
 
-export function InviteScreen({
+export function EnterInviteScreen({
   page,
   problem,
 }: {
-  readonly page: Page
+  readonly page: PageController
   readonly problem: string | undefined
 }) {
   const { uninvited } = translations.value
   return (
     <main class="card">
-      <About />
+      <AboutRookeryIntro />
       <h1>{uninvited.title}</h1>
-      <form onSubmit={submitHandler(({ invite }) => page.join(invite ?? ''))}>
+      <form onSubmit={createSubmitHandler(({ invite }) => page.join(invite ?? ''))}>
         <label>
           {uninvited.text}
           <textarea
@@ -35,7 +35,7 @@ export function InviteScreen({
             aria-label={uninvited.invite}
           />
         </label>
-        <Problem text={problem} />
+        <ErrorAlert text={problem} />
         <button type="submit" class="primary">
           {uninvited.join}
         </button>
@@ -44,13 +44,13 @@ export function InviteScreen({
   )
 }
 
-export function OtherTabScreen({ page }: { readonly page: Page }) {
+export function OtherTabScreen({ page }: { readonly page: PageController }) {
   const { elsewhere } = translations.value
   return (
     <main class="card">
       <h1>{elsewhere.title}</h1>
       <p>{elsewhere.text}</p>
-      <button type="button" class="primary" onClick={() => page.useHere()}>
+      <button type="button" class="primary" onClick={() => page.takeOverFromOtherTab()}>
         {elsewhere.here}
       </button>
     </main>
@@ -61,16 +61,16 @@ export function UnlockScreen({
   page,
   isWrong,
 }: {
-  readonly page: Page
+  readonly page: PageController
   readonly isWrong: boolean
 }) {
   const { locked } = translations.value
-  const task = useTask()
+  const task = useAsyncTaskState()
   return (
     <main class="card">
       <h1>{locked.title}</h1>
       <form
-        onSubmit={submitHandler(({ passphrase }) => task.run(() => page.unlock(passphrase ?? '')))}
+        onSubmit={createSubmitHandler(({ passphrase }) => task.run(() => page.unlock(passphrase ?? '')))}
       >
         <label>
           {locked.passphrase}
@@ -86,7 +86,7 @@ export function UnlockScreen({
         question={locked.forgotText}
         action={locked.anew}
         isDisabled={task.isRunning}
-        onConfirm={() => task.run(() => page.deleteLocked())}
+        onConfirm={() => task.run(() => page.deleteLockedHomeAndRestart())}
       >
         {locked.forgot}
       </ConfirmButton>
@@ -95,7 +95,7 @@ export function UnlockScreen({
 }
 
 /** The screen shown while the home is re-encrypted. `share` is the progress, from 0 to 1. */
-export function LockingScreen({ share }: { readonly share: number }) {
+export function ReencryptionProgressScreen({ share }: { readonly share: number }) {
   const { locking } = translations.value
   return (
     <main class="card">
@@ -106,17 +106,17 @@ export function LockingScreen({ share }: { readonly share: number }) {
   )
 }
 
-export function DataLostScreen({ page, name }: { readonly page: Page; readonly name: string }) {
+export function DataLostScreen({ page, name }: { readonly page: PageController; readonly name: string }) {
   const { lost } = translations.value
   return (
     <main class="card">
       <h1>{lost.title(name)}</h1>
       <p>{lost.text}</p>
-      <RestoreBackup page={page} />
-      <button type="button" onClick={() => page.startOver(name)}>
+      <RestoreBackupForm page={page} />
+      <button type="button" onClick={() => page.restartWithEmptyHome(name)}>
         {lost.words}
       </button>
-      <button type="button" onClick={() => page.startOver()}>
+      <button type="button" onClick={() => page.restartWithEmptyHome()}>
         {lost.anew}
       </button>
     </main>

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks'
 import { translations } from '../i18n/translations.js'
 
 /** Shows whether the browser has granted persistent storage, and offers a button to request it. */
-export function StorageState() {
+export function PersistentStorageStatus() {
   const labels = translations.value.settings
   const [isPersistent, setPersistent] = useState<boolean | undefined>(undefined)
   useEffect(() => {

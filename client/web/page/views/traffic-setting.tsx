@@ -1,15 +1,15 @@
 /** The settings section for choosing the traffic mode. It also shows the data used today. */
 import { trafficModes } from '../../../library/browser.js'
-import { changeSettings } from '../account/settings.js'
+import { updateAndSaveSettings } from '../account/settings.js'
 import type { PageTraffic } from '../account/traffic.js'
 import { trafficTranslations } from '../i18n/traffic-translations.js'
-import { sizeText } from './format-sizes.js'
-import { Problem } from './problem.js'
-import { useTask } from './use-task.js'
+import { formatFileSize } from './format-sizes.js'
+import { ErrorAlert } from './problem.js'
+import { useAsyncTaskState } from './use-task.js'
 
-export function TrafficSetting({ traffic }: { readonly traffic: PageTraffic }) {
+export function CoverTrafficModeSetting({ traffic }: { readonly traffic: PageTraffic }) {
   const { title, text, modes, usedToday } = trafficTranslations.value
-  const saving = useTask()
+  const saving = useAsyncTaskState()
   return (
     <fieldset class="traffic">
       <legend>{title}</legend>
@@ -20,7 +20,7 @@ export function TrafficSetting({ traffic }: { readonly traffic: PageTraffic }) {
             type="radio"
             name="traffic"
             checked={traffic.mode.value === mode}
-            onChange={() => saving.run(() => changeSettings({ trafficMode: mode }))}
+            onChange={() => saving.run(() => updateAndSaveSettings({ trafficMode: mode }))}
           />
           <span>
             <strong>{modes[mode].name}</strong> <span>{modes[mode].hides}</span>{' '}
@@ -28,8 +28,8 @@ export function TrafficSetting({ traffic }: { readonly traffic: PageTraffic }) {
           </span>
         </label>
       ))}
-      <Problem text={saving.problem} />
-      <p>{usedToday(sizeText(traffic.bytesToday.value))}</p>
+      <ErrorAlert text={saving.problem} />
+      <p>{usedToday(formatFileSize(traffic.bytesToday.value))}</p>
     </fieldset>
   )
 }

@@ -1,8 +1,8 @@
 /** Presents messages that were sent but not yet saved as `Message` objects, so that the log can render them. */
 import type { Message } from '../../../library/browser.js'
 import type { UnsentMessage } from '../account/unsent-messages.js'
-import { translatedReasonOf } from '../i18n/translations.js'
-import type { Session } from '../page.js'
+import { errorToMarkedDeliveryReason } from '../i18n/translations.js'
+import type { AccountSession } from '../page.js'
 
 export interface UnsavedMessage {
   readonly text: UnsentMessage
@@ -15,7 +15,7 @@ export interface UnsavedMessage {
  *   the queue.
  */
 export function unsavedMessagesIn(
-  { unsent, account }: Session,
+  { unsent, account }: AccountSession,
   conversation: string,
   saved: readonly Message[],
 ): readonly UnsavedMessage[] {
@@ -28,12 +28,12 @@ export function unsavedMessagesIn(
       const sender = account.name.value ?? ''
       return {
         text,
-        message: messageOf(text, sender, hasFailed ? translatedReasonOf(problem) : undefined),
+        message: placeholderMessageOf(text, sender, hasFailed ? errorToMarkedDeliveryReason(problem) : undefined),
       }
     })
 }
 
-function messageOf(
+function placeholderMessageOf(
   { conversation, id, text, replyTo, writtenAtMs }: UnsentMessage,
   sender: string,
   reason: string | undefined,

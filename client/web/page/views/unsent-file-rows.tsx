@@ -2,16 +2,16 @@
 import { useEffect, useRef } from 'preact/hooks'
 import type { Message } from '../../../library/browser.js'
 import { isSentAs, type UnsentFile } from '../account/unsent-files.js'
-import { problemText, translations } from '../i18n/translations.js'
-import type { Session } from '../page.js'
-import { FileName } from './file-name.js'
+import { errorDisplayText, translations } from '../i18n/translations.js'
+import type { AccountSession } from '../page.js'
+import { FileIconNameAndSize } from './file-name.js'
 import { Icon } from './icon.js'
-import { MessageText } from './message-text.js'
+import { CollapsibleMessageText } from './message-text.js'
 import { PictureFrame } from './picture-frame.js'
-import { Problem } from './problem.js'
+import { ErrorAlert } from './problem.js'
 
 interface UnsentFileRowsProps {
-  readonly session: Session
+  readonly session: AccountSession
   readonly conversation: string
   readonly saved: readonly Message[]
 }
@@ -35,7 +35,7 @@ function UnsentFileRow({
   session,
   file,
 }: {
-  readonly session: Session
+  readonly session: AccountSession
   readonly file: UnsentFile
 }) {
   const { files: labels, talk } = translations.value
@@ -48,13 +48,13 @@ function UnsentFileRow({
     <li class="message out" ref={row}>
       {preview === undefined ? (
         <div class="attached">
-          <FileName name={name} size={size} />
+          <FileIconNameAndSize name={name} size={size} />
         </div>
       ) : (
         <PictureFrame id={`${number}`} preview={preview} width={width} height={height} />
       )}
       <div class="said">
-        {text !== '' && <MessageText text={text} />}
+        {text !== '' && <CollapsibleMessageText text={text} />}
         <footer>
           <Icon name={problem === undefined ? 'clock' : 'failed'} />
           {problem === undefined && <span class="spoken">{talk.saving}</span>}
@@ -62,7 +62,7 @@ function UnsentFileRow({
       </div>
       {problem !== undefined && (
         <>
-          <Problem text={problemText(problem)} />
+          <ErrorAlert text={errorDisplayText(problem)} />
           <button type="button" class="link" onClick={() => unsentFiles.retry()}>
             {talk.again}
           </button>

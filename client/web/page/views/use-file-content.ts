@@ -3,8 +3,8 @@ import { type ReadonlySignal, type Signal, useSignal } from '@preact/signals'
 import type { RefObject } from 'preact'
 import { useEffect } from 'preact/hooks'
 import type { Message } from '../../../library/browser.js'
-import type { FileDeps, MessageFiles } from '../account/message-files.js'
-import { problemText } from '../i18n/translations.js'
+import type { FileChunks, MessageFiles } from '../account/message-files.js'
+import { errorDisplayText } from '../i18n/translations.js'
 import { autoDownloadDelayMs } from '../limits.js'
 
 /** Files within this distance of the viewport are loaded in advance. */
@@ -15,7 +15,7 @@ export interface FileLoading {
   readonly isComing: ReadonlySignal<boolean>
   readonly problem: ReadonlySignal<string | undefined>
   /** Loads the file. Returns undefined on failure, and sets `problem` unless the download was stopped. */
-  load(): Promise<FileDeps | undefined>
+  load(): Promise<FileChunks | undefined>
 }
 
 export function useFileLoading({ key }: Message, files: MessageFiles): FileLoading {
@@ -27,7 +27,7 @@ export function useFileLoading({ key }: Message, files: MessageFiles): FileLoadi
     try {
       return await files.fetch(key)
     } catch (error) {
-      if (!isStopped(error)) problem.value = problemText(error)
+      if (!isAbortError(error)) problem.value = errorDisplayText(error)
       return undefined
     } finally {
       isDownloading.value = false
@@ -36,7 +36,7 @@ export function useFileLoading({ key }: Message, files: MessageFiles): FileLoadi
   return { isComing: isDownloading, problem, load }
 }
 
-function isStopped(error: unknown): boolean {
+function isAbortError(error: unknown): boolean {
   if (!(error instanceof Error)) return false
   return error.name === 'AbortError' || ('code' in error && error.code === 'aborted')
 }
@@ -51,8 +51,8 @@ export function useContentWhenNear(
   frame: RefObject<Element | null>,
   { load, problem }: FileLoading,
   autoDownload: boolean,
-): Signal<FileDeps | undefined> {
-  const deps = useSignal<FileDeps | undefined>(undefined)
+): Signal<FileChunks | undefined> {
+  const fileChunks = useSignal<FileChunks | undefined>(undefined)
   const isNear = useSignal(false)
   useEffect(() => {
     const { current: element } = frame
@@ -64,18 +64,18 @@ export function useContentWhenNear(
     observer.observe(element)
     return () => observer.disconnect()
   }, [frame, isNear])
-  const isUnderWay = files.progressOf(key).value?.direction === 'down'
+  const isUnderWay = files.transferProgressSignalOf(key).value?.direction === 'down'
   useEffect(() => {
-    if (!isNear.value || isUnderWay || deps.peek() !== undefined) return
+    if (!isNear.value || isUnderWay || fileChunks.peek() !== undefined) return
     let isCancelled = false
     let timer: ReturnType<typeof setTimeout> | undefined
     const fetch = async () => {
-      deps.value = await load()
+      fileChunks.value = await load()
     }
     const loadLocalOrSchedule = async () => {
       const found = await files.here(key)
       if (isCancelled) return
-      if (found !== undefined) deps.value = found
+      if (found !== undefined) fileChunks.value = found
       else if (autoDownload && problem.peek() === undefined) {
         timer = setTimeout(fetch, Math.max(0, arrivedAtMs + autoDownloadDelayMs - Date.now()))
       }
@@ -86,5 +86,5 @@ export function useContentWhenNear(
       clearTimeout(timer)
     }
   }, [key, isNear.value, isUnderWay, autoDownload])
-  return deps
+  return fileChunks
 }

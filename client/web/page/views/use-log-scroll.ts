@@ -90,7 +90,7 @@ export function useLogScroll(log: RefObject<HTMLElement | null>, content: LogCon
     else {
       const { row, top } = first.current
       // The anchor row moves if earlier messages were inserted above it, or a row above it has grown.
-      const movedBy = row?.isConnected ? topIn(element, row) - top : 0
+      const movedBy = row?.isConnected ? rowOffsetTopInLog(element, row) - top : 0
       if (Math.abs(movedBy) >= 1) element.scrollTop += movedBy
       const isNew = last.newest !== undefined && newest?.key !== last.newest.key
       // System messages about devices and names do not count as new messages.
@@ -123,9 +123,9 @@ export function useLogScroll(log: RefObject<HTMLElement | null>, content: LogCon
 
 function scrollAnchorOf(log: Element): ScrollAnchor {
   const row = log.querySelector('li:not(.day)')
-  return { row, top: row === null ? 0 : topIn(log, row) }
+  return { row, top: row === null ? 0 : rowOffsetTopInLog(log, row) }
 }
 
-function topIn(log: Element, row: Element): number {
+function rowOffsetTopInLog(log: Element, row: Element): number {
   return row.getBoundingClientRect().top - log.getBoundingClientRect().top + log.scrollTop
 }

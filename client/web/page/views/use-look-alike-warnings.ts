@@ -1,10 +1,10 @@
 /** Detects names that the user is about to invite and could mistake for the names of contacts. */
 import { useState } from 'preact/hooks'
-import { type ContactLookup, lookAlikesOf } from '../../../library/browser.js'
-import type { Chats } from '../account/chats.js'
+import { type ContactLookup, findLookAlikeContacts } from '../../../library/browser.js'
+import type { ChatListStore } from '../account/chats.js'
 import { translations } from '../i18n/translations.js'
 
-export function acquaintancesIn(chats: Chats): ContactLookup {
+export function contactLookupFromChats(chats: ChatListStore): ContactLookup {
   return {
     contacts: () => [...chats.contacts.value.values()],
     conversation: (key) => chats.byKey.value.get(key)?.conversation,
@@ -21,12 +21,12 @@ export interface LookAlikeWarnings {
   confirmNames(names: readonly string[]): boolean
 }
 
-export function useLookAlikeWarnings(chats: Chats): LookAlikeWarnings {
+export function useLookAlikeWarnings(chats: ChatListStore): LookAlikeWarnings {
   const [shown, setShown] = useState<readonly string[]>([])
   const confirmNames = (names: readonly string[]) => {
-    const known = acquaintancesIn(chats)
+    const known = contactLookupFromChats(chats)
     const found = names.flatMap((name) => {
-      const [similarContact] = lookAlikesOf(known, name)
+      const [similarContact] = findLookAlikeContacts(known, name)
       return similarContact === undefined
         ? []
         : [translations.value.request.lookAlike(name, similarContact)]

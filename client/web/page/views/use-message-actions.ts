@@ -5,11 +5,11 @@ import { useRef } from 'preact/hooks'
 import type { Message, Rookery } from '../../../library/browser.js'
 import type { Account } from '../account/account.js'
 import type { MessageFiles } from '../account/message-files.js'
-import { problemText } from '../i18n/translations.js'
-import type { Session } from '../page.js'
+import { errorDisplayText } from '../i18n/translations.js'
+import type { AccountSession } from '../page.js'
 import type { ComposerState } from './composer-state.js'
 import { hasUploadFailed } from './message-state.js'
-import { messageSummary } from './message-summary.js'
+import { messagePreviewText } from './message-summary.js'
 import type { AnchorRect } from './sheet.js'
 import type { UnsavedMessage } from './unsaved-messages.js'
 
@@ -45,7 +45,7 @@ interface ActionState {
 }
 
 export function useMessageActions(
-  { account, unsent, edits, files }: Session,
+  { account, unsent, edits, files }: AccountSession,
   writing: ComposerState,
   log: RefObject<HTMLElement | null>,
   unsaved: readonly UnsavedMessage[],
@@ -58,7 +58,7 @@ export function useMessageActions(
     try {
       await work(await account.speaking())
     } catch (error) {
-      problem.value = problemText(error)
+      problem.value = errorDisplayText(error)
     }
   }
   const unsavedOf = (message: Message) => unsaved.find((one) => one.message === message)?.text
@@ -73,8 +73,8 @@ export function useMessageActions(
       }
     },
     reply: (message) => {
-      writing.leaveEdit()
-      writing.draft.answered.value = { ...message, text: messageSummary(message) }
+      writing.leaveEditKeepingChanges()
+      writing.draft.answered.value = { ...message, text: messagePreviewText(message) }
     },
     react: ({ key }, emoji) => void attempt((rookery) => rookery.react(key, emoji)),
     edit: (message) => writing.edit(message),
@@ -93,7 +93,7 @@ export function useMessageActions(
     takeBack: async (message) => {
       const text = unsavedOf(message)
       if (text === undefined) writing.edit(message)
-      else if (await unsent.takeBack(text))
+      else if (await unsent.tryWithdraw(text))
         writing.restoreToDraft(message.text, replyTargetOf(message))
     },
   }

@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
-import { defaultNameGrammar, type NameGrammar, nameGrammarOf } from '../../../library/browser.js'
+import { defaultNameGrammar, type NameGrammar, currentNameGrammarOf } from '../../../library/browser.js'
 import type { Account } from '../account/account.js'
 
 /** Returns the federation's rules for names. Until the account is online, it returns the default rules. */
@@ -8,7 +8,7 @@ export function useNameGrammar(account: Account): NameGrammar {
   const grammar = useSignal(defaultNameGrammar)
   useEffect(() => {
     void account.online().then(({ client }) => {
-      if (client !== undefined) grammar.value = nameGrammarOf(client)
+      if (client !== undefined) grammar.value = currentNameGrammarOf(client)
     })
   }, [account, grammar])
   return grammar.value

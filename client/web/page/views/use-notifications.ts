@@ -1,22 +1,22 @@
 import { useEffect } from 'preact/hooks'
 import type { Message } from '../../../library/browser.js'
-import type { Chat } from '../account/chats.js'
+import type { ChatListEntry } from '../account/chats.js'
 import { messagesRemovedBy } from '../account/removed-messages.js'
-import { closeNotificationOf, closeReadNotifications, notify } from '../notifications.js'
-import type { Session } from '../page.js'
-import { goTo } from '../route.js'
+import { closeRemovedMessageNotification, closeReadNotifications, notifyOfMessageIfHidden } from '../notifications.js'
+import type { AccountSession } from '../page.js'
+import { navigateToConversation } from '../route.js'
 import type { NotificationClick } from '../service-worker.js'
 
 /**
  * Shows notifications for messages that arrive while the page is hidden. They include names only if the user has chosen
  * that.
  */
-export function useNotifications({ account, chats, isLocked }: Session): void {
+export function useNotifications({ account, chats, isLocked }: AccountSession): void {
   useEffect(() => {
     const notifyIfAccepted = async (message: Message) => {
       // Message requests cause no notifications, because strangers could flood the screen.
-      if ((await chats.standingOf(message.conversation)) !== 'open') return
-      await notify(message, chats, isLocked.peek())
+      if ((await chats.loadMembershipState(message.conversation)) !== 'open') return
+      await notifyOfMessageIfHidden(message, chats, isLocked.peek())
     }
     // The work runs in order, so that a deletion cannot overtake the notification of its message.
     let previous = Promise.resolve()
@@ -25,7 +25,7 @@ export function useNotifications({ account, chats, isLocked }: Session): void {
     }
     return account.onEvent((event) => {
       const removed = messagesRemovedBy(event)
-      if (removed !== undefined) enqueue(() => closeNotificationOf(removed))
+      if (removed !== undefined) enqueue(() => closeRemovedMessageNotification(removed))
       if (event.kind !== 'message' || event.message.direction !== 'in') return
       if (event.message.kind === 'text') enqueue(() => notifyIfAccepted(event.message))
     })
@@ -38,11 +38,11 @@ export function useNotifications({ account, chats, isLocked }: Session): void {
     const { serviceWorker } = navigator
     const handleClick = ({ data }: MessageEvent<Partial<NotificationClick>>) => {
       if (data.kind !== 'notification-click') return
-      const isNotified = ({ unread, conversation }: Chat) =>
+      const isNotified = ({ unread, conversation }: ChatListEntry) =>
         unread > 0 && !chats.isMuted(conversation.key)
       const newest = chats.ordered.peek().find(isNotified)?.conversation.key
       if (data.href !== undefined) location.hash = data.href
-      else if (newest !== undefined) goTo(newest)
+      else if (newest !== undefined) navigateToConversation(newest)
     }
     serviceWorker?.addEventListener('message', handleClick)
     return () => serviceWorker?.removeEventListener('message', handleClick)

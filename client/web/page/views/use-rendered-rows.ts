@@ -48,7 +48,7 @@ export function useRenderedRows(log: RefObject<HTMLElement | null>, open: OpenCh
   const toEnd = () => {
     if (last.peek() === undefined) return
     batch(() => {
-      open.dropOlder()
+      open.unloadAllButNewestPage()
       last.value = undefined
     })
   }

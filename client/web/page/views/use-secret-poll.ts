@@ -4,13 +4,13 @@ import { useEffect } from 'preact/hooks'
 import type { CountedPoll, Poll } from '../../../library/browser.js'
 import type { Account } from '../account/account.js'
 import { pollTranslations, withPollErrorText } from '../i18n/poll-translations.js'
-import { type Task, useTask } from './use-task.js'
+import { type AsyncTaskState, useAsyncTaskState } from './use-task.js'
 
 export interface SecretPoll {
   /** The vote, or undefined if this browser has not loaded it yet. */
   readonly poll: Poll | undefined
   readonly counted: CountedPoll | undefined
-  readonly task: Task
+  readonly task: AsyncTaskState
   readonly open: () => Promise<unknown>
   readonly vote: (choice: number) => Promise<unknown>
   readonly count: () => Promise<unknown>
@@ -30,7 +30,7 @@ export function useSecretPoll(
   link: string,
   isShown: boolean,
 ): SecretPoll {
-  const task = useTask()
+  const task = useAsyncTaskState()
   const poll = useSignal<Poll | undefined>(undefined)
   const run = (work: (account: Account) => Promise<unknown>, refused?: string) =>
     task.run(() =>

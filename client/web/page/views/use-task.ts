@@ -1,8 +1,8 @@
 /** The state of an asynchronous action that a button starts and that may fail. */
 import { useCallback, useState } from 'preact/hooks'
-import { problemText } from '../i18n/translations.js'
+import { errorDisplayText } from '../i18n/translations.js'
 
-export interface Task {
+export interface AsyncTaskState {
   readonly isRunning: boolean
   /** The error text of the last run, if it failed. */
   readonly problem: string | undefined
@@ -10,7 +10,7 @@ export interface Task {
   run(work: () => Promise<unknown>): Promise<boolean>
 }
 
-export function useTask(): Task {
+export function useAsyncTaskState(): AsyncTaskState {
   const [isRunning, setRunning] = useState(false)
   const [problem, setProblem] = useState<string | undefined>(undefined)
   const run = useCallback(async (work: () => Promise<unknown>) => {
@@ -20,7 +20,7 @@ export function useTask(): Task {
       await work()
       return true
     } catch (error) {
-      setProblem(problemText(error))
+      setProblem(errorDisplayText(error))
       return false
     } finally {
       setRunning(false)

@@ -9,7 +9,7 @@ export const canRecord =
   typeof MediaRecorder !== 'undefined' && globalThis.navigator?.mediaDevices !== undefined
 
 /** The button that records a voice message. It replaces "Send" while the composer is empty. */
-export function VoiceButton({ writing }: { readonly writing: ComposerState }) {
+export function RecordVoiceButton({ writing }: { readonly writing: ComposerState }) {
   const { record } = translations.value.files
   const { recording } = writing
   const press = ({ button, timeStamp }: PointerEvent) => {

@@ -2,14 +2,14 @@
 import { useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
 import type { UnsentFile, UnsentFiles } from '../account/unsent-files.js'
-import { audioBlobOf } from '../audio-types.js'
-import { problemText, translations } from '../i18n/translations.js'
-import { recordVoice, type VoiceRecording } from '../voice-recording.js'
+import { playableAudioBlobOf } from '../audio-types.js'
+import { errorDisplayText, translations } from '../i18n/translations.js'
+import { startVoiceRecording, type VoiceRecording } from '../voice-recording.js'
 import { AudioPlayer } from './audio-player.js'
 import type { ComposerState } from './composer-state.js'
 import { playTimeText } from './format-sizes.js'
 import { Icon } from './icon.js'
-import { Problem } from './problem.js'
+import { ErrorAlert } from './problem.js'
 
 interface VoiceRecorderProps {
   readonly writing: ComposerState
@@ -21,13 +21,13 @@ interface VoiceRecorderProps {
 
 export function VoiceRecorder(props: VoiceRecorderProps) {
   const { writing, held } = props
-  if (writing.recording.value !== 'off') return <Recording {...props} />
+  if (writing.recording.value !== 'off') return <ActiveRecordingControls {...props} />
   return held === undefined ? null : <RecordingReview key={held.number} {...props} held={held} />
 }
 
 const timerRefreshMs = 250
 
-function Recording({ writing, unsentFiles, conversation }: VoiceRecorderProps) {
+function ActiveRecordingControls({ writing, unsentFiles, conversation }: VoiceRecorderProps) {
   const { files: labels, talk } = translations.value
   const { recording } = writing
   const lengthMs = useSignal(0)
@@ -40,7 +40,7 @@ function Recording({ writing, unsentFiles, conversation }: VoiceRecorderProps) {
       running.current = undefined
       recording.value = 'off'
     } catch (error) {
-      problem.value = problemText(error)
+      problem.value = errorDisplayText(error)
     }
   }
   useEffect(() => {
@@ -51,7 +51,7 @@ function Recording({ writing, unsentFiles, conversation }: VoiceRecorderProps) {
     }
     const begin = async () => {
       try {
-        const started = await recordVoice(save)
+        const started = await startVoiceRecording(save)
         running.current = started
         // The user may have released the button only to grant microphone access, so the recording continues.
         if (recording.peek() === 'ending') recording.value = 'on'
@@ -89,7 +89,7 @@ function Recording({ writing, unsentFiles, conversation }: VoiceRecorderProps) {
       <legend class="spoken">{labels.voice}</legend>
       <span class="dot" />
       <span role="timer">{playTimeText(lengthMs.value)}</span>
-      <Problem text={problem.value} />
+      <ErrorAlert text={problem.value} />
       <button type="button" onClick={cancel}>
         {talk.cancel}
       </button>
@@ -108,8 +108,8 @@ function RecordingReview({ writing, unsentFiles, held }: RecordingReviewProps) {
   const { files: labels, talk } = translations.value
   const content = useSignal<Blob | undefined>(undefined)
   useEffect(() => {
-    void unsentFiles.contentOf(held).then((bytes) => {
-      content.value = bytes && audioBlobOf([new Uint8Array(bytes)])
+    void unsentFiles.loadDecryptedContent(held).then((bytes) => {
+      content.value = bytes && playableAudioBlobOf([new Uint8Array(bytes)])
     })
   }, [unsentFiles, held.number])
   return (

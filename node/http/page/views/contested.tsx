@@ -1,7 +1,7 @@
 /** Lists the names with competing claims while the members vote on them. */
 import { contests, status } from '../node-data.js'
 
-export function Contested() {
+export function ContestedNamesSection() {
   const all = contests.value?.contests ?? []
   const members = status.value?.members ?? 0
   return (

@@ -1,6 +1,6 @@
 /** The dashboard section that shows the current figures. */
 import { figures, mixnet } from '../node-data.js'
-import { rateOver } from '../rates.js'
+import { perSecondRateOverLastSpan } from '../rates.js'
 import { formatNumber, shortKey } from './format.js'
 
 const minuteMs = 60_000
@@ -15,26 +15,26 @@ export function CurrentFigures() {
     <section aria-labelledby="now">
       <h2 id="now">Now</h2>
       <dl class="figures">
-        <Figure name="Names" value={formatNumber(last?.names)} />
-        <Figure
+        <LabelledFigure name="Names" value={formatNumber(last?.names)} />
+        <LabelledFigure
           name="Registrations per minute"
-          value={formatNumber(perMinute(rateOver(all, 'certificates', minuteMs)))}
+          value={formatNumber(perMinute(perSecondRateOverLastSpan(all, 'certificates', minuteMs)))}
         />
-        <Figure
+        <LabelledFigure
           name="Messages per minute"
-          value={formatNumber(perMinute(rateOver(all, 'stored', minuteMs)))}
+          value={formatNumber(perMinute(perSecondRateOverLastSpan(all, 'stored', minuteMs)))}
         />
-        <Figure
+        <LabelledFigure
           name="Requests per second"
-          value={formatNumber(rateOver(all, 'requests', requestRateSpanMs))}
+          value={formatNumber(perSecondRateOverLastSpan(all, 'requests', requestRateSpanMs))}
         />
-        <Figure name="Mailbox space used" value={`${formatNumber(last?.mailboxesPercentFull)} %`} />
-        <Figure name="Outbox space used" value={`${formatNumber(last?.outboxPercentFull)} %`} />
-        <Figure
+        <LabelledFigure name="Mailbox space used" value={`${formatNumber(last?.mailboxesPercentFull)} %`} />
+        <LabelledFigure name="Outbox space used" value={`${formatNumber(last?.outboxPercentFull)} %`} />
+        <LabelledFigure
           name="Round trip through the mixnet"
           value={last?.roundTripMs == null ? '–' : `${formatNumber(last.roundTripMs)} ms`}
         />
-        <Figure
+        <LabelledFigure
           name="Gateway"
           value={connection?.gateway == null ? '–' : shortKey(connection.gateway)}
           more={
@@ -54,7 +54,7 @@ interface FigureProps {
   readonly more?: string | undefined
 }
 
-function Figure({ name, value, more }: FigureProps) {
+function LabelledFigure({ name, value, more }: FigureProps) {
   return (
     <div>
       <dt>{name}</dt>

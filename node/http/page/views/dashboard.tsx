@@ -1,10 +1,10 @@
 import { presence, status, unreachableSinceMs } from '../node-data.js'
-import { Contested } from './contested.js'
+import { ContestedNamesSection } from './contested.js'
 import { CurrentFigures } from './current-figures.js'
 import { formatTime, shortKey } from './format.js'
-import { Members } from './members.js'
+import { MembersSection } from './members.js'
 import { MixNodeTable } from './mix-node-table.js'
-import { Plots } from './plots.js'
+import { LastHourPlots } from './plots.js'
 import { QualityMatrix } from './quality-matrix.js'
 
 export function Dashboard() {
@@ -48,9 +48,9 @@ export function Dashboard() {
           </>
         )}
         <CurrentFigures />
-        <Members />
-        <Contested />
-        <Plots />
+        <MembersSection />
+        <ContestedNamesSection />
+        <LastHourPlots />
         <QualityMatrix />
         <MixNodeTable />
       </main>

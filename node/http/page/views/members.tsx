@@ -1,18 +1,18 @@
 /** The table of all nodes of the federation that this node knows. */
 import { type Presence, presence } from '../node-data.js'
 import { formatAgo, formatNumber, shortKey } from './format.js'
-import { WideTable } from './wide-table.js'
+import { HorizontallyScrollingTable } from './wide-table.js'
 
 type PresentNode = Presence['nodes'][number]
 
-export function Members() {
+export function MembersSection() {
   const nodes = presence.value?.nodes
   const isByInvitation = nodes?.[0]?.vouched !== undefined
   if (nodes === undefined || (nodes.length < 2 && !isByInvitation)) return null
   return (
     <section aria-labelledby="members">
       <h2 id="members">Federation</h2>
-      <WideTable label="All nodes">
+      <HorizontallyScrollingTable label="All nodes">
         <thead>
           <tr>
             <th scope="col">Node</th>
@@ -27,15 +27,15 @@ export function Members() {
         </thead>
         <tbody>
           {nodes.map((node) => (
-            <Row key={node.nodeKey} node={node} />
+            <NodeTableRow key={node.nodeKey} node={node} />
           ))}
         </tbody>
-      </WideTable>
+      </HorizontallyScrollingTable>
     </section>
   )
 }
 
-function Row({ node }: { readonly node: PresentNode }) {
+function NodeTableRow({ node }: { readonly node: PresentNode }) {
   const { nodeKey, isSelf, member, connected, agrees, heardMsAgo } = node
   const state = connected ? (node.state ?? 'silent') : 'unreachable'
   return (

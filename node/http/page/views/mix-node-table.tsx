@@ -1,7 +1,7 @@
 /** The table of known mix nodes and gateways, with the role, response rate and packet counts of each. */
 import { mixNodes } from '../node-data.js'
 import { formatNumber, shortKey } from './format.js'
-import { WideTable } from './wide-table.js'
+import { HorizontallyScrollingTable } from './wide-table.js'
 
 export function MixNodeTable() {
   const nodes = mixNodes.value?.nodes ?? []
@@ -9,7 +9,7 @@ export function MixNodeTable() {
   return (
     <section aria-labelledby="mix-nodes">
       <h2 id="mix-nodes">Mix nodes and gateways</h2>
-      <WideTable label="Packets of mix nodes and gateways">
+      <HorizontallyScrollingTable label="Packets of mix nodes and gateways">
         <thead>
           <tr>
             <th scope="col">Node</th>
@@ -26,7 +26,7 @@ export function MixNodeTable() {
               <th scope="row">
                 <code>{shortKey(key)}</code>
               </th>
-              <td>{roleOf(role, layer)}</td>
+              <td>{formatRoleAndLayer(role, layer)}</td>
               <td>{answersPercent === null ? '–' : `${answersPercent} %`}</td>
               <td>{formatNumber(received)}</td>
               <td>{formatNumber(sent)}</td>
@@ -34,12 +34,12 @@ export function MixNodeTable() {
             </tr>
           ))}
         </tbody>
-      </WideTable>
+      </HorizontallyScrollingTable>
     </section>
   )
 }
 
-function roleOf(role: 'mix' | 'gateway', layer: number | null): string {
+function formatRoleAndLayer(role: 'mix' | 'gateway', layer: number | null): string {
   if (layer !== null) return `${role}, layer ${layer}`
   return role === 'mix' ? 'mix, standby' : role
 }

@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'preact/hooks'
 import uPlot from 'uplot'
 import { type Figures, figures } from '../node-data.js'
-import { ratesOf } from '../rates.js'
+import { perSecondRateSeries } from '../rates.js'
 import { formatNumber, formatTime } from './format.js'
 
 interface PlotSpec {
@@ -17,10 +17,10 @@ const plots: readonly PlotSpec[] = [
   {
     title: 'Registrations',
     unit: 'a minute',
-    values: (all) => ratesOf(all, 'certificates').map(times(60)),
+    values: (all) => perSecondRateSeries(all, 'certificates').map(times(60)),
   },
-  { title: 'Messages', unit: 'a minute', values: (all) => ratesOf(all, 'stored').map(times(60)) },
-  { title: 'Requests', unit: 'a second', values: (all) => ratesOf(all, 'requests') },
+  { title: 'Messages', unit: 'a minute', values: (all) => perSecondRateSeries(all, 'stored').map(times(60)) },
+  { title: 'Requests', unit: 'a second', values: (all) => perSecondRateSeries(all, 'requests') },
   {
     title: 'Packets through the mixnet',
     unit: 'a second',
@@ -31,7 +31,7 @@ const plots: readonly PlotSpec[] = [
     unit: 'ms',
     values: (all) => all.map(({ roundTripMs }) => roundTripMs),
   },
-  { title: 'Processor', unit: '%', values: (all) => ratesOf(all, 'cpuMs').map(times(0.1)) },
+  { title: 'Processor', unit: '%', values: (all) => perSecondRateSeries(all, 'cpuMs').map(times(0.1)) },
   {
     title: 'Memory',
     unit: 'MB',
@@ -39,13 +39,13 @@ const plots: readonly PlotSpec[] = [
   },
 ]
 
-export function Plots() {
+export function LastHourPlots() {
   return (
     <section aria-labelledby="hour">
       <h2 id="hour">The last hour</h2>
       <div class="plots">
         {plots.map((spec) => (
-          <Plot key={spec.title} {...spec} />
+          <TimeSeriesPlot key={spec.title} {...spec} />
         ))}
       </div>
     </section>
@@ -56,7 +56,7 @@ const height = 110
 /** The minimum width of the time axis, which applies while the node has only just started. */
 const axisSecondsMin = 600
 
-function Plot({ title, unit, values }: PlotSpec) {
+function TimeSeriesPlot({ title, unit, values }: PlotSpec) {
   const container = useRef<HTMLDivElement>(null)
   const plot = useRef<uPlot | undefined>(undefined)
   const all = figures.value
@@ -64,7 +64,7 @@ function Plot({ title, unit, values }: PlotSpec) {
   useEffect(() => {
     const { current } = container
     if (current === null) return
-    const made = new uPlot(optionsOf(current), [[], []], current)
+    const made = new uPlot(themedPlotOptions(current), [[], []], current)
     plot.current = made
     const resizing = new ResizeObserver(() => made.setSize({ width: current.clientWidth, height }))
     resizing.observe(current)
@@ -87,7 +87,7 @@ function Plot({ title, unit, values }: PlotSpec) {
   )
 }
 
-function optionsOf(container: HTMLElement): uPlot.Options {
+function themedPlotOptions(container: HTMLElement): uPlot.Options {
   const style = getComputedStyle(container)
   const colour = (name: string) => style.getPropertyValue(name).trim()
   const axis: uPlot.Axis = {

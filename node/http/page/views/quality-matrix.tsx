@@ -1,12 +1,12 @@
 /** The matrix of round-trip times and losses through the mixnet between each pair of members. */
 import { quality } from '../node-data.js'
 import { formatNumber, shortKey } from './format.js'
-import { WideTable } from './wide-table.js'
+import { HorizontallyScrollingTable } from './wide-table.js'
 
 /** The loss above which a cell is marked as bad. A network that is merely busy loses less. */
 const badLossPercent = 10
 
-interface Measured {
+interface PathMeasurement {
   readonly lostPercent: number
   readonly roundTripMs: number | null
 }
@@ -22,7 +22,7 @@ export function QualityMatrix() {
         Median round trip and lost requests in the last hour. Each row is what one member measured.
         The last row is the median of what the others measured.
       </p>
-      <WideTable label="Requests between members">
+      <HorizontallyScrollingTable label="Requests between members">
         <thead>
           <tr>
             <th scope="col">From ↓ to →</th>
@@ -40,23 +40,23 @@ export function QualityMatrix() {
                 <code>{shortKey(from)}</code>
               </th>
               {keys.map((to) => (
-                <Cell key={to} way={ways.find((way) => way.from === from && way.to === to)} />
+                <PathQualityCell key={to} way={ways.find((way) => way.from === from && way.to === to)} />
               ))}
             </tr>
           ))}
           <tr class="all">
             <th scope="row">median</th>
             {nodes.map((node) => (
-              <Cell key={node.nodeKey} way={node} />
+              <PathQualityCell key={node.nodeKey} way={node} />
             ))}
           </tr>
         </tbody>
-      </WideTable>
+      </HorizontallyScrollingTable>
     </section>
   )
 }
 
-function Cell({ way }: { readonly way: Measured | undefined }) {
+function PathQualityCell({ way }: { readonly way: PathMeasurement | undefined }) {
   if (way === undefined) return <td class="quiet">–</td>
   const { lostPercent, roundTripMs } = way
   return (

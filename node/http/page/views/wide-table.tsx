@@ -6,7 +6,7 @@ interface WideTableProps {
 }
 
 /** A table that scrolls sideways on narrow screens, also with the keyboard. */
-export function WideTable({ label, children }: WideTableProps) {
+export function HorizontallyScrollingTable({ label, children }: WideTableProps) {
   return (
     <section class="wide" aria-label={label} tabindex={0}>
       <table>{children}</table>
