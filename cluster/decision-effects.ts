@@ -47,8 +47,8 @@ export class DecisionEffects {
     const { registration } = claim
     const certificate: Certificate = { registration, epoch: slot.epoch, round, precommits }
     const stored = { certificate, storedAtMs: turn.nowMs }
-    const isUnannounced = this.#deps.voteRecipients.decided(slot.key)
-    this.certify(stored, turn)
+    const isUnannounced = this.#deps.voteRecipients.untrackDecidedSlot(slot.key)
+    this.recordCertificateAndNotify(stored, turn)
     this.#publishToNonVotersIfProposer(slot, stored, isUnannounced, turn)
   }
 
@@ -58,16 +58,21 @@ export class DecisionEffects {
    *
    * If the slot was never broadcast, its coordinator publishes the certificate and also sends it to each member.
    */
-  #publishToNonVotersIfProposer(slot: Slot, stored: WrittenCertificate, isUnannounced: boolean, turn: Turn): void {
+  #publishToNonVotersIfProposer(
+    slot: Slot,
+    stored: WrittenCertificate,
+    isUnannounced: boolean,
+    turn: Turn,
+  ): void {
     const { membership, driver } = this.#deps
     const { members } = manifestAtEpoch(membership.chain, slot.epoch)
     const announcer = proposerIndexOf(slot.slot, stored.certificate.round, members.length)
     if (isUnannounced || membership.nodeIdOfMember(announcer, slot.epoch) === membership.nodeId) {
-      turn.send(certificateMessage(stored))
+      turn.queueSend(certificateMessage(stored))
     }
     if (!isUnannounced) return
     for (const peer of driver.overlay.peers()) {
-      if (membership.isMember(peer)) turn.send(certificateMessage(stored), peer)
+      if (membership.isCurrentMember(peer)) turn.queueSend(certificateMessage(stored), peer)
     }
   }
 
@@ -75,20 +80,20 @@ export class DecisionEffects {
    * Records a certificate, closes its slot, and notifies the owners and components that wait for it.
    * @param stored A certificate that was verified, or assembled from verified votes.
    */
-  certify(stored: WrittenCertificate, turn: Turn): void {
+  recordCertificateAndNotify(stored: WrittenCertificate, turn: Turn): void {
     const { openSlots, slotMessages, voteRecipients, waitingOwners, epochChange, reconciler } =
       this.#deps
     const { certificate } = stored
     const { slot, id } = certificate.registration
     const key = bytesToHex(slot)
     const value = bytesToHex(id)
-    turn.certify(stored)
-    openSlots.remove(key)
-    voteRecipients.decided(key)
+    turn.queueCertificateWrite(stored)
+    openSlots.removeDecidedFromMemory(key)
+    voteRecipients.untrackDecidedSlot(key)
     reconciler.onCertified(slot, turn)
     const { onCertified } = this.#deps.driver
     if (onCertified !== undefined) turn.afterDurable.push(() => onCertified(certificate))
-    waitingOwners.answer(key, turn, (waiter) => ({
+    waitingOwners.answerAllOnceDurable(key, turn, (waiter) => ({
       outcome: waiter.value === value ? 'certified' : 'taken',
       certificate,
     }))

@@ -20,8 +20,8 @@ import type {
   NameContest,
   NameLookupResult,
   NodeId,
-  VotingKeys,
   TurnWrites,
+  VotingKeys,
 } from './ports.js'
 import type { Hex, RoundTimer, ValidClaim } from './rules/slot.js'
 import { type CachedSignatures, withSignatureCache } from './signature-cache.js'
@@ -94,12 +94,12 @@ class DriverLoop implements Driver {
     }
   }
 
-  contests(countMax: number): readonly NameContest[] {
-    return this.#member.openSlots.contests(countMax)
+  contestedNames(countMax: number): readonly NameContest[] {
+    return this.#member.openSlots.contestedNames(countMax)
   }
 
-  look(name: string): NameLookupResult {
-    const known = this.#member.look(name)
+  lookUpName(name: string): NameLookupResult {
+    const known = this.#member.lookUpName(name)
     if (known.kind !== 'certificate') return known
     const { slot, id } = known.certificate.registration
     // A certificate that is still being written is reported as pending, because our own vote in it is not yet on disk.
@@ -141,14 +141,14 @@ class DriverLoop implements Driver {
     if (this.#closing !== undefined || this.#stopped !== undefined) return 'ignore'
     const isCertificateList = message.kind === 'certificates'
     if (isCertificateList && !this.#member.awaitsCertificatesFrom(from)) return 'ignore'
-    const quotaKeys = this.#queue.reserve(from, message)
+    const quotaKeys = this.#queue.tryReserveQuota(from, message)
     if (quotaKeys === undefined) return 'ignore'
     const { verification } = this.#deps
     if (!isCertificateList || verification === undefined) {
       this.#enqueue({ kind: 'message', from, sharers: quotaKeys, message })
       return undefined
     }
-    verification.open(message.certificates, this.chain, (verdicts) => {
+    verification.verifyCertificates(message.certificates, this.chain, (verdicts) => {
       if (this.#closing !== undefined) return
       this.#enqueue({ kind: 'message', from, sharers: quotaKeys, message, holds: verdicts })
     })
@@ -164,7 +164,7 @@ class DriverLoop implements Driver {
     if (this.#closing === undefined) this.#enqueue({ kind: 'ask-stored-times', slot })
   }
 
-  fail(fault: unknown): void {
+  stopWithFault(fault: unknown): void {
     if (this.#stopped !== undefined) return
     this.#stopped = { fault }
     this.#queue.clear()
@@ -225,10 +225,10 @@ class DriverLoop implements Driver {
       // A new manifest ends the turn, so that the remaining inputs are handled in the new epoch.
       return turn.manifest !== undefined
     })
-    this.#member.finish(turn)
+    this.#member.finishTurn(turn)
     const early = this.#deps.planted === 'vote-before-durable'
     if (early) this.#sendAllWithVouchers(turn.sends.splice(0))
-    const writes = turn.writes(() => this.#member.numbers.takeUnsaved())
+    const writes = turn.collectWritesToCommit(() => this.#member.numbers.takeUnsaved())
     if (writes === undefined) {
       this.#runEffectsOfDurableTurn(turn)
       return
@@ -238,7 +238,10 @@ class DriverLoop implements Driver {
       this.#slotsBeingWritten.add(bytesToHex(certificate.registration.slot))
     }
     if (!this.#sendClaimsBeforeDurable(turn)) this.#commitTurnToStore(turn, writes)
-    else this.#deps.timers.defer(() => this.#runReportingFaults(() => this.#commitTurnToStore(turn, writes)))
+    else
+      this.#deps.timers.defer(() =>
+        this.#runReportingFaults(() => this.#commitTurnToStore(turn, writes)),
+      )
   }
 
   #commitTurnToStore(turn: Turn, writes: TurnWrites): void {
@@ -264,13 +267,13 @@ class DriverLoop implements Driver {
   #dispatchInput(input: DriverInput, turn: Turn): void {
     switch (input.kind) {
       case 'start':
-        this.#member.start(turn)
+        this.#member.resumeAfterStartup(turn)
         return
       case 'tick':
         this.#member.resendPossiblyLost(turn)
         return
       case 'submit':
-        this.#member.submit(input.claim, input.answer, input.voucher, turn)
+        this.#member.submitOwnerClaim(input.claim, input.answer, input.voucher, turn)
         return
       case 'message':
         this.#member.onMessage(input.from, input.message, turn, input.holds)
@@ -279,7 +282,7 @@ class DriverLoop implements Driver {
         this.#member.onRoundTimeout(input.key, input.timer, turn)
         return
       case 'connected':
-        this.#member.welcome(turn, input.peer)
+        this.#member.catchUpConnectedPeer(turn, input.peer)
         return
       case 'ask-stored-times':
         this.#member.askStoredTimes(input.slot, turn)
@@ -297,7 +300,7 @@ class DriverLoop implements Driver {
         return
       case 'recheck':
         this.#pendingSingletons.delete('recheck')
-        this.#member.recheck(turn, this.#syncRetryMs)
+        this.#member.retryUnansweredSyncRequests(turn, this.#syncRetryMs)
         return
     }
   }
@@ -389,7 +392,7 @@ class DriverLoop implements Driver {
   }
 
   #stopAndReportFault(fault: unknown): void {
-    this.fail(fault)
+    this.stopWithFault(fault)
     this.#deps.onFault(fault)
   }
 }

@@ -98,7 +98,7 @@ export class InputQueue {
    * Reserves space for a message.
    * @returns The quotas that it counts against, or undefined if there is no space.
    */
-  reserve(from: NodeId, message: PeerMessage): readonly QuotaKey[] | undefined {
+  tryReserveQuota(from: NodeId, message: PeerMessage): readonly QuotaKey[] | undefined {
     const quotaKeys = this.#quotaKeysFor(from)
     if (quotaKeys === undefined) return undefined
     if (message.kind === 'certificates') {

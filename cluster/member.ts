@@ -94,7 +94,8 @@ export class Member {
       ...known,
       driver,
       openSlots,
-      onDropped: ({ key }, turn) => waitingOwners.refuse(key, oldEpochError(membership), turn),
+      onDropped: ({ key }, turn) =>
+        waitingOwners.refuseAllOnceDurable(key, oldEpochError(membership), turn),
     })
     const { reconcileMs } = settings
     const reconciler = new Reconciler({ store, certified, membership, reconcileMs })
@@ -122,7 +123,7 @@ export class Member {
       numbers,
       signatures,
       onSure: ({ epoch }, turn) => {
-        if (epoch === membership.current.epoch) openSlots.wake(turn)
+        if (epoch === membership.current.epoch) openSlots.resumeCurrentEpochSlots(turn)
         else epochChange.settleIfQuorumOfCloses(turn)
       },
     })
@@ -130,14 +131,14 @@ export class Member {
     this.#epochChange = epochChange
     this.#epochMessages = new EpochMessages({ membership, epochChange, signatures })
     this.#reconciler = reconciler
-    const isMember = (node: NodeId) => membership.isMember(node)
+    const isMember = (node: NodeId) => membership.isCurrentMember(node)
     this.#syncResponder = new SyncResponder({ store, certified, isMember })
     this.#incomingCertificates = new IncomingCertificates({
       ...known,
       ...slots,
       signatures,
       reconciler,
-      certify: (stored, turn) => decisionEffects.certify(stored, turn),
+      certify: (stored, turn) => decisionEffects.recordCertificateAndNotify(stored, turn),
     })
   }
 
@@ -154,10 +155,10 @@ export class Member {
   }
 
   /** Looks up the newest certified or pending registration of a name. See docs/protocol/names.md, "Asking a quorum". */
-  look(name: string): NameLookupResult {
+  lookUpName(name: string): NameLookupResult {
     const { knows, current } = this.membership
     const { epoch } = current
-    const newest = this.#certified.newest(name)?.certificate
+    const newest = this.#certified.newestCertificateOf(name)?.certificate
     const locked = this.#lockInNextSlotOfName(name, newest)
     if (locked !== undefined) return { kind: 'pending', value: hexToBytes(locked.value), epoch }
     if (newest !== undefined)
@@ -181,10 +182,10 @@ export class Member {
   /**
    * Runs in the first turn after a start: resumes settling, asks peers for our last votes, and wakes the open slots.
    */
-  start(turn: Turn): void {
-    this.#epochChange.start(turn)
-    this.#restartCheck.ask(turn)
-    this.openSlots.wake(turn)
+  resumeAfterStartup(turn: Turn): void {
+    this.#epochChange.resumeAfterStartup(turn)
+    this.#restartCheck.askPeersForOwnLastVotes(turn)
+    this.openSlots.resumeCurrentEpochSlots(turn)
   }
 
   /** Whether a task that spans several turns is running. */
@@ -202,8 +203,9 @@ export class Member {
   }
 
   /** Ends a turn: signs the votes that it cast, and enters the next epoch if the turn has a new manifest. */
-  finish(turn: Turn): void {
-    for (const key of this.#voteRecipients.takeContestedSlots()) this.openSlots.rebroadcastSlotNow(key, turn)
+  finishTurn(turn: Turn): void {
+    for (const key of this.#voteRecipients.takeContestedSlots())
+      this.openSlots.rebroadcastSlotNow(key, turn)
     this.openSlots.signPendingVotesAndProposals(turn)
     while (turn.manifest !== undefined) {
       const next = turn.manifest
@@ -216,15 +218,15 @@ export class Member {
   #enterNextEpoch(next: CertifiedManifest, turn: Turn): void {
     const { federationId } = this.membership
     const key = bytesToHex(manifestSlotId(federationId, next.manifest.epoch))
-    this.openSlots.drop(key, turn)
+    this.openSlots.dropFromMemoryAndDisk(key, turn)
     this.#voteRecipients.clear()
-    this.#epochChange.enter(next, turn)
-    this.#waitingOwners.answer(key, turn, ({ value }) => ({
+    this.#epochChange.enterNextEpoch(next, turn)
+    this.#waitingOwners.answerAllOnceDurable(key, turn, ({ value }) => ({
       outcome: 'decided',
       manifest: next,
       won: value === bytesToHex(next.manifest.id),
     }))
-    this.#restartCheck.ask(turn)
+    this.#restartCheck.askPeersForOwnLastVotes(turn)
   }
 
   onRoundTimeout(key: Hex, timer: RoundTimer, turn: Turn): void {
@@ -237,40 +239,43 @@ export class Member {
     if (to === undefined) this.openSlots.resendOnTick(turn)
     else this.openSlots.resendAllTo(turn, to)
     this.#epochChange.resendUntilSettled(turn, to)
-    this.#restartCheck.ask(turn, to)
+    this.#restartCheck.askPeersForOwnLastVotes(turn, to)
   }
 
   /**
    * Sends this node's epoch status to a peer, which replies with the manifests and epoch closes that this node lacks.
    */
-  greet(turn: Turn, to: NodeId): void {
-    turn.send(this.membership.standing, to)
+  sendEpochStatus(turn: Turn, to: NodeId): void {
+    turn.queueSend(this.membership.standing, to)
   }
 
   /** Sends a newly connected peer everything that it may have missed. */
-  welcome(turn: Turn, peer: NodeId): void {
-    this.reconcile(turn, peer)
+  catchUpConnectedPeer(turn: Turn, peer: NodeId): void {
+    this.reconcileNamesWithPeer(turn, peer)
     this.resendPossiblyLost(turn, peer)
     this.#evidencePool.sendAll(turn, peer)
   }
 
-  reconcile(turn: Turn, peer: NodeId): void {
-    this.greet(turn, peer)
+  reconcileNamesWithPeer(turn: Turn, peer: NodeId): void {
+    this.sendEpochStatus(turn, peer)
     this.#reconciler.compareWith(peer, turn)
   }
 
   /** Runs at each reconciliation interval, and compares the certified names with those of reachable peers. */
   reconcileNamesWithPeers(turn: Turn, reachable: readonly NodeId[]): void {
-    for (const peer of this.#reconciler.compareWithReachablePeers(reachable, turn)) this.greet(turn, peer)
+    for (const peer of this.#reconciler.compareWithReachablePeers(reachable, turn))
+      this.sendEpochStatus(turn, peer)
   }
 
   /** Repeats sync requests that are still unanswered, since they may have been lost. */
-  recheck(turn: Turn, retryMs: number): void {
-    this.#reconciler.recheck(turn, retryMs)
+  retryUnansweredSyncRequests(turn: Turn, retryMs: number): void {
+    this.#reconciler.retryUnansweredRequests(turn, retryMs)
   }
 
   askStoredTimes(slot: Uint8Array, turn: Turn): void {
-    const members = this.#deps.overlay.peers().filter((peer) => this.membership.isMember(peer))
+    const members = this.#deps.overlay
+      .peers()
+      .filter((peer) => this.membership.isCurrentMember(peer))
     this.#incomingCertificates.askStoredTimes(slot, members, turn)
   }
 
@@ -285,7 +290,8 @@ export class Member {
 
   /** Handles slots that their first quorum has not decided in time: broadcasts them, or asks more members for votes. */
   escalateOverdueSlots(turn: Turn): void {
-    for (const key of this.#voteRecipients.tickAndTakeTimedOutSlots()) this.openSlots.rebroadcastSlotNow(key, turn)
+    for (const key of this.#voteRecipients.tickAndTakeTimedOutSlots())
+      this.openSlots.rebroadcastSlotNow(key, turn)
     for (const { key, members } of this.#voteRecipients.takeExtraVoters()) {
       this.openSlots.requestMoreVotes(key, members, turn)
     }
@@ -299,13 +305,13 @@ export class Member {
   // ---------------------------------------------------------------- incoming claims and messages
 
   /** Handles a claim that an owner submitted directly to this node. */
-  submit(
+  submitOwnerClaim(
     claim: ValidClaim,
     answer: (answer: ClaimOutcome) => void,
     voucher: Voucher | undefined,
     turn: Turn,
   ): void {
-    this.#incomingClaims.submit(claim, answer, voucher, turn)
+    this.#incomingClaims.submitOwnerClaim(claim, answer, voucher, turn)
   }
 
   /** Returns the vouchers that must be sent ahead of a message with a first claim, if names are by invitation. */
@@ -359,8 +365,8 @@ export class Member {
         this.#slotMessages.onProposal(message, from, turn)
         return
       case 'certificate':
-        this.#incomingCertificates.on(message, from, turn)
-        this.#voteRecipients.heard(from)
+        this.#incomingCertificates.handlePeerCertificate(message, from, turn)
+        this.#voteRecipients.recordCoordinatorProgress(from)
         return
       case 'manifest':
         this.#epochMessages.onManifest(message.manifest, from, turn)
@@ -369,7 +375,7 @@ export class Member {
         this.#epochMessages.onEpochClose(message, from, turn)
         return
       case 'evidence':
-        this.#evidencePool.take(message.evidence, turn)
+        this.#evidencePool.verifyStoreAndBroadcast(message.evidence, turn)
         return
       case 'standing':
         this.#reconciler.onEpochStatus(from, message)
@@ -385,7 +391,7 @@ export class Member {
         this.#epochChange.onContentRequest(message.epoch, message.member, from, turn)
         return
       case 'want-batch-number':
-        this.#restartCheck.onRequest(message, from, turn)
+        this.#restartCheck.answerWithLastSeenVote(message, from, turn)
         return
       case 'batch-number':
         this.#restartCheck.compareAnswerWithDisk(message, from, turn)

@@ -102,9 +102,9 @@ export interface MemberStore {
   newest(name: string): StoredCertificate | undefined
   certificateOf(slot: Uint8Array): StoredCertificate | undefined
   /** Returns the certificate of a slot in its stored encoding, for sending to peers. */
-  encodedOf(slot: Uint8Array): EncodedCertificate | undefined
+  encodedCertificateOfSlot(slot: Uint8Array): EncodedCertificate | undefined
   /** Returns the registration id that is certified for a slot. */
-  idOf(slot: Uint8Array): Uint8Array | undefined
+  certifiedIdOfSlot(slot: Uint8Array): Uint8Array | undefined
   /**
    * Returns up to `countMax` certified name slots in ascending order. Manifest slots are not included, since the chain
    * certifies them.
@@ -116,13 +116,13 @@ export interface MemberStore {
   /** Returns the manifest chain from the genesis on. It was verified before it was stored. */
   manifests(): readonly CertifiedManifest[]
   /** Returns all undecided slots as last written. They contain only our own votes and proposals, and no timers. */
-  slots(): readonly Slot[]
+  undecidedSlots(): readonly Slot[]
   /** Returns the stored closes of an epoch. Their lists of certified slots are read lazily. */
-  closings(epoch: number): readonly CloseWithContent[]
+  epochCloses(epoch: number): readonly CloseWithContent[]
   /** Returns the pages written for an epoch close as one list of `length` certified slots. */
   coverPages(epoch: number, member: number, length: number): CertifiedList
   /** Returns the newest epoch in which this member has settled, or 0 in a new store. */
-  settled(): number
+  settledEpoch(): number
   evidence(): readonly Evidence[]
   batchNumber(epoch: number, member: number): BatchNumber | undefined
   vouchers(): readonly Voucher[]
@@ -175,7 +175,7 @@ export interface CertificateVerifier {
    * @param done Called exactly once, never synchronously, with whether each certificate is valid, or with undefined if
    *   none was checked. Calls may complete out of order.
    */
-  open(
+  verifyCertificates(
     certificates: readonly EncodedCertificate[],
     chain: ManifestChain,
     done: (verdicts: readonly boolean[] | undefined) => void,
@@ -370,7 +370,7 @@ export interface Driver {
   /** The same as `status.epochWork`, without the cost of computing the whole status. */
   readonly epochWork: EpochWork | undefined
   /** Returns up to `countMax` contested names that are still being decided, oldest first. */
-  contests(countMax: number): readonly NameContest[]
+  contestedNames(countMax: number): readonly NameContest[]
   readonly chain: ManifestChain
   /**
    * Submits a claim that an owner sent to this node. The claim must satisfy valid(v) (rules/validity.ts). `answer` is
@@ -390,10 +390,10 @@ export interface Driver {
   receive(from: NodeId, message: PeerMessage): void | 'ignore'
   /** Notifies the driver that a peer has become reachable. */
   connected(peer: NodeId): void
-  look(name: string): NameLookupResult
+  lookUpName(name: string): NameLookupResult
   askStoredTimes(slot: Uint8Array): void
   /** Stops the driver because the store failed elsewhere. Waiting owners are answered with that fault. */
-  fail(fault: unknown): void
+  stopWithFault(fault: unknown): void
   /**
    * Stops accepting inputs. `idle` is called once all accepted inputs are durable, their messages are sent, and no
    * timer runs.

@@ -44,7 +44,11 @@ export function withSignatureCache(signatures: SignatureVerifier): CachedSignatu
     return true
   }
 
-  function cacheValidSignature(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): void {
+  function cacheValidSignature(
+    publicKey: Uint8Array,
+    message: Uint8Array,
+    signature: Uint8Array,
+  ): void {
     if (message.length > cachedMessageBytesMax) return
     const key = cacheKeyOf(signature)
     cache.delete(key)

@@ -217,7 +217,7 @@ function buildMessaging(
     onFault,
     settings: settings.mailboxes,
     nodeKey: federation.nodeKey.publicKey,
-    look: (name) => driver.look(name),
+    look: (name) => driver.lookUpName(name),
     overlay: late,
   })
   const shelf = createBlobService({
@@ -235,7 +235,7 @@ function buildMessaging(
     push: data.pushKey && options.push && { key: data.pushKey, choice: options.push },
     messages,
     names,
-    ringAt: (node, number) => late.ring(node, number),
+    ringAt: (node, number) => late.requestPush(node, number),
     timers,
     onFault,
   })
@@ -415,7 +415,7 @@ function createFrameHandler(
     signatures: nodeSignatures,
     names: data.store,
     ages,
-    look: (name) => driver.look(name),
+    look: (name) => driver.lookUpName(name),
     presences: () =>
       presences
         .all()

@@ -23,7 +23,7 @@ import { openPushDatabase } from './push/database.js'
 import { openPushKey, type PushKey } from './push/push-key.js'
 import type { ShutdownSequence } from './shutdown.js'
 import { acquireExclusiveFileLock } from './store/lock.js'
-import { openNameStore, type NameStore } from './store/store.js'
+import { type NameStore, openNameStore } from './store/store.js'
 
 export interface NodeStores {
   readonly store: NameStore

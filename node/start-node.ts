@@ -23,7 +23,7 @@ import { MembershipChangeService } from './membership/membership.js'
 import { pruneSessionsAndWarnExpiring } from './mixnet/session-expiry.js'
 import { encodeSnapshotWithHash } from './names/snapshot.js'
 import { openNymApi } from './nym-api/open-nym-api.js'
-import { type NodeStores, lockDirectoryAndOpenStores } from './open-stores.js'
+import { lockDirectoryAndOpenStores, type NodeStores } from './open-stores.js'
 import { listenOnOperatorSocket } from './operator/server.js'
 import { type PresenceHeartbeat, startHeartbeat } from './peers/heartbeat.js'
 import { needsOverlay, type OverlayConfig, openOverlayWithHandlers } from './peers/peering.js'
@@ -90,7 +90,10 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   }
 }
 
-async function buildAndStartServices(given: NodeOptions, shutdown: ShutdownSequence): Promise<RunningNode> {
+async function buildAndStartServices(
+  given: NodeOptions,
+  shutdown: ShutdownSequence,
+): Promise<RunningNode> {
   const steppedClock = allowsFaultInjection(given) ? createSteppedClock(given.clock) : undefined
   const options = { ...given, clock: steppedClock?.now ?? given.clock }
   const { settings, loggers, clock } = options
@@ -100,7 +103,13 @@ async function buildAndStartServices(given: NodeOptions, shutdown: ShutdownSeque
   const data = openDataDirectory(options, paths, shutdown)
   const parts = buildServices(options, data, lifecycle, stopNodeOnFault)
   registerShutdownSteps(parts, shutdown)
-  shutdown.add(startNamesRootUpdates({ store: data.store, everyMs: settings.namesRootMs, onFault: stopNodeOnFault }))
+  shutdown.add(
+    startNamesRootUpdates({
+      store: data.store,
+      everyMs: settings.namesRootMs,
+      onFault: stopNodeOnFault,
+    }),
+  )
 
   const looked = {
     ...data,
@@ -119,7 +128,10 @@ async function buildAndStartServices(given: NodeOptions, shutdown: ShutdownSeque
   // Open the operator socket before the transport, which may take minutes to connect, so that a starting node can be
   // inspected.
   shutdown.add(await listenOnOperatorSocket(operator))
-  const http = await startHttpServerIfConfigured(options, parts, { looked, status: () => runOrStopNodeOnFault(status) })
+  const http = await startHttpServerIfConfigured(options, parts, {
+    looked,
+    status: () => runOrStopNodeOnFault(status),
+  })
   if (http !== undefined) shutdown.add(http.close)
   const nymApi = await openNymApi(options.nymApi, parts.ownMixnet)
   if (nymApi !== undefined) shutdown.add(nymApi.close)
@@ -151,7 +163,7 @@ async function buildAndStartServices(given: NodeOptions, shutdown: ShutdownSeque
   /** Stops the whole node on a fault in any service: no service may rely on data that another could not read. */
   function stopNodeOnFault(reason: unknown): void {
     parts.frameHandler.refuseFurtherRequests()
-    parts.driver.fail(reason)
+    parts.driver.stopWithFault(reason)
     fault.raise(reason)
   }
 
@@ -177,7 +189,11 @@ function openDataDirectory(
       'converting messages of an older version; this takes about 20 s for a million',
     )
   const sendsPush = push !== undefined
-  const data = lockDirectoryAndOpenStores(paths, { passphrase, cachedNamesMax, onTakeover, sendsPush }, shutdown)
+  const data = lockDirectoryAndOpenStores(
+    paths,
+    { passphrase, cachedNamesMax, onTakeover, sendsPush },
+    shutdown,
+  )
   if (passphrase !== undefined && isKeyFileUnencrypted(paths.nodeKey, 'node key')) {
     loggers.node.warn('node.key is not encrypted: the passphrase only protects new keys')
   }
@@ -213,9 +229,9 @@ function startMaintenance(
   const sweeper = setInterval(() => {
     pruneSessionsAndWarnExpiring(routes, push, clock())
     floods.tell()
-    for (const { requestLoop } of addresses.all) requestLoop.dayTraffic()
+    for (const { requestLoop } of addresses.all) requestLoop.trafficInLast24Hours()
     runReportingFault(() => {
-      addresses.look()
+      addresses.runPeriodicMaintenance()
       store.shrinkWriteAheadLog()
     }, stopNodeOnFault)
   }, settings.sweepMs)
@@ -298,7 +314,11 @@ function buildOperatorHandlers(
     addresses: deps.addresses,
     ownMixnet: deps.ownMixnet,
     invitations: { ...deps, nodeSeed, names, clock },
-    invite: () => formatInviteIfAddressKnown(federation.id, lifecycle.mixnetAddress || lastMixnetAddress(paths)),
+    invite: () =>
+      formatInviteIfAddressKnown(
+        federation.id,
+        lifecycle.mixnetAddress || lastMixnetAddress(paths),
+      ),
     snapshot: () => streamSnapshot(paths),
     membership: createMembership(deps),
     faults: steppedClock && { ...deps, clock, overlay: late, steppedClock },
@@ -362,14 +382,17 @@ async function drainRequests(
   stopMs: number,
 ): Promise<boolean> {
   frameHandler.refuseFurtherRequests()
-  const answered = frameHandler.settled().then(() => wayBack.settled())
+  const answered = frameHandler.waitForAcceptedRequests().then(() => wayBack.settled())
   if (await settlesWithin(stopMs, answered)) return true
   // Stop waiting for claims that the other members have yet to decide. Their owners can ask any node for the outcome.
   undecided.stopWaiting()
   return settlesWithin(finalRepliesTimeoutMs, answered)
 }
 
-function formatInviteIfAddressKnown(federationId: Uint8Array, address: string | undefined): string | undefined {
+function formatInviteIfAddressKnown(
+  federationId: Uint8Array,
+  address: string | undefined,
+): string | undefined {
   return address && formatInvite({ federationId, addresses: [address] })
 }
 

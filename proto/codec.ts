@@ -4,7 +4,7 @@
  * explicit defaults, invalid UTF-8 and trailing bytes, so a statement can never have two hashes.
  */
 import type protobuf from 'protobufjs/minimal.js'
-import { compareBytes, equalBytes, asPlainUint8Array } from './basics/bytes.js'
+import { asPlainUint8Array, compareBytes, equalBytes } from './basics/bytes.js'
 import { RefusedError } from './errors.js'
 import { hashBytes, multiaddrLengthMax, multiaddrsMax, timeMsMax } from './limits.js'
 

@@ -29,7 +29,11 @@ interface ShortMessage {
 
 type Content = Record<string, unknown>
 
-export const field = (number: number, name: string, type: Type): ProtobufFieldSpec => ({ number, name, type })
+export const field = (number: number, name: string, type: Type): ProtobufFieldSpec => ({
+  number,
+  name,
+  type,
+})
 
 export const repeated = (number: number, name: string, type: Type): ProtobufFieldSpec => ({
   number,
@@ -38,7 +42,12 @@ export const repeated = (number: number, name: string, type: Type): ProtobufFiel
   isRepeated: true,
 })
 
-export const oneOf = (choice: string, number: number, name: string, type: Type): ProtobufFieldSpec => ({
+export const oneOf = (
+  choice: string,
+  number: number,
+  name: string,
+  type: Type,
+): ProtobufFieldSpec => ({
   number,
   name,
   type,
@@ -57,8 +66,8 @@ export function message(list: () => readonly ProtobufFieldSpec[]): ShortMessage 
     return known
   }
   return {
-    encode: (content, writer = new ShortWriter()) => writer.message(fields(), content),
-    decode: (bytes) => new ShortReader(bytes).message(fields()),
+    encode: (content, writer = new ShortWriter()) => writer.writeMessage(fields(), content),
+    decode: (bytes) => new ShortReader(bytes).readMessage(fields()),
   }
 }
 
@@ -92,7 +101,7 @@ class ShortWriter {
     return this
   }
 
-  message(fields: readonly ProtobufFieldSpec[], content: Content): this {
+  writeMessage(fields: readonly ProtobufFieldSpec[], content: Content): this {
     for (const field of fields) {
       const value = content[field.name]
       if (value !== undefined && value !== null) this.#writeField(field, value)
@@ -180,7 +189,7 @@ class ShortReader {
    * Decodes a message, skipping unknown fields.
    * @throws Error if the bytes are not a valid message.
    */
-  message(fields: readonly ProtobufFieldSpec[]): Content {
+  readMessage(fields: readonly ProtobufFieldSpec[]): Content {
     const content: Content = {}
     for (const field of fields) content[field.name] = defaultValueOf(field)
     while (this.#at < this.#bytes.length) {
@@ -200,7 +209,11 @@ class ShortReader {
     return isNumber(type) && !isRepeated
   }
 
-  #readFieldInto(field: ProtobufFieldSpec, fields: readonly ProtobufFieldSpec[], content: Content): void {
+  #readFieldInto(
+    field: ProtobufFieldSpec,
+    fields: readonly ProtobufFieldSpec[],
+    content: Content,
+  ): void {
     const { name, type, isRepeated, choice } = field
     if (isRepeated) {
       const values = content[name] as unknown[]

@@ -13,7 +13,7 @@ import {
 } from '../library/helpers.js'
 import type { ClientErrorCode } from '../library/index.js'
 import { FileError } from '../platform/files/errors.js'
-import { toReportableFailure, RemoteError, UsageError } from '../rpc/failures.js'
+import { RemoteError, toReportableFailure, UsageError } from '../rpc/failures.js'
 
 export const exitCodes = {
   ok: 0,

@@ -3,7 +3,7 @@
  */
 
 import type { RookeryEvent } from '../library/index.js'
-import { progressUpdateOf, type ProgressUpdate } from '../rpc/progress.js'
+import { type ProgressUpdate, progressUpdateOf } from '../rpc/progress.js'
 import { sanitiseLine } from '../tui/text/plain-text.js'
 import { firstReminderMs, reminderIntervalMs } from './limits.js'
 
@@ -80,7 +80,9 @@ export function createFeedback({ stream, verbose }: FeedbackOptions): Feedback {
     if (diverted !== undefined) return
     current = { text, sinceMs: performance.now() }
     if (verbose) printLine(text)
-    timer = isTerminal ? setInterval(drawSpinnerFrame, spinnerMs) : setTimeout(printStillWorkingReminder, firstReminderMs)
+    timer = isTerminal
+      ? setInterval(drawSpinnerFrame, spinnerMs)
+      : setTimeout(printStillWorkingReminder, firstReminderMs)
   }
 
   function setProgressDetail(text: string): void {

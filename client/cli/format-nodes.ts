@@ -2,7 +2,7 @@
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { keyPrefixHex } from '../library/helpers.js'
-import type { missingMemberData, listedNodeToJson } from '../rpc/answers/node-data.js'
+import type { listedNodeToJson, missingMemberData } from '../rpc/answers/node-data.js'
 import { formatLabelValueTable } from '../tui/text/table.js'
 
 export function formatNodeTable(node: ReturnType<typeof listedNodeToJson>): string[] {

@@ -115,7 +115,10 @@ function isLongOptionNamed(word: string, name: string | undefined): boolean {
   return word.startsWith('--') && toKebabCaseOptionName(word) === name
 }
 
-function capArgumentsKeepingOptions(words: readonly string[], options: KnownOptions): readonly string[] {
+function capArgumentsKeepingOptions(
+  words: readonly string[],
+  options: KnownOptions,
+): readonly string[] {
   if (words.length <= freeTextArgumentsMax) return words
   const others = words.slice(freeTextArgumentsMax)
   return [
@@ -168,7 +171,11 @@ function findTrailingOptions(words: readonly string[], options: KnownOptions): n
  * Returns the number of arguments that a known option occupies at this index, as yargs would parse it, or 0 if there is
  * none.
  */
-function argumentCountOfOptionAt(words: readonly string[], at: number, options: KnownOptions): 0 | 1 | 2 {
+function argumentCountOfOptionAt(
+  words: readonly string[],
+  at: number,
+  options: KnownOptions,
+): 0 | 1 | 2 {
   const word = words[at] ?? ''
   if (!/^--[a-z]/i.test(word)) return 0
   const name = toKebabCaseOptionName(word)

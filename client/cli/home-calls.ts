@@ -8,9 +8,9 @@ import {
   type Home,
   type HomeUse,
   type HomeWithRookery,
-  savedMixnetConfigOf,
   listNamesWithKeys,
   openForCommand,
+  savedMixnetConfigOf,
 } from '../library/home.js'
 import type { RookeryEvent } from '../library/index.js'
 import {
@@ -222,9 +222,16 @@ function openLocalHome(context: CommandContext, needs: HomeCallsOptions): Promis
     timeoutMs: options.timeoutMs,
     ...(options.receiptDelayMs !== undefined && { receiptDelayMs: options.receiptDelayMs }),
     async choose(home: Home) {
-      const invite = givenOrStoredInvite(home.setting('invite'), undefined, createInviteErrors(home))
+      const invite = givenOrStoredInvite(
+        home.setting('invite'),
+        undefined,
+        createInviteErrors(home),
+      )
       // A command that stays offline needs no mixnet, so its mixnet options are ignored.
-      const mixnet = mergeMixnetConfiguration(uses === 'home' ? {} : options, savedMixnetConfigOf(home))
+      const mixnet = mergeMixnetConfiguration(
+        uses === 'home' ? {} : options,
+        savedMixnetConfigOf(home),
+      )
       const name = selectActiveName(await listNamesWithKeys(home), needs)
       return { invite, mixnet, name }
     },
@@ -264,7 +271,10 @@ function createMessageCounter({ feedback }: CommandContext): (event: RookeryEven
 
 type Warn = (sentence: string) => void
 
-function createWarningReporter({ show }: CommandContext['feedback'], { onWarning }: HomeCallsOptions): Warn {
+function createWarningReporter(
+  { show }: CommandContext['feedback'],
+  { onWarning }: HomeCallsOptions,
+): Warn {
   return onWarning ?? ((sentence) => show(`Warning: ${sentence}`))
 }
 

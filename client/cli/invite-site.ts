@@ -108,7 +108,10 @@ async function readInviteFromBody(
   { href }: URL,
 ): Promise<FederationInvite> {
   const what = `The content of ${href}`
-  const page = await readStreamToEnd(iterateStreamChunks(body), { what, bytesMax: sitePageBytesMax })
+  const page = await readStreamToEnd(iterateStreamChunks(body), {
+    what,
+    bytesMax: sitePageBytesMax,
+  })
   try {
     return parseEnteredInvite(decodeTextStrictly(page, what))
   } catch (error) {

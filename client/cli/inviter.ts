@@ -11,7 +11,11 @@ const inviterFileOf = (folder: string) => join(folder, 'inviter')
  * Builds an invitation link that names the inviter.
  * @param page The address of a chat page. If given, the link opens a chat with `name` there.
  */
-export function buildLinkNamingInviter(name: string, invite: string, page: string | undefined): string {
+export function buildLinkNamingInviter(
+  name: string,
+  invite: string,
+  page: string | undefined,
+): string {
   return page === undefined ? `${name}@${invite}` : `${page}#/${name}?${invite}`
 }
 

@@ -4,7 +4,7 @@
 import { ClientError } from '../library/helpers.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
 import type { CommandContext } from './command-context.js'
-import { canPrompt, askYesOrNo } from './confirm.js'
+import { askYesOrNo, canPrompt } from './confirm.js'
 
 /**
  * Returns a warning if the peer of a direct conversation has a name that looks like a contact's, and otherwise

@@ -14,7 +14,12 @@ import {
   withOwnNameArgument,
 } from './command-line.js'
 import type { DefinitionContext } from './definition-context.js'
-import { createNonEmptyPathCoercer, type Environment, booleanFlagOption, type GlobalArgv } from './global-options.js'
+import {
+  booleanFlagOption,
+  createNonEmptyPathCoercer,
+  type Environment,
+  type GlobalArgv,
+} from './global-options.js'
 import { defineConversationsCommand } from './messaging/conversations-definitions.js'
 import { defineDevicesCommand } from './messaging/devices-definitions.js'
 import { defineGroupCommand } from './messaging/groups-definitions.js'
@@ -22,12 +27,12 @@ import { defineHomeNodesCommand } from './messaging/home-nodes-definitions.js'
 import { defineProfileCommand } from './messaging/profile-definitions.js'
 import { definePollAndPassCommands } from './polls/polls-definitions.js'
 import {
+  defineWaitOption,
   fileOption,
   freeTextHelp,
   groupOption,
   keepDetailsOption,
   originalOption,
-  defineWaitOption,
 } from './send-options.js'
 
 export function defineMessagingCommands(y: GlobalArgv, context: DefinitionContext): GlobalArgv {
@@ -108,7 +113,12 @@ function defineMessageCommands(
           .option('force', booleanFlagOption('with --to: overwrite an existing file'))
           .example('$0 save bob', 'save the newest file from bob')
           .example('$0 save bob 3f9a2c --to ~/Pictures', 'save the file with this number'),
-      (o) => run(import('./messaging/save.js').then((m) => m.saveAttachedFiles(running(o), { ...o, to: o.to }))),
+      (o) =>
+        run(
+          import('./messaging/save.js').then((m) =>
+            m.saveAttachedFiles(running(o), { ...o, to: o.to }),
+          ),
+        ),
     )
     .command(
       'inbox [name]',
@@ -129,7 +139,9 @@ function defineMessageCommands(
           .example('$0 inbox bob --all', 'show the last 50 messages with bob'),
       (o) =>
         run(
-          import('./messaging/inbox.js').then((m) => m.runInboxCommand(running(o), { ...o, limit: o.limit })),
+          import('./messaging/inbox.js').then((m) =>
+            m.runInboxCommand(running(o), { ...o, limit: o.limit }),
+          ),
         ),
     )
     .command(
@@ -170,7 +182,9 @@ function defineServeCommand(y: GlobalArgv, { env, running, run }: DefinitionCont
       run(
         o.schema
           ? import('./print-schema.js').then((m) => m.printOpenRpcSchema(running(o)))
-          : import('./serve.js').then((m) => m.runServeCommand(running(o), { ...o, socket: o.socket })),
+          : import('./serve.js').then((m) =>
+              m.runServeCommand(running(o), { ...o, socket: o.socket }),
+            ),
       ),
   )
 }
@@ -211,14 +225,18 @@ function defineContactsCommand(
         'block a person',
         (d) => withNameArgument(d),
         (o) =>
-          run(load().then((m) => m.setContactBlocked(running(o), o.as, o.name, { isBlocked: true }))),
+          run(
+            load().then((m) => m.setContactBlocked(running(o), o.as, o.name, { isBlocked: true })),
+          ),
       )
       .command(
         'unblock <name>',
         'unblock a person and show the messages they sent meanwhile',
         (d) => withNameArgument(d),
         (o) =>
-          run(load().then((m) => m.setContactBlocked(running(o), o.as, o.name, { isBlocked: false }))),
+          run(
+            load().then((m) => m.setContactBlocked(running(o), o.as, o.name, { isBlocked: false })),
+          ),
       ),
   )
 }
@@ -263,13 +281,19 @@ function defineBackupCommands(
         withFileArgument(c, 'file to write; - for stdout')
           .option('force', booleanFlagOption('overwrite an existing file'))
           .option('backup-passphrase-file', backupPassphraseOption(env))
-          .option('ask-passphrase', booleanFlagOption('ask for a separate passphrase for the backup')),
+          .option(
+            'ask-passphrase',
+            booleanFlagOption('ask for a separate passphrase for the backup'),
+          ),
       (o) =>
         run(
           o.file === '-'
             ? exportToStdout()
             : import('./messaging/export.js').then((m) =>
-                m.exportHomeBackup(running(o), { ...o, backupPassphraseFile: o.backupPassphraseFile }),
+                m.exportHomeBackup(running(o), {
+                  ...o,
+                  backupPassphraseFile: o.backupPassphraseFile,
+                }),
               ),
         ),
     )

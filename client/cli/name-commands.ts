@@ -15,12 +15,16 @@ import { formatLabelValueTable } from '../tui/text/table.js'
 import type { CommandContext } from './command-context.js'
 import { confirmRetirement } from './confirm-retirement.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
-import { missingMemberLines, formatNodeTable } from './format-nodes.js'
+import { formatNodeTable, missingMemberLines } from './format-nodes.js'
 import { formatQuorumAgreement } from './format-quorum.js'
 import { formatCertificateTable } from './format-results.js'
 import { withHomeCalls } from './home-calls.js'
 import { fetchInvite, parseInviteUrl } from './invite-site.js'
-import { readAndDeleteInviterName, parseInviterNameFromLink, saveInviterNameFromLink } from './inviter.js'
+import {
+  parseInviterNameFromLink,
+  readAndDeleteInviterName,
+  saveInviterNameFromLink,
+} from './inviter.js'
 import { siteTimeoutMsMax } from './limits.js'
 import { withConnectedClient } from './open-home.js'
 import { addHomeOption } from './suggested-commands.js'
@@ -207,7 +211,9 @@ function printLookupResult(
   const { status, name, quorum } = found
   const data = { ok: status === 'held', ...found, ...times }
   if (status === 'pending') {
-    const quorumLines = quorum ? formatLabelValueTable([['members', formatQuorumAgreement(quorum)]]) : []
+    const quorumLines = quorum
+      ? formatLabelValueTable([['members', formatQuorumAgreement(quorum)]])
+      : []
     context.print(data, [
       `'${name}' is being registered right now. Try again in a moment.`,
       ...quorumLines,

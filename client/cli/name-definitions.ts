@@ -41,7 +41,8 @@ function defineInviteCommands(y: GlobalArgv, { env, running, run }: DefinitionCo
           ),
       (options) => {
         const input = options.invite ?? options.from.join(' ')
-        if (input.trim() !== '') return run(importNameCommands().then((m) => m.runInitCommand(running(options), input)))
+        if (input.trim() !== '')
+          return run(importNameCommands().then((m) => m.runInitCommand(running(options), input)))
         throw new UsageError(
           'Missing invite. Use: rookery init INVITE, or rookery init community.example',
         )
@@ -89,7 +90,11 @@ function defineOwnershipCommands(
             'invitation code or link, if the federation needs one; not needed if you gave it to init',
         }),
       ({ name, invitation, ...options }) =>
-        run(importNameCommands().then((m) => m.runNameAction(running(options), 'register', name, invitation))),
+        run(
+          importNameCommands().then((m) =>
+            m.runNameAction(running(options), 'register', name, invitation),
+          ),
+        ),
     )
     .command(
       'lookup <name>',
@@ -103,14 +108,22 @@ function defineOwnershipCommands(
           describe: 'one: ask one node [default]; quorum: ask a majority of the members',
         }),
       (options) =>
-        run(importNameCommands().then((m) => m.lookUpAndPrintName(running(options), options.name, options.assurance))),
+        run(
+          importNameCommands().then((m) =>
+            m.lookUpAndPrintName(running(options), options.name, options.assurance),
+          ),
+        ),
     )
     .command(
       'rotate <name>',
       'replace the owner key of a name',
       (y) => withNameArgument(y),
       (options) =>
-        run(importNameCommands().then((m) => m.runNameAction(running(options), 'rotate', options.name))),
+        run(
+          importNameCommands().then((m) =>
+            m.runNameAction(running(options), 'rotate', options.name),
+          ),
+        ),
     )
     .command(
       'retire <name>',
@@ -121,7 +134,12 @@ function defineOwnershipCommands(
           .epilogue(
             'You will no longer receive messages for this name. You can register it again; others can after a waiting period, usually 30 days.',
           ),
-      (options) => run(importNameCommands().then((m) => m.retireName(running(options), options.name, options.yes))),
+      (options) =>
+        run(
+          importNameCommands().then((m) =>
+            m.retireName(running(options), options.name, options.yes),
+          ),
+        ),
     )
 }
 
@@ -137,13 +155,15 @@ function defineStatusCommands(y: GlobalArgv, { running, run }: DefinitionContext
       'nodes',
       'list the nodes of the federation',
       (y) => y.option('ask', booleanFlagOption('check whether each node answers')),
-      (options) => run(importNameCommands().then((m) => m.listNodes(running(options), options.ask))),
+      (options) =>
+        run(importNameCommands().then((m) => m.listNodes(running(options), options.ask))),
     )
     .command(
       'report',
       'print a problem report without names',
       (y) => y,
-      (options) => run(import('./problem-report.js').then((m) => m.printProblemReport(running(options)))),
+      (options) =>
+        run(import('./problem-report.js').then((m) => m.printProblemReport(running(options)))),
     )
 }
 

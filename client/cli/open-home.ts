@@ -1,17 +1,17 @@
 /** Opens the home for a command, with or without a connection, and closes it afterwards. */
 import { HomeError, parseEnteredInvite } from '../library/helpers.js'
 import {
-  givenOrStoredInvite,
   defaultHome,
+  givenOrStoredInvite,
   type Home,
   type HomeConnectOptions,
   hasHome,
-  storedInviteAndMixnetOf,
   type InviteErrors,
-  savedMixnetConfigOf,
   type OpenedHome,
   openHomeForCommand,
   recordProblem,
+  savedMixnetConfigOf,
+  storedInviteAndMixnetOf,
 } from '../library/home.js'
 import type { Client } from '../library/index.js'
 import { withDiskErrors } from '../platform/files/disk-errors.js'
@@ -167,7 +167,8 @@ export function readHomeSettings(
 ): Promise<ReturnType<typeof storedInviteAndMixnetOf>> {
   return runLocallyOrRemotely(
     running,
-    () => withOfflineHome(running, { create: false }, async (home) => storedInviteAndMixnetOf(home)),
+    () =>
+      withOfflineHome(running, { create: false }, async (home) => storedInviteAndMixnetOf(home)),
     async (remote) => remote,
   )
 }

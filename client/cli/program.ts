@@ -1,6 +1,6 @@
 /** Assembles the commands of `rookery`, and runs a command line. */
 import yargs from 'yargs'
-import { createCompletionCommand, completionHelpHint } from '../platform/command-line/completion.js'
+import { completionHelpHint, createCompletionCommand } from '../platform/command-line/completion.js'
 import { readPrefixedVariables } from '../platform/files/environment.js'
 import { HomeElsewhere } from '../rpc/failures.js'
 import {
@@ -14,8 +14,8 @@ import type { DefinitionContext } from './definition-context.js'
 import type { ExitCode } from './exit-codes.js'
 import { moveOptionsBeforeText, type SplitCommandLine } from './free-text.js'
 import {
-  type GlobalArguments,
   addGlobalOptions,
+  type GlobalArguments,
   parseReceiptDelayMs,
   parseTimeoutMs,
 } from './global-options.js'

@@ -1,7 +1,7 @@
 /** Reads one secret line from the terminal without echo, with the usual line-editing keys. */
 import { ClientError } from '../library/helpers.js'
-import { type EditorState, applyEditingKey, emptyEditor } from '../tui/terminal/editor.js'
-import { type Key, createKeyboardReader } from '../tui/terminal/keyboard.js'
+import { applyEditingKey, type EditorState, emptyEditor } from '../tui/terminal/editor.js'
+import { createKeyboardReader, type Key } from '../tui/terminal/keyboard.js'
 
 export interface SecretQuestion {
   readonly input: NodeJS.ReadStream

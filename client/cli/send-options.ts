@@ -7,7 +7,7 @@ import { rewriteHelpAndVersion } from '../platform/command-line/help-and-version
 import { lastOptionValue } from '../platform/command-line/repeated-option.js'
 import { UsageError } from '../rpc/failures.js'
 import { type SplitCommandLine, splitFreeText } from './free-text.js'
-import { type Environment, booleanFlagOption, globalOptionDefinitions } from './global-options.js'
+import { booleanFlagOption, type Environment, globalOptionDefinitions } from './global-options.js'
 
 /** The same values as in `messaging/send.ts`, repeated here so that the messaging code need not be loaded. */
 const waitChoices = ['stored', 'delivered'] as const

@@ -9,8 +9,8 @@ import { expandTilde } from '../platform/files/folders.js'
 import {
   describeSocketPathProblem,
   homeSocketPath,
-  type OpenSocket,
   listenAtSocketPath,
+  type OpenSocket,
 } from '../rpc/connection/home-socket.js'
 import { runLocallyOrRemotely } from '../rpc/connection/locked-home.js'
 import { socketStreams } from '../rpc/connection/rpc-connection.js'
@@ -32,7 +32,10 @@ export interface ServeOptions {
   readonly stdio: boolean
 }
 
-export async function runServeCommand(context: CommandContext, options: ServeOptions): Promise<ExitCode> {
+export async function runServeCommand(
+  context: CommandContext,
+  options: ServeOptions,
+): Promise<ExitCode> {
   if (options.stdio && options.socket !== undefined) {
     throw new UsageError('Give --stdio or --socket, not both.')
   }
@@ -68,13 +71,20 @@ function openHomeAndServeRpc(
   return withConnectedClient(context, needs, async (opened) => {
     const { home } = opened
     const activeName = await resolveActiveName(home, as)
-    const shared = await serveHomeToOtherProcesses(context, { opened, activeName, holder: 'rookery serve' })
+    const shared = await serveHomeToOtherProcesses(context, {
+      opened,
+      activeName,
+      holder: 'rookery serve',
+    })
     const { terminal, signal, options, feedback } = context
     let extraSocket: OpenSocket | undefined
     try {
       if (socket !== undefined) {
         const answer = (one: Socket) => void shared.answer(socketStreams(one))
-        extraSocket = await listenAtSocketPath(resolve(terminal.folder, expandTilde(socket)), answer)
+        extraSocket = await listenAtSocketPath(
+          resolve(terminal.folder, expandTilde(socket)),
+          answer,
+        )
       }
       if (activeName !== undefined) {
         feedback.doing('Connecting to your home nodes')

@@ -4,7 +4,10 @@ import type { SharedHome } from '../rpc/server/rpc-service.js'
 import type { CommandContext } from './command-context.js'
 import { createLegacyCommandServer } from './whole-commands/legacy-command-server.js'
 
-export function serveHomeToOtherProcesses(running: CommandContext, shared: SharedHome): Promise<HomeServer> {
+export function serveHomeToOtherProcesses(
+  running: CommandContext,
+  shared: SharedHome,
+): Promise<HomeServer> {
   const { version, ways, runCommand, feedback } = running
   const home = shared.opened.home.folder
   return startHomeServer(

@@ -2,7 +2,7 @@
 import { lastOptionValue } from '../platform/command-line/repeated-option.js'
 import { UsageError } from '../rpc/failures.js'
 import type { DefinitionContext } from './definition-context.js'
-import { createNonEmptyPathCoercer, booleanFlagOption, type GlobalArgv } from './global-options.js'
+import { booleanFlagOption, createNonEmptyPathCoercer, type GlobalArgv } from './global-options.js'
 
 /** The default port is fixed, because a browser stores names per origin and would not find them at another port. */
 const portDefault = 7480

@@ -22,7 +22,10 @@ export interface WebOptions extends Required<ServingOptions> {
   readonly export: string | undefined
 }
 
-export async function serveOrExportWebClient(context: CommandContext, options: WebOptions): Promise<ExitCode> {
+export async function serveOrExportWebClient(
+  context: CommandContext,
+  options: WebOptions,
+): Promise<ExitCode> {
   const configuration = await resolveSiteConfiguration(context, options.invite)
   return options.export === undefined
     ? serveWebClient(context, configuration, options)
@@ -34,7 +37,9 @@ async function serveWebClient(
   configuration: SiteConfiguration,
   { port, host, open }: WebOptions,
 ): Promise<ExitCode> {
-  const server = await serveSite(loadSiteFiles(configuration), { port, host }).catch(rethrowWithAdvice)
+  const server = await serveSite(loadSiteFiles(configuration), { port, host }).catch(
+    rethrowWithAdvice,
+  )
   const { url } = server
   try {
     const lines = [`Open ${url} in your browser. Press Ctrl-C to stop the server.`]
@@ -101,7 +106,10 @@ function resolveSiteMixnet(
   { options, feedback }: CommandContext,
   stored: string | undefined,
 ): SiteMixnet {
-  const found = mergeMixnetConfiguration(options, stored === undefined ? undefined : parseStoredMixnet(stored))
+  const found = mergeMixnetConfiguration(
+    options,
+    stored === undefined ? undefined : parseStoredMixnet(stored),
+  )
   if (found.kind === 'nym-client') {
     feedback.show(
       'The page cannot use your nym-client. It connects to the public network by itself.',

@@ -9,7 +9,7 @@ import type { Presence } from '../../proto/members/presence.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import type { SignatureVerifier, Verified } from '../../proto/signatures/signatures.js'
 import type { TransportState } from '../mixnet/transport.js'
-import { contextOf, attachContextToClient } from './client-context.js'
+import { attachContextToClient, contextOf } from './client-context.js'
 import type { Context } from './context.js'
 import { createContext, type OpenLane } from './create-context.js'
 import { backgroundDeadline, type Deadline, deadlineIn } from './deadlines.js'
@@ -19,7 +19,7 @@ import type { ClientEvent, Tell } from './events.js'
 import { createKeyedMutex } from './keyed-mutex.js'
 import type { ClaimWishes, NameChangeResult, ServiceWishes } from './names/change-name.js'
 import { storeInvitation } from './names/invitation.js'
-import { type FriendInvites, createFriendInviteLinks } from './names/invite-friends.js'
+import { createFriendInviteLinks, type FriendInvites } from './names/invite-friends.js'
 import { type Assurance, type LookupResult, lookup, normaliseName } from './names/lookup.js'
 import { followPushedCertificates } from './names/pushed-certificates.js'
 import { createMemberDiscovery, followMovedNode } from './nodes/discover-members.js'
@@ -35,7 +35,7 @@ import {
   systemClock,
   systemRandom,
 } from './ports.js'
-import { type RequestExchange, openExchange } from './requests/exchange.js'
+import { openExchange, type RequestExchange } from './requests/exchange.js'
 import { createPushListeners } from './requests/pushed-messages.js'
 import {
   type RetransmissionTiming,
@@ -234,7 +234,10 @@ export async function connect(options: ConnectOptions): Promise<Client> {
  * Parses the invite and shuffles its addresses, unless `inviteOrder` is `given`.
  * @throws ClientError `invalid-input`
  */
-function parseAndShuffleInvite({ invite, inviteOrder }: ConnectOptions, random: RandomBytes): FederationInvite {
+function parseAndShuffleInvite(
+  { invite, inviteOrder }: ConnectOptions,
+  random: RandomBytes,
+): FederationInvite {
   const given = readInvite(invite)
   if (inviteOrder === 'given') return given
   return { ...given, addresses: shuffled(given.addresses, random) }
@@ -318,7 +321,9 @@ function createClient(context: Context, { exchange, until, assurance, close }: C
       federation.withNodeFailover(until(call), async ({ address }, nodeDeadline) => {
         const presences: Verified<Presence>[] = []
         for await (const nodes of fetchPresences(federation, address, nodeDeadline)) {
-          presences.push(...(await federation.answers.meet(address, nodes, nodeDeadline)))
+          presences.push(
+            ...(await federation.answers.verifyAndStorePresences(address, nodes, nodeDeadline)),
+          )
         }
         return presences
       }),

@@ -7,12 +7,12 @@ import type { Deadline } from './deadlines.js'
 import { createOnlineNames } from './names/online-names.js'
 import { isOwnName } from './names/own-keys.js'
 import type { Federation } from './nodes/federation.js'
-import type { RequestExchange, ExchangeOptions } from './requests/exchange.js'
+import type { ExchangeOptions, RequestExchange } from './requests/exchange.js'
 import { LanePool } from './requests/lane-pool.js'
 import {
   createPushListeners,
-  type PushListeners,
   createPushSubscribers,
+  type PushListeners,
 } from './requests/pushed-messages.js'
 
 /**
@@ -60,7 +60,10 @@ export function createContext(deps: ContextDeps): OpenContext {
           { onUnasked: () => {}, onForeign: () => {} },
           deps.until(),
         )
-        return { federation: federation.copyForLane(laneExchange), close: () => laneExchange.close() }
+        return {
+          federation: federation.copyForLane(laneExchange),
+          close: () => laneExchange.close(),
+        }
       },
     })
   const onlineLanes = new Set<RequestExchange>()
@@ -78,7 +81,7 @@ export function createContext(deps: ContextDeps): OpenContext {
     },
     async apart(name, deadline, work) {
       if (separate === undefined) return work(context)
-      return separate.use(name, deadline, (client) =>
+      return separate.withLaneForName(name, deadline, (client) =>
         work(contextForName(name, context, client.federation)),
       )
     },

@@ -63,7 +63,10 @@ export function deadlineWithStopwatch(deadline: Deadline, stopwatch: NodeWaitSto
 }
 
 /** Pauses the deadline's allowances whenever the stopwatch of a request is paused. */
-export function pauseAllowancesWithRequest({ allowances = [] }: Deadline, request: NodeWaitStopwatch): void {
+export function pauseAllowancesWithRequest(
+  { allowances = [] }: Deadline,
+  request: NodeWaitStopwatch,
+): void {
   for (const { stopwatch } of allowances) request.propagatePausesTo(stopwatch)
 }
 

@@ -1,6 +1,6 @@
 /** Defines the errors of a client. Error codes are stable; error messages may change. */
 import { truncateErrorMessage } from '../../proto/basics/truncate.js'
-import { describeReason, reasonFromEnglishText, type Reason } from '../../proto/reasons.js'
+import { describeReason, type Reason, reasonFromEnglishText } from '../../proto/reasons.js'
 import type { Refusal } from '../../proto/requests/requests.js'
 import type { Holder, QuorumView } from './names/quorum-view.js'
 

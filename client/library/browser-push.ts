@@ -67,7 +67,11 @@ export async function renewPush(
   registration: PushRegistration,
   options: CallOptions = {},
 ): Promise<boolean> {
-  return renewPushAddress(requireConnectedContext(rookery), registration, deadlineFromCallOptions(options))
+  return renewPushAddress(
+    requireConnectedContext(rookery),
+    registration,
+    deadlineFromCallOptions(options),
+  )
 }
 
 /** Removes a push address from its node. @throws ClientError `unreachable`, `timeout` */
@@ -76,7 +80,11 @@ export async function unregisterPush(
   registration: PushRegistration,
   options: CallOptions = {},
 ): Promise<void> {
-  await withdrawPushAddress(requireConnectedContext(rookery), registration, deadlineFromCallOptions(options))
+  await withdrawPushAddress(
+    requireConnectedContext(rookery),
+    registration,
+    deadlineFromCallOptions(options),
+  )
 }
 
 function requireConnectedContext({ client }: Rookery): Context {

@@ -1,5 +1,10 @@
 /** The entry `rookery/browser/storage`: durable storage for a web client's own settings. It is small enough for a service worker. */
-import { type KeyValueRow, openPageDatabase, runReadRequest, runWriteTransaction } from './page/database.js'
+import {
+  type KeyValueRow,
+  openPageDatabase,
+  runReadRequest,
+  runWriteTransaction,
+} from './page/database.js'
 
 export { isQuotaExceeded, onStorageFullChange } from './page/storage-quota.js'
 
@@ -26,12 +31,15 @@ export async function openKeyValueStore(
   const opened = await openPageDatabase(indexedDB, database, initialRows)
   return {
     async get(key) {
-      return (await runReadRequest<KeyValueRow | undefined>(opened, 'facts', (store) => store.get(key)))
-        ?.content
+      return (
+        await runReadRequest<KeyValueRow | undefined>(opened, 'facts', (store) => store.get(key))
+      )?.content
     },
     async entries(prefix) {
       const range = prefix === undefined ? undefined : IDBKeyRange.bound(prefix, `${prefix}\uffff`)
-      const rows = await runReadRequest<KeyValueRow[]>(opened, 'facts', (store) => store.getAll(range))
+      const rows = await runReadRequest<KeyValueRow[]>(opened, 'facts', (store) =>
+        store.getAll(range),
+      )
       return new Map(rows.map(({ name, content }) => [name, content]))
     },
     update: (saved, deleted = []) =>

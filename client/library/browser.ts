@@ -16,9 +16,9 @@ import { homeDatabaseName, openPageHome } from './page/home.js'
 import {
   browserTransportFactories,
   nymClientIdOf,
-  serializeMixnetSetting,
   type PageMixnet,
   pageTrafficMode,
+  serializeMixnetSetting,
 } from './page/transports.js'
 import type { CommonOptions, Rookery } from './rookery.js'
 import { validateArgument, validateOptions } from './validate-calls.js'

@@ -30,7 +30,7 @@ import { createPassesApi } from './polls/passes-api.js'
 import { createPollsApi } from './polls/polls-api.js'
 import type { Rookery } from './rookery.js'
 import { createTrafficApi } from './traffic.js'
-import { withMessageValidation, addArgumentValidation } from './validate-calls.js'
+import { addArgumentValidation, withMessageValidation } from './validate-calls.js'
 
 /** Creates a Rookery. Closing it also closes the client and the storage. */
 export async function createRookery(deps: ActiveNameDeps): Promise<Rookery> {
@@ -59,8 +59,8 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
   const { timeoutMs } = activeName
   const sender = new MessageSender(activeName, client)
   const { sendGroupFile, ...files } = createFileApi(activeName, sender)
-  const messenger = () => activeName.messenger()
-  const readOnlyMessenger = async () => (await activeName.reading()).messenger
+  const messenger = () => activeName.getOrOpenMessenger()
+  const readOnlyMessenger = async () => (await activeName.messagingForReading()).messenger
   const {
     backgroundTask: companion,
     whileOpen,
@@ -85,7 +85,7 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
       return activeName.openMessenger?.homes ?? []
     },
     async login(call) {
-      return waitForHomeNodes(await messenger(), activeName.untilOf(call))
+      return waitForHomeNodes(await messenger(), activeName.waitLimitsFor(call))
     },
     async start() {
       await messenger()
@@ -95,7 +95,7 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     async fetch({ signal = activeName.signal } = {}) {
       return fetchAllWaiting(await messenger(), { signal, onProgress: () => {} })
     },
-    unsent: async () => (await activeName.messaging()).pending.untried,
+    unsent: async () => (await activeName.getOrOpenMessaging()).pending.untried,
     async register(text, call = {}) {
       const name = normaliseName(text)
       const registering = activeName.requireClient().register(name, { timeoutMs, ...call })
@@ -105,7 +105,9 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
         changed,
         certificate,
         fingerprint: fingerprintOf(certificate.registration.ownerKey),
-        homes: activeName.registered(name) ? await loginAfterRegistration(rookery, call) : [],
+        homes: activeName.activateIfNoneActive(name)
+          ? await loginAfterRegistration(rookery, call)
+          : [],
       }
     },
     lookup: async (name, call) => activeName.requireClient().lookup(name, { timeoutMs, ...call }),
@@ -120,7 +122,7 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     acceptRequest: async (input) => (await messenger()).acceptRequest(normalConversationKey(input)),
     async *messages({ notes = false, signal } = {}) {
       activeName.assertOpen()
-      const { messenger: activeMessenger, incoming } = await activeName.messaging()
+      const { messenger: activeMessenger, incoming } = await activeName.getOrOpenMessaging()
       for await (const yielded of incoming.iterateMessages(signal)) {
         if (!notes && yielded.message.kind !== 'text') continue
         yield withMessageValidation(
@@ -132,9 +134,9 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     groups: createGroupsApi({
       messenger,
       reading: readOnlyMessenger,
-      sendGroup: (group, text, call) => sender.sendGroup(group, text, call),
+      sendGroup: (group, text, call) => sender.sendToGroup(group, text, call),
       sendFile: sendGroupFile,
-      untilOf: (call) => activeName.untilOf(call),
+      untilOf: (call) => activeName.waitLimitsFor(call),
     }),
     contacts: createContactsApi(messenger, readOnlyMessenger),
     profiles: createProfilesApi(messenger, readOnlyMessenger),
@@ -174,12 +176,13 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     texts: async (input, page) =>
       (await readOnlyMessenger()).texts(normalConversationKey(input), page),
     message: async (key) => (await readOnlyMessenger()).message(key),
-    unread: async (input) => (await activeName.reading()).marks.count(normalConversationKey(input)),
+    unread: async (input) =>
+      (await activeName.messagingForReading()).marks.count(normalConversationKey(input)),
     async newMessages(input, { after, limit = 50 } = {}) {
-      const { marks } = await activeName.reading()
+      const { marks } = await activeName.messagingForReading()
       return marks.listUnread(normalConversationKey(input), Math.min(limit, historyPageMax), after)
     },
-    markRead: async (messages) => (await activeName.reading()).marks.add(messages),
+    markRead: async (messages) => (await activeName.messagingForReading()).marks.add(messages),
     async *backup(passphrase) {
       activeName.assertOpen()
       try {
@@ -202,14 +205,19 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
       const name = input === undefined ? await nameOfKey(storage, privateKey) : normaliseName(input)
       if (name === undefined)
         throw new ClientError('no-name', 'Missing name: which name do these words belong to?')
-      await recoverNameAndRotateKey(storage, onlineClient, { name, privateKey }, { timeoutMs, ...call })
+      await recoverNameAndRotateKey(
+        storage,
+        onlineClient,
+        { name, privateKey },
+        { timeoutMs, ...call },
+      )
       return { ...(await rookery.register(name, call)), changed: true }
     },
     async replaceDevices(call) {
       const onlineClient = activeName.requireClient()
       const name = activeName.requireName()
       await replaceBackedUpDevices(storage, onlineClient, name, { timeoutMs, ...call })
-      activeName.registered(name)
+      activeName.activateIfNoneActive(name)
     },
     async report(call) {
       const { buildProblemReport: makeReport } = await import('./report/make-report.js')
@@ -277,7 +285,7 @@ function toIncomingMessage(
     reply(text, call) {
       const replyOptions = { ...call, replyTo: id }
       return group
-        ? sender.sendGroup(key, text, replyOptions)
+        ? sender.sendToGroup(key, text, replyOptions)
         : sender.send(writer, text, replyOptions)
     },
   }

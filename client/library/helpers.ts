@@ -8,8 +8,8 @@ import type * as recoveryWords from './devices/recovery-phrase.js'
 export { RefusedError } from '../../proto/errors.js'
 // Invites.
 export {
-  formatInvite,
   type FederationInvite,
+  formatInvite,
   inviteFilePath,
   parseInvite,
 } from '../../proto/invites/invite.js'
@@ -52,8 +52,13 @@ export { CarrierError } from '../mixnet/transport.js'
 export { NymchatError, type NymchatErrorCode } from '../nymchat/ports.js'
 export { HomeError } from '../store/errors.js'
 export { isDerivingKey } from '../store/sealing.js'
-export { toLargestWholeUnit, shownAtMs, displayTitleOf } from './chats/display.js'
-export { isAdminOf, isAllowedTo, isInvitingRestricted, needsSuccessorAdminOnLeave } from './chats/roles.js'
+export { displayTitleOf, shownAtMs, toLargestWholeUnit } from './chats/display.js'
+export {
+  isAdminOf,
+  isAllowedTo,
+  isInvitingRestricted,
+  needsSuccessorAdminOnLeave,
+} from './chats/roles.js'
 export {
   type DeliveryProgress,
   deliveryStateReasonOf,
@@ -61,10 +66,10 @@ export {
 } from './chats/wait-for-delivery.js'
 export { isDeviceCode, nameInDeviceCode, parseDeviceCode } from './devices/device-code.js'
 export {
-  type KnownNode,
   describeNodesFromCache,
-  type ListedNode,
   fetchFederationNodes,
+  type KnownNode,
+  type ListedNode,
 } from './home-nodes/federation-nodes.js'
 export { keyPrefixHex } from './home-nodes/node-info.js'
 export { isTemporaryError } from './home-nodes/wait-for-home-nodes.js'

@@ -21,7 +21,11 @@ export type {
   NymchatText,
 } from '../store/nymchat-store.js'
 // Its passphrase.
-export { type PassphraseReadings, passphraseForEncryption, tryEachPassphraseReading } from '../store/passphrase.js'
+export {
+  type PassphraseReadings,
+  passphraseForEncryption,
+  tryEachPassphraseReading,
+} from '../store/passphrase.js'
 export { givenOrStoredInvite, type InviteErrors } from './homes/choose-invite.js'
 // Backups and problem reports.
 export {
@@ -36,13 +40,13 @@ export {
 // Its names and devices.
 export {
   devicesFromLookup,
+  findRequestedDeviceCode,
+  listNamesWithKeys,
+  loadAllNameStates,
   loginPublicKeyOf,
   type NameState,
-  loadAllNameStates,
-  listNamesWithKeys,
-  findRequestedDeviceCode,
 } from './homes/home-names.js'
-export { storedInviteAndMixnetOf, savedMixnetConfigOf } from './homes/home-settings.js'
+export { savedMixnetConfigOf, storedInviteAndMixnetOf } from './homes/home-settings.js'
 export { parseStoredMixnet, type TransportFactories } from './homes/mixnet.js'
 export {
   type HomeUse,

@@ -72,7 +72,8 @@ export async function openRookery(given: RookeryOptions): Promise<Rookery> {
   const options = validateOptions(optionKinds, given, 'openRookery()')
   const { passphrase, offline = false } = options
   assertOptionsCompatible(options)
-  const home = options.home === undefined ? undefined : openOrCreateHomeInFolder(options.home, options)
+  const home =
+    options.home === undefined ? undefined : openOrCreateHomeInFolder(options.home, options)
   const storage: HomeStorage = home ?? createInMemoryStorage(nativeCipher)
   try {
     const text = resolveGivenOrStoredInvite(storage, options.invite)
@@ -95,7 +96,13 @@ export async function openRookery(given: RookeryOptions): Promise<Rookery> {
  * Checks the combination of options, so that a mistake is reported before a home is created.
  * @throws ClientError `invalid-input`
  */
-function assertOptionsCompatible({ home, memory = false, invite, mixnet, offline }: RookeryOptions): void {
+function assertOptionsCompatible({
+  home,
+  memory = false,
+  invite,
+  mixnet,
+  offline,
+}: RookeryOptions): void {
   if ((home !== undefined) === memory) {
     const errorMessage = 'Give openRookery either a home, which is a folder, or memory: true.'
     throw new ClientError('invalid-input', errorMessage)

@@ -7,6 +7,7 @@ import {
   InputError,
   type InputValidator,
   type InputValidators,
+  integerRangeValidator,
   listValidator,
   milliseconds,
   object,
@@ -15,7 +16,6 @@ import {
   signal,
   text,
   textOrUrl,
-  integerRangeValidator,
   yesOrNo,
 } from '../../proto/basics/input-validators.js'
 import { assurances } from '../core/names/lookup.js'
@@ -25,7 +25,11 @@ import { trafficModes } from '../mixnet/traffic-modes.js'
 import { type ScryptCost, scryptMemoryBytesOf } from '../store/cipher.js'
 
 const timed = { timeoutMs: milliseconds, signal }
-const sending = { ...timed, wait: oneOfValidator(['written', 'stored', 'delivered']), replyTo: text }
+const sending = {
+  ...timed,
+  wait: oneOfValidator(['written', 'stored', 'delivered']),
+  replyTo: text,
+}
 const pixels = integerRangeValidator(0, 1_000_000)
 const sendingFile = {
   ...sending,
@@ -66,7 +70,12 @@ const optionsByCall = {
   losing: { ...changing, backup: object, passphrase: text },
   profile: { displayName: text, picture: bytes },
   creatingGroup: { hasAdmins: yesOrNo },
-  changingRoles: { promote: listValidator(text), demote: listValidator(text), allow: rights, restrict: rights },
+  changingRoles: {
+    promote: listValidator(text),
+    demote: listValidator(text),
+    allow: rights,
+    restrict: rights,
+  },
   linking: { entry: oneOfValidator([...groupEntries, 'nobody']), isNew: yesOrNo },
   adding: { ...changing, nodes: listValidator(bytes) },
   moving: { ...leaving, to: bytes },

@@ -16,7 +16,9 @@ export function createTrafficApi(control: TrafficControl): Traffic {
       return control.bytes.receivedBytes
     },
     setMode: (mode) =>
-      control.setMode(validateArgument(oneOfValidator(trafficModes), mode, "'mode' of traffic.setMode()")),
+      control.setMode(
+        validateArgument(oneOfValidator(trafficModes), mode, "'mode' of traffic.setMode()"),
+      ),
     setHidden: (isHidden) =>
       control.setHidden(validateArgument(yesOrNo, isHidden, "'isHidden' of traffic.setHidden()")),
     noteActivity: () => control.noteActivity(),

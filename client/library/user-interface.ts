@@ -1,6 +1,6 @@
 /** The part of `rookery/browser` with which a user interface checks input and presents conversations. None of it asks a node. */
 
-export { formatInvite, type FederationInvite } from '../../proto/invites/invite.js'
+export { type FederationInvite, formatInvite } from '../../proto/invites/invite.js'
 export {
   cleanTypedName,
   defaultNameGrammar,
@@ -25,7 +25,7 @@ export {
 } from '../messaging/files/picture-size.js'
 export type { Action } from '../messaging/groups/roles/permissions.js'
 export { memberRights } from '../messaging/mls/roles.js'
-export { toLargestWholeUnit, shownAtMs, displayTitleOf } from './chats/display.js'
+export { displayTitleOf, shownAtMs, toLargestWholeUnit } from './chats/display.js'
 export { type PictureLimits, pictureLimits } from './chats/picture-limits.js'
 export {
   isAdminOf,
@@ -37,9 +37,9 @@ export {
 export { type DeviceCode, parseDeviceCode } from './devices/device-code.js'
 export { inputLimits } from './input-limits.js'
 export {
-  type GroupLinkPreview,
   currentNameGrammarOf,
   extractInviteFromText,
+  type GroupLinkPreview,
   parseNewInvite,
   previewGroupLink,
 } from './typed-input.js'

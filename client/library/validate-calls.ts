@@ -211,9 +211,17 @@ const methodsByNamespace = {
 export function addArgumentValidation(rookery: Rookery, noteActivity: () => void): Rookery {
   for (const part of Object.keys(methodsByNamespace) as (keyof typeof methodsByNamespace)[]) {
     const actions = userActions[part]
-    wrapMethodsWithValidation(rookery[part], methodsByNamespace[part], { actions, noteActivity }, `${part}.`)
+    wrapMethodsWithValidation(
+      rookery[part],
+      methodsByNamespace[part],
+      { actions, noteActivity },
+      `${part}.`,
+    )
   }
-  return wrapMethodsWithValidation(rookery, rookeryMethods, { actions: userActions.rookery, noteActivity })
+  return wrapMethodsWithValidation(rookery, rookeryMethods, {
+    actions: userActions.rookery,
+    noteActivity,
+  })
 }
 
 export function withMessageValidation(

@@ -8,7 +8,11 @@ import {
   safetyNumberWith,
   syncOwnDevices,
 } from './contacts/contacts.js'
-import { type ProfileChange, readOwnProfile, saveAndSyncOwnProfile } from './contacts/own-profile.js'
+import {
+  type ProfileChange,
+  readOwnProfile,
+  saveAndSyncOwnProfile,
+} from './contacts/own-profile.js'
 import { listVisibleProfiles, readVisiblePicture } from './contacts/visible-profiles.js'
 import type { AttachedFile } from './content/attached-file.js'
 import { validateGroupTitle } from './content/sendable-text.js'
@@ -35,8 +39,8 @@ import {
   declineJoinRequest,
 } from './groups/join-links/incoming-join-requests.js'
 import {
-  findConversationByLink,
   dropOwnJoinRequest,
+  findConversationByLink,
   ownJoinRequestFromRow,
   parseJoinLink,
   sendJoinRequest,
@@ -51,10 +55,10 @@ import {
 } from './receive/requests-and-blocking.js'
 import { historyPageMax } from './runtime/limits.js'
 import {
-  newRequestDeadline,
   directConversationKey,
   type MessengerDeps,
   messageKeyOf,
+  newRequestDeadline,
 } from './runtime/messenger-deps.js'
 import { stepWithLookups } from './runtime/step-with-lookups.js'
 import { deleteForAll, editOwnMessage, setOwnReaction } from './send/edit-react-delete.js'
@@ -70,7 +74,12 @@ import {
 } from './send/send-message.js'
 import type { TextsOptions } from './store/bare-texts.js'
 import type { HistoryRow, Upload } from './store/rows/history-rows.js'
-import { expectSingleEmojiOrEmpty, expectMessageInput, normaliseTypedName, expectRecreationReason } from './user-input.js'
+import {
+  expectMessageInput,
+  expectRecreationReason,
+  expectSingleEmojiOrEmpty,
+  normaliseTypedName,
+} from './user-input.js'
 
 /** Options for sending a message. */
 export interface WriteOptions {
@@ -138,7 +147,8 @@ export function createSendMethods(deps: MessengerDeps, retryHomeNodes: () => voi
         await flushReactions(deps, transaction)
         await makeOwnCopiesDueWithin(deps, transaction, withinMs)
       }),
-    edit: async (key: string, text: string) => messageFromRow(await editOwnMessage(deps, key, text)),
+    edit: async (key: string, text: string) =>
+      messageFromRow(await editOwnMessage(deps, key, text)),
     deleteForAll: async (key: string) => messageFromRow(await deleteForAll(deps, key)),
     react: async (key: string, emoji: string) =>
       messageFromRow(await setOwnReaction(deps, key, expectSingleEmojiOrEmpty(emoji))),
@@ -197,7 +207,8 @@ export function createReadMethods(deps: MessengerDeps) {
     },
     async message(key: string) {
       const row = await transactions.step((transaction) => transaction.get('history', key))
-      const isShown = row?.amends === undefined && row && !hasExpired(row, currentTimeForExpiry(deps).nowMs)
+      const isShown =
+        row?.amends === undefined && row && !hasExpired(row, currentTimeForExpiry(deps).nowMs)
       return isShown ? messageFromRow(row) : undefined
     },
     conversations: () =>
@@ -219,7 +230,7 @@ export function createContactMethods(deps: MessengerDeps) {
     safetyNumber: (name: string) => safetyNumberWith(deps, name),
     async checkContact(typed: string) {
       const name = normaliseTypedName(typed)
-      await deps.nameCache.ask(name, newRequestDeadline(deps), { isFresh: true })
+      await deps.nameCache.lookUpAndNotify(name, newRequestDeadline(deps), { isFresh: true })
       const row = deps.transactions.find('contacts', name)
       return row && contactFromRow(row)
     },
@@ -229,7 +240,8 @@ export function createContactMethods(deps: MessengerDeps) {
       setArchived(deps, conversation, archived),
     mark: (conversation: string, marks: ConversationMarks) =>
       setConversationMarks(deps, conversation, marks),
-    deleteConversation: (conversation: string) => deleteConversationOnOwnDevices(deps, conversation),
+    deleteConversation: (conversation: string) =>
+      deleteConversationOnOwnDevices(deps, conversation),
     setLifetime: async (conversation: string, lifetimeMs: number) =>
       setLifetime(deps, conversation, validateLifetimeToSeconds(lifetimeMs)),
     noteShown: (keys: readonly string[]) => startExpiryOnRead(deps, keys),
@@ -243,7 +255,7 @@ export function createContactMethods(deps: MessengerDeps) {
     ownProfile: () => deps.transactions.step((transaction) => readOwnProfile(deps, transaction)),
     setProfile: (change: ProfileChange) => saveAndSyncOwnProfile(deps, change),
     async syncDevices() {
-      await deps.nameCache.ask(deps.name, newRequestDeadline(deps), { isFresh: true })
+      await deps.nameCache.lookUpAndNotify(deps.name, newRequestDeadline(deps), { isFresh: true })
       await stepWithLookups(deps, async (transaction) => syncOwnDevices(deps, transaction))
     },
   }

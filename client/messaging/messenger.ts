@@ -5,7 +5,7 @@
  */
 import type { RingPlace } from '../../proto/requests/push.js'
 import type { SignatureVerifier, Signer } from '../../proto/signatures/signatures.js'
-import { resultWithinTimeout, remainingMs } from '../core/deadlines.js'
+import { remainingMs, resultWithinTimeout } from '../core/deadlines.js'
 import type { Opener } from '../core/hpke.js'
 import type { Clock, RandomBytes } from '../core/ports.js'
 import {
@@ -18,7 +18,7 @@ import {
 } from './calls.js'
 import { createOwnTokenStore } from './contacts/contact-tokens.js'
 import type { ProfileChange } from './contacts/own-profile.js'
-import { type HasTransfers, createHistoryTransferState } from './conversations/history-transfers.js'
+import { createHistoryTransferState, type HasTransfers } from './conversations/history-transfers.js'
 import { makeAllExpiryChecksDue } from './conversations/message-expiry.js'
 import type {
   Contact,
@@ -40,7 +40,11 @@ import { handleLookupResult } from './groups/unchecked-members.js'
 import type { HomeState, Mail, Mailbox, MailboxOptions } from './mail/mail.js'
 import { createDeviceMlsEngine } from './mls/engine.js'
 import { handleEnvelope } from './receive/inbox.js'
-import { newRequestDeadline, isAnyHomeNodeOnline, type MessengerDeps } from './runtime/messenger-deps.js'
+import {
+  isAnyHomeNodeOnline,
+  type MessengerDeps,
+  newRequestDeadline,
+} from './runtime/messenger-deps.js'
 import { NameCache } from './runtime/name-cache.js'
 import { defaultTimings, type Timings } from './runtime/timings.js'
 import { makePostponedWorkDueNow } from './send/retry-now.js'
@@ -468,7 +472,7 @@ async function createMessengerDeps(
     signer: device.signer,
     signatures,
     random,
-    isCertified: (certified, key) => nameCache.isListed(certified, key),
+    isCertified: (certified, key) => nameCache.isDeviceListed(certified, key),
   })
   let isTimeKnown = false
   const deps: MessengerDeps = {

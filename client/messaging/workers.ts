@@ -4,23 +4,26 @@ import { ClientError } from '../core/errors.js'
 import { syncOwnDevices } from './contacts/contacts.js'
 import { expiryDueTimes, runDueMessageExpiry } from './conversations/message-expiry.js'
 import type { MessengerEvent } from './events.js'
-import { removalTakeoverDueTimes, queueOverdueRemovals } from './groups/announced-removals.js'
-import { commitConfirmationDueTimes, runCommitConfirmation } from './groups/commits/confirm-commits.js'
+import { queueOverdueRemovals, removalTakeoverDueTimes } from './groups/announced-removals.js'
+import {
+  commitConfirmationDueTimes,
+  runCommitConfirmation,
+} from './groups/commits/confirm-commits.js'
 import { leafUpdateDueTimes, runLeafUpdate } from './groups/commits/leaf-updates.js'
 import { groupChangeDueTimes, runGroupChanges } from './groups/commits/own-commits.js'
-import { successorOfferDueTimes, acceptJoinedSuccessors } from './groups/commits/successors.js'
+import { acceptJoinedSuccessors, successorOfferDueTimes } from './groups/commits/successors.js'
 import { joinRequestDueTimes, runJoinRequest } from './groups/join-links/incoming-join-requests.js'
 import { joinTimeoutDueTimes, runJoinTimeout } from './groups/join-links/outgoing-join-requests.js'
 import { draftDueTimes, ensureGroupAndEncryptDrafts } from './groups/new-direct-conversation.js'
 import { resyncDueTimes, runResync } from './groups/resync/stale-groups.js'
 import { adminSuccessionDueTimes, runAdminSuccession } from './groups/roles/role-changes.js'
-import { waitingMessageDueTimes, runWaitingMessages } from './receive/inbox.js'
+import { runWaitingMessages, waitingMessageDueTimes } from './receive/inbox.js'
 import { receiptDueTimes, sendDueReceipt } from './receive/receipts.js'
 import {
-  newRequestDeadline,
   errorMessageOf,
   isRetryable,
   type MessengerDeps,
+  newRequestDeadline,
 } from './runtime/messenger-deps.js'
 import { stepWithLookups } from './runtime/step-with-lookups.js'
 import { randomBelow } from './runtime/timings.js'
@@ -57,7 +60,10 @@ export interface Workers {
   close(): Promise<void>
 }
 
-export function createBackgroundWorkers(deps: MessengerDeps, emit: (event: MessengerEvent) => void): Workers {
+export function createBackgroundWorkers(
+  deps: MessengerDeps,
+  emit: (event: MessengerEvent) => void,
+): Workers {
   const { clock, timings } = deps
   const onFault = (fault: unknown) => {
     const isStoreFailure =
@@ -79,14 +85,18 @@ export function createBackgroundWorkers(deps: MessengerDeps, emit: (event: Messe
     run: runCommitConfirmation,
   })
   const joinRequests = queuesOf({ runningMax: 2, due: joinRequestDueTimes, run: runJoinRequest })
-  const successions = queuesOf({ runningMax: 1, due: adminSuccessionDueTimes, run: runAdminSuccession })
+  const successions = queuesOf({
+    runningMax: 1,
+    due: adminSuccessionDueTimes,
+    run: runAdminSuccession,
+  })
   const queues = [waiting, proofs, joinRequests, successions, ...workKinds.map(queuesOf)]
   // Finding that an admin's name is retired changes no row, so nothing else would wake that queue.
-  const checks = createContactChecks(deps, () => successions.wake())
+  const checks = createContactChecks(deps, () => successions.startDueQueues())
   queues.push(new WorkQueues({ ...common, runningMax: 2, ...checks }))
   return {
     wake: () => {
-      for (const queue of queues) queue.wake()
+      for (const queue of queues) queue.startDueQueues()
     },
     async caughtUp() {
       // A processed commit may need the sequencer's confirmation, and a confirmation may make more messages readable.
@@ -125,7 +135,7 @@ function createContactChecks(deps: MessengerDeps, onChecked: () => void) {
     },
     async run(name: string): Promise<void> {
       try {
-        await nameCache.ask(name, newRequestDeadline(deps))
+        await nameCache.lookUpAndNotify(name, newRequestDeadline(deps))
         if (name === ownName)
           await stepWithLookups(deps, async (transaction) => syncOwnDevices(deps, transaction))
       } catch (error) {

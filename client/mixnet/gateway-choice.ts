@@ -106,7 +106,7 @@ function chooseGatewayOrWaitReason(
 ): ListedGateway | string {
   const { registered, mayMove = false, preferred, suggested, tried = [], tls } = criteria
   const usable = (key: string | undefined) => {
-    const gateway = key === undefined ? undefined : directory.gateway(key)
+    const gateway = key === undefined ? undefined : directory.lastListingOfGateway(key)
     return tls && gateway?.tlsUrl === undefined ? undefined : gateway
   }
   const own = usable(registered)
@@ -134,7 +134,7 @@ function chooseGatewayOrWaitReason(
 
 /** Throws the GatewayChoiceError that explains why the preferred gateway cannot be used. */
 function throwUnusableGateway(directory: NetworkDirectory, preferred: string): never {
-  const isThere = directory.gateway(preferred) !== undefined
+  const isThere = directory.lastListingOfGateway(preferred) !== undefined
   throw new GatewayChoiceError(
     isThere
       ? `the gateway ${preferred} does not offer wss`
@@ -143,7 +143,7 @@ function throwUnusableGateway(directory: NetworkDirectory, preferred: string): n
 }
 
 function describeMissingGateway(directory: NetworkDirectory, gateway: string): string {
-  if (directory.gateway(gateway) !== undefined) {
+  if (directory.lastListingOfGateway(gateway) !== undefined) {
     return `the gateway ${gateway} does not offer wss at the moment, and this client takes nothing else`
   }
   return (

@@ -18,7 +18,7 @@ export function createGatewayUrlResolver(
 ): GatewayUrlResolver {
   return (failures) => {
     if (failures > 0) directory.refreshInBackgroundIfDue()
-    const { url, tlsUrl } = directory.gateway(gateway.identity) ?? gateway
+    const { url, tlsUrl } = directory.lastListingOfGateway(gateway.identity) ?? gateway
     // Fall back to the earlier wss URL, which may work again: a page loaded over https cannot open anything else.
     if (wish.tls) return tlsUrl ?? gateway.tlsUrl ?? url
     // Alternate between wss and ws, because the gateway's TLS certificate may be invalid or expired.

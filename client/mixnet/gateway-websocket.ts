@@ -1,5 +1,9 @@
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
-import { buildAuthenticationFrame, decryptFrame, type GatewayKeys } from './gateway-authentication.js'
+import {
+  buildAuthenticationFrame,
+  decryptFrame,
+  type GatewayKeys,
+} from './gateway-authentication.js'
 import { explainRefusal } from './gateway-refusal.js'
 import { createGatewayHandshake, type GatewayHandshake } from './gateway-registration.js'
 import {
@@ -190,7 +194,8 @@ export class GatewayWebSocket {
     this.#startResponseTimeout(socket)
     // At start-up, the Nym client would wait for ever for a failed connection unless it gets an error event.
     socket.onerror = () => {
-      if (this.#socket === socket && !this.#isLoggedIn) this.#emitToNymClient('error', { type: 'error' })
+      if (this.#socket === socket && !this.#isLoggedIn)
+        this.#emitToNymClient('error', { type: 'error' })
     }
     socket.onopen = () => {
       if (this.#isLoggedIn) void this.#logInAgain(socket)
@@ -392,7 +397,12 @@ export class GatewayWebSocket {
       this.readyState = 3
       clearInterval(this.#silenceTimer)
       const { code = 1006, reason = '' } = event
-      this.#emitToNymClient('close', { type: 'close', code, reason, wasClean: code === 1000 || code === 1005 })
+      this.#emitToNymClient('close', {
+        type: 'close',
+        code,
+        reason,
+        wasClean: code === 1000 || code === 1005,
+      })
       return
     }
     if (this.#isUp) this.#hooks.onLink({ isUp: false })

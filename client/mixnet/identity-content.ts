@@ -108,7 +108,11 @@ export function identityKeysOf(content: DatabaseContent): IdentityKeys {
   }
 }
 
-function requireStoredRecord(content: DatabaseContent, store: string, key: string): Record<string, unknown> {
+function requireStoredRecord(
+  content: DatabaseContent,
+  store: string,
+  key: string,
+): Record<string, unknown> {
   const rows = content.stores.find(({ name }) => name === store)?.rows
   const value = rows?.find(([rowKey]) => rowKey === key)?.[1]
   if (!isRecord(value)) throw corruptIdentityError(`${store}/${key} is missing`)
@@ -116,7 +120,8 @@ function requireStoredRecord(content: DatabaseContent, store: string, key: strin
 }
 
 function require32ByteKey(value: unknown, what: string): Uint8Array {
-  const bytes = value instanceof Uint8Array ? value : Uint8Array.from(isNumberArray(value) ? value : [])
+  const bytes =
+    value instanceof Uint8Array ? value : Uint8Array.from(isNumberArray(value) ? value : [])
   if (bytes.length !== 32) throw corruptIdentityError(`its ${what} does not have 32 bytes`)
   return bytes
 }

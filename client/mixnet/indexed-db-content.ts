@@ -28,7 +28,10 @@ export async function readDatabase(
 }
 
 /** Creates a database with this content. The database must not exist yet. */
-export async function createDatabaseWithContent(factory: IDBFactory, content: DatabaseContent): Promise<void> {
+export async function createDatabaseWithContent(
+  factory: IDBFactory,
+  content: DatabaseContent,
+): Promise<void> {
   const request = factory.open(content.name, content.version)
   request.onupgradeneeded = () => {
     for (const { name, rows } of content.stores) {
@@ -41,7 +44,10 @@ export async function createDatabaseWithContent(factory: IDBFactory, content: Da
 }
 
 /** Writes all rows of this content into an existing database that has the same object stores. */
-export async function putRowsInExistingDatabase(factory: IDBFactory, content: DatabaseContent): Promise<void> {
+export async function putRowsInExistingDatabase(
+  factory: IDBFactory,
+  content: DatabaseContent,
+): Promise<void> {
   const database = await awaitRequest(factory.open(content.name))
   try {
     const names = content.stores.map(({ name }) => name)

@@ -1,8 +1,13 @@
 import { formatAddress, senderTagFromBytes } from './address.js'
-import { checkSendArguments, checkMessageSize, transportClosedError, unknownTagError } from './checks.js'
+import {
+  checkMessageSize,
+  checkSendArguments,
+  transportClosedError,
+  unknownTagError,
+} from './checks.js'
 import { KnownTags } from './known-tags.js'
 import { Outbox } from './outbox.js'
-import { type SeededRandom, createSeededRandom } from './seeded-random.js'
+import { createSeededRandom, type SeededRandom } from './seeded-random.js'
 import { messageBytesMaxDefault, replySurbsMax, waitMsMaxDefault } from './settings.js'
 import {
   CarrierError,
@@ -140,12 +145,12 @@ class SimulatedNetwork implements MemoryNetwork {
 
   interrupt(): void {
     this.reachable = false
-    for (const { carrier } of this.#mailboxes.values()) carrier?.follow()
+    for (const { carrier } of this.#mailboxes.values()) carrier?.syncStateWithNetwork()
   }
 
   restore(): void {
     this.reachable = true
-    for (const { carrier } of this.#mailboxes.values()) carrier?.follow()
+    for (const { carrier } of this.#mailboxes.values()) carrier?.syncStateWithNetwork()
   }
 
   allocateClientRunId(): number {
@@ -258,7 +263,12 @@ class MemoryTransport implements ServerTransport {
   #life: number
   #state: TransportState = 'connecting'
 
-  constructor(network: SimulatedNetwork, address: string, events: TransportEvents, pace?: MemoryPace) {
+  constructor(
+    network: SimulatedNetwork,
+    address: string,
+    events: TransportEvents,
+    pace?: MemoryPace,
+  ) {
     this.address = address
     this.#life = network.allocateClientRunId()
     this.#network = network
@@ -267,7 +277,7 @@ class MemoryTransport implements ServerTransport {
     this.#outbox = new Outbox({ windowMax: 1, waitMsMax, attemptsMax: 1 }, (id, job) => {
       const take = () => {
         if (this.#state !== 'closed') this.#sendJob(job)
-        queueMicrotask(() => this.#outbox.accepted(id))
+        queueMicrotask(() => this.#outbox.resolveInFlight(id))
       }
       if (pace === undefined) take()
       else setTimeout(take, 1_000 / pace.messagesPerSecond)
@@ -287,11 +297,11 @@ class MemoryTransport implements ServerTransport {
   }
 
   start(): void {
-    this.follow()
+    this.syncStateWithNetwork()
   }
 
   /** Updates the connection state from the network's reachability. */
-  follow(): void {
+  syncStateWithNetwork(): void {
     if (this.#state === 'closed') return
     if (!this.#network.reachable) {
       this.#setState('reconnecting', 'the network is interrupted')
@@ -300,18 +310,19 @@ class MemoryTransport implements ServerTransport {
     }
     this.#setState('connected')
     this.#outbox.resumeSending()
-    for (const delivery of this.#network.takeInbox(this.address)) this.#network.sendWithSimulatedFaults(delivery)
+    for (const delivery of this.#network.takeInbox(this.address))
+      this.#network.sendWithSimulatedFaults(delivery)
   }
 
   async send(address: string, bytes: Uint8Array, replySurbs: number): Promise<void> {
     checkSendArguments(address, bytes, replySurbs, this.#messageBytesMax)
-    await this.#outbox.submit({ kind: 'send', address, bytes, replySurbs })
+    await this.#outbox.submitAndAwaitAcceptance({ kind: 'send', address, bytes, replySurbs })
   }
 
   async reply(senderTag: SenderTag, bytes: Uint8Array): Promise<void> {
     checkMessageSize(bytes, this.#messageBytesMax)
     if (this.#state !== 'closed' && !this.#tags.has(senderTag)) throw unknownTagError()
-    await this.#outbox.submit({ kind: 'reply', senderTag, bytes })
+    await this.#outbox.submitAndAwaitAcceptance({ kind: 'reply', senderTag, bytes })
   }
 
   /**
@@ -327,13 +338,13 @@ class MemoryTransport implements ServerTransport {
     this.#routes.clear()
     this.#tagByRecipient.clear()
     this.#outbox.rejectMatchingWaitingJobs(({ kind }) => kind === 'reply', unknownTagError())
-    setTimeout(() => this.follow(), 0)
+    setTimeout(() => this.syncStateWithNetwork(), 0)
   }
 
   async close(): Promise<void> {
     if (this.#state === 'closed') return
     this.#setState('closed')
-    this.#outbox.end(transportClosedError())
+    this.#outbox.closeAndRejectAll(transportClosedError())
     this.#network.closed(this.address, this)
   }
 

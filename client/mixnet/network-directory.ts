@@ -139,19 +139,21 @@ export class NetworkDirectory {
   }
 
   /** Returns a gateway as it was last listed. Undefined if it is unknown, or before the first download. */
-  gateway(identity: string): ListedGateway | undefined {
+  lastListingOfGateway(identity: string): ListedGateway | undefined {
     return this.gateways().find((one) => one.identity === identity)
   }
 
   gateways(): readonly ListedGateway[] {
-    return (this.#documents?.gateways.nodes.data ?? []).flatMap((node) => toListedGateway(node) ?? [])
+    return (this.#documents?.gateways.nodes.data ?? []).flatMap(
+      (node) => toListedGateway(node) ?? [],
+    )
   }
 
   /**
    * Whether the newest download lists a gateway, so that newly started clients can find it. A gateway that has just
    * left the list still appears in `gateways`. An empty list proves nothing, so the result is then true.
    */
-  isListed(identity: string): boolean {
+  isGatewayListedNow(identity: string): boolean {
     return this.#listed.size === 0 || this.#listed.has(identity)
   }
 
@@ -225,7 +227,9 @@ export class NetworkDirectory {
         const requestOptions = { signal, cache: 'no-store' } as const
         const response = await this.#deps.fetch(`${base}${paths[name]}`, requestOptions)
         if (!response.ok) {
-          throw new Error(`${paths[name]} gives status ${response.status}${missingApiSuffixHint(base)}`)
+          throw new Error(
+            `${paths[name]} gives status ${response.status}${missingApiSuffixHint(base)}`,
+          )
         }
         const text = await response.text()
         this.#receivedBytes += Number(response.headers.get('content-length')) || text.length
@@ -243,7 +247,12 @@ export class NetworkDirectory {
  * epochs.
  * @throws Error
  */
-function checkDocumentsAreConsistent({ rotation, rewarded, mixes, gateways }: NymApiDocuments): void {
+function checkDocumentsAreConsistent({
+  rotation,
+  rewarded,
+  mixes,
+  gateways,
+}: NymApiDocuments): void {
   const epoch = rewarded?.epoch_id
   if (!Number.isInteger(epoch) || typeof rotation?.current_epoch_start !== 'string') {
     throw new Error('its answer is not that of a nym-api')
@@ -259,7 +268,10 @@ function checkDocumentsAreConsistent({ rotation, rewarded, mixes, gateways }: Ny
  * expire. nym-api omits a gateway that it briefly could not reach, and without the entry the client could neither send
  * to addresses there nor reply from there.
  */
-function withAbsentGateways(documents: NymApiDocuments, before: NymApiDocuments | undefined): NymApiDocuments {
+function withAbsentGateways(
+  documents: NymApiDocuments,
+  before: NymApiDocuments | undefined,
+): NymApiDocuments {
   const { metadata, nodes } = documents.gateways
   if (before?.gateways.metadata.rotation_id !== metadata.rotation_id) return documents
   const listed = new Set(nodes.data.map((node) => node.node_id))

@@ -84,7 +84,13 @@ export function encodeRequest(request: NymClientRequest): Uint8Array {
     case 'sendAnonymous': {
       const surbs = encodeU32(request.replySurbs)
       const recipient = addressToBytes(request.recipient)
-      return buildFrame(1, surbs, recipient, encodeU64(request.connectionId), lengthPrefixed(request))
+      return buildFrame(
+        1,
+        surbs,
+        recipient,
+        encodeU64(request.connectionId),
+        lengthPrefixed(request),
+      )
     }
     case 'reply':
       return buildFrame(
@@ -112,13 +118,18 @@ export function decodeRequest(frame: Uint8Array): NymClientRequest {
   const tag = reader.readByte()
   switch (tag) {
     case 0: {
-      const recipient = reader.address()
-      return { kind: 'send', recipient, ...reader.connection(), message: reader.readFinalLengthPrefixed() }
+      const recipient = reader.readAddress()
+      return {
+        kind: 'send',
+        recipient,
+        ...reader.readOptionalConnectionId(),
+        message: reader.readFinalLengthPrefixed(),
+      }
     }
     case 1: {
       const replySurbs = reader.readU32()
-      const recipient = reader.address()
-      const connection = reader.connection()
+      const recipient = reader.readAddress()
+      const connection = reader.readOptionalConnectionId()
       return {
         kind: 'sendAnonymous',
         recipient,
@@ -128,8 +139,13 @@ export function decodeRequest(frame: Uint8Array): NymClientRequest {
       }
     }
     case 2: {
-      const senderTag = senderTagFromBytes(reader.take(senderTagBytes))
-      return { kind: 'reply', senderTag, ...reader.connection(), message: reader.readFinalLengthPrefixed() }
+      const senderTag = senderTagFromBytes(reader.readBytes(senderTagBytes))
+      return {
+        kind: 'reply',
+        senderTag,
+        ...reader.readOptionalConnectionId(),
+        message: reader.readFinalLengthPrefixed(),
+      }
     }
     case 3:
       return { kind: 'selfAddress' }
@@ -152,7 +168,12 @@ export function parseTextRequest(text: string): NymClientRequest {
   switch (fields.type) {
     case 'send': {
       const recipient = requireRecipientAddress(fields)
-      return { kind: 'send', recipient, ...readOptionalConnectionIdField(fields), message: message() }
+      return {
+        kind: 'send',
+        recipient,
+        ...readOptionalConnectionIdField(fields),
+        message: message(),
+      }
     }
     case 'sendAnonymous': {
       const recipient = requireRecipientAddress(fields)
@@ -165,7 +186,12 @@ export function parseTextRequest(text: string): NymClientRequest {
       if (senderTagToBytes(senderTag) === undefined) {
         throw new NymClientFrameError(malformedRequest, 'the sender tag is not base58 of 16 bytes')
       }
-      return { kind: 'reply', senderTag, ...readOptionalConnectionIdField(fields), message: message() }
+      return {
+        kind: 'reply',
+        senderTag,
+        ...readOptionalConnectionIdField(fields),
+        message: message(),
+      }
     }
     case 'selfAddress':
       return { kind: 'selfAddress' }
@@ -239,11 +265,16 @@ export function decodeResponse(frame: Uint8Array): NymClientResponse {
       if (flag > 1) {
         throw new NymClientFrameError(malformedResponse, `invalid sender tag flag ${flag}`)
       }
-      const senderTag = flag === 1 ? senderTagFromBytes(reader.take(senderTagBytes)) : undefined
-      return { kind: 'received', ...(senderTag && { senderTag }), message: reader.readFinalLengthPrefixed() }
+      const senderTag =
+        flag === 1 ? senderTagFromBytes(reader.readBytes(senderTagBytes)) : undefined
+      return {
+        kind: 'received',
+        ...(senderTag && { senderTag }),
+        message: reader.readFinalLengthPrefixed(),
+      }
     }
     case 2:
-      return { kind: 'selfAddress', address: reader.address() }
+      return { kind: 'selfAddress', address: reader.readAddress() }
     case 3:
       return { kind: 'laneQueueLength', lane: reader.readU64(), queueLength: reader.readFinalU64() }
     default:
@@ -266,7 +297,7 @@ class FrameReader {
     this.#malformed = malformed
   }
 
-  take(length: number): Uint8Array {
+  readBytes(length: number): Uint8Array {
     if (this.#offset + length > this.#frame.length) {
       throw new NymClientFrameError(this.#tooShort, 'not enough data provided to recover the frame')
     }
@@ -275,15 +306,15 @@ class FrameReader {
   }
 
   readByte(): number {
-    return this.take(1)[0] ?? 0
+    return this.readBytes(1)[0] ?? 0
   }
 
   readU32(): number {
-    return dataViewOf(this.take(4)).getUint32(0)
+    return dataViewOf(this.readBytes(4)).getUint32(0)
   }
 
   readU64(): bigint {
-    return dataViewOf(this.take(8)).getBigUint64(0)
+    return dataViewOf(this.readBytes(8)).getBigUint64(0)
   }
 
   readFinalU64(): bigint {
@@ -293,8 +324,8 @@ class FrameReader {
     return this.readU64()
   }
 
-  address(): string {
-    const bytes = this.take(addressBytes)
+  readAddress(): string {
+    const bytes = this.readBytes(addressBytes)
     return formatAddress({
       identity: bytes.subarray(0, 32),
       encryption: bytes.subarray(32, 64),
@@ -302,7 +333,7 @@ class FrameReader {
     })
   }
 
-  connection(): { connectionId?: bigint } {
+  readOptionalConnectionId(): { connectionId?: bigint } {
     const connectionId = this.readU64()
     return connectionId === 0n ? {} : { connectionId }
   }
@@ -315,7 +346,7 @@ class FrameReader {
       const text = `data len has inconsistent length. specified: ${length} got: ${rest}`
       throw new NymClientFrameError(this.#malformed, text)
     }
-    return this.take(rest).slice()
+    return this.readBytes(rest).slice()
   }
 }
 

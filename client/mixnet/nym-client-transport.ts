@@ -1,6 +1,11 @@
 import WebSocket from 'ws'
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
-import { checkSendArguments, checkMessageSize, transportClosedError, unknownTagError } from './checks.js'
+import {
+  checkMessageSize,
+  checkSendArguments,
+  transportClosedError,
+  unknownTagError,
+} from './checks.js'
 import { connectBufferingEarlyFrames } from './early-frames.js'
 import { pingAndTerminateIfSilent } from './heartbeat.js'
 import { KnownTags } from './known-tags.js'
@@ -127,7 +132,7 @@ class NymClientTransport implements ServerTransport {
       replySurbs === 0
         ? { kind: 'send', recipient: address, message }
         : { kind: 'sendAnonymous', recipient: address, message, replySurbs }
-    await this.#outbox.submit({ request, bytes: message })
+    await this.#outbox.submitAndAwaitAcceptance({ request, bytes: message })
   }
 
   async reply(senderTag: SenderTag, bytes: Uint8Array): Promise<void> {
@@ -135,7 +140,10 @@ class NymClientTransport implements ServerTransport {
     const isEnded = this.#state === 'closed' || this.#state === 'failed'
     if (!isEnded && !this.#tags.has(senderTag)) throw unknownTagError()
     const message = new Uint8Array(bytes)
-    await this.#outbox.submit({ request: { kind: 'reply', senderTag, message }, bytes: message })
+    await this.#outbox.submitAndAwaitAcceptance({
+      request: { kind: 'reply', senderTag, message },
+      bytes: message,
+    })
   }
 
   /**
@@ -144,7 +152,7 @@ class NymClientTransport implements ServerTransport {
    */
   async close(): Promise<void> {
     this.#setState('closed')
-    this.#outbox.end(transportClosedError())
+    this.#outbox.closeAndRejectAll(transportClosedError())
     clearTimeout(this.#connectTimer)
     clearTimeout(this.#retryTimer)
     clearTimeout(this.#answerTimer)
@@ -227,7 +235,8 @@ class NymClientTransport implements ServerTransport {
       return
     }
     if (response.kind === 'selfAddress') this.#handleSelfAddressResponse(response.address)
-    else if (response.kind === 'received') this.#emitReceivedFrame(response.message, response.senderTag)
+    else if (response.kind === 'received')
+      this.#emitReceivedFrame(response.message, response.senderTag)
     else if (response.kind === 'error') this.#recordErrorOnOldestSend(response.message)
   }
 
@@ -240,8 +249,8 @@ class NymClientTransport implements ServerTransport {
     if (oldest === undefined) return
     clearTimeout(this.#answerTimer)
     if (this.#unconfirmed.length > 0 && this.#socket) this.#startResponseTimeout(this.#socket)
-    if (oldest.error === undefined) this.#outbox.accepted(oldest.id)
-    else this.#outbox.refused(oldest.id, oldest.error)
+    if (oldest.error === undefined) this.#outbox.resolveInFlight(oldest.id)
+    else this.#outbox.rejectInFlight(oldest.id, oldest.error)
   }
 
   /**
@@ -287,7 +296,7 @@ class NymClientTransport implements ServerTransport {
   #failPermanently(reason: string): void {
     clearTimeout(this.#answerTimer)
     this.#setState('failed')
-    this.#outbox.end(
+    this.#outbox.closeAndRejectAll(
       new CarrierError('failed', `the connection to the mixnet failed permanently: ${reason}`),
     )
     const socket = this.#socket

@@ -158,7 +158,10 @@ export function openSeparateCarrier(
     const lane = openLaneAt(ownAddress, events)
     if (lane !== undefined) return lane
     const suggestedGateway = gatewayKeyOf(ownAddress)
-    return openNymWasmTransport({ ...wasmTransportOptionsOf(separate, undefined), suggestedGateway }, events)
+    return openNymWasmTransport(
+      { ...wasmTransportOptionsOf(separate, undefined), suggestedGateway },
+      events,
+    )
   }
 }
 
@@ -228,7 +231,9 @@ function checkOptionalIntegerInRange(
   const value = options[name]
   if (value === undefined) return
   if (typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max) return
-  throw configurationError(`${name} must be an integer from ${min} to ${max}, not ${quoteTruncated(value)}`)
+  throw configurationError(
+    `${name} must be an integer from ${min} to ${max}, not ${quoteTruncated(value)}`,
+  )
 }
 
 function checkOptionalBoolean(options: Record<string, unknown>, name: string): void {

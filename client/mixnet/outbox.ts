@@ -49,7 +49,7 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
    * Queues a job, and resolves when the consumer has accepted it.
    * @throws CarrierError as `ClientTransport.send`
    */
-  submit(job: Job, signal?: AbortSignal): Promise<void> {
+  submitAndAwaitAcceptance(job: Job, signal?: AbortSignal): Promise<void> {
     if (signal?.aborted) return Promise.reject(withdrawnError())
     if (this.#ended !== undefined) return Promise.reject(this.#ended)
     const count = this.#waiting.length + this.#inFlight.size
@@ -72,7 +72,7 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
   #withdrawJob(id: number): void {
     if (this.#inFlight.has(id)) {
       this.#options.onWithdrawn?.(id)
-      this.refused(id, withdrawnError())
+      this.rejectInFlight(id, withdrawnError())
       return
     }
     const job = this.#waiting.find((entry) => entry.id === id)?.job
@@ -96,12 +96,12 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
     this.#scheduleExpiry()
   }
 
-  accepted(id: number): void {
+  resolveInFlight(id: number): void {
     this.#removeInFlight(id)?.resolve()
     this.#handOverWaitingJobs()
   }
 
-  refused(id: number, error: CarrierError): void {
+  rejectInFlight(id: number, error: CarrierError): void {
     this.#removeInFlight(id)?.reject(error)
     this.#handOverWaitingJobs()
   }
@@ -136,7 +136,7 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
   }
 
   /** Rejects all pending and future jobs with this error. */
-  end(error: CarrierError): void {
+  closeAndRejectAll(error: CarrierError): void {
     if (this.#ended !== undefined) return
     this.#ended = error
     clearTimeout(this.#timer)

@@ -33,7 +33,7 @@ export class PacketTraffic {
   }
 
   /** Resolves when all packets are acknowledged and no new ones leave, or after `graceMs` at the latest. */
-  async settled(graceMs: number): Promise<void> {
+  async waitUntilAllAcked(graceMs: number): Promise<void> {
     const since = performance.now()
     if (this.#waiting === 0 && since - this.#lastSentAt > idleMs) return
     while (performance.now() < since + graceMs) {

@@ -43,10 +43,10 @@ import {
 } from './transport.js'
 import { TransportLane } from './transport-lane.js'
 import {
+  type ClientThreadsHandle,
   type FromWorker,
   mainLane,
   type StartThreads,
-  type ClientThreadsHandle,
   type ToWorker,
   type WorkerStart,
 } from './worker-messages.js'
@@ -268,7 +268,8 @@ export class SdkTransport implements ServerTransport {
   }
 
   #handleTrafficChange(change: TrafficChange): void {
-    if (change === 'pace') this.#postToWorkerIfServing({ kind: 'pace', pace: this.#effectivePace() })
+    if (change === 'pace')
+      this.#postToWorkerIfServing({ kind: 'pace', pace: this.#effectivePace() })
     if (change !== 'activity' || performance.now() - this.#activityAtMs < activityIntervalMs) return
     this.#activityAtMs = performance.now()
     this.#postToWorkerIfServing({ kind: 'activity' })
@@ -420,7 +421,10 @@ export class SdkTransport implements ServerTransport {
     )
   }
 
-  #interpretStartFailure({ reason, isFinal }: Extract<FromWorker, { kind: 'unready' }>): CarrierError {
+  #interpretStartFailure({
+    reason,
+    isFinal,
+  }: Extract<FromWorker, { kind: 'unready' }>): CarrierError {
     if (isFinal) return new CarrierError('configuration', reason)
     const { isForgotten, reason: explained } = explainStartFailure(reason)
     this.#isForgotten ||= isForgotten
@@ -455,7 +459,8 @@ export class SdkTransport implements ServerTransport {
     for (const lane of this.#lanes.values()) lane.handleThreadLoss()
     this.#retryStartUntilDeadline(Number.POSITIVE_INFINITY, firstAttempt).then(
       () => this.#handleConnected(),
-      (error: unknown) => this.#failPermanently(error instanceof Error ? error.message : String(error)),
+      (error: unknown) =>
+        this.#failPermanently(error instanceof Error ? error.message : String(error)),
     )
   }
 
@@ -471,7 +476,7 @@ export class SdkTransport implements ServerTransport {
       case 'accepted':
       case 'refused':
       case 'frame':
-        this.#lanes.get(message.lane)?.receive(message)
+        this.#lanes.get(message.lane)?.handleLaneEvent(message)
         break
       case 'link':
         if (message.isUp) this.#handleConnected()
@@ -530,7 +535,11 @@ export class SdkTransport implements ServerTransport {
     void this.#terminateThreads()
   }
 
-  #enterFinalState(state: 'closed' | 'failed', reason: string | undefined, error: CarrierError): void {
+  #enterFinalState(
+    state: 'closed' | 'failed',
+    reason: string | undefined,
+    error: CarrierError,
+  ): void {
     openTransports.delete(this)
     this.#unsubscribe()
     for (const lane of this.#lanes.values()) lane.setState(state, reason, error)

@@ -22,7 +22,10 @@ export function openSeparateBrowserCarrier(
 ): (events: TransportEvents, ownAddress: string) => Promise<ClientTransport> {
   const { trafficControl: _, ...others } = options
   return async (events, ownAddress) => {
-    const separate = { trafficMode: 'save-data', preferredGateway: gatewayKeyOf(ownAddress) } as const
+    const separate = {
+      trafficMode: 'save-data',
+      preferredGateway: gatewayKeyOf(ownAddress),
+    } as const
     return (
       openLaneAt(ownAddress, events) ??
       openPassingBrowserCarrier({ ...others, ...separate }, events)

@@ -3,7 +3,7 @@
  * tags for each lane.
  */
 
-import { checkSendArguments, checkMessageSize, unknownTagError } from './checks.js'
+import { checkMessageSize, checkSendArguments, unknownTagError } from './checks.js'
 import { KnownTags } from './known-tags.js'
 import { Outbox } from './outbox.js'
 import { laneWindowMax } from './settings.js'
@@ -70,18 +70,22 @@ export class TransportLane implements Pick<ServerTransport, 'state' | 'send' | '
   ): Promise<void> {
     checkSendArguments(address, bytes, replySurbs, this.#deps.messageBytesMax)
     const { isBulk = false, signal } = options
-    await this.#outbox.submit({ kind: 'send', address, bytes, replySurbs, isBulk }, signal)
+    await this.#outbox.submitAndAwaitAcceptance(
+      { kind: 'send', address, bytes, replySurbs, isBulk },
+      signal,
+    )
   }
 
   async reply(senderTag: SenderTag, bytes: Uint8Array): Promise<void> {
     checkMessageSize(bytes, this.#deps.messageBytesMax)
     if (!this.#tags.has(senderTag) && !this.isOver) throw unknownTagError()
-    await this.#outbox.submit({ kind: 'reply', senderTag, bytes })
+    await this.#outbox.submitAndAwaitAcceptance({ kind: 'reply', senderTag, bytes })
   }
 
-  receive(event: LaneEvent): void {
-    if (event.kind === 'accepted') this.#outbox.accepted(event.id)
-    else if (event.kind === 'refused') this.#outbox.refused(event.id, toSendError(event.reason))
+  handleLaneEvent(event: LaneEvent): void {
+    if (event.kind === 'accepted') this.#outbox.resolveInFlight(event.id)
+    else if (event.kind === 'refused')
+      this.#outbox.rejectInFlight(event.id, toSendError(event.reason))
     else if (!this.isOver) {
       const { bytes, senderTag } = event
       this.#deps.events.onFrame(
@@ -101,7 +105,7 @@ export class TransportLane implements Pick<ServerTransport, 'state' | 'send' | '
       this.#reason = reason
       this.#deps.events.onState?.(state, reason)
     }
-    if (error !== undefined) this.#outbox.end(error)
+    if (error !== undefined) this.#outbox.closeAndRejectAll(error)
     else if (state === 'connected') this.#outbox.resumeSending()
     else this.#outbox.pauseSending(reason)
   }

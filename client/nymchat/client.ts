@@ -6,9 +6,9 @@
  */
 import { equalBytes } from '../../proto/basics/bytes.js'
 import {
+  encryptAndSignBody,
   type MessageContent,
   type MessageSecrets,
-  encryptAndSignBody,
 } from '../../proto/nymchat/encryption.js'
 import { clientFrames, parseServerReply, type ReceivedReply } from '../../proto/nymchat/frames.js'
 import { parseJsonObject } from '../../proto/nymchat/json.js'
@@ -108,7 +108,9 @@ class ServerClient implements NymchatClient {
     this.#requests = new ServerRequests(deps)
     this.#serverKey = createServerKey(deps.serverKeys, deps.onServerKeys)
     this.#incoming = new IncomingMessages(deps, (name) => this.lookUp(name))
-    this.#confirmer = createDeliveryConfirmer(deps.clock, () => this.#requests.query(deps.name))
+    this.#confirmer = createDeliveryConfirmer(deps.clock, () =>
+      this.#requests.queryNameRaw(deps.name),
+    )
   }
 
   register(): Promise<void> {
@@ -201,7 +203,7 @@ class ServerClient implements NymchatClient {
 
   #handleMessage({ content, signature }: ReceivedReply): void {
     this.#processed = this.#processed
-      .then(() => this.#incoming.take(content, signature))
+      .then(() => this.#incoming.handleIncomingMessage(content, signature))
       .then((isHandled) => {
         if (isHandled && !isDirectModeMessage(content)) this.#confirmer.recordArrival()
       })

@@ -68,7 +68,7 @@ export class IncomingMessages {
    * @returns Whether the server need not deliver it again, because it is stored or can never become valid.
    * @throws The errors of the contact store and of `onMessage`.
    */
-  async take(content: string, signature: JsonValue | undefined): Promise<boolean> {
+  async handleIncomingMessage(content: string, signature: JsonValue | undefined): Promise<boolean> {
     const { contacts, onMessage, onProblem } = this.#deps
     let sender: string | undefined
     try {

@@ -12,7 +12,10 @@ import { tryEncodeUtf8 } from '../../proto/nymchat/text.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
 
 /** Returns the keys that may have signed a text, SEC1 compressed. The list is empty if the signature is malformed. */
-export function recoverCandidateSigningKeys(content: string, signature: JsonValue | undefined): Uint8Array[] {
+export function recoverCandidateSigningKeys(
+  content: string,
+  signature: JsonValue | undefined,
+): Uint8Array[] {
   const message = tryEncodeUtf8(content)
   if (message === undefined) return []
   let rs: Uint8Array
@@ -48,7 +51,10 @@ export function createServerKey(
 ): ServerKey {
   let candidates = known
 
-  function candidatesMatchingSignature(content: string, signature: JsonValue | undefined): readonly Uint8Array[] {
+  function candidatesMatchingSignature(
+    content: string,
+    signature: JsonValue | undefined,
+  ): readonly Uint8Array[] {
     const signers = recoverCandidateSigningKeys(content, signature)
     return candidates?.filter((key) => signers.some((one) => equalBytes(one, key))) ?? signers
   }
@@ -57,7 +63,8 @@ export function createServerKey(
     get isKnown() {
       return candidates !== undefined
     },
-    mayHaveSigned: (content, signature) => candidatesMatchingSignature(content, signature).length > 0,
+    mayHaveSigned: (content, signature) =>
+      candidatesMatchingSignature(content, signature).length > 0,
     learn(content, signature) {
       const remaining = candidatesMatchingSignature(content, signature)
       if (remaining.length === 0 || remaining.length === candidates?.length) return

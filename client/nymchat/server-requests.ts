@@ -57,7 +57,7 @@ export class ServerRequests {
    * Queries a name, and returns the server's raw answer.
    * @throws NymchatError `timeout`, `closed`
    */
-  query(name: string): Promise<ReceivedReply> {
+  queryNameRaw(name: string): Promise<ReceivedReply> {
     return this.#queries(() =>
       this.#request(clientFrames.query(name), matchQueryAnswer(name), name),
     )
@@ -68,7 +68,7 @@ export class ServerRequests {
    * @throws The same errors as `register`.
    */
   async fetchPublicKeyOf(name: string): Promise<Uint8Array | undefined> {
-    const { content } = await this.query(name)
+    const { content } = await this.queryNameRaw(name)
     const found = parseQueryKey(content, name)
     if (found === undefined && content.startsWith('error')) throw refusedError(content)
     return found

@@ -62,7 +62,10 @@ function describeEventForUser(event: RookeryEvent): string | undefined {
   }
 }
 
-function formatClockSkewWarning({ aheadMs, isSigned }: Extract<RookeryEvent, { kind: 'clock-skew' }>): string {
+function formatClockSkewWarning({
+  aheadMs,
+  isSigned,
+}: Extract<RookeryEvent, { kind: 'clock-skew' }>): string {
   const side = aheadMs > 0 ? 'ahead of' : 'behind'
   const what = isSigned ? "so the node's time is used" : 'too far to sign anything'
   return `Warning: this computer's clock is ${showDuration(Math.abs(aheadMs))} ${side} the node's, ${what}. Check it.`

@@ -203,16 +203,16 @@ function unsupportedContentError(label: string, reason: string, cause?: unknown)
 }
 
 function parseBackupPart(part: JsonReader): BackupPart {
-  if (part.has('facts')) return { facts: parseBackupHeader(part.part('facts')) }
+  if (part.has('facts')) return { facts: parseBackupHeader(part.nestedReader('facts')) }
   if (part.has('said')) {
-    const said = part.part('said')
-    const isNew = said.maybe('isNew', (one) => one.flag('isNew'))
-    const row = parseHistoryRow(said.part('row'))
+    const said = part.nestedReader('said')
+    const isNew = said.readIfPresent('isNew', (one) => one.requireBoolean('isNew'))
+    const row = parseHistoryRow(said.nestedReader('row'))
     return { said: { name: said.text('name'), row, ...(isNew !== undefined && { isNew }) } }
   }
-  const said = part.part('nymchatSaid')
+  const said = part.nestedReader('nymchatSaid')
   const [server, name] = [said.text('server'), said.text('name')]
-  return { nymchatSaid: { server, name, text: readNymchatText(said.part('text')) } }
+  return { nymchatSaid: { server, name, text: readNymchatText(said.nestedReader('text')) } }
 }
 
 /** The content of a backup in format 1, which is a single JSON value. */
@@ -227,13 +227,17 @@ function readFormat1Content(content: JsonReader): Format1Content {
     const name = account.text('name')
     return account.list('history', parseHistoryRow).map((row) => ({ name, row }))
   })
-  const nymchat = content.maybe('nymchat', (one) =>
+  const nymchat = content.readIfPresent('nymchat', (one) =>
     one.list('nymchat', (account) => {
       const [server, name] = [account.text('server'), account.text('name')]
       return account.list('texts', readNymchatText).map((text) => ({ server, name, text }))
     }),
   )
-  return { facts: parseBackupHeader(content), said: said.flat(), nymchatSaid: (nymchat ?? []).flat() }
+  return {
+    facts: parseBackupHeader(content),
+    said: said.flat(),
+    nymchatSaid: (nymchat ?? []).flat(),
+  }
 }
 
 function* partsOfFormat1({ facts, said, nymchatSaid }: Format1Content): Generator<BackupPart> {
@@ -243,10 +247,10 @@ function* partsOfFormat1({ facts, said, nymchatSaid }: Format1Content): Generato
 }
 
 function parseBackupHeader(content: JsonReader): BackupHeader {
-  const settings = content.part('settings')
+  const settings = content.nestedReader('settings')
   return {
-    madeAtMs: content.number('madeAtMs'),
-    settings: Object.fromEntries(settings.names().map((name) => [name, settings.text(name)])),
+    madeAtMs: content.requireInteger('madeAtMs'),
+    settings: Object.fromEntries(settings.memberNames().map((name) => [name, settings.text(name)])),
     ownerKeys: content.list('ownerKeys', (key) => ({
       name: key.text('name'),
       publicKey: key.bytes('publicKey'),
@@ -264,19 +268,23 @@ function parseBackupHeader(content: JsonReader): BackupHeader {
       name: account.text('name'),
       contacts: account.list('contacts', parseContactPin),
       conversations: account.list('conversations', parseConversationInfo),
-      profiles: account.maybe('profiles', (one) => one.list('profiles', parseProfileBackup)) ?? [],
+      profiles:
+        account.readIfPresent('profiles', (one) => one.list('profiles', parseProfileBackup)) ?? [],
     })),
-    nymchat: content.maybe('nymchat', (one) => one.list('nymchat', parseNymchatAccount)) ?? [],
+    nymchat:
+      content.readIfPresent('nymchat', (one) => one.list('nymchat', parseNymchatAccount)) ?? [],
   }
 }
 
 function parseNymchatAccount(account: JsonReader): NymchatBackup {
-  const serverKeys = account.maybe('serverKeys', (one) => one.requireBytesList('serverKeys'))
+  const serverKeys = account.readIfPresent('serverKeys', (one) =>
+    one.requireBytesList('serverKeys'),
+  )
   return {
     server: account.text('server'),
     name: account.text('name'),
     privateKey: account.bytes('privateKey'),
-    isRegistered: account.flag('isRegistered'),
+    isRegistered: account.requireBoolean('isRegistered'),
     ...(serverKeys !== undefined && { serverKeys }),
     contacts: account.list('contacts', readNymchatContact),
   }
@@ -285,62 +293,68 @@ function parseNymchatAccount(account: JsonReader): NymchatBackup {
 function readNymchatContact(contact: JsonReader): NymchatContact {
   return {
     name: contact.text('name'),
-    key: contact.maybe('key', (one) => one.bytes('key')),
-    hasHistory: contact.flag('hasHistory'),
+    key: contact.readIfPresent('key', (one) => one.bytes('key')),
+    hasHistory: contact.requireBoolean('hasHistory'),
   }
 }
 
 function readNymchatText(text: JsonReader): NymchatText {
-  const outcome = text.maybe('outcome', (one) =>
+  const outcome = text.readIfPresent('outcome', (one) =>
     one.requireOneOf('outcome', ['accepted', 'refused'] as const),
   )
   return {
-    place: text.number('place'),
+    place: text.requireInteger('place'),
     peer: text.text('peer'),
     direction: text.requireOneOf('direction', ['in', 'out']),
     text: text.text('text'),
-    atMs: text.number('atMs'),
-    isDirect: text.flag('isDirect'),
-    isVerified: text.flag('isVerified'),
-    isShown: text.flag('isShown'),
+    atMs: text.requireInteger('atMs'),
+    isDirect: text.requireBoolean('isDirect'),
+    isVerified: text.requireBoolean('isVerified'),
+    isShown: text.requireBoolean('isShown'),
     ...(outcome !== undefined && { outcome }),
   }
 }
 
 function parseContactPin(contact: JsonReader): ContactPin {
   // This field is missing in backups of older versions.
-  const isBlocked = contact.maybe('isBlocked', (one) => one.flag('isBlocked'))
+  const isBlocked = contact.readIfPresent('isBlocked', (one) => one.requireBoolean('isBlocked'))
   return {
     key: contact.text('key'),
     pinnedKey: contact.bytes('pinnedKey'),
     ownerKey: contact.bytes('ownerKey'),
-    sequence: contact.number('sequence'),
+    sequence: contact.requireInteger('sequence'),
     devices: contact.requireBytesList('devices'),
-    firstSeenMs: contact.number('firstSeenMs'),
+    firstSeenMs: contact.requireInteger('firstSeenMs'),
     ...(isBlocked !== undefined && { isBlocked }),
   }
 }
 
 function parseProfileBackup(profile: JsonReader): ProfileBackup {
-  const picture = profile.maybe('picture', (one) => one.bytes('picture'))
+  const picture = profile.readIfPresent('picture', (one) => one.bytes('picture'))
   return {
     name: profile.text('name'),
     id: profile.bytes('id'),
     displayName: profile.text('displayName'),
-    setAtMs: profile.number('setAtMs'),
-    sinceMs: profile.number('sinceMs'),
+    setAtMs: profile.requireInteger('setAtMs'),
+    sinceMs: profile.requireInteger('sinceMs'),
     ...(picture !== undefined && { picture }),
   }
 }
 
 export function parseConversationInfo(conversation: JsonReader): ConversationInfo {
-  const successor = conversation.maybe('successor', (one) => one.text('successor'))
-  const archived = conversation.maybe('archived', (one) =>
+  const successor = conversation.readIfPresent('successor', (one) => one.text('successor'))
+  const archived = conversation.readIfPresent('archived', (one) =>
     one.requireOneOf('archived', ['until-text', 'always'] as const),
   )
-  const isDeleted = conversation.maybe('isDeleted', (one) => one.flag('isDeleted'))
-  const deletedUntilMs = conversation.maybe('deletedUntilMs', (one) => one.number('deletedUntilMs'))
-  const lifetime = conversation.maybe('lifetime', (one) => parseMessageLifetime(one.part('lifetime')))
+  const isDeleted = conversation.readIfPresent('isDeleted', (one) =>
+    one.requireBoolean('isDeleted'),
+  )
+  const deletedUntilMs = conversation.readIfPresent('deletedUntilMs', (one) =>
+    one.requireInteger('deletedUntilMs'),
+  )
+  const lifetime = conversation.readIfPresent('lifetime', (one) =>
+    parseMessageLifetime(one.nestedReader('lifetime')),
+  )
   return {
     key: conversation.text('key'),
     kind: conversation.requireOneOf('kind', ['pair', 'group']),
@@ -356,7 +370,10 @@ export function parseConversationInfo(conversation: JsonReader): ConversationInf
 }
 
 function parseMessageLifetime(lifetime: JsonReader): MessageLifetime {
-  return { seconds: lifetime.number('seconds'), setAtMs: lifetime.number('setAtMs') }
+  return {
+    seconds: lifetime.requireInteger('seconds'),
+    setAtMs: lifetime.requireInteger('setAtMs'),
+  }
 }
 
 const noteKinds: readonly NoteKind[] = [
@@ -366,31 +383,39 @@ const noteKinds: readonly NoteKind[] = [
 ]
 
 export function parseHistoryRow(row: JsonReader): HistoryRow {
-  const note = row.maybe('note', (one) => one.requireOneOf('note', noteKinds))
-  const names = row.maybe('names', (one) => one.requireStringList('names'))
-  const replyTo = row.maybe('replyTo', (one) => one.bytes('replyTo'))
-  const isDoubtful = row.maybe('isDoubtful', (one) => one.flag('isDoubtful'))
-  const isAfterRemoval = row.maybe('isAfterRemoval', (one) => one.flag('isAfterRemoval'))
-  const deliveries = row.maybe('deliveries', (one) => parseDeliveries(one.part('deliveries')))
-  const file = row.maybe('file', (one) => parseAttachedFile(one.part('file')))
-  const versions = row.maybe('versions', (one) => one.list('versions', parseMessageVersion))
-  const isDeleted = row.maybe('isDeleted', (one) => one.flag('isDeleted'))
-  const isBrought = row.maybe('isBrought', (one) => one.flag('isBrought'))
-  const lifetime = row.maybe('lifetime', (one) => parseMessageLifetime(one.part('lifetime')))
-  const endsAtMs = row.maybe('endsAtMs', (one) => one.number('endsAtMs'))
-  const reactions = row.maybe('reactions', (one) => parseReactions(one.part('reactions')))
+  const note = row.readIfPresent('note', (one) => one.requireOneOf('note', noteKinds))
+  const names = row.readIfPresent('names', (one) => one.requireStringList('names'))
+  const replyTo = row.readIfPresent('replyTo', (one) => one.bytes('replyTo'))
+  const isDoubtful = row.readIfPresent('isDoubtful', (one) => one.requireBoolean('isDoubtful'))
+  const isAfterRemoval = row.readIfPresent('isAfterRemoval', (one) =>
+    one.requireBoolean('isAfterRemoval'),
+  )
+  const deliveries = row.readIfPresent('deliveries', (one) =>
+    parseDeliveries(one.nestedReader('deliveries')),
+  )
+  const file = row.readIfPresent('file', (one) => parseAttachedFile(one.nestedReader('file')))
+  const versions = row.readIfPresent('versions', (one) => one.list('versions', parseMessageVersion))
+  const isDeleted = row.readIfPresent('isDeleted', (one) => one.requireBoolean('isDeleted'))
+  const isBrought = row.readIfPresent('isBrought', (one) => one.requireBoolean('isBrought'))
+  const lifetime = row.readIfPresent('lifetime', (one) =>
+    parseMessageLifetime(one.nestedReader('lifetime')),
+  )
+  const endsAtMs = row.readIfPresent('endsAtMs', (one) => one.requireInteger('endsAtMs'))
+  const reactions = row.readIfPresent('reactions', (one) =>
+    parseReactions(one.nestedReader('reactions')),
+  )
   return {
     key: row.text('key'),
     shelf: row.text('shelf'),
-    place: row.number('place'),
+    place: row.requireInteger('place'),
     conversation: row.text('conversation'),
     kind: row.requireOneOf('kind', ['text', 'note']),
     direction: row.requireOneOf('direction', ['in', 'out']),
     sender: row.text('sender'),
     id: row.bytes('id'),
     text: row.text('text'),
-    sentAtMs: row.number('sentAtMs'),
-    arrivedAtMs: row.number('arrivedAtMs'),
+    sentAtMs: row.requireInteger('sentAtMs'),
+    arrivedAtMs: row.requireInteger('arrivedAtMs'),
     ...(note !== undefined && { note }),
     ...(names !== undefined && { names }),
     ...(replyTo !== undefined && { replyTo }),
@@ -408,16 +433,16 @@ export function parseHistoryRow(row: JsonReader): HistoryRow {
 }
 
 function parseAttachedFile(file: JsonReader): AttachedFile {
-  const preview = file.maybe('preview', (one) => one.bytes('preview'))
-  const width = file.maybe('width', (one) => one.number('width'))
-  const height = file.maybe('height', (one) => one.number('height'))
-  const durationMs = file.maybe('durationMs', (one) => one.number('durationMs'))
+  const preview = file.readIfPresent('preview', (one) => one.bytes('preview'))
+  const width = file.readIfPresent('width', (one) => one.requireInteger('width'))
+  const height = file.readIfPresent('height', (one) => one.requireInteger('height'))
+  const durationMs = file.readIfPresent('durationMs', (one) => one.requireInteger('durationMs'))
   return {
     id: file.bytes('id'),
     key: file.bytes('key'),
     node: file.bytes('node'),
-    size: file.number('size'),
-    pieces: file.number('pieces'),
+    size: file.requireInteger('size'),
+    pieces: file.requireInteger('pieces'),
     type: file.text('type'),
     name: file.text('name'),
     ...(preview !== undefined && { preview }),
@@ -428,22 +453,26 @@ function parseAttachedFile(file: JsonReader): AttachedFile {
 }
 
 function parseMessageVersion(version: JsonReader): MessageVersion {
-  return { id: version.bytes('id'), text: version.text('text'), atMs: version.number('atMs') }
+  return {
+    id: version.bytes('id'),
+    text: version.text('text'),
+    atMs: version.requireInteger('atMs'),
+  }
 }
 
 function parseReactions(reactions: JsonReader): Reactions {
-  const entries = reactions.names().map((name) => {
-    const reaction = reactions.part(name)
-    return [name, { emoji: reaction.text('emoji'), atMs: reaction.number('atMs') }] as const
+  const entries = reactions.memberNames().map((name) => {
+    const reaction = reactions.nestedReader(name)
+    return [name, { emoji: reaction.text('emoji'), atMs: reaction.requireInteger('atMs') }] as const
   })
   return Object.fromEntries(entries)
 }
 
 function parseDeliveries(deliveries: JsonReader): Record<string, Delivery> {
-  const entries = deliveries.names().map((name): [string, Delivery] => {
-    const delivery = deliveries.part(name)
+  const entries = deliveries.memberNames().map((name): [string, Delivery] => {
+    const delivery = deliveries.nestedReader(name)
     const state = delivery.requireOneOf('state', deliveryStates)
-    const reason = delivery.maybe('reason', (one) => one.text('reason'))
+    const reason = delivery.readIfPresent('reason', (one) => one.text('reason'))
     return [name, { state, ...(reason !== undefined && { reason }) }]
   })
   return Object.fromEntries(entries)

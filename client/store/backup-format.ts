@@ -51,7 +51,7 @@ export async function* sealBackupWith(
   yield concatBytes(head, probe)
   const source = new ByteSource(content)
   for (let number = 0, isLast = false; !isLast; number++) {
-    const chunk = await source.take(chunkBytes)
+    const chunk = await source.readUpTo(chunkBytes)
     isLast = await source.isAtEnd()
     yield cipher.seal(key, chunk, chunkSealingLabel(head, probe, number, isLast))
   }
@@ -78,7 +78,7 @@ export async function readBackupWith(
   what: string,
 ): Promise<SealedBackup> {
   const source = new ByteSource(file)
-  const prefix = await source.take(headBytes + probeBytes)
+  const prefix = await source.readUpTo(headBytes + probeBytes)
   const format = parseFormatVersion(prefix, what)
   if (prefix.length < headBytes + probeBytes) throw truncatedError(what, prefix.length)
   const head = prefix.subarray(0, headBytes)
@@ -140,7 +140,7 @@ async function* decryptChunks(
   { unseal, head, probe, what }: DecryptionContext,
 ): AsyncGenerator<Uint8Array, void, undefined> {
   for (let number = 0, isLast = false; !isLast; number++) {
-    const sealed = await source.take(chunkBytes + sealOverheadBytes)
+    const sealed = await source.readUpTo(chunkBytes + sealOverheadBytes)
     isLast = await source.isAtEnd()
     const chunk = unseal(sealed, chunkSealingLabel(head, probe, number, isLast))
     if (chunk === undefined) throw damagedError(what)
@@ -153,7 +153,7 @@ async function* decryptFormat1(
   source: ByteSource,
   { unseal, head, probe, what }: DecryptionContext,
 ): AsyncGenerator<Uint8Array, void, undefined> {
-  const sealed = await source.take(format1BytesMax)
+  const sealed = await source.readUpTo(format1BytesMax)
   if (!(await source.isAtEnd())) {
     const errorMessage = `${what} is damaged: it is longer than ${format1BytesMax} bytes.`
     throw new HomeError('backup', errorMessage)
@@ -203,7 +203,12 @@ function probeSealingLabel(head: Uint8Array): string {
   return `rookery backup probe ${bytesToHex(head)}`
 }
 
-function chunkSealingLabel(head: Uint8Array, probe: Uint8Array, number: number, isLast: boolean): string {
+function chunkSealingLabel(
+  head: Uint8Array,
+  probe: Uint8Array,
+  number: number,
+  isLast: boolean,
+): string {
   const position = `${number} ${isLast ? 'last' : 'more'}`
   return `rookery backup piece ${position} ${bytesToHex(head)} ${bytesToHex(probe)}`
 }

@@ -15,7 +15,7 @@ export class ByteSource {
    * Returns the next `length` bytes, or fewer at the end of the stream. The result may share memory with the stream's
    * chunks.
    */
-  async take(length: number): Promise<Uint8Array> {
+  async readUpTo(length: number): Promise<Uint8Array> {
     await this.#bufferAtLeast(length)
     const all = joinBytes(this.#buffered)
     const rest = all.subarray(length)

@@ -25,7 +25,9 @@ export function encodeBytesJson(content: unknown): Uint8Array {
  * @throws SyntaxError or TypeError for malformed input
  */
 export function decodeBytesJson(bytes: Uint8Array): unknown {
-  return decodeByteArraysInPlace(JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes)))
+  return decodeByteArraysInPlace(
+    JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes)),
+  )
 }
 
 /**

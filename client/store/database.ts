@@ -98,14 +98,17 @@ const scrubIntervalMs = 1_000
  */
 export function scrubUntilClosed(database: HomeDatabase): () => void {
   const scrubber = new PageScrubber(database)
-  const timer = setInterval(() => ignoringDiskErrors(() => scrubber.step()), scrubIntervalMs)
+  const timer = setInterval(
+    () => ignoringDiskErrors(() => scrubber.scrubNextSlice()),
+    scrubIntervalMs,
+  )
   timer.unref()
   return () => {
     if (!database.open) return
     clearInterval(timer)
     try {
       ignoringDiskErrors(() => {
-        while (scrubber.hasWork) scrubber.step()
+        while (scrubber.hasWork) scrubber.scrubNextSlice()
       })
     } finally {
       database.close()

@@ -20,7 +20,11 @@ import type { ScryptCost } from './cipher.js'
 import { openAndLockDatabase, scrubUntilClosed } from './database.js'
 import { HomeError } from './errors.js'
 import { createNymchatArchive } from './nymchat-archive.js'
-import { type NymchatAccounts, openNymchatAccountStore, listNymchatServerAddresses } from './nymchat-store.js'
+import {
+  listNymchatServerAddresses,
+  type NymchatAccounts,
+  openNymchatAccountStore,
+} from './nymchat-store.js'
 import type { PortableHome } from './portable-home.js'
 import { createSealedKeys, type PassphraseSource, type SealedKeys } from './sealed-keys.js'
 import { nativeCipher } from './sealing.js'

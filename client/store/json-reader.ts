@@ -15,7 +15,7 @@ export class JsonReader {
     return this.#ownMemberValue(name) !== undefined
   }
 
-  names(): string[] {
+  memberNames(): string[] {
     return Object.keys(this.#members)
   }
 
@@ -23,11 +23,11 @@ export class JsonReader {
     return this.#requireValidMember(name, 'text', (value) => typeof value === 'string')
   }
 
-  number(name: string): number {
+  requireInteger(name: string): number {
     return this.#requireValidMember(name, 'whole number', (value) => Number.isSafeInteger(value))
   }
 
-  flag(name: string): boolean {
+  requireBoolean(name: string): boolean {
     return this.#requireValidMember(name, 'truth value', (value) => typeof value === 'boolean')
   }
 
@@ -36,7 +36,9 @@ export class JsonReader {
   }
 
   requireOneOf<Word extends string>(name: string, words: readonly Word[]): Word {
-    return this.#requireValidMember(name, 'known word', (value) => words.some((word) => word === value))
+    return this.#requireValidMember(name, 'known word', (value) =>
+      words.some((word) => word === value),
+    )
   }
 
   requireBytesList(name: string): Uint8Array[] {
@@ -48,7 +50,7 @@ export class JsonReader {
     return this.#requireValidMember(name, 'list of texts', (value) => isListOf(value, isText))
   }
 
-  part(name: string): JsonReader {
+  nestedReader(name: string): JsonReader {
     return new JsonReader(this.#ownMemberValue(name), `${this.#path}.${name}`)
   }
 
@@ -57,11 +59,15 @@ export class JsonReader {
     return items.map((item, i) => read(new JsonReader(item, `${this.#path}.${name}[${i}]`)))
   }
 
-  maybe<Read>(name: string, read: (self: JsonReader) => Read): Read | undefined {
+  readIfPresent<Read>(name: string, read: (self: JsonReader) => Read): Read | undefined {
     return this.#ownMemberValue(name) === undefined ? undefined : read(this)
   }
 
-  #requireValidMember<Value>(name: string, what: string, isValid: (value: unknown) => boolean): Value {
+  #requireValidMember<Value>(
+    name: string,
+    what: string,
+    isValid: (value: unknown) => boolean,
+  ): Value {
     const value = this.#ownMemberValue(name)
     if (isValid(value)) return value as Value
     throw new RangeError(`${this.#path}.${name} is no ${what}.`)

@@ -2,7 +2,11 @@
 import { p256Signer } from '../../proto/signatures/portable-signatures.js'
 import type { NymchatBackup } from './backup-content.js'
 import type { HomeDatabase } from './database.js'
-import { type NymchatAccounts, openNymchatAccountStore, listNymchatServerAddresses } from './nymchat-store.js'
+import {
+  listNymchatServerAddresses,
+  type NymchatAccounts,
+  openNymchatAccountStore,
+} from './nymchat-store.js'
 import type { HomeKeys, NymchatArchive } from './portable-home.js'
 
 export function createNymchatArchive(

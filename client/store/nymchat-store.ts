@@ -98,7 +98,10 @@ const pageRows = 200
 const serversTable = 'nymchat servers'
 
 /** Returns the mixnet addresses of all servers at which the home has an account. */
-export function listNymchatServerAddresses(database: HomeDatabase, vault: Vault): readonly string[] {
+export function listNymchatServerAddresses(
+  database: HomeDatabase,
+  vault: Vault,
+): readonly string[] {
   return openSealedTable<string>(database, vault, serversTable).all().sort()
 }
 

@@ -67,7 +67,8 @@ export async function restoreHomeFromBackup(
   let messages = 0
   for await (const batch of batchesOf(parts)) {
     const [first] = batch
-    if (first !== undefined && 'facts' in first) restored = await restoreAllButMessages(home, first.facts)
+    if (first !== undefined && 'facts' in first)
+      restored = await restoreAllButMessages(home, first.facts)
     if (restored === undefined) break
     const rows = batch.flatMap((part) => ('said' in part ? [part.said] : []))
     messages += rows.length
@@ -93,7 +94,9 @@ async function* batchesOf(parts: AsyncIterable<BackupPart>) {
 async function restoreAllButMessages(home: PortableHome, facts: BackupHeader) {
   const { keys, memory } = home
   await home.saveSettings(facts.settings)
-  await memory.saveManifests(decodeAllOrThrowDamaged('manifest', facts.manifests, decodeCertifiedManifest))
+  await memory.saveManifests(
+    decodeAllOrThrowDamaged('manifest', facts.manifests, decodeCertifiedManifest),
+  )
   await memory.saveNodes(decodeAllOrThrowDamaged('presence', facts.nodes, decodePresence))
   for (const one of decodeAllOrThrowDamaged('certificate', facts.certificates, decodeCertificate)) {
     await memory.saveCertificate(one)

@@ -8,7 +8,11 @@ import type { KeyEntry, KeyLabel } from '../core/ports.js'
 import { type ScryptCost, saltBytes, scryptCostDefault } from './cipher.js'
 import type { HomeDatabase } from './database.js'
 import { HomeError } from './errors.js'
-import { type PassphraseReadings, passphraseForEncryption, tryEachPassphraseReading } from './passphrase.js'
+import {
+  type PassphraseReadings,
+  passphraseForEncryption,
+  tryEachPassphraseReading,
+} from './passphrase.js'
 import type { HomeKeys } from './portable-home.js'
 import { deriveSealingKey, seal, unseal } from './sealing.js'
 import { openVault } from './vault.js'
@@ -87,12 +91,20 @@ export function createSealedKeys({
     return unlocking
   }
 
-  async function sealAndStoreKey({ name, purpose }: KeyLabel, privateKey: Uint8Array): Promise<void> {
+  async function sealAndStoreKey(
+    { name, purpose }: KeyLabel,
+    privateKey: Uint8Array,
+  ): Promise<void> {
     const key = await sealingKey()
     const { publicKey } = p256Signer(privateKey)
     database
       .prepare('INSERT OR IGNORE INTO keys (public_key, purpose, name, sealed) VALUES (?, ?, ?, ?)')
-      .run(publicKey, purpose, name, seal(key, privateKey, sealingLabelOf({ name, purpose, publicKey })))
+      .run(
+        publicKey,
+        purpose,
+        name,
+        seal(key, privateKey, sealingLabelOf({ name, purpose, publicKey })),
+      )
   }
 
   return {
@@ -125,7 +137,10 @@ export function createSealedKeys({
       return row && p256Signer(openPrivateKey(row, await sealingKey()))
     },
     async list() {
-      return database.prepare<[], KeyRow>('SELECT * FROM keys ORDER BY position').all().map(keyEntryFromRow)
+      return database
+        .prepare<[], KeyRow>('SELECT * FROM keys ORDER BY position')
+        .all()
+        .map(keyEntryFromRow)
     },
   }
 }
@@ -134,7 +149,11 @@ function keyEntryFromRow({ public_key, purpose, name }: KeyRow): KeyEntry {
   return { publicKey: new Uint8Array(public_key), purpose, name }
 }
 
-function sealingLabelOf({ purpose, name, publicKey }: KeyLabel & Pick<KeyEntry, 'publicKey'>): string {
+function sealingLabelOf({
+  purpose,
+  name,
+  publicKey,
+}: KeyLabel & Pick<KeyEntry, 'publicKey'>): string {
   return `rookery key ${purpose} ${name} ${bytesToHex(publicKey)}`
 }
 
@@ -164,8 +183,10 @@ async function unlockOrCreateSealingKey(
 ): Promise<Uint8Array> {
   const row = database.prepare<[], VaultRow>('SELECT * FROM vault').get()
   const given = await passphrase(row === undefined)
-  if (passphraseForEncryption(given) === '') throw new HomeError('passphrase', 'The passphrase is empty.')
-  if (row === undefined) return createVaultAndDeriveKey(database, passphraseForEncryption(given), cost)
+  if (passphraseForEncryption(given) === '')
+    throw new HomeError('passphrase', 'The passphrase is empty.')
+  if (row === undefined)
+    return createVaultAndDeriveKey(database, passphraseForEncryption(given), cost)
   return tryEachPassphraseReading(given, (text) => openVaultRow(row, text))
 }
 

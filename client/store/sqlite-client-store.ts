@@ -39,7 +39,9 @@ export function createSqliteClientStore(database: HomeDatabase): Memory {
   return {
     async loadManifests() {
       const rows = contents('SELECT content FROM manifests ORDER BY epoch')
-      return rows.map((bytes) => decodeOrThrowDamaged('manifest', () => decodeCertifiedManifest(bytes)))
+      return rows.map((bytes) =>
+        decodeOrThrowDamaged('manifest', () => decodeCertifiedManifest(bytes)),
+      )
     },
     async saveManifests(chain) {
       const insert = database.prepare('INSERT OR REPLACE INTO manifests VALUES (?, ?)')

@@ -2,11 +2,11 @@
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import {
   ClientError,
+  displayTitleOf,
   isAdminOf,
   isAllowedTo,
   normaliseName,
   shownAtMs,
-  displayTitleOf,
 } from '../library/helpers.js'
 import { UsageError } from '../rpc/failures.js'
 import { awaitIgnoringAbort, type HomeCalls } from '../rpc/home-calls.js'
@@ -22,16 +22,24 @@ import {
 } from './message-commands.js'
 import type { ChatItem, ChatPort, SubmissionTarget, SubmitResult } from './terminal/chat-port.js'
 import { parseChatInput } from './terminal/parse-input.js'
-import { formatMessageBody, formatReactions, voteHintIfPollLink } from './text/format-message-parts.js'
-import { formatStatusRemarks, formatSystemMessage, splitSafetyNumber } from './text/format-messages.js'
+import {
+  formatMessageBody,
+  formatReactions,
+  voteHintIfPollLink,
+} from './text/format-message-parts.js'
+import {
+  formatStatusRemarks,
+  formatSystemMessage,
+  splitSafetyNumber,
+} from './text/format-messages.js'
 import { formatLifetime, parseLifetimeMs } from './text/lifetime.js'
 
 export interface ConversationView {
   readonly port: ChatPort
   /** Shows a local notice, which is neither stored nor sent. */
-  notice(noticeText: string): void
+  showNotice(noticeText: string): void
   /** Shows a local notice, highlighted as a warning. */
-  warn(noticeText: string): void
+  showWarning(noticeText: string): void
   close(): Promise<void>
 }
 
@@ -54,8 +62,8 @@ export async function openConversationView(
   openTools?: (user: MessageCommandsHost) => MessageCommands,
 ): Promise<ConversationView> {
   const view = new ConversationViewModel(calls, conversation, openTools)
-  await calls.follow((event) => view.hear(event))
-  await view.begin()
+  await calls.follow((event) => view.handleHomeEvent(event))
+  await view.loadInitialState()
   // Failures are ignored, because both requests are only early attempts at work that also happens later.
   calls.ask('checkDeliveries', { conversation }).catch(() => {})
   calls.ask('attend', {}).catch(() => {})
@@ -106,14 +114,14 @@ class ConversationViewModel implements ConversationView {
     this.#tools = openTools?.({
       messages: () => this.#messagesByPosition(),
       notice: (noticeText, quoted) => {
-        const notice = this.notice(noticeText)
+        const notice = this.showNotice(noticeText)
         if (quoted === undefined) return
         this.#removalSignalFor(quoted).addEventListener('abort', () => {
           this.#notices = this.#notices.filter((one) => one !== notice)
         })
       },
       whenGone: (key) => this.#removalSignalFor(key),
-      warn: (noticeText) => this.warn(noticeText),
+      warn: (noticeText) => this.showWarning(noticeText),
       onProgress: (key) => this.#handleFileProgress(key),
     })
     this.port = {
@@ -128,13 +136,13 @@ class ConversationViewModel implements ConversationView {
         return () => this.#listeners.delete(listener)
       },
       submit: (text, target) => this.#handleSubmittedInput(text, target),
-      older: () => this.older(),
+      older: () => this.loadOlderMessages(),
     }
   }
 
-  async begin(): Promise<void> {
+  async loadInitialState(): Promise<void> {
     await this.#reloadConversation()
-    await this.older()
+    await this.loadOlderMessages()
     await this.#readDisplayName()
     this.#announceJoinRequests()
   }
@@ -150,7 +158,7 @@ class ConversationViewModel implements ConversationView {
     const knocks = isAllowedTo(group, this.#calls.name, 'invite') ? (group?.knocks ?? []) : []
     const names = knocks.filter(({ isComing }) => !isComing).map(({ name }) => name)
     for (const name of names.filter((one) => !this.#announcedJoinRequests.includes(one))) {
-      this.notice(
+      this.showNotice(
         `${name} wants to join with the group link. Type /let-in ${name} or /turn-away ${name}`,
       )
     }
@@ -164,7 +172,7 @@ class ConversationViewModel implements ConversationView {
     return this.#conversations.get(this.#conversation)
   }
 
-  older(): Promise<void> {
+  loadOlderMessages(): Promise<void> {
     this.#loading ??= this.#fetchOlderPage().finally(() => {
       this.#loading = undefined
     })
@@ -188,11 +196,11 @@ class ConversationViewModel implements ConversationView {
     this.#emitChange()
   }
 
-  warn(noticeText: string): void {
-    this.notice(noticeText, { isAlarming: true })
+  showWarning(noticeText: string): void {
+    this.showNotice(noticeText, { isAlarming: true })
   }
 
-  notice(noticeText: string, { isAlarming = false } = {}): ChatItem {
+  showNotice(noticeText: string, { isAlarming = false } = {}): ChatItem {
     this.#noticeCount += 1
     const notice: ChatItem = {
       key: `notice ${this.#noticeCount}`,
@@ -237,7 +245,7 @@ class ConversationViewModel implements ConversationView {
     this.#emitChange()
   }
 
-  hear({ kind, data }: HomeEvent): void {
+  handleHomeEvent({ kind, data }: HomeEvent): void {
     if (kind === 'home-state') this.#homes = data.homes
     if (kind === 'group-changed') {
       this.#conversations.set(data.key, data)
@@ -289,9 +297,12 @@ class ConversationViewModel implements ConversationView {
     const isDirect = group === undefined || group.kind === 'pair'
     const [one, several] = isDirect
       ? [`${sender} sent you a message.`, `${sender} sent you ${texts} messages.`]
-      : [`${sender} wrote in ${displayTitleOf(group)}.`, `${texts} new messages in ${displayTitleOf(group)}.`]
+      : [
+          `${sender} wrote in ${displayTitleOf(group)}.`,
+          `${texts} new messages in ${displayTitleOf(group)}.`,
+        ]
     const noticeText = texts === 1 ? one : several
-    this.#otherConversationNotices.set(conversation, { notice: this.notice(noticeText), texts })
+    this.#otherConversationNotices.set(conversation, { notice: this.showNotice(noticeText), texts })
   }
 
   /** Marks displayed messages as read. */
@@ -381,13 +392,13 @@ class ConversationViewModel implements ConversationView {
     const done = await runConversationCommand(this.#calls, this.#conversation, command)
     if (typeof done === 'object') return done.wish
     if (done !== undefined) {
-      this.notice(done)
+      this.showNotice(done)
       return 'stay'
     }
     const { word, argument } = command
     switch (word) {
       case '/help':
-        this.notice(help)
+        this.showNotice(help)
         return 'stay'
       case '/quit':
         return 'quit'
@@ -431,25 +442,25 @@ class ConversationViewModel implements ConversationView {
   async #showSafetyNumber(name: string): Promise<void> {
     const { safetyNumber } = await this.#calls.ask('contacts.show', { name })
     const noticeText = `Compare this number with '${name}' in person or in a call. It must be the same for both of you.`
-    this.notice([noticeText, ...splitSafetyNumber(safetyNumber)].join('\n'))
+    this.showNotice([noticeText, ...splitSafetyNumber(safetyNumber)].join('\n'))
   }
 
   async #acceptRequestOrContactKey(argument: string | undefined): Promise<void> {
     const { ask } = this.#calls
     if (argument === undefined && (await this.#isMessageRequest())) {
       await this.#answerMessageRequest('accept')
-      this.notice('Message request accepted.')
+      this.showNotice('Message request accepted.')
       return
     }
     const name = this.#nameArgumentOrPeer(argument)
     const { contacts } = await ask('contacts.list', {})
     const contact = contacts.find((one) => one.name === name)
     if (contact?.state !== 'changed') {
-      this.notice(`There is nothing to accept from '${name}'.`)
+      this.showNotice(`There is nothing to accept from '${name}'.`)
       return
     }
     await ask('contacts.accept', { name })
-    this.notice(`You now trust the new key of '${name}'.`)
+    this.showNotice(`You now trust the new key of '${name}'.`)
   }
 
   async #dismissMessageRequest(): Promise<'quit'> {
@@ -475,13 +486,15 @@ class ConversationViewModel implements ConversationView {
     const names = contacts.map(({ name, state }) => {
       return state === 'changed' ? `${name} (key changed)` : name
     })
-    this.notice(names.length === 0 ? 'No contacts yet.' : `Contacts: ${names.sort().join(', ')}`)
+    this.showNotice(
+      names.length === 0 ? 'No contacts yet.' : `Contacts: ${names.sort().join(', ')}`,
+    )
   }
 
   async #showMembers(): Promise<void> {
     const { members = [], creator = '', roles } = (await this.#reloadConversation()) ?? {}
     const admins = roles === undefined ? '' : ` Admins: ${roles.admins.join(', ')}.`
-    this.notice(`Members: you, ${members.join(', ')}. Created by ${creator}.${admins}`)
+    this.showNotice(`Members: you, ${members.join(', ')}. Created by ${creator}.${admins}`)
   }
 
   /**
@@ -491,7 +504,7 @@ class ConversationViewModel implements ConversationView {
     const lifetimeMs = parseLifetimeMs(argument)
     await this.#calls.ask('setLifetime', { conversation: this.#conversation, lifetimeMs })
     if (lifetimeMs > 0) {
-      this.notice('Messages do not disappear for people with an older version of Rookery.')
+      this.showNotice('Messages do not disappear for people with an older version of Rookery.')
     }
   }
 
@@ -503,7 +516,7 @@ class ConversationViewModel implements ConversationView {
     if (failed.length + files === 0)
       throw new ClientError('invalid-input', 'There are no failed messages.')
     for (const { key } of failed) await this.#calls.ask('retry', { key })
-    this.notice(`Sending ${countWithNoun(failed.length + files, 'message')} again.`)
+    this.showNotice(`Sending ${countWithNoun(failed.length + files, 'message')} again.`)
   }
 }
 

@@ -11,9 +11,13 @@ import { createVoteHandler } from './chat-vote.js'
 import type { SubmissionTarget, SubmitResult } from './terminal/chat-port.js'
 import type { ChatInput } from './terminal/parse-input.js'
 import { expandEmojiShortcode } from './text/emoji-shortcodes.js'
-import { formatFileLabel, formatFileProgress, voteHintIfPollLink } from './text/format-message-parts.js'
+import {
+  formatFileLabel,
+  formatFileProgress,
+  voteHintIfPollLink,
+} from './text/format-message-parts.js'
 import { parsePathWithCaption } from './text/parse-path.js'
-import { type NewestFileOptions, findMessageWithFile } from './text/resolve-file.js'
+import { findMessageWithFile, type NewestFileOptions } from './text/resolve-file.js'
 
 export const messageCommandsHelp = `/file PATH  send a file, with an optional caption
 /save  save the newest file, /show  show the newest picture, /vote  the newest secret vote
@@ -137,7 +141,10 @@ export function createMessageCommands(
     }
     const read = async (before: number) =>
       (await ask('history', { conversation, before, limit: historyPageMax })).messages
-    return findMessageWithFile(read, input === '' ? undefined : input, { ...newest, includesOwn: true })
+    return findMessageWithFile(read, input === '' ? undefined : input, {
+      ...newest,
+      includesOwn: true,
+    })
   }
 
   async function saveAttachmentInBackground({ key }: Message): Promise<SubmitResult> {
@@ -185,7 +192,10 @@ export function createMessageCommands(
   }
   const isOwn = ({ direction }: Message) => direction === 'out'
 
-  async function setOrRemoveReaction(typed: string, target: SubmissionTarget): Promise<SubmitResult> {
+  async function setOrRemoveReaction(
+    typed: string,
+    target: SubmissionTarget,
+  ): Promise<SubmitResult> {
     const { key, reactions = [] } = selectedOrNewestMessage(target, (message) => !isOwn(message))
     if (typed === '' && !reactions.some((one) => one.name === name)) {
       throw new UsageError('Missing emoji. Use: /react 👍, or /react +1')
@@ -217,7 +227,11 @@ export function createMessageCommands(
   const voting = createVoteHandler(ask)
   async function voteInLinkedPoll(typed: string, target: SubmissionTarget): Promise<SubmitResult> {
     const isVote = (message: Message) => voteHintIfPollLink(message) !== undefined
-    const { key, text } = selectedOrNewestMessage(target, isVote, 'There is no secret vote in this chat.')
+    const { key, text } = selectedOrNewestMessage(
+      target,
+      isVote,
+      'There is no secret vote in this chat.',
+    )
     host.notice(await voting(text, typed), key)
     return 'stay'
   }

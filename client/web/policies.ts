@@ -43,7 +43,10 @@ export interface ContentSecurityPolicies {
   readonly serviceWorker: string
 }
 
-export function contentSecurityPoliciesFor({ kind, apiUrl = nymApiUrls }: SiteMixnet): ContentSecurityPolicies {
+export function contentSecurityPoliciesFor({
+  kind,
+  apiUrl = nymApiUrls,
+}: SiteMixnet): ContentSecurityPolicies {
   const apis = new Set([apiUrl].flat().map((url) => new URL(url).origin))
   const page = formatCspDirectives({
     'default-src': "'none'",

@@ -8,7 +8,12 @@ import { createRequire } from 'node:module'
 import { dirname, extname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { sdkWorkerDefault } from '../mixnet/browser-messages.js'
-import { commonHeaders, type ContentSecurityPolicies, contentSecurityPoliciesFor, type SiteMixnet } from './policies.js'
+import {
+  type ContentSecurityPolicies,
+  commonHeaders,
+  contentSecurityPoliciesFor,
+  type SiteMixnet,
+} from './policies.js'
 
 /** The content of `configuration.json`, which the page fetches from its server. */
 export interface SiteConfiguration {
@@ -59,7 +64,10 @@ export function loadSiteFiles(configuration: SiteConfiguration): SiteFiles {
     contents.map(([path, found]) => {
       const content = embedPoliciesInFile(path, found, policies)
       const type = types[extname(path)] ?? 'application/octet-stream'
-      return [path, { content, type, policy: cspForPath(path, policies), sha256: sha256Hex(content) }]
+      return [
+        path,
+        { content, type, policy: cspForPath(path, policies), sha256: sha256Hex(content) },
+      ]
     }),
   )
 }
@@ -69,7 +77,11 @@ function cspForPath(path: string, policies: ContentSecurityPolicies): string {
   return path === serviceWorkerFile ? policies.serviceWorker : policies.pageHeader
 }
 
-function embedPoliciesInFile(path: string, content: Buffer, policies: ContentSecurityPolicies): Buffer {
+function embedPoliciesInFile(
+  path: string,
+  content: Buffer,
+  policies: ContentSecurityPolicies,
+): Buffer {
   if (path === pageFile) return Buffer.from(withPolicyMetaTag(content.toString(), policies.page))
   if (path !== serviceWorkerFile) return content
   // The service worker caches files with their headers. Prepending a hash of the headers makes browsers fetch

@@ -12,11 +12,19 @@ import {
   type UnsignedEpochClose,
 } from '../../proto/decisions/epoch-close.js'
 
-import { type CertifiedManifest, type Manifest, manifestAtEpoch } from '../../proto/members/manifest.js'
+import {
+  type CertifiedManifest,
+  type Manifest,
+  manifestAtEpoch,
+} from '../../proto/members/manifest.js'
 import { markAsVerified } from '../../proto/signatures/signatures.js'
 import { servedToNonMembersMax } from '../limits.js'
 import type { CloseWithContent, DriverDeps, EpochWork, NodeId } from '../ports.js'
-import { closeContentOf, highestRoundLockBySlot, restartUndecidedSlots } from '../rules/close-and-settle.js'
+import {
+  closeContentOf,
+  highestRoundLockBySlot,
+  restartUndecidedSlots,
+} from '../rules/close-and-settle.js'
 import type { Slot } from '../rules/slot.js'
 import type { ClaimTiming } from '../slots/claim-timing.js'
 import type { OpenSlots } from '../slots/open-slots.js'
@@ -74,10 +82,11 @@ export class EpochChange {
       onChecked: (covered, isHere, turn) => this.#storeCloseAndFindMissing(covered, isHere, turn),
     })
     const before = membership.current.epoch - 1
-    for (const covered of driver.store.closings(before)) {
+    for (const covered of driver.store.epochCloses(before)) {
       const { closing } = covered
-      const isOurs = closing.member === membership.self(manifestAtEpoch(membership.chain, before))
-      if (isOurs) membership.onClosed(before)
+      const isOurs =
+        closing.member === membership.ownMemberIndexIn(manifestAtEpoch(membership.chain, before))
+      if (isOurs) membership.markOwnCloseDone(before)
       this.#peerCloses.addWithoutVerifying(closing)
       this.#settling.add(covered, isOurs)
     }
@@ -85,8 +94,9 @@ export class EpochChange {
   }
 
   /** Runs after a start, and begins again any settling work that a crash interrupted. */
-  start(turn: Turn): void {
-    if (!this.#deps.membership.settled) this.#tasks.start(this.#findMissingFromNextTurn(), turn)
+  resumeAfterStartup(turn: Turn): void {
+    if (!this.#deps.membership.settled)
+      this.#tasks.addAndRunIfFirst(this.#findMissingFromNextTurn(), turn)
     this.settleIfQuorumOfCloses(turn)
   }
 
@@ -113,7 +123,7 @@ export class EpochChange {
   // ---------------------------------------------------------------- closing
 
   /** Enters the next epoch. All votes that this turn cast in the old epoch must already be signed. */
-  enter(next: CertifiedManifest, turn: Turn): void {
+  enterNextEpoch(next: CertifiedManifest, turn: Turn): void {
     const { membership, driver } = this.#deps
     const closed = membership.current
     this.#tasks.clear()
@@ -124,9 +134,9 @@ export class EpochChange {
     this.#servedToNonMembers = 0
     const { epochToClose: unclosed } = membership
     if (unclosed !== undefined) this.#abandonCloseAndEraseKey(unclosed, turn)
-    membership.enter(next)
+    membership.enterNextEpoch(next)
     turn.manifests.push(next)
-    turn.send({ kind: 'manifest', manifest: next })
+    turn.queueSend({ kind: 'manifest', manifest: next })
     const { chain } = membership
     turn.afterDurable.push(() => driver.onManifest?.(chain))
     if (membership.isRestoredCopy(closed.epoch)) this.#abandonCloseAndEraseKey(closed, turn)
@@ -139,8 +149,9 @@ export class EpochChange {
    */
   #abandonCloseAndEraseKey({ epoch }: Manifest, turn: Turn): void {
     const { driver, membership } = this.#deps
-    membership.onClosed(epoch)
-    if (!isKeyKeepingBugPlanted(driver.planted)) turn.afterDurable.push(() => driver.keys.erase(epoch))
+    membership.markOwnCloseDone(epoch)
+    if (!isKeyKeepingBugPlanted(driver.planted))
+      turn.afterDurable.push(() => driver.keys.erase(epoch))
   }
 
   /**
@@ -149,14 +160,14 @@ export class EpochChange {
    */
   #startEpochClose(closed: Manifest, turn: Turn): void {
     const { driver, membership, openSlots, certified } = this.#deps
-    const member = membership.self(closed)
+    const member = membership.ownMemberIndexIn(closed)
     if (member === undefined || this.#epochBeingClosed === closed.epoch) return
     if (driver.planted === 'closes-without-locks') {
       for (const slot of openSlots.all) {
-        openSlots.put({ ...slot, locked: undefined, valid: undefined }, turn)
+        openSlots.setAndPersist({ ...slot, locked: undefined, valid: undefined }, turn)
       }
     }
-    const names = certified.slots(turn, this.#sliceSizes.perTurn)
+    const names = certified.allSlotsIfWithinLimit(turn, this.#sliceSizes.perTurn)
     const cover = closeContentOf(names ?? [], openSlots.all)
     if (names !== undefined) {
       this.#signAndBroadcastClose(
@@ -214,14 +225,14 @@ export class EpochChange {
   ): void {
     const { driver, membership } = this.#deps
     const { keys, planted } = driver
-    const signer = membership.signer(closed)
+    const signer = membership.ownVotingSignerFor(closed)
     if (signer === undefined) return
     const { federationId } = membership
     const closing = markAsVerified(signEpochClose({ federationId, ...content }, signer))
     this.#peerCloses.addWithoutVerifying(closing)
     this.#storeVerifiedClose({ closing, cover: markAsVerified(cover) }, { isHere: true }, turn)
-    membership.onClosed(closed.epoch)
-    turn.send({ kind: 'closing', closing })
+    membership.markOwnCloseDone(closed.epoch)
+    turn.queueSend({ kind: 'closing', closing })
     if (!isKeyKeepingBugPlanted(planted)) turn.afterDurable.push(() => keys.erase(closed.epoch))
     this.#peerCloses.onOwnCloseSigned(turn)
   }
@@ -242,7 +253,7 @@ export class EpochChange {
   get #ownClose(): CloseWithContent | undefined {
     const { membership } = this.#deps
     const before = membership.chain.at(-2)?.manifest
-    const self = before && membership.self(before)
+    const self = before && membership.ownMemberIndexIn(before)
     return self === undefined ? undefined : this.#settling.of(self)
   }
 
@@ -277,7 +288,11 @@ export class EpochChange {
     this.#peerCloses.onCloseContent(closing, cover, from, turn)
   }
 
-  *#storeCloseAndFindMissing(covered: CloseWithContent, isHere: boolean, turn: Turn): IncrementalTask {
+  *#storeCloseAndFindMissing(
+    covered: CloseWithContent,
+    isHere: boolean,
+    turn: Turn,
+  ): IncrementalTask {
     this.#storeVerifiedClose(covered, { isHere }, turn)
     yield* this.#findMissingAndTrySettle(turn, { asks: true })
   }
@@ -292,7 +307,7 @@ export class EpochChange {
     let turn = first
     while (!membership.settled) {
       const ahead = createReadAheadLookup(driver.store)
-      const idOf = (slot: Uint8Array) => ahead(slot) ?? certified.idOf(slot, turn)
+      const idOf = (slot: Uint8Array) => ahead(slot) ?? certified.registrationIdOfSlot(slot, turn)
       this.#settling.compare(idOf, this.#sliceSizes.perTurn)
       const { progress } = this.#settling
       if (progress === undefined) break
@@ -313,11 +328,12 @@ export class EpochChange {
       this.#servedToNonMembers += 1
     }
     this.#served.add(requestKey)
-    turn.send({ kind: 'closing', ...held }, from)
+    turn.queueSend({ kind: 'closing', ...held }, from)
   }
 
   sendEpochCloses(turn: Turn, to: NodeId | undefined): void {
-    for (const { closing } of this.#settling.closings) turn.send({ kind: 'closing', closing }, to)
+    for (const { closing } of this.#settling.closings)
+      turn.queueSend({ kind: 'closing', closing }, to)
   }
 
   onCertificate(key: string, id: Uint8Array, turn: Turn): void {
@@ -363,17 +379,17 @@ export class EpochChange {
       openSlots.byKey,
       highestRoundLockBySlot(complete.map(({ cover }) => cover)),
       epoch,
-      (slot) => certified.of(slot, turn) !== undefined,
+      (slot) => certified.certificateOfSlot(slot, turn) !== undefined,
       (claim) => claimTiming.mayPrevoteNow(claim, turn),
     )
     for (const slot of dropped) {
-      openSlots.drop(slot.key, turn)
+      openSlots.dropFromMemoryAndDisk(slot.key, turn)
       this.#deps.onDropped(slot, turn)
     }
-    for (const slot of restarted) openSlots.put(slot, turn)
-    membership.settle()
+    for (const slot of restarted) openSlots.setAndPersist(slot, turn)
+    membership.markCurrentEpochSettled()
     turn.settled = epoch
-    openSlots.wake(turn)
+    openSlots.resumeCurrentEpochSlots(turn)
   }
 
   /**
@@ -390,7 +406,7 @@ export class EpochChange {
       const superseded =
         sequence === 0
           ? undefined
-          : certified.at(name, sequence - 1, turn)?.certificate.registration
+          : certified.certificateAtSequence(name, sequence - 1, turn)?.certificate.registration
       const verifier = { chain: membership.chain, signatures: driver.signatures }
       return isValidClaim({ kind: 'registration', registration }, superseded, verifier)
     })
@@ -411,7 +427,7 @@ export class EpochChange {
       this.settleIfQuorumOfCloses(turn)
     }
     if (membership.settled) return
-    turn.send(membership.standing, to)
+    turn.queueSend(membership.standing, to)
     if (to === undefined) this.#peerCloses.requestMissingContent(turn)
     this.#askForMissing(turn, to)
     this.sendEpochCloses(turn, to)
@@ -423,7 +439,7 @@ export class EpochChange {
       const holder = to ?? membership.nodeIdOfMember(member, membership.current.epoch - 1)
       if (holder === undefined) continue
       for (const slot of slots) {
-        turn.send({ kind: 'want-certificate', slot }, holder)
+        turn.queueSend({ kind: 'want-certificate', slot }, holder)
       }
     }
   }

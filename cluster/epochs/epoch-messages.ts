@@ -44,7 +44,8 @@ export class EpochMessages {
     if (epoch <= (this.#answered.get(from) ?? -1)) return
     this.#answered.set(from, epoch)
     const { chain, current } = membership
-    for (const manifest of chain.slice(epoch + 1)) turn.send({ kind: 'manifest', manifest }, from)
+    for (const manifest of chain.slice(epoch + 1))
+      turn.queueSend({ kind: 'manifest', manifest }, from)
     if (epoch === current.epoch && settled) return
     epochChange.sendEpochCloses(turn, from)
   }

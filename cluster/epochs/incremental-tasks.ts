@@ -38,7 +38,7 @@ export class IncrementalTaskQueue {
    * Queues a task, and runs its first slice in this turn if no other task is ahead of it.
    * @throws Any error that the task throws.
    */
-  start(task: IncrementalTask, turn: Turn): void {
+  addAndRunIfFirst(task: IncrementalTask, turn: Turn): void {
     const isFirst = !this.isRunning
     this.add(task)
     if (isFirst) this.runSliceOfOldestTask(turn)

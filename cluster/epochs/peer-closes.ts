@@ -15,7 +15,7 @@ import {
 } from '../../proto/decisions/epoch-close.js'
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
 import { manifestAtEpoch } from '../../proto/members/manifest.js'
-import { type Verified, markAsVerified } from '../../proto/signatures/signatures.js'
+import { markAsVerified, type Verified } from '../../proto/signatures/signatures.js'
 import { searchedCertificatesMax } from '../limits.js'
 import type { CloseWithContent, DriverDeps, NodeId } from '../ports.js'
 import type { OpenSlots } from '../slots/open-slots.js'
@@ -97,12 +97,15 @@ export class PeerCloses {
     const asked = this.#contentRequests.get(member) ?? newContentRequest(closing)
     if (asked.nodes.has(from)) return
     // Ask more members than can be faulty in either epoch, so that at least one that has the content is asked.
-    const members = [...membership.current.members, ...manifestAtEpoch(membership.chain, epoch).members]
+    const members = [
+      ...membership.current.members,
+      ...manifestAtEpoch(membership.chain, epoch).members,
+    ]
     const isMember = members.some(({ nodeKey }) => bytesToHex(nodeKey) === from)
     if (!isMember || asked.nodes.size > 2 * faultsTolerated(members.length)) return
     asked.nodes.add(from)
     this.#contentRequests.set(member, asked)
-    turn.send({ kind: 'want-cover', epoch, member }, from)
+    turn.queueSend({ kind: 'want-cover', epoch, member }, from)
   }
 
   /**
@@ -127,10 +130,14 @@ export class PeerCloses {
   #requestFromSigner(closing: EpochClose, turn: Turn): void {
     const { epoch, member } = closing
     const signer = this.#deps.membership.nodeIdOfMember(member, epoch)
-    if (signer === undefined || this.#hasCloseContentOf(member) || this.#contentRequests.has(member))
+    if (
+      signer === undefined ||
+      this.#hasCloseContentOf(member) ||
+      this.#contentRequests.has(member)
+    )
       return
     if (this.#tryAvoidDownload(closing, turn)) return
-    turn.send({ kind: 'want-cover', epoch, member }, signer)
+    turn.queueSend({ kind: 'want-cover', epoch, member }, signer)
     const asked = newContentRequest(closing)
     if (asked.ticks > 1) this.#contentRequests.set(member, { ...asked, nodes: new Set([signer]) })
   }
@@ -187,7 +194,7 @@ export class PeerCloses {
     if (first !== undefined && equalBytes(first.bytes, closing.bytes)) return true
     const checked = verifyEpochClose(closing, membership.chain, driver.signatures)
     if (first !== undefined) {
-      evidencePool.take({ kind: 'closings', first, second: checked }, turn)
+      evidencePool.verifyStoreAndBroadcast({ kind: 'closings', first, second: checked }, turn)
       return false
     }
     this.#seen.set(closing.member, checked)
@@ -219,7 +226,7 @@ export class PeerCloses {
   ): void {
     const copyKey = `${from}/${closing.member}`
     this.#checking.set(copyKey, closing.member)
-    this.#deps.work.start(this.#verifyAndStoreContent(closing, cover, copyKey), turn)
+    this.#deps.work.addAndRunIfFirst(this.#verifyAndStoreContent(closing, cover, copyKey), turn)
   }
 
   /**
@@ -305,7 +312,7 @@ export class PeerCloses {
       : yield* findUncoveredSlots(store, cover.certified, searchedCertificatesMax, portions, first)
     const certificates = slots
       .slice(0, searchedCertificatesMax)
-      .flatMap((slot) => certified.of(slot, turn)?.certificate ?? [])
+      .flatMap((slot) => certified.certificateOfSlot(slot, turn)?.certificate ?? [])
     evidencePool.findHiddenLock(closing, cover, openSlots.all, certificates, turn)
     return turn
   }

@@ -51,7 +51,7 @@ export class Dialer {
   }
 
   /** Reloads the known nodes: dials new ones and changed addresses, and stops dialling nodes that were removed. */
-  update(): void {
+  refreshTargets(): void {
     if (this.#closed) return
     const known = new Map(
       this.#deps.known().map(({ nodeKey, multiaddrs }) => [bytesToHex(nodeKey), multiaddrs]),
@@ -80,7 +80,7 @@ export class Dialer {
    * Schedules a redial after a connection was lost.
    * @param wasOfUse Whether the connection was usable for a while. If so, the backoff is reset.
    */
-  lost(node: NodeId, { wasOfUse }: { readonly wasOfUse: boolean }): void {
+  redialAfterLostConnection(node: NodeId, { wasOfUse }: { readonly wasOfUse: boolean }): void {
     const target = this.#targets.get(node)
     if (target === undefined) return
     if (wasOfUse) target.attempts = 0

@@ -8,7 +8,7 @@ import { decodePushFrame } from '../../proto/requests/push.js'
 import { decodeRelayFrame, type RelayFrame } from '../../proto/requests/relay.js'
 import { decodePeerFrame } from '../wire/peer-frame.js'
 import type { WireMessage } from '../wire/peer-message.js'
-import { type Topic, gossipTopicOf } from '../wire/topics.js'
+import { gossipTopicOf, type Topic } from '../wire/topics.js'
 import type { Verdict } from './gossip.js'
 import type { OverlayOptions } from './options.js'
 import type { PeerScores } from './peer-scores.js'
@@ -36,13 +36,13 @@ export interface InboundFrames {
    * Handles a frame of peer messages.
    * @param topic The gossip topic, or undefined if the frame came from a stream.
    */
-  take(topic: Topic | undefined, peer: Peer, frame: Uint8Array): Verdict
+  handlePeerFrame(topic: Topic | undefined, peer: Peer, frame: Uint8Array): Verdict
   /**
    * Decodes a frame from a relay stream, which must be of the given kind. Messages count against the rate limit.
    * Outcomes do not, because there is only one for each message that this node sent.
    * @returns Undefined if the frame is refused or its sender is banned.
    */
-  relayed<Kind extends RelayFrame['kind']>(
+  decodeRelayFrameFrom<Kind extends RelayFrame['kind']>(
     kind: Kind,
     peer: Peer,
     frame: Uint8Array,
@@ -51,11 +51,11 @@ export interface InboundFrames {
    * Decodes a frame from a push stream.
    * @returns The push token, or undefined if the frame is refused or its sender is banned.
    */
-  rung(peer: Peer, frame: Uint8Array): Uint8Array | undefined
+  decodePushTokenFrom(peer: Peer, frame: Uint8Array): Uint8Array | undefined
   /** Returns how long reading from the peer's streams must pause to stay within the rate limits. */
-  waitMs(peer: Peer): number
+  rateLimitPauseMs(peer: Peer): number
   /** Records that the peer did something that no honest node does, and disconnects it after too many faults. */
-  fault(peer: Peer): void
+  recordPeerFault(peer: Peer): void
 }
 
 export function createInboundFrames(deps: InboundFramesDeps): InboundFrames {
@@ -72,13 +72,13 @@ class CheckedFrames implements InboundFrames {
     this.#sharedLimit = createTokenBucket(deps.now, allStrangersRate)
   }
 
-  take(topic: Topic | undefined, peer: Peer, frame: Uint8Array): Verdict {
+  handlePeerFrame(topic: Topic | undefined, peer: Peer, frame: Uint8Array): Verdict {
     const { scores, log } = this.#deps
     if (scores.isBanned(peer.node)) return 'ignore'
     if (!this.#isWithinAllowance(topic, peer, frame.length)) return 'ignore'
     const messages = this.#decodeMessages(topic, peer, frame)
     if (messages === undefined) {
-      this.fault(peer)
+      this.recordPeerFault(peer)
       return 'reject'
     }
     if (topic === undefined) this.#chargeRateLimit(peer, messageCostBytes * messages.length)
@@ -86,7 +86,7 @@ class CheckedFrames implements InboundFrames {
     const verdicts = messages.map((message) => this.#reassembleAndDeliver(topic, peer, message))
     if (verdicts.includes('reject')) {
       log.debug({ node: peer.node, topic }, 'rejected')
-      this.fault(peer)
+      this.recordPeerFault(peer)
       return 'reject'
     }
     scores.good(peer.node)
@@ -94,7 +94,7 @@ class CheckedFrames implements InboundFrames {
     return verdicts.includes('ignore') ? 'ignore' : 'accept'
   }
 
-  relayed<Kind extends RelayFrame['kind']>(
+  decodeRelayFrameFrom<Kind extends RelayFrame['kind']>(
     kind: Kind,
     peer: Peer,
     frame: Uint8Array,
@@ -104,7 +104,7 @@ class CheckedFrames implements InboundFrames {
     return this.#decodeAndScore(peer, frame, decode)
   }
 
-  rung(peer: Peer, frame: Uint8Array): Uint8Array | undefined {
+  decodePushTokenFrom(peer: Peer, frame: Uint8Array): Uint8Array | undefined {
     this.#chargeRateLimit(peer, frame.length + messageCostBytes)
     return this.#decodeAndScore(peer, frame, () => decodePushFrame(frame))
   }
@@ -124,17 +124,17 @@ class CheckedFrames implements InboundFrames {
     } catch (error) {
       if (!(error instanceof RefusedError)) throw error
       log.debug({ node: peer.node, refusal: error.message }, 'refused')
-      this.fault(peer)
+      this.recordPeerFault(peer)
       return undefined
     }
   }
 
-  waitMs(peer: Peer): number {
+  rateLimitPauseMs(peer: Peer): number {
     if (this.#deps.isMemberOrDialTarget(peer.node)) return 0
     return Math.max(peer.allowance.waitMs, this.#sharedLimit.waitMs)
   }
 
-  fault(peer: Peer): void {
+  recordPeerFault(peer: Peer): void {
     if (this.#deps.scores.fault(peer.node)) this.#deps.cutOff(peer)
   }
 
@@ -150,7 +150,7 @@ class CheckedFrames implements InboundFrames {
     const isOwnEnough = peer.allowance.take(bytes)
     const isSharedEnough = this.#sharedLimit.take(bytes)
     if (topic === undefined || (isOwnEnough && isSharedEnough)) return true
-    if (!isOwnEnough) this.fault(peer)
+    if (!isOwnEnough) this.recordPeerFault(peer)
     return false
   }
 
@@ -175,7 +175,8 @@ class CheckedFrames implements InboundFrames {
     const bytesMax = topic === undefined ? streamFrameBytesMax : gossipFrameBytesMax
     try {
       const messages = decodePeerFrame(frame, federationId, bytesMax)
-      if (topic !== undefined) for (const message of messages) expectMessageOnItsTopic(message, topic)
+      if (topic !== undefined)
+        for (const message of messages) expectMessageOnItsTopic(message, topic)
       return messages
     } catch (error) {
       if (!(error instanceof RefusedError)) throw error

@@ -8,11 +8,11 @@ import { multiaddr } from '@multiformats/multiaddr'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
 import type { PeerMessage } from '../messages.js'
 import type { NodeId } from '../ports.js'
-import { type Topic, gossipTopicOf } from '../wire/topics.js'
+import { gossipTopicOf, type Topic } from '../wire/topics.js'
 import { Dialer } from './dialer.js'
 import {
-  createBatchingPublisher,
   type BatchingPublisher,
+  createBatchingPublisher,
   subscribeToTopics,
   topicName,
   updateCertificateSubscription,
@@ -91,12 +91,14 @@ export class Libp2pOverlay implements OpenOverlay {
       peerOf: ({ remotePeer }) => this.#table.named(remotePeer.toString()),
       take: (peer, frame) => {
         if (this.#isClosed) return undefined
-        this.#inboundFrames.take(undefined, peer, frame)
-        return this.isBlockedOrBanned(peer.node) ? undefined : this.#inboundFrames.waitMs(peer)
+        this.#inboundFrames.handlePeerFrame(undefined, peer, frame)
+        return this.isBlockedOrBanned(peer.node)
+          ? undefined
+          : this.#inboundFrames.rateLimitPauseMs(peer)
       },
       broken: (peer, error) => {
         log.info({ node: peer.node, error }, 'a stream was interrupted')
-        this.#inboundFrames.fault(peer)
+        this.#inboundFrames.recordPeerFault(peer)
       },
       unreachable: (node, error) => log.debug({ node, error }, 'could not open a stream'),
     })
@@ -106,11 +108,11 @@ export class Libp2pOverlay implements OpenOverlay {
       connectionTo: (node) => this.#openConnectionsOf(this.#table.get(node))[0],
       peerOf: ({ remotePeer }) => this.#table.named(remotePeer.toString()),
       take: options.ring,
-      open: (peer, frame) => this.#inboundFrames.rung(peer, frame),
+      open: (peer, frame) => this.#inboundFrames.decodePushTokenFrom(peer, frame),
       waitMs: (peer) => this.#readPauseMs(peer),
       fault: (peer, error) => {
         log.info({ node: peer.node, error }, 'a ring stream was misused')
-        this.#inboundFrames.fault(peer)
+        this.#inboundFrames.recordPeerFault(peer)
       },
     })
   }
@@ -123,12 +125,14 @@ export class Libp2pOverlay implements OpenOverlay {
       peerOf: ({ remotePeer }) => this.#table.named(remotePeer.toString()),
       take: relay && ((from, message) => relay.take(from, message)),
       silenceMs: relay?.silenceMs,
-      openMessage: (peer, frame) => this.#inboundFrames.relayed('message', peer, frame)?.message,
-      openOutcome: (peer, frame) => this.#inboundFrames.relayed('outcome', peer, frame)?.outcome,
+      openMessage: (peer, frame) =>
+        this.#inboundFrames.decodeRelayFrameFrom('message', peer, frame)?.message,
+      openOutcome: (peer, frame) =>
+        this.#inboundFrames.decodeRelayFrameFrom('outcome', peer, frame)?.outcome,
       waitMs: (peer) => this.#readPauseMs(peer),
       fault: (peer, error) => {
         log.info({ node: peer.node, error }, 'a relay stream was misused')
-        this.#inboundFrames.fault(peer)
+        this.#inboundFrames.recordPeerFault(peer)
       },
       failed: (peer, error) => log.warn({ node: peer.node, error }, 'could not accept a message'),
     })
@@ -139,7 +143,7 @@ export class Libp2pOverlay implements OpenOverlay {
    */
   #readPauseMs(peer: Peer): number | undefined {
     if (this.#isClosed || this.isBlockedOrBanned(peer.node)) return undefined
-    return this.#inboundFrames.waitMs(peer)
+    return this.#inboundFrames.rateLimitPauseMs(peer)
   }
 
   /**
@@ -157,7 +161,9 @@ export class Libp2pOverlay implements OpenOverlay {
     })
     libp2p.addEventListener('connection:open', ({ detail }) => this.#onConnectionOpened(detail))
     libp2p.addEventListener('connection:close', ({ detail }) => this.#onConnectionClosed(detail))
-    libp2p.addEventListener('peer:identify', ({ detail }) => this.#rejectPeerWithoutSyncProtocol(detail))
+    libp2p.addEventListener('peer:identify', ({ detail }) =>
+      this.#rejectPeerWithoutSyncProtocol(detail),
+    )
     gossip.addEventListener('subscription-change', ({ detail }) => {
       const peer = this.#table.named(detail.peerId.toString())
       if (peer !== undefined && !peer.isAwaited) this.#pollUntilGossipReady(peer, 0)
@@ -169,13 +175,13 @@ export class Libp2pOverlay implements OpenOverlay {
     subscribeToTopics(gossip, federationId, (topic, from, frame) => {
       const peer = this.#table.named(from.toString())
       if (peer === undefined || this.#isClosed) return 'undecided'
-      const verdict = this.#inboundFrames.take(topic, peer, frame)
+      const verdict = this.#inboundFrames.handlePeerFrame(topic, peer, frame)
       // Do not mark a stranger's ignored frame as seen. Otherwise a stranger could suppress members' frames by
       // delivering them first.
       return verdict === 'ignore' && !this.isMemberOrDialTarget(peer.node) ? 'undecided' : verdict
     })
     this.#updateCertificateSubscription()
-    this.#dialer.update()
+    this.#dialer.refreshTargets()
     this.#housekeeping = setInterval(() => this.#dropUnusablePeers(), housekeepingMs)
   }
 
@@ -207,7 +213,8 @@ export class Libp2pOverlay implements OpenOverlay {
     if (message.kind === 'want-cover') {
       this.#table.get(to)?.joiner.ask(message.epoch, message.member)
     }
-    for (const outbound of this.#splitIntoOutboundMessages(message)) this.#streams.send(to, outbound)
+    for (const outbound of this.#splitIntoOutboundMessages(message))
+      this.#streams.send(to, outbound)
   }
 
   /**
@@ -225,8 +232,8 @@ export class Libp2pOverlay implements OpenOverlay {
     return this.#relays.relay(to, message)
   }
 
-  ring(to: NodeId, pushToken: Uint8Array): Promise<boolean> {
-    return this.#pushStreams.ring(to, pushToken)
+  requestPush(to: NodeId, pushToken: Uint8Array): Promise<boolean> {
+    return this.#pushStreams.sendPushRequest(to, pushToken)
   }
 
   #splitIntoOutboundMessages(message: PeerMessage): readonly OutboundMessage[] {
@@ -266,7 +273,7 @@ export class Libp2pOverlay implements OpenOverlay {
   }
 
   onKnownNodesChanged(): void {
-    this.#dialer.update()
+    this.#dialer.refreshTargets()
     this.#updateCertificateSubscription()
   }
 
@@ -286,7 +293,7 @@ export class Libp2pOverlay implements OpenOverlay {
       if (peer !== undefined) this.#disconnect(peer, 'Blocked')
     }
     for (const node of before)
-      if (!this.#blocked.has(node)) this.#dialer.lost(node, { wasOfUse: true })
+      if (!this.#blocked.has(node)) this.#dialer.redialAfterLostConnection(node, { wasOfUse: true })
   }
 
   #openConnectionsOf(peer: Peer | undefined): readonly Connection[] {
@@ -336,7 +343,7 @@ export class Libp2pOverlay implements OpenOverlay {
     if (this.#isClosed) return
     const wasOfUse =
       usableSinceMs !== undefined && Date.now() - usableSinceMs >= connectionStableAfterMs
-    this.#dialer.lost(peer.node, { wasOfUse })
+    this.#dialer.redialAfterLostConnection(peer.node, { wasOfUse })
   }
 
   #clearPeerConnectionState(peer: Peer): void {
@@ -344,9 +351,9 @@ export class Libp2pOverlay implements OpenOverlay {
       this.#options.log.info({ node: peer.node }, 'disconnected')
     }
     peer.usableSinceMs = undefined
-    this.#streams.forget(peer.node)
-    this.#relays.forget(peer.node)
-    this.#pushStreams.forget(peer.node)
+    this.#streams.dropQueueOf(peer.node)
+    this.#relays.failMessagesInFlightTo(peer.node)
+    this.#pushStreams.dropStreamTo(peer.node)
   }
 
   #rejectPeerWithoutSyncProtocol({ peerId, protocols }: IdentifyResult): void {
@@ -365,7 +372,9 @@ export class Libp2pOverlay implements OpenOverlay {
   #pollUntilGossipReady(peer: Peer, polls: number): void {
     peer.isAwaited = false
     const isGone =
-      this.#isClosed || this.#openConnectionsOf(peer).length === 0 || this.isBlockedOrBanned(peer.node)
+      this.#isClosed ||
+      this.#openConnectionsOf(peer).length === 0 ||
+      this.isBlockedOrBanned(peer.node)
     if (isGone || peer.usableSinceMs !== undefined) return
     if (this.#isGossipReady(peer)) {
       peer.usableSinceMs = Date.now()
@@ -382,7 +391,9 @@ export class Libp2pOverlay implements OpenOverlay {
     const subscribers = this.#libp2p?.services.gossip.getSubscribers(name) ?? []
     return (
       subscribers.some((one) => one.equals(peer.peerId)) &&
-      this.#openConnectionsOf(peer).some((connection) => outboundGossipStreamOf(connection) !== undefined)
+      this.#openConnectionsOf(peer).some(
+        (connection) => outboundGossipStreamOf(connection) !== undefined,
+      )
     )
   }
 
@@ -429,7 +440,7 @@ export class Libp2pOverlay implements OpenOverlay {
   }
 
   #statsOf({ node, peerId, received, usableSinceMs }: Peer): PeerStats {
-    const { sent, dropped, bytesWaiting } = this.#streams.counts(node)
+    const { sent, dropped, bytesWaiting } = this.#streams.sendCountersOf(node)
     // `getScore` exists on gossipsub's class, but not in its public interface.
     const gossip = this.#libp2p?.services.gossip as
       | (GossipSub & { getScore?: (peer: string) => number })

@@ -105,7 +105,7 @@ export interface OpenOverlay extends Overlay {
    * Asks a peer to send a push notification to the browser that registered the push token `number` there.
    * @returns False if the peer cannot be asked at the moment.
    */
-  ring(to: NodeId, number: Uint8Array): Promise<boolean>
+  requestPush(to: NodeId, number: Uint8Array): Promise<boolean>
   /** The addresses at which this node can be dialled, with their /p2p/ suffix. */
   readonly multiaddrs: readonly string[]
   readonly stats: () => OverlayStats

@@ -27,8 +27,10 @@ const pageBytesTarget = 262_144
  */
 export function splitIntoOutboundMessages(message: PeerMessage): readonly OutboundMessage[] {
   if (message.kind === 'votes') return splitVotes(message).map(encodeAsOutboundMessage)
-  if (message.kind === 'certificates') return splitCertificates(message).map(encodeAsOutboundMessage)
-  if (message.kind !== 'closing' || message.cover === undefined) return [encodeAsOutboundMessage(message)]
+  if (message.kind === 'certificates')
+    return splitCertificates(message).map(encodeAsOutboundMessage)
+  if (message.kind !== 'closing' || message.cover === undefined)
+    return [encodeAsOutboundMessage(message)]
   const parts = splitCloseContent(message.closing, message.cover)
   if (parts.length === 1) return parts.map(encodeAsOutboundMessage)
   return parts.map((part) => ({ bytes: partWaitingBytes, encode: () => encodePeerMessage(part) }))

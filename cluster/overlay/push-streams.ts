@@ -9,7 +9,12 @@ import { encodePushFrame } from '../../proto/requests/push.js'
 import type { NodeId } from '../ports.js'
 import { withLengthPrefix } from './framing.js'
 import type { Peer } from './peer-table.js'
-import { acceptStreamsFromKnownPeers, openStream, pauseReadingStream, readFrames } from './protocol-streams.js'
+import {
+  acceptStreamsFromKnownPeers,
+  openStream,
+  pauseReadingStream,
+  readFrames,
+} from './protocol-streams.js'
 
 export function pushProtocolId(federationId: Uint8Array): string {
   return `/rookery/${bytesToHex(federationId)}/ring/1`
@@ -66,7 +71,7 @@ export class PushStreams {
    * Sends a push request to a peer.
    * @returns False if the peer is unreachable, does not support the protocol, or is not reading its stream.
    */
-  async ring(to: NodeId, pushToken: Uint8Array): Promise<boolean> {
+  async sendPushRequest(to: NodeId, pushToken: Uint8Array): Promise<boolean> {
     try {
       const stream = await this.#getOrOpenStreamTo(to)
       if (stream.status !== 'open' || stream.writableNeedsDrain) return false
@@ -78,7 +83,7 @@ export class PushStreams {
   }
 
   /** Drops the stream to a peer that has disconnected. */
-  forget(node: NodeId): void {
+  dropStreamTo(node: NodeId): void {
     this.#outgoing.delete(node)
   }
 

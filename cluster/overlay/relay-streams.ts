@@ -124,7 +124,11 @@ export class RelayStreams {
    * Adds a message to those in flight, and sends it if the stream is open.
    * @throws RelayError `busy`
    */
-  #addInFlightAndSend(out: OutgoingRelayState, key: string, message: RelayedMessage): InFlightMessage {
+  #addInFlightAndSend(
+    out: OutgoingRelayState,
+    key: string,
+    message: RelayedMessage,
+  ): InFlightMessage {
     const { federationId } = this.#deps
     const frame = withLengthPrefix(encodeRelayFrame(federationId, { kind: 'message', message }))
     if (out.onTheWay.size >= relayInFlightMax || out.bytes + frame.length > relayInFlightBytesMax) {
@@ -140,9 +144,10 @@ export class RelayStreams {
   }
 
   /** Fails all messages in flight to a peer that has disconnected. */
-  forget(node: NodeId): void {
+  failMessagesInFlightTo(node: NodeId): void {
     const out = this.#outgoing.get(node)
-    if (out !== undefined) this.#failInFlightAndAbort(out, new RelayError('cut', 'The connection has ended.'))
+    if (out !== undefined)
+      this.#failInFlightAndAbort(out, new RelayError('cut', 'The connection has ended.'))
   }
 
   /**
@@ -186,7 +191,8 @@ export class RelayStreams {
       return true
     }
     readFrames(stream, relayFrameBytesMax, settle, (error) => this.#deps.fault(peer, error))
-    const end = () => this.#failInFlightAndAbort(out, new RelayError('cut', 'The stream has ended.'))
+    const end = () =>
+      this.#failInFlightAndAbort(out, new RelayError('cut', 'The stream has ended.'))
     stream.addEventListener('close', end)
     stream.addEventListener('remoteCloseWrite', end)
   }
@@ -226,6 +232,9 @@ export class RelayStreams {
   }
 }
 
-function inFlightKeyOf({ recipient, messageId }: Pick<RelayOutcome, 'recipient' | 'messageId'>): string {
+function inFlightKeyOf({
+  recipient,
+  messageId,
+}: Pick<RelayOutcome, 'recipient' | 'messageId'>): string {
   return `${recipient} ${bytesToHex(messageId)}`
 }

@@ -67,10 +67,12 @@ export class SyncStreams {
   /** Accepts the sync streams that other nodes open. */
   async listen(libp2p: Pick<Libp2p, 'handle'>): Promise<void> {
     const { peerOf } = this.#deps
-    await acceptStreamsFromKnownPeers(libp2p, this.#protocol, peerOf, (stream, from) => this.#readIncomingFrames(stream, from))
+    await acceptStreamsFromKnownPeers(libp2p, this.#protocol, peerOf, (stream, from) =>
+      this.#readIncomingFrames(stream, from),
+    )
   }
 
-  counts(node: NodeId): StreamCounts {
+  sendCountersOf(node: NodeId): StreamCounts {
     const { sent, dropped, bytes } = this.#outgoing.get(node) ?? emptySendQueue()
     return { sent, dropped, bytesWaiting: bytes }
   }
@@ -97,7 +99,7 @@ export class SyncStreams {
   }
 
   /** Drops the queue of a peer that has disconnected. Its counters start from zero when it reconnects. */
-  forget(node: NodeId): void {
+  dropQueueOf(node: NodeId): void {
     const out = this.#outgoing.get(node)
     this.#outgoing.delete(node)
     if (out !== undefined) dropQueued(out)

@@ -1,7 +1,11 @@
 /** The rules for closing an epoch and settling in the next. See docs/protocol/epochs.md. */
 import { assert } from '../../proto/basics/assert.js'
 import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
-import type { CertifiedSlot, CloseContentPart, SlotLock } from '../../proto/decisions/epoch-close.js'
+import type {
+  CertifiedSlot,
+  CloseContentPart,
+  SlotLock,
+} from '../../proto/decisions/epoch-close.js'
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
 import { isSortedBySlot } from '../../proto/decisions/sorted-tree.js'
@@ -22,7 +26,11 @@ import { openSlot, restartSlotInNewEpoch } from './slot-opening.js'
  * Summarises a manifest for the consensus rules.
  * @param self This node's index among the members, or undefined for a mirror.
  */
-export function epochInfoOf(manifest: Manifest, self: number | undefined, votes: boolean): EpochInfo {
+export function epochInfoOf(
+  manifest: Manifest,
+  self: number | undefined,
+  votes: boolean,
+): EpochInfo {
   const members = manifest.members.length
   return {
     number: manifest.epoch,
@@ -104,7 +112,12 @@ export function restartUndecidedSlots(
   const restarted: Slot[] = []
   const dropped: Slot[] = []
   for (const slot of slots.values()) {
-    const next = restartSlotInNewEpoch(slot, lockIfHigher(slot, locks.get(slot.key)), epoch, isTimely)
+    const next = restartSlotInNewEpoch(
+      slot,
+      lockIfHigher(slot, locks.get(slot.key)),
+      epoch,
+      isTimely,
+    )
     if (next === undefined) dropped.push(slot)
     else restarted.push(next)
   }

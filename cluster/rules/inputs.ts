@@ -1,6 +1,6 @@
 /** The inputs to a slot, and how each is recorded. rounds.ts derives their consequences. */
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { selectProposalsToKeep, type MutableSlot } from './mutable-slot.js'
+import { type MutableSlot, selectProposalsToKeep } from './mutable-slot.js'
 import { adoptPolkaAsValidIfNewer, castVote, enterRound } from './rounds.js'
 import {
   type KnownProposal,
@@ -79,7 +79,7 @@ function addVote(state: MutableSlot, vote: KnownVote): void {
   // Store our own vote, so that its proof is available after a restart. Votes of old rounds are not kept.
   const isOwn = vote.member === state.context.epoch.self
   if (isOwn && vote.round >= state.round - 1) state.durable = true
-  state.want(vote.value, vote.member)
+  state.requestClaimIfUnknown(vote.value, vote.member)
 }
 
 function addPolka(state: MutableSlot, polka: Polka): void {
@@ -90,7 +90,7 @@ function addPolka(state: MutableSlot, polka: Polka): void {
     }
   }
   const [first] = polka.prevotes
-  if (first !== undefined) state.want(polka.value, first.member)
+  if (first !== undefined) state.requestClaimIfUnknown(polka.value, first.member)
   adoptPolkaAsValidIfNewer(state, polka)
 }
 
@@ -106,7 +106,7 @@ function addProposal(state: MutableSlot, one: KnownProposal): void {
   state.proposals = selectProposalsToKeep(all, state.round)
   state.proposalsDropped ||= state.proposals.length < all.length
   if (one.proposal.member === state.context.epoch.self) state.durable = true
-  state.want(one.value, one.proposal.member)
+  state.requestClaimIfUnknown(one.value, one.proposal.member)
 }
 
 function onTimeout(state: MutableSlot, { epoch, round, step: timedOutStep }: RoundTimer): void {
@@ -123,5 +123,5 @@ function onTimeout(state: MutableSlot, { epoch, round, step: timedOutStep }: Rou
  * votes.
  */
 function restartProposeTimer(state: MutableSlot): void {
-  if (state.round > 0 && state.step === 'propose') state.start('propose')
+  if (state.round > 0 && state.step === 'propose') state.startStepTimeout('propose')
 }

@@ -83,20 +83,20 @@ export class MutableSlot {
   }
 
   /** Requests a claim from the member that referenced it, unless the claim is already known. */
-  want(value: Hex | undefined, member: number): void {
+  requestClaimIfUnknown(value: Hex | undefined, member: number): void {
     if (value === undefined || this.known.has(value)) return
     if (member === this.context.epoch.self) return
     this.wants.push({ value, member })
   }
 
   /** Starts the timeout of a step in the current round. */
-  start(step: Step): void {
+  startStepTimeout(step: Step): void {
     const { firstMs, growthMs } = this.context.timeouts
     const afterMs = firstMs + growthMs * this.round
     this.started.push({ ...this.now, step, afterMs })
   }
 
-  output(): StepOutput {
+  toStepOutput(): StepOutput {
     const votes =
       this.votesChanged || this.#hasMoved ? selectVotesToKeep(this.votes, this.round) : this.votes
     // Copy property by property, because spreading an object costs as much as the whole rest of a step.
@@ -154,7 +154,10 @@ export class MutableSlot {
  * Returns the proposals to keep: that of the current round, and each proposer's newest of a later round
  * (docs/protocol/deciding.md, "Bounds").
  */
-export function selectProposalsToKeep(proposals: readonly KnownProposal[], round: number): KnownProposal[] {
+export function selectProposalsToKeep(
+  proposals: readonly KnownProposal[],
+  round: number,
+): KnownProposal[] {
   const newest = new Map<number, number>()
   for (const { proposal, round: proposalRound } of proposals) {
     newest.set(proposal.member, Math.max(proposalRound, newest.get(proposal.member) ?? 0))

@@ -119,11 +119,14 @@ function treeWithPairAdded(tree: Tree | undefined, pair: CertifiedSlot): Tree {
  */
 function treeWithLeafInserted(tree: Tree, leaf: Leaf, bit: number): Tree {
   const isRight = bitOf(leaf.pair.slot, 'pair' in tree ? bit : Math.min(bit, tree.bit)) === 1
-  if ('pair' in tree || tree.bit > bit) return createFork(bit, isRight ? [tree, leaf] : [leaf, tree])
+  if ('pair' in tree || tree.bit > bit)
+    return createFork(bit, isRight ? [tree, leaf] : [leaf, tree])
   const { left, right } = tree
   return createFork(
     tree.bit,
-    isRight ? [left, treeWithLeafInserted(right, leaf, bit)] : [treeWithLeafInserted(left, leaf, bit), right],
+    isRight
+      ? [left, treeWithLeafInserted(right, leaf, bit)]
+      : [treeWithLeafInserted(left, leaf, bit), right],
   )
 }
 

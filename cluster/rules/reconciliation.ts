@@ -24,7 +24,7 @@ import {
   messageRangesMax,
   rangePairsMax,
 } from '../../proto/limits.js'
-import { type Verified, markAsVerified } from '../../proto/signatures/signatures.js'
+import { markAsVerified, type Verified } from '../../proto/signatures/signatures.js'
 import {
   emptySummary,
   fanOut,
@@ -254,7 +254,8 @@ export function readRangeMessage(message: RangeMessage): Verified<RangeMessage> 
       pairs += range.pairs.length
     }
   }
-  if (pairs > messagePairsMax) throw malformedRangesError(`${pairs} pairs, at most ${messagePairsMax}.`)
+  if (pairs > messagePairsMax)
+    throw malformedRangesError(`${pairs} pairs, at most ${messagePairsMax}.`)
   return markAsVerified(message)
 }
 
@@ -273,7 +274,8 @@ function slotCapacityOf(prefix: RangePrefix): number {
 }
 
 function expectValidPairsInRange(pairs: readonly CertifiedSlot[], prefix: RangePrefix): void {
-  if (pairs.length > rangePairsMax) throw malformedRangesError(`${pairs.length} pairs in one range.`)
+  if (pairs.length > rangePairsMax)
+    throw malformedRangesError(`${pairs.length} pairs in one range.`)
   for (const [i, { slot, id }] of pairs.entries()) {
     if (slot.length !== hashBytes || id.length !== hashBytes) {
       throw malformedRangesError('a slot or id is not of 32 bytes.')

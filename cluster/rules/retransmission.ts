@@ -43,7 +43,12 @@ export function messagesToResend(slot: Slot, { epoch, planted }: StepContext): R
   if (planted === 'resends-own-latest-only') {
     const own = slot.votes.filter((vote) => vote.member === epoch.self)
     const votes = own.slice(-1)
-    return { votes, claims: claimsToResendWithVotes(slot, votes), polka: undefined, proposal: undefined }
+    return {
+      votes,
+      claims: claimsToResendWithVotes(slot, votes),
+      polka: undefined,
+      proposal: undefined,
+    }
   }
   const votes = slot.votes.filter(({ round }) => round === slot.round || round === slot.round - 1)
   return {

@@ -6,10 +6,15 @@ import { assert } from '../../proto/basics/assert.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
 import type { Phase } from '../../proto/decisions/votes.js'
 import { assertMayCastVote } from './invariants.js'
-import { selectProposalsToKeep, type MutableSlot } from './mutable-slot.js'
+import { type MutableSlot, selectProposalsToKeep } from './mutable-slot.js'
 import { proposerIndexOf } from './proposer.js'
 import type { Hex, KnownVote, Polka, UnsignedVote } from './slot.js'
-import { countDistinctVoters, countVotesFor, highestPrecommitQuorum, highestRoundPolka } from './tally.js'
+import {
+  countDistinctVoters,
+  countVotesFor,
+  highestPrecommitQuorum,
+  highestRoundPolka,
+} from './tally.js'
 
 /**
  * Applies the rules until none fires. The loop ends because each iteration advances the round, the step or the valid
@@ -21,7 +26,11 @@ export function applyRulesUntilStable(state: MutableSlot): void {
   let moved = true
   while (moved) {
     adoptTalliedPolka(state)
-    moved = trySkipToLaterRound(state) || tryPrevote(state) || tryPrecommit(state) || leaveFailedRound(state)
+    moved =
+      trySkipToLaterRound(state) ||
+      tryPrevote(state) ||
+      tryPrecommit(state) ||
+      leaveFailedRound(state)
   }
   startTimeoutsOnAnyQuorum(state)
 }
@@ -104,7 +113,7 @@ export function enterRound(state: MutableSlot, round: number): void {
   state.timers = { prevote: false, precommit: false }
   state.proposals = selectProposalsToKeep(state.proposals, round)
   proposeIfProposer(state)
-  state.start('propose')
+  state.startStepTimeout('propose')
 }
 
 /**
@@ -266,13 +275,13 @@ function startTimeoutsOnAnyQuorum(state: MutableSlot): void {
   if (!state.timers.prevote && state.step === 'prevote') {
     if (countDistinctVoters(state.votes, state.round, 'prevote', members) >= quorum) {
       state.timers = { ...state.timers, prevote: true }
-      state.start('prevote')
+      state.startStepTimeout('prevote')
     }
   }
   if (!state.timers.precommit) {
     if (countDistinctVoters(state.votes, state.round, 'precommit', members) >= quorum) {
       state.timers = { ...state.timers, precommit: true }
-      state.start('precommit')
+      state.startStepTimeout('precommit')
     }
   }
 }

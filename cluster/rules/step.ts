@@ -18,7 +18,7 @@ export function applyInputAndRules(slot: Slot, input: SlotInput, context: StepCo
   const state = new MutableSlot(slot, context)
   recordInputInSlot(state, input)
   applyRulesUntilStable(state)
-  const output = state.output()
+  const output = state.toStepOutput()
   if (context.planted === undefined) assertStepInvariants(slot, output, context.epoch)
   return output
 }

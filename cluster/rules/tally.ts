@@ -98,7 +98,10 @@ function highestRoundWithQuorum(
  * round. The prevotes of round 0 are kept too, because proposers choose by them. See docs/protocol/deciding.md,
  * "Bounds".
  */
-export function selectVotesToKeep(votes: readonly KnownVote[], round: number): readonly KnownVote[] {
+export function selectVotesToKeep(
+  votes: readonly KnownVote[],
+  round: number,
+): readonly KnownVote[] {
   const newest = new Map<number, number>()
   let tooMany = false
   for (const vote of votes) {

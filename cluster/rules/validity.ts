@@ -82,7 +82,10 @@ function expectNameGrammar(claim: Registration, { policy }: NamedEpoch): void {
  * Checks that a claim may follow the registration that it supersedes.
  * @throws RefusedError `not-ready`, `invalid-registration` or `not-owner`
  */
-export function expectValidSuccessor(claim: Registration, superseded: Registration | undefined): void {
+export function expectValidSuccessor(
+  claim: Registration,
+  superseded: Registration | undefined,
+): void {
   if (claim.sequence === 0) {
     if (superseded !== undefined) throw new RangeError('Sequence 0 supersedes nothing')
     return
@@ -95,14 +98,17 @@ export function expectValidSuccessor(claim: Registration, superseded: Registrati
     )
   }
   if (!isPredecessor(superseded, claim)) {
-    throw invalidRegistrationError('A later registration supersedes the one right before it, of the same name.')
+    throw invalidRegistrationError(
+      'A later registration supersedes the one right before it, of the same name.',
+    )
   }
   if (superseded.action === 'retire') {
     if (claim.action !== 'claim')
       throw invalidRegistrationError('The name is retired. It can only be registered again.')
     return
   }
-  if (claim.action === 'claim') throw invalidRegistrationError('The name is taken. Only its owner can change it.')
+  if (claim.action === 'claim')
+    throw invalidRegistrationError('The name is taken. Only its owner can change it.')
   const sameOwner = equalBytes(claim.ownerKey, superseded.ownerKey)
   if (claim.action === 'rotate') {
     if (sameOwner) throw invalidRegistrationError('A rotation must use a new owner key.')

@@ -40,7 +40,7 @@ export class SilentMembers {
   readonly #untilSlot = new Map<NodeId, number>()
 
   /** Counts a new slot, and forgets the members that have been skipped for long enough. */
-  count(): void {
+  countSlotAndExpireMembers(): void {
     this.#slots += 1
     for (const [node, until] of this.#untilSlot) {
       if (until <= this.#slots) this.#untilSlot.delete(node)

@@ -35,7 +35,7 @@ export class ClaimTiming {
    * Throws unless the claim may get a first prevote now.
    * @throws RefusedError `old-epoch`, `unknown-epoch`, `quarantined`, `not-ready` (without a voucher) or `not-invited`
    */
-  expect(claim: Claim, turn: Turn): void {
+  expectMayPrevoteNow(claim: Claim, turn: Turn): void {
     const { epoch, policy } = this.#membership.current
     if (claim.kind === 'manifest') {
       if (claim.manifest.epoch === epoch + 1) return
@@ -46,13 +46,14 @@ export class ClaimTiming {
     if (retired !== undefined && !this.#isReclaimByFormerOwner(claim, retired)) {
       expectQuarantineOver(retired.storedAtMs, policy.quarantineMs, turn.nowMs)
     }
-    if (this.#needsVoucher(claim, turn)) this.#vouchers.expect(claim.registration, turn.nowMs)
+    if (this.#needsVoucher(claim, turn))
+      this.#vouchers.expectValidVoucherFor(claim.registration, turn.nowMs)
   }
 
   /** Whether a claim needs a voucher that has not arrived yet. Vouchers travel between nodes as separate messages. */
   isRequiredVoucherMissing(claim: Claim, turn: Turn): boolean {
     if (claim.kind === 'manifest' || !this.#needsVoucher(claim, turn)) return false
-    return this.#vouchers.of(bytesToHex(claim.registration.id)) === undefined
+    return this.#vouchers.receivedForRegistration(bytesToHex(claim.registration.id)) === undefined
   }
 
   /**
@@ -85,7 +86,7 @@ export class ClaimTiming {
     if (claim.kind === 'manifest') return undefined
     const { name, sequence, action } = claim.registration
     if (sequence === 0 || action !== 'claim') return undefined
-    const before = this.#certified.at(name, sequence - 1, turn)
+    const before = this.#certified.certificateAtSequence(name, sequence - 1, turn)
     assert(before !== undefined, 'a valid claim supersedes a certified one')
     return before
   }
@@ -97,6 +98,6 @@ export class ClaimTiming {
   }
 
   mayPrevoteNow(claim: Claim, turn: Turn): boolean {
-    return catchRefusal(() => this.expect(claim, turn)) === undefined
+    return catchRefusal(() => this.expectMayPrevoteNow(claim, turn)) === undefined
   }
 }

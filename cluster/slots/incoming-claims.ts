@@ -33,7 +33,7 @@ export class IncomingClaims {
   }
 
   /** Handles a claim that an owner submitted to this node, and calls `answer` once its outcome is known. */
-  submit(
+  submitOwnerClaim(
     claim: ValidClaim,
     answer: (answer: ClaimOutcome) => void,
     voucher: Voucher | undefined,
@@ -51,7 +51,7 @@ export class IncomingClaims {
     const voucherRefusal =
       voucher &&
       catchRefusal(() => {
-        vouchers.take(voucher, turn)
+        vouchers.verifyAndStoreIfNew(voucher, turn)
         vouchers.expectNumberUsedOnce(voucher)
       })
     if (voucherRefusal !== undefined) {
@@ -62,16 +62,16 @@ export class IncomingClaims {
       const open = openSlots.get(key)
       // Register the owner before adding the claim, because the slot may be decided within this turn.
       waitingOwners.add(key, { value, answer })
-      if (open !== undefined && !openSlots.takes(open, claim, turn)) {
+      if (open !== undefined && !openSlots.acceptsRivalClaim(open, claim, turn)) {
         this.#broadcastIfCoordinatorDiffers(key, membership.nodeId, turn)
         return
       }
       openSlots.openSlotOrAddClaim(claim, turn)
       const isFirst = open === undefined && claim.kind === 'registration'
-      const recipients = isFirst ? voteRecipients.begin(slot) : undefined
+      const recipients = isFirst ? voteRecipients.coordinateAndPickRecipients(slot) : undefined
       turn.sendToEach({ kind: 'claim', claim, isDirect: recipients !== undefined }, recipients)
     })
-    if (refusal !== undefined) waitingOwners.refuse(key, refusal, turn)
+    if (refusal !== undefined) waitingOwners.refuseAllOnceDurable(key, refusal, turn)
   }
 
   /**
@@ -80,12 +80,13 @@ export class IncomingClaims {
    */
   #broadcastIfCoordinatorDiffers(key: Hex, asked: NodeId, turn: Turn): void {
     const { openSlots, voteRecipients } = this.#deps
-    if (voteRecipients.forgetIfCoordinatorDiffers(key, asked)) openSlots.rebroadcastSlotNow(key, turn)
+    if (voteRecipients.forgetIfCoordinatorDiffers(key, asked))
+      openSlots.rebroadcastSlotNow(key, turn)
   }
 
   #outcomeIfDecided(slot: Uint8Array, value: Hex, turn: Turn): ClaimOutcome | undefined {
     const { certified } = this.#deps
-    const certificate = certified.of(slot, turn)?.certificate
+    const certificate = certified.certificateOfSlot(slot, turn)?.certificate
     if (certificate !== undefined) {
       const won = bytesToHex(certificate.registration.id) === value
       return { outcome: won ? 'certified' : 'taken', certificate }
@@ -105,7 +106,7 @@ export class IncomingClaims {
     const key = bytesToHex(slot)
     const open = openSlots.get(key)
     const [first] = open?.claims.keys() ?? []
-    if (first !== undefined && first !== valueOfClaim(claim) && voteRecipients.forget(key)) {
+    if (first !== undefined && first !== valueOfClaim(claim) && voteRecipients.untrackSlot(key)) {
       openSlots.rebroadcastSlotNow(key, turn)
     }
     if (isDirect) this.#broadcastIfCoordinatorDiffers(key, from, turn)
@@ -113,6 +114,7 @@ export class IncomingClaims {
     const isFirst = open === undefined && !openSlots.hasBufferedVotes(key)
     slotMessages.onClaim(claim, from, turn)
     const isNew = isFirst && openSlots.get(key) !== undefined
-    if (isNew && isDirect && claim.kind === 'registration') voteRecipients.follow(slot, from)
+    if (isNew && isDirect && claim.kind === 'registration')
+      voteRecipients.trackPeerCoordinatedSlot(slot, from)
   }
 }

@@ -28,7 +28,7 @@ import {
   type ValidClaim,
   valueOfClaim,
 } from '../rules/slot.js'
-import { isClaimWorthVerifying, hasNoViableClaim, openSlot } from '../rules/slot-opening.js'
+import { hasNoViableClaim, isClaimWorthVerifying, openSlot } from '../rules/slot-opening.js'
 import { applyInputAndRules } from '../rules/step.js'
 import type { BatchNumbers } from '../state/batch-numbers.js'
 import type { EvidencePool } from '../state/evidence-pool.js'
@@ -71,7 +71,7 @@ export class OpenSlots {
 
   constructor(deps: OpenSlotsDeps) {
     this.#deps = deps
-    for (const slot of deps.driver.store.slots()) this.#slots.set(slot.key, slot)
+    for (const slot of deps.driver.store.undecidedSlots()) this.#slots.set(slot.key, slot)
   }
 
   get size(): number {
@@ -92,7 +92,7 @@ export class OpenSlots {
   }
 
   /** Returns the names that have rival claims or whose first round reached no decision, oldest first. */
-  contests(countMax: number): readonly NameContest[] {
+  contestedNames(countMax: number): readonly NameContest[] {
     const found: NameContest[] = []
     for (const { claims, round, step, votes } of this.#slots.values()) {
       if (found.length === countMax) break
@@ -105,21 +105,21 @@ export class OpenSlots {
     return found
   }
 
-  put(slot: Slot, turn: Turn): void {
+  setAndPersist(slot: Slot, turn: Turn): void {
     this.#slots.set(slot.key, slot)
-    turn.keep(slot)
+    turn.queueSlotWrite(slot)
   }
 
   /** Removes a decided slot from memory. On disk, its certificate replaces it. */
-  remove(key: Hex): void {
+  removeDecidedFromMemory(key: Hex): void {
     this.#slots.delete(key)
-    this.#orphans.forget(key)
+    this.#orphans.discardSlot(key)
   }
 
   /** Removes an undecided slot from memory and from disk. */
-  drop(key: Hex, turn: Turn): void {
+  dropFromMemoryAndDisk(key: Hex, turn: Turn): void {
     this.#slots.delete(key)
-    turn.drop(key)
+    turn.queueSlotDeletion(key)
   }
 
   // ---------------------------------------------------------------- stepping
@@ -127,7 +127,7 @@ export class OpenSlots {
   #buildStepContext(epoch: number, turn: Turn): StepContext {
     const { driver, membership, claimTiming } = this.#deps
     return {
-      epoch: membership.epoch(epoch),
+      epoch: membership.epochInfoAt(epoch),
       timeouts: driver.settings.timeouts,
       isTimely: (claim) => claimTiming.mayPrevoteNow(claim, turn),
       planted: driver.planted,
@@ -141,7 +141,7 @@ export class OpenSlots {
     const { epoch } = slot
     const output = applyInputAndRules(slot, input, this.#buildStepContext(epoch, turn))
     this.#slots.set(key, output.slot)
-    if (output.durable || turn.slots.has(key)) turn.keep(output.slot)
+    if (output.durable || turn.slots.has(key)) turn.queueSlotWrite(output.slot)
     for (const statement of output.casts) turn.casts.push({ key, epoch, statement })
     for (const statement of output.proposes) turn.proposes.push({ key, epoch, statement })
     for (const statement of output.timers) turn.timers.push({ key, epoch, statement })
@@ -149,26 +149,26 @@ export class OpenSlots {
       this.#deps.evidencePool.recordEquivocation(slot, conflict, turn)
     for (const { value, member } of output.wants) {
       const to = this.#deps.membership.nodeIdOfMember(member, epoch)
-      if (to !== undefined) this.want(slot.slot, value, to, turn)
+      if (to !== undefined) this.requestClaimFromPeer(slot.slot, value, to, turn)
     }
     if (output.decided !== undefined) this.#deps.onDecided(output.slot, output.decided, turn)
   }
 
   /** Requests a claim from the peer that referenced it. */
-  want(slot: Uint8Array, value: Hex, peer: NodeId, turn: Turn): void {
-    turn.send({ kind: 'want-claim', slot, value: hexToBytes(value) }, peer)
+  requestClaimFromPeer(slot: Uint8Array, value: Hex, peer: NodeId, turn: Turn): void {
+    turn.queueSend({ kind: 'want-claim', slot, value: hexToBytes(value) }, peer)
   }
 
   /**
    * Whether an open slot accepts a rival claim: `isClaimWorthVerifying` allows it, it has a quorum of prevotes, or it is the
    * only claim that can win.
    */
-  takes(slot: Slot, claim: Claim, turn: Turn): boolean {
+  acceptsRivalClaim(slot: Slot, claim: Claim, turn: Turn): boolean {
     const value = valueOfClaim(claim)
     if (isClaimWorthVerifying(slot, value)) return true
     if (slot.claims.has(value)) return false
     const isTimely = (one: Claim) => this.#deps.claimTiming.mayPrevoteNow(one, turn)
-    return this.hasPolka(claim) || (hasNoViableClaim(slot, isTimely) && isTimely(claim))
+    return this.hasBufferedPolka(claim) || (hasNoViableClaim(slot, isTimely) && isTimely(claim))
   }
 
   /**
@@ -178,8 +178,8 @@ export class OpenSlots {
   expectMayOpen(claim: Claim, turn: Turn): void {
     const { driver, claimTiming } = this.#deps
     const key = bytesToHex(slotIdOfClaim(claim))
-    if (!this.hasPolka(claim)) {
-      claimTiming.expect(claim, turn)
+    if (!this.hasBufferedPolka(claim)) {
+      claimTiming.expectMayPrevoteNow(claim, turn)
       if (claimTiming.isDuringQuarantine(claim, turn)) this.#countAgainstReclaimLimit(key)
     }
     if (this.#slots.size >= driver.settings.slotsMax) this.#expectVoterForOverLimitSlot(key, claim)
@@ -214,7 +214,7 @@ export class OpenSlots {
       return
     }
     this.expectMayOpen(claim, turn)
-    this.put(openSlot(claim, this.#deps.membership.current.epoch), turn)
+    this.setAndPersist(openSlot(claim, this.#deps.membership.current.epoch), turn)
     this.#resumeSlotWithBufferedVotes(key, turn)
   }
 
@@ -248,25 +248,34 @@ export class OpenSlots {
   }
 
   /** Resumes the slots of the current epoch once this member may vote, and feeds them the votes that were waiting. */
-  wake(turn: Turn): void {
+  resumeCurrentEpochSlots(turn: Turn): void {
     if (this.#deps.membership.voting !== true) return
     for (const { key, epoch } of this.all) {
-      if (epoch === this.#deps.membership.current.epoch) this.#resumeSlotWithBufferedVotes(key, turn)
+      if (epoch === this.#deps.membership.current.epoch)
+        this.#resumeSlotWithBufferedVotes(key, turn)
     }
   }
 
   #resumeSlotWithBufferedVotes(key: Hex, turn: Turn): void {
     this.applyInputToSlot(key, { kind: 'wake' }, turn)
-    const { votes, polka } = this.#orphans.take(key, this.#deps.membership.current.epoch)
+    const { votes, polka } = this.#orphans.takeVotesAndPolka(
+      key,
+      this.#deps.membership.current.epoch,
+    )
     if (polka !== undefined) this.applyInputToSlot(key, { kind: 'polka', polka }, turn)
     if (votes.length > 0) this.applyInputToSlot(key, { kind: 'votes', votes }, turn)
   }
 
   /** Buffers votes for a slot that no claim has opened on this node, and requests the claims that they reference. */
-  bufferVotesForUnopenedSlot(from: NodeId, slot: Uint8Array, votes: readonly KnownVote[], turn: Turn): void {
+  bufferVotesForUnopenedSlot(
+    from: NodeId,
+    slot: Uint8Array,
+    votes: readonly KnownVote[],
+    turn: Turn,
+  ): void {
     this.#orphans.addVotes(bytesToHex(slot), this.#deps.membership.current.epoch, votes)
     for (const value of new Set(votes.map((vote) => vote.value))) {
-      if (value !== undefined) this.want(slot, value, from, turn)
+      if (value !== undefined) this.requestClaimFromPeer(slot, value, from, turn)
     }
   }
 
@@ -278,7 +287,7 @@ export class OpenSlots {
   /**
    * Whether a quorum of prevotes for this claim is buffered. Such a claim is exempt from the time and policy checks.
    */
-  hasPolka(claim: Claim): boolean {
+  hasBufferedPolka(claim: Claim): boolean {
     return this.#orphans.hasPolka(bytesToHex(slotIdOfClaim(claim)), valueOfClaim(claim))
   }
 
@@ -306,7 +315,8 @@ export class OpenSlots {
   signPendingVotesAndProposals(turn: Turn): void {
     while (turn.casts.length > 0 || turn.proposes.length > 0) {
       // An input in this turn may have shown that this member must not vote.
-      const mayVote = ({ epoch }: { epoch: number }) => this.#deps.membership.epoch(epoch).votes
+      const mayVote = ({ epoch }: { epoch: number }) =>
+        this.#deps.membership.epochInfoAt(epoch).votes
       turn.casts = turn.casts.filter(mayVote)
       turn.proposes = turn.proposes.filter(mayVote)
       this.#signProposals(turn)
@@ -332,7 +342,7 @@ export class OpenSlots {
     const votes = batch.map(({ key, statement }) =>
       toVoteContent(statement, hexToBytes(key), epoch, federationId),
     )
-    const number = this.#deps.numbers.next(epoch, self)
+    const number = this.#deps.numbers.allocateNextOwnNumber(epoch, self)
     const signed = signBatch(votes, self, number, signer)
     turn.hasVoted = true
     turn.sendToEach({ kind: 'batch', batch: signed.batch }, this.#deps.recipientsOf(votes))
@@ -372,15 +382,19 @@ export class OpenSlots {
       const content = { ...signed, value: hexToBytes(value) }
       const proposal = markAsVerified(signProposal(content, self, signer))
       const prevotes = polka?.prevotes ?? []
-      turn.send({ kind: 'proposal', offer: { proposal, prevotes, claim } })
-      this.applyInputToSlot(key, { kind: 'proposal', proposal: { round, value, validRound, proposal } }, turn)
+      turn.queueSend({ kind: 'proposal', offer: { proposal, prevotes, claim } })
+      this.applyInputToSlot(
+        key,
+        { kind: 'proposal', proposal: { round, value, validRound, proposal } },
+        turn,
+      )
     }
   }
 
   #ownIndexAndSigner(epoch: number) {
     const manifest = manifestAtEpoch(this.#deps.membership.chain, epoch)
-    const self = this.#deps.membership.self(manifest)
-    const signer = this.#deps.membership.signer(manifest)
+    const self = this.#deps.membership.ownMemberIndexIn(manifest)
+    const signer = this.#deps.membership.ownVotingSignerFor(manifest)
     assert(
       self !== undefined && signer !== undefined,
       'only a member with its voting key casts votes',
@@ -417,20 +431,20 @@ export class OpenSlots {
     const { federationId } = this.#deps.membership
     for (const { value, member } of missingClaimRequests(slot)) {
       const voter = this.#deps.membership.nodeIdOfMember(member, slot.epoch)
-      if (voter !== undefined && member !== this.#deps.membership.epoch(slot.epoch).self) {
-        this.want(slot.slot, value, voter, turn)
+      if (voter !== undefined && member !== this.#deps.membership.epochInfoAt(slot.epoch).self) {
+        this.requestClaimFromPeer(slot.slot, value, voter, turn)
       }
     }
     const toResend = messagesToResend(slot, this.#buildStepContext(slot.epoch, turn))
     const votes = toResend.votes.map((vote) =>
       toProvenVote(vote, slot.slot, slot.epoch, federationId),
     )
-    if (votes.length > 0) turn.send({ kind: 'votes', votes }, to)
-    for (const claim of toResend.claims) turn.send({ kind: 'claim', claim }, to)
+    if (votes.length > 0) turn.queueSend({ kind: 'votes', votes }, to)
+    for (const claim of toResend.claims) turn.queueSend({ kind: 'claim', claim }, to)
     const { polka, proposal } = toResend
     if (polka !== undefined) {
       const value = hexToBytes(polka.value)
-      turn.send({ ...polka, kind: 'polka', slot: slot.slot, value }, to)
+      turn.queueSend({ ...polka, kind: 'polka', slot: slot.slot, value }, to)
     }
     if (proposal === undefined) return
     const { validRound } = proposal
@@ -440,6 +454,9 @@ export class OpenSlots {
     if (!isProved) return
     const prevotes = validRound === undefined ? [] : (polka?.prevotes ?? [])
     const claim = slot.claims.get(proposal.value)
-    turn.send({ kind: 'proposal', offer: { proposal: proposal.proposal, prevotes, claim } }, to)
+    turn.queueSend(
+      { kind: 'proposal', offer: { proposal: proposal.proposal, prevotes, claim } },
+      to,
+    )
   }
 }

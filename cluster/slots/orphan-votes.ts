@@ -57,15 +57,18 @@ export class OrphanVotes {
   }
 
   /** Removes and returns everything that was buffered for a slot that has just opened. */
-  take(key: Hex, epoch: number): { votes: readonly KnownVote[]; polka: Polka | undefined } {
+  takeVotesAndPolka(
+    key: Hex,
+    epoch: number,
+  ): { votes: readonly KnownVote[]; polka: Polka | undefined } {
     this.#clearVotesIfEpochChanged(epoch)
     const votes = [...this.#votes.values()].flatMap((slots) => slots.get(key) ?? [])
     const polka = this.#polkas.get(key)
-    this.forget(key)
+    this.discardSlot(key)
     return { votes, polka }
   }
 
-  forget(key: Hex): void {
+  discardSlot(key: Hex): void {
     for (const slots of this.#votes.values()) slots.delete(key)
     this.#polkas.delete(key)
   }
@@ -75,7 +78,12 @@ function isSameRoundPhaseAndValue(one: KnownVote, other: KnownVote): boolean {
   return one.round === other.round && one.phase === other.phase && one.value === other.value
 }
 
-function setAndEvictOldest<Value>(map: Map<Hex, Value>, key: Hex, value: Value, sizeMax: number): void {
+function setAndEvictOldest<Value>(
+  map: Map<Hex, Value>,
+  key: Hex,
+  value: Value,
+  sizeMax: number,
+): void {
   map.delete(key)
   map.set(key, value)
   if (map.size <= sizeMax) return

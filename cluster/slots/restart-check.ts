@@ -31,33 +31,41 @@ export class RestartCheck {
    * Asks for this member's last votes in each epoch in which it is not yet sure of them.
    * @param to One peer, or undefined for all.
    */
-  ask(turn: Turn, to?: NodeId): void {
+  askPeersForOwnLastVotes(turn: Turn, to?: NodeId): void {
     const { membership } = this.#deps
     for (const manifest of membership.asking) {
-      const member = membership.self(manifest)
+      const member = membership.ownMemberIndexIn(manifest)
       const { epoch } = manifest
-      if (member !== undefined) turn.send({ kind: 'want-batch-number', epoch, member }, to)
+      if (member !== undefined) turn.queueSend({ kind: 'want-batch-number', epoch, member }, to)
     }
   }
 
   /** Answers another member's request with the last vote that this node has seen from it. */
-  onRequest({ epoch, member }: MessageOf<'want-batch-number'>, from: NodeId, turn: Turn): void {
-    const vote = this.#deps.numbers.of(epoch, member)?.vote
-    turn.send({ kind: 'batch-number', epoch, member, vote }, from)
+  answerWithLastSeenVote(
+    { epoch, member }: MessageOf<'want-batch-number'>,
+    from: NodeId,
+    turn: Turn,
+  ): void {
+    const vote = this.#deps.numbers.highestKnownOf(epoch, member)?.vote
+    turn.queueSend({ kind: 'batch-number', epoch, member, vote }, from)
   }
 
   /**
    * Compares the vote in a peer's answer with the last batch number on this member's disk.
    * @throws RefusedError if the vote is invalid.
    */
-  compareAnswerWithDisk({ epoch, member, vote }: MessageOf<'batch-number'>, from: NodeId, turn: Turn): void {
+  compareAnswerWithDisk(
+    { epoch, member, vote }: MessageOf<'batch-number'>,
+    from: NodeId,
+    turn: Turn,
+  ): void {
     const { membership, numbers, signatures, onSure } = this.#deps
     const asked = membership.asking.find((manifest) => manifest.epoch === epoch)
-    if (asked === undefined || member !== membership.self(asked)) return
+    if (asked === undefined || member !== membership.ownMemberIndexIn(asked)) return
     if (vote !== undefined && vote.proof.member === member && vote.vote.epoch === epoch) {
       verifyPeerVote(vote, { chain: membership.chain, signatures })
       const theirs = vote.proof.batchNumber
-      const ours = numbers.of(epoch, member)?.number ?? 0
+      const ours = numbers.highestKnownOf(epoch, member)?.number ?? 0
       if (theirs > ours) {
         membership.onLaterVote(epoch, theirs, ours)
         return

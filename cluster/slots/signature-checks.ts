@@ -13,8 +13,8 @@ import {
 } from '../../proto/decisions/votes.js'
 import { catchRefusal, RefusedError } from '../../proto/errors.js'
 import {
-  expectSameFederation,
   expectQuorumOfVoteProofs,
+  expectSameFederation,
   type ManifestChain,
   manifestAtEpoch,
   verifyApprovedManifest,
@@ -22,7 +22,7 @@ import {
 } from '../../proto/members/manifest.js'
 import type { Claim } from '../../proto/names/claim.js'
 import type { Registration } from '../../proto/names/registration.js'
-import { type SignatureVerifier, markAsVerified } from '../../proto/signatures/signatures.js'
+import { markAsVerified, type SignatureVerifier } from '../../proto/signatures/signatures.js'
 import type { PolkaMessage } from '../messages.js'
 import { proposerIndexOf } from '../rules/proposer.js'
 import type { KnownProposal, KnownVote, Polka, ValidClaim } from '../rules/slot.js'

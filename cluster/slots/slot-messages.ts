@@ -58,7 +58,7 @@ export class SlotMessages {
 
   /** Retries the claims that were waiting for this slot's certificate as their predecessor. */
   onCertified(key: Hex, turn: Turn): void {
-    for (const registration of this.#waitingClaims.take(key)) {
+    for (const registration of this.#waitingClaims.takeClaimsWaitingFor(key)) {
       this.#handleClaimIgnoringRefusal({ kind: 'registration', registration }, undefined, turn)
     }
   }
@@ -72,9 +72,11 @@ export class SlotMessages {
     const open = this.#deps.openSlots.get(bytesToHex(slot))
     if (open === undefined) {
       if (this.sendDecisionIfDecided(slot, from, turn)) return
-    } else if (!this.#deps.openSlots.takes(open, claim, turn)) return
+    } else if (!this.#deps.openSlots.acceptsRivalClaim(open, claim, turn)) return
     const superseded =
-      claim.kind === 'manifest' ? undefined : this.#findSupersededRegistration(claim.registration, turn)
+      claim.kind === 'manifest'
+        ? undefined
+        : this.#findSupersededRegistration(claim.registration, turn)
     if (superseded === 'missing') {
       this.#bufferAndRequestPredecessor(claim, from, turn)
       return
@@ -90,9 +92,15 @@ export class SlotMessages {
     catchRefusal(() => this.onClaim(claim, from, turn))
   }
 
-  #findSupersededRegistration({ name, sequence }: Registration, turn: Turn): Registration | 'missing' | undefined {
+  #findSupersededRegistration(
+    { name, sequence }: Registration,
+    turn: Turn,
+  ): Registration | 'missing' | undefined {
     if (sequence === 0) return undefined
-    return this.#deps.certified.at(name, sequence - 1, turn)?.certificate.registration ?? 'missing'
+    return (
+      this.#deps.certified.certificateAtSequence(name, sequence - 1, turn)?.certificate
+        .registration ?? 'missing'
+    )
   }
 
   /**
@@ -106,7 +114,7 @@ export class SlotMessages {
     this.#expectProofOfWork(registration)
     const slot = nameSlotId(this.#deps.membership.federationId, name, sequence - 1)
     this.#waitingClaims.add(from, bytesToHex(slot), registration)
-    turn.send({ kind: 'want-certificate', slot }, from)
+    turn.queueSend({ kind: 'want-certificate', slot }, from)
   }
 
   /**
@@ -117,7 +125,8 @@ export class SlotMessages {
   #bufferIfVoucherMissing(claim: Claim, from: NodeId | undefined, turn: Turn): boolean {
     const { claimTiming, openSlots } = this.#deps
     if (claim.kind === 'manifest' || from === undefined) return false
-    if (!claimTiming.isRequiredVoucherMissing(claim, turn) || openSlots.hasPolka(claim)) return false
+    if (!claimTiming.isRequiredVoucherMissing(claim, turn) || openSlots.hasBufferedPolka(claim))
+      return false
     const { registration } = claim
     this.#expectProofOfWork(registration)
     this.#waitingClaims.add(from, bytesToHex(registration.id), registration)
@@ -134,9 +143,9 @@ export class SlotMessages {
    * Stores a voucher, retries the claims that were waiting for it, and re-evaluates the open slots that hold its claim.
    */
   onVoucher({ voucher }: MessageOf<'voucher'>, turn: Turn): void {
-    if (!this.#deps.vouchers.take(voucher, turn)) return
+    if (!this.#deps.vouchers.verifyAndStoreIfNew(voucher, turn)) return
     const value = bytesToHex(voucher.registrationId)
-    for (const registration of this.#waitingClaims.take(value)) {
+    for (const registration of this.#waitingClaims.takeClaimsWaitingFor(value)) {
       this.#handleClaimIgnoringRefusal({ kind: 'registration', registration }, undefined, turn)
     }
     this.#deps.openSlots.reevaluateClaim(value, turn)
@@ -147,9 +156,9 @@ export class SlotMessages {
    * @returns Whether the slot is decided.
    */
   sendDecisionIfDecided(slot: Uint8Array, to: NodeId | undefined, turn: Turn): boolean {
-    const decision = this.#deps.certified.decision(slot, turn)
+    const decision = this.#deps.certified.decisionMessageOf(slot, turn)
     if (decision === undefined) return false
-    if (to !== undefined) turn.send(decision, to)
+    if (to !== undefined) turn.queueSend(decision, to)
     return true
   }
 
@@ -213,7 +222,7 @@ export class SlotMessages {
     const { membership, numbers } = this.#deps
     const { epoch } = one.vote
     const { member } = one.proof
-    if (member !== membership.self(manifestAtEpoch(membership.chain, epoch))) {
+    if (member !== membership.ownMemberIndexIn(manifestAtEpoch(membership.chain, epoch))) {
       numbers.raiseFromVote(one)
       return
     }
@@ -223,10 +232,10 @@ export class SlotMessages {
   /** Searches verified vote proofs for one by this member that is later than any on its disk. */
   checkOwnProofs(epoch: number, proofs: readonly VoteProof[]): void {
     const { membership, numbers } = this.#deps
-    const self = membership.self(manifestAtEpoch(membership.chain, epoch))
+    const self = membership.ownMemberIndexIn(manifestAtEpoch(membership.chain, epoch))
     for (const { member, batchNumber } of proofs) {
       if (member !== self) continue
-      const ours = numbers.of(epoch, member)?.number ?? 0
+      const ours = numbers.highestKnownOf(epoch, member)?.number ?? 0
       if (batchNumber > ours) membership.onLaterVote(epoch, batchNumber, ours)
     }
   }
@@ -283,7 +292,7 @@ export class SlotMessages {
       return
     }
     this.#deps.openSlots.bufferPolka(slot, polka)
-    this.#deps.openSlots.want(slot, polka.value, from, turn)
+    this.#deps.openSlots.requestClaimFromPeer(slot, polka.value, from, turn)
   }
 
   /**
@@ -310,17 +319,20 @@ export class SlotMessages {
     const { known, polka } = verifyPeerProposal(offer, this.#verifier)
     if (polka !== undefined) this.checkOwnProofs(polka.epoch, polka.prevotes)
     if (open === undefined && polka !== undefined) this.#deps.openSlots.bufferPolka(slot, polka)
-    if (open === undefined && offer.claim !== undefined) this.#handleClaimIgnoringRefusal(offer.claim, from, turn)
+    if (open === undefined && offer.claim !== undefined)
+      this.#handleClaimIgnoringRefusal(offer.claim, from, turn)
     this.#deps.openSlots.applyInputToSlot(key, { kind: 'proposal', proposal: known }, turn)
     // Now that the proposal references the claim, the slot accepts it regardless of earlier votes.
     if (offer.claim !== undefined) this.#handleClaimIgnoringRefusal(offer.claim, from, turn)
-    else if (open === undefined) this.#deps.openSlots.want(slot, bytesToHex(value), from, turn)
-    if (polka !== undefined) this.#deps.openSlots.applyInputToSlot(key, { kind: 'polka', polka }, turn)
+    else if (open === undefined)
+      this.#deps.openSlots.requestClaimFromPeer(slot, bytesToHex(value), from, turn)
+    if (polka !== undefined)
+      this.#deps.openSlots.applyInputToSlot(key, { kind: 'polka', polka }, turn)
   }
 
   onWantClaim(slot: Uint8Array, value: Hex, from: NodeId, turn: Turn): void {
     const claim = this.#deps.openSlots.get(bytesToHex(slot))?.claims.get(value)
-    if (claim !== undefined) turn.send({ kind: 'claim', claim }, from)
+    if (claim !== undefined) turn.queueSend({ kind: 'claim', claim }, from)
     else this.sendDecisionIfDecided(slot, from, turn)
   }
 }

@@ -111,7 +111,7 @@ export class VoteRecipients {
    * Makes this node the coordinator of a slot that an owner's claim has opened here.
    * @returns The initial recipients of the claim, or undefined to broadcast it.
    */
-  begin(slot: Uint8Array): ReadonlySet<NodeId> | undefined {
+  coordinateAndPickRecipients(slot: Uint8Array): ReadonlySet<NodeId> | undefined {
     if (this.#gathersVotes) return this.#startGatheringAndPickVoters(slot)
     if (this.#isBusy) this.#fallbackSlotsLeft = fallbackSlots
     if (this.#fallbackSlotsLeft > 0) {
@@ -128,7 +128,7 @@ export class VoteRecipients {
     const { membership } = this.#deps
     // A member distributes the polka when it precommits, so one that does not vote cannot gather.
     if (this.#isBusy || membership.voting !== true) return undefined
-    this.#silent.count()
+    this.#silent.countSlotAndExpireMembers()
     const asked = selectVotersToAsk(slot, (node) => this.#silent.has(node), this.#deps)
     if (asked === undefined) return undefined
     this.#trackSlot(slot, membership.nodeId, { isGathered: true }, asked)
@@ -136,19 +136,20 @@ export class VoteRecipients {
   }
 
   /** Tracks a slot that was opened by a claim that its coordinator sent to only a few members. */
-  follow(slot: Uint8Array, coordinator: NodeId): void {
+  trackPeerCoordinatedSlot(slot: Uint8Array, coordinator: NodeId): void {
     if (this.#isBusy) return
     const { membership } = this.#deps
     if (
       this.#gathersVotes &&
-      membership.isMember(coordinator) &&
+      membership.isCurrentMember(coordinator) &&
       !this.#withoutPolka.has(coordinator)
     ) {
       this.#trackSlot(slot, coordinator, { isGathered: true })
       return
     }
     const first = selectFirstQuorumNodes(slot, coordinator, this.#deps)
-    if (first?.includes(membership.nodeId)) this.#trackSlot(slot, coordinator, { isGathered: false })
+    if (first?.includes(membership.nodeId))
+      this.#trackSlot(slot, coordinator, { isGathered: false })
   }
 
   #trackSlot(
@@ -216,13 +217,13 @@ export class VoteRecipients {
   onPolka({ slot, round, isDirect = false }: PolkaMessage, from: NodeId): void {
     if (!isDirect || round > 0) return
     this.#withoutPolka.delete(from)
-    this.heard(from)
+    this.recordCoordinatorProgress(from)
     const unannounced = this.#slots.get(bytesToHex(slot))
     if (unannounced?.coordinator === from) unannounced.hasPolka = true
   }
 
   /** Notes that a coordinator has made progress on some slot, so it is working, even if slowly. */
-  heard(coordinator: NodeId): void {
+  recordCoordinatorProgress(coordinator: NodeId): void {
     for (const slot of this.#slots.values()) if (slot.coordinator === coordinator) slot.quiet = 0
   }
 
@@ -247,7 +248,7 @@ export class VoteRecipients {
    */
   forgetIfCoordinatorDiffers(key: Hex, coordinator: NodeId): boolean {
     const slot = this.#gathersVotes ? this.#slots.get(key) : undefined
-    return slot !== undefined && slot.coordinator !== coordinator && this.forget(key)
+    return slot !== undefined && slot.coordinator !== coordinator && this.untrackSlot(key)
   }
 
   // ---------------------------------------------------------------- decisions and timeouts
@@ -256,14 +257,14 @@ export class VoteRecipients {
    * Stops tracking a decided slot, and adapts the timeouts.
    * @returns Whether this node is its coordinator and the slot was never broadcast.
    */
-  decided(key: Hex): boolean {
+  untrackDecidedSlot(key: Hex): boolean {
     const slot = this.#slots.get(key)
     if (slot === undefined) return false
     this.#slots.delete(key)
     const isOwn = slot.coordinator === this.#deps.membership.nodeId
     this.#broadcastTimeout.shortenIfFarTooLong(slot.quiet)
     if (!isOwn) return false
-    this.heard(slot.coordinator)
+    this.recordCoordinatorProgress(slot.coordinator)
     this.#askMoreTimeout.shortenIfFarTooLong(slot.age)
     this.#lateInRow = 0
     return true
@@ -308,7 +309,7 @@ export class VoteRecipients {
       for (const node of this.#silentMembersOf(key, slot)) this.#silent.add(node)
       const members = overlay
         .peers()
-        .filter((node) => membership.isMember(node) && !slot.asked.includes(node))
+        .filter((node) => membership.isCurrentMember(node) && !slot.asked.includes(node))
       slot.asked = [...slot.asked, ...members]
       slot.areAllAsked = true
       found.push({ key, members })
@@ -332,7 +333,7 @@ export class VoteRecipients {
    * Stops tracking a slot that is about to be broadcast.
    * @returns Whether it was tracked, that is, not yet broadcast.
    */
-  forget(key: Hex): boolean {
+  untrackSlot(key: Hex): boolean {
     return this.#slots.delete(key)
   }
 

@@ -27,7 +27,7 @@ export class WaitingClaims {
   }
 
   /** Removes and returns the claims that were waiting for this predecessor or voucher. */
-  take(missing: Hex): Registration[] {
+  takeClaimsWaitingFor(missing: Hex): Registration[] {
     const taken: Registration[] = []
     for (const [from, waiting] of this.#bySender) {
       const left = waiting.filter((one) => one.missing !== missing)

@@ -20,13 +20,17 @@ export class WaitingOwners {
   }
 
   /** Answers all owners that wait for a slot, once the turn is durable. */
-  answer(key: Hex, turn: Turn, answerTo: (waiter: WaitingOwner) => ClaimOutcome): void {
+  answerAllOnceDurable(
+    key: Hex,
+    turn: Turn,
+    answerTo: (waiter: WaitingOwner) => ClaimOutcome,
+  ): void {
     const waiters = this.#bySlot.get(key) ?? []
     this.#bySlot.delete(key)
     for (const waiter of waiters) turn.afterDurable.push(() => waiter.answer(answerTo(waiter)))
   }
 
-  refuse(key: Hex, refusal: RefusedError, turn: Turn): void {
-    this.answer(key, turn, () => ({ outcome: 'refused', refusal }))
+  refuseAllOnceDurable(key: Hex, refusal: RefusedError, turn: Turn): void {
+    this.answerAllOnceDurable(key, turn, () => ({ outcome: 'refused', refusal }))
   }
 }

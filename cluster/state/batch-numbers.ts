@@ -14,7 +14,7 @@ export class BatchNumbers {
     this.#store = store
   }
 
-  of(epoch: number, member: number): BatchNumber | undefined {
+  highestKnownOf(epoch: number, member: number): BatchNumber | undefined {
     const key = `${epoch}/${member}`
     const known = this.#known.get(key) ?? this.#store.batchNumber(epoch, member)
     if (known !== undefined) this.#known.set(key, known)
@@ -22,8 +22,8 @@ export class BatchNumbers {
   }
 
   /** Allocates the number of this member's next batch in the epoch. */
-  next(epoch: number, self: number): number {
-    const number = (this.of(epoch, self)?.number ?? 0) + 1
+  allocateNextOwnNumber(epoch: number, self: number): number {
+    const number = (this.highestKnownOf(epoch, self)?.number ?? 0) + 1
     this.#setHighestAndMarkUnsaved({ epoch, member: self, number, vote: undefined })
     return number
   }
@@ -31,7 +31,7 @@ export class BatchNumbers {
   raiseFromVote({ vote, proof }: ProvenVote): void {
     const { epoch } = vote
     const { member, batchNumber: number } = proof
-    if (number <= (this.of(epoch, member)?.number ?? 0)) return
+    if (number <= (this.highestKnownOf(epoch, member)?.number ?? 0)) return
     this.#setHighestAndMarkUnsaved({ epoch, member, number, vote: { vote, proof } })
   }
 
@@ -59,7 +59,7 @@ export class RestartCheckState {
   /** The reason why this member must not vote with its key of this epoch, if there is one. */
   refusal: string | undefined
 
-  answered(member: number): void {
+  recordAnswerFrom(member: number): void {
     this.#answered.add(member)
   }
 

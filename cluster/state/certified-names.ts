@@ -19,13 +19,14 @@ export class CertifiedNames {
     this.#membership = membership
   }
 
-  of(slot: Uint8Array, turn?: Turn): StoredCertificate | undefined {
+  certificateOfSlot(slot: Uint8Array, turn?: Turn): StoredCertificate | undefined {
     return turn?.certificateOf(bytesToHex(slot)) ?? this.#store.certificateOf(slot)
   }
 
-  idOf(slot: Uint8Array, turn: Turn): Uint8Array | undefined {
+  registrationIdOfSlot(slot: Uint8Array, turn: Turn): Uint8Array | undefined {
     return (
-      turn.certificateOf(bytesToHex(slot))?.certificate.registration.id ?? this.#store.idOf(slot)
+      turn.certificateOf(bytesToHex(slot))?.certificate.registration.id ??
+      this.#store.certifiedIdOfSlot(slot)
     )
   }
 
@@ -33,12 +34,12 @@ export class CertifiedNames {
    * Returns all certified name slots in ascending order, including those of this turn. Returns undefined if more than
    * `countMax` are stored.
    */
-  slots(turn: Turn, countMax: number): readonly CertifiedSlot[] | undefined {
+  allSlotsIfWithinLimit(turn: Turn, countMax: number): readonly CertifiedSlot[] | undefined {
     const stored = this.#store.certifiedAfter(undefined, countMax + 1)
     if (stored.length > countMax) return undefined
     const fresh = [...turn.certificates]
       .map(({ certificate }) => certificate.registration)
-      .filter(({ slot }) => this.#store.idOf(slot) === undefined)
+      .filter(({ slot }) => this.#store.certifiedIdOfSlot(slot) === undefined)
     if (fresh.length === 0) return stored
     const all = [...stored, ...fresh.map(({ slot, id }) => ({ slot, id }))]
     return all.sort((a, b) => compareBytes(a.slot, b.slot))
@@ -46,20 +47,21 @@ export class CertifiedNames {
 
   /** Whether a slot is decided. This is cheaper than loading its decision. */
   isDecided(slot: Uint8Array, turn: Turn): boolean {
-    const isCertified = turn.certificateOf(bytesToHex(slot)) ?? this.#store.encodedOf(slot)
+    const isCertified =
+      turn.certificateOf(bytesToHex(slot)) ?? this.#store.encodedCertificateOfSlot(slot)
     return isCertified !== undefined || this.manifestAt(slot) !== undefined
   }
 
   /** Returns the stored encoding of a certificate. The decisions of the current turn are not included. */
   encodedOf(slot: Uint8Array): EncodedCertificate | undefined {
-    return this.#store.encodedOf(slot)
+    return this.#store.encodedCertificateOfSlot(slot)
   }
 
-  at(name: string, sequence: number, turn: Turn): StoredCertificate | undefined {
+  certificateAtSequence(name: string, sequence: number, turn: Turn): StoredCertificate | undefined {
     return turn.certificateAt(name, sequence) ?? this.#store.certificateAt(name, sequence)
   }
 
-  newest(name: string): StoredCertificate | undefined {
+  newestCertificateOf(name: string): StoredCertificate | undefined {
     return this.#store.newest(name)
   }
 
@@ -72,8 +74,8 @@ export class CertifiedNames {
   }
 
   /** Returns the message with a slot's certificate or manifest, or undefined if the slot is undecided. */
-  decision(slot: Uint8Array, turn: Turn): PeerMessage | undefined {
-    const stored = this.of(slot, turn)
+  decisionMessageOf(slot: Uint8Array, turn: Turn): PeerMessage | undefined {
+    const stored = this.certificateOfSlot(slot, turn)
     if (stored !== undefined) return certificateMessage(stored)
     const manifest = this.manifestAt(slot)
     return manifest && { kind: 'manifest', manifest }

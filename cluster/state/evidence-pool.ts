@@ -62,17 +62,17 @@ export class EvidencePool {
 
   /** Sends all evidence to a peer that has just connected. */
   sendAll(turn: Turn, to: NodeId): void {
-    for (const evidence of this.#kept.values()) turn.send({ kind: 'evidence', evidence }, to)
+    for (const evidence of this.#kept.values()) turn.queueSend({ kind: 'evidence', evidence }, to)
   }
 
   /**
    * Verifies evidence, and stores and broadcasts it if it is new.
    * @throws RefusedError if the evidence is invalid.
    */
-  take(evidence: Evidence, turn: Turn): void {
+  verifyStoreAndBroadcast(evidence: Evidence, turn: Turn): void {
     if (!this.#addIfNew(evidence)) return
     turn.evidence.push(evidence)
-    turn.send({ kind: 'evidence', evidence })
+    turn.queueSend({ kind: 'evidence', evidence })
   }
 
   /**
@@ -80,7 +80,7 @@ export class EvidencePool {
    * continues.
    */
   #addOwnFinding(evidence: Evidence, turn: Turn): void {
-    catchRefusal(() => this.take(evidence, turn))
+    catchRefusal(() => this.verifyStoreAndBroadcast(evidence, turn))
   }
 
   recordEquivocation({ slot, epoch }: Slot, conflict: Equivocation, turn: Turn): void {

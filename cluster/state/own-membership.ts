@@ -41,9 +41,10 @@ export class OwnMembership {
     this.#deps = deps
     this.nodeId = bytesToHex(deps.nodeKey)
     this.#chain = chain
-    this.#settledEpoch = deps.store.settled()
+    this.#settledEpoch = deps.store.settledEpoch()
     const { epoch } = this.current
-    for (const one of epoch === 0 ? [0] : [epoch - 1, epoch]) this.recordRestartCheckAnswer(one, this.nodeId)
+    for (const one of epoch === 0 ? [0] : [epoch - 1, epoch])
+      this.recordRestartCheckAnswer(one, this.nodeId)
   }
 
   get chain(): ManifestChain {
@@ -56,9 +57,10 @@ export class OwnMembership {
    * Appends the next manifest to the chain. A member that has passed its restart check does not repeat it; any other
    * member asks again, under its new key.
    */
-  enter(next: CertifiedManifest): void {
+  enterNextEpoch(next: CertifiedManifest): void {
     const before = this.current
-    const isSure = this.self(before) !== undefined && this.isSureOfOwnVotes(before.epoch)
+    const isSure =
+      this.ownMemberIndexIn(before) !== undefined && this.isSureOfOwnVotes(before.epoch)
     this.#chain = [...this.#chain, next]
     const { epoch, members } = next.manifest
     this.#checks.delete(epoch - 2)
@@ -66,7 +68,7 @@ export class OwnMembership {
     for (const nodeId of [this.nodeId, ...answered]) this.recordRestartCheckAnswer(epoch, nodeId)
   }
 
-  settle(): void {
+  markCurrentEpochSettled(): void {
     this.#settledEpoch = this.current.epoch
     this.#epochs.clear()
   }
@@ -75,7 +77,7 @@ export class OwnMembership {
   recordRestartCheckAnswer(epoch: number, nodeId: NodeId): void {
     const { members } = manifestAtEpoch(this.#chain, epoch)
     const index = members.findIndex(({ nodeKey }) => bytesToHex(nodeKey) === nodeId)
-    if (index !== -1) this.#restartCheckOf(epoch).answered(index)
+    if (index !== -1) this.#restartCheckOf(epoch).recordAnswerFrom(index)
     this.#epochs.clear()
   }
 
@@ -90,7 +92,7 @@ export class OwnMembership {
   }
 
   /** Records that this member has written its close of the epoch, or never will. */
-  onClosed(epoch: number): void {
+  markOwnCloseDone(epoch: number): void {
     this.#closedEpoch = Math.max(this.#closedEpoch, epoch)
   }
 
@@ -118,14 +120,14 @@ export class OwnMembership {
   get epochToClose(): Manifest | undefined {
     const before = this.#chain.at(-2)?.manifest
     if (before === undefined || this.settled || this.#closedEpoch >= before.epoch) return undefined
-    return this.signer(before) === undefined ? undefined : before
+    return this.ownVotingSignerFor(before) === undefined ? undefined : before
   }
 
   /** The epochs for which this member must still ask its peers about its last votes. */
   get asking(): Manifest[] {
     const asking: Manifest[] = []
     for (const manifest of [this.epochToClose, this.current]) {
-      if (manifest === undefined || this.self(manifest) === undefined) continue
+      if (manifest === undefined || this.ownMemberIndexIn(manifest) === undefined) continue
       const { epoch } = manifest
       if (!this.isRestoredCopy(epoch) && !this.isSureOfOwnVotes(epoch)) asking.push(manifest)
     }
@@ -151,7 +153,7 @@ export class OwnMembership {
    * a member must know that its disk is not an old copy.
    */
   get knows(): boolean {
-    const isMember = this.self(this.current) !== undefined
+    const isMember = this.ownMemberIndexIn(this.current) !== undefined
     return this.settled && (!isMember || this.isSureOfOwnVotes(this.current.epoch))
   }
 
@@ -165,18 +167,18 @@ export class OwnMembership {
    */
   hasManifestElseAskPeer(epoch: number, from: NodeId, turn: Turn): boolean {
     if (epoch <= this.current.epoch) return true
-    turn.send(this.standing, from)
+    turn.queueSend(this.standing, from)
     return false
   }
 
   /** Returns this node's index among the members of a manifest, or undefined for a mirror. */
-  self(manifest: Manifest): number | undefined {
+  ownMemberIndexIn(manifest: Manifest): number | undefined {
     const index = manifest.members.findIndex((one) => equalBytes(one.nodeKey, this.#deps.nodeKey))
     return index === -1 ? undefined : index
   }
 
   /** Whether a node is a member of the current epoch. */
-  isMember(node: NodeId): boolean {
+  isCurrentMember(node: NodeId): boolean {
     return this.#memberSets.nodes.has(node)
   }
 
@@ -211,8 +213,8 @@ export class OwnMembership {
   /**
    * Returns the key with which this member signs votes, proposals and the close of an epoch, if it still has that key.
    */
-  signer(manifest: Manifest): Signer | undefined {
-    const self = this.self(manifest)
+  ownVotingSignerFor(manifest: Manifest): Signer | undefined {
+    const self = this.ownMemberIndexIn(manifest)
     const listed = self === undefined ? undefined : manifest.members[self]?.votingKey
     const signer = this.#deps.keys.signer(manifest.epoch)
     if (listed === undefined || signer === undefined) return undefined
@@ -223,13 +225,13 @@ export class OwnMembership {
   get voting(): true | NotVoting {
     const { current } = this
     const { epoch } = current
-    const self = this.self(current)
+    const self = this.ownMemberIndexIn(current)
     if (self === undefined) return { code: 'mirror', reason: 'This node is a mirror.' }
     if (current.members[self]?.votingKey === undefined) {
       const reason = `This member has no voting key in epoch ${epoch}.`
       return { code: 'unlisted', reason }
     }
-    if (this.signer(current) === undefined) {
+    if (this.ownVotingSignerFor(current) === undefined) {
       return { code: 'no-key', reason: `The voting key of epoch ${epoch} is missing.` }
     }
     if (!this.settled)
@@ -240,7 +242,7 @@ export class OwnMembership {
     return { code: 'asking', reason: 'Asking others for the last votes of this member.' }
   }
 
-  epoch(number: number): EpochInfo {
+  epochInfoAt(number: number): EpochInfo {
     const known = this.#epochs.get(number) ?? this.#computeEpochInfo(number)
     this.#epochs.set(number, known)
     return known
@@ -252,7 +254,7 @@ export class OwnMembership {
     const isCurrent = number === this.current.epoch
     const afterClose = planted === 'votes-after-close' && number === this.current.epoch - 1
     const votes = isCurrent ? this.voting === true : afterClose && !this.settled
-    const epoch = epochInfoOf(manifest, this.self(manifest), votes)
+    const epoch = epochInfoOf(manifest, this.ownMemberIndexIn(manifest), votes)
     if (planted !== 'quorum-too-small') return epoch
     return { ...epoch, quorum: Math.max(1, epoch.quorum - 1) }
   }

@@ -19,7 +19,7 @@ export class StoredTimes {
   readonly #times = new Map<Hex, Map<NodeId, number>>()
 
   /** Starts to accept times for this slot. @returns false if it already did */
-  ask(key: Hex): boolean {
+  startCollectingIfNew(key: Hex): boolean {
     if (this.#times.has(key)) return false
     this.#times.set(key, new Map())
     const [oldest] = this.#times.keys()
@@ -28,7 +28,7 @@ export class StoredTimes {
   }
 
   /** Records a member's time. @returns false if the slot was not asked about */
-  add(key: Hex, member: NodeId, storedAtMs: number): boolean {
+  addTimeIfCollecting(key: Hex, member: NodeId, storedAtMs: number): boolean {
     return this.#times.get(key)?.set(member, storedAtMs) !== undefined
   }
 

@@ -61,7 +61,7 @@ export class Turn {
    * Queues a message for sending.
    * @param to The recipient, or undefined to broadcast.
    */
-  send(message: PeerMessage, to?: NodeId): void {
+  queueSend(message: PeerMessage, to?: NodeId): void {
     if (message.kind === 'standing' && this.#sentStatusTo.has(to)) return
     if (message.kind === 'standing') this.#sentStatusTo.add(to)
     this.sends.push({ to, message })
@@ -72,21 +72,21 @@ export class Turn {
    * @param recipients The recipients, or undefined to broadcast.
    */
   sendToEach(message: PeerMessage, recipients: Iterable<NodeId> | undefined): void {
-    if (recipients === undefined) this.send(message)
-    else for (const node of recipients) this.send(message, node)
+    if (recipients === undefined) this.queueSend(message)
+    else for (const node of recipients) this.queueSend(message, node)
   }
 
-  keep(slot: Slot): void {
+  queueSlotWrite(slot: Slot): void {
     this.slots.set(slot.key, slot)
     this.dropped.delete(slot.key)
   }
 
-  drop(key: Hex): void {
+  queueSlotDeletion(key: Hex): void {
     this.slots.delete(key)
     this.dropped.add(key)
   }
 
-  certify(stored: WrittenCertificate): void {
+  queueCertificateWrite(stored: WrittenCertificate): void {
     const key = bytesToHex(stored.certificate.registration.slot)
     this.slots.delete(key)
     this.dropped.delete(key)
@@ -117,7 +117,7 @@ export class Turn {
    * close, and for vouchers whose claims have no votes yet.
    * @param takeUnsaved Returns the batch numbers that have increased since the last commit. It is called at most once.
    */
-  writes(takeUnsaved: () => readonly BatchNumber[]): TurnWrites | undefined {
+  collectWritesToCommit(takeUnsaved: () => readonly BatchNumber[]): TurnWrites | undefined {
     const mustBeDurable =
       this.hasVoted ||
       this.slots.size > 0 ||

@@ -52,7 +52,7 @@ export class Vouchers {
   }
 
   /** Returns the voucher that was received for a registration, whether it is valid or not. */
-  of(registration: Hex): Voucher | undefined {
+  receivedForRegistration(registration: Hex): Voucher | undefined {
     return this.#byRegistration.get(registration)
   }
 
@@ -61,7 +61,7 @@ export class Vouchers {
    * knew that neither is valid, they and the rest would refuse each other's proposals round after round.
    */
   toSendAheadOf(registration: Hex): readonly Voucher[] {
-    const own = this.of(registration)
+    const own = this.receivedForRegistration(registration)
     return own === undefined ? [] : (this.#byNumber.get(voucherKeyOf(own)) ?? [own])
   }
 
@@ -84,7 +84,7 @@ export class Vouchers {
    * @throws RefusedError `wrong-federation` or `bad-signature`; `not-invited` if it is out of date, its issuer is not a
    *   member, or its number has been used twice.
    */
-  take(voucher: Voucher, turn: Turn): boolean {
+  verifyAndStoreIfNew(voucher: Voucher, turn: Turn): boolean {
     const { membership, signatures, planted } = this.#deps
     const known = this.#byNumber.get(voucherKeyOf(voucher)) ?? []
     if (known.length > 1) throw usedTwiceError()
@@ -105,7 +105,7 @@ export class Vouchers {
     turn.firstVoucherDay = this.#firstDay
     // Broadcast both vouchers: a member that knows only one of them would propose its claim and waste a round.
     if (known.length > 0)
-      for (const one of [...known, voucher]) turn.send({ kind: 'voucher', voucher: one })
+      for (const one of [...known, voucher]) turn.queueSend({ kind: 'voucher', voucher: one })
     return true
   }
 
@@ -113,9 +113,9 @@ export class Vouchers {
    * Checks that a registration has a valid voucher.
    * @throws RefusedError `not-ready` while none has arrived, or `not-invited`.
    */
-  expect({ id, epoch }: Registration, nowMs: number): void {
+  expectValidVoucherFor({ id, epoch }: Registration, nowMs: number): void {
     const manifest = this.#deps.membership.chain[epoch]?.manifest
-    const voucher = this.of(bytesToHex(id))
+    const voucher = this.receivedForRegistration(bytesToHex(id))
     if (manifest !== undefined && !this.#isCheckSkipped(voucher, nowMs)) {
       expectCurrentMemberVoucher(manifest, voucher, nowMs)
     }

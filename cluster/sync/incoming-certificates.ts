@@ -67,9 +67,14 @@ export class IncomingCertificates {
         const isVerified = verdicts[i] === true
         const certificate = isVerified ? decodeTrustedCertificate(bytes) : decodeCertificate(bytes)
         const { slot } = certificate.registration
-        if (!reconciler.isAwaited(slot)) continue
-        this.on({ certificate, storedAtMs, encoded: bytes }, from, turn, isVerified)
-        if (reconciler.isAwaited(slot)) reconciler.onCertificateRefused(slot)
+        if (!reconciler.isCertificateAwaited(slot)) continue
+        this.handlePeerCertificate(
+          { certificate, storedAtMs, encoded: bytes },
+          from,
+          turn,
+          isVerified,
+        )
+        if (reconciler.isCertificateAwaited(slot)) reconciler.onCertificateRefused(slot)
       }
     })
     if (refusal !== undefined) reconciler.onInvalidAnswer(from, turn)
@@ -80,7 +85,7 @@ export class IncomingCertificates {
    * Handles one certificate from a peer.
    * @param isVerified Whether it has already been verified.
    */
-  on(
+  handlePeerCertificate(
     {
       certificate: received,
       storedAtMs,
@@ -91,7 +96,7 @@ export class IncomingCertificates {
     isVerified = false,
   ): void {
     const { slot, id } = received.registration
-    const ours = this.#deps.certified.of(slot, turn)
+    const ours = this.#deps.certified.certificateOfSlot(slot, turn)
     if (ours !== undefined && equalBytes(ours.certificate.registration.id, id)) {
       this.#deps.reconciler.onCertified(slot, turn)
       if (storedAtMs !== undefined) this.#onStoredTime(ours, from, storedAtMs, turn)
@@ -128,7 +133,7 @@ export class IncomingCertificates {
 
   /** Asks these members when they stored a slot's certificate. */
   askStoredTimes(slot: Uint8Array, members: readonly NodeId[], turn: Turn): void {
-    this.#storedTimes.ask(bytesToHex(slot))
+    this.#storedTimes.startCollectingIfNew(bytesToHex(slot))
     turn.sendToEach({ kind: 'want-certificate', slot }, members)
   }
 
@@ -141,13 +146,13 @@ export class IncomingCertificates {
     const { certificate } = ours
     const { action, slot } = certificate.registration
     const { membership } = this.#deps
-    if (!membership.isMember(from)) return
+    if (!membership.isCurrentMember(from)) return
     const key = bytesToHex(slot)
     const isLate = storedAtMs + lateRetireMs < ours.storedAtMs
-    if (action === 'retire' && isLate && this.#storedTimes.ask(key)) {
-      turn.send({ kind: 'want-certificate', slot })
+    if (action === 'retire' && isLate && this.#storedTimes.startCollectingIfNew(key)) {
+      turn.queueSend({ kind: 'want-certificate', slot })
     }
-    if (!this.#storedTimes.add(key, from, storedAtMs)) return
+    if (!this.#storedTimes.addTimeIfCollecting(key, from, storedAtMs)) return
     // After a federation has grown, too few current members may have seen an old claim. So the members of the
     // certificate's epoch also count as a set of witnesses.
     const manifests = [membership.current]
@@ -155,11 +160,12 @@ export class IncomingCertificates {
     const times = manifests.map(({ members }) => {
       const nodes = members.map(({ nodeKey }) => bytesToHex(nodeKey))
       return this.#storedTimes.agreedStoredAtMs(key, {
-        nodes: nodes.filter((node) => membership.isMember(node)),
+        nodes: nodes.filter((node) => membership.isCurrentMember(node)),
         faults: faultsTolerated(members.length),
       })
     })
     const agreedMs = Math.min(...times)
-    if (agreedMs < ours.storedAtMs) turn.certify({ certificate, storedAtMs: agreedMs })
+    if (agreedMs < ours.storedAtMs)
+      turn.queueCertificateWrite({ certificate, storedAtMs: agreedMs })
   }
 }

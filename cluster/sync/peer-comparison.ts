@@ -95,12 +95,12 @@ export class PeerComparison {
     return this.#rangeRequest?.ranges[0]?.prefix ?? this.#ranges.at(-1)
   }
 
-  isAwaited(slot: Uint8Array): boolean {
+  isCertificateAwaited(slot: Uint8Array): boolean {
     return this.#awaited.has(bytesToHex(slot))
   }
 
   /** Sends as many requests as the limits allow, and completes the comparison when nothing is left. */
-  step(turn: Turn): void {
+  sendRequestsOrFinish(turn: Turn): void {
     if (this.state !== 'under-way') return
     while (this.#awaited.size <= wantedSlotsMax && this.#askForPage(turn)) {}
     if (this.#rangeRequest === undefined && this.#wanted.size < wantedMax)
@@ -124,7 +124,7 @@ export class PeerComparison {
       this.#awaited.set(key, slot)
     }
     if (slots.length === 0) return false
-    turn.send({ kind: 'want-certificates', slots }, this.peer)
+    turn.queueSend({ kind: 'want-certificates', slots }, this.peer)
     turn.needsRecheck = true
     return true
   }
@@ -138,7 +138,7 @@ export class PeerComparison {
 
   #sendRangeRequest(turn: Turn): void {
     if (this.#rangeRequest === undefined) return
-    turn.send({ kind: 'want-ranges', ranges: this.#rangeRequest }, this.peer)
+    turn.queueSend({ kind: 'want-ranges', ranges: this.#rangeRequest }, this.peer)
     turn.needsRecheck = true
   }
 
@@ -183,7 +183,7 @@ export class PeerComparison {
   }
 
   /** Notes that a slot's certificate has been stored, whichever peer sent it. */
-  onCertified(slot: Uint8Array, nowMs: number): void {
+  onCertificateStored(slot: Uint8Array, nowMs: number): void {
     const key = bytesToHex(slot)
     this.#wanted.delete(key)
     if (!this.#awaited.delete(key)) return
@@ -207,7 +207,7 @@ export class PeerComparison {
   }
 
   /** Repeats unanswered requests a few times, since messages can be lost. */
-  recheck(turn: Turn, retryMs: number): void {
+  retryUnansweredRequests(turn: Turn, retryMs: number): void {
     if (this.state !== 'under-way') return
     turn.needsRecheck = true
     // If the clock was set back, do not wait for it to catch up with the recorded time.
@@ -224,6 +224,6 @@ export class PeerComparison {
     this.#awaited.clear()
     if (this.#rangeRequest !== undefined) this.#lateAnswersAllowed += 1
     this.#sendRangeRequest(turn)
-    this.step(turn)
+    this.sendRequestsOrFinish(turn)
   }
 }

@@ -105,7 +105,7 @@ export class Reconciler {
     if (one === undefined) return
     const ranges = buildRangeRequest(this.#set, [''])
     one.question = { ranges, askedAtMs: turn.nowMs, attempts: 0 }
-    turn.send({ kind: 'want-ranges', ranges }, peer)
+    turn.queueSend({ kind: 'want-ranges', ranges }, peer)
     turn.needsRecheck = true
   }
 
@@ -211,7 +211,7 @@ export class Reconciler {
   #continueOrStartNextComparison(turn: Turn): void {
     const comparison = this.#comparison
     if (comparison === undefined) return
-    comparison.step(turn)
+    comparison.sendRequestsOrFinish(turn)
     this.#diverging = comparison.diverging ?? this.#diverging
     if (comparison.state === 'under-way') return
     this.#comparison = undefined
@@ -231,7 +231,7 @@ export class Reconciler {
       this.#comparison = this.#createComparison(next, request, turn.nowMs, lateAnswers)
       this.#ageLookupsLeft = ageLookupsMax
       this.#differs = false
-      turn.send({ kind: 'want-ranges', ranges: request }, next)
+      turn.queueSend({ kind: 'want-ranges', ranges: request }, next)
       turn.needsRecheck = true
       return
     }
@@ -255,8 +255,8 @@ export class Reconciler {
     return this.#comparison?.peer === from && this.#comparison.awaited > 0
   }
 
-  isAwaited(slot: Uint8Array): boolean {
-    return this.#comparison?.isAwaited(slot) ?? false
+  isCertificateAwaited(slot: Uint8Array): boolean {
+    return this.#comparison?.isCertificateAwaited(slot) ?? false
   }
 
   /** Notes that a requested certificate arrived but was not stored. */
@@ -273,7 +273,7 @@ export class Reconciler {
   }
 
   onCertified(slot: Uint8Array, turn: Turn): void {
-    this.#comparison?.onCertified(slot, turn.nowMs)
+    this.#comparison?.onCertificateStored(slot, turn.nowMs)
   }
 
   /** Continues the running comparison after certificates have arrived. */
@@ -285,7 +285,7 @@ export class Reconciler {
    * Repeats unanswered requests.
    * @param retryMs The time after which a request is repeated.
    */
-  recheck(turn: Turn, retryMs: number): void {
+  retryUnansweredRequests(turn: Turn, retryMs: number): void {
     for (const [id, peer] of this.#peers) {
       const { question: request } = peer
       if (request === undefined) continue
@@ -294,9 +294,9 @@ export class Reconciler {
       if (waitedMs >= 0 && waitedMs < retryMs * (1 + request.attempts)) continue
       request.attempts += 1
       if (request.attempts > syncPostponementsMax) peer.question = undefined
-      else turn.send({ kind: 'want-ranges', ranges: request.ranges }, id)
+      else turn.queueSend({ kind: 'want-ranges', ranges: request.ranges }, id)
     }
-    this.#comparison?.recheck(turn, retryMs)
+    this.#comparison?.retryUnansweredRequests(turn, retryMs)
     this.#continueOrStartNextComparison(turn)
   }
 
@@ -310,7 +310,7 @@ export class Reconciler {
   }
 
   #isMember(node: NodeId): boolean {
-    return this.#deps.membership.isMember(node)
+    return this.#deps.membership.isCurrentMember(node)
   }
 
   #getOrTrackPeer(id: NodeId): PeerSyncState | undefined {
@@ -358,7 +358,7 @@ export class Reconciler {
         agrees && comparedAtMs !== undefined && Math.abs(nowMs - comparedAtMs) <= 2 * reconcileMs
       )
     })
-    const self = membership.self(membership.current) === undefined ? 0 : 1
+    const self = membership.ownMemberIndexIn(membership.current) === undefined ? 0 : 1
     const counts = ofMembers.map(([, { names }]) => names ?? 0).sort((a, b) => b - a)
     const more = (counts[faultsTolerated(members.length)] ?? 0) - this.#set.count
     return {

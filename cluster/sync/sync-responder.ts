@@ -59,7 +59,7 @@ export class SyncResponder {
     if (allowance.left < asked.ranges.length) return
     const ranges = answerRangeRequest(this.#set, asked)
     allowance.left -= rangeCost * countPairsAndSummaries(ranges)
-    turn.send({ kind: 'ranges', ranges }, from)
+    turn.queueSend({ kind: 'ranges', ranges }, from)
   }
 
   /**
@@ -78,10 +78,10 @@ export class SyncResponder {
       if (one === undefined || one.bytes.length > certificateBytesMax) continue
       page.push(one)
       if (page.length < messageCertificatesMax) continue
-      turn.send({ kind: 'certificates', certificates: page }, from)
+      turn.queueSend({ kind: 'certificates', certificates: page }, from)
       page = []
     }
-    if (page.length > 0) turn.send({ kind: 'certificates', certificates: page }, from)
+    if (page.length > 0) turn.queueSend({ kind: 'certificates', certificates: page }, from)
   }
 
   #refilledTokenBucketOf(from: NodeId, nowMs: number): SyncTokenBucket {

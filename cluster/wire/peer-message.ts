@@ -3,7 +3,13 @@
  * signatures later (slots/signature-checks.ts). See docs/protocol/peer-wire.md, "Messages".
  */
 
-import { decodeCanonical, encode, expectLength, expectPresent, expectTimestampMs } from '../../proto/codec.js'
+import {
+  decodeCanonical,
+  encode,
+  expectLength,
+  expectPresent,
+  expectTimestampMs,
+} from '../../proto/codec.js'
 import {
   type CloseContentPart,
   decodeCloseContentPart,
@@ -186,19 +192,29 @@ const readers: Record<Body, (one: wire.PeerMessage) => WireMessage> = {
     kind: 'presence',
     presence: decodePresence(expectBodyPresent(presence)),
   }),
-  quality: ({ quality }) => ({ kind: 'quality', report: decodeQualityReport(expectBodyPresent(quality)) }),
+  quality: ({ quality }) => ({
+    kind: 'quality',
+    report: decodeQualityReport(expectBodyPresent(quality)),
+  }),
   nymNodes: ({ nymNodes }) => ({
     kind: 'nym-nodes',
     list: decodeNymNodeList(expectBodyPresent(nymNodes)),
   }),
-  voucher: ({ voucher }) => ({ kind: 'voucher', voucher: decodeVoucher(expectBodyPresent(voucher)) }),
+  voucher: ({ voucher }) => ({
+    kind: 'voucher',
+    voucher: decodeVoucher(expectBodyPresent(voucher)),
+  }),
   standing({ standing }) {
     const { epoch, settled } = expectPresent(standing, 'Standing')
     return { kind: 'standing', epoch: epoch ?? 0, settled: settled ?? false }
   },
   wantClaim({ wantClaim }) {
     const { slot, value } = expectPresent(wantClaim, 'Wanted claim')
-    return { kind: 'want-claim', slot: expectHashLength(slot, 'Slot'), value: expectHashLength(value, 'Value') }
+    return {
+      kind: 'want-claim',
+      slot: expectHashLength(slot, 'Slot'),
+      value: expectHashLength(value, 'Value'),
+    }
   },
   wantCertificate: ({ wantCertificate }) => ({
     kind: 'want-certificate',
@@ -221,8 +237,8 @@ const readers: Record<Body, (one: wire.PeerMessage) => WireMessage> = {
   wantRanges: ({ wantRanges }) => ({ kind: 'want-ranges', ranges: readRanges(wantRanges) }),
   wantCertificates: ({ wantCertificates }) => ({
     kind: 'want-certificates',
-    slots: expectNonEmptyBoundedList(wantCertificates?.slots, wantedSlotsMax, 'Wanted slots').map((slot) =>
-      expectHashLength(slot, 'Slot'),
+    slots: expectNonEmptyBoundedList(wantCertificates?.slots, wantedSlotsMax, 'Wanted slots').map(
+      (slot) => expectHashLength(slot, 'Slot'),
     ),
   }),
   certificates: ({ certificates }) => ({
@@ -281,7 +297,11 @@ function readServedCertificate(
   const { certificate: bytes, storedAtMs } = expectPresent(one, 'Served certificate')
   const certificate = decodeCertificate(bytes ?? new Uint8Array())
   if (storedAtMs === undefined || storedAtMs === null) return { kind: 'certificate', certificate }
-  return { kind: 'certificate', certificate, storedAtMs: expectTimestampMs(storedAtMs, 'Stored time') }
+  return {
+    kind: 'certificate',
+    certificate,
+    storedAtMs: expectTimestampMs(storedAtMs, 'Stored time'),
+  }
 }
 
 /** Checks only the size of a served certificate. The requester decodes it later, possibly off the main thread. */

@@ -1,6 +1,6 @@
 /** Converts the range messages of set reconciliation to and from their wire form. */
 
-import { expectSafeInteger, expectLength, expectPresent } from '../../proto/codec.js'
+import { expectLength, expectPresent, expectSafeInteger } from '../../proto/codec.js'
 import { readCertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import { RefusedError } from '../../proto/errors.js'
 import { hashBytes, messagePairsMax, messageRangesMax, rangePairsMax } from '../../proto/limits.js'
@@ -51,7 +51,8 @@ function readRange(range: wire.SlotRange.$Properties): SlotRange {
     }
   }
   const listed = expectPresent(pairs, 'Content of a range').pairs ?? []
-  if (listed.length > rangePairsMax) throw malformedRangesError(`${listed.length} pairs in one range`)
+  if (listed.length > rangePairsMax)
+    throw malformedRangesError(`${listed.length} pairs in one range`)
   return { kind: 'pairs', prefix, pairs: listed.map(readCertifiedSlot) }
 }
 

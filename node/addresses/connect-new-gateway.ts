@@ -89,7 +89,7 @@ async function connectAndProbeNewGateway(
     if (await pollUntil(isReachable, stepMs, { elapsedMs, signal })) return address
     throw new GatewayProbeError(`gateway ${gateway} did not return a test message`)
   } catch (error) {
-    if (address.leaving === undefined) await address.end()
+    if (address.leaving === undefined) await address.closeAndDeleteIdentity()
     throw error
   }
 }

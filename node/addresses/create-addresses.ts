@@ -59,7 +59,7 @@ export function createMixnetAddresses(deps: CreateAddressesDeps): MixnetAddresse
         takeAnswer,
         presence: createAddressPresence(address, presenceContent),
         tagPrefix: address.tagPrefix,
-        onFailed: (fault) => addresses.failed(address, fault),
+        onFailed: (fault) => addresses.handleTransportFailure(address, fault),
       }),
     onCurrent(address) {
       writeDurably(paths.mixnetAddress, `${address}\n`, { replace: true })

@@ -58,7 +58,11 @@ export class MixnetAddress {
   #lastReachableMs: number
   #suspendedAtMs = Number.NEGATIVE_INFINITY
 
-  constructor({ identity, address }: SavedAddress, deps: MixnetAddressDeps, leaving?: AddressDeparture) {
+  constructor(
+    { identity, address }: SavedAddress,
+    deps: MixnetAddressDeps,
+    leaving?: AddressDeparture,
+  ) {
     this.identity = identity
     const number = /\d+$/.exec(identity)?.[0]
     this.tagPrefix = number === undefined ? '' : `${number}/`
@@ -107,7 +111,7 @@ export class MixnetAddress {
   }
 
   /** Records the current time if loop probes are getting through at this address. */
-  note(): void {
+  recordTimeIfReachable(): void {
     if (this.requestLoop.reachability.isReachable) this.#lastReachableMs = this.#deps.elapsedMs()
   }
 
@@ -159,7 +163,7 @@ export class MixnetAddress {
   }
 
   /** Stops the mixnet client until `open` is called again. */
-  async rest(): Promise<void> {
+  async suspendUntilReopened(): Promise<void> {
     const transport = this.#transport
     this.#transport = undefined
     this.#suspendedAtMs = this.#deps.elapsedMs()
@@ -170,11 +174,11 @@ export class MixnetAddress {
   /** Stops the mixnet client for good, but keeps the identity file. */
   async close(): Promise<void> {
     this.#closing.abort()
-    await this.rest()
+    await this.suspendUntilReopened()
   }
 
   /** Closes this address and deletes its identity, so that it can never be used again. */
-  async end(): Promise<void> {
+  async closeAndDeleteIdentity(): Promise<void> {
     const deleteIdentity = () => rmSync(this.#identityFile, { force: true })
     deleteIdentity()
     // A mixnet client that is still starting saves the identity once it connects, so delete the file again then.

@@ -116,7 +116,7 @@ export class MixnetAddresses {
     return new Promise((resolve, reject) => {
       this.#onServing = resolve
       this.#onRefused = reject
-      this.look()
+      this.runPeriodicMaintenance()
     })
   }
 
@@ -124,15 +124,16 @@ export class MixnetAddresses {
    * Drops expired addresses, reconnects the others, and starts an automatic move if one is due. Call this about every
    * 30 seconds.
    */
-  look(): void {
+  runPeriodicMaintenance(): void {
     if (this.#closing.signal.aborted) return
-    for (const one of this.all) one.note()
+    for (const one of this.all) one.recordTimeIfReachable()
     const nowMs = this.#deps.steadyMs()
     this.#discardAddresses(
       this.#former.filter((one) => !one.hasIdentity || nowMs >= one.servedUntilMs),
     )
     for (const one of this.#former) this.#retryFormerAddress(one)
-    if (!this.#current.isOpen && !this.#current.isOpening) void this.#connectCurrentAddress(this.#current)
+    if (!this.#current.isOpen && !this.#current.isOpening)
+      void this.#connectCurrentAddress(this.#current)
     if (this.#isMoveDue()) this.#startAutomaticMoveIfDue()
   }
 
@@ -140,7 +141,7 @@ export class MixnetAddresses {
    * Moves the node to an address at another gateway. The current address becomes a former one.
    * @throws OperatorError if the move is not possible or fails. Nothing has changed in that case.
    */
-  async move(
+  async moveToAnotherGateway(
     { gateway, keepMs }: MoveOptions,
     onStep: GatewayAttemptOptions['onStep'],
     signal: AbortSignal,
@@ -163,9 +164,9 @@ export class MixnetAddresses {
   }
 
   /** Handles a transport that has failed for good. This is fatal only for the current address. */
-  failed(address: MixnetAddress, fault: Error): void {
+  handleTransportFailure(address: MixnetAddress, fault: Error): void {
     if (address === this.#current) this.#deps.onFault(fault)
-    else void address.rest()
+    else void address.suspendUntilReopened()
   }
 
   async close(): Promise<void> {
@@ -204,10 +205,11 @@ export class MixnetAddresses {
    */
   #retryFormerAddress(one: MixnetAddress): void {
     const isConnected = one.requestLoop.reachability.isGatewayConnected
-    if (one.isOpen && !isConnected && one.awayMs >= this.#gatewayTimeoutMs) void one.rest()
+    if (one.isOpen && !isConnected && one.awayMs >= this.#gatewayTimeoutMs)
+      void one.suspendUntilReopened()
     if (one.isOpen || one.isOpening || one.suspendedMs < this.#gatewayTimeoutMs) return
     const { newGatewayMs: connectTimeoutMs } = this.#deps.settings
-    one.open({ connectTimeoutMs }).catch(() => one.rest())
+    one.open({ connectTimeoutMs }).catch(() => one.suspendUntilReopened())
   }
 
   #discardAddresses(expired: readonly MixnetAddress[]): void {
@@ -216,7 +218,7 @@ export class MixnetAddresses {
     this.#former = this.#former.filter((one) => !expired.includes(one))
     for (const one of expired) {
       log.info({ gateway: one.gateway }, 'an old mixnet address is no longer in use')
-      one.end().catch(onFault)
+      one.closeAndDeleteIdentity().catch(onFault)
     }
     this.#saveCurrentAndFormer(this.#current, toSavedAddresses(this.#former))
   }
@@ -256,7 +258,7 @@ export class MixnetAddresses {
       const next = this.#next
       this.#next = undefined
       this.#moving = undefined
-      if (next !== undefined && !this.all.includes(next)) await next.end()
+      if (next !== undefined && !this.all.includes(next)) await next.closeAndDeleteIdentity()
     }
   }
 
@@ -264,7 +266,8 @@ export class MixnetAddresses {
     const { chooseGateway, settings, elapsedMs } = this.#deps
     if (chooseGateway === undefined) throw new Error('It was looked whether the node can move')
     const addressAt = (gateway: string) => {
-      this.#next = this.#former.find((one) => one.gateway === gateway) ?? this.#createAddressWithNewIdentity()
+      this.#next =
+        this.#former.find((one) => one.gateway === gateway) ?? this.#createAddressWithNewIdentity()
       return this.#next
     }
     const parts = { chooseGateway, addressAt, stepMs: settings.newGatewayMs, elapsedMs }
@@ -285,7 +288,10 @@ export class MixnetAddresses {
     const left = this.#current
     const others = this.#former.filter((one) => one !== next)
     const leaving = { leftAtMs: clock(), servedUntilMs: steadyMs() + keepMs, lostBecause }
-    this.#saveCurrentAndFormer(next, [...toSavedAddresses(others), ...toSavedAddresses([left], leaving)])
+    this.#saveCurrentAndFormer(next, [
+      ...toSavedAddresses(others),
+      ...toSavedAddresses([left], leaving),
+    ])
     next.leaving = undefined
     left.leaving = leaving
     this.#current = next
@@ -295,7 +301,10 @@ export class MixnetAddresses {
     this.#discardAddresses(this.#former.slice(0, Math.max(0, this.all.length - mixnetAddressesMax)))
   }
 
-  #saveCurrentAndFormer({ identity, address }: MixnetAddress, former: readonly FormerAddress[]): void {
+  #saveCurrentAndFormer(
+    { identity, address }: MixnetAddress,
+    former: readonly FormerAddress[],
+  ): void {
     this.#deps.save({ current: { identity, address }, former })
   }
 
@@ -371,7 +380,10 @@ function isForClients({ requestLoop }: MixnetAddress): boolean {
   return requestLoop.reachability.isForClients
 }
 
-function toSavedAddresses(former: readonly MixnetAddress[], left?: AddressDeparture): FormerAddress[] {
+function toSavedAddresses(
+  former: readonly MixnetAddress[],
+  left?: AddressDeparture,
+): FormerAddress[] {
   return former.flatMap(({ identity, address, leaving = left }) =>
     address === undefined || leaving === undefined ? [] : [{ identity, address, ...leaving }],
   )

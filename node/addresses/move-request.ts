@@ -28,7 +28,7 @@ export async function* handleMoveRequest(
   const options = parseMoveOptions(args)
   const cancellation = new AbortController()
   let progress = (): MoveProgress => ({ doing: 'beginning', reason: undefined })
-  const moving = addresses.move(
+  const moving = addresses.moveToAnotherGateway(
     options,
     (next) => {
       progress = next

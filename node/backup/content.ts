@@ -74,7 +74,7 @@ export class ContentReader {
    * Reads and validates the metadata at the start of the backup.
    * @throws BackupError
    */
-  async facts(): Promise<BackupMetadata> {
+  async readMetadata(): Promise<BackupMetadata> {
     const length = Buffer.from(await this.#readExactly(lengthBytes)).readUInt32BE()
     if (length > metadataBytesMax) throw this.#invalidBackupError()
     const metadata: unknown = JSON.parse(Buffer.from(await this.#readExactly(length)).toString())
@@ -86,7 +86,7 @@ export class ContentReader {
    * Yields the next `length` bytes.
    * @throws BackupError if the backup has fewer
    */
-  async *next(length: number): AsyncGenerator<Uint8Array> {
+  async *streamNextBytes(length: number): AsyncGenerator<Uint8Array> {
     for (let left = length; left > 0; ) {
       if (this.#buffered.length === 0) await this.#bufferNextChunk()
       const part = this.#buffered.subarray(0, left)
@@ -100,7 +100,7 @@ export class ContentReader {
    * Checks that no content remains, which also ensures that the last chunk was authenticated.
    * @throws BackupError
    */
-  async end(): Promise<void> {
+  async assertFullyRead(): Promise<void> {
     while (this.#buffered.length === 0) {
       const { done, value } = await this.#chunks.next()
       if (done === true) return
@@ -111,7 +111,7 @@ export class ContentReader {
 
   async #readExactly(length: number): Promise<Uint8Array> {
     const slices: Uint8Array[] = []
-    for await (const part of this.next(length)) slices.push(part)
+    for await (const part of this.streamNextBytes(length)) slices.push(part)
     return Buffer.concat(slices)
   }
 

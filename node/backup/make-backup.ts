@@ -67,7 +67,9 @@ export async function createBackupFile(options: MakeBackupOptions): Promise<Made
     const entries = collectFilesToBackUp(paths, tempDirectory, votingKeys)
     const metadata = { ...about, files: entries.map(({ name, bytes }) => ({ name, bytes })) }
     const made = join(tempDirectory, 'backup')
-    const bytes = await withWriteErrors(file, () => encryptAndWriteBackup(options, metadata, entries, made))
+    const bytes = await withWriteErrors(file, () =>
+      encryptAndWriteBackup(options, metadata, entries, made),
+    )
     await assertTargetWritable(options)
     await withWriteErrors(file, () => rename(made, file))
     fsyncDirectory(dirname(file))
@@ -220,7 +222,11 @@ async function encryptAndWriteBackup(
     const allBytes = entries.reduce((sum, { bytes }) => sum + bytes, 0)
     const reportProgress = createProgressReporter('backup: written', onProgress)
     let bytes = 0
-    for await (const chunk of encryptBackup(streamBackupPlaintext(metadata, entries), passphrase, costLog2)) {
+    for await (const chunk of encryptBackup(
+      streamBackupPlaintext(metadata, entries),
+      passphrase,
+      costLog2,
+    )) {
       signal.throwIfAborted()
       await file.writeFile(chunk)
       bytes += chunk.length

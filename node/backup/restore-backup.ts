@@ -49,7 +49,7 @@ export async function restoreBackup(options: RestoreOptions): Promise<BackupMeta
   const file = await openBackupFile(path)
   try {
     const content = new ContentReader(decryptBackup(file, passphrase, path), path)
-    const metadata = await content.facts()
+    const metadata = await content.readMetadata()
     assertRestoreConfirmed(metadata, options)
     const isNew = !existsSync(directory)
     prepareNewDataDirectory(directory, metadata.epoch)
@@ -57,7 +57,9 @@ export async function restoreBackup(options: RestoreOptions): Promise<BackupMeta
     // Remove the leftovers of an interrupted restore.
     rmSync(stagingDirectory, { recursive: true, force: true })
     try {
-      await withWriteErrors(directory, () => extractFilesToStaging(metadata, content, stagingDirectory, options))
+      await withWriteErrors(directory, () =>
+        extractFilesToStaging(metadata, content, stagingDirectory, options),
+      )
       prepareRestoredData(stagingDirectory, options)
       moveIntoDataDirectory(metadata, stagingDirectory, directory)
     } catch (error) {
@@ -122,7 +124,7 @@ async function extractFilesToStaging(
   for (const { name, bytes } of files) {
     const file = await open(join(stagingDirectory, name), 'wx', 0o600)
     try {
-      for await (const chunk of content.next(bytes)) {
+      for await (const chunk of content.streamNextBytes(bytes)) {
         signal.throwIfAborted()
         await file.writeFile(chunk)
         done += chunk.length
@@ -133,7 +135,7 @@ async function extractFilesToStaging(
       await file.close()
     }
   }
-  await content.end()
+  await content.assertFullyRead()
 }
 
 /**

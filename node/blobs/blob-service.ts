@@ -67,7 +67,7 @@ export function createBlobService(deps: BlobServiceParts): BlobService {
 
   async function storeChunkAndGetExpiryMs(chunk: NewChunk): Promise<number> {
     const nowMs = clock.now()
-    const storedUntilMs = blobStore.earlier(chunk, nowMs)
+    const storedUntilMs = blobStore.expiryMsIfAlreadyStored(chunk, nowMs)
     if (storedUntilMs !== undefined) return storedUntilMs
     for (const rate of chunk.isByStranger ? [strangersLimiter, nameLimiter] : [nameLimiter]) {
       const waitMs = rate.take(chunk.name, nowMs, chunk.piece.length)
@@ -78,21 +78,21 @@ export function createBlobService(deps: BlobServiceParts): BlobService {
         waitMs,
       )
     }
-    return blobStore.put(chunk, nowMs, retentionMs())
+    return blobStore.storeChunkAndGetExpiryMs(chunk, nowMs, retentionMs())
   }
 
   return {
     put: async (chunk) => (await storeChunkAndGetExpiryMs(chunk)) + clock.lead(),
-    take: (fileId, number) => blobStore.take(fileId, number, clock.now()),
+    take: (fileId, number) => blobStore.readChunk(fileId, number, clock.now()),
     state(fileId) {
-      const file = blobStore.state(fileId, clock.now())
+      const file = blobStore.storedFileState(fileId, clock.now())
       return file && { ...file, untilMs: file.untilMs + clock.lead() }
     },
     isFullOfContacts: (name) => blobStore.isFullOfContacts(name),
     counts: () => blobStore.counts(),
     async close() {
       await stopSweeping()
-      await database.settled()
+      await database.waitForQueuedWrites()
     },
   }
 }

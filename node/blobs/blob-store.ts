@@ -3,7 +3,7 @@
  * on disk, the blob store is called `shelf` and a chunk `piece`.
  */
 import type Database from 'better-sqlite3'
-import { equalBytes, asPlainUint8Array } from '../../proto/basics/bytes.js'
+import { asPlainUint8Array, equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { fileBytesMax, fileChunkBytesMax } from '../../proto/limits.js'
 import type { StoredFileState, UploadChunkBody } from '../../proto/requests/files.js'
@@ -74,7 +74,7 @@ export class BlobStore {
    * Returns the file's expiry if exactly this chunk is already stored, and undefined if the chunk is new.
    * @throws RefusedError `malformed` if a different chunk or file has this number or id, `busy` if the file has expired
    */
-  earlier(piece: NewChunk, nowMs: number): number | undefined {
+  expiryMsIfAlreadyStored(piece: NewChunk, nowMs: number): number | undefined {
     return withReadFaults(() => {
       const file = this.#existingFileOfChunk(piece, nowMs)
       return file && this.#hasIdenticalChunk(file, piece) ? file.untilMs : undefined
@@ -85,17 +85,24 @@ export class BlobStore {
    * Stores a chunk. Once it is on disk, resolves with the file's expiry.
    * @throws RefusedError `malformed`, `busy`, `oversized` or `mailbox-full`. Nothing has changed in these cases.
    */
-  async put(piece: NewChunk, nowMs: number, retentionMs: number): Promise<number> {
+  async storeChunkAndGetExpiryMs(
+    piece: NewChunk,
+    nowMs: number,
+    retentionMs: number,
+  ): Promise<number> {
     const { database } = this.#deps
     database.assertQueueHasSpace()
-    return database.write(() => this.#storeChunkInTransaction(piece, nowMs, retentionMs), piece.piece.length)
+    return database.write(
+      () => this.#storeChunkInTransaction(piece, nowMs, retentionMs),
+      piece.piece.length,
+    )
   }
 
   /**
    * Returns a chunk of a file, or undefined if the file exists but this chunk has not been uploaded yet.
    * @throws RefusedError `stale` if no file has this id, `malformed` if the file has fewer chunks
    */
-  take(fileId: Uint8Array, number: number, nowMs: number): Uint8Array | undefined {
+  readChunk(fileId: Uint8Array, number: number, nowMs: number): Uint8Array | undefined {
     return withReadFaults(() => {
       const file = this.#findFileRow(fileId)
       if (file === undefined || file.untilMs <= nowMs) {
@@ -109,7 +116,7 @@ export class BlobStore {
   }
 
   /** Returns which chunks of a file are stored and when it expires, or undefined if no unexpired file has this id. */
-  state(fileId: Uint8Array, nowMs: number): StoredFileState | undefined {
+  storedFileState(fileId: Uint8Array, nowMs: number): StoredFileState | undefined {
     return withReadFaults(() => {
       const file = this.#findFileRow(fileId)
       if (file === undefined || file.untilMs <= nowMs) return undefined
@@ -192,7 +199,8 @@ export class BlobStore {
     const untilMs = existing?.untilMs ?? roundUpToHour(nowMs + retentionMs)
     const file =
       existing?.file ??
-      insertFile.run(databaseKeyOfFileId(chunk.fileId), ownerKey, chunk.pieces, untilMs).lastInsertRowid
+      insertFile.run(databaseKeyOfFileId(chunk.fileId), ownerKey, chunk.pieces, untilMs)
+        .lastInsertRowid
     insertPiece.run(file, chunk.number, chunk.piece)
     addPiece.run(length, file)
     addToOwner.run(ownerKey, length + chunkOverheadBytes)
@@ -210,7 +218,10 @@ export class BlobStore {
     const fileCostBytesMax = fileBytesMax + pieces * chunkOverheadBytes
     const more = isNewFile ? Math.min(fileCostBytesMax, pieces * chunkCostBytes) : chunkCostBytes
     const { contacts, strangers } = this.#quotaOwnerKeysOf(name)
-    const [contactBytes, strangerBytes] = [this.#bytesUsedByOwner(contacts), this.#bytesUsedByOwner(strangers)]
+    const [contactBytes, strangerBytes] = [
+      this.#bytesUsedByOwner(contacts),
+      this.#bytesUsedByOwner(strangers),
+    ]
     const own = contactBytes + strangerBytes
     const taken = diskBytesOf(this.#totals)
     const isShareFull = isByStranger && strangerBytes + more > bytesPerName * strangersPart

@@ -4,10 +4,10 @@ import { expandTilde } from '../../client/platform/files/folders.js'
 import {
   type CliOptions,
   environmentVariableOfOption,
+  helpPlaceholderOfOption,
   type OptionName,
   type OptionSpec,
   optionSpecs,
-  helpPlaceholderOfOption,
 } from './options.js'
 import type { WrapNode } from './start.js'
 import type { ExitCode, Terminal } from './terminal.js'
@@ -134,13 +134,17 @@ function addLifecycleCommands(
       'start',
       'Run the node',
       commandBuilderWithOptions(startOptions),
-      choose(async (cliOptions, json) => (await start()).runNodeUntilStopped(cliOptions, json, terminal, wrap)),
+      choose(async (cliOptions, json) =>
+        (await start()).runNodeUntilStopped(cliOptions, json, terminal, wrap),
+      ),
     )
     .command(
       'status',
       'Show the status of the node; exit code 3 when it is not running',
       commandBuilderWithOptions([]),
-      choose(async (cliOptions, json) => (await status()).runStatusCommand(cliOptions, json, terminal)),
+      choose(async (cliOptions, json) =>
+        (await status()).runStatusCommand(cliOptions, json, terminal),
+      ),
     )
     .command(
       'health',
@@ -148,9 +152,9 @@ function addLifecycleCommands(
       commandBuilderWithOptions([]),
       (flags: Flags) => {
         onHealthCheck()
-        choose(async (cliOptions, json) => (await status()).runHealthCommand(cliOptions, json, terminal))(
-          flags,
-        )
+        choose(async (cliOptions, json) =>
+          (await status()).runHealthCommand(cliOptions, json, terminal),
+        )(flags)
       },
     )
 }
@@ -162,13 +166,17 @@ function addAddressCommands(parser: Argv, { terminal, choose }: CommandDeps): Ar
       'invite',
       'Show the invite for clients; --out writes it to a file for your website',
       commandBuilderWithOptions(['out']),
-      choose(async (cliOptions, json) => (await invite()).printOrWriteInvite(cliOptions, json, terminal)),
+      choose(async (cliOptions, json) =>
+        (await invite()).printOrWriteInvite(cliOptions, json, terminal),
+      ),
     )
     .command(
       'move',
       'Move to another gateway and get a new mixnet address; the old address keeps working for a while',
       commandBuilderWithOptions(['gateway', 'keep-days']),
-      choose(async (cliOptions, json) => (await move()).moveNodeToAnotherGateway(cliOptions, json, terminal)),
+      choose(async (cliOptions, json) =>
+        (await move()).moveNodeToAnotherGateway(cliOptions, json, terminal),
+      ),
     )
 }
 
@@ -180,10 +188,18 @@ function addInvitationCommands(parser: Argv, { terminal, choose }: CommandDeps):
       'invitations [what..]',
       'Create invitations, each for one name; cancel them with stop CODE…, stop NAME… or stop all; without arguments, show how many there are',
       (command: Argv) =>
-        commandBuilderWithOptions(['out', 'page'])(command).positional('what', { type: 'string', array: true }),
+        commandBuilderWithOptions(['out', 'page'])(command).positional('what', {
+          type: 'string',
+          array: true,
+        }),
       (flags: Flags) =>
         choose(async (cliOptions, json) =>
-          (await invitations()).runInvitationsCommand(cliOptions, toStrings(flags.what), json, terminal),
+          (await invitations()).runInvitationsCommand(
+            cliOptions,
+            toStrings(flags.what),
+            json,
+            terminal,
+          ),
         )(flags),
     )
     .command(
@@ -197,7 +213,12 @@ function addInvitationCommands(parser: Argv, { terminal, choose }: CommandDeps):
         }),
       (flags: Flags) =>
         choose(async (cliOptions, json) =>
-          (await invitations()).reserveNamesAndPrintPhrases(cliOptions, toStrings(flags.name), json, terminal),
+          (await invitations()).reserveNamesAndPrintPhrases(
+            cliOptions,
+            toStrings(flags.name),
+            json,
+            terminal,
+          ),
         )(flags),
     )
 }
@@ -209,7 +230,9 @@ function addNameCommands(parser: Argv, { terminal, choose, onFile }: CommandDeps
       'verify',
       'Verify all stored names; exit code 1 when one is not valid',
       commandBuilderWithOptions([]),
-      choose(async (cliOptions, json) => (await names()).verifyStoredCertificates(cliOptions, json, terminal)),
+      choose(async (cliOptions, json) =>
+        (await names()).verifyStoredCertificates(cliOptions, json, terminal),
+      ),
     )
     .command(
       'export <file>',
@@ -261,7 +284,9 @@ function addMembershipCommands(parser: Argv, { terminal, choose, onFile }: Comma
       'card',
       'Show the card of this node, which members need to add it; the node must be running',
       commandBuilderWithOptions([]),
-      choose(async (cliOptions, json) => (await membership()).printMemberCard(cliOptions, json, terminal)),
+      choose(async (cliOptions, json) =>
+        (await membership()).printMemberCard(cliOptions, json, terminal),
+      ),
     )
     .command(
       'propose <change> [what..]',
@@ -274,7 +299,13 @@ function addMembershipCommands(parser: Argv, { terminal, choose, onFile }: Comma
       (flags: Flags) => {
         const what = Array.isArray(flags.what) ? flags.what.map(String) : []
         choose(async (cliOptions, json) =>
-          (await membership()).proposeNextManifest(cliOptions, String(flags.change), what, json, terminal),
+          (await membership()).proposeNextManifest(
+            cliOptions,
+            String(flags.change),
+            what,
+            json,
+            terminal,
+          ),
         )(flags)
       },
     )
@@ -300,7 +331,9 @@ function addMembershipCommands(parser: Argv, { terminal, choose, onFile }: Comma
       'manifest',
       'Export the list of members for new nodes',
       commandBuilderWithOptions(['out']),
-      choose(async (cliOptions, json) => (await membership()).exportManifestChain(cliOptions, json, terminal)),
+      choose(async (cliOptions, json) =>
+        (await membership()).exportManifestChain(cliOptions, json, terminal),
+      ),
     )
 }
 
@@ -317,7 +350,13 @@ function addMixnetCommands(parser: Argv, { terminal, choose }: CommandDeps): Arg
     (flags: Flags) => {
       const nodes = Array.isArray(flags.node) ? flags.node.map(String) : []
       choose(async (cliOptions, json) =>
-        (await ownMixnet()).addRemoveOrListNymNodes(cliOptions, String(flags.change), nodes, json, terminal),
+        (await ownMixnet()).addRemoveOrListNymNodes(
+          cliOptions,
+          String(flags.change),
+          nodes,
+          json,
+          terminal,
+        ),
       )(flags)
     },
   )

@@ -23,7 +23,11 @@ import {
 import { announcedAddresses } from './overlay-options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
-export function runInitCommand(cliOptions: CliOptions, json: boolean, terminal: Terminal): ExitCode {
+export function runInitCommand(
+  cliOptions: CliOptions,
+  json: boolean,
+  terminal: Terminal,
+): ExitCode {
   const dataDirectory = dataDirectoryOf(cliOptions)
   usableSocketPath(dataPaths(dataDirectory).operatorSocket)
   if (cliOptions.flag('member') && cliOptions.flag('mirror')) {
@@ -55,8 +59,16 @@ function initSoleMember(cliOptions: CliOptions, json: boolean, terminal: Termina
   return exitCodes.done
 }
 
-function initNodeInExistingFederation(cliOptions: CliOptions, json: boolean, terminal: Terminal): ExitCode {
-  assertOptionsNotGiven(cliOptions, ['admission-bits', 'quarantine-days'], 'when joining a federation')
+function initNodeInExistingFederation(
+  cliOptions: CliOptions,
+  json: boolean,
+  terminal: Terminal,
+): ExitCode {
+  assertOptionsNotGiven(
+    cliOptions,
+    ['admission-bits', 'quarantine-days'],
+    'when joining a federation',
+  )
   const file = cliOptions.text('genesis')
   if (cliOptions.flag('mirror')) {
     if (file === undefined) {

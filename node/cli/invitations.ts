@@ -37,7 +37,11 @@ export async function runInvitationsCommand(
     )
   }
   const request = first === undefined ? {} : { [first]: rest }
-  const answer = await askRunningNode(requireInitialisedDataPaths(cliOptions), 'invitations', request)
+  const answer = await askRunningNode(
+    requireInitialisedDataPaths(cliOptions),
+    'invitations',
+    request,
+  )
   if (json) terminal.data(JSON.stringify(answer))
   else for (const line of formatInvitationsAnswer(answer)) terminal.data(line)
   return exitCodes.done

@@ -16,7 +16,12 @@ import {
 import { MembershipError } from '../membership/members-count.js'
 import type { MembershipAnswer } from '../membership/membership.js'
 import { askOperatorJson } from '../operator/client.js'
-import { askRunningNode, formatDataOption, requireInitialisedDataPaths, withReadOnlyStore } from './node-directory.js'
+import {
+  askRunningNode,
+  formatDataOption,
+  requireInitialisedDataPaths,
+  withReadOnlyStore,
+} from './node-directory.js'
 import { type CliOptions, dataDirectoryOf, readExistingPassphrase, UsageError } from './options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
@@ -209,7 +214,8 @@ export async function exportManifestChain(
     else terminal.notice(`Wrote the verified manifests up to epoch ${chain.length - 1} to ${out}`)
     return exitCodes.done
   }
-  const output = running ?? JSON.parse(formatGenesisFile(withReadOnlyStore(paths, (s) => s.manifests())))
+  const output =
+    running ?? JSON.parse(formatGenesisFile(withReadOnlyStore(paths, (s) => s.manifests())))
   terminal.data(JSON.stringify(output, undefined, json ? 0 : 2))
   return exitCodes.done
 }

@@ -1,6 +1,6 @@
 /** Turns the mixnet options into a transport configuration, and chooses gateways accordingly. */
 
-import { pollForSuitableGateway, bestGateway } from '../../client/mixnet/gateway-choice.js'
+import { bestGateway, pollForSuitableGateway } from '../../client/mixnet/gateway-choice.js'
 import { NetworkDirectory } from '../../client/mixnet/network-directory.js'
 import {
   type CarrierConfiguration,
@@ -129,7 +129,11 @@ export function parseGatewayOption(chosen: CliOptions): string {
   )
 }
 
-function assertOptionsNotGiven(chosen: CliOptions, kind: string, options: readonly OptionName[]): void {
+function assertOptionsNotGiven(
+  chosen: CliOptions,
+  kind: string,
+  options: readonly OptionName[],
+): void {
   const wrong = options.find((name) => chosen.has(name))
   if (wrong === undefined) return
   throw new UsageError(`--${wrong} does not work with --mixnet ${kind}.`)

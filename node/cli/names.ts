@@ -13,11 +13,11 @@ import { readPublicKey } from '../keys/key-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import { verifyStoredChain } from '../membership/federation.js'
 import { importSnapshot } from '../names/import-snapshot.js'
-import { verifySnapshot, encodeSnapshotWithHash } from '../names/snapshot.js'
+import { encodeSnapshotWithHash, verifySnapshot } from '../names/snapshot.js'
 import { verifyStore } from '../names/verify-store.js'
 import { requestOverOperatorSocket } from '../operator/client.js'
 import { acquireExclusiveFileLock } from '../store/lock.js'
-import { openNameStore, type NameStore } from '../store/store.js'
+import { type NameStore, openNameStore } from '../store/store.js'
 import { requireInitialisedDataPaths, withReadOnlyStore } from './node-directory.js'
 import { type CliOptions, UsageError } from './options.js'
 import { reportWrittenFile } from './report-written-file.js'
@@ -53,7 +53,10 @@ async function writeAndVerifySnapshot(paths: DataPaths, file: string) {
   const temporary = `${file}.${process.pid}.new`
   try {
     if (running !== undefined) await writeChunksToNewFile(temporary, running)
-    else await withStoppedStore(paths, (store) => writeChunksToNewFile(temporary, encodeSnapshotWithHash(store)))
+    else
+      await withStoppedStore(paths, (store) =>
+        writeChunksToNewFile(temporary, encodeSnapshotWithHash(store)),
+      )
     const summary = await verifySnapshot(createReadStream(temporary), nodeSignatures)
     await rename(temporary, file)
     return summary
@@ -139,7 +142,11 @@ async function withStoppedStore<Result>(
 }
 
 /** Verifies all stored certificates. It uses a separate read-only connection, so the node may be running. */
-export function verifyStoredCertificates(cliOptions: CliOptions, json: boolean, terminal: Terminal): ExitCode {
+export function verifyStoredCertificates(
+  cliOptions: CliOptions,
+  json: boolean,
+  terminal: Terminal,
+): ExitCode {
   const paths = requireInitialisedDataPaths(cliOptions)
   const findings = withReadOnlyStore(paths, (store) =>
     verifyStore(store, nodeSignatures, (checked, of) => {

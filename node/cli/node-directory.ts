@@ -6,7 +6,7 @@ import { type DataPaths, dataPaths } from '../keys/data-directory.js'
 import { missingNodeMessage } from '../membership/new-data-directory.js'
 import { askOperatorJson } from '../operator/client.js'
 import { OperatorError } from '../operator/protocol.js'
-import { openNameStore, type NameStore } from '../store/store.js'
+import { type NameStore, openNameStore } from '../store/store.js'
 import { type CliOptions, dataDirectoryOf, UsageError } from './options.js'
 
 /**
@@ -30,7 +30,10 @@ export function requireInitialisedDataPaths(cliOptions: CliOptions): DataPaths {
 }
 
 /** Runs `read` on a read-only connection to the node's store. The node may be running. */
-export function withReadOnlyStore<Result>(paths: DataPaths, read: (store: NameStore) => Result): Result {
+export function withReadOnlyStore<Result>(
+  paths: DataPaths,
+  read: (store: NameStore) => Result,
+): Result {
   const store = openNameStore(paths.store, { readonly: true })
   try {
     return read(store)

@@ -330,7 +330,9 @@ export function parseCliOptions(
   for (const [variable, value] of Object.entries(
     readPrefixedVariables(environment, environmentPrefix),
   )) {
-    const name = optionNames.find((candidate) => environmentVariableOfOption(candidate) === variable)
+    const name = optionNames.find(
+      (candidate) => environmentVariableOfOption(candidate) === variable,
+    )
     if (name === undefined && isServiceDiscoveryVariable(variable)) continue
     if (name === undefined) throw new UsageError(`Unknown option: ${variable}`)
     setIfAbsent(name, value, variable)
@@ -435,7 +437,9 @@ function parseCommaSeparatedList(value: unknown, where: string): readonly string
 export function dataDirectoryOf(cliOptions: CliOptions): string {
   const directory = cliOptions.text('data')
   if (directory !== undefined) return directory
-  throw new UsageError(`Missing data directory. Use --data DIR or ${environmentVariableOfOption('data')}.`)
+  throw new UsageError(
+    `Missing data directory. Use --data DIR or ${environmentVariableOfOption('data')}.`,
+  )
 }
 
 /**

@@ -1,6 +1,9 @@
 /** The command line of rookery-node. */
 import yargs, { type Argv } from 'yargs'
-import { createCompletionCommand, completionHelpHint } from '../../client/platform/command-line/completion.js'
+import {
+  completionHelpHint,
+  createCompletionCommand,
+} from '../../client/platform/command-line/completion.js'
 import { rewriteHelpAndVersion } from '../../client/platform/command-line/help-and-version.js'
 import { explainUsageError } from '../../client/platform/command-line/suggestions.js'
 import { disableHelpCache } from '../../client/platform/command-line/yargs.js'

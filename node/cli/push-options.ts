@@ -11,7 +11,10 @@ export function parsePushOptions(cliOptions: CliOptions): PushConfig | undefined
   const contact = cliOptions.text('push')
   const services = cliOptions.list('push-service') ?? []
   if (contact !== undefined) {
-    return { contact: parseOperatorContactUri(contact), services: services.map((one) => new URL(one).origin) }
+    return {
+      contact: parseOperatorContactUri(contact),
+      services: services.map((one) => new URL(one).origin),
+    }
   }
   if (services.length === 0) return undefined
   throw new UsageError('--push-service needs --push.')
@@ -24,5 +27,7 @@ export function parsePushOptions(cliOptions: CliOptions): PushConfig | undefined
 function parseOperatorContactUri(text: string): string {
   if (/^[^\s@:/?#]+@[^\s@:/?#]+\.[^\s@:/?#]+$/.test(text)) return `mailto:${text}`
   if (URL.canParse(text) && new URL(text).protocol === 'https:') return text
-  throw new UsageError(`--push must be an e-mail address or an https:// page, not ${quoteTruncated(text)}.`)
+  throw new UsageError(
+    `--push must be an e-mail address or an https:// page, not ${quoteTruncated(text)}.`,
+  )
 }

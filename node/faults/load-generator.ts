@@ -10,7 +10,7 @@ import {
   type RegistrationContent,
   signRegistration,
 } from '../../proto/names/registration.js'
-import { type Signer, markAsVerified } from '../../proto/signatures/signatures.js'
+import { markAsVerified, type Signer } from '../../proto/signatures/signatures.js'
 import { nodeP256Signer } from '../keys/signatures.js'
 import type { Federation } from '../membership/federation.js'
 import { OperatorError } from '../operator/protocol.js'
@@ -104,7 +104,13 @@ export async function* generateLoad(deps: LoadDeps, options: LoadOptions): Async
     // Submit at most 50 ms' worth at once, so that the node can answer other requests in between.
     const upTo = Math.min(due, counts.submitted + Math.ceil(rate / 20) + 1)
     while (counts.submitted < upTo) {
-      submitClaimAndRecordOutcome(deps, generatedLoadName(seed, counts.submitted), owners, counts, latencies)
+      submitClaimAndRecordOutcome(
+        deps,
+        generatedLoadName(seed, counts.submitted),
+        owners,
+        counts,
+        latencies,
+      )
     }
     await sleep(tickMs)
     if (performance.now() - reportedAtMs < progressMs) continue
@@ -153,7 +159,12 @@ function submitClaimAndRecordOutcome(
   driver.submit(markAsVerified({ kind: 'registration', registration } as const), onAnswer)
 }
 
-function buildSignedClaim(name: string, owner: Signer, federation: Federation, nowMs: number): Registration {
+function buildSignedClaim(
+  name: string,
+  owner: Signer,
+  federation: Federation,
+  nowMs: number,
+): Registration {
   const { id: federationId, current, nodeKey } = federation
   const content: RegistrationContent = {
     federationId,

@@ -27,7 +27,10 @@ export function createSteppedClock(clock: () => number): SteppedClock {
  * Handles the operator's request to shift the clock.
  * @throws OperatorError if the offset is invalid
  */
-export function handleShiftClockRequest(clock: SteppedClock, { aheadMs }: Readonly<Record<string, unknown>>) {
+export function handleShiftClockRequest(
+  clock: SteppedClock,
+  { aheadMs }: Readonly<Record<string, unknown>>,
+) {
   if (typeof aheadMs !== 'number' || !(Math.abs(aheadMs) <= aheadMsMax)) {
     throw new OperatorError('aheadMs must be a number of milliseconds, at most 400 days.')
   }

@@ -216,7 +216,9 @@ export interface PrometheusExporter {
   text(): Promise<string>
 }
 
-export function createPrometheusExporter(source: Pick<HttpDataSource, 'status' | 'health'>): PrometheusExporter {
+export function createPrometheusExporter(
+  source: Pick<HttpDataSource, 'status' | 'health'>,
+): PrometheusExporter {
   const registry = new Registry()
   collectDefaultMetrics({ register: registry })
   const updates = Object.entries(metrics).map(([name, metric]) =>

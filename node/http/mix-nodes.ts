@@ -50,7 +50,9 @@ function fromOwnMixnetNode(node: NymNodeLine): MixNodesAnswer['nodes'] {
 async function fetchMixNodeCounters(url: string): Promise<MixNodesAnswer> {
   try {
     const response = await fetch(url, { signal: AbortSignal.timeout(mixNodesFetchTimeoutMs) })
-    const { nodes } = (await response.json()) as { readonly nodes: readonly MixNodePacketCounters[] }
+    const { nodes } = (await response.json()) as {
+      readonly nodes: readonly MixNodePacketCounters[]
+    }
     return { nodes: nodes.map(mixNodeEntryFromCounters) }
   } catch {
     return { nodes: [] }

@@ -32,10 +32,10 @@ export async function startHttpServerIfConfigured(
     status,
     health: () => checkNodeHealth(looked),
     manifest: () => federation.current,
-    contests: (countMax) => driver.contests(countMax),
+    contests: (countMax) => driver.contestedNames(countMax),
     packets: () => wayBack.packets(clock()),
     ways: () => quality.table.ways,
-    look: (name) => driver.look(name),
+    look: (name) => driver.lookUpName(name),
     ownMixnet: () => (ownMixnet.isWatching ? buildMixnetListAnswer(ownMixnet) : undefined),
   }
   return serveHttp({ choice, facts, clock, log: loggers.operator })

@@ -56,7 +56,9 @@ export function statusResponse({
   }
 }
 
-export function mixnetConnectionResponse({ status }: NodeSnapshot): ResponseOf<typeof schemas.MixnetWay> {
+export function mixnetConnectionResponse({
+  status,
+}: NodeSnapshot): ResponseOf<typeof schemas.MixnetWay> {
   const { gateway, reachableSince, roundTripMs, probesSent, probesLost } = status.reachability
   return {
     state: status.mixnet,
@@ -104,7 +106,10 @@ export function presenceResponse({
   return { nodes: nodes.map((node) => ({ ...node, vouched: vouchersGivenBy(node.nodeKey) })) }
 }
 
-export function publicKeysResponse({ status, manifest }: NodeSnapshot): ResponseOf<typeof schemas.Keys> {
+export function publicKeysResponse({
+  status,
+  manifest,
+}: NodeSnapshot): ResponseOf<typeof schemas.Keys> {
   const { federationId, nodeKey, epoch } = status
   const members = manifest.members.map((member) => ({
     nodeKey: bytesToHex(member.nodeKey),
@@ -180,7 +185,9 @@ export function outboxResponse({ status }: NodeSnapshot): ResponseOf<typeof sche
   }
 }
 
-export function pathQualityResponse(ways: readonly MeasuredPath[]): ResponseOf<typeof schemas.Quality> {
+export function pathQualityResponse(
+  ways: readonly MeasuredPath[],
+): ResponseOf<typeof schemas.Quality> {
   const percent = (part: number) => Math.round(part * 1_000) / 10
   const formatMeasurement = <Measured extends Pick<MeasuredPath, 'lost' | 'roundTripMs'>>(
     one: Measured,

@@ -64,13 +64,19 @@ export function addRoutes(app: FastifyInstance, { facts, figures, choice }: Rout
     [200, 503],
   )
   addGetRoute('/api/status', schemas.Status, () => answers.statusResponse(cachedSnapshot()))
-  addGetRoute('/api/mixnet', schemas.MixnetWay, () => answers.mixnetConnectionResponse(cachedSnapshot()))
+  addGetRoute('/api/mixnet', schemas.MixnetWay, () =>
+    answers.mixnetConnectionResponse(cachedSnapshot()),
+  )
   addGetRoute('/api/presence', schemas.Presence, () => answers.presenceResponse(cachedSnapshot()))
   addGetRoute('/api/keys', schemas.Keys, () => answers.publicKeysResponse(cachedSnapshot()))
   addGetRoute('/api/counts', schemas.Counts, () => answers.countsResponse(cachedSnapshot()))
   addGetRoute('/api/sync', schemas.Sync, () => answers.syncResponse(cachedSnapshot()))
-  addGetRoute('/api/evidence', schemas.EvidenceReport, () => answers.evidenceResponse(cachedSnapshot()))
-  addGetRoute('/api/mailboxes', schemas.Mailboxes, () => answers.mailboxesResponse(cachedSnapshot()))
+  addGetRoute('/api/evidence', schemas.EvidenceReport, () =>
+    answers.evidenceResponse(cachedSnapshot()),
+  )
+  addGetRoute('/api/mailboxes', schemas.Mailboxes, () =>
+    answers.mailboxesResponse(cachedSnapshot()),
+  )
   addGetRoute('/api/outbox', schemas.Outbox, () => answers.outboxResponse(cachedSnapshot()))
   addGetRoute('/api/quality', schemas.Quality, () => answers.pathQualityResponse(facts.ways()))
   addGetRoute(
@@ -78,7 +84,9 @@ export function addRoutes(app: FastifyInstance, { facts, figures, choice }: Rout
     schemas.MixNodes,
     createMixNodesHandler(facts.ownMixnet, choice.countersUrl),
   )
-  addGetRoute('/api/contests', schemas.Contests, () => ({ contests: facts.contests(listedContestsMax) }))
+  addGetRoute('/api/contests', schemas.Contests, () => ({
+    contests: facts.contests(listedContestsMax),
+  }))
   addGetRoute('/api/history', schemas.History, figures.history)
   addMetricsRoute(app, facts)
   addLiveFigures(app, figures)

@@ -35,7 +35,9 @@ function registerNamedObjectSchema<Properties extends TProperties>(
   return schema
 }
 
-export const Refusal = registerNamedObjectSchema('Refusal', 'An error', { error: text('What went wrong') })
+export const Refusal = registerNamedObjectSchema('Refusal', 'An error', {
+  error: text('What went wrong'),
+})
 
 export const Health = registerNamedObjectSchema('Health', 'Whether the node is healthy', {
   healthy: bool('Whether it runs normally and can be reached by clients and other members'),
@@ -124,23 +126,31 @@ export const Counts = registerNamedObjectSchema('Counts', 'Counts of names and r
   unanswered: count('Answers that could not be sent'),
 })
 
-export const Sync = registerNamedObjectSchema('Sync', 'Whether the node is in sync with the others', {
-  synced: bool('Whether a quorum, including this node, has the same names'),
-  settled: bool('Whether the change to this epoch is finished'),
-  change: Type.Optional(text('Progress of the change')),
-  missing: count('Missing names'),
-  namesRoot: orNull(key('Hash of all names; nodes with the same names have the same hash')),
-  agreeing: count('Other members with the same names'),
-  others: count('Other members'),
-})
+export const Sync = registerNamedObjectSchema(
+  'Sync',
+  'Whether the node is in sync with the others',
+  {
+    synced: bool('Whether a quorum, including this node, has the same names'),
+    settled: bool('Whether the change to this epoch is finished'),
+    change: Type.Optional(text('Progress of the change')),
+    missing: count('Missing names'),
+    namesRoot: orNull(key('Hash of all names; nodes with the same names have the same hash')),
+    agreeing: count('Other members with the same names'),
+    others: count('Other members'),
+  },
+)
 
-export const EvidenceReport = registerNamedObjectSchema('Evidence', 'Evidence against dishonest members', {
-  exposed: Type.Array(key('Key of a member'), { description: 'Dishonest members of this epoch' }),
-  contradicted: count(
-    'Names with two certificates; above 0, more members are dishonest than the federation tolerates',
-  ),
-  pieces: count('Stored proofs of all epochs'),
-})
+export const EvidenceReport = registerNamedObjectSchema(
+  'Evidence',
+  'Evidence against dishonest members',
+  {
+    exposed: Type.Array(key('Key of a member'), { description: 'Dishonest members of this epoch' }),
+    contradicted: count(
+      'Names with two certificates; above 0, more members are dishonest than the federation tolerates',
+    ),
+    pieces: count('Stored proofs of all epochs'),
+  },
+)
 
 export const Mailboxes = registerNamedObjectSchema('Mailboxes', 'Stored messages for recipients', {
   names: count('Names with stored messages'),
@@ -169,19 +179,23 @@ const measured = {
   roundTripMs: orNull(count('Median in milliseconds; null if there was no answer')),
 }
 
-export const Quality = registerNamedObjectSchema('Quality', 'Quality of the connections to members', {
-  nodes: Type.Array(
-    Type.Object({
-      nodeKey: key('Key of a member'),
-      reports: count('Number of members that measured it'),
-      ...measured,
-    }),
-    { description: 'Medians of the measurements of all members' },
-  ),
-  ways: Type.Array(
-    Type.Object({ from: key('Member that measured'), to: key('Measured member'), ...measured }),
-  ),
-})
+export const Quality = registerNamedObjectSchema(
+  'Quality',
+  'Quality of the connections to members',
+  {
+    nodes: Type.Array(
+      Type.Object({
+        nodeKey: key('Key of a member'),
+        reports: count('Number of members that measured it'),
+        ...measured,
+      }),
+      { description: 'Medians of the measurements of all members' },
+    ),
+    ways: Type.Array(
+      Type.Object({ from: key('Member that measured'), to: key('Measured member'), ...measured }),
+    ),
+  },
+)
 
 export const MixNodes = registerNamedObjectSchema('MixNodes', 'Known mix nodes and gateways', {
   nodes: Type.Array(

@@ -30,9 +30,13 @@ export function assertIsCountingNode(
   )
   const [current = nodeKey] = firstHomes
   if (firstHomes.some((key) => !equalBytes(key, current))) {
-    throw notInvitedError('Your first home node has changed. You can invite friends again next month.')
+    throw notInvitedError(
+      'Your first home node has changed. You can invite friends again next month.',
+    )
   }
   if (!equalBytes(current, nodeKey)) {
-    throw notInvitedError('Only your first home node creates invitations. Try again when it answers.')
+    throw notInvitedError(
+      'Only your first home node creates invitations. Try again when it answers.',
+    )
   }
 }

@@ -100,13 +100,14 @@ export class InvitationCodeStore {
       { length: count },
       () => new Uint8Array(randomBytes(invitationSecretBytes)),
     )
-    const add = (secret: Uint8Array) => this.#insertOpenCode(hashInvitationSecret(secret), { isOfMembers: false })
-    this.#tables.together(() => secrets.forEach(add))
+    const add = (secret: Uint8Array) =>
+      this.#insertOpenCode(hashInvitationSecret(secret), { isOfMembers: false })
+    this.#tables.inTransaction(() => secrets.forEach(add))
     return secrets.map((secret) => formatInvitationCode(secret, this.#deps.nodeKey.publicKey))
   }
 
   #insertOpenCode(hash: Uint8Array, { isOfMembers }: { readonly isOfMembers: boolean }): void {
-    this.#tables.run(
+    this.#tables.runAndCountChanges(
       `INSERT OR IGNORE INTO codes VALUES (?, ?, 'open', 0, NULL, NULL)`,
       hash,
       isOfMembers ? 1 : 0,
@@ -121,15 +122,15 @@ export class InvitationCodeStore {
    */
   leave(name: string, hashes: readonly Uint8Array[], nowMs: number): number {
     const month = utcMonthIndexOf(nowMs)
-    const isStopped = this.#tables.count(
+    const isStopped = this.#tables.queryCount(
       `SELECT count(*) AS count FROM stopped WHERE name IN (?, '')`,
       name,
     )
     const fresh = hashes.filter(
       (hash) =>
-        this.#tables.count('SELECT count(*) AS count FROM codes WHERE hash = ?', hash) === 0,
+        this.#tables.queryCount('SELECT count(*) AS count FROM codes WHERE hash = ?', hash) === 0,
     )
-    const createdThisMonth = this.#tables.count(
+    const createdThisMonth = this.#tables.queryCount(
       'SELECT sum(codes) AS count FROM inviters WHERE name = ? AND month = ?',
       name,
       month,
@@ -143,10 +144,10 @@ export class InvitationCodeStore {
       throw notInvitedError(describeReason(reason))
     }
     if (fresh.length === 0) return remaining
-    this.#tables.together(() => {
+    this.#tables.inTransaction(() => {
       for (const hash of fresh) this.#insertOpenCode(hash, { isOfMembers: true })
-      this.#tables.run('DELETE FROM inviters WHERE month < ?', month)
-      this.#tables.run(
+      this.#tables.runAndCountChanges('DELETE FROM inviters WHERE month < ?', month)
+      this.#tables.runAndCountChanges(
         `INSERT INTO inviters VALUES (?, ?, ?)
            ON CONFLICT DO UPDATE SET codes = codes + excluded.codes`,
         name,
@@ -162,24 +163,32 @@ export class InvitationCodeStore {
   /** Cancels these codes, and returns how many of them were still open. */
   cancelCodes(secrets: readonly Uint8Array[]): number {
     const stop = `UPDATE codes SET state = 'stopped' WHERE hash = ? AND state = 'open'`
-    return secrets.reduce((sum, secret) => sum + this.#tables.run(stop, hashInvitationSecret(secret)), 0)
+    return secrets.reduce(
+      (sum, secret) => sum + this.#tables.runAndCountChanges(stop, hashInvitationSecret(secret)),
+      0,
+    )
   }
 
   /** Stops these names from creating codes. Their existing codes stay valid, because codes are not linked to names. */
   barNamesFromInviting(names: readonly string[]): void {
-    for (const name of names) this.#tables.run('INSERT OR IGNORE INTO stopped VALUES (?)', name)
+    for (const name of names)
+      this.#tables.runAndCountChanges('INSERT OR IGNORE INTO stopped VALUES (?)', name)
   }
 
   /** Cancels all open codes, and stops all names from creating new ones. Returns how many codes were open. */
   cancelAllCodesAndBarAllNames(): number {
     this.barNamesFromInviting([''])
-    return this.#tables.run(`UPDATE codes SET state = 'stopped' WHERE state = 'open'`)
+    return this.#tables.runAndCountChanges(
+      `UPDATE codes SET state = 'stopped' WHERE state = 'open'`,
+    )
   }
 
   /** Lets these names create codes again. */
   allow(names: readonly string[] | 'all'): void {
-    if (names === 'all') this.#tables.run('DELETE FROM stopped')
-    else for (const name of names) this.#tables.run('DELETE FROM stopped WHERE name = ?', name)
+    if (names === 'all') this.#tables.runAndCountChanges('DELETE FROM stopped')
+    else
+      for (const name of names)
+        this.#tables.runAndCountChanges('DELETE FROM stopped WHERE name = ?', name)
   }
 
   // ---------------------------------------------------------------- redeeming codes
@@ -195,7 +204,8 @@ export class InvitationCodeStore {
     if (row === undefined) {
       throw notInvitedError(describeReason({ code: 'invitation-invalid' }))
     }
-    if (row.state === 'stopped') throw notInvitedError(describeReason({ code: 'invitation-cancelled' }))
+    if (row.state === 'stopped')
+      throw notInvitedError(describeReason({ code: 'invitation-cancelled' }))
     const last = row.last_registration
     const isSame = last !== null && equalBytes(last, registrationId)
     if (row.state === 'open' && last !== null && !isSame)
@@ -208,7 +218,7 @@ export class InvitationCodeStore {
       registrationId,
       { nowMs, isOfMembers: row.of_members === 1 },
       () => {
-        this.#tables.run(
+        this.#tables.runAndCountChanges(
           'UPDATE codes SET registrations = registrations + ?, last_registration = ?, last_at_ms = ? WHERE hash = ?',
           isSame ? 0 : 1,
           registrationId,
@@ -225,7 +235,11 @@ export class InvitationCodeStore {
    * @throws RefusedError `busy`
    */
   vouchForOperator(registrationId: Uint8Array, nowMs: number): Voucher {
-    return this.#numbers.signOrReuseVoucher(registrationId, { nowMs, isOfMembers: false }, () => undefined)
+    return this.#numbers.signOrReuseVoucher(
+      registrationId,
+      { nowMs, isOfMembers: false },
+      () => undefined,
+    )
   }
 
   #findCodeRow(hash: Uint8Array): CodeRow | undefined {
@@ -247,7 +261,7 @@ export class InvitationCodeStore {
     const { names, issuedAtAgeMs, oldestEpoch } = this.#deps
     // Search the store only once per registration, because the holder of a code can repeat the request at will.
     if (this.#pendingBeforeStart.delete(bytesToHex(last)) && names.hasCertified(last)) {
-      this.#tables.run(`UPDATE codes SET state = 'used' WHERE hash = ?`, hash)
+      this.#tables.runAndCountChanges(`UPDATE codes SET state = 'used' WHERE hash = ?`, hash)
       throw alreadyUsedError()
     }
     // The previous registration is too old to be submitted. Or the clock was ahead at the time, so that its age is
@@ -268,7 +282,10 @@ export class InvitationCodeStore {
       !this.#pendingRegistrations.delete(bytesToHex(registration.id))
     )
       return
-    this.#tables.run(`UPDATE codes SET state = 'used' WHERE last_registration = ?`, registration.id)
+    this.#tables.runAndCountChanges(
+      `UPDATE codes SET state = 'used' WHERE last_registration = ?`,
+      registration.id,
+    )
   }
 
   // ---------------------------------------------------------------- statistics for the operator
@@ -277,7 +294,7 @@ export class InvitationCodeStore {
     const none = { open: 0, openOfMembers: 0, used: 0, vouchedToday: 0, stopped: [] }
     if (!this.#tables.exists) return none
     const inState = (state: string, ofMembers: number) =>
-      this.#tables.count(
+      this.#tables.queryCount(
         'SELECT count(*) AS count FROM codes WHERE state = ? AND of_members = ?',
         state,
         ofMembers,
@@ -287,7 +304,7 @@ export class InvitationCodeStore {
       open: inState('open', 0),
       openOfMembers: inState('open', 1),
       used: inState('used', 0) + inState('used', 1),
-      vouchedToday: this.#tables.count(
+      vouchedToday: this.#tables.queryCount(
         'SELECT count(*) AS count FROM numbers WHERE day = ?',
         utcDayNumberOf(nowMs),
       ),

@@ -42,9 +42,13 @@ export class VoucherNumbers {
    * @param alsoWrite Runs in the same transaction that records the number.
    * @throws RefusedError `busy` if the day's numbers are used up
    */
-  signOrReuseVoucher(registrationId: Uint8Array, request: VoucherRequest, alsoWrite: () => void): Voucher {
+  signOrReuseVoucher(
+    registrationId: Uint8Array,
+    request: VoucherRequest,
+    alsoWrite: () => void,
+  ): Voucher {
     const { tables, federationId, nodeKey } = this.#deps
-    const number = tables.together(() => {
+    const number = tables.inTransaction(() => {
       const next = this.#allocateVoucherNumber(registrationId, request)
       if (next !== undefined) alsoWrite()
       return next
@@ -66,14 +70,14 @@ export class VoucherNumbers {
     const day = this.#firstDay === today + 1 ? this.#firstDay : today
     // Prune by the number of days stored, not by date. Otherwise an hour with a clock that is ahead would delete
     // today's numbers, and they would be used twice.
-    tables.run(
+    tables.runAndCountChanges(
       `DELETE FROM numbers
        WHERE day < (SELECT DISTINCT day FROM numbers ORDER BY day DESC LIMIT 1 OFFSET ?)`,
       keptDays,
     )
     // Detach the registration from a number that is too old or comes from a clock that was ahead. The number stays
     // used.
-    tables.run(
+    tables.runAndCountChanges(
       `UPDATE numbers SET registration = randomblob(32)
        WHERE registration = ? AND (day < ? OR day > ?)`,
       registrationId,
@@ -85,8 +89,8 @@ export class VoucherNumbers {
       registrationId,
     )
     if (known !== undefined) return known
-    const last = tables.count('SELECT max(number) AS count FROM numbers WHERE day = ?', day)
-    const friends = tables.count(
+    const last = tables.queryCount('SELECT max(number) AS count FROM numbers WHERE day = ?', day)
+    const friends = tables.queryCount(
       'SELECT count(*) AS count FROM numbers WHERE day = ? AND of_members = 1',
       day,
     )
@@ -94,7 +98,13 @@ export class VoucherNumbers {
       return undefined
     const number = last + 1
     const of = isOfMembers ? 1 : 0
-    tables.run('INSERT INTO numbers VALUES (?, ?, ?, ?)', day, number, registrationId, of)
+    tables.runAndCountChanges(
+      'INSERT INTO numbers VALUES (?, ?, ?, ?)',
+      day,
+      number,
+      registrationId,
+      of,
+    )
     return { day, number }
   }
 
@@ -103,6 +113,8 @@ export class VoucherNumbers {
    * backup.
    */
   get #firstDay(): number {
-    return this.#deps.tables.count(`SELECT value AS count FROM settings WHERE key = 'first_day'`)
+    return this.#deps.tables.queryCount(
+      `SELECT value AS count FROM settings WHERE key = 'first_day'`,
+    )
   }
 }

@@ -171,7 +171,11 @@ function readKeyFile(path: string, kind: KeyKind): KeyFile {
   return parsed as KeyFile
 }
 
-function readOrDecryptSeed(path: string, file: KeyFile, passphrase: Uint8Array | undefined): Buffer {
+function readOrDecryptSeed(
+  path: string,
+  file: KeyFile,
+  passphrase: Uint8Array | undefined,
+): Buffer {
   if (file.encrypted === undefined) {
     if (typeof file.seed === 'string') return Buffer.from(file.seed, 'base64')
     throw new KeyFileError(`${path} is damaged: it has no seed.`)

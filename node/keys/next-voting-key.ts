@@ -63,7 +63,10 @@ export function createNextVotingKey(deps: NextVotingKeyDeps): NextVotingKey {
       const { members } = newestManifestOf(chain).manifest
       const isListed = members.some((one) => equalBytes(one.nodeKey, nodeKey))
       const epoch = chain.length
-      next = isMirror && !isListed ? undefined : { epoch, publicKey: loadOrCreateUnlistedKey(epoch, chain) }
+      next =
+        isMirror && !isListed
+          ? undefined
+          : { epoch, publicKey: loadOrCreateUnlistedKey(epoch, chain) }
       deleteKeysOmittedByManifests(chain)
     },
   }

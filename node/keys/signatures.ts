@@ -102,7 +102,8 @@ interface KeyCache {
 function createKeyCache(importKey: ImportKey): KeyCache {
   const imported = new RecentEntries<string, KeyObject>(importedKeysMax)
   const has = (publicKey: Uint8Array) => imported.get(bytesToMapKey(publicKey)) !== undefined
-  const keep = (publicKey: Uint8Array, key: KeyObject) => imported.set(bytesToMapKey(publicKey), key)
+  const keep = (publicKey: Uint8Array, key: KeyObject) =>
+    imported.set(bytesToMapKey(publicKey), key)
   const keyOf = (publicKey: Uint8Array) => {
     const known = imported.get(bytesToMapKey(publicKey))
     if (known !== undefined) return known

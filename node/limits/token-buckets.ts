@@ -42,13 +42,22 @@ export function createTokenBucket(rate: TokenBucketRate): TokenBucket {
   }
 }
 
-function refill(bucket: TokenBucketState, { perSecond, burst }: TokenBucketRate, nowMs: number): void {
+function refill(
+  bucket: TokenBucketState,
+  { perSecond, burst }: TokenBucketRate,
+  nowMs: number,
+): void {
   const passedMs = Math.max(0, nowMs - bucket.atMs)
   bucket.tokens = Math.min(burst, bucket.tokens + (passedMs * perSecond) / 1_000)
   bucket.atMs = nowMs
 }
 
-function takeTokensOrGetWaitMs(bucket: TokenBucketState, rate: TokenBucketRate, nowMs: number, wanted: number): number {
+function takeTokensOrGetWaitMs(
+  bucket: TokenBucketState,
+  rate: TokenBucketRate,
+  nowMs: number,
+  wanted: number,
+): number {
   const { perSecond, burst } = rate
   const tokens = Math.min(wanted, Math.max(1, burst))
   refill(bucket, rate, nowMs)
@@ -72,7 +81,10 @@ export interface KeyedTokenBuckets<Key> {
  * earlier, which is lenient to each key, so callers also use a global bucket.
  * @param keysMax The maximum number of buckets.
  */
-export function createKeyedTokenBuckets<Key>(rate: TokenBucketRate, keysMax: number): KeyedTokenBuckets<Key> {
+export function createKeyedTokenBuckets<Key>(
+  rate: TokenBucketRate,
+  keysMax: number,
+): KeyedTokenBuckets<Key> {
   const generationMs = Math.max(1_000, (rate.burst / rate.perSecond) * 1_000)
   const generationMax = Math.max(1, Math.floor(keysMax / 2))
   let young = new Map<Key, TokenBucketState>()
@@ -103,7 +115,8 @@ export function createKeyedTokenBuckets<Key>(rate: TokenBucketRate, keysMax: num
     get size() {
       return young.size + old.size
     },
-    take: (key, nowMs, tokens = 1) => takeTokensOrGetWaitMs(getOrCreateBucket(key, nowMs), rate, nowMs, tokens),
+    take: (key, nowMs, tokens = 1) =>
+      takeTokensOrGetWaitMs(getOrCreateBucket(key, nowMs), rate, nowMs, tokens),
     charge(key, nowMs, tokens) {
       const bucket = getOrCreateBucket(key, nowMs)
       refill(bucket, rate, nowMs)

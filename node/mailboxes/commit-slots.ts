@@ -118,7 +118,7 @@ export class CommitSlots {
 
   #enforceOwnerQuota(owner: number): void {
     const { commitBytesPerName } = this.#deps.limits
-    while (this.#commitUsage.of(owner).bytes > commitBytesPerName) {
+    while (this.#commitUsage.usageOf(owner).bytes > commitBytesPerName) {
       this.#evictCommit(this.#statements.oldestOfOwner.get(owner))
     }
   }

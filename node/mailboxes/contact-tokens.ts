@@ -4,7 +4,7 @@
  * that write must run inside a transaction.
  */
 import type Database from 'better-sqlite3'
-import { equalBytes, asPlainUint8Array } from '../../proto/basics/bytes.js'
+import { asPlainUint8Array, equalBytes } from '../../proto/basics/bytes.js'
 import {
   type ContactToken,
   contactMessageId,
@@ -27,7 +27,7 @@ export class ContactTokenStore {
   }
 
   /** Returns a name's valid tokens, newest first. Without any, the node cannot tell contacts from strangers. */
-  of(name: string): readonly ContactToken[] {
+  validTokensOf(name: string): readonly ContactToken[] {
     const row = this.#statements.find.get(name)
     if (row === undefined) return []
     const { number, word, numberBefore, wordBefore } = row
@@ -37,12 +37,12 @@ export class ContactTokenStore {
   }
 
   /** Merges the tokens that a device uploads with the stored ones, and returns those that are valid afterwards. */
-  leave(
+  mergeUploadedTokens(
     name: string,
     device: Uint8Array,
     uploaded: readonly ContactToken[],
   ): readonly ContactToken[] {
-    const words = selectValidTokens([...this.of(name), ...uploaded])
+    const words = selectValidTokens([...this.validTokensOf(name), ...uploaded])
     const [current, previous] = words
     if (current === undefined || uploaded.length === 0) return words
     const { number, word } = current
@@ -54,7 +54,7 @@ export class ContactTokenStore {
 
   /** Returns whether the recipient has contact tokens and the message id matches none of them. */
   isByStranger({ recipient, messageId, receiptHash }: RelayedMessage): boolean {
-    const words = this.of(recipient)
+    const words = this.validTokensOf(recipient)
     const matches = ({ word }: ContactToken) =>
       equalBytes(contactMessageId(word, recipient, receiptHash), messageId)
     return words.length > 0 && !words.some(matches)
@@ -73,7 +73,7 @@ export class ContactTokenStore {
     this.#statements.setDevice.run(device, name)
   }
 
-  drop(name: string): void {
+  deleteTokensOf(name: string): void {
     this.#statements.remove.run(name)
   }
 }

@@ -128,7 +128,7 @@ export class MailboxDatabase {
   }
 
   /** Resolves when no writes are queued. */
-  settled(): Promise<void> {
+  waitForQueuedWrites(): Promise<void> {
     if (!this.isBusy) return Promise.resolve()
     return new Promise((resolve) => this.#onIdle.push(resolve))
   }
@@ -151,7 +151,8 @@ export class MailboxDatabase {
       }
       this.#busyTidies = 0
       this.#logMayHaveData = !(
-        this.#log.empty() && this.#log.runLockedIfEmpty(() => this.#scrubber.step())
+        this.#log.tryCheckpointAndTruncate() &&
+        this.#log.runLockedIfEmpty(() => this.#scrubber.scrubNextSlice())
       )
       return false
     })
@@ -228,7 +229,10 @@ function runWriteCatchingRefusal(work: () => unknown): WriteOutcome {
   }
 }
 
-function openAndMigrateSqlite(path: string, migrate: (sql: Database.Database) => void): Database.Database {
+function openAndMigrateSqlite(
+  path: string,
+  migrate: (sql: Database.Database) => void,
+): Database.Database {
   // SQLite would create a world-readable file. The write-ahead log inherits the mode of the database.
   closeSync(openSync(path, 'a', 0o600))
   const sql = openSqlite(path)

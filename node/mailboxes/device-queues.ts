@@ -44,7 +44,7 @@ export class DeviceQueues {
     this.#finished = finished
   }
 
-  waiting(name: string, device: Uint8Array): number {
+  countWaitingMessages(name: string, device: Uint8Array): number {
     return this.#statements.queue.get(name, device)?.waiting ?? 0
   }
 
@@ -52,7 +52,7 @@ export class DeviceQueues {
    * Returns a device's waiting messages in queue order, starting behind position `after`.
    * @param leadMs How far calendar time is ahead of the steady time in which messages are stored (steady-clock.ts).
    */
-  fetch(
+  readWaitingMessages(
     name: string,
     device: Uint8Array,
     after: number,
@@ -80,7 +80,11 @@ export class DeviceQueues {
   }
 
   /** Removes messages from a device's queue, and returns how many still wait in it. */
-  acknowledge(name: string, device: Uint8Array, messageIds: readonly Uint8Array[]): number {
+  acknowledgeAndCountRemaining(
+    name: string,
+    device: Uint8Array,
+    messageIds: readonly Uint8Array[],
+  ): number {
     const { queue, message, leave, less } = this.#statements
     const found = queue.get(name, device)
     if (found === undefined) return 0
@@ -89,7 +93,7 @@ export class DeviceQueues {
       const row = message.get(name, messageId)
       if (row === undefined || leave.run(row.message, found.queue).changes === 0) continue
       removed += 1
-      this.#finished.release(row, 'fetched')
+      this.#finished.releaseOneWaitingDevice(row, 'fetched')
     }
     if (removed > 0) less.run(removed, found.queue)
     return found.waiting - removed
@@ -102,7 +106,7 @@ export class DeviceQueues {
   }
 
   /** Records that a device is active, to the day. */
-  see(name: string, device: Uint8Array, nowMs: number): void {
+  recordDeviceActive(name: string, device: Uint8Array, nowMs: number): void {
     this.#statements.setSeen.run(roundUpToDay(nowMs), name, device)
   }
 
@@ -114,7 +118,7 @@ export class DeviceQueues {
   /**
    * Detaches a queue from its device, so that it can no longer be read. The sweeper later deletes it and its messages.
    */
-  drop(name: string, device: Uint8Array): void {
+  dropDevice(name: string, device: Uint8Array): void {
     this.#statements.drop.run(name, device)
   }
 
@@ -132,7 +136,7 @@ export class DeviceQueues {
       const rows = inDropped.all(droppedQueue.queue, rowsMax - count)
       for (const row of rows) {
         leave.run(row.message, droppedQueue.queue)
-        this.#finished.release(row, 'expired')
+        this.#finished.releaseOneWaitingDevice(row, 'expired')
       }
       count += Math.max(1, rows.length)
       if (rows.length === 0) removeQueue.run(droppedQueue.queue)

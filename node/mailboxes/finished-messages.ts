@@ -10,7 +10,7 @@ import type { MailboxDatabase } from './database.js'
 import { messageTraceKey, roundUpToHour } from './message-traces.js'
 import { OwnerPseudonyms, UsageByOwner } from './owner-usage.js'
 import type { MailboxSettings } from './settings.js'
-import { noTotals, subtractTotals, type MailboxTotalsStore, totalsOfMessage } from './totals.js'
+import { type MailboxTotalsStore, noTotals, subtractTotals, totalsOfMessage } from './totals.js'
 
 /** A message that at least one device still waits for, without its envelope. */
 export interface MessageRow {
@@ -73,12 +73,12 @@ export class FinishedMessages {
     return this.#usage.all.count
   }
 
-  find(recipient: string, messageId: Uint8Array): FinishedMessage | undefined {
+  findTrace(recipient: string, messageId: Uint8Array): FinishedMessage | undefined {
     return this.#statements.find.get(messageTraceKey(recipient, messageId))
   }
 
   /** Deletes the trace of a message, because the message was sent again and is queued anew. */
-  forget(recipient: string, messageId: Uint8Array): void {
+  deleteTrace(recipient: string, messageId: Uint8Array): void {
     this.#deleteTraceRow(this.#statements.at.get(messageTraceKey(recipient, messageId)))
   }
 
@@ -87,7 +87,7 @@ export class FinishedMessages {
    * @param state `fetched` if that device received the message, `expired` if its queue was dropped. The message ends as
    *   `expired` only if no device has it.
    */
-  release(row: MessageRow, state: FinishedState): void {
+  releaseOneWaitingDevice(row: MessageRow, state: FinishedState): void {
     const { setWaiting } = this.#statements
     if (row.waiting > 1) setWaiting.run(state === 'fetched' ? state : row.state, row.message)
     else this.#replaceMessageWithTrace(row, state)
@@ -110,7 +110,7 @@ export class FinishedMessages {
   /** Removes a message that is forwarded to another node. It leaves no trace here, because its delivery is not over. */
   handOn(row: MessageRow): void {
     this.#removeFromQueues(row.message)
-    this.#keepCommitSlot(row, this.#owners.of(row.recipient))
+    this.#keepCommitSlot(row, this.#owners.pseudonymOf(row.recipient))
     this.#deleteMessageAndEnvelope(row)
   }
 
@@ -128,7 +128,7 @@ export class FinishedMessages {
   #replaceMessageWithTrace(row: MessageRow, state: FinishedState): void {
     const { recipient, messageId, receiptHash, expiresAtMs } = row
     const { limits } = this.#deps
-    const owner = this.#owners.of(recipient)
+    const owner = this.#owners.pseudonymOf(recipient)
     this.#keepCommitSlot(row, owner)
     this.#statements.insert.run({
       key: messageTraceKey(recipient, messageId),
@@ -164,7 +164,8 @@ export class FinishedMessages {
   #deleteTracesOverLimit(owner: number): void {
     const { oldestOfOwner, due } = this.#statements
     const { atRestPerName, atRestMax } = this.#deps.limits
-    if (this.#usage.of(owner).count > atRestPerName) this.#deleteTraceRow(oldestOfOwner.get(owner))
+    if (this.#usage.usageOf(owner).count > atRestPerName)
+      this.#deleteTraceRow(oldestOfOwner.get(owner))
     if (this.messages > atRestMax) this.#deleteTraceRow(due.get(Number.MAX_SAFE_INTEGER, 1))
   }
 

@@ -4,7 +4,7 @@
  * reachable however long it is offline.
  */
 import type Database from 'better-sqlite3'
-import { bytesToHex, equalBytes, asPlainUint8Array } from '../../proto/basics/bytes.js'
+import { asPlainUint8Array, bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { DeviceKeyPackage, PublishKeyPackagesBody } from '../../proto/requests/messages.js'
 import { randomFirstPosition, roundDownToDay, roundUpToDay } from './message-traces.js'
@@ -46,7 +46,12 @@ export class KeyPackages {
    * @returns The number of one-time packages that are available for this device.
    * @throws RefusedError `mailbox-full`
    */
-  publish(name: string, device: Uint8Array, body: PublishedPackages, nowMs: number): number {
+  storePublishedPackages(
+    name: string,
+    device: Uint8Array,
+    body: PublishedPackages,
+    nowMs: number,
+  ): number {
     this.#assertSpace(body)
     const { ofDevice, available } = this.#statements
     const before = ofDevice.all(name, device)
@@ -77,7 +82,7 @@ export class KeyPackages {
    * Hands out one key package for each of the devices that has any. A one-time package is deleted as it is handed out.
    * @param isLastResortOnly Whether to hand out only last-resort packages.
    */
-  take(
+  consumeOnePackagePerDevice(
     name: string,
     devices: readonly Uint8Array[],
     nowMs: number,
@@ -100,7 +105,7 @@ export class KeyPackages {
     return this.#statements.devices.all(name).map(({ device }) => asPlainUint8Array(device))
   }
 
-  drop(name: string, device: Uint8Array): void {
+  dropDevice(name: string, device: Uint8Array): void {
     for (const one of this.#statements.removeAll.all(name, device)) this.#bytes -= one.bytes
   }
 

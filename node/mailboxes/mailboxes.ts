@@ -22,7 +22,7 @@ import type { MailboxSettings } from './settings.js'
 import { acknowledgeBatchMax } from './settings.js'
 import { MessageStorage, type StoreOptions, type StoreResult } from './store-message.js'
 import { createSweeper, type Sweeper } from './sweeper.js'
-import { openMailboxTotalsStore, type MailboxTotalsStore } from './totals.js'
+import { type MailboxTotalsStore, openMailboxTotalsStore } from './totals.js'
 
 export interface MailboxCounts {
   /** The number of names that have messages waiting. */
@@ -111,7 +111,7 @@ export class Mailboxes {
    * @throws RefusedError `malformed`, `superseded`, `stale`, `mailbox-full`, `busy`. Nothing has changed in that case.
    */
   async store(message: RelayedMessage, options: StoreOptions): Promise<StoreResult> {
-    const outcome = readOrFault(() => this.#storage.earlier(message, options.order))
+    const outcome = readOrFault(() => this.#storage.outcomeIfAlreadyStored(message, options.order))
     if (outcome !== undefined) return { outcome, arrivals: [] }
     this.#database.assertQueueHasSpace()
     const { length } = message.envelope
@@ -129,7 +129,7 @@ export class Mailboxes {
    * @throws RefusedError `malformed`, `superseded`
    */
   placed(message: RelayedMessage, order: CommitOrder): SendOutcome | undefined {
-    return readOrFault(() => this.#storage.placed(message, order))
+    return readOrFault(() => this.#storage.lookUpCommitSlotOutcome(message, order))
   }
 
   /**
@@ -144,7 +144,9 @@ export class Mailboxes {
     bytesMax: number,
     leadMs = 0,
   ): FetchResult {
-    return readOrFault(() => this.#queues.fetch(name, device, after, bytesMax, leadMs))
+    return readOrFault(() =>
+      this.#queues.readWaitingMessages(name, device, after, bytesMax, leadMs),
+    )
   }
 
   /**
@@ -162,7 +164,9 @@ export class Mailboxes {
     // The batches are written in order, so all are durable once the last one is.
     for (let from = 0; from === 0 || from < messageIds.length; from += acknowledgeBatchMax) {
       const part = messageIds.slice(from, from + acknowledgeBatchMax)
-      const written = this.#database.write(() => this.#queues.acknowledge(name, device, part))
+      const written = this.#database.write(() =>
+        this.#queues.acknowledgeAndCountRemaining(name, device, part),
+      )
       left = Promise.all([left, written]).then(([, waiting]) => waiting)
     }
     return left
@@ -175,7 +179,7 @@ export class Mailboxes {
 
   /** Returns the valid contact tokens of a name, latest first. */
   wordsOf(name: string): readonly ContactToken[] {
-    return readOrFault(() => this.#contactTokens.of(name))
+    return readOrFault(() => this.#contactTokens.validTokensOf(name))
   }
 
   /** Returns whether messages from contacts fill the part of a name's mailbox that strangers cannot use. */
@@ -199,23 +203,25 @@ export class Mailboxes {
     uploaded: readonly ContactToken[],
   ): Promise<readonly ContactToken[]> {
     this.#database.assertQueueHasSpace()
-    return this.#database.write(() => this.#contactTokens.leave(name, device, uploaded))
+    return this.#database.write(() =>
+      this.#contactTokens.mergeUploadedTokens(name, device, uploaded),
+    )
   }
 
-  waiting(name: string, device: Uint8Array): number {
-    return readOrFault(() => this.#queues.waiting(name, device))
+  countWaitingMessages(name: string, device: Uint8Array): number {
+    return readOrFault(() => this.#queues.countWaitingMessages(name, device))
   }
 
   /** Records that a device is active. This writes at most once a day for each device. */
-  async see(name: string, device: Uint8Array, nowMs: number): Promise<void> {
+  async recordDeviceActive(name: string, device: Uint8Array, nowMs: number): Promise<void> {
     if (!readOrFault(() => this.#queues.needsActivityUpdate(name, device, nowMs))) return
-    await this.#database.write(() => this.#queues.see(name, device, nowMs))
+    await this.#database.write(() => this.#queues.recordDeviceActive(name, device, nowMs))
   }
 
   /** Returns the delivery state of a message. A wrong receipt key gives `unknown`, just as an unknown message does. */
   stateOf(recipient: string, messageId: Uint8Array, receiptKey: Uint8Array): DeliveryState {
     const row = readOrFault(
-      () => this.#state.get(recipient, messageId) ?? this.#finished.find(recipient, messageId),
+      () => this.#state.get(recipient, messageId) ?? this.#finished.findTrace(recipient, messageId),
     )
     if (row === undefined) return 'unknown'
     const hash = createHash('sha256').update(receiptKey).digest()
@@ -258,7 +264,7 @@ export class Mailboxes {
    * @returns The number of one-time packages that are available for this device.
    * @throws RefusedError `mailbox-full`, `busy`
    */
-  async publish(
+  async storeKeyPackages(
     name: string,
     device: Uint8Array,
     packages: PublishedPackages,
@@ -266,7 +272,7 @@ export class Mailboxes {
   ): Promise<number> {
     this.#database.assertQueueHasSpace()
     return this.#database.write(() => {
-      const available = this.#packages.publish(name, device, packages, nowMs)
+      const available = this.#packages.storePublishedPackages(name, device, packages, nowMs)
       this.#commitSlots.evictToFit()
       return available
     })
@@ -276,14 +282,16 @@ export class Mailboxes {
    * Hands out one key package for each of the devices that has any.
    * @throws RefusedError `busy`
    */
-  async take(
+  async consumeKeyPackages(
     name: string,
     devices: readonly Uint8Array[],
     nowMs: number,
     isLastResortOnly: boolean,
   ): Promise<readonly DeviceKeyPackage[]> {
     this.#database.assertQueueHasSpace()
-    return this.#database.write(() => this.#packages.take(name, devices, nowMs, isLastResortOnly))
+    return this.#database.write(() =>
+      this.#packages.consumeOnePackagePerDevice(name, devices, nowMs, isLastResortOnly),
+    )
   }
 
   /**
@@ -318,12 +326,12 @@ export class Mailboxes {
     if (this.#contactTokens.devicesOf(name).some((one) => !includesDevice(devices, one))) {
       const known = [...this.#packages.devicesOf(name), ...this.#queues.devicesOf(name)]
       const successor = known.find((one) => includesDevice(devices, one))
-      if (successor === undefined) this.#contactTokens.drop(name)
+      if (successor === undefined) this.#contactTokens.deleteTokensOf(name)
       else this.#contactTokens.reassignTokensToDevice(name, successor)
     }
     for (const kept of [this.#queues, this.#packages]) {
       for (const one of kept.devicesOf(name))
-        if (!includesDevice(devices, one)) kept.drop(name, one)
+        if (!includesDevice(devices, one)) kept.dropDevice(name, one)
     }
   }
 

@@ -48,8 +48,16 @@ export class MovedMailboxes {
     if (rows.length === 0) return 'all'
     for (const row of rows) {
       const { recipient, expiresAtMs, state } = row
-      const [messageId, receiptHash] = [asPlainUint8Array(row.messageId), asPlainUint8Array(row.receiptHash)]
-      const message = { recipient, messageId, receiptHash, envelope: asPlainUint8Array(row.envelope) }
+      const [messageId, receiptHash] = [
+        asPlainUint8Array(row.messageId),
+        asPlainUint8Array(row.receiptHash),
+      ]
+      const message = {
+        recipient,
+        messageId,
+        receiptHash,
+        envelope: asPlainUint8Array(row.envelope),
+      }
       const result = offer({ message, expiresAtMs, state })
       if (result === 'full') return result
       if (result === 'taken') this.#finished.handOn(row)

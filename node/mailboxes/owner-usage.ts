@@ -17,7 +17,7 @@ const noUsage: StorageUsage = { count: 0, bytes: 0 }
 export class OwnerPseudonyms {
   readonly #secret = randomBytes(16)
 
-  of(name: string): number {
+  pseudonymOf(name: string): number {
     const [a = 0, b = 0, c = 0, d = 0] = sha256OfParts(this.#secret, asciiBytes(name))
     return ((a << 24) | (b << 16) | (c << 8) | d) >>> 2
   }
@@ -35,7 +35,7 @@ export class UsageByOwner {
     return this.#all
   }
 
-  of(owner: number): StorageUsage {
+  usageOf(owner: number): StorageUsage {
     return this.#ofOwner.get(owner) ?? noUsage
   }
 

@@ -1,6 +1,6 @@
 /** Stores a message in the queues of a name's devices, after checking for repeats, commit conflicts and quotas. */
 import type Database from 'better-sqlite3'
-import { equalBytes, asPlainUint8Array } from '../../proto/basics/bytes.js'
+import { asPlainUint8Array, equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { CommitOrder, SendOutcome } from '../../proto/requests/messages.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
@@ -17,9 +17,9 @@ import type { MailboxSettings } from './settings.js'
 import { evictionCandidatesMax, mailboxFullRetryMs } from './settings.js'
 import {
   type MailboxTotals,
+  type MailboxTotalsStore,
   messageOverheadBytes,
   subtractTotals,
-  type MailboxTotalsStore,
   totalsOfMessage,
 } from './totals.js'
 
@@ -88,13 +88,13 @@ export class MessageStorage {
    *   is not stored again, because a commit slot is taken only once.
    * @throws RefusedError `malformed` if another message has the same id
    */
-  earlier(
+  outcomeIfAlreadyStored(
     { recipient, messageId, receiptHash }: RelayedMessage,
     order: CommitOrder | undefined,
   ): SendOutcome | undefined {
     const { finished } = this.#deps
     const waiting = this.#statements.byId.get(recipient, messageId)
-    const trace = waiting ? undefined : finished.find(recipient, messageId)
+    const trace = waiting ? undefined : finished.findTrace(recipient, messageId)
     const row = waiting ?? trace
     if (row === undefined) return undefined
     if (!equalBytes(asPlainUint8Array(row.receiptHash), receiptHash)) {
@@ -108,9 +108,10 @@ export class MessageStorage {
    * Returns the earlier outcome of this commit, or a conflict with the slot's winner, or undefined if the slot is free.
    * @throws RefusedError `malformed`, `superseded`
    */
-  placed(message: RelayedMessage, order: CommitOrder): SendOutcome | undefined {
+  lookUpCommitSlotOutcome(message: RelayedMessage, order: CommitOrder): SendOutcome | undefined {
     return (
-      this.earlier(message, order) ?? this.#findCommitSlotConflict(commitSlotKeysOf(message.recipient, order))
+      this.outcomeIfAlreadyStored(message, order) ??
+      this.#findCommitSlotConflict(commitSlotKeysOf(message.recipient, order))
     )
   }
 
@@ -122,7 +123,8 @@ export class MessageStorage {
     const { recipient, envelope, sentAtMs } = message
     const { order, nowMs, retentionMs } = options
     const keys = order && commitSlotKeysOf(recipient, order)
-    const known = this.earlier(message, order) ?? (keys && this.#findCommitSlotConflict(keys))
+    const known =
+      this.outcomeIfAlreadyStored(message, order) ?? (keys && this.#findCommitSlotConflict(keys))
     if (known !== undefined) return { outcome: known, arrivals: [] }
     // A relaying node's clock may be ahead. That must not extend the retention of the message.
     const untilMs = Math.min(sentAtMs, nowMs) + retentionMs
@@ -130,7 +132,7 @@ export class MessageStorage {
     const { bytes = envelope.length, isByStranger = false } = options
     this.#assertNodeHasSpace(bytes)
     this.#evictIfFull(recipient, totalsOfMessage(bytes, isByStranger), nowMs)
-    this.#deps.finished.forget(recipient, message.messageId)
+    this.#deps.finished.deleteTrace(recipient, message.messageId)
     return {
       outcome: { outcome: 'stored', untilMs },
       arrivals: this.#enqueueForEachDevice(message, options, untilMs, keys),
@@ -324,7 +326,9 @@ function prepareStatements(sql: Database.Database) {
          AND seen_at_ms < ? ORDER BY seen_at_ms LIMIT 8`,
     ),
     heldUp: sql.prepare<[number, number], MessageRow>(
-      buildEvictableMessagesSql('SELECT message AS held FROM waiting WHERE queue = ? ORDER BY place'),
+      buildEvictableMessagesSql(
+        'SELECT message AS held FROM waiting WHERE queue = ? ORDER BY place',
+      ),
     ),
     heldUpOfStrangers: sql.prepare<[string, number], MessageRow>(
       buildEvictableMessagesSql(

@@ -78,7 +78,11 @@ export function memberCardToJson(card: Presence): object {
  * @param label The name of the card in error messages.
  * @throws MembershipError
  */
-export function parseAndVerifyMemberCard(parsed: unknown, signatures: SignatureVerifier, label: string): Card {
+export function parseAndVerifyMemberCard(
+  parsed: unknown,
+  signatures: SignatureVerifier,
+  label: string,
+): Card {
   const { rookery, version, presence, ...readableFields } = (parsed ?? {}) as Record<
     string,
     unknown

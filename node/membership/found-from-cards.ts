@@ -7,12 +7,12 @@ import { existsSync } from 'node:fs'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import {
-  signManifestApproval,
   type CertifiedManifest,
   decodeManifest,
   encodeManifest,
-  type Manifest,
   type FederationPolicy,
+  type Manifest,
+  signManifestApproval,
 } from '../../proto/members/manifest.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { type DataPaths, dataPaths } from '../keys/data-directory.js'
@@ -21,7 +21,11 @@ import { nodeSignatures } from '../keys/signatures.js'
 import { type Card, isFounderCard, signMemberCard } from './card.js'
 import { verifyStoredChain } from './federation.js'
 import { assertMembersCount, MembershipError } from './members-count.js'
-import { InitialiseError, createStoreAtomically, prepareNewDataDirectory } from './new-data-directory.js'
+import {
+  createStoreAtomically,
+  InitialiseError,
+  prepareNewDataDirectory,
+} from './new-data-directory.js'
 import { shortNodeKey } from './next-manifest.js'
 import { withApproval } from './proposal-file.js'
 
@@ -49,7 +53,10 @@ export function createFounderKeysAndCard(options: FounderOptions) {
  * Builds a genesis from the founders' cards, without any approvals yet.
  * @throws MembershipError, or RefusedError for content that is invalid in a manifest
  */
-export function genesisOfCards(cards: readonly Card[], policy: FederationPolicy): CertifiedManifest {
+export function genesisOfCards(
+  cards: readonly Card[],
+  policy: FederationPolicy,
+): CertifiedManifest {
   assertMembersCount(cards.length)
   const wrong = cards.find((card) => !isFounderCard(card) || card.nextVotingKey === undefined)
   if (wrong !== undefined) {

@@ -3,19 +3,19 @@ import { randomBytes } from 'node:crypto'
 import { existsSync, mkdirSync } from 'node:fs'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import {
-  type ManifestApproval,
-  signManifestApproval,
   type CertifiedManifest,
   decodeManifest,
   encodeManifest,
   type FederationPolicy,
+  type ManifestApproval,
+  signManifestApproval,
 } from '../../proto/members/manifest.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { type DataPaths, dataPaths } from '../keys/data-directory.js'
 import { createKeyFile, type KeyKind, openKeyFile, readPublicKey } from '../keys/key-file.js'
 import { openNameStore } from '../store/store.js'
 import { assertMembersCount } from './members-count.js'
-import { InitialiseError, createStoreAtomically } from './new-data-directory.js'
+import { createStoreAtomically, InitialiseError } from './new-data-directory.js'
 
 export interface FoundOptions {
   /** The data directory of each member, in the order in which the genesis lists them. */
@@ -47,7 +47,8 @@ export function foundFederationIfMissing(options: FoundOptions): FoundingResult 
   }
   const members = directories.map(dataPaths)
   const genesis = findExistingGenesis(members)
-  if (genesis === undefined) return { made: true, genesis: createKeysAndSignedGenesis(members, options) }
+  if (genesis === undefined)
+    return { made: true, genesis: createKeysAndSignedGenesis(members, options) }
   const unfinished = members.filter(({ store }) => !existsSync(store))
   for (const paths of members) assertListedInGenesis(paths, members.indexOf(paths), genesis)
   for (const paths of unfinished) createStoreAtomically(paths, [genesis])

@@ -4,7 +4,7 @@
  */
 import type { ClaimOutcome, Driver, Timers } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { signManifestApproval, decodeManifest } from '../../proto/members/manifest.js'
+import { decodeManifest, signManifestApproval } from '../../proto/members/manifest.js'
 import { verifyClaimSignatures } from '../../proto/names/claim.js'
 import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import { membershipDecisionTimeoutMs } from '../settings.js'
@@ -20,10 +20,10 @@ import {
 } from './proposal-checks.js'
 import {
   epochOfProposal,
-  proposalToJson,
   isSameManifest,
   type ManifestProposal,
   parseAndVerifyProposal,
+  proposalToJson,
   withApproval,
 } from './proposal-file.js'
 import { parseMembershipChange } from './requested-change.js'
@@ -137,7 +137,10 @@ export class MembershipChangeService {
    * Submits the proposal for consensus, like any other claim, if a quorum has approved it. Otherwise returns it for the
    * next operator.
    */
-  async #submitIfApproved(proposal: ManifestProposal, notes: readonly string[]): Promise<MembershipAnswer> {
+  async #submitIfApproved(
+    proposal: ManifestProposal,
+    notes: readonly string[],
+  ): Promise<MembershipAnswer> {
     const { current } = this.#deps.federation
     const { epoch } = proposal.manifest
     const approvals = proposal.approvals.length

@@ -8,13 +8,13 @@ import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
 import { quoteForShell } from '../../client/platform/command-line/shell-commands.js'
 import { pathExists } from '../../client/platform/files/folders.js'
 import {
-  signManifestApproval,
   type CertifiedManifest,
   decodeManifest,
   describePolicyProblem,
   encodeManifest,
-  type ManifestChain,
   type FederationPolicy,
+  type ManifestChain,
+  signManifestApproval,
 } from '../../proto/members/manifest.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { type DataPaths, dataPaths } from '../keys/data-directory.js'
@@ -136,7 +136,10 @@ export function missingNodeMessage({ directory, nodeKey }: DataPaths): string {
  * Creates the store with these manifests, and renames it into place atomically. Call this last, because a directory
  * counts as a node's once it has a store.
  */
-export function createStoreAtomically(paths: DataPaths, manifests: readonly CertifiedManifest[]): void {
+export function createStoreAtomically(
+  paths: DataPaths,
+  manifests: readonly CertifiedManifest[],
+): void {
   const temporary = `${paths.store}.new`
   // Remove the leftovers of an interrupted attempt.
   for (const suffix of ['', '-wal', '-shm']) rmSync(`${temporary}${suffix}`, { force: true })

@@ -5,11 +5,11 @@ import { faultsTolerated, quorumSizeOf } from '../../proto/decisions/quorum.js'
 import {
   describePolicyProblem,
   encodeManifest,
+  type FederationPolicy,
   type Manifest,
   type ManifestChain,
   type Member,
   newestManifestOf,
-  type FederationPolicy,
 } from '../../proto/members/manifest.js'
 import type { Presence } from '../../proto/members/presence.js'
 import { type Card, isFounderCard } from './card.js'
@@ -52,7 +52,8 @@ export function buildNextManifest(deps: NextManifestDeps, change: MembershipChan
   const epoch = current.epoch + 1
   const listed = membersAfterChange(deps.chain, current, change)
   if (listed.length !== current.members.length) assertMembersCount(listed.length)
-  const policy = change.kind === 'policy' ? policyAfterChanges(current, change.policy) : current.policy
+  const policy =
+    change.kind === 'policy' ? policyAfterChanges(current, change.policy) : current.policy
   if (policy.isByInvitation) assertVoucherSupport(deps, listed, change)
   const notes: string[] = []
   const members = listed.map((member): Member => {
@@ -183,7 +184,10 @@ export function outdatedVersionMessage(nodeKey: Uint8Array, version: string): st
 }
 
 /** Returns a member's multiaddrs from its card or the current manifest, or else from its presence. */
-function multiaddrsOfMember({ presenceOf }: NextManifestDeps, member: NextMember): readonly string[] {
+function multiaddrsOfMember(
+  { presenceOf }: NextManifestDeps,
+  member: NextMember,
+): readonly string[] {
   if (member.multiaddrs.length > 0) return member.multiaddrs
   return presenceOf(member.nodeKey)?.multiaddrs ?? []
 }
@@ -209,7 +213,10 @@ function faultToleranceNotes(before: number, after: number): string[] {
   ]
 }
 
-function policyAfterChanges({ policy }: Manifest, changes: Partial<FederationPolicy>): FederationPolicy {
+function policyAfterChanges(
+  { policy }: Manifest,
+  changes: Partial<FederationPolicy>,
+): FederationPolicy {
   const changed = { ...policy, ...changes }
   const fault = describePolicyProblem(changed)
   if (fault !== undefined) throw new MembershipError(`The policy is not valid: ${fault}`)

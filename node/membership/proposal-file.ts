@@ -6,10 +6,10 @@ import { bytesToHex, equalBytes, hexToBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { signatureBytes } from '../../proto/limits.js'
 import {
-  type ManifestApproval,
   approvalSigningBytes,
   decodeManifest,
   type Manifest,
+  type ManifestApproval,
 } from '../../proto/members/manifest.js'
 import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import { MembershipError } from './members-count.js'
@@ -24,7 +24,10 @@ export interface ManifestProposal {
  * Returns the JSON object of a proposal file.
  * @param before The previous manifest, whose members approve.
  */
-export function proposalToJson({ manifest, approvals }: ManifestProposal, before: Manifest): object {
+export function proposalToJson(
+  { manifest, approvals }: ManifestProposal,
+  before: Manifest,
+): object {
   return {
     rookery: 'proposal',
     version: 1,
@@ -51,7 +54,11 @@ export function proposalToJson({ manifest, approvals }: ManifestProposal, before
  * @param before The previous manifest, whose members approve.
  * @throws MembershipError
  */
-export function parseAndVerifyProposal(parsed: unknown, before: Manifest, signatures: SignatureVerifier): ManifestProposal {
+export function parseAndVerifyProposal(
+  parsed: unknown,
+  before: Manifest,
+  signatures: SignatureVerifier,
+): ManifestProposal {
   const { approvals, ...fields } = requireProposalFileFields(parsed)
   const manifest = decodeProposedManifest(fields.manifest)
   assertReadableFieldsMatch(fields, manifest)
@@ -124,7 +131,10 @@ function parseSignatureHex(text: unknown, length: number): Uint8Array {
 }
 
 /** Returns the approvals with this one added. It replaces an earlier approval by the same member. */
-export function withApproval(approvals: readonly ManifestApproval[], one: ManifestApproval): readonly ManifestApproval[] {
+export function withApproval(
+  approvals: readonly ManifestApproval[],
+  one: ManifestApproval,
+): readonly ManifestApproval[] {
   const others = approvals.filter(({ member }) => member !== one.member)
   return [...others, one].sort((a, b) => a.member - b.member)
 }

@@ -24,7 +24,9 @@ export function parseMembershipChange(
 ): MembershipChange {
   const { change, nodeKeys, cards, policy } = args
   const keys = arrayOrEmpty(nodeKeys).map((one) => resolveNodeKey(String(one), deps.nodeKeys()))
-  const opened = arrayOrEmpty(cards).map((one, i) => parseAndVerifyMemberCard(one, deps.signatures, `Card ${i + 1}`))
+  const opened = arrayOrEmpty(cards).map((one, i) =>
+    parseAndVerifyMemberCard(one, deps.signatures, `Card ${i + 1}`),
+  )
   const [nodeKey, ...moreKeys] = keys
   const [card, ...moreCards] = opened
   if (change === 'add' && card !== undefined && nodeKey === undefined) {

@@ -153,7 +153,11 @@ export function createMessageService(given: MessagesDeps): MessageService {
     lead,
     clockDoubt: clock.doubt,
     async take(message, order) {
-      const outcome = await storeOrRelayMessage({ home, relay, rates, now: clock.now }, message, order)
+      const outcome = await storeOrRelayMessage(
+        { home, relay, rates, now: clock.now },
+        message,
+        order,
+      )
       return outcome.outcome === 'conflict'
         ? outcome
         : { ...outcome, untilMs: outcome.untilMs + lead() }
@@ -165,7 +169,9 @@ export function createMessageService(given: MessagesDeps): MessageService {
       onArrived = listener
     },
     onCertified({ registration }) {
-      mailboxes.dropDataOfUnlistedDevices(registration.name, devicesUnlessRetired(registration)).catch(onFault)
+      mailboxes
+        .dropDataOfUnlistedDevices(registration.name, devicesUnlessRetired(registration))
+        .catch(onFault)
       relay.registered(registration.name)
       forwarder.registered(registration.name).catch(onFault)
     },
@@ -177,7 +183,7 @@ export function createMessageService(given: MessagesDeps): MessageService {
     async close() {
       await stopSweeping()
       await relay.close()
-      await database.settled()
+      await database.waitForQueuedWrites()
     },
   }
 }

@@ -76,7 +76,12 @@ export function createLoopProbes(deps: LoopProbesDeps): LoopProbes {
       const bytes = random(probeBytes)
       const key = bytesToMapKey(bytes)
       const cancelTimeout = timers.after(timeoutMs, () => markLost(key))
-      trackProbeEvictingOldest(key, { sentAtMs: elapsedMs(), cancelTimeout, onBack, state: 'underway' })
+      trackProbeEvictingOldest(key, {
+        sentAtMs: elapsedMs(),
+        cancelTimeout,
+        onBack,
+        state: 'underway',
+      })
       counts.sent += 1
       // A probe that the transport does not accept counts as lost once it times out.
       transport.send(transport.address, bytes, 0).catch(() => undefined)

@@ -274,7 +274,11 @@ export class ReachabilityMonitor {
     if (isStarting || summary === this.#logged) return
     this.#logged = summary
     const { log } = this.#deps
-    const fields = { state, reason, gateway: this.#transport && gatewayPartOf(this.#transport.address) }
+    const fields = {
+      state,
+      reason,
+      gateway: this.#transport && gatewayPartOf(this.#transport.address),
+    }
     const isTrouble = state === 'reconnecting' || state === 'failed'
     if (isTrouble) log.warn(fields, 'the mixnet cannot be reached')
     else log.info(fields, 'mixnet')

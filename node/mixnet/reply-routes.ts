@@ -137,7 +137,7 @@ export class ReplyRoutes {
   }
 
   /** Returns whether a sender tag has a session. */
-  has(senderTag: SenderTag, nowMs: number): boolean {
+  hasSession(senderTag: SenderTag, nowMs: number): boolean {
     return this.#findUnexpiredRoute(senderTag, nowMs) !== undefined
   }
 
@@ -182,7 +182,7 @@ export class ReplyRoutes {
   }
 
   /** Ends a device's session, under whichever sender tag. Returns whether there was one. */
-  end(name: string, device: Uint8Array): boolean {
+  endDeviceSession(name: string, device: Uint8Array): boolean {
     const route = this.#byDevice.get(mapKeyOfDevice(name, device))
     this.#deleteRoute(route)
     return route !== undefined

@@ -69,7 +69,13 @@ export class RequestLoop {
   constructor(deps: RequestLoopDeps) {
     const { settings, timers, elapsedMs, log, presence } = deps
     this.#deps = deps
-    this.reachability = new ReachabilityMonitor({ settings, timers, elapsedMs, log, random: randomBytes })
+    this.reachability = new ReachabilityMonitor({
+      settings,
+      timers,
+      elapsedMs,
+      log,
+      random: randomBytes,
+    })
     this.backlog = new ResponseBacklog({
       elapsedMs,
       probe: (onBack) => this.reachability.sendExtraProbe(onBack),
@@ -121,7 +127,7 @@ export class RequestLoop {
    * Returns the bytes sent to and received from the gateway in the last 24 hours, or undefined if the transport does
    * not count them. Call this at least once an hour, so that traffic is attributed to the right hour.
    */
-  dayTraffic(): TransportTraffic | undefined {
+  trafficInLast24Hours(): TransportTraffic | undefined {
     if (this.#transport?.traffic === undefined) return undefined
     this.#traffic.note(this.#transport.traffic)
     return this.#traffic.total
@@ -161,7 +167,10 @@ export class RequestLoop {
     }
   }
 
-  async #handleFrameAndReply(transport: ServerTransport, { bytes, senderTag: tag }: Frame): Promise<void> {
+  async #handleFrameAndReply(
+    transport: ServerTransport,
+    { bytes, senderTag: tag }: Frame,
+  ): Promise<void> {
     const { frameHandler, routes, tagPrefix } = this.#deps
     const senderTag = tag && (`${tagPrefix}${tag}` as SenderTag)
     let reply: Uint8Array | undefined
@@ -188,7 +197,7 @@ export class RequestLoop {
     const { tagPrefix, timers, log } = this.#deps
     const packets = countReplyPackets(bytes.length)
     const accepted = transport.reply(senderTag.slice(tagPrefix.length) as SenderTag, bytes)
-    this.backlog.add(packets)
+    this.backlog.recordPacketsQueued(packets)
     try {
       await accepted
       this.#sent.count(packets, timers.now())

@@ -74,7 +74,7 @@ export class ResponseBacklog {
   }
 
   /** Records packets that are handed to the transport, and sends a probe if one is due. */
-  add(packets: number): void {
+  recordPacketsQueued(packets: number): void {
     this.#packetsHandedOver += packets
     if (this.#packetsHandedOver - this.#lastProbe.before >= packetsPerProbe) this.#sendProbe()
   }
@@ -84,7 +84,7 @@ export class ResponseBacklog {
    * @param isPreferred True for a sender whose session must survive a flood from strangers, or that never repeats
    *   requests.
    */
-  admits(isPreferred: boolean): boolean {
+  admitRequestOrRecordDrop(isPreferred: boolean): boolean {
     const isAdmitted = this.#isInTime(isPreferred)
     if (!isAdmitted) this.#recordDroppedRequest()
     return isAdmitted
@@ -94,7 +94,7 @@ export class ResponseBacklog {
    * Returns whether a large response may be sent, such as a file chunk of up to 41 packets. These may use half of the
    * allowed backlog, so that messages still fit behind them. Refusing one does not count as overload.
    */
-  admitsPiece(): boolean {
+  hasRoomForLargeResponse(): boolean {
     this.#discardTimedOutProbes()
     const isAdmitted =
       this.#packetsHandedOver - this.#packetsSent <
@@ -121,7 +121,7 @@ export class ResponseBacklog {
     // Stop waiting for earlier probes: they are lost, or this one has overtaken them.
     this.#awaited = this.#awaited.filter(({ before }) => before > returned.before)
     if (returned.before > this.#packetsSent) {
-      this.#throughput.count(returned.before - this.#packetsSent)
+      this.#throughput.recordPacketsSent(returned.before - this.#packetsSent)
       this.#packetsSent = returned.before
     }
     if (!this.#wasProbeDelayedByQueue(returned)) return
@@ -155,7 +155,7 @@ export class ResponseBacklog {
    * added because packets in transit are not waiting, although no probe behind them has returned yet.
    */
   #packetsSentInWaitWindow(): number {
-    return this.#throughput.within(backlogWaitMsMax + this.#baseRoundTripMs())
+    return this.#throughput.packetsSentInLast(backlogWaitMsMax + this.#baseRoundTripMs())
   }
 
   #backlogLimitInPackets(): number {
@@ -202,7 +202,7 @@ class ThroughputCounter {
     this.#elapsedMs = elapsedMs
   }
 
-  count(packets: number): void {
+  recordPacketsSent(packets: number): void {
     const number = Math.floor(this.#elapsedMs() / slotMs)
     const last = this.#slots.at(-1)
     if (last?.number === number) last.packets += packets
@@ -214,7 +214,7 @@ class ThroughputCounter {
    * Returns the number of packets that left in the last `ms` milliseconds, and discards older slots.
    * @param ms Must not be larger than in earlier calls.
    */
-  within(ms: number): number {
+  packetsSentInLast(ms: number): number {
     const oldest = Math.floor((this.#elapsedMs() - ms) / slotMs)
     this.#slots = this.#slots.filter(({ number }) => number > oldest)
     return this.#slots.reduce((all, { packets }) => all + packets, 0)

@@ -21,7 +21,7 @@ export function endUnlistedSessions(
   const before = store.certificateAt(name, sequence - 1)?.certificate.registration
   const listed = action === 'retire' ? [] : keysAllowedToLogIn(registration).map(bytesToHex)
   for (const device of before === undefined ? [] : keysAllowedToLogIn(before)) {
-    if (!listed.includes(bytesToHex(device))) routes.end(name, device)
+    if (!listed.includes(bytesToHex(device))) routes.endDeviceSession(name, device)
   }
 }
 

@@ -66,7 +66,11 @@ export async function importSnapshot(deps: ImportDeps): Promise<ImportResult> {
 }
 
 /** Reads the snapshot. Both passes verify it, because the file may have changed in between. */
-function readVerifiedSnapshotItems({ store, signatures, open }: ImportDeps): AsyncIterable<SnapshotItem> {
+function readVerifiedSnapshotItems({
+  store,
+  signatures,
+  open,
+}: ImportDeps): AsyncIterable<SnapshotItem> {
   const [genesis] = store.manifests()
   if (genesis === undefined) throw new RangeError('A store to import into has a genesis')
   return readAndVerifySnapshot(open(), signatures, genesis.manifest.federationId)

@@ -8,11 +8,11 @@ import type { OperatorArguments } from '../operator/server.js'
 import type { MixnetService } from './mixnet-service.js'
 import {
   assertPublicAddress,
+  endpointFromSignedHostInfo,
+  fetchRoleAndPorts,
   formatEndpoint,
   NymNodeError,
-  fetchRoleAndPorts,
   readHostInformation,
-  endpointFromSignedHostInfo,
 } from './nym-node-client.js'
 import type { KnownNymNode, NymNodeEndpoint } from './nym-node-lists.js'
 import { describeMissingNodes } from './topology.js'
@@ -58,7 +58,9 @@ export async function handleMixnetCommand(
   const items = Array.isArray(what) ? what.map(String) : []
   try {
     if (change === 'add') {
-      const results = await Promise.allSettled(items.map((item) => addNymNodeToOwnList(service, item)))
+      const results = await Promise.allSettled(
+        items.map((item) => addNymNodeToOwnList(service, item)),
+      )
       assertAllAdded(results)
     }
     if (change === 'remove') for (const item of items) removeNymNodesFromOwnList(service, item)
@@ -66,7 +68,7 @@ export async function handleMixnetCommand(
     // Publish even after an error, because other items may have been applied.
     if (change !== 'list') service.broadcastOwnList()
   }
-  if (change === 'add') await service.settled()
+  if (change === 'add') await service.waitForRunningChecks()
   return buildMixnetListAnswer(service)
 }
 
@@ -98,7 +100,7 @@ async function addNymNodeToOwnList(service: MixnetService, text: string): Promis
     const host = await readHostInformation(endpoint)
     if (!service.isLocal) assertPublicAddress(host)
     const { isGateway } = await fetchRoleAndPorts(endpointFromSignedHostInfo(host, endpoint))
-    service.lists.name({ identity: host.identity, isGateway, ...endpoint })
+    service.lists.addOrUpdateInOwnList({ identity: host.identity, isGateway, ...endpoint })
   } catch (error) {
     throw error instanceof NymNodeError ? new OperatorError(error.message) : error
   }
@@ -111,7 +113,7 @@ async function addNymNodeToOwnList(service: MixnetService, text: string): Promis
 function removeNymNodesFromOwnList(service: MixnetService, text: string): void {
   const matching = service.lists.nodes.filter((one) => matchesEndpointOrKeyPrefix(one, text))
   if (matching.length === 0) throw new OperatorError(`The mixnet has no node ${text}.`)
-  const removed = matching.filter(({ identity }) => service.lists.remove(identity))
+  const removed = matching.filter(({ identity }) => service.lists.removeFromOwnList(identity))
   if (removed.length > 0) return
   const members = matching.flatMap(({ namedBy }) => namedBy.map((key) => key.slice(0, 8)))
   throw new OperatorError(
@@ -141,14 +143,15 @@ function parseEndpoint(text: string): NymNodeEndpoint {
     /^(?:http:\/\/)?(?:\[([\da-f:.]+)\]|([^:[\]\s/]+))(?::(\d{1,5}))?\/?$/i.exec(text.trim()) ?? []
   const host = (bracketed ?? plain ?? '').toLowerCase()
   const httpPort = Number(port ?? defaultHttpPort)
-  if (host !== '' && isHostNameOrIpAddress(host) && httpPort > 0 && httpPort < 65_536) return { host, httpPort }
+  if (host !== '' && isHostNameOrIpAddress(host) && httpPort > 0 && httpPort < 65_536)
+    return { host, httpPort }
   throw new OperatorError(
     `Give the host and port of the nym-node's HTTP interface, such as 192.0.2.7:${defaultHttpPort} or [2001:db8::7]:${defaultHttpPort}, not ${JSON.stringify(text)}.`,
   )
 }
 
 export function buildMixnetListAnswer(service: MixnetService): MixnetAnswer {
-  const view = service.view()
+  const view = service.currentNetworkView()
   const missing = describeMissingNodes(view)
   const listedNodes = new Map(view.nodes.map((one) => [bytesToHex(one.identity), one]))
   const notes = service.isWatching
@@ -159,7 +162,7 @@ export function buildMixnetListAnswer(service: MixnetService): MixnetAnswer {
     keyRotation: view.epoch.rotationId,
     notes,
     nodes: service.lists.nodes.map((node): NymNodeLine => {
-      const seen = service.seen(node.key)
+      const seen = service.healthOfNymNode(node.key)
       const listed = listedNodes.get(node.key)
       const { received = null, sent = null, dropped = null } = seen.packets ?? {}
       const isGateway = seen.details?.isGateway

@@ -10,7 +10,12 @@ import type { NetworkView } from '../../proto/nym-api/documents.js'
 import type { QualityService } from '../quality/quality-service.js'
 import type { Verdict } from '../quality/quality-table.js'
 import { NymNodeLists, type NymNodeListsDeps } from './nym-node-lists.js'
-import { answeredAtLeastHalfOfChecks, type NymNodeHealth, NymNodeMonitor, unknownHealth } from './nym-node-monitor.js'
+import {
+  answeredAtLeastHalfOfChecks,
+  type NymNodeHealth,
+  NymNodeMonitor,
+  unknownHealth,
+} from './nym-node-monitor.js'
 import { buildTopology, describeMissingNodes, epochOrigin, type MixnetNode } from './topology.js'
 
 /** The interval at which lists are broadcast again, for members that were offline and missed them. */
@@ -62,14 +67,14 @@ export class MixnetService {
    * Starts monitoring the mixnet's nodes.
    * @param isServedHere Whether this node's nym-api can be reached from this machine only.
    */
-  watch(isServedHere: boolean): void {
+  startMonitoringNymNodes(isServedHere: boolean): void {
     this.#isServedHere = isServedHere
     const { timers, elapsedMs, quality } = this.#deps
     this.#monitor = new NymNodeMonitor({
       timers,
       elapsedMs,
       isLocal: () => this.isLocal,
-      isComplete: () => describeMissingNodes(this.view()) === undefined,
+      isComplete: () => describeMissingNodes(this.currentNetworkView()) === undefined,
       nodes: () => this.lists.nodes,
       onChanged: () => quality().reportSoon(),
     })
@@ -94,34 +99,34 @@ export class MixnetService {
     const { nodes } = this.lists
     if (this.#monitor === undefined || nodes.length === 0) return undefined
     const failing = nodes.filter(({ key }) => {
-      const { fault, ...seen } = this.seen(key)
+      const { fault, ...seen } = this.healthOfNymNode(key)
       return fault !== undefined && !answeredAtLeastHalfOfChecks(seen)
     })
     return {
       nodes: nodes.length,
       failing: failing.length,
-      missing: describeMissingNodes(this.view()),
+      missing: describeMissingNodes(this.currentNetworkView()),
     }
   }
 
   /** Resolves when all running checks of nym-nodes have finished. */
-  async settled(): Promise<void> {
-    await this.#monitor?.settled()
+  async waitForRunningChecks(): Promise<void> {
+    await this.#monitor?.waitForRunningChecks()
   }
 
-  seen(key: string): NymNodeHealth {
-    return this.#monitor?.of(key) ?? unknownHealth
+  healthOfNymNode(key: string): NymNodeHealth {
+    return this.#monitor?.healthOf(key) ?? unknownHealth
   }
 
   get measured(): readonly MeasuredNode[] {
     return this.#monitor?.measured ?? []
   }
 
-  view(): NetworkView {
+  currentNetworkView(): NetworkView {
     const { clock, epochMs, rotationEpochs, quality } = this.#deps
     const reported = quality().table.nymNodes
     const nodes = this.lists.nodes.map(({ key, identity, isMix }): MixnetNode => {
-      const { host, details, asked, answered } = this.seen(key)
+      const { host, details, asked, answered } = this.healthOfNymNode(key)
       // Until members have reported on a nym-node, use this node's own measurements.
       const performance = reported.get(key) ?? (asked === 0 ? 0 : answered / asked)
       return { key, identity, isMix, host, details, performance }
@@ -131,7 +136,7 @@ export class MixnetService {
 
   /** Handles another member's list, and returns the gossip verdict for it. */
   take(list: NymNodeList): Verdict {
-    return this.lists.take(list)
+    return this.lists.handleGossipedList(list)
   }
 
   /** Broadcasts this member's own list. */

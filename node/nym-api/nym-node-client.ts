@@ -89,7 +89,10 @@ export async function readHostInformation(endpoint: NymNodeEndpoint): Promise<Ho
     hostname: typeof hostname === 'string' && isHostNameOrIpAddress(hostname) ? hostname : null,
     sphinxKeys: [primary_x25519_sphinx_key, announced].flat().map((one) => {
       const { rotation_id, public_key } = objectOrEmpty(one)
-      return { rotationId: positiveIntegerOrZero(rotation_id), key: decodeBase58Key(public_key, endpoint) }
+      return {
+        rotationId: positiveIntegerOrZero(rotation_id),
+        key: decodeBase58Key(public_key, endpoint),
+      }
     }),
     noiseKey: parseNoiseKey(more.x25519_versioned_noise),
   }
@@ -124,7 +127,10 @@ export async function fetchRoleAndPorts(endpoint: NymNodeEndpoint): Promise<NymN
   return {
     isGateway: objectOrEmpty(roles).gateway_enabled === true,
     mixPort: validPortOrUndefined(mixPort) ?? defaultMixPort,
-    entry: { port: validPortOrUndefined(port) ?? defaultEntryPort, tlsPort: validPortOrUndefined(tlsPort) ?? null },
+    entry: {
+      port: validPortOrUndefined(port) ?? defaultEntryPort,
+      tlsPort: validPortOrUndefined(tlsPort) ?? null,
+    },
   }
 }
 
@@ -137,7 +143,8 @@ export async function readPacketCounts(endpoint: NymNodeEndpoint): Promise<Packe
     await fetchNymNodeApiJson(endpoint, 'metrics/packets-stats'),
   )
   const [into, out] = [objectOrEmpty(ingress_mixing), objectOrEmpty(egress_mixing)]
-  const sum = (...counts: unknown[]) => counts.reduce<number>((all, one) => all + positiveIntegerOrZero(one), 0)
+  const sum = (...counts: unknown[]) =>
+    counts.reduce<number>((all, one) => all + positiveIntegerOrZero(one), 0)
   return {
     received: sum(into.forward_hop_packets_received, into.final_hop_packets_received),
     sent: sum(out.forward_hop_packets_sent, out.ack_packets_sent),

@@ -63,7 +63,7 @@ export class NymNodeLists {
   /**
    * Handles a list from another node, and returns the gossip verdict. It rejects only what an honest node never sends.
    */
-  take(list: NymNodeList): Verdict {
+  handleGossipedList(list: NymNodeList): Verdict {
     const { federation, signatures, clock } = this.#deps
     if (!equalBytes(list.federationId, federation.id)) return 'reject'
     const key = bytesToHex(list.nodeKey)
@@ -100,7 +100,7 @@ export class NymNodeLists {
    * Adds a nym-node to this member's list, or updates its entry.
    * @throws OperatorError if the list is full, or this node is not a member
    */
-  name(node: NamedNymNode): void {
+  addOrUpdateInOwnList(node: NamedNymNode): void {
     const before = this.#own.filter((one) => isSameNode(one, node) || isSameEndpoint(one, node))
     const [known, ...more] = before
     const isKnown = known !== undefined && isSameNode(known, node) && isSameEndpoint(known, node)
@@ -120,7 +120,7 @@ export class NymNodeLists {
    * @returns Whether it was on the list.
    * @throws OperatorError if this node is not a member
    */
-  remove(removedIdentity: Uint8Array): boolean {
+  removeFromOwnList(removedIdentity: Uint8Array): boolean {
     const remaining = this.#own.filter(({ identity }) => !equalBytes(identity, removedIdentity))
     if (remaining.length === this.#own.length) return false
     this.#signAndStoreOwnList(remaining)

@@ -13,15 +13,15 @@ import {
 import {
   assertIdentity,
   assertPublicAddress,
+  endpointFromSignedHostInfo,
+  fetchRoleAndPorts,
   type HostInformation,
   isPortOpen,
   type NymNodeDetails,
   NymNodeError,
   type PacketCounts,
-  fetchRoleAndPorts,
   readHostInformation,
   readPacketCounts,
-  endpointFromSignedHostInfo,
 } from './nym-node-client.js'
 import type { KnownNymNode, NymNodeEndpoint } from './nym-node-lists.js'
 
@@ -107,14 +107,14 @@ export class NymNodeMonitor {
     this.#startDueChecks()
   }
 
-  of(key: string): NymNodeHealth {
+  healthOf(key: string): NymNodeHealth {
     return this.#watched.get(key)?.seen ?? unknownHealth
   }
 
   /** The measurements to report to the other members. Nodes that have not been rated yet are left out. */
   get measured(): readonly MeasuredNode[] {
     return this.#deps.nodes().flatMap(({ key, identity }) => {
-      const { asked, answered, roundTripMs } = this.of(key)
+      const { asked, answered, roundTripMs } = this.healthOf(key)
       return asked === 0 ? [] : [{ nodeKey: identity, asked, answered, roundTripMs }]
     })
   }
@@ -127,7 +127,7 @@ export class NymNodeMonitor {
   }
 
   /** Resolves when all running checks have finished. */
-  async settled(): Promise<void> {
+  async waitForRunningChecks(): Promise<void> {
     await Promise.all(this.#inFlight)
   }
 
@@ -149,7 +149,9 @@ export class NymNodeMonitor {
   }
 
   #startCheck(node: KnownNymNode): void {
-    const asking: Promise<void> = this.#checkNodeAndUpdateHealth(node).finally(() => this.#inFlight.delete(asking))
+    const asking: Promise<void> = this.#checkNodeAndUpdateHealth(node).finally(() =>
+      this.#inFlight.delete(asking),
+    )
     this.#inFlight.add(asking)
   }
 
@@ -185,7 +187,11 @@ export class NymNodeMonitor {
         startedMs +
         (isNew ? retryDelayMs(watched.misses++, startupRetryDelays) : nymNodeCheckIntervalMs)
     }
-    if (!this.#isStopped && answeredAtLeastHalfOfChecks(watched.seen) !== answeredAtLeastHalfOfChecks(before)) onChanged()
+    if (
+      !this.#isStopped &&
+      answeredAtLeastHalfOfChecks(watched.seen) !== answeredAtLeastHalfOfChecks(before)
+    )
+      onChanged()
   }
 
   /**
@@ -204,7 +210,10 @@ export class NymNodeMonitor {
     if (!isLocal()) assertPublicAddress(host)
     let { details } = watched.seen
     if (details === undefined || elapsedMs() - watched.detailsMs > nymNodeDetailsIntervalMs) {
-      details = await firstAnswerFromEndpoints(endpointsFromSignedHostInfo(host, asked), fetchRoleAndPorts)
+      details = await firstAnswerFromEndpoints(
+        endpointsFromSignedHostInfo(host, asked),
+        fetchRoleAndPorts,
+      )
       watched.detailsMs = elapsedMs()
     }
     const fault = await this.#checkMixPort(host, details, watched)
@@ -260,7 +269,10 @@ export class NymNodeMonitor {
 }
 
 /** Returns whether a node has answered at least half of the recent checks. */
-export function answeredAtLeastHalfOfChecks({ asked, answered }: Pick<NymNodeHealth, 'asked' | 'answered'>): boolean {
+export function answeredAtLeastHalfOfChecks({
+  asked,
+  answered,
+}: Pick<NymNodeHealth, 'asked' | 'answered'>): boolean {
   return asked > 0 && answered * 2 >= asked
 }
 

@@ -16,10 +16,10 @@ export async function openNymApi(
   service: MixnetService,
 ): Promise<NymApiServer | undefined> {
   if (address === undefined) return undefined
-  service.watch(isLoopback(address.host))
+  service.startMonitoringNymNodes(isLoopback(address.host))
   // Imported on demand, because most nodes need none of its dependencies.
   const { serveNymApi } = await import('./server.js')
   // Wait briefly for the first checks, so that early clients do not see an empty mixnet.
-  await settlesWithin(firstCheckTimeoutMs, service.settled())
-  return serveNymApi(address, () => service.view())
+  await settlesWithin(firstCheckTimeoutMs, service.waitForRunningChecks())
+  return serveNymApi(address, () => service.currentNetworkView())
 }

@@ -71,7 +71,9 @@ export async function serveNymApi(
         const page = parsePageNumber(query.page)
         // Serialise here, because Fastify would not send a `null` body.
         const text =
-          method === 'GET' ? cachedDocumentJson(document, page) : JSON.stringify(answer(view(), { page, body }))
+          method === 'GET'
+            ? cachedDocumentJson(document, page)
+            : JSON.stringify(answer(view(), { page, body }))
         return reply.type('application/json').send(text)
       },
     })

@@ -13,7 +13,12 @@ import {
   registrationErrors,
   success,
 } from '../../proto/nymchat/answers.js'
-import { serialiseUserFoundResponse, serialiseChallengeContent, type UnsignedServerReply, type ReplyContext } from '../../proto/nymchat/frames.js'
+import {
+  type ReplyContext,
+  serialiseChallengeContent,
+  serialiseUserFoundResponse,
+  type UnsignedServerReply,
+} from '../../proto/nymchat/frames.js'
 import { isFalsyInPython, type JsonObject, type JsonValue } from '../../proto/nymchat/json.js'
 import { pointOfPem } from '../../proto/nymchat/public-key.js'
 import { isSignedText, signatureOfHex } from '../../proto/nymchat/signature.js'
@@ -58,7 +63,8 @@ export function createAccountHandlers(deps: NymchatDeps, holders: NameDirectory)
    */
   function startRegistration(fields: JsonObject, senderTag: SenderTag): NymchatResult {
     const [name, pem] = [fields.get('usernym'), fields.get('publicKey')]
-    if (isFalsyInPython(name) || isFalsyInPython(pem)) return registrationReply(registrationErrors.missing)
+    if (isFalsyInPython(name) || isFalsyInPython(pem))
+      return registrationReply(registrationErrors.missing)
     if (typeof name !== 'string' || !registrar.isName(name)) {
       return registrationReply(registrationErrors.invalidName)
     }
@@ -132,7 +138,13 @@ export function createAccountHandlers(deps: NymchatDeps, holders: NameDirectory)
     return queryReply(serialiseUserFoundResponse(registration.name, holders.pemOf(registration)))
   }
 
-  return { register: startRegistration, registrationResponse: completeRegistration, login: startLogin, loginResponse: completeLogin, query: answerUserKeyQuery }
+  return {
+    register: startRegistration,
+    registrationResponse: completeRegistration,
+    login: startLogin,
+    loginResponse: completeLogin,
+    query: answerUserKeyQuery,
+  }
 }
 
 function tryParseOwnerKeyPem(

@@ -12,8 +12,8 @@ import { acknowledgedMax } from '../../proto/limits.js'
 import type { Registration } from '../../proto/names/registration.js'
 import {
   decodeStoredMessage,
-  serialiseForwardedContent,
   isStoredMessage,
+  serialiseForwardedContent,
   storedMessageId,
 } from '../../proto/nymchat/message.js'
 import { isSignedText } from '../../proto/nymchat/signature.js'
@@ -65,7 +65,7 @@ export class NymchatDelivery {
   }
 
   /** Routes a name's messages to a sender tag from now on. It does not deliver anything yet. */
-  reach(name: string, ownerKey: Uint8Array, senderTag: SenderTag): void {
+  setRouteToName(name: string, ownerKey: Uint8Array, senderTag: SenderTag): void {
     this.#routes.set(name, ownerKey, senderTag, this.#deps.timers.now())
   }
 
@@ -87,7 +87,11 @@ export class NymchatDelivery {
    * @param content The content of the `incomingMessage`.
    * @returns Whether the transport has accepted the message, in this call or an earlier one.
    */
-  async pass(name: string, messageId: Uint8Array, content: string): Promise<boolean> {
+  async pushUnstoredMessage(
+    name: string,
+    messageId: Uint8Array,
+    content: string,
+  ): Promise<boolean> {
     const route = this.#routeIfOwnerUnchanged(name)
     const key = bytesToHex(messageId)
     if (route === undefined) return false
@@ -103,22 +107,25 @@ export class NymchatDelivery {
   }
 
   /** Resolves when no push is in flight any more. Call this only after `stop`. */
-  async settled(): Promise<void> {
+  async waitForPushesInFlight(): Promise<void> {
     // Errors are reported by the caller that requested the push.
     await Promise.allSettled([...this.#runs.values()].map(({ done }) => done))
   }
 
   /** Returns the route to a name, as long as the name still has the owner that set the route. */
   #routeIfOwnerUnchanged(name: string): NymchatRoute | undefined {
-    const route = this.#routes.of(name, this.#deps.timers.now())
+    const route = this.#routes.usableRouteTo(name, this.#deps.timers.now())
     if (route === undefined) return undefined
     const holder = this.#deps.holderOf(name)
     if (holder !== undefined && equalBytes(holder.ownerKey, route.ownerKey)) return route
-    this.#routes.end(name)
+    this.#routes.deleteRouteTo(name)
     return undefined
   }
 
-  async #acknowledgeInMailbox(route: NymchatRoute, messageIds: readonly Uint8Array[]): Promise<void> {
+  async #acknowledgeInMailbox(
+    route: NymchatRoute,
+    messageIds: readonly Uint8Array[],
+  ): Promise<void> {
     for (let i = 0; i < messageIds.length; i += acknowledgedMax) {
       const batch = messageIds.slice(i, i + acknowledgedMax)
       await this.#deps.mailbox.acknowledge(route.name, route.ownerKey, batch)

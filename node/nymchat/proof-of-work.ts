@@ -6,7 +6,7 @@
 import { Worker } from 'node:worker_threads'
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import { RefusedError } from '../../proto/errors.js'
-import { type ProofOfWorkInput, leadingZeroBitsOfWork } from '../../proto/names/proof-of-work.js'
+import { leadingZeroBitsOfWork, type ProofOfWorkInput } from '../../proto/names/proof-of-work.js'
 import { nodeWorkBitsMax, proofOfWorkJobsMax } from './limits.js'
 import type { ProofOfWorkSolver } from './ports.js'
 import type { ProofOfWorkRequest, ProofOfWorkResult } from './proof-of-work-messages.js'

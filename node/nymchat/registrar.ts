@@ -17,7 +17,7 @@ import {
   readRegistration,
   registrationId,
 } from '../../proto/names/registration.js'
-import { type Verified, markAsVerified } from '../../proto/signatures/signatures.js'
+import { markAsVerified, type Verified } from '../../proto/signatures/signatures.js'
 import type { NymchatDeps } from './ports.js'
 
 /** A registration that its owner has not signed yet, or whose result the owner has not received yet. */

@@ -3,7 +3,7 @@
  * cached.
  */
 import type { SenderTag } from '../../client/mixnet/transport.js'
-import { type UnsignedServerReply, serialiseServerReply } from '../../proto/nymchat/frames.js'
+import { serialiseServerReply, type UnsignedServerReply } from '../../proto/nymchat/frames.js'
 import { signTextAsDerHex } from '../../proto/nymchat/signature.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 import { cachedReplySignaturesMax } from './limits.js'
@@ -19,7 +19,8 @@ export function createReplySender({
   const cache = new RecentEntries<string, string>(cachedReplySignaturesMax)
 
   function signReplyWithCache({ action, content }: UnsignedServerReply): string {
-    if (action === 'challenge' || action === 'incomingMessage') return signTextAsDerHex(replyKey, content)
+    if (action === 'challenge' || action === 'incomingMessage')
+      return signTextAsDerHex(replyKey, content)
     const known = cache.get(content)
     if (known !== undefined) return known
     const signature = signTextAsDerHex(replyKey, content)

@@ -55,7 +55,7 @@ export class NymchatRoutes {
     const others = (this.#byTag.get(senderTag) ?? []).filter((one) => one !== name)
     for (const one of others.splice(0, others.length + 1 - namesPerTagMax)) {
       // The name may have been routed to another tag since.
-      if (this.#byName.get(one)?.senderTag === senderTag) this.end(one)
+      if (this.#byName.get(one)?.senderTag === senderTag) this.deleteRouteTo(one)
     }
     this.#byTag.set(senderTag, [...others, name])
     return route
@@ -65,7 +65,7 @@ export class NymchatRoutes {
    * Returns the route to a name. Undefined also while its reply blocks are expired; the client's next frame brings new
    * ones.
    */
-  of(name: string, nowMs: number): NymchatRoute | undefined {
+  usableRouteTo(name: string, nowMs: number): NymchatRoute | undefined {
     const route = this.#byName.get(name)
     return route !== undefined && nowMs < route.reachableUntilMs ? route : undefined
   }
@@ -87,7 +87,7 @@ export class NymchatRoutes {
     })
   }
 
-  end(name: string): void {
+  deleteRouteTo(name: string): void {
     this.#byName.delete(name)
   }
 }

@@ -1,8 +1,17 @@
 /** Handles nymCHAT's action `send`. See docs/protocol/nymchat.md, "What clients send". */
 import { RefusedError } from '../../proto/errors.js'
 import { sendErrors, success } from '../../proto/nymchat/answers.js'
-import { isFalsyInPython, isJsonObject, type JsonValue, parseJson } from '../../proto/nymchat/json.js'
-import { encodeStoredMessage, serialiseForwardedContent, storedMessageId } from '../../proto/nymchat/message.js'
+import {
+  isFalsyInPython,
+  isJsonObject,
+  type JsonValue,
+  parseJson,
+} from '../../proto/nymchat/json.js'
+import {
+  encodeStoredMessage,
+  serialiseForwardedContent,
+  storedMessageId,
+} from '../../proto/nymchat/message.js'
 import { hexOfSignature, isSignedText, signatureOfHex } from '../../proto/nymchat/signature.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
 import type { ActionHandler, NymchatResult } from './accounts.js'
@@ -67,7 +76,7 @@ export function createSendHandler(
     } catch (error) {
       if (!(error instanceof RefusedError)) throw error
       // The message is too large for a mailbox, but within the original server's frame size, so push it directly.
-      const isPushed = await delivery.pass(recipient, messageId, forwarded)
+      const isPushed = await delivery.pushUnstoredMessage(recipient, messageId, forwarded)
       return isPushed ? success : sendErrors.oversized
     }
     // The envelope's hash serves as receipt hash: no 32-byte receipt key is known for it, and a repeat gets the same
@@ -77,12 +86,15 @@ export function createSendHandler(
     if (result === 'stored') await delivery.pushWaitingMessages(recipient)
     // The recipient's home node is elsewhere. If it is logged in here, push the message, so that it need not fetch it
     // there.
-    else if (result === 'queued') await delivery.pass(recipient, messageId, forwarded)
+    else if (result === 'queued')
+      await delivery.pushUnstoredMessage(recipient, messageId, forwarded)
     else return result.code === 'mailbox-full' ? sendErrors.mailboxFull : sendErrors.refused
     return success
   }
 
-  async function storeOrReturnRefusal(message: NymchatEnvelope): Promise<'stored' | 'queued' | RefusedError> {
+  async function storeOrReturnRefusal(
+    message: NymchatEnvelope,
+  ): Promise<'stored' | 'queued' | RefusedError> {
     try {
       return await deps.mailbox.store(message)
     } catch (error) {
@@ -93,7 +105,9 @@ export function createSendHandler(
 
   return async (fields) => {
     const message = validateSendRequest(fields.get('content'), fields.get('signature'))
-    return buildSendResponse(typeof message === 'string' ? message : await deliverAndGetReplyText(message))
+    return buildSendResponse(
+      typeof message === 'string' ? message : await deliverAndGetReplyText(message),
+    )
   }
 }
 

@@ -78,7 +78,7 @@ export function createNymchatServer(given: NymchatDeps): NymchatServer {
     counts.replies += 1
     await sendReply(senderTag, reply)
     if (reached === undefined) return
-    delivery.reach(reached.name, reached.ownerKey, senderTag)
+    delivery.setRouteToName(reached.name, reached.ownerKey, senderTag)
     await delivery.pushWaitingMessages(reached.name)
   }
 
@@ -109,7 +109,7 @@ export function createNymchatServer(given: NymchatDeps): NymchatServer {
     },
     async settled() {
       await queues.settled()
-      await delivery.settled()
+      await delivery.waitForPushesInFlight()
     },
   }
 }

@@ -44,7 +44,9 @@ export interface OperatorServerDeps {
  * Listens on the operator socket, and returns a function that closes it.
  * @throws SocketPathError, or a system error
  */
-export async function listenOnOperatorSocket(deps: OperatorServerDeps): Promise<() => Promise<void>> {
+export async function listenOnOperatorSocket(
+  deps: OperatorServerDeps,
+): Promise<() => Promise<void>> {
   const path = usableSocketPath(deps.path)
   rmSync(path, { force: true })
   const sockets = new Set<Socket>()
@@ -95,7 +97,10 @@ async function handleRequest(
     await pipeline(Readable.from(handler.answer(args), { objectMode: false }), socket)
     return
   }
-  await pipeline(Readable.from(runHandlerAndYieldLines(handler, args), { objectMode: false }), socket)
+  await pipeline(
+    Readable.from(runHandlerAndYieldLines(handler, args), { objectMode: false }),
+    socket,
+  )
 }
 
 async function* runHandlerAndYieldLines(

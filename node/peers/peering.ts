@@ -61,7 +61,7 @@ export function needsOverlay(
 export class DeferredOverlay implements Overlay {
   #overlay: OpenOverlay | undefined
 
-  open(overlay: OpenOverlay): void {
+  attachOpenedOverlay(overlay: OpenOverlay): void {
     this.#overlay = overlay
   }
 
@@ -107,8 +107,8 @@ export class DeferredOverlay implements Overlay {
    * Asks a node to send a push notification for a push token. Returns false if that node cannot be reached at the
    * moment.
    */
-  async ring(to: NodeId, token: Uint8Array): Promise<boolean> {
-    return (await this.#overlay?.ring(to, token)) ?? false
+  async requestPush(to: NodeId, token: Uint8Array): Promise<boolean> {
+    return (await this.#overlay?.requestPush(to, token)) ?? false
   }
 }
 
@@ -164,7 +164,7 @@ export async function openOverlayWithHandlers(deps: PeeringDeps): Promise<void> 
   const overlay = await opening.catch((cause: Error) => {
     throw toConciseListenError(cause, listen)
   })
-  late.open(overlay)
+  late.attachOpenedOverlay(overlay)
   // Nodes that connected while the overlay was opening have not been greeted yet.
   for (const peer of overlay.peers()) handlePeerConnected(peer)
 

@@ -100,7 +100,9 @@ export class PresenceTable {
 
   of(nodeKey: Uint8Array): ReceivedPresence | undefined {
     const received = this.#received.get(bytesToHex(nodeKey))
-    return received !== undefined && wasHeardWithinTimeout(received, this.#deps.clock()) ? received : undefined
+    return received !== undefined && wasHeardWithinTimeout(received, this.#deps.clock())
+      ? received
+      : undefined
   }
 
   /** Returns whether a node claims to be a member of an epoch whose manifest does not list it. */
@@ -131,7 +133,8 @@ export class PresenceTable {
   #pruneAbsent(nowMs: number): void {
     for (const [key, received] of this.#received) {
       const { nodeKey, issuedAtMs } = received.presence
-      const isReplayable = this.#isMemberInLastTwoEpochs(nodeKey) && issuedAtMs >= nowMs - presenceAgeMsMax
+      const isReplayable =
+        this.#isMemberInLastTwoEpochs(nodeKey) && issuedAtMs >= nowMs - presenceAgeMsMax
       if (!wasHeardWithinTimeout(received, nowMs) && !isReplayable) this.#received.delete(key)
     }
   }

@@ -49,14 +49,17 @@ export class BallotStore {
     const { head } = file
     const id = ballotId(ballot)
     const isStored =
-      tables.count('SELECT count(*) AS count FROM ballots WHERE poll = ? AND id = ?', head.id, id) >
-      0
+      tables.queryCount(
+        'SELECT count(*) AS count FROM ballots WHERE poll = ? AND id = ?',
+        head.id,
+        id,
+      ) > 0
     if (!isStored) {
       if (held !== undefined || nowMs >= pollEndMs(head)) {
         throw pollOverError(head)
       }
       this.#assertValidBallot(file, ballot)
-      tables.run(
+      tables.runAndCountChanges(
         'INSERT INTO ballots VALUES (?, ?, ?, ?)',
         head.id,
         id,
@@ -76,7 +79,7 @@ export class BallotStore {
     if (file.head.kind === 'pass') {
       throw noBallotError('This is a pass, not a vote. Show it to the service that it is for.')
     }
-    const others = tables.count(
+    const others = tables.queryCount(
       'SELECT count(*) AS count FROM ballots WHERE poll = ? AND ticket_key = ?',
       file.head.id,
       ballot.ticket.key,
@@ -117,7 +120,7 @@ export class BallotStore {
       ballots: rows.flatMap(({ ballot }) => {
         return ballot === null ? [] : [decodeBallot(ballot)]
       }),
-      total: tables.count('SELECT count(*) AS count FROM ballots WHERE poll = ?', head.id),
+      total: tables.queryCount('SELECT count(*) AS count FROM ballots WHERE poll = ?', head.id),
       signature,
     }
   }
@@ -135,7 +138,7 @@ export class BallotStore {
     )
     const ids = rows.map((row) => row.id)
     const signature = nodeKey.sign(ballotListSigningBytes(file, ids))
-    tables.run('UPDATE polls SET held = ? WHERE id = ?', signature, id)
+    tables.runAndCountChanges('UPDATE polls SET held = ? WHERE id = ?', signature, id)
     return signature
   }
 }

@@ -1,7 +1,7 @@
 /** Reads and stores the polls in which this member takes part, and their poll files. */
 
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { utcDayNumberOf, formatDayAsIsoDate } from '../../proto/basics/days.js'
+import { formatDayAsIsoDate, utcDayNumberOf } from '../../proto/basics/days.js'
 import { RefusedError } from '../../proto/errors.js'
 import {
   decodePollFile,
@@ -93,7 +93,7 @@ export class KnownPolls {
 
   /** Stores a poll's file unless it has one already. Returns whether the stored file is this one. */
   storeFileIfFirst({ head, hash, bytes }: PollFile): boolean {
-    this.#tables.run(
+    this.#tables.runAndCountChanges(
       'UPDATE polls SET file_hash = ?, file = ? WHERE id = ? AND file_hash IS NULL',
       hash,
       bytes,
@@ -109,7 +109,10 @@ export function noBallotError(reason: string): RefusedError {
 }
 
 export function pollOverError({ lastDay }: Pick<PollHead, 'lastDay'>): RefusedError {
-  return new RefusedError('poll-over', `This poll is over. Its last day was ${formatDayAsIsoDate(lastDay)}.`)
+  return new RefusedError(
+    'poll-over',
+    `This poll is over. Its last day was ${formatDayAsIsoDate(lastDay)}.`,
+  )
 }
 
 // ---------------------------------------------------------------- days

@@ -4,7 +4,12 @@
  */
 import { hkdfSync } from 'node:crypto'
 import { ed25519, x25519 } from '@noble/curves/ed25519.js'
-import { asciiBytes, concatBytes, equalBytes, uint32BigEndianBytes } from '../../proto/basics/bytes.js'
+import {
+  asciiBytes,
+  concatBytes,
+  equalBytes,
+  uint32BigEndianBytes,
+} from '../../proto/basics/bytes.js'
 import { blsKeyBytes, keyProofBytes, membersMax, signatureBytes } from '../../proto/limits.js'
 import {
   type BlindSigner,
@@ -52,12 +57,14 @@ export class PollKeys {
    * Returns the signer of a key that this member has published.
    * @param day For a pass, the number of days since its first day. For a vote, 0.
    */
-  signer(poll: PollIdentity, day: number, { key }: PollKey): BlindSigner {
+  signerForPublishedKey(poll: PollIdentity, day: number, { key }: PollKey): BlindSigner {
     const known = this.#signers.get(bytesToMapKey(key))
     if (known !== undefined) return known
     const shared = this.#deriveSignerFromShares(poll, day)
     // Older versions made keys without shares, and their polls may still be open.
-    const signer = equalBytes(shared.publicKey, key) ? shared : this.#deriveSignerWithoutShares(poll, day)
+    const signer = equalBytes(shared.publicKey, key)
+      ? shared
+      : this.#deriveSignerWithoutShares(poll, day)
     this.#signers.set(bytesToMapKey(key), signer)
     return signer
   }
@@ -68,11 +75,18 @@ export class PollKeys {
   }
 
   /** Returns this member's public key for a poll and day, with its proof and signature. The result is deterministic. */
-  publicKey(poll: PollIdentity, day: number): PollKey {
+  derivePublicKeyWithProof(poll: PollIdentity, day: number): PollKey {
     const { nodeSeed, nodeKey } = this.#deps
     const signer = this.#deriveSignerFromShares(poll, day)
     const key = signer.publicKey
-    const seed = this.#deriveKeyMaterial(nodeSeed, 'proof', scalarSeedBytes, poll.id, uint32BigEndianBytes(day), key)
+    const seed = this.#deriveKeyMaterial(
+      nodeSeed,
+      'proof',
+      scalarSeedBytes,
+      poll.id,
+      uint32BigEndianBytes(day),
+      key,
+    )
     const proof = proveKeyPossession(signer, keyProofContext(poll, day), seed)
     const signature = nodeKey.sign(pollKeySigningBytes(poll, day, { key, proof }))
     return { key, proof, signature }
@@ -89,13 +103,16 @@ export class PollKeys {
       .filter(({ nodeKey }) => !equalBytes(nodeKey, owner))
       .map(({ nodeKey: peer }) => this.#derivePairwiseShareSeed(poll, day, { owner, peer }))
     // Fewer members than a quorum must never be able to sign for another one.
-    if (first === undefined || members.length - 1 < quorum) return this.#deriveSignerWithoutShares(poll, day)
+    if (first === undefined || members.length - 1 < quorum)
+      return this.#deriveSignerWithoutShares(poll, day)
     return blindSignerFromSeeds(first, ...further)
   }
 
   #deriveSignerWithoutShares({ id }: PollIdentity, day: number): BlindSigner {
     const { nodeSeed } = this.#deps
-    return blindSignerFromSeeds(this.#deriveKeyMaterial(nodeSeed, 'secret', scalarSeedBytes, id, uint32BigEndianBytes(day)))
+    return blindSignerFromSeeds(
+      this.#deriveKeyMaterial(nodeSeed, 'secret', scalarSeedBytes, id, uint32BigEndianBytes(day)),
+    )
   }
 
   /**
@@ -107,9 +124,17 @@ export class PollKeys {
     day: number,
     { owner, peer }: { readonly owner: Uint8Array; readonly peer: Uint8Array },
   ): Uint8Array {
-    const secret = this.#pairSecrets.get(bytesToMapKey(peer)) ?? x25519SharedSecret(this.#deps.nodeSeed, peer)
+    const secret =
+      this.#pairSecrets.get(bytesToMapKey(peer)) ?? x25519SharedSecret(this.#deps.nodeSeed, peer)
     this.#pairSecrets.set(bytesToMapKey(peer), secret)
-    return this.#deriveKeyMaterial(secret, 'share', scalarSeedBytes, id, uint32BigEndianBytes(day), owner)
+    return this.#deriveKeyMaterial(
+      secret,
+      'share',
+      scalarSeedBytes,
+      id,
+      uint32BigEndianBytes(day),
+      owner,
+    )
   }
 
   /**

@@ -51,7 +51,7 @@ export class PollSweeper {
   eraseArrivalOrder(): void {
     const tables = this.#tables
     if (!tables.exists) return
-    const changes = tables.count('SELECT total_changes() AS count')
+    const changes = tables.queryCount('SELECT total_changes() AS count')
     if (changes !== this.#changesAtLastRewrite) {
       const startMs = performance.now()
       const isWritten = tables.rewriteInKeyOrder()
@@ -72,9 +72,10 @@ export class PollSweeper {
     for (const { id, head, days_over: before } of rows) {
       const over = countKeysOfElapsedDays(decodePollHead(head), dateMs)
       // Mark the days as over first. Otherwise a deleted ticket could be issued again if the clock is set back.
-      if (over > before) tables.run('UPDATE polls SET days_over = ? WHERE id = ?', over, id)
+      if (over > before)
+        tables.runAndCountChanges('UPDATE polls SET days_over = ? WHERE id = ?', over, id)
     }
-    const removed = tables.run(
+    const removed = tables.runAndCountChanges(
       `DELETE FROM tickets WHERE (poll, day, name) IN (
          SELECT poll, day, name FROM tickets JOIN polls ON id = poll AND day < days_over LIMIT ?)`,
       rowsPerStep,
@@ -90,13 +91,13 @@ export class PollSweeper {
       utcDayNumberOf(dateMs),
     )
     if (ended === undefined) return false
-    const removed = tables.run(
+    const removed = tables.runAndCountChanges(
       'DELETE FROM ballots WHERE (poll, id) IN (SELECT poll, id FROM ballots WHERE poll = ? LIMIT ?)',
       ended.id,
       rowsPerStep,
     )
     // Delete the poll last, because its ballots could not be found without it.
-    if (removed < rowsPerStep) tables.run('DELETE FROM polls WHERE id = ?', ended.id)
+    if (removed < rowsPerStep) tables.runAndCountChanges('DELETE FROM polls WHERE id = ?', ended.id)
     return true
   }
 }

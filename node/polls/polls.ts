@@ -7,7 +7,7 @@ import { setImmediate as othersFirst } from 'node:timers/promises'
 import { loadBlsVerifier } from '../../client/platform/native/bls-verifier.js'
 import type { Timers } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { dayMs, utcDayNumberOf, formatDayAsIsoDate } from '../../proto/basics/days.js'
+import { dayMs, formatDayAsIsoDate, utcDayNumberOf } from '../../proto/basics/days.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Manifest } from '../../proto/members/manifest.js'
 import { keysAllowedToLogIn } from '../../proto/names/registration.js'
@@ -143,7 +143,7 @@ export class PollService {
     this.#assertCanOpen(head, nowMs)
     const keys: PollKey[] = []
     for (let one = 0; one < keysPerMember(head); one++) {
-      keys.push(this.#keys.publicKey(head, one))
+      keys.push(this.#keys.derivePublicKeyWithProof(head, one))
       await othersFirst()
     }
     // Check again: while the loop yielded, this request may have been repeated, or another poll opened.
@@ -218,7 +218,7 @@ export class PollService {
    * @throws RefusedError `no-ballot`, `too-many-polls`
    */
   #assertWithinPollLimits({ organiser }: PollHead, nowMs: number): void {
-    const made = this.#tables.count(
+    const made = this.#tables.queryCount(
       'SELECT count(*) AS count FROM polls WHERE organiser = ? AND month = ?',
       organiser,
       utcMonthIndexOf(nowMs),
@@ -237,14 +237,14 @@ export class PollService {
    * @throws RefusedError `no-ballot`
    */
   #assertSpaceForPoll(): void {
-    if (this.#tables.count('SELECT count(*) AS count FROM polls') < pollsMax) return
+    if (this.#tables.queryCount('SELECT count(*) AS count FROM polls') < pollsMax) return
     throw noBallotError(
       'This node has no space for more polls. Try again when some of them are over.',
     )
   }
 
   #insertPollRow(head: PollHead, keys: readonly PollKey[], createdAtMs: number): void {
-    this.#tables.run(
+    this.#tables.runAndCountChanges(
       'INSERT INTO polls VALUES (?, ?, ?, ?, ?, ?, 0, NULL, NULL, NULL)',
       head.id,
       head.bytes,
@@ -279,7 +279,8 @@ export class PollService {
     }
     const steps = verifyPollFileInSteps(file, this.#manifestOf(head.epoch), this.#deps.signatures)
     while (!steps.next().done) await othersFirst()
-    if (this.#known.byId(head.id) === undefined) this.#insertPollRow(head, [], head.firstDay * dayMs)
+    if (this.#known.byId(head.id) === undefined)
+      this.#insertPollRow(head, [], head.firstDay * dayMs)
     if (!this.#known.storeFileIfFirst(file)) throw conflictingFileError()
   }
 
@@ -332,8 +333,11 @@ export class PollService {
     const tables = this.#tables
     if (!tables.exists) return undefined
     return {
-      open: tables.count('SELECT count(*) AS count FROM polls WHERE last_day >= ?', utcDayNumberOf(nowMs)),
-      ballots: tables.count('SELECT count(*) AS count FROM ballots'),
+      open: tables.queryCount(
+        'SELECT count(*) AS count FROM polls WHERE last_day >= ?',
+        utcDayNumberOf(nowMs),
+      ),
+      ballots: tables.queryCount('SELECT count(*) AS count FROM ballots'),
     }
   }
 

@@ -8,7 +8,11 @@ import { equalBytes } from '../../proto/basics/bytes.js'
 import { formatDayAsIsoDate } from '../../proto/basics/days.js'
 import { RefusedError } from '../../proto/errors.js'
 import { keysAllowedToLogIn, type Registration } from '../../proto/names/registration.js'
-import { type BlindSigner, expectValidBlindedPoint, signBlinded } from '../../proto/polls/blind-signatures.js'
+import {
+  type BlindSigner,
+  expectValidBlindedPoint,
+  signBlinded,
+} from '../../proto/polls/blind-signatures.js'
 import {
   keysPerMember,
   lastEligibleDay,
@@ -90,7 +94,7 @@ export class TicketIssuer {
     if (earlier === undefined) {
       this.#assertNotBeforeRestore(head)
       expectValidBlindedPoint(blinded)
-      tables.run('INSERT INTO tickets VALUES (?, ?, ?, ?)', ...rowKey, blinded)
+      tables.runAndCountChanges('INSERT INTO tickets VALUES (?, ?, ?, ?)', ...rowKey, blinded)
     }
     return nodeKey.sign(ticketAckSigningBytes(body))
   }
@@ -110,12 +114,15 @@ export class TicketIssuer {
   }
 
   /** Returns this member's key, or its share of an absent member's. @throws RefusedError `no-ballot`, `malformed` */
-  #ownKeyOrShareSigner({ head, keys: own }: KnownPoll, { day, absentMember }: SignTicketBody): BlindSigner {
+  #ownKeyOrShareSigner(
+    { head, keys: own }: KnownPoll,
+    { day, absentMember }: SignTicketBody,
+  ): BlindSigner {
     const { keys, nodeKey, membersOf } = this.#deps
     if (absentMember === undefined) {
       const key = own[day]
       if (key === undefined) throw noBallotError('This node has no key for this poll.')
-      return keys.signer(head, day, key)
+      return keys.signerForPublishedKey(head, day, key)
     }
     const owner = membersOf(head.epoch).members[absentMember]?.nodeKey
     if (owner === undefined || equalBytes(owner, nodeKey.publicKey)) {
@@ -195,7 +202,7 @@ export class TicketIssuer {
  * Returns the first day on which a poll may begin at this node. It is 0 unless the database was restored from a backup.
  */
 export function firstAllowedPollDay(tables: LazyDatabase): number {
-  return tables.count(`SELECT value AS count FROM settings WHERE key = 'first_day'`)
+  return tables.queryCount(`SELECT value AS count FROM settings WHERE key = 'first_day'`)
 }
 
 function isFirstDevice(registration: Registration, device: Uint8Array): boolean {

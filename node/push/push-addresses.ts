@@ -7,7 +7,11 @@ import { RefusedError } from '../../proto/errors.js'
 import type { MailboxDatabase } from '../mailboxes/database.js'
 import { roundUpToDay } from '../mailboxes/message-traces.js'
 import { withStoreFault } from '../store/fault.js'
-import { tryDecryptPushAddress, encryptPushAddress, databaseKeyOfToken } from './sealed-addresses.js'
+import {
+  databaseKeyOfToken,
+  encryptPushAddress,
+  tryDecryptPushAddress,
+} from './sealed-addresses.js'
 import type { PushSettings } from './settings.js'
 import { pushAddressFullRetryMs } from './settings.js'
 
@@ -34,7 +38,7 @@ export class PushAddresses {
    * @returns The time until which it is kept. The address is on disk by then.
    * @throws RefusedError `busy`
    */
-  async keep(token: Uint8Array, address: string, nowMs: number): Promise<number> {
+  async storeAddress(token: Uint8Array, address: string, nowMs: number): Promise<number> {
     this.#database.assertQueueHasSpace()
     const key = databaseKeyOfToken(token)
     const untilMs = roundUpToDay(nowMs + this.#settings.keepMs)
@@ -61,7 +65,7 @@ export class PushAddresses {
   }
 
   /** Records that the push service has accepted a notification for this token's address. */
-  async prove(token: Uint8Array): Promise<void> {
+  async markAcceptedByPushService(token: Uint8Array): Promise<void> {
     const key = databaseKeyOfToken(token)
     if (
       withStoreFault('Push addresses cannot be read', () => this.#statements.isProven.get(key)) !==
@@ -71,7 +75,7 @@ export class PushAddresses {
     await this.#database.write(() => this.#statements.prove.run(key))
   }
 
-  async forget(token: Uint8Array): Promise<void> {
+  async deleteAddress(token: Uint8Array): Promise<void> {
     await this.#database.write(() => {
       this.#count -= this.#statements.remove.run(databaseKeyOfToken(token)).changes
     })

@@ -92,7 +92,7 @@ export function createPushNotificationService(
     onFault,
     ring: ringAt,
     random: Math.random,
-    waiting: ({ name, device }) => mailboxes.waiting(name, device),
+    waiting: ({ name, device }) => mailboxes.countWaitingMessages(name, device),
   })
   const stopSweeping = startSweeping({
     timers,
@@ -117,16 +117,18 @@ export function createPushNotificationService(
       const untilMs = await pushRelay.keep(secret, address)
       return untilMs && untilMs + lead()
     },
-    keepNumber: (device, target) => tokens.leave(device, target, now()),
+    keepNumber: (device, target) => tokens.setOrClearPushTarget(device, target, now()),
     ring: (from, token) => pushRelay?.ring(from, token),
     arrived: (name, arrivals) => scheduler.arrived(name, arrivals),
     onCertified({ registration: { name } }) {
-      if (!tokens.has(name)) return
+      if (!tokens.hasTokenForName(name)) return
       // A node that is catching up gets a name's certificates in any order, so use the newest known one.
       const newest = names.newest(name)?.certificate.registration
       if (newest === undefined) return
       const isHere = newest.action !== 'retire' && home.isHomeOf(newest)
-      tokens.deleteTokensOfOtherDevices(name, isHere ? keysAllowedToLogIn(newest) : []).catch(onFault)
+      tokens
+        .deleteTokensOfOtherDevices(name, isHere ? keysAllowedToLogIn(newest) : [])
+        .catch(onFault)
     },
     counts: () => ({
       addresses: addresses.count,
@@ -138,7 +140,7 @@ export function createPushNotificationService(
       await stopSweeping()
       await scheduler.close()
       await pushRelay?.close()
-      await database.settled()
+      await database.waitForQueuedWrites()
     },
   }
 }

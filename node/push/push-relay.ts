@@ -59,8 +59,8 @@ export function createPushRelay(deps: PushRelayParts): PushRelay {
     if (address === undefined) return
     const outcome = await sendEmptyPushNotification(address, key, choice, closing.signal)
     counts[outcome] += 1
-    if (outcome === 'taken') await addresses.prove(token)
-    else if (outcome === 'gone') await addresses.forget(token)
+    if (outcome === 'taken') await addresses.markAcceptedByPushService(token)
+    else if (outcome === 'gone') await addresses.deleteAddress(token)
     else retryLater(token, attempt)
   }
 
@@ -88,11 +88,11 @@ export function createPushRelay(deps: PushRelayParts): PushRelay {
     async keep(secret, address) {
       const token = derivePushToken(secret)
       if (address === undefined) {
-        await addresses.forget(token)
+        await addresses.deleteAddress(token)
         return undefined
       }
       if (classifyPushAddress(address, choice.services) !== undefined) {
-        return addresses.keep(token, address, now())
+        return addresses.storeAddress(token, address, now())
       }
       throw new RefusedError('malformed', 'This push service is not known.')
     },

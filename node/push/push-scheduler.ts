@@ -98,7 +98,7 @@ export function createPushScheduler(deps: PushSchedulerParts): PushScheduler {
     state: DevicePushState,
     attempt: number,
   ): Promise<void> {
-    const target = numbers.of(device)
+    const target = numbers.pushTargetOf(device)
     if (target === undefined) return
     if (waiting(device) > 0) {
       const isRequested = await ring(bytesToHex(target.node), target.number)
@@ -110,22 +110,27 @@ export function createPushScheduler(deps: PushSchedulerParts): PushScheduler {
         return
       }
     }
-    await numbers.setDue(device, { isDue: false })
+    await numbers.setNotificationDue(device, { isDue: false })
   }
 
-  for (const device of numbers.due()) notifyAfterRandomDelay(device, getOrCreatePushState(device), 0)
+  for (const device of numbers.devicesDueForNotification())
+    notifyAfterRandomDelay(device, getOrCreatePushState(device), 0)
 
   return {
     arrived(name, arrivals) {
       for (const { device: key, waiting: count } of arrivals) {
         const device = { name, device: key }
-        if (isClosed || numbers.of(device) === undefined) continue
+        if (isClosed || numbers.pushTargetOf(device) === undefined) continue
         const state = getOrCreatePushState(device)
         if (state.cancel !== undefined) continue
         // If only the new message is waiting, the device has fetched since the last notification.
         const hasFetched = count === 1
-        notifyAfterRandomDelay(device, state, state.lastMs + (hasFetched ? pauseMs : unheardPauseMs))
-        trackBackgroundWork(numbers.setDue(device, { isDue: true }))
+        notifyAfterRandomDelay(
+          device,
+          state,
+          state.lastMs + (hasFetched ? pauseMs : unheardPauseMs),
+        )
+        trackBackgroundWork(numbers.setNotificationDue(device, { isDue: true }))
       }
     },
     async close() {

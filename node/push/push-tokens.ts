@@ -33,7 +33,7 @@ export class PushTokens {
    * @param target Undefined to stop push notifications for the device.
    * @throws RefusedError `busy`
    */
-  async leave(
+  async setOrClearPushTarget(
     { name, device }: PushDevice,
     target: RingPlace | undefined,
     nowMs: number,
@@ -46,16 +46,16 @@ export class PushTokens {
     })
   }
 
-  of({ name, device }: PushDevice): RingPlace | undefined {
+  pushTargetOf({ name, device }: PushDevice): RingPlace | undefined {
     return this.#readOrFault(({ find }) => find.get(name, device))
   }
 
   /** Returns whether any device of a name has a push token. */
-  has(name: string): boolean {
+  hasTokenForName(name: string): boolean {
     return this.#readOrFault(({ devicesOf }) => devicesOf.get(name) !== undefined)
   }
 
-  async setDue(
+  async setNotificationDue(
     { name, device }: PushDevice,
     { isDue }: { readonly isDue: boolean },
   ): Promise<void> {
@@ -63,7 +63,7 @@ export class PushTokens {
   }
 
   /** Returns the devices for which a notification is due, such as those left over when the node stopped. */
-  due(): readonly PushDevice[] {
+  devicesDueForNotification(): readonly PushDevice[] {
     return this.#readOrFault(({ due }) => due.all())
   }
 

@@ -71,7 +71,8 @@ export function createMixnetProbes(deps: MixnetProbesDeps): MixnetProbes {
 
   function lastProbeMs(nodeKey: Uint8Array): number {
     return (
-      members.get(bytesToMapKey(nodeKey))?.questions.at(-1)?.askedMs ?? startedMs - qualityProbeIntervalMs
+      members.get(bytesToMapKey(nodeKey))?.questions.at(-1)?.askedMs ??
+      startedMs - qualityProbeIntervalMs
     )
   }
 

@@ -69,7 +69,10 @@ export function createQualityService(deps: QualityServiceDeps): QualityService {
     takeAnswer: (response) => probes.take(response),
     reportSoon() {
       cancelReport()
-      cancelReport = timers.after(Math.max(0, reportedMs + reportMsMin - deps.elapsedMs()), publishReportAndReschedule)
+      cancelReport = timers.after(
+        Math.max(0, reportedMs + reportMsMin - deps.elapsedMs()),
+        publishReportAndReschedule,
+      )
     },
     stop() {
       cancelReport()

@@ -10,16 +10,20 @@ import { StoreFault } from '../store/fault.js'
 import { backoffMs } from './backoff.js'
 import { outboxBackoffMsMax, outboxInFlightMax, outboxScheduleBatchMax } from './limits.js'
 import {
+  connectedProxyMembers,
   homeNodesOf,
-  mapKeyOfHop,
   isRetired,
+  mapKeyOfHop,
   type NextHop,
   type NextHopDeps,
   nextHopsTo,
-  connectedProxyMembers,
 } from './next-hops.js'
 import type { Outbox, QueuedMessage } from './outbox.js'
-import { type RecipientQueue, RecipientQueues, leaveWindowAndCancelSleep } from './recipient-queues.js'
+import {
+  leaveWindowAndCancelSleep,
+  type RecipientQueue,
+  RecipientQueues,
+} from './recipient-queues.js'
 import {
   createSendWindow,
   homeWindow,
@@ -64,25 +68,27 @@ export class OutboxSender {
 
   constructor(deps: OutboxSenderParts) {
     this.#deps = deps
-    for (const recipient of deps.outbox.recipients()) this.#deferSchedulingOfQueue(this.#queues.of(recipient))
+    for (const recipient of deps.outbox.recipientsWithQueuedMessages())
+      this.#deferSchedulingOfQueue(this.#queues.getOrCreate(recipient))
   }
 
   /** Reschedules a recipient's queue. Call this when a message was queued for it, or its home nodes have changed. */
-  changed(recipient: string): void {
-    const isWaiting = this.#deps.outbox.waiting(recipient) > 0
-    if (isWaiting) this.#deferSchedulingOfQueue(this.#queues.of(recipient))
+  rescheduleRecipient(recipient: string): void {
+    const isWaiting = this.#deps.outbox.countQueuedFor(recipient) > 0
+    if (isWaiting) this.#deferSchedulingOfQueue(this.#queues.getOrCreate(recipient))
   }
 
   /** Handles a newly connected node by trying it again at once, whatever it refused before. */
-  connected(node: NodeId): void {
+  handleNodeConnected(node: NodeId): void {
     const key = mapKeyOfHop({ kind: 'home', home: node })
     this.#windows.get(key)?.wake()
     this.#proxyWindows.get(node)?.wake()
-    for (const queue of this.#queues.to(node)) {
+    for (const queue of this.#queues.queuesWithHomeNode(node)) {
       queue.refusals.delete(key)
       this.#deferSchedulingOfQueue(queue)
     }
-    if (this.#deps.members().includes(node)) this.#runAndHandleFault(() => this.#retryThroughProxies())
+    if (this.#deps.members().includes(node))
+      this.#runAndHandleFault(() => this.#retryThroughProxies())
   }
 
   /**
@@ -93,7 +99,7 @@ export class OutboxSender {
     for (const home of this.#deps.present()) {
       if (peers.has(home)) continue
       const key = mapKeyOfHop({ kind: 'carried', home })
-      for (const queue of this.#queues.to(home)) {
+      for (const queue of this.#queues.queuesWithHomeNode(home)) {
         if (queue.cancelSleep === undefined) continue
         queue.refusals.delete(key)
         this.#deferSchedulingOfQueue(queue)
@@ -170,14 +176,15 @@ export class OutboxSender {
         if (scheduled >= outboxScheduleBatchMax) break
       }
     })
-    if (this.#due.size > 0 && !this.#isClosed) this.#deps.timers.defer(() => this.#scheduleDueQueues())
+    if (this.#due.size > 0 && !this.#isClosed)
+      this.#deps.timers.defer(() => this.#scheduleDueQueues())
   }
 
   /** Makes a queue wait at the best hop that is open to it, or sleep until one may be available. */
   #assignQueueToBestHop(queue: RecipientQueue): void {
     if (this.#isClosed) return
     leaveWindowAndCancelSleep(queue)
-    const waiting = this.#deps.outbox.waiting(queue.recipient)
+    const waiting = this.#deps.outbox.countQueuedFor(queue.recipient)
     if (waiting === 0 && queue.underWay.size === 0) {
       this.#queues.remove(queue)
       this.#due.delete(queue)
@@ -212,7 +219,9 @@ export class OutboxSender {
       untils.length === 0
         ? backoffMs(queue.noHopCount, this.#deps.random())
         : Math.min(...untils) - nowMs
-    queue.cancelSleep = this.#deps.timers.after(Math.max(1, ms), () => this.#deferSchedulingOfQueue(queue))
+    queue.cancelSleep = this.#deps.timers.after(Math.max(1, ms), () =>
+      this.#deferSchedulingOfQueue(queue),
+    )
   }
 
   #expireAllMessagesOfQueue(queue: RecipientQueue): void {
@@ -291,9 +300,9 @@ export class OutboxSender {
     const nowMs = timers.now()
     for (const from of [queue.cursor, 0]) {
       queue.cursor = from
-      let next = outbox.next(queue.recipient, queue.cursor, nowMs)
+      let next = outbox.nextUnexpiredMessage(queue.recipient, queue.cursor, nowMs)
       while (next !== undefined && queue.underWay.has(next.place)) {
-        next = outbox.next(queue.recipient, next.place, nowMs)
+        next = outbox.nextUnexpiredMessage(queue.recipient, next.place, nowMs)
       }
       if (next === undefined) continue
       queue.cursor = next.place
@@ -337,7 +346,8 @@ export class OutboxSender {
       if (target.window !== window) this.#drainWaitingForProxy()
     })
     this.#deleteWindowIfIdle(this.#windows, mapKeyOfHop(hop), window)
-    if (target.node !== undefined) this.#deleteWindowIfIdle(this.#proxyWindows, target.node, target.window)
+    if (target.node !== undefined)
+      this.#deleteWindowIfIdle(this.#proxyWindows, target.node, target.window)
   }
 
   #deleteWindowIfIdle(
@@ -349,7 +359,10 @@ export class OutboxSender {
   }
 
   /** Sends a message to its target, and returns the outcome, or undefined if that is unknown. */
-  async #relayToTarget({ node }: NextNodeAndWindow, message: RelayedMessage): Promise<RelayOutcome | undefined> {
+  async #relayToTarget(
+    { node }: NextNodeAndWindow,
+    message: RelayedMessage,
+  ): Promise<RelayOutcome | undefined> {
     if (node === undefined) return this.#deps.deliverHere(message)
     try {
       const sentAtMs = this.#deps.sentTimes.toDate(message.sentAtMs)

@@ -2,7 +2,7 @@
  * Stores the messages that wait to be relayed to another home node, and a limited number of traces of finished ones. A
  * trace reveals neither the recipient nor the time to an attacker with the disk.
  */
-import { equalBytes, asPlainUint8Array } from '../../proto/basics/bytes.js'
+import { asPlainUint8Array, equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { DeliveryState } from '../../proto/requests/messages.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
@@ -100,7 +100,10 @@ export class Outbox {
    * Queues a message durably, and returns until when it is kept. A repeat changes nothing.
    * @throws RefusedError `malformed` (another message has its id), `stale`, `mailbox-full`, `busy`
    */
-  async take(message: RelayedMessage, expiresAtMs: number): Promise<{ readonly untilMs: number }> {
+  async enqueue(
+    message: RelayedMessage,
+    expiresAtMs: number,
+  ): Promise<{ readonly untilMs: number }> {
     this.#database.assertQueueHasSpace()
     const untilMs = await this.#database.write(
       () => this.#enqueueOnceAndGetExpiryMs(message, expiresAtMs),
@@ -114,7 +117,11 @@ export class Outbox {
    * run inside a transaction.
    * @throws RefusedError `malformed`, `mailbox-full`, `busy`. Nothing has changed in that case.
    */
-  takeOver(message: RelayedMessage, expiresAtMs: number, state: 'stored' | 'fetched'): void {
+  enqueueFromMovedMailbox(
+    message: RelayedMessage,
+    expiresAtMs: number,
+    state: 'stored' | 'fetched',
+  ): void {
     const { recipient, messageId, receiptHash, envelope } = message
     const { setWas, remove } = this.#statements
     const before = this.#findMessageOrTrace(recipient, messageId)
@@ -130,7 +137,7 @@ export class Outbox {
   }
 
   /** Returns a recipient's first unexpired message behind position `after`. */
-  next(recipient: string, after: number, nowMs: number): QueuedMessage | undefined {
+  nextUnexpiredMessage(recipient: string, after: number, nowMs: number): QueuedMessage | undefined {
     return withStoreFault('The outbox cannot be read', () => {
       const row = this.#statements.next.get(recipient, after, nowMs)
       return row && { place: row.place, message: messageFromRow(row) }
@@ -186,19 +193,21 @@ export class Outbox {
     })
   }
 
-  stateOf(recipient: string, messageId: Uint8Array, receiptKey: Uint8Array): DeliveryState {
-    const row = withStoreFault('The outbox cannot be read', () => this.#findMessageOrTrace(recipient, messageId))
+  deliveryStateOf(recipient: string, messageId: Uint8Array, receiptKey: Uint8Array): DeliveryState {
+    const row = withStoreFault('The outbox cannot be read', () =>
+      this.#findMessageOrTrace(recipient, messageId),
+    )
     const isAllowed = row !== undefined && equalBytes(sha256(receiptKey), row.receipt_hash)
     if (!isAllowed) return 'unknown'
     if (row.was === 'fetched') return row.was
     return row.state === 'queued' ? (row.was ?? row.state) : row.state
   }
 
-  waiting(recipient: string): number {
+  countQueuedFor(recipient: string): number {
     return this.#usageByRecipient.get(recipient)?.messages ?? 0
   }
 
-  recipients(): string[] {
+  recipientsWithQueuedMessages(): string[] {
     return [...this.#usageByRecipient.keys()]
   }
 

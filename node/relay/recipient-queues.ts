@@ -27,7 +27,7 @@ export class RecipientQueues {
   readonly #byRecipient = new Map<string, RecipientQueue>()
   readonly #byHome = new Map<NodeId, Set<RecipientQueue>>()
 
-  of(recipient: string): RecipientQueue {
+  getOrCreate(recipient: string): RecipientQueue {
     const known = this.#byRecipient.get(recipient)
     if (known !== undefined) return known
     const queue: RecipientQueue = {
@@ -49,7 +49,7 @@ export class RecipientQueues {
   }
 
   /** Queues of those recipients that have this home node. */
-  to(home: NodeId): Iterable<RecipientQueue> {
+  queuesWithHomeNode(home: NodeId): Iterable<RecipientQueue> {
     return this.#byHome.get(home) ?? []
   }
 

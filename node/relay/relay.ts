@@ -83,16 +83,16 @@ export function createRelay(deps: RelayDeps): Relay {
       // A send time in the future must not extend the retention of the message.
       const expiresAtMs = Math.min(message.sentAtMs, nowMs) + retentionMs()
       if (expiresAtMs <= nowMs) throw new RefusedError('stale', 'The message has expired.')
-      const taken = await outbox.take(message, expiresAtMs)
-      sender.changed(message.recipient)
+      const taken = await outbox.enqueue(message, expiresAtMs)
+      sender.rescheduleRecipient(message.recipient)
       return taken
     },
     takeOver(message, expiresAtMs, state) {
-      outbox.takeOver(message, expiresAtMs, state)
+      outbox.enqueueFromMovedMailbox(message, expiresAtMs, state)
       // The sender defers its work, so it reads the outbox only after this transaction.
-      sender.changed(message.recipient)
+      sender.rescheduleRecipient(message.recipient)
     },
-    stateOf: (...asked) => outbox.stateOf(...asked),
+    stateOf: (...asked) => outbox.deliveryStateOf(...asked),
     counts: () => outbox.counts(),
     async takeFromNode(from, message) {
       try {
@@ -105,13 +105,13 @@ export function createRelay(deps: RelayDeps): Relay {
         throw fault
       }
     },
-    connected: (node) => sender.connected(node),
-    registered: (name) => sender.changed(name),
+    connected: (node) => sender.handleNodeConnected(node),
+    registered: (name) => sender.rescheduleRecipient(name),
     async close() {
       isClosed = true
       cancelSweep()
       sender.close()
-      await database.settled()
+      await database.waitForQueuedWrites()
     },
   }
 }

@@ -13,7 +13,7 @@ import type { InvitationCodeStore } from '../invitations/invitations.js'
 import { includesDevice } from '../mailboxes/key-packages.js'
 import type { Federation } from '../membership/federation.js'
 import type { MessageService } from '../messages/message-service.js'
-import type { ReplyRoutes, DeviceSessionInfo } from '../mixnet/reply-routes.js'
+import type { DeviceSessionInfo, ReplyRoutes } from '../mixnet/reply-routes.js'
 import type { ResponseBacklog } from '../mixnet/response-backlog.js'
 import type { NameAges } from '../names/name-ages.js'
 import type { PollService } from '../polls/polls.js'
@@ -26,7 +26,7 @@ import type { UsedChallenges } from './used-challenges.js'
 /** One of this node's mixnet addresses, at which requests arrive. */
 export interface MixnetEndpoint {
   /** The backlog of responses that wait for this address's transport. */
-  readonly backlog: Pick<ResponseBacklog, 'admits' | 'admitsPiece'>
+  readonly backlog: Pick<ResponseBacklog, 'admitRequestOrRecordDrop' | 'hasRoomForLargeResponse'>
   /** Returns this node's presence with this address in it. Clients check that it names the address that they asked. */
   readonly presence: () => Presence
 }
@@ -100,14 +100,17 @@ export function requireNameInUse(deps: HandlerDeps, name: string): Certificate {
  * Returns the session of the request's sender.
  * @throws RefusedError `no-session` if it has none, or its device is no longer listed
  */
-export function requireSession(deps: HandlerDeps, { senderTag, nowMs }: RequestContext): DeviceSessionInfo {
+export function requireSession(
+  deps: HandlerDeps,
+  { senderTag, nowMs }: RequestContext,
+): DeviceSessionInfo {
   const session = deps.routes.session(senderTag, nowMs)
   if (session !== undefined) {
     const { name, device } = session
     const newest = deps.names.newest(name)?.certificate.registration
     const isInUse = newest !== undefined && newest.action !== 'retire'
     if (isInUse && includesDevice(keysAllowedToLogIn(newest), device)) return session
-    deps.routes.end(name, device)
+    deps.routes.endDeviceSession(name, device)
   }
   throw new RefusedError('no-session', 'You are not logged in. Log in again.')
 }

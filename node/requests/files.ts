@@ -42,7 +42,7 @@ export const answerShelve: Handler<'shelve'> = async ({ messages, shelf }, _requ
 
 /** Returns one chunk of a file. Knowing the file's id is enough, so this node does not learn who downloads it. */
 export const answerTakePiece: Handler<'take-piece'> = ({ shelf }, { entrance }, body) => {
-  if (!entrance.backlog.admitsPiece()) {
+  if (!entrance.backlog.hasRoomForLargeResponse()) {
     throw new RefusedError(
       'busy',
       'The node is busy with messages. Ask again for this piece.',

@@ -193,7 +193,7 @@ export class FrameHandler {
   }
 
   /** Resolves when every accepted request is answered. */
-  async settled(): Promise<void> {
+  async waitForAcceptedRequests(): Promise<void> {
     if (this.#inFlight === 0) return
     await new Promise<void>((resolve) => {
       this.#onSettled = resolve
@@ -208,7 +208,7 @@ export class FrameHandler {
     { backlog }: MixnetEndpoint,
     { isPreferred }: { readonly isPreferred: boolean },
   ): boolean {
-    if (backlog.admits(isPreferred)) return true
+    if (backlog.admitRequestOrRecordDrop(isPreferred)) return true
     this.#dropped.overloaded += 1
     return false
   }
@@ -217,7 +217,12 @@ export class FrameHandler {
    * Passes a frame to the nymCHAT server. Frames beyond a limit are dropped, because its clients know no refusal for
    * that.
    */
-  async #forwardToNymchatServer({ bytes, senderTag, entrance, nowMs }: IncomingFrame): Promise<void> {
+  async #forwardToNymchatServer({
+    bytes,
+    senderTag,
+    entrance,
+    nowMs,
+  }: IncomingFrame): Promise<void> {
     // nymCHAT's clients never repeat a request, so each dropped one leaves a user waiting. They are therefore
     // preferred.
     if (this.#isStopping || !this.#canRespondInTime(entrance, { isPreferred: true })) return
@@ -238,7 +243,11 @@ export class FrameHandler {
 
   #admitDecodeAndAnswer(frame: IncomingFrame): Promise<Uint8Array> | Uint8Array | undefined {
     const { bytes, senderTag, entrance, nowMs } = frame
-    if (!this.#canRespondInTime(entrance, { isPreferred: this.#deps.routes.has(senderTag, nowMs) }))
+    if (
+      !this.#canRespondInTime(entrance, {
+        isPreferred: this.#deps.routes.hasSession(senderTag, nowMs),
+      })
+    )
       return undefined
     const admission = this.#rateLimits.admit(senderTag, bytes.length, nowMs)
     if (admission.kind === 'dropped') {
@@ -250,7 +259,10 @@ export class FrameHandler {
       return this.#encodeRefusalOfFrame(bytes, refused)
     }
     if (this.#isStopping) {
-      return this.#encodeRefusalOfFrame(bytes, new RefusedError('stopping-down', 'The node is stopping.', 5_000))
+      return this.#encodeRefusalOfFrame(
+        bytes,
+        new RefusedError('stopping-down', 'The node is stopping.', 5_000),
+      )
     }
     let request: Request
     try {
@@ -261,7 +273,10 @@ export class FrameHandler {
     return this.#answerFromCacheOrHandler(request, frame)
   }
 
-  #answerFromCacheOrHandler({ id, body }: Request, frame: IncomingFrame): Promise<Uint8Array> | Uint8Array {
+  #answerFromCacheOrHandler(
+    { id, body }: Request,
+    frame: IncomingFrame,
+  ): Promise<Uint8Array> | Uint8Array {
     const { senderTag, entrance, nowMs } = frame
     this.#deps.routes.recordRequest(
       senderTag,
@@ -286,7 +301,10 @@ export class FrameHandler {
   }
 
   /** Handles a request that is not in the cache. The response is cached, unless a repeat may get a better one. */
-  #answerUncachedRequest(request: RequestBody, context: RequestContext): Promise<Uint8Array> | Uint8Array {
+  #answerUncachedRequest(
+    request: RequestBody,
+    context: RequestContext,
+  ): Promise<Uint8Array> | Uint8Array {
     const { senderTag, requestId, nowMs } = context
     const body = callHandlerCatchingRefusal(this.#deps, context, request)
     if (!(body instanceof Promise)) {

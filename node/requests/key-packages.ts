@@ -27,7 +27,7 @@ export const answerPublishKeyPackages: Handler<'publish-key-packages'> = async (
   const { name, device } = requireSession(deps, request)
   const { home, mailboxes, date } = deps.messages
   if (!home.isHomeOf(home.registration(name))) throw notHomeError(notHomeReason)
-  const available = await mailboxes.publish(name, device, body, date())
+  const available = await mailboxes.storeKeyPackages(name, device, body, date())
   return { kind: 'publish-key-packages', available }
 }
 
@@ -54,7 +54,7 @@ export const answerTakeKeyPackage: Handler<'take-key-package'> = async (
   // After a long downtime, this node may distrust its clock. Use the later time: the last-resort package is always
   // valid.
   const latestMs = Math.max(date(), nowMs)
-  const packages = await mailboxes.take(name, devices, latestMs, waitMs > 0)
+  const packages = await mailboxes.consumeKeyPackages(name, devices, latestMs, waitMs > 0)
   if (packages.length === 0 && waitMs > 0) {
     throw new RefusedError(
       'rate-limited',

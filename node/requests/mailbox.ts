@@ -11,7 +11,7 @@ import { type Handler, requireSession } from './context.js'
 export const answerFetch: Handler<'fetch'> = async (deps, request, { after, bytesMax }) => {
   const { name, device } = requireSession(deps, request)
   const { mailboxes, now, lead } = deps.messages
-  await mailboxes.see(name, device, now())
+  await mailboxes.recordDeviceActive(name, device, now())
   // Clear the hint before reading the queue, so that any message that arrives later triggers a new one.
   deps.routes.clearFetchHint(request.senderTag)
   return { kind: 'fetch', ...mailboxes.fetch(name, device, after, bytesMax, lead()) }

@@ -9,7 +9,7 @@ import { RefusedError } from '../../proto/errors.js'
 import type { Voucher } from '../../proto/members/voucher.js'
 import type { Registration } from '../../proto/names/registration.js'
 import type { RegisterOutcome, ResponseBody } from '../../proto/requests/requests.js'
-import { type Verified, markAsVerified } from '../../proto/signatures/signatures.js'
+import { markAsVerified, type Verified } from '../../proto/signatures/signatures.js'
 import { bytesToMapKey } from '../limits/byte-key.js'
 import type { ReplyBlockExpiry } from '../mixnet/reply-block-expiry.js'
 import { notifiedLaterMax } from './limits.js'
@@ -79,7 +79,11 @@ export function createPendingRegistrations(deps: PendingRegistrationsDeps): Pend
     }
   }
 
-  function waitForOutcomeOrPending({ askers, notifiedLater }: PendingClaim, id: Uint8Array, senderTag: SenderTag) {
+  function waitForOutcomeOrPending(
+    { askers, notifiedLater }: PendingClaim,
+    id: Uint8Array,
+    senderTag: SenderTag,
+  ) {
     notifiedLater.delete(senderTag)
     const endMs = replyBlocksEndMs(timers.now())
     return new Promise<RegisterOutcome>((resolve, reject) => {

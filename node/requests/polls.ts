@@ -56,7 +56,7 @@ export const answerReadBallots: Handler<'read-ballots'> = ({ polls }, request, b
  * @throws RefusedError `busy`
  */
 function assertBacklogHasSpace({ backlog }: MixnetEndpoint): void {
-  if (backlog.admitsPiece()) return
+  if (backlog.hasRoomForLargeResponse()) return
   throw new RefusedError(
     'busy',
     'The node is busy with messages. Ask again.',

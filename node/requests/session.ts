@@ -29,8 +29,8 @@ export const answerLogin: Handler<'login'> = async (deps, request, body) => {
   }
   takenChallenges.take(name, device, stamp, request.nowMs)
   const { mailboxes, now } = deps.messages
-  await mailboxes.see(name, device, now())
-  const waiting = mailboxes.waiting(name, device)
+  await mailboxes.recordDeviceActive(name, device, now())
+  const waiting = mailboxes.countWaitingMessages(name, device)
   return { kind: 'login', waiting, sessionSeconds: settings.sessionSeconds }
 }
 
@@ -39,7 +39,7 @@ export const answerLogout: Handler<'logout'> = (deps, request, body) => {
   const stamp = authenticateDevice(deps, request, 'logout', body)
   const { name, device } = body
   deps.takenChallenges.take(name, device, stamp, request.nowMs)
-  if (!deps.routes.end(name, device)) {
+  if (!deps.routes.endDeviceSession(name, device)) {
     throw new RefusedError('no-session', 'This device is not logged in.')
   }
   return { kind: 'logout' }

@@ -25,9 +25,11 @@ export interface Health {
 }
 
 export function assessHealth(input: HealthInput): Health {
-  const reasons = [describeStartingOrStopping(input), describeMixnetProblem(input), describeSilenceOfOtherMembers(input)].flatMap(
-    (one) => one ?? [],
-  )
+  const reasons = [
+    describeStartingOrStopping(input),
+    describeMixnetProblem(input),
+    describeSilenceOfOtherMembers(input),
+  ].flatMap((one) => one ?? [])
   return { healthy: reasons.length === 0, reasons }
 }
 
@@ -49,7 +51,11 @@ function describeMixnetProblem(input: HealthInput): string | undefined {
   return `Clients have not reached this node for ${seconds} s${why}.`
 }
 
-function describeSilenceOfOtherMembers({ hasOthers, memberHeardAtMs, nowMs }: HealthInput): string | undefined {
+function describeSilenceOfOtherMembers({
+  hasOthers,
+  memberHeardAtMs,
+  nowMs,
+}: HealthInput): string | undefined {
   if (!hasOthers) return undefined
   if (memberHeardAtMs === undefined) return 'No other member has answered since the start.'
   const silentMs = Math.abs(nowMs - memberHeardAtMs)

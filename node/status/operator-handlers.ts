@@ -2,7 +2,7 @@
 import type { MixnetAddresses } from '../addresses/mixnet-addresses.js'
 import { handleMoveRequest } from '../addresses/move-request.js'
 import { generateLoad, type LoadDeps, parseLoadOptions } from '../faults/load-generator.js'
-import { type SteppedClock, handleShiftClockRequest } from '../faults/stepped-clock.js'
+import { handleShiftClockRequest, type SteppedClock } from '../faults/stepped-clock.js'
 import {
   handleInvitationsRequest,
   type InvitationAnswersDeps,
@@ -88,7 +88,10 @@ function createFaultHandlers({ faults }: OperatorQueriesDeps): [string, Operator
   }
   return [
     ['block', { kind: 'json', answer: (args) => setBlockedNodes(faults.overlay, args) }],
-    ['clock', { kind: 'json', answer: (args) => handleShiftClockRequest(faults.steppedClock, args) }],
+    [
+      'clock',
+      { kind: 'json', answer: (args) => handleShiftClockRequest(faults.steppedClock, args) },
+    ],
     ['load', { kind: 'lines', answer: (args) => generateLoad(faults, parseLoadOptions(args)) }],
   ]
 }

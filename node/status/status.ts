@@ -12,7 +12,7 @@ import type { MixnetAddresses } from '../addresses/mixnet-addresses.js'
 import type { ReplySender } from '../addresses/reply-sender.js'
 import type { BlobService } from '../blobs/blob-service.js'
 import type { BlobCounts } from '../blobs/blob-store.js'
-import type { InvitationCounts, InvitationCodeStore } from '../invitations/invitations.js'
+import type { InvitationCodeStore, InvitationCounts } from '../invitations/invitations.js'
 import { type Federation, ownMemberEntry, votingKeyFault } from '../membership/federation.js'
 import type { MessageCounts, MessageService } from '../messages/message-service.js'
 import type { ReplyRoutes } from '../mixnet/reply-routes.js'
@@ -218,7 +218,9 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
     reachability: reachabilityStatus(deps),
     formerAddresses: formerAddressStatuses(addresses.former),
     ...(ownMixnet && { ownMixnet: { nodes: ownMixnet.nodes, failing: ownMixnet.failing } }),
-    ...(federation.current.policy.isByInvitation && { invitations: invitationAndVoucherCounts(deps) }),
+    ...(federation.current.policy.isByInvitation && {
+      invitations: invitationAndVoucherCounts(deps),
+    }),
     ...(polls && { polls }),
     ...store.counts(),
     namesRoot: namesRoot && bytesToHex(namesRoot),
@@ -250,7 +252,7 @@ function reachabilityStatus({ addresses, life: lifecycle }: StatusDeps): Reachab
     roundTripMs: roundTripMs === undefined ? null : Math.round(roundTripMs),
     probesSent: probes.sent,
     probesLost: probes.lost,
-    dayTraffic: requestLoop.dayTraffic(),
+    dayTraffic: requestLoop.trafficInLast24Hours(),
   }
 }
 
@@ -259,7 +261,13 @@ function ownRoleInFederation(federation: Federation): NodeStatus['role'] {
   return federation.current.members.length === 1 ? 'alone' : 'member'
 }
 
-function collectPeerStatuses({ federation, driver, late, presences, clock }: StatusDeps): PeerStatus[] {
+function collectPeerStatuses({
+  federation,
+  driver,
+  late,
+  presences,
+  clock,
+}: StatusDeps): PeerStatus[] {
   return peerStatuses({
     compared: driver.status.peers,
     manifest: federation.current,

@@ -79,10 +79,10 @@ export class DigestTree {
   markSlotStale(slot: Uint8Array): void {
     const [a = 0, b = 0, c = 0] = slot
     const firstBits = (a << 16) | (b << 8) | c
-    this.stale(2 ** this.#bucketBits + (firstBits >> (24 - this.#bucketBits)))
+    this.markStaleUpToRoot(2 ** this.#bucketBits + (firstBits >> (24 - this.#bucketBits)))
   }
 
-  stale(changed: number): void {
+  markStaleUpToRoot(changed: number): void {
     for (let node = changed; node > 0 && !this.isStale(node); node >>= 1) {
       this.#states[node] = stale
     }
@@ -92,7 +92,7 @@ export class DigestTree {
     return this.#states[node] === stale
   }
 
-  summary(node: number): RangeSummary {
+  countAndDigestOf(node: number): RangeSummary {
     this.#recomputeDigestIfNeeded(node)
     const count = this.#counts[node] ?? 0
     if (count === 0) return emptySummary
@@ -116,8 +116,14 @@ export class DigestTree {
       const [ofLeft, ofRight] = [this.#counts[left] ?? 0, this.#counts[left + 1] ?? 0]
       this.#counts[node] = ofLeft + ofRight
       if (ofLeft > 0 && ofRight > 0) {
-        hashChildrenInto(this.#digests, node, this.#storedDigestView(left), this.#storedDigestView(left + 1))
-      } else this.#digests.set(this.#storedDigestView(ofLeft > 0 ? left : left + 1), node * hashBytes)
+        hashChildrenInto(
+          this.#digests,
+          node,
+          this.#storedDigestView(left),
+          this.#storedDigestView(left + 1),
+        )
+      } else
+        this.#digests.set(this.#storedDigestView(ofLeft > 0 ? left : left + 1), node * hashBytes)
     }
     this.#states[node] = known
   }
@@ -133,7 +139,7 @@ export class DigestTree {
   }
 
   /** Encodes the non-empty ranges with this first byte as a row for the database. */
-  save(firstByte: number): Buffer {
+  encodeRangesRow(firstByte: number): Buffer {
     const records: Buffer[] = []
     for (let low = 0; low < rangesPerRow; low++) {
       const node = storedCount + firstByte * rangesPerRow + low
@@ -154,7 +160,7 @@ export class DigestTree {
    * @returns The number of certified slots in its ranges.
    * @throws StoreFault if the row is damaged
    */
-  load(firstByte: number, row: Buffer): number {
+  loadRangesRow(firstByte: number, row: Buffer): number {
     if (row.length % recordBytes !== 0) throw new StoreFault('A row of digests is damaged.')
     let count = 0
     for (let at = 0; at < row.length; at += recordBytes) {

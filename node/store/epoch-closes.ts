@@ -5,7 +5,7 @@
  */
 import type Database from 'better-sqlite3'
 import type { CloseContentPage, CloseWithContent } from '../../cluster/ports.js'
-import { equalBytes, asPlainUint8Array } from '../../proto/basics/bytes.js'
+import { asPlainUint8Array, equalBytes } from '../../proto/basics/bytes.js'
 import {
   type CertifiedList,
   type CertifiedSlot,
@@ -72,7 +72,7 @@ export class EpochCloseStore {
   }
 
   /** Returns the CLOSEs of an epoch with their content, sorted by member. */
-  of(epoch: number): CloseWithContent[] {
+  closesOfEpoch(epoch: number): CloseWithContent[] {
     const { of, hasParts } = this.#statements
     const all = of.all(epoch).map(({ bytes }) => decodeEpochClose(asPlainUint8Array(bytes)))
     const paged = all.filter(({ member }) => hasParts.get(epoch, member) !== undefined)

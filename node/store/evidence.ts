@@ -29,7 +29,10 @@ export function createEvidenceStore(database: Database.Database): EvidenceStore 
 }
 
 /** Returns the member that a verified piece of evidence exposes, and the epoch. */
-function accusedMemberAndEpoch(evidence: Evidence): { readonly epoch: number; readonly member: number } {
+function accusedMemberAndEpoch(evidence: Evidence): {
+  readonly epoch: number
+  readonly member: number
+} {
   switch (evidence.kind) {
     case 'votes':
       return { epoch: evidence.first.vote.epoch, member: evidence.first.proof.member }

@@ -70,17 +70,17 @@ export class LazyDatabase {
   }
 
   /** Runs a query, and returns the column `count` of its only row, or 0 if there is none. */
-  count(sql: string, ...values: readonly unknown[]): number {
+  queryCount(sql: string, ...values: readonly unknown[]): number {
     return this.all<{ count: number | null }>(sql, ...values)[0]?.count ?? 0
   }
 
   /** Runs a statement, and returns the number of rows that it changed. */
-  run(sql: string, ...values: readonly unknown[]): number {
+  runAndCountChanges(sql: string, ...values: readonly unknown[]): number {
     return this.#writeOrFault((database) => database.prepare(sql).run(...values).changes)
   }
 
   /** Runs `write` in one transaction. */
-  together<Result>(write: () => Result): Result {
+  inTransaction<Result>(write: () => Result): Result {
     return this.#writeOrFault((database) => database.transaction(write)())
   }
 
@@ -89,7 +89,7 @@ export class LazyDatabase {
    * @returns False if another connection is reading. Try again later in that case.
    */
   tryEmptyWriteAheadLog(): boolean {
-    return this.#writeOrFault((database) => new WriteAheadLog(database).empty())
+    return this.#writeOrFault((database) => new WriteAheadLog(database).tryCheckpointAndTruncate())
   }
 
   /**

@@ -20,7 +20,7 @@ import { hashBytes } from '../../proto/limits.js'
 import { DigestTree, rangesPerRow, storedBits, storedCount } from './digest-tree.js'
 import { StoreFault } from './fault.js'
 import { hasTable } from './migrations.js'
-import { splitSlotPairs, countAndDigestOfSlots } from './range-hashes.js'
+import { countAndDigestOfSlots, splitSlotPairs } from './range-hashes.js'
 
 /** This table is created on first use and not by a migration, so that older versions can still open the store. */
 const bucketTable = `CREATE TABLE IF NOT EXISTS bucket_digests (
@@ -66,18 +66,21 @@ export function openRangeDigests(
     )
     .pluck()
   const stored = hasTable(database, 'range_digests') ? prepareDigestStatements(database) : undefined
-  const tree = new DigestTree(bucketNamesMax, (from, to) => countAndDigestOfSlots(certifiedSlotsBetween(from, to)))
+  const tree = new DigestTree(bucketNamesMax, (from, to) =>
+    countAndDigestOfSlots(certifiedSlotsBetween(from, to)),
+  )
   /** The first bytes whose ranges have changed since the digests were last written. */
   const changed = new Set<number>()
   const changedSinceStart = new Set<number>()
   let count = 0
   let fresh = 0
-  for (const row of stored?.digests.all() ?? []) count += tree.load(row.first_byte, row.digests)
+  for (const row of stored?.digests.all() ?? [])
+    count += tree.loadRangesRow(row.first_byte, row.digests)
   for (const { buckets } of (stored?.fresh ?? selectAllSlotPrefixes(database)).iterate()) {
     for (let at = 0; at < buckets.length; at += rangeBytes) {
       const range = buckets.readUInt16BE(at)
       recordSlotAddedToRange(range)
-      tree.stale(storedCount + range)
+      tree.markStaleUpToRoot(storedCount + range)
     }
   }
   tree.splitBucketsForNameCount(count)
@@ -102,7 +105,7 @@ export function openRangeDigests(
 
   /** Writes the digests of all changed ranges, and clears `fresh_slots`, which they include from then on. */
   function saveChangedDigests({ put, dropFresh }: DigestStatements): void {
-    for (const firstByte of changed) put.run(firstByte, tree.save(firstByte))
+    for (const firstByte of changed) put.run(firstByte, tree.encodeRangesRow(firstByte))
     dropFresh.run()
     changed.clear()
     fresh = 0
@@ -113,8 +116,9 @@ export function openRangeDigests(
       return count
     },
     summary(prefix) {
-      if (4 * prefix.length > storedBits) return countAndDigestOfSlots(certifiedSlotsWithPrefix(prefix))
-      return tree.summary(16 ** prefix.length + Number.parseInt(prefix || '0', 16))
+      if (4 * prefix.length > storedBits)
+        return countAndDigestOfSlots(certifiedSlotsWithPrefix(prefix))
+      return tree.countAndDigestOf(16 ** prefix.length + Number.parseInt(prefix || '0', 16))
     },
     pairs: certifiedSlotsWithPrefix,
     add(slots) {
@@ -138,9 +142,9 @@ export function openRangeDigests(
         if (!tree.isStale(node)) continue
         if (left === 0) return false
         left -= 1
-        tree.summary(node)
+        tree.countAndDigestOf(node)
       }
-      tree.summary(1)
+      tree.countAndDigestOf(1)
       return true
     },
     leave() {
@@ -149,7 +153,8 @@ export function openRangeDigests(
         saveChangedDigests(stored)
         database.exec(bucketTable)
         const put = database.prepare('INSERT OR REPLACE INTO bucket_digests VALUES (?, ?)')
-        for (const firstByte of changedSinceStart) put.run(firstByte, tree.encodeBucketsRow(firstByte))
+        for (const firstByte of changedSinceStart)
+          put.run(firstByte, tree.encodeBucketsRow(firstByte))
       })()
     },
   }

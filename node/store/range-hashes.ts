@@ -13,7 +13,11 @@ import { StoreFault } from './fault.js'
 const pairBytes = 2 * hashBytes
 
 /** A leaf is hashed in the layout that protobuf gives two fields of 32 bytes. */
-const leafStart = Buffer.concat([Buffer.of(0), domainSeparatedBytes('certified-leaf'), Buffer.of(0x0a, 32)])
+const leafStart = Buffer.concat([
+  Buffer.of(0),
+  domainSeparatedBytes('certified-leaf'),
+  Buffer.of(0x0a, 32),
+])
 const leaf = Buffer.concat([
   leafStart,
   Buffer.alloc(hashBytes),
@@ -53,7 +57,9 @@ export function splitSlotPairs({ buffer, byteOffset, length }: Buffer): Certifie
  */
 export function countAndDigestOfSlots(pairs: readonly CertifiedSlot[]): RangeSummary {
   if (pairs.length === 0) return emptySummary
-  const digest = Uint8Array.from(Buffer.from(merkleDigestOfSlotRange(pairs, 0, pairs.length), digestEncoding))
+  const digest = Uint8Array.from(
+    Buffer.from(merkleDigestOfSlotRange(pairs, 0, pairs.length), digestEncoding),
+  )
   return { count: pairs.length, digest }
 }
 
@@ -61,7 +67,11 @@ export function countAndDigestOfSlots(pairs: readonly CertifiedSlot[]): RangeSum
  * Returns the digest of the pairs from `from` up to `to`. They fork at the first bit in which the first and last slot
  * differ.
  */
-function merkleDigestOfSlotRange(pairs: readonly CertifiedSlot[], from: number, to: number): string {
+function merkleDigestOfSlotRange(
+  pairs: readonly CertifiedSlot[],
+  from: number,
+  to: number,
+): string {
   const [first, last] = [pairs[from], pairs[to - 1]]
   if (first === undefined || last === undefined) throw new RangeError('No pairs')
   if (to - from === 1) {

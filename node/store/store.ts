@@ -12,7 +12,7 @@ import type {
 } from '../../cluster/ports.js'
 import type { RangeSet } from '../../cluster/rules/range-set.js'
 import type { Slot } from '../../cluster/rules/slot.js'
-import { equalBytes, hexToBytes, asPlainUint8Array } from '../../proto/basics/bytes.js'
+import { asPlainUint8Array, equalBytes, hexToBytes } from '../../proto/basics/bytes.js'
 import type { CertifiedList, CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import type { Evidence } from '../../proto/decisions/evidence.js'
 import {
@@ -127,7 +127,9 @@ class SqliteStore implements NameStore {
     this.#log = new WriteAheadLog(database)
     this.#statements = prepareStatements(database)
     this.#newest = new RecentEntries(options.cachedNamesMax ?? cachedNamesDefault)
-    this.#commit = database.transaction((writes: TurnWrites) => this.#applyWritesInTransaction(writes))
+    this.#commit = database.transaction((writes: TurnWrites) =>
+      this.#applyWritesInTransaction(writes),
+    )
     this.#namesRoot = database.transaction(() => this.#ranges.summary('').digest)
   }
 
@@ -157,7 +159,7 @@ class SqliteStore implements NameStore {
   addManifest(one: CertifiedManifest): void {
     this.#writeOrResetCaches('A manifest cannot be stored', () => {
       this.#addManifest(one)
-      this.#log.flush()
+      this.#log.syncToDisk()
     })
   }
 
@@ -195,7 +197,7 @@ class SqliteStore implements NameStore {
     )
   }
 
-  encodedOf(slot: Uint8Array): EncodedCertificate | undefined {
+  encodedCertificateOfSlot(slot: Uint8Array): EncodedCertificate | undefined {
     return withStoreFault('A certificate cannot be read', () => {
       const row = this.#statements.ofSlot.get(slot)
       return row && { bytes: asPlainUint8Array(row.bytes), storedAtMs: row.stored_at_ms }
@@ -214,7 +216,7 @@ class SqliteStore implements NameStore {
     }
   }
 
-  idOf(slot: Uint8Array): Uint8Array | undefined {
+  certifiedIdOfSlot(slot: Uint8Array): Uint8Array | undefined {
     return withStoreFault('A certified slot cannot be read', () => {
       const id = this.#statements.idOf.get(slot)
       return id && asPlainUint8Array(id)
@@ -228,12 +230,14 @@ class SqliteStore implements NameStore {
     })
   }
 
-  slots(): readonly Slot[] {
+  undecidedSlots(): readonly Slot[] {
     return withStoreFault('Undecided slots cannot be read', () => this.#state.slots.all())
   }
 
-  closings(epoch: number): readonly CloseWithContent[] {
-    return withStoreFault('Closings cannot be read', () => this.#state.closings.of(epoch))
+  epochCloses(epoch: number): readonly CloseWithContent[] {
+    return withStoreFault('Closings cannot be read', () =>
+      this.#state.closings.closesOfEpoch(epoch),
+    )
   }
 
   coverPages(epoch: number, member: number, length: number): CertifiedList {
@@ -242,7 +246,7 @@ class SqliteStore implements NameStore {
     )
   }
 
-  settled(): number {
+  settledEpoch(): number {
     return withStoreFault('The settled epoch cannot be read', () => this.#state.settled())
   }
 
@@ -264,7 +268,7 @@ class SqliteStore implements NameStore {
     const added = this.#writeOrResetCaches('What was decided cannot be stored', () => {
       const certificates = this.#commit(writes)
       // This also makes all earlier commits durable, because they share one log.
-      if (writes.mayBeLost !== true) this.#log.flush()
+      if (writes.mayBeLost !== true) this.#log.syncToDisk()
       return certificates
     })
     for (const one of added) this.#updateCaches(one)

@@ -32,7 +32,7 @@ export class WriteAheadLog {
   }
 
   /** Makes all earlier commits durable. The log file exists as long as the database is open. */
-  flush(): void {
+  syncToDisk(): void {
     this.#file ??= openSync(this.#path, 'r+')
     fdatasyncSync(this.#file)
     this.offloadIfLarge()
@@ -68,7 +68,7 @@ export class WriteAheadLog {
    * wait for them, as SQLite would for the connection's timeout, because that would block this thread.
    * @returns Whether the log is empty.
    */
-  empty(): boolean {
+  tryCheckpointAndTruncate(): boolean {
     this.offloadIfLarge()
     if (this.#mover !== undefined) return false
     return this.#withZeroBusyTimeout(() => {
@@ -79,7 +79,7 @@ export class WriteAheadLog {
 
   /** Empties the log if it has grown beyond `logSpareBytes`. */
   truncateIfOversized(): void {
-    if (this.#bytes > logSpareBytes) this.empty()
+    if (this.#bytes > logSpareBytes) this.tryCheckpointAndTruncate()
   }
 
   /**

@@ -42,7 +42,9 @@ interface PoolWorker {
   chain: ManifestChain | undefined
 }
 
-export function createVerificationWorkerPool(options: VerificationOptions = {}): ClosableVerification {
+export function createVerificationWorkerPool(
+  options: VerificationOptions = {},
+): ClosableVerification {
   return new WorkerVerification(options)
 }
 
@@ -70,8 +72,13 @@ class WorkerVerification implements ClosableVerification {
     return this.#workers.size
   }
 
-  open(certificates: readonly EncodedCertificate[], chain: ManifestChain, done: OnVerified): void {
-    const poolWorker = certificates.length < this.#batchMin ? undefined : this.#leastBusyOrNewWorker()
+  verifyCertificates(
+    certificates: readonly EncodedCertificate[],
+    chain: ManifestChain,
+    done: OnVerified,
+  ): void {
+    const poolWorker =
+      certificates.length < this.#batchMin ? undefined : this.#leastBusyOrNewWorker()
     if (poolWorker === undefined) {
       setImmediate(done, undefined)
       return

@@ -49,7 +49,10 @@ function tryDecodeCertificate(bytes: Uint8Array): Certificate | undefined {
   return certificate
 }
 
-function isCertificateValidInChain(certificate: Certificate | undefined, known: ManifestChain | undefined): boolean {
+function isCertificateValidInChain(
+  certificate: Certificate | undefined,
+  known: ManifestChain | undefined,
+): boolean {
   if (certificate === undefined || known === undefined) return false
   return catchRefusal(() => openCertificate(certificate, known, signatures)) === undefined
 }

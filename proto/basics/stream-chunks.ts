@@ -7,7 +7,9 @@ interface ByteStream {
 }
 
 /** Yields the chunks of a stream. It is needed because not every browser can iterate over a ReadableStream. */
-export async function* iterateStreamChunks(stream: ByteStream): AsyncGenerator<Uint8Array, void, undefined> {
+export async function* iterateStreamChunks(
+  stream: ByteStream,
+): AsyncGenerator<Uint8Array, void, undefined> {
   const reader = stream.getReader()
   try {
     for (;;) {

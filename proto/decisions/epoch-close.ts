@@ -4,7 +4,13 @@
  * docs/protocol/epochs.md, "Epoch close".
  */
 import { bytesToHex, compareBytes, equalBytes } from '../basics/bytes.js'
-import { decodeCanonical, encode, expectSafeInteger, expectLength, expectPresent } from '../codec.js'
+import {
+  decodeCanonical,
+  encode,
+  expectLength,
+  expectPresent,
+  expectSafeInteger,
+} from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
   closeContentPartBytesMax,
@@ -14,8 +20,8 @@ import {
   signatureBytes,
 } from '../limits.js'
 import {
-  expectSameFederation,
   expectQuorumOfVoteProofs,
+  expectSameFederation,
   type ManifestChain,
   manifestAtEpoch,
   verifyMemberStatement,
@@ -27,7 +33,12 @@ import {
   verifyOwnerSignature,
 } from '../names/registration.js'
 import { domainSeparatedBytes, domainSeparatedHash } from '../signatures/domains.js'
-import { type SignatureVerifier, type Signer, type Verified, markAsVerified } from '../signatures/signatures.js'
+import {
+  markAsVerified,
+  type SignatureVerifier,
+  type Signer,
+  type Verified,
+} from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 import { IncrementalMerkleTree, leafHash } from './merkle.js'
 import { isSortedBySlot, treeRootAndCount } from './sorted-tree.js'
@@ -276,7 +287,11 @@ export function* verifyCloseContentInSteps<Covered extends CloseContent>(
     chain,
     signatures,
     atOnce,
-  }: { readonly chain: ManifestChain; readonly signatures: SignatureVerifier; readonly atOnce: number },
+  }: {
+    readonly chain: ManifestChain
+    readonly signatures: SignatureVerifier
+    readonly atOnce: number
+  },
 ): Generator<undefined, Verified<Covered>, unknown> {
   const { certified, locks } = content
   // Compare the counts before hashing anything, because any peer can forward an epoch close with content of any size.

@@ -12,7 +12,13 @@
  * may have rejoined without its disk between epochs.
  */
 import { equalBytes } from '../basics/bytes.js'
-import { decodeCanonical, encode, expectSafeInteger, expectMerklePath, expectPresent } from '../codec.js'
+import {
+  decodeCanonical,
+  encode,
+  expectMerklePath,
+  expectPresent,
+  expectSafeInteger,
+} from '../codec.js'
 import { RefusedError } from '../errors.js'
 import { evidenceBytesMax, pathLengthMax } from '../limits.js'
 import {
@@ -22,7 +28,7 @@ import {
   manifestSlotId,
   votingKeyOf,
 } from '../members/manifest.js'
-import { type SignatureVerifier, type Verified, markAsVerified } from '../signatures/signatures.js'
+import { markAsVerified, type SignatureVerifier, type Verified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 import {
   type CertifiedSlot,
@@ -31,16 +37,21 @@ import {
   type EpochClose,
   epochCloseToWire,
   type LockEntry,
-  toHashedLockEntry,
   lockLeafHash,
   readCertifiedSlot,
   readEpochClose,
   readLockEntry,
+  toHashedLockEntry,
   verifyEpochClose,
 } from './epoch-close.js'
 import { type Proposal, proposalToWire, readProposal, verifyProposalSignature } from './proposal.js'
 import { compareRounds } from './rounds.js'
-import { buildSlotProofs, type InclusionProof, isValidAbsenceProof, isValidInclusionProof } from './sorted-tree.js'
+import {
+  buildSlotProofs,
+  type InclusionProof,
+  isValidAbsenceProof,
+  isValidInclusionProof,
+} from './sorted-tree.js'
 import { isValidVoteProof, type ProvenVote, provenVoteToWire, readProvenVote } from './votes.js'
 
 export interface HiddenLock {
@@ -92,7 +103,12 @@ export function verifyEvidence(
 ): Verified<ExposedMember> {
   const { epoch, member } = findExposedMember(evidence, chain, signatures)
   const nodeKey = manifestAtEpoch(chain, epoch).members[member]?.nodeKey
-  return markAsVerified({ epoch, member, nodeKey: expectPresent(nodeKey, 'Member'), kind: evidence.kind })
+  return markAsVerified({
+    epoch,
+    member,
+    nodeKey: expectPresent(nodeKey, 'Member'),
+    kind: evidence.kind,
+  })
 }
 
 function findExposedMember(

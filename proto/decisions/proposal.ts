@@ -12,9 +12,14 @@ import {
   manifestAtEpoch,
   verifyMemberStatement,
 } from '../members/manifest.js'
-import { type Claim, claimId, slotIdOfClaim, claimToWire, readClaim } from '../names/claim.js'
+import { type Claim, claimId, claimToWire, readClaim, slotIdOfClaim } from '../names/claim.js'
 import { domainSeparatedBytes } from '../signatures/domains.js'
-import { type SignatureVerifier, type Signer, type Verified, markAsVerified } from '../signatures/signatures.js'
+import {
+  markAsVerified,
+  type SignatureVerifier,
+  type Signer,
+  type Verified,
+} from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 import { compareRounds, type RoundId } from './rounds.js'
 import { proofToWire, readProof, type VoteProof } from './votes.js'

@@ -3,10 +3,10 @@ import { equalBytes } from '../basics/bytes.js'
 import {
   decodeCanonical,
   encode,
-  expectSafeInteger,
   expectLength,
   expectMerklePath,
   expectPresent,
+  expectSafeInteger,
 } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
@@ -228,7 +228,10 @@ function expectValidBatchSignature(
   throw new RefusedError('bad-signature', 'The vote batch is not signed by its member.')
 }
 
-function pairVotesWithProofs(batch: VoteBatch, paths: readonly (readonly Uint8Array[])[]): ProvenVote[] {
+function pairVotesWithProofs(
+  batch: VoteBatch,
+  paths: readonly (readonly Uint8Array[])[],
+): ProvenVote[] {
   const { member, number, votes, signature } = batch
   return votes.flatMap((vote, leafIndex) => {
     if (!belongsToBatch(vote, batch)) return []

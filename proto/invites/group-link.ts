@@ -16,7 +16,7 @@ import { RefusedError } from '../errors.js'
 import { linkSecretBytes } from '../limits.js'
 import { expectNormalName } from '../names/names.js'
 import { sha256OfParts } from '../signatures/sha256.js'
-import { formatLink, linkChecksumBytes, extractVerifiedLinkContent } from './checksummed-link.js'
+import { extractVerifiedLinkContent, formatLink, linkChecksumBytes } from './checksummed-link.js'
 
 export interface GroupLink {
   /** The link's secret of 16 random bytes. Any user who knows it can request to join. */
@@ -74,7 +74,8 @@ function decodeLinkContent(content: Uint8Array): GroupLink {
   const secret = take(linkSecretBytes)
   const mark = take(markBytes)
   const [count = 0] = take(1)
-  if (count < 1 || count > linkNamesMax) throw malformedError('This link does not contain any members.')
+  if (count < 1 || count > linkNamesMax)
+    throw malformedError('This link does not contain any members.')
   const names = Array.from({ length: count }, () => {
     const [length = 0] = take(1)
     return expectNormalName(decodeUtf8OrRefuse(take(length)))

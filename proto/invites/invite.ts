@@ -87,7 +87,9 @@ function attachTrailingCode(tail: string, invite: FederationInvite): FederationI
   if (parseInvitationCode(code) !== undefined) return { ...invite, code }
   // Whitespace next to the hyphen means that ordinary text follows, not a code.
   if (gap !== '' || (rest !== '' && /^\s/.test(rest))) return invite
-  throw malformedError('The code at the end of this invite is cut off or has a typo. Copy all of it.')
+  throw malformedError(
+    'The code at the end of this invite is cut off or has a typo. Copy all of it.',
+  )
 }
 
 const schemeMatchesMax = 20
@@ -184,7 +186,10 @@ function describeInvalidId(text: string): string {
 
 /** Whether an address begins with a complete key, as Nym addresses do, but is not a complete Nym address. */
 function isTruncatedAddress(address: string): boolean {
-  return /^[1-9A-HJ-NP-Za-km-z]{32,44}([.@]|$)/.test(address) && tryParseMixnetAddress(address) === undefined
+  return (
+    /^[1-9A-HJ-NP-Za-km-z]{32,44}([.@]|$)/.test(address) &&
+    tryParseMixnetAddress(address) === undefined
+  )
 }
 
 function malformedError(message: string): RefusedError {

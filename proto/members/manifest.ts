@@ -1,10 +1,16 @@
 /** Manifests, which list the members and the policy of an epoch. See docs/protocol/epochs.md, "Manifests". */
 
-import { bytesToHex, equalBytes, asPlainUint8Array, uint32BigEndianBytes } from '../basics/bytes.js'
+import { asPlainUint8Array, bytesToHex, equalBytes, uint32BigEndianBytes } from '../basics/bytes.js'
 import { countWithNoun } from '../basics/count-with-noun.js'
 import { decodeCanonical, encode, expectLength, expectMultiaddrs, expectPresent } from '../codec.js'
 import { quorumSizeOf } from '../decisions/quorum.js'
-import { isValidVoteProof, proofToWire, readProof, type Vote, type VoteProof } from '../decisions/votes.js'
+import {
+  isValidVoteProof,
+  proofToWire,
+  readProof,
+  type Vote,
+  type VoteProof,
+} from '../decisions/votes.js'
 import { RefusedError } from '../errors.js'
 import {
   certifiedManifestBytesMax,
@@ -16,7 +22,12 @@ import {
 } from '../limits.js'
 import { domainSeparatedBytes, domainSeparatedHash } from '../signatures/domains.js'
 import { sha256 } from '../signatures/sha256.js'
-import { type SignatureVerifier, type Signer, type Verified, markAsVerified } from '../signatures/signatures.js'
+import {
+  markAsVerified,
+  type SignatureVerifier,
+  type Signer,
+  type Verified,
+} from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 import { describePolicyProblem, type FederationPolicy, policyToWire, readPolicy } from './policy.js'
 

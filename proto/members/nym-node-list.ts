@@ -5,10 +5,10 @@
 import {
   decodeCanonical,
   encode,
-  expectStrictlyAscending,
-  expectSafeInteger,
   expectLength,
   expectPresent,
+  expectSafeInteger,
+  expectStrictlyAscending,
 } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
@@ -21,7 +21,12 @@ import {
   signedNymNodeListBytesMax,
 } from '../limits.js'
 import { domainSeparatedBytes } from '../signatures/domains.js'
-import { type SignatureVerifier, type Signer, type Verified, markAsVerified } from '../signatures/signatures.js'
+import {
+  markAsVerified,
+  type SignatureVerifier,
+  type Signer,
+  type Verified,
+} from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 
 /** The identity key and HTTP address of a nym-node. */
@@ -106,8 +111,17 @@ export function isHostNameOrIpAddress(text: string): boolean {
  * member.
  * @throws RefusedError `bad-signature`
  */
-export function verifyNymNodeList(one: NymNodeList, signatures: SignatureVerifier): Verified<NymNodeList> {
-  if (!signatures.verifyEd25519(one.nodeKey, domainSeparatedBytes('nym-nodes', one.bytes), one.signature)) {
+export function verifyNymNodeList(
+  one: NymNodeList,
+  signatures: SignatureVerifier,
+): Verified<NymNodeList> {
+  if (
+    !signatures.verifyEd25519(
+      one.nodeKey,
+      domainSeparatedBytes('nym-nodes', one.bytes),
+      one.signature,
+    )
+  ) {
     throw new RefusedError('bad-signature', 'The list of nym-nodes is not signed by its member.')
   }
   return markAsVerified(one)

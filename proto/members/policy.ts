@@ -1,7 +1,7 @@
 /**
  * The policy of an epoch: the rules that a manifest sets besides its members. See docs/protocol/epochs.md, "Manifests".
  */
-import { expectSafeInteger, expectPresent } from '../codec.js'
+import { expectPresent, expectSafeInteger } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import { admissionBitsMax, durationMsMax, nameLengthLimit } from '../limits.js'
 import type { NameGrammar } from '../names/names.js'

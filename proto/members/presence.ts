@@ -5,11 +5,11 @@
 import {
   decodeCanonical,
   encode,
-  expectSafeInteger,
   expectLength,
-  expectPrintableLine,
   expectMultiaddrs,
   expectPresent,
+  expectPrintableLine,
+  expectSafeInteger,
   expectTimestampMs,
 } from '../codec.js'
 import { RefusedError } from '../errors.js'
@@ -23,7 +23,12 @@ import {
   versionLengthMax,
 } from '../limits.js'
 import { domainSeparatedBytes } from '../signatures/domains.js'
-import { type SignatureVerifier, type Signer, type Verified, markAsVerified } from '../signatures/signatures.js'
+import {
+  markAsVerified,
+  type SignatureVerifier,
+  type Signer,
+  type Verified,
+} from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 
 export type Role = 'member' | 'mirror'
@@ -137,8 +142,17 @@ export function readPresence(signed: wire.SignedPresence.$Properties | null | un
  * belongs to.
  * @throws RefusedError `bad-signature`
  */
-export function verifyPresenceSignature(one: Presence, signatures: SignatureVerifier): Verified<Presence> {
-  if (!signatures.verifyEd25519(one.nodeKey, domainSeparatedBytes('presence', one.bytes), one.signature)) {
+export function verifyPresenceSignature(
+  one: Presence,
+  signatures: SignatureVerifier,
+): Verified<Presence> {
+  if (
+    !signatures.verifyEd25519(
+      one.nodeKey,
+      domainSeparatedBytes('presence', one.bytes),
+      one.signature,
+    )
+  ) {
     throw new RefusedError('bad-signature', 'The presence is not signed by its node.')
   }
   return markAsVerified(one)

@@ -5,9 +5,9 @@
 import {
   decodeCanonical,
   encode,
-  expectStrictlyAscending,
   expectLength,
   expectPresent,
+  expectStrictlyAscending,
   expectTimestampMs,
 } from '../codec.js'
 import { RefusedError } from '../errors.js'
@@ -21,7 +21,12 @@ import {
   signedQualityReportBytesMax,
 } from '../limits.js'
 import { domainSeparatedBytes } from '../signatures/domains.js'
-import { type SignatureVerifier, type Signer, type Verified, markAsVerified } from '../signatures/signatures.js'
+import {
+  markAsVerified,
+  type SignatureVerifier,
+  type Signer,
+  type Verified,
+} from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 
 /**
@@ -66,7 +71,12 @@ export function encodeQualityReport({ bytes, signature }: QualityReport): Uint8A
  */
 export function decodeQualityReport(encoded: Uint8Array): QualityReport {
   const what = 'Signed quality report'
-  const signed = decodeCanonical(wire.SignedQualityReport, encoded, signedQualityReportBytesMax, what)
+  const signed = decodeCanonical(
+    wire.SignedQualityReport,
+    encoded,
+    signedQualityReportBytesMax,
+    what,
+  )
   const { report: bytes, signature } = signed
   const one = decodeCanonical(wire.QualityReport, bytes, qualityReportBytesMax, 'Quality report')
   return {
@@ -84,7 +94,12 @@ function readNodes(
   nodes: readonly wire.MeasuredNode.$Properties[],
   countMax: number,
 ): readonly MeasuredNode[] {
-  return expectStrictlyAscending(nodes.map(readNode), ({ nodeKey }) => nodeKey, countMax, 'Quality report')
+  return expectStrictlyAscending(
+    nodes.map(readNode),
+    ({ nodeKey }) => nodeKey,
+    countMax,
+    'Quality report',
+  )
 }
 
 function readNode(node: wire.MeasuredNode.$Properties): MeasuredNode {
@@ -108,7 +123,13 @@ export function verifyQualityReport(
   one: QualityReport,
   signatures: SignatureVerifier,
 ): Verified<QualityReport> {
-  if (!signatures.verifyEd25519(one.nodeKey, domainSeparatedBytes('quality', one.bytes), one.signature)) {
+  if (
+    !signatures.verifyEd25519(
+      one.nodeKey,
+      domainSeparatedBytes('quality', one.bytes),
+      one.signature,
+    )
+  ) {
     throw new RefusedError('bad-signature', 'The quality report is not signed by its node.')
   }
   return markAsVerified(one)

@@ -13,7 +13,12 @@ import {
   vouchersPerDayMax,
 } from '../limits.js'
 import { domainSeparatedBytes } from '../signatures/domains.js'
-import { type SignatureVerifier, type Signer, type Verified, markAsVerified } from '../signatures/signatures.js'
+import {
+  markAsVerified,
+  type SignatureVerifier,
+  type Signer,
+  type Verified,
+} from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 
 export interface VoucherContent {
@@ -48,7 +53,12 @@ export function encodeVoucher({ bytes, signature }: Voucher): Uint8Array {
  * @throws RefusedError `malformed`, `oversized`
  */
 export function decodeVoucher(encoded: Uint8Array): Voucher {
-  const signed = decodeCanonical(wire.SignedVoucher, encoded, signedVoucherBytesMax, 'Signed voucher')
+  const signed = decodeCanonical(
+    wire.SignedVoucher,
+    encoded,
+    signedVoucherBytesMax,
+    'Signed voucher',
+  )
   const { voucher: bytes, signature } = signed
   const one = decodeCanonical(wire.Voucher, bytes, voucherBytesMax, 'Voucher')
   if (one.number < 1 || one.number > vouchersPerDayMax) {
@@ -70,8 +80,17 @@ export function decodeVoucher(encoded: Uint8Array): Voucher {
  * signer is a member.
  * @throws RefusedError `bad-signature`
  */
-export function verifyVoucherSignature(one: Voucher, signatures: SignatureVerifier): Verified<Voucher> {
-  if (!signatures.verifyEd25519(one.nodeKey, domainSeparatedBytes('voucher', one.bytes), one.signature)) {
+export function verifyVoucherSignature(
+  one: Voucher,
+  signatures: SignatureVerifier,
+): Verified<Voucher> {
+  if (
+    !signatures.verifyEd25519(
+      one.nodeKey,
+      domainSeparatedBytes('voucher', one.bytes),
+      one.signature,
+    )
+  ) {
     throw new RefusedError('bad-signature', 'The voucher is not signed by the node that it names.')
   }
   return markAsVerified(one)

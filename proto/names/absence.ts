@@ -9,7 +9,12 @@ import {
   signatureBytes,
 } from '../limits.js'
 import { domainSeparatedBytes } from '../signatures/domains.js'
-import { type SignatureVerifier, type Signer, type Verified, markAsVerified } from '../signatures/signatures.js'
+import {
+  markAsVerified,
+  type SignatureVerifier,
+  type Signer,
+  type Verified,
+} from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 import { expectNormalName } from './names.js'
 
@@ -39,7 +44,9 @@ export function absenceToWire(one: SignedNameAbsence): wire.SignedAbsence.$Prope
  * Converts a signed absence from its wire form, without verifying it.
  * @throws RefusedError `malformed`, `oversized`, `invalid-name`
  */
-export function readAbsence(signed: wire.SignedAbsence.$Properties | null | undefined): SignedNameAbsence {
+export function readAbsence(
+  signed: wire.SignedAbsence.$Properties | null | undefined,
+): SignedNameAbsence {
   const { absence, signature } = expectPresent(signed, 'Signed absence')
   const bytes = absence ?? new Uint8Array()
   const one = decodeCanonical(wire.Absence, bytes, absenceBytesMax, 'Absence')
@@ -59,8 +66,17 @@ export function readAbsence(signed: wire.SignedAbsence.$Properties | null | unde
  * the absence answers.
  * @throws RefusedError `bad-signature`
  */
-export function verifyAbsenceSignature(one: SignedNameAbsence, signatures: SignatureVerifier): Verified<SignedNameAbsence> {
-  if (!signatures.verifyEd25519(one.nodeKey, domainSeparatedBytes('absence', one.bytes), one.signature)) {
+export function verifyAbsenceSignature(
+  one: SignedNameAbsence,
+  signatures: SignatureVerifier,
+): Verified<SignedNameAbsence> {
+  if (
+    !signatures.verifyEd25519(
+      one.nodeKey,
+      domainSeparatedBytes('absence', one.bytes),
+      one.signature,
+    )
+  ) {
     throw new RefusedError('bad-signature', 'The absence is not signed by its node.')
   }
   return markAsVerified(one)

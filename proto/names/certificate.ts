@@ -9,12 +9,12 @@ import { proofToWire, readProof, type Vote, type VoteProof } from '../decisions/
 import { RefusedError } from '../errors.js'
 import { certificateBytesMax, membersMax } from '../limits.js'
 import {
-  expectSameFederation,
   expectQuorumOfVoteProofs,
+  expectSameFederation,
   type ManifestChain,
   manifestAtEpoch,
 } from '../members/manifest.js'
-import { type SignatureVerifier, type Verified, markAsVerified } from '../signatures/signatures.js'
+import { markAsVerified, type SignatureVerifier, type Verified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 import {
   type Registration,
@@ -50,7 +50,9 @@ export function encodeCertificate(certificate: Certificate): Uint8Array {
  * @throws RefusedError `malformed`, `oversized`, `invalid-name`, `invalid-registration`
  */
 export function decodeCertificate(bytes: Uint8Array): Certificate {
-  return readCertificate(decodeCanonical(wire.Certificate, bytes, certificateBytesMax, 'Certificate'))
+  return readCertificate(
+    decodeCanonical(wire.Certificate, bytes, certificateBytesMax, 'Certificate'),
+  )
 }
 
 /**
@@ -126,5 +128,10 @@ export function expectValidPrecommitQuorum(
       'The certificate is older than the epoch that its claim names.',
     )
   }
-  expectQuorumOfVoteProofs(precommitVoteOf(certificate), precommits, manifestAtEpoch(chain, epoch), signatures)
+  expectQuorumOfVoteProofs(
+    precommitVoteOf(certificate),
+    precommits,
+    manifestAtEpoch(chain, epoch),
+    signatures,
+  )
 }

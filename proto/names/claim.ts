@@ -13,7 +13,7 @@ import {
   readApprovedManifest,
   verifyApprovedManifest,
 } from '../members/manifest.js'
-import { type SignatureVerifier, type Verified, markAsVerified } from '../signatures/signatures.js'
+import { markAsVerified, type SignatureVerifier, type Verified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 import {
   type Registration,

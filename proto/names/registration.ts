@@ -6,9 +6,9 @@ import { asciiBytes, bytesToHex, uint32BigEndianBytes } from '../basics/bytes.js
 import {
   decodeCanonical,
   encode,
-  expectSafeInteger,
   expectLength,
   expectPresent,
+  expectSafeInteger,
   expectTimestampMs,
 } from '../codec.js'
 import { RefusedError } from '../errors.js'
@@ -73,7 +73,11 @@ const schemes = new Map<Scheme, wire.Scheme>([
   ['nymchat', wire.Scheme.NYMCHAT],
 ])
 
-function requireMapKeyForValue<Key, Value>(map: ReadonlyMap<Key, Value>, value: Value, what: string): Key {
+function requireMapKeyForValue<Key, Value>(
+  map: ReadonlyMap<Key, Value>,
+  value: Value,
+  what: string,
+): Key {
   for (const [key, candidate] of map) if (candidate === value) return key
   throw new RefusedError('invalid-registration', `${what}: unknown value ${value}.`)
 }
@@ -92,7 +96,9 @@ export function registrationId(bytes: Uint8Array): Uint8Array {
  * the nonce is a hash of the registration (docs/protocol/nymchat.md, "A node as server").
  */
 export function registrationSigningBytes(bytes: Uint8Array, scheme: Scheme): Uint8Array {
-  return scheme === 'nymchat' ? asciiBytes(nymchatNonceOfRegistration(bytes)) : domainSeparatedBytes('registration', bytes)
+  return scheme === 'nymchat'
+    ? asciiBytes(nymchatNonceOfRegistration(bytes))
+    : domainSeparatedBytes('registration', bytes)
 }
 
 /** Returns the nonce of 32 hex digits that a nymCHAT client is asked to sign for this registration. */
@@ -154,7 +160,12 @@ export function encodeSignedRegistration(one: Registration): Uint8Array {
  */
 export function decodeSignedRegistration(bytes: Uint8Array): Registration {
   return readRegistration(
-    decodeCanonical(wire.SignedRegistration, bytes, signedRegistrationBytesMax, 'Signed registration'),
+    decodeCanonical(
+      wire.SignedRegistration,
+      bytes,
+      signedRegistrationBytesMax,
+      'Signed registration',
+    ),
   )
 }
 
@@ -279,6 +290,8 @@ export function isRotationBy(
 }
 
 /** Returns the keys that may log in: the device keys, or the owner key if no device is listed. */
-export function keysAllowedToLogIn(one: Pick<Registration, 'devices' | 'ownerKey'>): readonly Uint8Array[] {
+export function keysAllowedToLogIn(
+  one: Pick<Registration, 'devices' | 'ownerKey'>,
+): readonly Uint8Array[] {
   return one.devices.length > 0 ? one.devices : [one.ownerKey]
 }

@@ -3,7 +3,7 @@
  * `httpSamples` in test/vectors/nym-sdk.json.
  */
 import { base58 } from '@scure/base'
-import { type NymEpoch, type EpochOrigin, initialEpochId } from './epochs.js'
+import { type EpochOrigin, initialEpochId, type NymEpoch } from './epochs.js'
 
 export interface ListedNode {
   readonly id: number
@@ -89,8 +89,14 @@ const post = (path: string, answer: NymApiDocument['answer']): NymApiDocument =>
 export const nymApiDocuments: readonly NymApiDocument[] = [
   get('v1/epoch/key-rotation-info', keyRotationInfo),
   get('v1/nym-nodes/rewarded-set', rewardedSetResponse),
-  get('v2/unstable/nym-nodes/skimmed/mixnodes/active', createNodeListHandler(isActive, toSkimmedNodeJson)),
-  get('v2/unstable/nym-nodes/skimmed/entry-gateways', createNodeListHandler(isGateway, toSkimmedNodeJson)),
+  get(
+    'v2/unstable/nym-nodes/skimmed/mixnodes/active',
+    createNodeListHandler(isActive, toSkimmedNodeJson),
+  ),
+  get(
+    'v2/unstable/nym-nodes/skimmed/entry-gateways',
+    createNodeListHandler(isGateway, toSkimmedNodeJson),
+  ),
   get(
     'v2/unstable/nym-nodes/skimmed',
     createNodeListHandler(() => true, toSkimmedNodeJson),

@@ -8,7 +8,9 @@ export function base64Of(bytes: Uint8Array): string {
     const [a = 0, b, c] = bytes.subarray(i, i + 3)
     const bits = (a << 16) | ((b ?? 0) << 8) | (c ?? 0)
     text += base64CharacterOf(bits >> 18) + base64CharacterOf(bits >> 12)
-    text += (b === undefined ? '=' : base64CharacterOf(bits >> 6)) + (c === undefined ? '=' : base64CharacterOf(bits))
+    text +=
+      (b === undefined ? '=' : base64CharacterOf(bits >> 6)) +
+      (c === undefined ? '=' : base64CharacterOf(bits))
   }
   return text
 }

@@ -110,10 +110,14 @@ export function encryptPayload(
 export function decryptPayload(payload: JsonObject, privateKey: Uint8Array): Uint8Array {
   const pem = payload.get('ephemeralPublicKey')
   const body = payload.get('encryptedBody')
-  if (typeof pem !== 'string' || !isJsonObject(body)) throw malformedError('The message is incomplete.')
+  if (typeof pem !== 'string' || !isJsonObject(body))
+    throw malformedError('The message is incomplete.')
   const salt = parseHexOrRefuse(payload.get('salt'), saltBytes)
   const iv = parseHexOrRefuse(body.get('iv'), ivBytes)
-  const sealed = concatBytes(parseHexOrRefuse(body.get('ciphertext')), parseHexOrRefuse(body.get('tag'), tagBytes))
+  const sealed = concatBytes(
+    parseHexOrRefuse(body.get('ciphertext')),
+    parseHexOrRefuse(body.get('tag'), tagBytes),
+  )
   const key = deriveMessageKey(privateKey, keyOfPem(pem), salt)
   try {
     return gcm(key, iv).decrypt(sealed)
@@ -123,7 +127,11 @@ export function decryptPayload(payload: JsonObject, privateKey: Uint8Array): Uin
 }
 
 /** Derives the message key with HKDF-SHA256 from the x coordinate of the ECDH shared point. */
-function deriveMessageKey(privateKey: Uint8Array, publicKey: Uint8Array, salt: Uint8Array): Uint8Array {
+function deriveMessageKey(
+  privateKey: Uint8Array,
+  publicKey: Uint8Array,
+  salt: Uint8Array,
+): Uint8Array {
   let shared: Uint8Array
   try {
     shared = p256.getSharedSecret(privateKey, publicKey, true).subarray(1)

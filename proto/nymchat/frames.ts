@@ -22,7 +22,10 @@ export type ReplyContext = 'registration' | 'login' | 'query' | 'chat'
  * Serialises a server's reply.
  * @param signature The server's signature over `content`, as DER in hex.
  */
-export function serialiseServerReply({ action, context, content }: UnsignedServerReply, signature: string): string {
+export function serialiseServerReply(
+  { action, context, content }: UnsignedServerReply,
+  signature: string,
+): string {
   return stringifyLikePython(jsonObject({ action, content, context, signature }))
 }
 
@@ -86,5 +89,7 @@ export const clientFrames = {
     stringifyLikePython(jsonObject({ action: 'send', content, signature })),
   /** Builds a frame that goes straight to a contact's mixnet address. Its content is the same as for `send`. */
   direct: (content: string, signature: string) =>
-    stringifyLikePython(jsonObject({ action: 'incomingMessage', content, context: 'chat', signature })),
+    stringifyLikePython(
+      jsonObject({ action: 'incomingMessage', content, context: 'chat', signature }),
+    ),
 } as const

@@ -72,7 +72,9 @@ export function stringifyLikePython(value: JsonValue): string {
   if (typeof value === 'boolean') return value ? 'true' : 'false'
   if (typeof value === 'string') return quoteStringLikePython(value)
   if (isJsonObject(value)) {
-    const members = [...value].map(([name, one]) => `${quoteStringLikePython(name)}: ${stringifyLikePython(one)}`)
+    const members = [...value].map(
+      ([name, one]) => `${quoteStringLikePython(name)}: ${stringifyLikePython(one)}`,
+    )
     return `{${members.join(', ')}}`
   }
   if ('digits' in value) return value.digits

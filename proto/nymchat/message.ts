@@ -6,7 +6,13 @@ import { concatBytes } from '../basics/bytes.js'
 import { RefusedError } from '../errors.js'
 import { envelopeBytesMax, messageIdBytes } from '../limits.js'
 import { domainSeparatedHash } from '../signatures/domains.js'
-import { type JsonObject, type JsonValue, jsonObject, parseJsonObject, stringifyLikePython } from './json.js'
+import {
+  type JsonObject,
+  type JsonValue,
+  jsonObject,
+  parseJsonObject,
+  stringifyLikePython,
+} from './json.js'
 import { normaliseToLowS, signatureOfHex } from './signature.js'
 import { tryDecodeUtf8, tryEncodeUtf8 } from './text.js'
 
@@ -19,7 +25,12 @@ export interface MessageParts {
 }
 
 /** Serialises the `content` of a `send`. The sender signs exactly this text. */
-export function serialiseSendContent({ sender, recipient, body, senderPublicKey }: MessageParts): string {
+export function serialiseSendContent({
+  sender,
+  recipient,
+  body,
+  senderPublicKey,
+}: MessageParts): string {
   const first = senderPublicKey === undefined ? {} : { senderPublicKey }
   return stringifyLikePython(jsonObject({ sender, recipient, body, encrypted: true, ...first }))
 }

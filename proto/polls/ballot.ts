@@ -3,7 +3,7 @@
  * signs the voter's choice, so a copied ballot cannot be used for another choice. A pass is a ticket without a choice.
  * See docs/protocol/polls.md, "Tickets".
  */
-import { packIndicesIntoBitSet, hasBit } from '../basics/bits.js'
+import { hasBit, packIndicesIntoBitSet } from '../basics/bits.js'
 import { equalBytes, uint32BigEndianBytes } from '../basics/bytes.js'
 import { decodeCanonical, encode, expectLength, expectPresent } from '../codec.js'
 import { RefusedError } from '../errors.js'
@@ -48,7 +48,12 @@ export function ticketBytesToBlindSign(
   return domainSeparatedBytes('ticket', hash, uint32BigEndianBytes(day), key)
 }
 
-export function ticketToWire({ key, day, signers, signature }: PollTicket): wire.Ticket.$Properties {
+export function ticketToWire({
+  key,
+  day,
+  signers,
+  signature,
+}: PollTicket): wire.Ticket.$Properties {
   return { key, day, signers: packIndicesIntoBitSet(signers, membersMax), signature }
 }
 
@@ -143,7 +148,12 @@ export function ballotListSigningBytes(
 ): Uint8Array {
   const all = new Uint8Array(ids.length * hashBytes)
   for (const [i, id] of ids.entries()) all.set(id, i * hashBytes)
-  return domainSeparatedBytes('ballots', hash, uint32BigEndianBytes(ids.length), domainSeparatedHash('ballots', all))
+  return domainSeparatedBytes(
+    'ballots',
+    hash,
+    uint32BigEndianBytes(ids.length),
+    domainSeparatedHash('ballots', all),
+  )
 }
 
 /**

@@ -31,7 +31,9 @@ export interface BlindSigner {
 }
 
 /** Returns the signer whose secret is the sum of one share for each seed. @param seeds 48 secret bytes each */
-export function blindSignerFromSeeds(...seeds: readonly [Uint8Array, ...Uint8Array[]]): BlindSigner {
+export function blindSignerFromSeeds(
+  ...seeds: readonly [Uint8Array, ...Uint8Array[]]
+): BlindSigner {
   const secret = seeds.reduce((sum, seed) => Fr.add(sum, deriveNonZeroScalar(seed)), 0n)
   return { secret, publicKey: keys.BASE.multiply(secret).toBytes() }
 }
@@ -141,14 +143,19 @@ export function isValidBlindSignature(
  * Adds the signers' answers and removes the blinding, which gives their joint signature.
  * @throws RefusedError `malformed`
  */
-export function combineAndUnblindSignatures(answers: readonly Uint8Array[], { factor }: BlindedMessage): Uint8Array {
+export function combineAndUnblindSignatures(
+  answers: readonly Uint8Array[],
+  { factor }: BlindedMessage,
+): Uint8Array {
   return sumSignaturePoints(answers)
     .multiply(Fr.inv(bytesToBigInt(factor)))
     .toBytes()
 }
 
 /** Adds the answers of all shares of a secret, which gives the secret's own answer. Returns undefined if one is not a point. */
-export function combineBlindSignatureShares(answers: readonly Uint8Array[]): Uint8Array | undefined {
+export function combineBlindSignatureShares(
+  answers: readonly Uint8Array[],
+): Uint8Array | undefined {
   try {
     return sumSignaturePoints(answers).toBytes()
   } catch (error) {

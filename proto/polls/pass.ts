@@ -9,7 +9,7 @@ import { asciiBytes, concatBytes, equalBytes } from '../basics/bytes.js'
 import { normalisePastedText } from '../basics/pasted-text.js'
 import { RefusedError } from '../errors.js'
 import { sha256OfParts } from '../signatures/sha256.js'
-import { readTicket, type PollTicket, ticketToWire } from './ballot.js'
+import { type PollTicket, readTicket, ticketToWire } from './ballot.js'
 import type { PollFile } from './poll-file.js'
 
 export interface ServicePass {

@@ -2,7 +2,7 @@
 import { equalBytes } from '../basics/bytes.js'
 import { RefusedError } from '../errors.js'
 import type { Manifest } from '../members/manifest.js'
-import { type SignatureVerifier, type Verified, markAsVerified } from '../signatures/signatures.js'
+import { markAsVerified, type SignatureVerifier, type Verified } from '../signatures/signatures.js'
 import { type Ballot, type PollTicket, ticketBytesToBlindSign, voteSigningBytes } from './ballot.js'
 import { isKeyProven, isSignedBy } from './blind-signatures.js'
 import {
@@ -83,7 +83,8 @@ export function* verifyPollFileInSteps(
   }
   if (head.epoch !== manifest.epoch) throw malformedError('This poll is of another epoch.')
   verifyPollHead(file, signatures)
-  if (members.length < manifest.quorum) throw malformedError('Too few members take part in this poll.')
+  if (members.length < manifest.quorum)
+    throw malformedError('Too few members take part in this poll.')
   const keys = members.flatMap(({ member, keys }) => keys.map((key, day) => ({ member, key, day })))
   // Check the cheap signatures first, so that only members can make a node verify an expensive invalid proof.
   for (const { member, key, day } of keys) {

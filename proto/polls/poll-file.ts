@@ -5,7 +5,7 @@
 
 import { asPlainUint8Array, uint32BigEndianBytes } from '../basics/bytes.js'
 import { dayMs } from '../basics/days.js'
-import { decodeCanonical, encode, expectStrictlyAscending, expectLength } from '../codec.js'
+import { decodeCanonical, encode, expectLength, expectStrictlyAscending } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
   ageDaysMax,
@@ -27,7 +27,7 @@ import {
 } from '../limits.js'
 import { expectNormalName } from '../names/names.js'
 import { domainSeparatedBytes, domainSeparatedHash } from '../signatures/domains.js'
-import { type SignatureVerifier, type Verified, markAsVerified } from '../signatures/signatures.js'
+import { markAsVerified, type SignatureVerifier, type Verified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 
 export interface PollHeadContent {
@@ -135,7 +135,8 @@ export function decodePollHead(received: Uint8Array): PollHead {
   if (isPass && choices.length > 0) throw malformedError('A pass has no choices.')
   const days = lastDay - firstDay + 1
   const daysMax = isPass ? passDaysMax : pollDaysMax
-  if (days < 1 || days > daysMax) throw malformedError(`A poll can be open for 1 to ${daysMax} days.`)
+  if (days < 1 || days > daysMax)
+    throw malformedError(`A poll can be open for 1 to ${daysMax} days.`)
   // Formatting a date this late would throw.
   if (pollEndMs(one) > timeMsMax) throw malformedError('This date does not exist.')
   if (ageDays > ageDaysMax)
@@ -251,7 +252,8 @@ export function decodePollFile(received: Uint8Array): PollFile {
   const head = decodePollHead(one.head)
   const members = one.members.map((entry): PollMember => {
     const keys = (entry.keys ?? []).map(readPollKey)
-    if (keys.length !== keysPerMember(head)) throw malformedError('A member has another number of keys.')
+    if (keys.length !== keysPerMember(head))
+      throw malformedError('A member has another number of keys.')
     return { member: entry.member ?? 0, keys }
   })
   const sorted = expectStrictlyAscending(
@@ -260,7 +262,8 @@ export function decodePollFile(received: Uint8Array): PollFile {
     membersMax,
     'Members',
   )
-  if (sorted.some(({ member }) => member >= membersMax)) throw malformedError('There is no such member.')
+  if (sorted.some(({ member }) => member >= membersMax))
+    throw malformedError('There is no such member.')
   return {
     bytes,
     hash: domainSeparatedHash('poll-file', bytes),

@@ -4,7 +4,7 @@
  * file".
  */
 import { base64 } from '@scure/base'
-import { packIndicesIntoBitSet, hasBit } from '../basics/bits.js'
+import { hasBit, packIndicesIntoBitSet } from '../basics/bits.js'
 import { bytesToHex, compareBytes, equalBytes } from '../basics/bytes.js'
 import { RefusedError } from '../errors.js'
 import { membersMax } from '../limits.js'

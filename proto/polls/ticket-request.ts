@@ -38,7 +38,13 @@ export interface AcknowledgingMembers {
 
 export function ticketRequestBytes({ pollId, day, name, blinded }: TicketRequest): Uint8Array {
   const nameBytes = asciiBytes(name)
-  return concatBytes(pollId, uint32BigEndianBytes(day), Uint8Array.of(nameBytes.length), nameBytes, blinded)
+  return concatBytes(
+    pollId,
+    uint32BigEndianBytes(day),
+    Uint8Array.of(nameBytes.length),
+    nameBytes,
+    blinded,
+  )
 }
 
 export function ticketAckSigningBytes(request: TicketRequest): Uint8Array {

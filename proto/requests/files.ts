@@ -3,7 +3,7 @@
  * recipients know. On the wire the blob store is called `shelf`, and a chunk `piece`. See docs/protocol/messages.md,
  * "Files".
  */
-import { packIndicesIntoBitSet, hasBit } from '../basics/bits.js'
+import { hasBit, packIndicesIntoBitSet } from '../basics/bits.js'
 import { expectLength, expectTimestampMs } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import { fileChunkBytesMax, fileChunksMax, fileIdBytes } from '../limits.js'
@@ -140,7 +140,10 @@ function readStoredFileState(one: wire.ShelfStateAnswer.$Properties): StoredFile
     if (bits.length === 0 && !one.untilMs) return undefined
     throw new RefusedError('malformed', 'Of a file that is not there nothing is said.')
   }
-  return { isThere: unpackBitSet(bits, readChunkCount(one.pieces)), untilMs: expectExpiryTimeMs(one.untilMs) }
+  return {
+    isThere: unpackBitSet(bits, readChunkCount(one.pieces)),
+    untilMs: expectExpiryTimeMs(one.untilMs),
+  }
 }
 
 function packBitSet(all: readonly boolean[]): Uint8Array {

@@ -67,7 +67,10 @@ export function readInvitationRequest(one: wire.Request): InvitationRequestBody 
       `A name leaves up to ${invitationsPerMonthMax} invitations.`,
     )
   }
-  return { kind: 'leave-invitations', hashes: hashes.map((one) => expectHashLength(one, 'Hash of a code')) }
+  return {
+    kind: 'leave-invitations',
+    hashes: hashes.map((one) => expectHashLength(one, 'Hash of a code')),
+  }
 }
 
 export function invitationResponseToWire(

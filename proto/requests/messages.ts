@@ -3,7 +3,7 @@
  * docs/protocol/requests.md, "Message requests".
  */
 import { bytesToHex } from '../basics/bytes.js'
-import { expectSafeInteger, expectLength, expectPresent, expectTimestampMs } from '../codec.js'
+import { expectLength, expectPresent, expectSafeInteger, expectTimestampMs } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
   acknowledgedMax,
@@ -236,7 +236,10 @@ function readSendRequest(one: wire.SendRequest.$Properties): SendBody {
   } as const
   if (!one.order) return body
   const group = expectBytesOfLength(one.order.group, orderGroupBytes, 'Group of an order')
-  return { ...body, order: { group, epoch: expectSafeInteger(one.order.epoch, 'Epoch of an order') } }
+  return {
+    ...body,
+    order: { group, epoch: expectSafeInteger(one.order.epoch, 'Epoch of an order') },
+  }
 }
 
 function readAcknowledgeRequest(one: wire.AcknowledgeRequest.$Properties): AcknowledgeBody {
@@ -253,7 +256,9 @@ function readAcknowledgeRequest(one: wire.AcknowledgeRequest.$Properties): Ackno
   return { kind: 'acknowledge', messageIds }
 }
 
-function readPublishKeyPackagesRequest(one: wire.PublishKeyPackagesRequest.$Properties): PublishKeyPackagesBody {
+function readPublishKeyPackagesRequest(
+  one: wire.PublishKeyPackagesRequest.$Properties,
+): PublishKeyPackagesBody {
   const packages = (one.packages ?? []).map(readKeyPackage)
   const lastResort = one.lastResort?.length ? readKeyPackage(one.lastResort) : undefined
   if (packages.length > keyPackagesMax) {
@@ -402,7 +407,11 @@ function readKeyPackagesAnswer(one: wire.TakeKeyPackageAnswer.$Properties): Mess
 
 // ---------------------------------------------------------------- fields
 
-function expectBytesOfLength(bytes: Uint8Array | null | undefined, length: number, what: string): Uint8Array {
+function expectBytesOfLength(
+  bytes: Uint8Array | null | undefined,
+  length: number,
+  what: string,
+): Uint8Array {
   return expectLength(bytes ?? new Uint8Array(), length, what)
 }
 

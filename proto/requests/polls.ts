@@ -1,6 +1,6 @@
 /** Requests and responses for polls and passes. See docs/protocol/polls.md. */
 import { concatBytes, uint32BigEndianBytes } from '../basics/bytes.js'
-import { expectStrictlyAscending, expectLength } from '../codec.js'
+import { expectLength, expectStrictlyAscending } from '../codec.js'
 import { quorumSizeOf } from '../decisions/quorum.js'
 import { RefusedError } from '../errors.js'
 import {
@@ -185,12 +185,17 @@ export function readPollRequest(message: wire.Request): PollRequestBody | undefi
   if (message.keepPoll) {
     return { kind: 'keep-poll', file: decodePollFile(message.keepPoll.file ?? new Uint8Array()) }
   }
-  if (message.readPoll) return { kind: 'read-poll', fileHash: expectPollIdLength(message.readPoll.fileHash) }
+  if (message.readPoll)
+    return { kind: 'read-poll', fileHash: expectPollIdLength(message.readPoll.fileHash) }
   if (message.drawBallot) return readRequestTicketBody(message.drawBallot)
   if (message.signTicket) return readSignTicket(message.signTicket)
   if (message.castBallot) {
     const { fileHash, ballot } = message.castBallot
-    return { kind: 'cast-ballot', fileHash: expectPollIdLength(fileHash), ballot: readBallot(ballot) }
+    return {
+      kind: 'cast-ballot',
+      fileHash: expectPollIdLength(fileHash),
+      ballot: readBallot(ballot),
+    }
   }
   return message.readBallots ? readReadBallots(message.readBallots) : undefined
 }
@@ -208,7 +213,12 @@ function readSignTicket(message: wire.SignTicketRequest.$Properties): SignTicket
   const notes = (message.notes ?? []).map(({ member, signature }) => {
     return { member: member ?? 0, signature: expectSignatureLength(signature) }
   })
-  expectStrictlyAscending(notes, ({ member }) => uint32BigEndianBytes(member), ticketAcksMax, 'Notes of a ticket')
+  expectStrictlyAscending(
+    notes,
+    ({ member }) => uint32BigEndianBytes(member),
+    ticketAcksMax,
+    'Notes of a ticket',
+  )
   const absentMember = message.absentMember ?? undefined
   return {
     kind: 'sign-ticket',

@@ -3,7 +3,13 @@
  * address at one node, the push relay, and gives its home nodes only a push token. On the wire a notification is called
  * a `ring`, and the push token a `number`. See docs/protocol/messages.md, "Push notifications".
  */
-import { decodeCanonical, encode, expectLength, expectPrintableLine, expectTimestampMs } from '../codec.js'
+import {
+  decodeCanonical,
+  encode,
+  expectLength,
+  expectPrintableLine,
+  expectTimestampMs,
+} from '../codec.js'
 import {
   nodeKeyBytes,
   pushAddressLengthMax,
@@ -72,7 +78,9 @@ export function readPushRequest(message: wire.Request): PushRequestBody | undefi
     return {
       kind: 'leave-push-address',
       secret: expectLength(secret ?? new Uint8Array(), pushTokenBytes, 'Secret of a push address'),
-      address: address ? expectPrintableLine(address, pushAddressLengthMax, 'Push address') : undefined,
+      address: address
+        ? expectPrintableLine(address, pushAddressLengthMax, 'Push address')
+        : undefined,
     }
   }
   if (message.leaveRingNumber)

@@ -241,7 +241,11 @@ export function decodeRequest(bytes: Uint8Array): Request {
 function readRequestBody(message: wire.Request): RequestBody {
   if (message.hello) {
     const { versions, knownEpoch } = message.hello
-    return { kind: 'hello', versions: readHelloVersions(versions), knownEpoch: knownEpoch ?? undefined }
+    return {
+      kind: 'hello',
+      versions: readHelloVersions(versions),
+      knownEpoch: knownEpoch ?? undefined,
+    }
   }
   if (message.presence) {
     const { after } = message.presence

@@ -1,6 +1,12 @@
 /** The responses that nodes send to clients, including unsolicited pushes. See docs/protocol/requests.md, "Frames". */
 
-import { decodeCanonical, encode, expectLength, expectPresent, expectTimestampMs } from '../codec.js'
+import {
+  decodeCanonical,
+  encode,
+  expectLength,
+  expectPresent,
+  expectTimestampMs,
+} from '../codec.js'
 import { type RefusalCode, RefusedError, refusalCodeFromWire, refusalKinds } from '../errors.js'
 import {
   hashBytes,
@@ -15,7 +21,7 @@ import {
   readCertifiedManifest,
 } from '../members/manifest.js'
 import { type Presence, presenceToWire, readPresence } from '../members/presence.js'
-import { type SignedNameAbsence, absenceToWire, readAbsence } from '../names/absence.js'
+import { absenceToWire, readAbsence, type SignedNameAbsence } from '../names/absence.js'
 import { type Certificate, certificateToWire, readCertificate } from '../names/certificate.js'
 import * as wire from '../wire.js'
 import { type FileResponseBody, fileResponseToWire, readFileResponse } from './files.js'
@@ -236,7 +242,12 @@ export function decodeResponse(bytes: Uint8Array): Response {
   if (bytes.length > responseBytesMax) {
     throw new RefusedError('oversized', `A response has at most ${responseBytesMax} bytes.`)
   }
-  const message = decodeCanonical(wire.Response, stripVersionByte(bytes), responseBytesMax, 'Response')
+  const message = decodeCanonical(
+    wire.Response,
+    stripVersionByte(bytes),
+    responseBytesMax,
+    'Response',
+  )
   return {
     requestId:
       message.requestId.length === 0

@@ -49,7 +49,12 @@ t.test('a new identity tries each gateway once before it retries one', async (t)
     tried.push((await pollForSuitableGateway(directory, wish, attempt, () => {})).identity)
   }
   t.strictSame([...tried].sort(), keys)
-  const again = await pollForSuitableGateway(directory, { tried, tls: false }, keys.length, () => {})
+  const again = await pollForSuitableGateway(
+    directory,
+    { tried, tls: false },
+    keys.length,
+    () => {},
+  )
   t.ok(keys.includes(again.identity))
 })
 

@@ -1,6 +1,6 @@
 /** Tests which gateway a client chooses, depending on the gateways that nym-api lists. */
 import t from 'tap'
-import { pollForSuitableGateway, type GatewayCriteria } from '../../client/mixnet/gateway-choice.js'
+import { type GatewayCriteria, pollForSuitableGateway } from '../../client/mixnet/gateway-choice.js'
 import { createOutageWatcher } from '../../client/mixnet/gateway-outage.js'
 import { createGatewayUrlResolver } from '../../client/mixnet/gateway-url.js'
 import { NetworkDirectory } from '../../client/mixnet/network-directory.js'
@@ -86,12 +86,12 @@ t.test('a refresh gets the current list from nym-api, bypassing caches', async (
   matches(t, api.asked, { 'cache-control': 'no-cache' }, 'no cache on the way answers')
   api.gateways = ['two']
   await directory.refresh()
-  t.equal(directory.gateway('one')?.identity, 'one', 'whoever knows it still finds it')
-  t.notOk(directory.isListed('one'), 'and nobody else does')
-  t.ok(directory.isListed('two'))
+  t.equal(directory.lastListingOfGateway('one')?.identity, 'one', 'whoever knows it still finds it')
+  t.notOk(directory.isGatewayListedNow('one'), 'and nobody else does')
+  t.ok(directory.isGatewayListedNow('two'))
   api.gateways = []
   await directory.refresh()
-  t.ok(directory.isListed('one'), 'an empty list says nothing')
+  t.ok(directory.isGatewayListedNow('one'), 'an empty list says nothing')
 })
 
 t.test('a gateway is abandoned only while the rest of the network is reachable', async (t) => {

@@ -34,7 +34,7 @@ function openLane({ isPaced = () => true } = {}) {
     for (let i = 0; i < count; i++) act()
     return settled()
   }
-  const write = (count: number) => times(count, () => lane.write(packet))
+  const write = (count: number) => times(count, () => lane.enqueuePacketAndPauseClock(packet))
   const leave = (count: number) => times(count, () => lane.onPacketSent())
   return { lane, seen, submit, write, leave }
 }
@@ -69,7 +69,7 @@ t.test('a message queued behind a long one can be withdrawn', async (t) => {
   await submit(2, 1)
   await submit(3, 1)
   t.strictSame(seen.handed, [1])
-  lane.withdraw(2)
+  lane.withdrawWaitingJob(2)
   await leave(1)
   t.strictSame(seen.handed, [1, 3])
 })
@@ -105,7 +105,7 @@ t.test("a client's timers do not advance while its clock is paused", async (t) =
   pass(490)
   t.strictSame([fired, clock.globals.performance.now()], [['at once'], 990])
   pass(10)
-  clock.stop()
+  clock.stopAndCancelTimers()
   pass(60_000)
   t.strictSame(fired, ['at once', 'ack'])
 })

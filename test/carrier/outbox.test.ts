@@ -14,7 +14,8 @@ const options = { windowMax: 2, waitMsMax: 30, attemptsMax: 2 }
 function outbox(more: Partial<typeof options> = {}) {
   const handed: { id: number; name: string }[] = []
   const box = new Outbox<Job>({ ...options, ...more }, (id, { name }) => handed.push({ id, name }))
-  const submit = (name: string, length = 1) => box.submit({ name, bytes: new Uint8Array(length) })
+  const submit = (name: string, length = 1) =>
+    box.submitAndAwaitAcceptance({ name, bytes: new Uint8Array(length) })
   return { box, handed, submit, names: () => handed.map(({ name }) => name).join('') }
 }
 
@@ -23,11 +24,11 @@ t.test('dispatches jobs in order, one window at a time', async (t) => {
   box.resumeSending()
   const all = ['a', 'b', 'c', 'd'].map((name) => submit(name))
   t.equal(names(), 'ab')
-  box.accepted(handed[1]?.id ?? 0)
+  box.resolveInFlight(handed[1]?.id ?? 0)
   t.equal(names(), 'abc')
   await all[1]
-  for (const { id } of [...handed]) box.accepted(id)
-  for (const { id } of [...handed]) box.accepted(id)
+  for (const { id } of [...handed]) box.resolveInFlight(id)
+  for (const { id } of [...handed]) box.resolveInFlight(id)
   await Promise.all(all)
   t.equal(names(), 'abcd')
 })
@@ -39,7 +40,7 @@ t.test('while the gate is shut, each job waits until its own timeout', async (t)
   const second = submit('b')
   box.resumeSending()
   t.equal(names(), 'b', 'what expired is never handed over')
-  box.accepted(2)
+  box.resolveInFlight(2)
   await second
   box.pauseSending()
   const [third, fourth] = [submit('c'), submit('d')].map((sent) =>
@@ -61,7 +62,7 @@ t.test('jobs that were not accepted are dispatched again, up to the attempt limi
   box.requeueInFlight()
   await Promise.all(broken)
   t.equal(names(), 'ababc')
-  box.accepted(3)
+  box.resolveInFlight(3)
   await fine
 })
 
@@ -72,14 +73,14 @@ t.test(
     const large = submit('x', queueBytesMax)
     await expectTransportError(submit('y'), 'overloaded')
     box.resumeSending()
-    box.accepted(1)
+    box.resolveInFlight(1)
     await large
     box.pauseSending()
     const many = Array.from({ length: queueMessagesMax }, () =>
       expectTransportError(submit('z'), 'closed'),
     )
     t.match((await expectTransportError(submit('one more'), 'overloaded')).message, /slow down/)
-    box.end(transportClosedError())
+    box.closeAndRejectAll(transportClosedError())
     await Promise.all(many)
     await expectTransportError(submit('late'), 'closed')
   },
@@ -89,10 +90,10 @@ t.test('a refusal rejects only its own job, and unknown ids are ignored', async 
   const { box, submit } = outbox()
   box.resumeSending()
   const [bad, good] = [expectTransportError(submit('bad'), 'closed'), submit('good')]
-  box.refused(1, transportClosedError())
-  box.refused(1, transportClosedError())
-  box.accepted(77)
-  box.accepted(2)
+  box.rejectInFlight(1, transportClosedError())
+  box.rejectInFlight(1, transportClosedError())
+  box.resolveInFlight(77)
+  box.resolveInFlight(2)
   await Promise.all([bad, good])
 })
 
@@ -106,7 +107,7 @@ t.test(
     const good = submit('d')
     box.rejectMatchingWaitingJobs(({ name }) => name !== 'd', transportClosedError())
     await bad
-    for (const id of [1, 2, 4]) box.accepted(id)
+    for (const id of [1, 2, 4]) box.resolveInFlight(id)
     await Promise.all([first, second, good])
     t.equal(names(), 'abd')
   },

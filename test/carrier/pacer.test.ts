@@ -65,7 +65,7 @@ const realOf = (left: readonly { queue: number }[]) =>
 function inUse(act: (enqueue: (lane: number, count: number) => void) => void) {
   const { pacer, pass, enqueue } = start('balanced')
   return Array.from({ length: 180 }).flatMap(() => {
-    pacer.noteActivity()
+    pacer.recordUserActivity()
     act(enqueue)
     return pass(10_000)
   })
@@ -77,7 +77,7 @@ t.test('each traffic mode sends at its own rate', async (t) => {
   t.ok(isNear(first.length, 110), 'a connection begins with a burst')
   pass(minuteMs)
   t.ok(isNear(pass(60 * minuteMs).length, 1_800), 'balanced, untouched')
-  pacer.noteActivity()
+  pacer.recordUserActivity()
   t.ok(isNear(pass(minuteMs).length, 240), 'balanced, touched again')
   t.ok(isNear(start('maximum').pass(10 * minuteMs).length, 600 * 55), 'maximum, untouched')
   t.strictSame(start('save-data').pass(minuteMs), [])

@@ -1,6 +1,6 @@
 /** Tests the ledger of the chaos tool, which detects names and messages that are lost, changed or duplicated. */
 import t from 'tap'
-import { type DecidedRegistration, ChaosLedger } from '../../tools/chaos/ledger.js'
+import { ChaosLedger, type DecidedRegistration } from '../../tools/chaos/ledger.js'
 import { matches } from '../support/matches.js'
 
 const zoe: DecidedRegistration = { name: 'zoe', sequence: 0, id: 'aa' }
@@ -23,7 +23,12 @@ t.test('reports nothing if all names and messages are present', (t) => {
 })
 
 t.test('reports each kind of loss', (t) => {
-  const table: readonly [string, (ledger: ChaosLedger) => void, readonly DecidedRegistration[], RegExp][] = [
+  const table: readonly [
+    string,
+    (ledger: ChaosLedger) => void,
+    readonly DecidedRegistration[],
+    RegExp,
+  ][] = [
     ['a name', () => {}, [], /^node-1 has lost a name: zoe, change 0\.$/],
     ['another owner', () => {}, [{ ...zoe, id: 'cc' }], /has lost a name/],
     ['two owners', (one) => one.recordDecided({ ...zoe, id: 'cc' }), [zoe], /^Two owners: zoe/],

@@ -5,7 +5,7 @@ import t from 'tap'
 import { findDeviceKey } from '../../client/library/messenger/own-names.js'
 import { streamBackupPartsOf } from '../../client/store/backup.js'
 import { type BackupPart, decodeBackup, encodeBackup } from '../../client/store/backup-content.js'
-import { readSealedBackupHeader, encryptBackupStream } from '../../client/store/backup-file.js'
+import { encryptBackupStream, readSealedBackupHeader } from '../../client/store/backup-file.js'
 import { type Home, openHome } from '../../client/store/home.js'
 import { restoreHomeFromBackup } from '../../client/store/restore.js'
 import { scryptCost } from '../support/cheap-home.js'
@@ -42,7 +42,10 @@ async function partsOf(
   file: Uint8Array | AsyncIterable<Uint8Array>,
   passphrase = 'battery',
 ): Promise<AsyncIterable<BackupPart>> {
-  const backup = await readSealedBackupHeader(file instanceof Uint8Array ? each([file]) : file, 'it')
+  const backup = await readSealedBackupHeader(
+    file instanceof Uint8Array ? each([file]) : file,
+    'it',
+  )
   return decodeBackup(backup.format, await backup.open(passphrase), 'it')
 }
 
@@ -72,9 +75,16 @@ t.test('restores keys, pins and history on a new device, but no group secrets', 
   t.notOk(file.includes('alice'), 'encrypted')
   t.equal(file.subarray(0, 17).toString(), 'rookery backup 2\n')
 
-  t.strictSame(await all(await partsOf(file)), await all(streamBackupPartsOf(lived, 1_795_228_759_123)))
+  t.strictSame(
+    await all(await partsOf(file)),
+    await all(streamBackupPartsOf(lived, 1_795_228_759_123)),
+  )
   const restored = home(t, join(folder, 'b'))
-  const { devices, facts, messages: count } = await restoreHomeFromBackup(restored, await partsOf(file))
+  const {
+    devices,
+    facts,
+    messages: count,
+  } = await restoreHomeFromBackup(restored, await partsOf(file))
   const [made, ...others] = devices
   t.strictSame([others, facts.madeAtMs, count], [[], 1_795_228_759_123, 3])
   matches(t, made, { name: 'alice', isOwned: true })
@@ -149,7 +159,10 @@ t.test('restores nymCHAT accounts with their keys, contacts and messages', async
   )
 
   const restored = home(t, join(folder, 'b'))
-  const { devices } = await restoreHomeFromBackup(restored, await partsOf(await fileOf(streamBackupPartsOf(lived, 1))))
+  const { devices } = await restoreHomeFromBackup(
+    restored,
+    await partsOf(await fileOf(streamBackupPartsOf(lived, 1))),
+  )
   t.equal(devices.length, 1, 'no device for it')
   t.strictSame(await restored.nymchatServers(), ['server@gateway'])
   const there = await restored.nymchat('server@gateway')
@@ -247,7 +260,9 @@ t.test('any modification is rejected with a reason', async (t) => {
     return file.subarray(96 + i * pieceBytes, 96 + (i + 1) * pieceBytes)
   })
   if (!first || !second || !third) throw new Error('no pieces')
-  const other = Buffer.concat(await all(encryptBackupStream(each([content]), 'battery', scryptCost)))
+  const other = Buffer.concat(
+    await all(encryptBackupStream(each([content]), 'battery', scryptCost)),
+  )
   const cases: [what: string, pieces: Uint8Array[]][] = [
     ['cut off within a piece', [first, second, third.subarray(0, -1)]],
     ['cut off between pieces', [first, second]],

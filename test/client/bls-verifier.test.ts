@@ -5,9 +5,9 @@ import { asciiBytes, concatBytes } from '../../proto/basics/bytes.js'
 import {
   blind,
   blindSignerFromSeeds,
+  combineAndUnblindSignatures,
   isSignedBy,
   signBlinded,
-  combineAndUnblindSignatures,
 } from '../../proto/polls/blind-signatures.js'
 import { labelBytes } from '../support/federation.js'
 

@@ -4,7 +4,11 @@ import { cpSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import t, { type Test } from 'tap'
-import { type HomeDatabase, openAndLockDatabase, scrubUntilClosed } from '../../client/store/database.js'
+import {
+  type HomeDatabase,
+  openAndLockDatabase,
+  scrubUntilClosed,
+} from '../../client/store/database.js'
 import { openHome } from '../../client/store/home.js'
 import { countTraces, deleteSome, hashOfSamples } from '../support/deleted-rows.js'
 import { until } from '../support/until.js'

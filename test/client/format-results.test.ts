@@ -139,7 +139,10 @@ t.test("a missing quorum gives exit code 5, and each member's response", (t) => 
 })
 
 t.test('a node that was probed is shown with whether it answers', (t) => {
-  const presence = verifyPresenceSignature(smallFederation().presence(0, 'somewhere'), portableSignatures)
+  const presence = verifyPresenceSignature(
+    smallFederation().presence(0, 'somewhere'),
+    portableSignatures,
+  )
   const asked = (answer: Parameters<typeof listedNodeToJson>[0]['answer']) =>
     formatNodeTable(listedNodeToJson({ presence, member: 0, answer })).at(-1)
   t.equal(asked({ answers: true, ms: 12.5 }), 'answers  yes, in 12.5 ms')

@@ -2,7 +2,7 @@
 import { DhkemP256HkdfSha256 } from '@hpke/core'
 import { p256 } from '@noble/curves/nist.js'
 import t from 'tap'
-import { createHpkeOpener, copyToArrayBuffer } from '../../client/core/hpke.js'
+import { copyToArrayBuffer, createHpkeOpener } from '../../client/core/hpke.js'
 import { hpkeCipherSuite } from '../../client/core/hpke-suite.js'
 
 const { subtle } = crypto
@@ -37,7 +37,10 @@ t.test('derives the same keys under the limits of Firefox', async (t) => {
   for (const [i, secret] of secrets.entries()) {
     const point = copyToArrayBuffer(p256.getPublicKey(secret, false))
     const recipientPublicKey = await suite.kem.deserializePublicKey(point)
-    const { enc, ct } = await suite.seal({ recipientPublicKey }, copyToArrayBuffer(Uint8Array.of(i)))
+    const { enc, ct } = await suite.seal(
+      { recipientPublicKey },
+      copyToArrayBuffer(Uint8Array.of(i)),
+    )
     const opened = await createHpkeOpener(secret)(
       new Uint8Array(enc),
       new Uint8Array(ct),

@@ -53,7 +53,8 @@ function open() {
   })
   const deadline: Deadline = deadlineIn(clock, 3_600_000)
   /** Returns the number of the lane that currently serves a name. */
-  const serving = (name: string) => clients.use(name, deadline, async ({ number }) => number)
+  const serving = (name: string) =>
+    clients.withLaneForName(name, deadline, async ({ number }) => number)
   const living = () => opened.filter(({ isClosed }) => !isClosed).map(({ number }) => number)
   return { clients, clock, deadline, opened, serving, living, pass }
 }
@@ -85,7 +86,7 @@ t.test('at the limit, another name waits or replaces an idle lane', async (t) =>
   const ends: (() => void)[] = []
   const numbers = Array.from({ length: openLanesMax }, (_, i) => i + 1)
   const busy = numbers.map((number) =>
-    clients.use(
+    clients.withLaneForName(
       `name-${number}`,
       deadline,
       () => new Promise<void>((resolve) => ends.push(resolve)),
@@ -112,7 +113,7 @@ t.test('a lane that has lost its connection to the mixnet is not reused', async 
   const cause = new CarrierError('disconnected', 'gone')
   const lost = new ClientError('unreachable', 'gone', {}, { cause })
   await t.rejects(
-    clients.use('ben', deadline, async () => Promise.reject(lost)),
+    clients.withLaneForName('ben', deadline, async () => Promise.reject(lost)),
     lost,
   )
   t.equal(await serving('ben'), 2)

@@ -333,7 +333,8 @@ t.test('a device is resolved by its number in the list, or by digits of its key'
       ['3535 3535 35', 2],
     ] as const),
   ]
-  for (const [asked, meant] of table) t.equal(resolveDeviceKey(devices, asked, 'bob'), devices[meant])
+  for (const [asked, meant] of table)
+    t.equal(resolveDeviceKey(devices, asked, 'bob'), devices[meant])
   for (const asked of ['0', '4', '3434', '', '99999999']) {
     t.throws(() => resolveDeviceKey(devices, asked, 'bob'), { name: 'UsageError' }, asked)
   }

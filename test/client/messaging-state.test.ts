@@ -386,7 +386,7 @@ t.test('a chat shows the history in pages, with states, commands and notices', a
   await t.rejects(view.port.submit('/frob now'), { message: /Unknown command: \/frob/ })
   await t.rejects(view.port.submit('x'.repeat(20_000)), { code: 'invalid-input' })
   t.equal(await view.port.submit('/quit'), 'quit')
-  view.warn('The key has changed.')
+  view.showWarning('The key has changed.')
   matches(t, items().at(-1), { kind: 'notice', isAlarming: true })
 
   await one.send('carol', 'elsewhere')

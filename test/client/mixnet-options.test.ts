@@ -58,5 +58,9 @@ const wrong: [told: MixnetOptions, stored: Stored, message: RegExp][] = [
 ]
 
 for (const [told, stored, message] of wrong) {
-  t.throws(() => mergeMixnetConfiguration(told, stored), { message }, JSON.stringify({ told, stored }))
+  t.throws(
+    () => mergeMixnetConfiguration(told, stored),
+    { message },
+    JSON.stringify({ told, stored }),
+  )
 }

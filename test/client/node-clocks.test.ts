@@ -71,13 +71,13 @@ t.test(
   (t) => {
     const local = { wallMs: startMs, elapsedMs: 0 }
     const seen = new NodeClocks({ nowMs: () => local.wallMs, elapsedMs: () => local.elapsedMs })
-    for (const node of ['a', 'b', 'c']) seen.note(node, 0)
+    for (const node of ['a', 'b', 'c']) seen.recordClockOffset(node, 0)
     Object.assign(local, { wallMs: startMs + 61 * day, elapsedMs: day })
     t.equal(seen.timeMs, startMs + 61 * day, 'it may have slept')
     t.equal(seen.earliestTimeMs, startMs + day)
-    seen.note('a', 60 * day)
+    seen.recordClockOffset('a', 60 * day)
     t.equal(seen.timeMs, startMs + day)
-    seen.note('a', 0)
+    seen.recordClockOffset('a', 0)
     t.equal(seen.timeMs, startMs + 61 * day, 'it has slept')
     t.end()
   },
@@ -87,12 +87,12 @@ t.test('a computer that sleeps every night takes the time from the node it sampl
   const night = 8 * 3_600 * second
   const local = { wallMs: startMs, elapsedMs: 0 }
   const seen = new NodeClocks({ nowMs: () => local.wallMs, elapsedMs: () => local.elapsedMs })
-  for (const node of ['a', 'b', 'c', 'd']) seen.note(node, 0)
+  for (const node of ['a', 'b', 'c', 'd']) seen.recordClockOffset(node, 0)
   for (let nights = 1; nights <= 10; nights++) {
     local.wallMs += day
     local.elapsedMs += day - night
     t.equal(seen.earliestTimeMs, local.wallMs - night, 'it may have been put ahead')
-    seen.note('a', 0)
+    seen.recordClockOffset('a', 0)
     t.equal(seen.earliestTimeMs, local.wallMs)
   }
   t.end()
@@ -109,9 +109,9 @@ t.test('a new sample is needed after a wrong clock has been corrected', (t) => {
   for (const [what, aheadMs, jumpMs, isDoubtful] of cases) {
     const local = { wallMs: startMs, elapsedMs: 0 }
     const seen = new NodeClocks({ nowMs: () => local.wallMs, elapsedMs: () => local.elapsedMs })
-    seen.note('a', aheadMs)
+    seen.recordClockOffset('a', aheadMs)
     Object.assign(local, { wallMs: startMs + second + jumpMs, elapsedMs: second })
-    t.equal(seen.isDoubtful('a'), isDoubtful, what)
+    t.equal(seen.needsNewSample('a'), isDoubtful, what)
   }
   t.end()
 })

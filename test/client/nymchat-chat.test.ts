@@ -123,7 +123,7 @@ t.test('shows the messages of both sides with their states, and marks them as re
   t.equal(await port.submit('/help'), 'stay')
   matches(t, port.view().items.at(-1), { kind: 'notice', text: /\/quit/, isAlarming: false })
   t.equal(await port.submit('/quit'), 'quit')
-  view.notice('Something is odd.')
+  view.showNotice('Something is odd.')
   matches(t, port.view().items.at(-1), { kind: 'notice', text: 'Something is odd.' })
   stop()
   t.strictSame(problems, [])

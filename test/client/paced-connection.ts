@@ -154,7 +154,7 @@ export function openPacedConnection(network: MemoryNetwork, mode: TrafficMode): 
   const connection: PacedConnection = {
     ways: { openCarrier: openLane, openSeparateCarrier: openLane },
     loss: 0,
-    touch: () => pacer.noteActivity(),
+    touch: () => pacer.recordUserActivity(),
     takeUsage() {
       const taken = usage
       usage = noUsage()

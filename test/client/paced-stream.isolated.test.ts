@@ -9,7 +9,7 @@ import type { Rookery } from '../../client/library/rookery.js'
 import type { TransportEvents } from '../../client/mixnet/transport.js'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import { seedGlobalRandomness } from '../../tools/year/seeded-random.js'
-import { hourMs, minuteMs, installSimulatedTime } from '../../tools/year/simulated-time.js'
+import { hourMs, installSimulatedTime, minuteMs } from '../../tools/year/simulated-time.js'
 import type { PacedConnection, Usage } from './paced-connection.js'
 
 // The product captures the clocks and the random source when it is imported, so they are replaced before the imports.

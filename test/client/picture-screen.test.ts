@@ -99,7 +99,9 @@ t.test('querying another terminal leaves nothing on its screen', async (t) => {
   })
   terminal.onData((answer) => input.write(answer))
   terminal.write('a chat')
-  await t.rejects(showPictureUntilKeypress(ends, png), { message: /cannot show pictures\. Save it with \/save/ })
+  await t.rejects(showPictureUntilKeypress(ends, png), {
+    message: /cannot show pictures\. Save it with \/save/,
+  })
   const { active } = terminal.buffer
   t.equal(active.getLine(0)?.translateToString(true), 'a chat')
   t.equal(active.cursorX, 6)

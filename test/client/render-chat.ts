@@ -9,7 +9,11 @@ import type {
 } from '../../client/tui/terminal/chat-port.js'
 import { createKeyboardReader } from '../../client/tui/terminal/keyboard.js'
 import type { Row } from '../../client/tui/terminal/painter.js'
-import { type ScreenProps, startChatScreen, type TerminalSizeSource } from '../../client/tui/terminal/screen.js'
+import {
+  type ScreenProps,
+  startChatScreen,
+  type TerminalSizeSource,
+} from '../../client/tui/terminal/screen.js'
 
 const noonMs = Date.UTC(2026, 10, 29, 12)
 

@@ -114,8 +114,8 @@ t.test('a node is not excluded for good when the network becomes slower', async 
   // The delay applies in each direction.
   delayMs = 2 * federation.silenceMs
   const ask = () =>
-    federation.withMember(member, deadlineIn(systemClock, 60_000), ({ address }, deadline) =>
-      federation.ask(address, { kind: 'ping' }, federation.soon(deadline)),
+    federation.withMemberNode(member, deadlineIn(systemClock, 60_000), ({ address }, deadline) =>
+      federation.ask(address, { kind: 'ping' }, federation.quickRequestDeadline(deadline)),
     )
   await t.rejects(ask(), { code: 'timeout' })
   const answered = async (): Promise<number> => {

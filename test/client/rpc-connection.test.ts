@@ -3,7 +3,10 @@ import { PassThrough } from 'node:stream'
 import { setImmediate as turn } from 'node:timers/promises'
 import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
-import { openRpcConnection, type RpcConnection } from '../../client/rpc/connection/rpc-connection.js'
+import {
+  openRpcConnection,
+  type RpcConnection,
+} from '../../client/rpc/connection/rpc-connection.js'
 import { toJsonRpcError } from '../../client/rpc/connection/rpc-errors.js'
 import { UsageError } from '../../client/rpc/failures.js'
 import { containing, matches } from '../support/matches.js'
@@ -14,14 +17,14 @@ function opened() {
   const [input, output] = [new PassThrough(), new PassThrough()]
   const streams = { input, output, end: () => output.end() }
   const connection = openRpcConnection(streams, { lineBytesMax, errorOf: toJsonRpcError })
-  connection.method('double', (params) => 2 * (params as { of: number }).of)
-  connection.method('misuse', () => {
+  connection.registerMethod('double', (params) => 2 * (params as { of: number }).of)
+  connection.registerMethod('misuse', () => {
     throw new UsageError('Not so.')
   })
-  connection.method('fail', () => {
+  connection.registerMethod('fail', () => {
     throw new ClientError('unknown-name', 'Nobody.')
   })
-  connection.method('break', () => {
+  connection.registerMethod('break', () => {
     throw new TypeError('A bug')
   })
   return { connection, input, output }
@@ -101,11 +104,14 @@ t.test(
   async (t) => {
     const [there, back] = [new PassThrough(), new PassThrough()]
     const open = (input: PassThrough, output: PassThrough): RpcConnection =>
-      openRpcConnection({ input, output, end: () => output.end() }, { lineBytesMax, errorOf: toJsonRpcError })
+      openRpcConnection(
+        { input, output, end: () => output.end() },
+        { lineBytesMax, errorOf: toJsonRpcError },
+      )
     const [one, other] = [open(there, back), open(back, there)]
-    one.method('name', () => 'one')
-    other.method('name', () => 'other')
-    other.method('wait', () => new Promise(() => {}))
+    one.registerMethod('name', () => 'one')
+    other.registerMethod('name', () => 'other')
+    other.registerMethod('wait', () => new Promise(() => {}))
     t.strictSame(await Promise.all([one.request('name'), other.request('name')]), ['other', 'one'])
     const waiting = one.request('wait')
     await turn()

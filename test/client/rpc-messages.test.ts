@@ -25,7 +25,7 @@ function programOf(rookery: Rookery) {
   const told: Answer[] = []
   const listeners = new Set<() => void>()
   for (const method of ['message', 'message-changed', 'file-progress', 'state-change']) {
-    program.method(method, (params) => {
+    program.registerMethod(method, (params) => {
       told.push({ method, ...(params as object) })
       for (const listener of listeners) listener()
       return {}

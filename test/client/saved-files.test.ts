@@ -5,7 +5,11 @@ import { join } from 'node:path'
 import t from 'tap'
 import type { Message } from '../../client/messaging/events.js'
 import { fileSizeMax } from '../../client/messaging/files/encrypted-chunks.js'
-import { prepareAttachment, saveMessageFile, streamFileLazily } from '../../client/rpc/server/files.js'
+import {
+  prepareAttachment,
+  saveMessageFile,
+  streamFileLazily,
+} from '../../client/rpc/server/files.js'
 
 /** Returns a fake Rookery that has one message with a file of `size` bytes. */
 function sentFile(name: string, size: number) {

@@ -26,7 +26,8 @@ t.test('the schema is an OpenRPC document with all methods', async (t) => {
   const names = buildOpenRpcDocument().methods.map(({ name }) => name)
   for (const name of Object.keys({ ...requests, ...nymchatRequests })) t.ok(names.includes(name))
   t.equal(new Set(names).size, names.length)
-  for (const { name, result } of buildOpenRpcDocument().methods) t.not(result.schema, undefined, name)
+  for (const { name, result } of buildOpenRpcDocument().methods)
+    t.not(result.schema, undefined, name)
 })
 
 t.test('the result schemas match the result types', async (t) => {

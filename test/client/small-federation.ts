@@ -2,13 +2,13 @@
 
 import { signBatch, type Vote } from '../../proto/decisions/votes.js'
 import {
-  signManifestApproval,
   type CertifiedManifest,
   decodeManifest,
   encodeManifest,
+  type FederationPolicy,
   type Manifest,
   manifestSlotId,
-  type FederationPolicy,
+  signManifestApproval,
 } from '../../proto/members/manifest.js'
 import { type Presence, type PresenceContent, signPresence } from '../../proto/members/presence.js'
 import { signAbsence } from '../../proto/names/absence.js'

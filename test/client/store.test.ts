@@ -309,7 +309,8 @@ t.test(
     t.teardown(() => database.close())
     const vault = openVault(randomBytes(32))
     const seenBy = (name: string) => {
-      return openNymchatAccountStore(database, vault, { server: 's@g', seenMax: 3 }).memory(name).seen
+      return openNymchatAccountStore(database, vault, { server: 's@g', seenMax: 3 }).memory(name)
+        .seen
     }
     const [ada, bea] = [seenBy('ada'), seenBy('bea')]
     await bea.add('1')

@@ -76,10 +76,17 @@ t.test('stops reading long and endless files at a limit', async (t) => {
   ftruncateSync(file, 2 ** 30)
   closeSync(file)
   const before = process.resourceUsage().maxRSS
-  t.throws(() => readTextFile(long, options), { fault: 'too-long', message: /longer than 1000 bytes/ })
+  t.throws(() => readTextFile(long, options), {
+    fault: 'too-long',
+    message: /longer than 1000 bytes/,
+  })
   t.throws(() => readTextFile('/dev/zero', options), { message: /empty space/ })
   const megabytes = { what: 'It', bytesMax: 2 ** 26 }
-  t.throws(() => readTextFile('/dev/zero', megabytes), { message: /empty/ }, 'long before the limit')
+  t.throws(
+    () => readTextFile('/dev/zero', megabytes),
+    { message: /empty/ },
+    'long before the limit',
+  )
   t.throws(() => readPassphraseFile('/dev/full'), { message: /longer than 65536/ })
   const endless = Readable.from(
     (function* () {

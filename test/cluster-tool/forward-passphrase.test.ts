@@ -37,7 +37,10 @@ t.test('forwards a passphrase from a pipe and from a file', async (t) => {
   if (writer.exitCode === null) await once(writer, 'exit')
   const file = join(folder, 'file')
   writeFileSync(file, 'battery')
-  t.strictSame(preparePassphraseForwarding(['--passphrase-file', file]).args, ['--passphrase-file', file])
+  t.strictSame(preparePassphraseForwarding(['--passphrase-file', file]).args, [
+    '--passphrase-file',
+    file,
+  ])
   t.equal(await readByChild(['--passphrase-file', file]), 'battery battery\n')
   t.strictSame(preparePassphraseForwarding(['status', '--json']).args, ['status', '--json'])
 })

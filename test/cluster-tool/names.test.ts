@@ -46,7 +46,11 @@ const refusals: [texts: string[], reason: RegExp][] = [
 
 t.test('rejects invalid groups', async (t) => {
   for (const [texts, reason] of refusals) {
-    t.throws(() => parsePartitionGroups(texts, names), { exitCode: 2, message: reason }, texts.join(' '))
+    t.throws(
+      () => parsePartitionGroups(texts, names),
+      { exitCode: 2, message: reason },
+      texts.join(' '),
+    )
   }
 })
 

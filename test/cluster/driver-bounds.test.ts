@@ -10,7 +10,7 @@ import { emptySummary } from '../../cluster/rules/range-set.js'
 import { bytesToHex, uint32BigEndianBytes } from '../../proto/basics/bytes.js'
 import { askedRangesMax, messageCertificatesMax, wantedSlotsMax } from '../../proto/limits.js'
 import type { Registration } from '../../proto/names/registration.js'
-import { type SignatureVerifier, markAsVerified } from '../../proto/signatures/signatures.js'
+import { markAsVerified, type SignatureVerifier } from '../../proto/signatures/signatures.js'
 import { simulatedSignatures } from '../../tools/simulator/signatures.js'
 import {
   batchOf,
@@ -110,7 +110,7 @@ t.test('replayed old votes of a member do not evict its newest vote in a slot', 
     member.receive(3, votesBy([1, 2], [voteFor(genesis, registration, { round })], 1 + round))
   }
   member.receive(3, claimMessage(registration))
-  t.equal(member.disk.slots()[0]?.round, 30)
+  t.equal(member.disk.undecidedSlots()[0]?.round, 30)
 })
 
 t.test('a range request gets exactly one response', async (t) => {
@@ -170,7 +170,7 @@ t.test('one sender that floods the input queue does not displace other senders',
   })
   member.turns()
   t.equal(answered, '', 'it is being decided')
-  const open = new Set(member.disk.slots().map(({ key }) => key))
+  const open = new Set(member.disk.undecidedSlots().map(({ key }) => key))
   t.ok(open.has(bytesToHex(registration.slot)))
 })
 
@@ -251,7 +251,7 @@ t.test('claims whose predecessor is missing', async (t) => {
       member.receive(3, claimMessage(registrationOf(genesis, `junk${i}`, 'liar', junk)))
     }
     member.receive(1, { kind: 'certificate', certificate: certificateOf(genesis, registration) })
-    const open = member.disk.slots().map(({ key }) => key)
+    const open = member.disk.undecidedSlots().map(({ key }) => key)
     t.strictSame(open, [bytesToHex(update.slot)])
   })
 })

@@ -151,7 +151,7 @@ t.test('a CLOSE does not count if its own copy of a locked claim is invalid', as
   })
   const member = startMember(worked)
   member.receive(1, claimMessage(one), votesBy([1, 2], [voteFor(worked, one)], 5))
-  t.equal(member.disk.slots()[0]?.locked?.value, bytesToHex(one.id))
+  t.equal(member.disk.undecidedSlots()[0]?.locked?.value, bytesToHex(one.id))
   member.receive(1, { kind: 'manifest', manifest: manifestAfter(worked) })
   member.receive(3, close(3, { certified: [], locks: [liar] }))
   member.receive(2, close(2, emptyCover))
@@ -172,7 +172,10 @@ function firstCounter(fits: (counter: number) => boolean): number {
 
 function worthy(worked: typeof genesis): Registration {
   const bare = registrationOf(worked, 'alice', 'ann')
-  return { ...bare, admissionCounter: firstCounter((counter) => leadingZeroBitsOfWork(bare, counter) >= 4) }
+  return {
+    ...bare,
+    admissionCounter: firstCounter((counter) => leadingZeroBitsOfWork(bare, counter) >= 4),
+  }
 }
 
 t.test(
@@ -189,7 +192,7 @@ t.test(
     t.equal(sent?.closing.member, 0)
     t.equal(sent?.closing.locksCount, 1)
     t.equal(member.keys.signer(0), undefined)
-    t.equal(member.disk.closings(0).length, 1)
+    t.equal(member.disk.epochCloses(0).length, 1)
   },
 )
 
@@ -210,7 +213,7 @@ t.test(
       member.receive(1, { kind: 'votes', votes: [vote] }, manifest)
       t.strictSame(ofKind(member.sent(), 'closing'), [])
       t.equal(member.keys.signer(0), undefined)
-      t.strictSame(member.disk.closings(0), [])
+      t.strictSame(member.disk.epochCloses(0), [])
     })
     await t.test('if it detects the restore afterwards', async (t) => {
       const member = startMember(genesis, { sure: false })
@@ -376,7 +379,7 @@ t.test(
       t.equal(member.driver.status.settled, true)
       t.equal(member.keys.signer(0), undefined)
       t.strictSame(
-        member.disk.closings(0).filter(({ closing }) => closing.member === 0),
+        member.disk.epochCloses(0).filter(({ closing }) => closing.member === 0),
         [],
       )
     }

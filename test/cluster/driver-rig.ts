@@ -22,12 +22,12 @@ import {
   type VoteProof,
 } from '../../proto/decisions/votes.js'
 import {
-  signManifestApproval,
   type CertifiedManifest,
   decodeManifest,
   encodeManifest,
-  manifestSlotId,
   type FederationPolicy,
+  manifestSlotId,
+  signManifestApproval,
 } from '../../proto/members/manifest.js'
 import { type Certificate, precommitVoteOf } from '../../proto/names/certificate.js'
 import { defaultNameGrammar } from '../../proto/names/names.js'
@@ -39,7 +39,11 @@ import {
 } from '../../proto/names/registration.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { createDisk, type SimulatedDisk } from '../../tools/simulator/disk.js'
-import { fakeEd25519Signer, fakeP256Signer, simulatedSignatures } from '../../tools/simulator/signatures.js'
+import {
+  fakeEd25519Signer,
+  fakeP256Signer,
+  simulatedSignatures,
+} from '../../tools/simulator/signatures.js'
 import {
   createVotingKeyRing,
   type VotingKeyRing,
@@ -85,7 +89,10 @@ function membersOf(count: number, epoch: number) {
 }
 
 /** Builds a genesis with `count` members. The members and their order stay the same in every epoch. */
-export function genesisOf(count: number, changes: Partial<FederationPolicy> = {}): CertifiedManifest {
+export function genesisOf(
+  count: number,
+  changes: Partial<FederationPolicy> = {},
+): CertifiedManifest {
   const bytes = encodeManifest({
     epoch: 0,
     members: membersOf(count, 0),
@@ -112,7 +119,9 @@ export function manifestAfter({ manifest: before }: CertifiedManifest): Certifie
   const voters = Array.from({ length: quorum }, (_, member) => member)
   return {
     manifest,
-    approvals: before.members.map((_, i) => signManifestApproval(federationId, bytes, i, nodeKeyOf(i))),
+    approvals: before.members.map((_, i) =>
+      signManifestApproval(federationId, bytes, i, nodeKeyOf(i)),
+    ),
     round: 0,
     precommits: voters.map((i) => proofOf({ ...vote, round: 0, phase: 'precommit' }, i, 1_000)),
   }

@@ -100,8 +100,8 @@ t.test('a member that missed a claim decides it after rounds with only nil votes
   }
   for (const member of pair) member.fire(1_000)
   exchange(pair)
-  for (const { disk } of pair) t.equal(disk.slots()[0]?.round, 3)
-  t.notOk(away.disk.slots()[0])
+  for (const { disk } of pair) t.equal(disk.undecidedSlots()[0]?.round, 3)
+  t.notOk(away.disk.undecidedSlots()[0])
   const all = [...pair, away]
   for (const member of all) {
     for (const other of all) {

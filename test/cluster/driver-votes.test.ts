@@ -219,7 +219,7 @@ t.test(
     member.receive(3, polkaOf(voteFor(genesis, registration, { round: 1 }), [1, 2, 3], 6))
     t.strictSame(recipientsOf(member.sent(), 'want-claim'), [3])
     member.receive(3, claimMessage(registration))
-    const [slot] = member.disk.slots()
+    const [slot] = member.disk.undecidedSlots()
     t.equal(slot?.valid?.value, bytesToHex(registration.id))
   },
 )
@@ -243,16 +243,16 @@ t.test(
 
 t.test('a member signs no absence during its restart check', async (t) => {
   const member = startMember(genesis, { sure: false })
-  t.strictSame(member.driver.look('alice'), { kind: 'unsettled' })
+  t.strictSame(member.driver.lookUpName('alice'), { kind: 'unsettled' })
   const known = registrationOf(genesis, 'known', 'ann')
   member.receive(1, { kind: 'certificate', certificate: certificateOf(genesis, known) })
-  matches(t, member.driver.look('known'), { kind: 'certificate', settled: false })
+  matches(t, member.driver.lookUpName('known'), { kind: 'certificate', settled: false })
   completeRestartCheck(member, 4)
-  matches(t, member.driver.look('known'), { kind: 'certificate', settled: true })
-  t.strictSame(member.driver.look('alice'), { kind: 'absent', epoch: 0 })
+  matches(t, member.driver.lookUpName('known'), { kind: 'certificate', settled: true })
+  t.strictSame(member.driver.lookUpName('alice'), { kind: 'absent', epoch: 0 })
   const own = { vote: prevote, proof: proofOf(prevote, 0, 7) }
   member.receive(1, { kind: 'votes', votes: [own] })
-  t.strictSame(member.driver.look('alice'), { kind: 'unsettled' })
+  t.strictSame(member.driver.lookUpName('alice'), { kind: 'unsettled' })
 })
 
 t.test(

@@ -11,7 +11,12 @@ import { toKnownVote } from '../../cluster/slots/signature-checks.js'
 import { EvidencePool } from '../../cluster/state/evidence-pool.js'
 import { OwnMembership } from '../../cluster/state/own-membership.js'
 import { Turn } from '../../cluster/state/turn.js'
-import { bytesToHex, compareBytes, equalBytes, uint32BigEndianBytes } from '../../proto/basics/bytes.js'
+import {
+  bytesToHex,
+  compareBytes,
+  equalBytes,
+  uint32BigEndianBytes,
+} from '../../proto/basics/bytes.js'
 import {
   type CertifiedList,
   type CertifiedSlot,
@@ -54,7 +59,8 @@ const count = 20
 
 const start = (disk: SimulatedDisk) => startMember(genesis, { disk, settings })
 
-const closed = ({ disk }: RigMember) => disk.closings(0).find(({ closing }) => closing.member === 0)
+const closed = ({ disk }: RigMember) =>
+  disk.epochCloses(0).find(({ closing }) => closing.member === 0)
 
 /** Verifies the content of a CLOSE as a peer would, and returns its certified slots. */
 function expectTaken({ closing, cover }: CloseWithContent): readonly CertifiedSlot[] {
@@ -77,8 +83,8 @@ t.test('answers lookups between the turns, and reports progress in its status', 
   const member = start(diskWith(genesis, count))
   const told: number[] = []
   const turns = close(member, () => {
-    t.equal(member.driver.look('name7').kind, 'certificate')
-    t.equal(member.driver.look('nobody').kind, 'unsettled')
+    t.equal(member.driver.lookUpName('name7').kind, 'certificate')
+    t.equal(member.driver.lookUpName('nobody').kind, 'unsettled')
     const { epochWork, voting } = member.driver.status
     matches(t, voting, { code: 'settling' })
     if (epochWork !== undefined) told.push(epochWork.names)
@@ -133,7 +139,7 @@ t.test(
         claimMessage(registration),
         votesBy([1, 2], [voteFor(genesis, registration)], 5),
       )
-      t.ok(member.disk.slots()[0]?.locked, 'it has precommitted')
+      t.ok(member.disk.undecidedSlots()[0]?.locked, 'it has precommitted')
       close(member, (turn) => {
         if (turn === after) member.queue(1, certificate)
       })
@@ -180,11 +186,11 @@ t.test(
       member.queue(other, { kind: 'closing', closing: closingOf(genesis, other, cover), cover })
       member.turn()
       matches(t, member.driver.status.epochWork, { doing: 'checking', of: count })
-      t.equal(member.driver.look('name7').kind, 'certificate')
+      t.equal(member.driver.lookUpName('name7').kind, 'certificate')
       member.turns()
     }
     t.equal(member.driver.status.settled, true)
-    const kept = member.disk.closings(0).map((one) => [...one.cover.certified])
+    const kept = member.disk.epochCloses(0).map((one) => [...one.cover.certified])
     t.strictSame(kept, [certified, certified, certified])
   },
 )
@@ -205,7 +211,7 @@ t.test('members that close with the same names need not send them to each other'
   member.receive(2, named(2, { certified, locks: [] }))
   t.strictSame(recipientsOf(member.sent(), 'want-cover'), [])
   t.equal(member.driver.status.settled, true)
-  const kept = member.disk.closings(0).map((one) => [...one.cover.certified])
+  const kept = member.disk.epochCloses(0).map((one) => [...one.cover.certified])
   t.strictSame(kept, [certified, certified, certified])
 })
 
@@ -221,7 +227,7 @@ t.test(
     member.queue(3, { kind: 'closing', closing, cover: spoilt })
     member.queue(1, { kind: 'closing', closing, cover })
     member.turns()
-    t.equal(member.disk.closings(0).length, 2, 'its own, and the good one')
+    t.equal(member.disk.epochCloses(0).length, 2, 'its own, and the good one')
   },
 )
 
@@ -331,7 +337,10 @@ t.test('scans a CLOSE that hides many locks only up to the first piece of eviden
     const registration = registrationOf(genesis, `hidden${i}`, 'ann')
     const vote = voteFor(genesis, registration, { phase: 'precommit' })
     const votes = [toKnownVote({ vote, proof: proofOf(vote, 1, i + 1) })]
-    return { ...openSlot(markAsVerified({ kind: 'registration', registration } as const), 0), votes }
+    return {
+      ...openSlot(markAsVerified({ kind: 'registration', registration } as const), 0),
+      votes,
+    }
   })
   const keys = { signer: () => undefined, erase: () => undefined }
   const place = new OwnMembership({ keys, nodeKey: nodeKeyOf(0).publicKey, store: disk }, [genesis])

@@ -93,7 +93,7 @@ t.test(
       openCertificate(certificate, federation.chain, portableSignatures)
       matches(t, certificate.precommits, [{ leafCount: 3 }])
     }
-    t.strictSame(store.slots(), [])
+    t.strictSame(store.undecidedSlots(), [])
     matches(t, driver.status, { epoch: 0, settled: true, voting: true, undecided: 0, waiting: 0 })
   },
 )

@@ -3,7 +3,7 @@ import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
 import { createFrameReader, withLengthPrefix } from '../../cluster/overlay/framing.js'
 import { createBatchingPublisher, topicName } from '../../cluster/overlay/gossip.js'
-import { nodeIdOf, peerIdOf, deriveLibp2pPrivateKey } from '../../cluster/overlay/identity.js'
+import { deriveLibp2pPrivateKey, nodeIdOf, peerIdOf } from '../../cluster/overlay/identity.js'
 import { createInboundFrames } from '../../cluster/overlay/inbound-frames.js'
 import { createPeerScores } from '../../cluster/overlay/peer-scores.js'
 import { createTokenBucket, strangerRate } from '../../cluster/overlay/stranger-rate-limits.js'
@@ -110,7 +110,7 @@ t.test('limits a stranger to a burst size and a sustained rate', async (t) => {
 /**
  * Feeds in `count` gossip frames from one peer while the clock stands still, and returns the verdicts and side effects.
  */
-function gossipOf(isExpected: boolean, count: number) {
+function gossipOf(isMemberOrDialTarget: boolean, count: number) {
   const sent: string[] = []
   const conduct = createPeerScores(
     () => 0,
@@ -121,7 +121,7 @@ function gossipOf(isExpected: boolean, count: number) {
     scores: conduct,
     now: () => 0,
     isMember: () => false,
-    isExpected: () => isExpected,
+    isMemberOrDialTarget: () => isMemberOrDialTarget,
     receive: () => undefined,
     cutOff: ({ node }) => sent.push(`cut off ${node}`),
     log: { debug: () => undefined, info: () => undefined, warn: () => undefined },
@@ -138,7 +138,9 @@ function gossipOf(isExpected: boolean, count: number) {
   }
   const messages = [encodePeerMessage(votes as PeerMessage)]
   const frame = encodePeerFrame({ federationId, number: 1, messages })
-  const verdicts = Array.from({ length: count }, () => inboundFrames.take('votes', peer, frame))
+  const verdicts = Array.from({ length: count }, () =>
+    inboundFrames.handlePeerFrame('votes', peer, frame),
+  )
   return { sent, verdicts, frame, received: peer.received.frames }
 }
 
@@ -157,7 +159,9 @@ t.test('rate-limits gossip from a stranger, but not from a member', async (t) =>
 
 function recordingPublisher() {
   const sent: { topic: string; frame: Uint8Array }[] = []
-  const publisher = createBatchingPublisher(federationId, 10, (topic, frame) => sent.push({ topic, frame }))
+  const publisher = createBatchingPublisher(federationId, 10, (topic, frame) =>
+    sent.push({ topic, frame }),
+  )
   const read = () =>
     sent.map(({ topic, frame }) => ({
       topic,

@@ -29,7 +29,7 @@ function outcomes(answers: readonly (ClaimOutcome | undefined)[]): string[] {
 }
 
 function knowsAll({ driver }: RigMember, names: readonly string[]): boolean {
-  return names.every((name) => driver.look(name).kind === 'certificate')
+  return names.every((name) => driver.lookUpName(name).kind === 'certificate')
 }
 
 t.test('four members register names through libp2p, and all decide', async (t) => {
@@ -71,7 +71,7 @@ t.test('a partitioned member catches up after it reconnects', async (t) => {
   await until(() => alone.overlay.peers().length === 0)
   const names = named('away', 10)
   t.strictSame(outcomes(await registerAll(meeting, others, names)), ['certified'], 'three decide')
-  t.not(alone.driver.look('away0').kind, 'certificate')
+  t.not(alone.driver.lookUpName('away0').kind, 'certificate')
   const pending = alone.register(claimOf(meeting, 'lonely'))
   alone.overlay.setBlocked([])
   t.equal((await pending).outcome, 'certified', 'what it could not have decided alone')

@@ -60,7 +60,7 @@ t.test("an ignored stranger cannot suppress a member's frame by delivering it fi
 type Judgement = undefined | 'ignore' | 'reject'
 
 /** Creates an inbound frame handler whose verdicts come from `judge`, and a peer that has sent nothing yet. */
-function earOf(isExpected: boolean, judge: () => Judgement) {
+function earOf(isMemberOrDialTarget: boolean, judge: () => Judgement) {
   const conduct = createPeerScores(
     () => 0,
     () => 1_000,
@@ -69,8 +69,8 @@ function earOf(isExpected: boolean, judge: () => Judgement) {
     federationId,
     scores: conduct,
     now: () => 0,
-    isMember: () => isExpected,
-    isExpected: () => isExpected,
+    isMember: () => isMemberOrDialTarget,
+    isMemberOrDialTarget: () => isMemberOrDialTarget,
     receive: judge,
     cutOff: () => undefined,
     log: { debug: () => undefined, info: () => undefined, warn: () => undefined },
@@ -101,7 +101,7 @@ t.test('does not forward a frame if any of its messages was ignored', async (t) 
   ] as const
   for (const [given, verdict] of table) {
     verdicts.push(...given)
-    t.equal(ear.take('votes', peer, frame), verdict)
+    t.equal(ear.handlePeerFrame('votes', peer, frame), verdict)
   }
 })
 
@@ -110,14 +110,14 @@ t.test(
   async (t) => {
     const question = encodePeerMessage({ kind: 'want-certificate', slot: new Uint8Array(32) })
     const frame = encodePeerFrame({ federationId, number: 0, messages: [question, question] })
-    for (const isExpected of [false, true]) {
-      const { ear, peer } = earOf(isExpected, () => undefined)
+    for (const isMemberOrDialTarget of [false, true]) {
+      const { ear, peer } = earOf(isMemberOrDialTarget, () => undefined)
       let received = 0
-      while (received < 100_000 && ear.waitMs(peer) === 0) {
-        ear.take(undefined, peer, frame)
+      while (received < 100_000 && ear.rateLimitPauseMs(peer) === 0) {
+        ear.handlePeerFrame(undefined, peer, frame)
         received += 2
       }
-      if (isExpected) t.equal(received, 100_000)
+      if (isMemberOrDialTarget) t.equal(received, 100_000)
       else
         t.ok(received < strangerRate.burstBytes / messageCostBytes, `${received} questions at once`)
     }
@@ -135,15 +135,15 @@ t.test('backs off from dialling a node that accepts every connection and closes 
       isDialled: true,
       known: () => [{ nodeKey: hexToBytes(node), multiaddrs: ['/ip4/127.0.0.1/tcp/1'] }],
       isConnected: () => false,
-      isRefused: () => false,
+      isBlockedOrBanned: () => false,
       async dial() {
         dials += 1
-        dialer.lost(node, { wasOfUse })
+        dialer.redialAfterLostConnection(node, { wasOfUse })
       },
       random: () => 0.5,
       log: { debug: () => undefined, info: () => undefined, warn: () => undefined },
     })
-    dialer.update()
+    dialer.refreshTargets()
     for (let ms = 0; ms < 120_000; ms += 100) {
       mock.timers.tick(100)
       await new Promise((resolve) => setImmediate(resolve))

@@ -70,7 +70,7 @@ t.test('a node waits to be dialled only if other nodes can dial it', async (t) =
       self,
       isDialled,
       isConnected: () => dials > 0,
-      isRefused: () => false,
+      isBlockedOrBanned: () => false,
       known: () => [{ nodeKey: hexToBytes(node), multiaddrs: ['/ip4/127.0.0.1/tcp/1'] }],
       async dial() {
         dials += 1
@@ -78,7 +78,7 @@ t.test('a node waits to be dialled only if other nodes can dial it', async (t) =
       random: () => 0.5,
       log: { debug: () => undefined, info: () => undefined, warn: () => undefined },
     })
-    dialer.update()
+    dialer.refreshTargets()
     mock.timers.tick(1)
     t.equal(dials, isAtOnce ? 1 : 0)
     mock.timers.tick(1_000)

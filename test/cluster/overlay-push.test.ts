@@ -25,7 +25,7 @@ t.test('push tokens reach the push relay together with the id of their sender', 
   const ring = (from: string, number: Uint8Array) => void rung.push(`${from} ${bytesToHex(number)}`)
   const { a, b } = await openPair(t, 'rings', { ring })
   const numbers = Array.from({ length: 10 }, (_, i) => labelBytes(`number ${i}`))
-  const taken = await Promise.all(numbers.map((number) => a.overlay.ring(b.id, number)))
+  const taken = await Promise.all(numbers.map((number) => a.overlay.requestPush(b.id, number)))
   t.ok(taken.every((one) => one))
   await until(() => rung.length === numbers.length)
   t.strictSame(
@@ -35,12 +35,12 @@ t.test('push tokens reach the push relay together with the id of their sender', 
   t.equal(b.overlay.stats().peers[0]?.faults, 0)
   await b.overlay.close()
   await until(() => a.overlay.peers().length === 0)
-  t.equal(await a.overlay.ring(b.id, labelBytes('late')), false, 'it is away')
+  t.equal(await a.overlay.requestPush(b.id, labelBytes('late')), false, 'it is away')
 })
 
 t.test('a push request to a node without push support fails without a penalty', async (t) => {
   const { a, b } = await openPair(t, 'rings in vain', {})
-  t.equal(await a.overlay.ring(b.id, labelBytes('number')), false)
+  t.equal(await a.overlay.requestPush(b.id, labelBytes('number')), false)
   t.equal(b.overlay.stats().peers[0]?.faults, 0)
   t.ok(a.overlay.peers().includes(b.id), 'they stay connected')
 })

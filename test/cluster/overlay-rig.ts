@@ -23,7 +23,7 @@ import { realTimers } from '../../node/timers.js'
 import { asciiBytes, bytesToHex } from '../../proto/basics/bytes.js'
 import { newestManifestOf } from '../../proto/members/manifest.js'
 import { type Registration, signRegistration } from '../../proto/names/registration.js'
-import { type Signer, markAsVerified } from '../../proto/signatures/signatures.js'
+import { markAsVerified, type Signer } from '../../proto/signatures/signatures.js'
 import { createDisk, type SimulatedDisk } from '../../tools/simulator/disk.js'
 import {
   claimContent,

@@ -56,7 +56,7 @@ function live(members: readonly RigMember[]): void {
 
 const idsAt = (members: readonly RigMember[], { slot }: Registration) =>
   members.map(({ disk }) => {
-    const id = disk.idOf(slot)
+    const id = disk.certifiedIdOfSlot(slot)
     return id && bytesToHex(id)
   })
 

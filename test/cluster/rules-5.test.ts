@@ -379,5 +379,8 @@ t.test('does not repeat a proposal that it made before a crash', async (t) => {
     ['b'],
   )
   const proposal = proposalOf(0, 4, 'b')
-  t.strictSame(applyInputAndRules(slot, { kind: 'proposal', proposal }, contextOf({})).conflicts, [])
+  t.strictSame(
+    applyInputAndRules(slot, { kind: 'proposal', proposal }, contextOf({})).conflicts,
+    [],
+  )
 })

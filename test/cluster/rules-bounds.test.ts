@@ -107,7 +107,9 @@ t.test('keeps the polkas of the lock and the valid value in addition to the vote
 })
 
 function takes(slot: Slot): string {
-  return letters.filter((letter) => isClaimWorthVerifying(slot, valueOfClaim(claimOf(letter)))).join(' ')
+  return letters
+    .filter((letter) => isClaimWorthVerifying(slot, valueOfClaim(claimOf(letter))))
+    .join(' ')
 }
 
 t.test('accepts only a few rival claims, and after voting only referenced ones', async (t) => {

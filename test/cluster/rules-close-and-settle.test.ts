@@ -229,7 +229,9 @@ function lockOf(text: string): SlotLock {
 }
 
 function settle({ given, shown, untimely, isDecided = false }: Row) {
-  const locks = highestRoundLockBySlot(shown.map((text) => ({ locks: text === '' ? [] : [lockOf(text)] })))
+  const locks = highestRoundLockBySlot(
+    shown.map((text) => ({ locks: text === '' ? [] : [lockOf(text)] })),
+  )
   const slots = new Map<string, Slot>()
   if (given !== undefined) {
     const slot = slotOf(given)
@@ -298,7 +300,11 @@ t.test(
     const slot = restartSlotInNewEpoch(slotOf(given), undefined, tableEpoch + 1, () => true)
     t.strictSame(beginningOf(slot), beginning)
     if (slot === undefined) throw new Error('It is locked')
-    const { casts } = applyInputAndRules(slot, { kind: 'wake' }, contextOf({ epoch: tableEpoch + 1 }))
+    const { casts } = applyInputAndRules(
+      slot,
+      { kind: 'wake' },
+      contextOf({ epoch: tableEpoch + 1 }),
+    )
     t.strictSame(
       casts.map(({ phase, round, value }) => `${phase} ${round} ${letterOf(value)}`),
       ['prevote 0 b'],
@@ -334,7 +340,11 @@ t.test('votes of different epochs never add up', async (t) => {
   const slot = restartSlotInNewEpoch(old, undefined, tableEpoch + 1, () => true)
   if (slot === undefined) throw new Error('Its claim passes')
   const next = contextOf({ epoch: tableEpoch + 1 })
-  const { slot: after } = applyInputAndRules(slot, { kind: 'votes', votes: [voteOf(3, 'prevote', 0, 'a')] }, next)
+  const { slot: after } = applyInputAndRules(
+    slot,
+    { kind: 'votes', votes: [voteOf(3, 'prevote', 0, 'a')] },
+    next,
+  )
   t.equal(after.valid, undefined)
 })
 

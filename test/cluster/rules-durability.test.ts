@@ -106,7 +106,11 @@ t.test(
   'marks exactly those steps as durable that must reach the disk before anything is sent',
   async (t) => {
     for (const { says, self = 0, given, when, isDurable } of rows) {
-      const { durable } = applyInputAndRules(slotOf(given), parseInput(when, 4), contextOf({ self }))
+      const { durable } = applyInputAndRules(
+        slotOf(given),
+        parseInput(when, 4),
+        contextOf({ self }),
+      )
       t.equal(durable, isDurable, says)
     }
   },

@@ -18,7 +18,11 @@ import {
   type UnsignedVote,
   valueOfClaim,
 } from '../../cluster/rules/slot.js'
-import { isClaimWorthVerifying, openSlot, restartSlotInNewEpoch } from '../../cluster/rules/slot-opening.js'
+import {
+  isClaimWorthVerifying,
+  openSlot,
+  restartSlotInNewEpoch,
+} from '../../cluster/rules/slot-opening.js'
 import { applyInputAndRules } from '../../cluster/rules/step.js'
 import { quorumSizeOf } from '../../proto/decisions/quorum.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
@@ -154,7 +158,9 @@ class Subject {
       }
       case 'claim': {
         const claim = claimOf(happened.letter)
-        return isClaimWorthVerifying(this.slot, valueOfClaim(claim)) ? [{ kind: 'claim', claim }] : []
+        return isClaimWorthVerifying(this.slot, valueOfClaim(claim))
+          ? [{ kind: 'claim', claim }]
+          : []
       }
       case 'proposal': {
         const at = now + happened.ahead

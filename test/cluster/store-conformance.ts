@@ -113,10 +113,10 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
   t.test(`${name}: a new store contains only its genesis`, async (t) => {
     const { store } = begin(t)
     t.strictSame(store.manifests(), [genesis])
-    t.strictSame(store.slots(), [])
+    t.strictSame(store.undecidedSlots(), [])
     t.strictSame(store.certifiedAfter(undefined, 10), [])
-    t.strictSame(store.closings(0), [])
-    t.equal(store.settled(), 0)
+    t.strictSame(store.epochCloses(0), [])
+    t.equal(store.settledEpoch(), 0)
     t.equal(store.batchNumber(0, 0), undefined)
     t.equal(store.newest('ada'), undefined)
     t.strictSame(store.evidence(), [])
@@ -131,7 +131,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
       const bare = slotOf(claimName(federation, 'bare').slot)
       one.commit({ slots: [richSlot, bare, manifestSlotSample] })
       t.strictSame(keysOf(one.store), [richSlot.key, bare.key, manifestSlotSample.key].sort())
-      const again = [...one.reopen().slots()].sort((a, b) => compareBytes(a.slot, b.slot))
+      const again = [...one.reopen().undecidedSlots()].sort((a, b) => compareBytes(a.slot, b.slot))
       const expected = [richSlot, bare, manifestSlotSample].map(persistedPartOf)
       t.strictSame(
         again,
@@ -149,8 +149,8 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
       one.commit({ slots: [richSlot] })
       const later = { ...slotOf(richSlot.slot), round: 4, claims: richSlot.claims }
       one.commit({ slots: [later] })
-      t.strictSame(one.store.slots(), [later])
-      t.strictSame(one.reopen().slots(), [later])
+      t.strictSame(one.store.undecidedSlots(), [later])
+      t.strictSame(one.reopen().undecidedSlots(), [later])
       one.commit({ slots: [manifestSlotSample], dropped: [richSlot.key] })
       t.strictSame(keysOf(one.store), [manifestSlotSample.key])
       t.strictSame(keysOf(one.reopen()), [manifestSlotSample.key])
@@ -194,7 +194,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
       one.commit({ slots: [richSlot] })
       for (const store of one.lives()) {
         t.strictSame(store.newest('ada'), lossy)
-        t.strictSame(store.slots().length, 1)
+        t.strictSame(store.undecidedSlots().length, 1)
       }
     },
   )
@@ -211,8 +211,8 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
       t.strictSame(store.certifiedAfter(undefined, 2), expected.slice(0, 2))
       t.strictSame(store.certifiedAfter(expected[1]?.slot, 2), expected.slice(2, 4))
       t.strictSame(store.certifiedAfter(expected[4]?.slot, 2), [])
-      for (const { slot, id } of expected) t.strictSame(store.idOf(slot), id)
-      t.equal(store.idOf(richSlot.slot), undefined)
+      for (const { slot, id } of expected) t.strictSame(store.certifiedIdOfSlot(slot), id)
+      t.equal(store.certifiedIdOfSlot(richSlot.slot), undefined)
     }
   })
 
@@ -250,10 +250,10 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     const certificate = certificateFor('ada')
     const encoded = encodeCertificate(certificate)
     const { slot } = certificate.registration
-    t.equal(one.store.encodedOf(slot), undefined)
+    t.equal(one.store.encodedCertificateOfSlot(slot), undefined)
     one.commit({ certificates: [{ certificate, storedAtMs: 7, encoded }] })
     for (const store of one.lives()) {
-      t.strictSame(store.encodedOf(slot), { bytes: encoded, storedAtMs: 7 })
+      t.strictSame(store.encodedCertificateOfSlot(slot), { bytes: encoded, storedAtMs: 7 })
       t.strictSame(store.certificateOf(slot), stored(certificate, 7))
       t.strictSame(store.newest('ada'), stored(certificate, 7))
     }
@@ -301,14 +301,14 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     one.commit({ closings: [empty] })
     one.commit({ closings: [full] })
     const byMember = (store: MemberStore) =>
-      [...store.closings(0)]
+      [...store.epochCloses(0)]
         .sort((a, b) => a.closing.member - b.closing.member)
         .map(({ closing, cover: { certified, locks } }) => {
           return { closing, cover: { certified: [...certified], locks } }
         })
     for (const store of one.lives()) {
       t.strictSame(byMember(store), [empty, full])
-      t.strictSame(store.closings(1), [])
+      t.strictSame(store.epochCloses(1), [])
     }
   })
 
@@ -331,13 +331,13 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     one.reopen()
     one.commit({ coverPages: [page(0), page(partCertifiedMax)], mayBeLost: true })
     one.commit({ coverPages: [page(2 * partCertifiedMax)], mayBeLost: true })
-    t.strictSame(one.store.closings(0), [], 'pages alone are no CLOSE')
+    t.strictSame(one.store.epochCloses(0), [], 'pages alone are no CLOSE')
     const certified = one.store.coverPages(0, 2, names.length)
     one.commit({ closings: [{ closing, cover: markAsVerified({ certified, locks: [lock] }) }] })
     const { closing: twin } = coveredClosing(1, { certified: names, locks: [] })
     one.commit({ closings: [{ closing: twin, cover: markAsVerified({ certified, locks: [] }) }] })
     for (const store of one.lives()) {
-      const byMember = [...store.closings(0)].sort((a, b) => a.closing.member - b.closing.member)
+      const byMember = [...store.epochCloses(0)].sort((a, b) => a.closing.member - b.closing.member)
       t.ok(areSame(byMember[0]?.cover.certified, names), 'the same names on one set of pages')
       t.strictSame(byMember[0]?.cover.locks, [])
       const cover = byMember[1]?.cover
@@ -362,7 +362,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
       one.commit({ batchNumbers: [{ ...own, number: 3 }, proven, ownLater] })
       one.commit({ batchNumbers: [{ ...proven, number: 4, vote: provenBatch(2, 4) }] })
       for (const store of one.lives()) {
-        t.equal(store.settled(), 1)
+        t.equal(store.settledEpoch(), 1)
         t.strictSame(store.batchNumber(0, 1), own)
         t.strictSame(store.batchNumber(0, 2), proven)
         t.strictSame(store.batchNumber(1, 1), ownLater)
@@ -410,8 +410,8 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     t.strictSame(keysOf(store), [manifestSlotSample.key])
     t.strictSame(store.certificateAt('ada', 0), stored(certificate))
     t.equal(store.certificateAt('bob', 0), undefined)
-    t.strictSame(store.closings(0), [])
-    t.equal(store.settled(), 0)
+    t.strictSame(store.epochCloses(0), [])
+    t.equal(store.settledEpoch(), 0)
     t.equal(store.batchNumber(0, 1), undefined)
     t.strictSame(store.evidence(), [])
 
@@ -421,8 +421,8 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     t.equal(after.manifests().length, 2)
     t.strictSame(keysOf(after), [richSlot.key])
     t.ok(after.certificateAt('bob', 0))
-    t.equal(after.closings(0).length, 1)
-    t.equal(after.settled(), 1)
+    t.equal(after.epochCloses(0).length, 1)
+    t.equal(after.settledEpoch(), 1)
     t.equal(after.batchNumber(0, 1)?.number, 4)
     t.strictSame(after.evidence(), [proofOfTwoVotes])
   })
@@ -461,7 +461,7 @@ function areSame(list: CertifiedList | undefined, names: readonly CertifiedSlot[
 
 function keysOf(store: MemberStore): string[] {
   return store
-    .slots()
+    .undecidedSlots()
     .map(({ key }) => key)
     .sort()
 }

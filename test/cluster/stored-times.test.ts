@@ -6,7 +6,7 @@ const nodes = ['a', 'b', 'c', 'd']
 
 function reportsTo(times: StoredTimes, faults: number) {
   return (key: string, member: string, storedAtMs: number) => {
-    times.add(key, member, storedAtMs)
+    times.addTimeIfCollecting(key, member, storedAtMs)
     return times.agreedStoredAtMs(key, { nodes, faults })
   }
 }
@@ -15,7 +15,7 @@ t.test('uses the (f+1)-th earliest time that members report', async (t) => {
   const times = new StoredTimes()
   const report = reportsTo(times, 1)
   t.equal(report('ab', 'a', 100), unknown, 'nobody has asked')
-  times.ask('ab')
+  times.startCollectingIfNew('ab')
   t.equal(report('ab', 'd', 1), unknown, 'one member may lie, so one is not enough')
   t.equal(report('ab', 'd', 2), unknown, 'nor is one that speaks twice')
   t.equal(report('ab', 'former', 3), unknown, 'a node that is no witness does not count')
@@ -28,7 +28,7 @@ t.test('uses the (f+1)-th earliest time that members report', async (t) => {
 t.test('uses the earliest time if no faults are tolerated', async (t) => {
   const times = new StoredTimes()
   const report = reportsTo(times, 0)
-  times.ask('ab')
+  times.startCollectingIfNew('ab')
   t.equal(report('ab', 'b', 500), 500)
   t.equal(report('ab', 'c', 400), 400)
 })
@@ -36,7 +36,7 @@ t.test('uses the earliest time if no faults are tolerated', async (t) => {
 t.test('tracks a bounded number of slots', async (t) => {
   const times = new StoredTimes()
   const report = reportsTo(times, 0)
-  for (let i = 0; i <= 1_024; i++) times.ask(`slot ${i}`)
+  for (let i = 0; i <= 1_024; i++) times.startCollectingIfNew(`slot ${i}`)
   t.equal(report('slot 0', 'b', 500), unknown, 'the oldest is forgotten')
   t.equal(report('slot 1', 'b', 500), 500)
 })

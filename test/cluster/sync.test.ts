@@ -39,7 +39,11 @@ function certificateFor(name: string): Certificate {
 const names = (count: number, prefix = 'name') =>
   Array.from({ length: count }, (_, i) => `${prefix}${i}`)
 
-function store(disk: SimulatedDisk, held: readonly string[], storedAtMs = nowMs - 2 * reconcileMs): void {
+function store(
+  disk: SimulatedDisk,
+  held: readonly string[],
+  storedAtMs = nowMs - 2 * reconcileMs,
+): void {
   const nothing = { batchNumbers: [], slots: [], dropped: [], manifests: [], closings: [] }
   const writes: TurnWrites = {
     ...nothing,
@@ -312,7 +316,7 @@ t.test('requests nothing more from a peer that sends an invalid certificate', as
     })
     t.equal(pages, 1, what)
     t.equal(late.disk.rangeSet().count, 0)
-    t.equal(late.driver.look('name1').kind, 'absent')
+    t.equal(late.driver.lookUpName('name1').kind, 'absent')
   }
 })
 
@@ -328,7 +332,7 @@ function unsigned(name: string): Uint8Array {
 t.test('ignores unsolicited certificates without verifying them', async (t) => {
   let opened = 0
   const verification: CertificateVerifier = {
-    open(_, __, done) {
+    verifyCertificates(_, __, done) {
       opened += 1
       queueMicrotask(() => done(undefined))
     },
@@ -342,7 +346,7 @@ t.test('ignores unsolicited certificates without verifying them', async (t) => {
 t.test('verifies a bounded number of certificates, however many the peer sends', async (t) => {
   let waiting = 0
   const verification: CertificateVerifier = {
-    open(certificates) {
+    verifyCertificates(certificates) {
       waiting += certificates.length
     },
   }
@@ -384,7 +388,7 @@ t.test(
     ] as const) {
       const waiting: (() => void)[] = []
       const verification: CertificateVerifier = {
-        open: (_, __, done) => waiting.push(() => done(holds)),
+        verifyCertificates: (_, __, done) => waiting.push(() => done(holds)),
       }
       const late = memberWith(1, [], { verification })
       const full = memberWith(0, names(2))
@@ -402,7 +406,7 @@ t.test(
 t.test('a member that is shutting down discards background verification results', async (t) => {
   const waiting: (() => void)[] = []
   const late = memberWith(1, [], {
-    verification: { open: (_, __, done) => waiting.push(() => done([true])) },
+    verification: { verifyCertificates: (_, __, done) => waiting.push(() => done([true])) },
   })
   const full = memberWith(0, names(1))
   meet(late, full)

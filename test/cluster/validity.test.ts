@@ -5,7 +5,7 @@ import {
   expectValidRegistration,
 } from '../../cluster/rules/validity.js'
 import { type Manifest, newestManifestOf } from '../../proto/members/manifest.js'
-import { searchProofOfWorkCounter, leadingZeroBitsOfWork } from '../../proto/names/proof-of-work.js'
+import { leadingZeroBitsOfWork, searchProofOfWorkCounter } from '../../proto/names/proof-of-work.js'
 import {
   type Registration,
   type RegistrationContent,

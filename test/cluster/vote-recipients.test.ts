@@ -65,14 +65,17 @@ t.test(
     const [first] = startFour(1)
     const order: string[] = []
     const one = registrationOf(genesis, name, 'ann')
-    first?.driver.submit(markAsVerified({ kind: 'registration', registration: one }), () => undefined)
+    first?.driver.submit(
+      markAsVerified({ kind: 'registration', registration: one }),
+      () => undefined,
+    )
     first?.turn()
     order.push(...(first?.sent() ?? []).map(({ message }) => message.kind))
     t.strictSame(order, ['claim', 'claim'], 'before its commit')
-    t.equal(first?.disk.slots().length, 0)
+    t.equal(first?.disk.undecidedSlots().length, 0)
     first?.turns()
     t.strictSame(recipientsOf(first?.sent() ?? [], 'batch'), [1, 2])
-    t.equal(first?.disk.slots().length, 1)
+    t.equal(first?.disk.undecidedSlots().length, 1)
   },
 )
 

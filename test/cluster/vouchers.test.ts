@@ -4,7 +4,10 @@
 
 import t from 'tap'
 import type { ClaimOutcome } from '../../cluster/ports.js'
-import { expectCurrentMemberVoucher, expectVoucherDay } from '../../cluster/rules/voucher-validity.js'
+import {
+  expectCurrentMemberVoucher,
+  expectVoucherDay,
+} from '../../cluster/rules/voucher-validity.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { utcDayNumberOf } from '../../proto/basics/days.js'
 import { signVoucher } from '../../proto/members/voucher.js'
@@ -52,7 +55,7 @@ function live(members: readonly RigMember[]): void {
 }
 
 const idsAt = (members: readonly RigMember[], { slot }: Registration) =>
-  new Set(members.map(({ disk }) => disk.idOf(slot)).map((id) => id && bytesToHex(id)))
+  new Set(members.map(({ disk }) => disk.certifiedIdOfSlot(slot)).map((id) => id && bytesToHex(id)))
 const everywhere = ({ id }: Registration) => new Set([bytesToHex(id)])
 const nowhere = new Set([undefined])
 

@@ -14,7 +14,11 @@ import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import type { ClusterOverview } from '../../tools/cluster/cluster.js'
 import { clusterPaths } from '../../tools/cluster/cluster-plan.js'
 import { askCluster } from '../../tools/cluster/control-client.js'
-import { isNodeHealthy, type NodeOverview, nodeTableRowOf } from '../../tools/cluster/node-status.js'
+import {
+  isNodeHealthy,
+  type NodeOverview,
+  nodeTableRowOf,
+} from '../../tools/cluster/node-status.js'
 import { containing, matches } from '../support/matches.js'
 import { runProgram, startProgram } from '../support/run-program.js'
 

@@ -15,10 +15,10 @@ import { defaultSettings } from '../../node/settings.js'
 import { startNode } from '../../node/start-node.js'
 import { startLocalnet } from '../../tools/localnet/index.js'
 import {
+  type ConnectedUser,
   ensureNameRegistered,
   openConnectedUser,
   openPersonMessenger,
-  type ConnectedUser,
   type PersonEnvironment,
 } from '../../tools/people/person.js'
 import { temporaryFolder } from '../client/local-federation.js'

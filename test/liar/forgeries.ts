@@ -9,10 +9,10 @@ import {
   type VoteProof,
 } from '../../proto/decisions/votes.js'
 import {
-  signManifestApproval,
   decodeManifest,
   encodeManifest,
   type Manifest,
+  signManifestApproval,
 } from '../../proto/members/manifest.js'
 import { signPresence } from '../../proto/members/presence.js'
 import { type Registration, signRegistration } from '../../proto/names/registration.js'

@@ -69,7 +69,11 @@ t.test('the helpers for user interfaces report which actions a role allows', asy
 
   t.equal(needsSuccessorAdminOnLeave({ roles, members: ['ben'] }, 'ann'), true)
   t.equal(needsSuccessorAdminOnLeave({ roles, members: ['ann'] }, 'ben'), false)
-  t.equal(needsSuccessorAdminOnLeave({ roles, members: [] }, 'ann'), false, 'nobody is left to take over')
+  t.equal(
+    needsSuccessorAdminOnLeave({ roles, members: [] }, 'ann'),
+    false,
+    'nobody is left to take over',
+  )
   const two = { ...roles, admins: ['ann', 'ben'] }
   t.equal(needsSuccessorAdminOnLeave({ roles: two, members: ['ben'] }, 'ann'), false)
 })

@@ -15,7 +15,10 @@ t.test('hands an unfinished message to a loop that is still running', async (t) 
   await place.clock.pass(60_000)
 
   const incoming = new IncomingQueue(alice.messenger, createReadMarks(alice.memory))
-  const [stopping, running] = [incoming.iterateMessages(undefined), incoming.iterateMessages(undefined)]
+  const [stopping, running] = [
+    incoming.iterateMessages(undefined),
+    incoming.iterateMessages(undefined),
+  ]
   const next = async (loop: typeof running) => (await loop.next()).value?.message.text
   t.equal(await next(stopping), 'one')
   t.equal(await next(running), 'two')

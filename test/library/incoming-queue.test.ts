@@ -95,7 +95,7 @@ t.test(
     const heard: string[] = []
     for await (const { message } of incoming.iterateMessages(undefined)) {
       heard.push(message.text)
-      if (heard.length === 1_600) incoming.end()
+      if (heard.length === 1_600) incoming.endAllLoops()
     }
     t.strictSame(heard, [...expected('bob', 700), ...expected('carol', 900)])
     await say('bob', 'something new')
@@ -137,7 +137,7 @@ t.test('concurrent loops share the messages between them', async (t) => {
     for await (const { message } of incoming.iterateMessages(undefined)) {
       heard.push(message.text)
       await new Promise((resolve) => setImmediate(resolve))
-      if (heard.length === 300) incoming.end()
+      if (heard.length === 300) incoming.endAllLoops()
     }
   }
   await Promise.all([loop(), loop(), loop()])

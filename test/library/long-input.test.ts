@@ -22,7 +22,8 @@ const refused: Readonly<Record<string, () => unknown>> = {
   'an address of nym-api': () => open({ mixnet: { kind: 'local', apiUrl: long } }),
   'an option of the mixnet': () => open({ mixnet: { kind: 'nym', [long]: 1 } }),
   'a group on the command line': () => resolveGroup([], long),
-  'a parameter of rookery serve': () => parseParameters({ [long]: 1 }, { name: optionalParameter(text) }),
+  'a parameter of rookery serve': () =>
+    parseParameters({ [long]: 1 }, { name: optionalParameter(text) }),
   'any other sentence': () => {
     throw new ClientError('invalid-input', `Somebody typed ${long}!`)
   },

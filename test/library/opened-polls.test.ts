@@ -27,7 +27,7 @@ t.test('evicts the oldest poll at the limit, but never a running one with a vote
   await polls.add(other(0))
   const [first = ''] = polls.keys
   // The user has chosen, but no ticket has been obtained from the members yet.
-  await polls.change(first, { vote: { choice: 1, leavesAtMs: nowMs, receipts: [] } })
+  await polls.updateRow(first, { vote: { choice: 1, leavesAtMs: nowMs, receipts: [] } })
   for (let i = 1; i < 500; i++) await polls.add(other(i))
   const [, second = ''] = polls.keys
   await polls.add(other(500))
@@ -35,7 +35,7 @@ t.test('evicts the oldest poll at the limit, but never a running one with a vote
   t.ok(polls.has(first))
   t.notOk(polls.has(second))
   const vote = { choice: 1, leavesAtMs: nowMs, receipts: [] }
-  for (const key of polls.keys) await polls.change(key, { vote })
+  for (const key of polls.keys) await polls.updateRow(key, { vote })
   await t.rejects(polls.add(other(501)), {
     code: 'refused',
     message: /already taking part in 500 polls/,

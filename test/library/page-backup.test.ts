@@ -5,7 +5,7 @@ import t, { type Test } from 'tap'
 import 'fake-indexeddb/auto'
 import './page-locks.js'
 import { restoreHome as restoreInPage } from '../../client/library/browser.js'
-import { streamEncryptedBackup, streamBackupParts } from '../../client/library/homes/backup.js'
+import { streamBackupParts, streamEncryptedBackup } from '../../client/library/homes/backup.js'
 import {
   createInMemoryStorage,
   type HomeStorage,
@@ -249,7 +249,9 @@ t.test('treats half-restored or empty browser storage as absent', async (t) => {
   await populateHome(half)
   await half.close()
   const database = await openPageDatabase(indexedDB, homeDatabaseName('half'))
-  await runWriteTransaction(database, 'facts', (store) => store.put({ name: 'unfinished', content: true }))
+  await runWriteTransaction(database, 'facts', (store) =>
+    store.put({ name: 'unfinished', content: true }),
+  )
   database.close()
   const opened = await openPageHome({ name: 'half', passphrase: 'another', scryptCost })
   t.strictSame(await opened.keys.list(), [])

@@ -119,7 +119,9 @@ t.test('stores only the bytes of a typed array, not the rest of its buffer', asy
   await runWriteTransaction(database, 'facts', (store) => store.put({ name: 'a', content }))
   const made = await openPageDatabase(indexedDB, 'alone from the start', [{ name: 'a', content }])
   for (const one of [database, made]) {
-    const row = await runReadRequest<{ content: typeof content }>(one, 'facts', (store) => store.get('a'))
+    const row = await runReadRequest<{ content: typeof content }>(one, 'facts', (store) =>
+      store.get('a'),
+    )
     t.strictSame(row.content, content)
     t.strictSame(
       row.content.list.map(({ buffer }) => buffer.byteLength),

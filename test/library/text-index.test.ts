@@ -4,7 +4,11 @@
  */
 import t, { type Test } from 'tap'
 import 'fake-indexeddb/auto'
-import { openPageDatabase, runReadRequest, runWriteTransaction } from '../../client/library/page/database.js'
+import {
+  openPageDatabase,
+  runReadRequest,
+  runWriteTransaction,
+} from '../../client/library/page/database.js'
 import { createPageMessageStore } from '../../client/library/page/message-store.js'
 import { createPageVault, type PageVault } from '../../client/library/page/vault.js'
 import type { RowChange } from '../../client/messaging/store/message-store.js'
@@ -151,7 +155,9 @@ t.test('rebuilds a damaged block', async (t) => {
   await memory.commit(many(2))
   await texts()
   const [block] = await blocks()
-  await runWriteTransaction(database, 'texts', (store) => store.put({ ...block, sealed: new Uint8Array(40) }))
+  await runWriteTransaction(database, 'texts', (store) =>
+    store.put({ ...block, sealed: new Uint8Array(40) }),
+  )
   t.strictSame(await texts(), ['text 1', 'text 0'])
   t.strictSame(await onDisk(), ['text 1', 'text 0'])
 })
@@ -189,7 +195,9 @@ t.test('after random changes, the index contains only texts that the rows contai
 t.test('a database of the previous version keeps its rows and gets an index', async (t) => {
   const former = await openHome(t)
   await former.memory.commit(many(3))
-  const rows = await runReadRequest<unknown[]>(former.database, 'messages', (store) => store.getAll())
+  const rows = await runReadRequest<unknown[]>(former.database, 'messages', (store) =>
+    store.getAll(),
+  )
   await t.test('upgrades from version 2', async (t) => {
     await new Promise<void>((resolve) => {
       const request = indexedDB.open(t.name, 2)

@@ -22,7 +22,11 @@ t.test('the options select the traffic mode, in Node.js and in pages alike', asy
     [{ kind: 'nym', coverTraffic: true, trafficMode: 'save-data' }, 'save-data'],
   ] as const) {
     const mixnet = { ...options, apiUrl }
-    const inPage = validateArgument(pageMixnetSchema, { ...mixnet, workerUrl: 'worker.js' }, 'mixnet')
+    const inPage = validateArgument(
+      pageMixnetSchema,
+      { ...mixnet, workerUrl: 'worker.js' },
+      'mixnet',
+    )
     const modes = [
       createTransportFactories(mixnet, undefined).trafficControl?.mode,
       pageTrafficMode(inPage),

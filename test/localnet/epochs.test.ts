@@ -87,7 +87,7 @@ t.test('the keys that decrypt a packet depend on its rotation flag and the epoch
    * current.
    */
   const rotations = (keyRotation: number) =>
-    keys.openers(keyRotation).map((key) => multiplyBasePoint(key).toString('hex'))
+    keys.candidatePrivateKeys(keyRotation).map((key) => multiplyBasePoint(key).toString('hex'))
   const name = () =>
     known.set(keys.publicKey(epochs.current()).toString('hex'), epochs.current().rotationId)
   const told: string[][] = []
@@ -126,7 +126,10 @@ t.test('rotations can last a single epoch', async (t) => {
   const before = keys.publicKey(epochs.current())
   now += 1000
   t.notOk(keys.publicKey(epochs.current()).equals(before))
-  t.strictSame(keys.openers(0).map(multiplyBasePoint), [keys.publicKey(epochs.current()), before])
+  t.strictSame(keys.candidatePrivateKeys(0).map(multiplyBasePoint), [
+    keys.publicKey(epochs.current()),
+    before,
+  ])
 })
 
 t.test('epochs follow an external nym-api, unless stored ones exist', async (t) => {

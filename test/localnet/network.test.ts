@@ -93,8 +93,8 @@ t.test('the router delivers packets, and accounts for those in transit', async (
     })
   const router = new Router(routerOptions)
   t.teardown(() => router.close())
-  t.ok(router.attach(1, station))
-  t.notOk(router.attach(1, station), 'a mix port belongs to one node')
+  t.ok(router.registerReceiver(1, station))
+  t.notOk(router.registerReceiver(1, station), 'a mix port belongs to one node')
 
   let underway = 0
   const origin = {
@@ -105,7 +105,8 @@ t.test('the router delivers packets, and accounts for those in transit', async (
       underway -= length
     },
   }
-  for (const length of [10, 20, 30]) router.sendClientPacketToFirstHop(counters, 1, { ...transit(length), origin })
+  for (const length of [10, 20, 30])
+    router.sendClientPacketToFirstHop(counters, 1, { ...transit(length), origin })
   router.sendClientPacketToFirstHop(counters, 99, { ...transit(1), origin })
   t.equal(counters.snapshot().dropped['unknown-next-hop'], 1)
   t.equal(underway, 60, 'the sender hears what is under way')
@@ -114,7 +115,7 @@ t.test('the router delivers packets, and accounts for those in transit', async (
   t.equal(underway, 0)
 
   router.forward(counters, 1, transit(40), 2n ** 63n)
-  t.strictSame(router.inTransit(), { packets: 1, bytes: 40 })
+  t.strictSame(router.inTransitTotals(), { packets: 1, bytes: 40 })
   await t.resolves(arrivals(4), 'a delay of centuries is cut')
 
   for (let i = 0; i < 5; i++) router.sendClientPacketToFirstHop(counters, 1, transit(1))
@@ -124,7 +125,7 @@ t.test('the router delivers packets, and accounts for those in transit', async (
   await arrivals(9)
   router.sendClientPacketToFirstHop(counters, 1, transit(1001))
   t.equal(counters.snapshot().dropped.overload, 2, 'and so are their bytes')
-  t.strictSame(router.inTransit(), { packets: 0, bytes: 0 })
+  t.strictSame(router.inTransitTotals(), { packets: 0, bytes: 0 })
 })
 
 t.test('loss and delays repeat with the seed', async (t) => {
@@ -132,7 +133,7 @@ t.test('loss and delays repeat with the seed', async (t) => {
     const limits = { transitPacketsMax: 1e6, transitBytesMax: 1e9, delayMsMax: 1000 }
     const router = new Router({ random: seededRandom(seed), loss: 0.2, meanDelayMs: 0, limits })
     const counters = createCounters(() => 0)
-    router.attach(1, { counters, arrive: () => {} })
+    router.registerReceiver(1, { counters, arrive: () => {} })
     const lost = Array.from({ length: 500 }, () => {
       router.forward(counters, 1, transit(1), 0n)
       return counters.snapshot().dropped.lost

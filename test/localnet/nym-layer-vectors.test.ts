@@ -5,15 +5,15 @@ import {
   decodeNodeAddress,
   encodedAddressBytes,
   encodeNodeAddress,
+  encodePaddedAddress,
   NodeAddressError,
   parseNodeAddress,
-  encodePaddedAddress,
 } from '../../tools/localnet/protocol/node-address.js'
 import { signingKeyPair } from '../../tools/localnet/protocol/signing-keys.js'
 import { packetBytes } from '../../tools/localnet/sphinx/constants.js'
 import { processHop, removePayloadPadding } from '../../tools/localnet/sphinx/hop.js'
 import { encryptionKeyPair } from '../../tools/localnet/sphinx/keys.js'
-import { encodeSurb, parseSurb, buildPacketFromSurb } from '../../tools/localnet/sphinx/surb.js'
+import { buildPacketFromSurb, encodeSurb, parseSurb } from '../../tools/localnet/sphinx/surb.js'
 import { loadVectors } from '../support/vectors.js'
 
 interface NodeVector {
@@ -217,7 +217,11 @@ t.test('reply SURBs match the vectors', async (t) => {
     const surb = parseSurb(encoded.subarray(16))
     t.equal(encodeSurb(surb).toString('hex'), encoded.subarray(16).toString('hex'))
     t.strictSame(decodeNodeAddress(surb.firstHop), addressOf(vector.first_hop))
-    const packet = buildPacketFromSurb(surb, bytes(vector.applied_message), packetBytes.regular - 348)
+    const packet = buildPacketFromSurb(
+      surb,
+      bytes(vector.applied_message),
+      packetBytes.regular - 348,
+    )
     t.equal(packet.toString('hex'), vector.packet)
   }
 })

@@ -5,13 +5,24 @@ import {
   hasValidSignature,
   isSealedWith,
 } from '../../tools/localnet/protocol/authentication-request.js'
-import { answerHandshake, verifyFinalHandshakeMessage } from '../../tools/localnet/protocol/handshake.js'
+import {
+  answerHandshake,
+  verifyFinalHandshakeMessage,
+} from '../../tools/localnet/protocol/handshake.js'
 import { decodeMixPacket } from '../../tools/localnet/protocol/mix-packet.js'
 import { parseClientRequest } from '../../tools/localnet/protocol/requests.js'
 import * as responses from '../../tools/localnet/protocol/responses.js'
-import { parseAndDecryptFrame, SealError, sealFrame } from '../../tools/localnet/protocol/sealed-frame.js'
+import {
+  parseAndDecryptFrame,
+  SealError,
+  sealFrame,
+} from '../../tools/localnet/protocol/sealed-frame.js'
 import { signingKeyPair } from '../../tools/localnet/protocol/signing-keys.js'
-import { deriveSecretsAndVerifyMac, removePayloadPadding, removeEncryptionLayer } from '../../tools/localnet/sphinx/hop.js'
+import {
+  deriveSecretsAndVerifyMac,
+  removeEncryptionLayer,
+  removePayloadPadding,
+} from '../../tools/localnet/sphinx/hop.js'
 import { encryptionKeyPair } from '../../tools/localnet/sphinx/keys.js'
 import { loadVectors } from '../support/vectors.js'
 
@@ -129,9 +140,15 @@ t.test('the handshake gives the recorded response from the same randomness', asy
     return changed
   }
   for (const at of [0, 70, 85]) {
-    t.throws(() => verifyFinalHandshakeMessage(pending, flip(at)), /failed to either encrypt or decrypt/)
+    t.throws(
+      () => verifyFinalHandshakeMessage(pending, flip(at)),
+      /failed to either encrypt or decrypt/,
+    )
   }
-  t.throws(() => verifyFinalHandshakeMessage(pending, finalization.subarray(1)), /response was malformed/)
+  t.throws(
+    () => verifyFinalHandshakeMessage(pending, finalization.subarray(1)),
+    /response was malformed/,
+  )
   const impostor = { ...pending, clientIdentity: identity.rawPublicKey }
   t.throws(() => verifyFinalHandshakeMessage(impostor, finalization), /invalid signature/)
   t.throws(

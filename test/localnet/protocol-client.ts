@@ -6,8 +6,16 @@ import { base58 } from '@scure/base'
 import WebSocket from 'ws'
 import type { Localnet } from '../../tools/localnet/index.js'
 import { encodeMixPacket } from '../../tools/localnet/protocol/mix-packet.js'
-import { parseNodeAddress, encodePaddedAddress } from '../../tools/localnet/protocol/node-address.js'
-import { parseAndDecryptFrame, seal, sealFrame, unseal } from '../../tools/localnet/protocol/sealed-frame.js'
+import {
+  encodePaddedAddress,
+  parseNodeAddress,
+} from '../../tools/localnet/protocol/node-address.js'
+import {
+  parseAndDecryptFrame,
+  seal,
+  sealFrame,
+  unseal,
+} from '../../tools/localnet/protocol/sealed-frame.js'
 import {
   generateSigningKeyPair,
   type SigningKeyPair,
@@ -248,7 +256,10 @@ export function messagePacket(plan: MessagePlan): { readonly firstPort: number; 
   const ackClient = ackTo?.client ?? randomBytes(32)
   const ackRoute = routeTo(topology, ackTo?.gateway ?? toGateway)
   const ack = packetAlong(ackRoute, ackClient, ackContent, packetBytes.ack, version, 0n)
-  const ackAddress = encodePaddedAddress(parseNodeAddress('127.0.0.1', ackRoute[0]?.mix_port ?? 0), 19)
+  const ackAddress = encodePaddedAddress(
+    parseNodeAddress('127.0.0.1', ackRoute[0]?.mix_port ?? 0),
+    19,
+  )
   const plaintext = Buffer.concat([ackAddress, ack, plan.message])
   const route = routeTo(topology, toGateway)
   const packet = packetAlong(route, plan.to, plaintext, size, version, delayNs)

@@ -1,14 +1,18 @@
 import { createHash } from 'node:crypto'
 import t, { type Test } from 'tap'
-import { buildPacket, type HeaderInputs, padAndEncryptPayload } from '../../tools/localnet/sphinx/build.js'
+import {
+  buildPacket,
+  type HeaderInputs,
+  padAndEncryptPayload,
+} from '../../tools/localnet/sphinx/build.js'
 import { SphinxError, type SphinxErrorKind } from '../../tools/localnet/sphinx/errors.js'
 import {
+  deriveSecretsAndVerifyMac,
   type FinalHop,
   type Hop,
-  deriveSecretsAndVerifyMac,
   processHop,
-  removePayloadPadding,
   removeEncryptionLayer,
+  removePayloadPadding,
 } from '../../tools/localnet/sphinx/hop.js'
 import {
   agreesWithPortable,
@@ -22,7 +26,12 @@ import {
 } from '../../tools/localnet/sphinx/keys.js'
 import { lionessDecrypt, lionessEncrypt } from '../../tools/localnet/sphinx/lioness.js'
 import { payloadKey, payloadKeyForm } from '../../tools/localnet/sphinx/secrets.js'
-import { buildSurb, encodeSurb, parseSurb, buildPacketFromSurb } from '../../tools/localnet/sphinx/surb.js'
+import {
+  buildPacketFromSurb,
+  buildSurb,
+  encodeSurb,
+  parseSurb,
+} from '../../tools/localnet/sphinx/surb.js'
 import { loadVectors } from '../support/vectors.js'
 
 interface HopVector {

@@ -74,7 +74,13 @@ t.test("requests and refusals are signed, and do not reveal the link's secret", 
   const other = p256Signer(p256PrivateKey(filled(8, 48)))
   const deviceKey = signer.publicKey
   const name = 'n'.repeat(64)
-  const knock = { id: filled(4, 16), link: hashLinkSecret(secret), name, deviceKey, sentAtMs: timeMsMax }
+  const knock = {
+    id: filled(4, 16),
+    link: hashLinkSecret(secret),
+    name,
+    deviceKey,
+    sentAtMs: timeMsMax,
+  }
   const bytes = encodeJoinRequest(federationId, signer, knock)
   t.ok(bytes.length <= joinRequestBytesMax)
   t.strictSame(decodeJoinRequest(federationId, portableSignatures, bytes), knock)

@@ -13,13 +13,20 @@ import {
 } from '../../client/messaging/mls/group.js'
 import { groupMetadataType } from '../../client/messaging/mls/group-metadata.js'
 import { joinGroup } from '../../client/messaging/mls/joining.js'
-import { lifetimeRoundedToDays, type OwnKeyPackage } from '../../client/messaging/mls/key-packages.js'
+import {
+  lifetimeRoundedToDays,
+  type OwnKeyPackage,
+} from '../../client/messaging/mls/key-packages.js'
 import {
   isEarlyClient,
   packagesAcceptFullText,
   supportsMessageStates,
 } from '../../client/messaging/mls/leaf-capabilities.js'
-import { encryptApplicationMessage, readMessageHeader, decryptAndVerifyMessage } from '../../client/messaging/mls/messages.js'
+import {
+  decryptAndVerifyMessage,
+  encryptApplicationMessage,
+  readMessageHeader,
+} from '../../client/messaging/mls/messages.js'
 import { nextCommitOrder } from '../../client/messaging/mls/order.js'
 import { asciiBytes, bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
@@ -113,7 +120,9 @@ t.test(
       code: 'not-owner',
     })
     const [adas2, secret] = await encryptText(ada, adas, 'without eve')
-    matches(t, await decryptAndVerifyMessage(eve.engine, gone.group, secret), { kind: 'undecryptable' })
+    matches(t, await decryptAndVerifyMessage(eve.engine, gone.group, secret), {
+      kind: 'undecryptable',
+    })
     const before = await receiveExpecting(bob, bobs, late, 'application')
     t.strictSame([textOf(before.content), before.sender.name], ['sent before', 'eve'])
     t.strictSame(
@@ -131,7 +140,9 @@ t.test(
     )
     const joined = await joinGroup(carl.engine, adding.welcome ?? new Uint8Array(), carls)
     t.equal(joined.inviter.name, 'bob')
-    matches(t, await decryptAndVerifyMessage(carl.engine, joined.group, secret), { kind: 'old-epoch' })
+    matches(t, await decryptAndVerifyMessage(carl.engine, joined.group, secret), {
+      kind: 'old-epoch',
+    })
     await receiveExpecting(bob, adding.next, secret, 'application')
   },
 )
@@ -152,11 +163,17 @@ t.test(
     const doras = await world.keyPackage(dora)
     const emils = await world.keyPackage(emil)
     const won = await createPendingMlsCommit(ada.engine, adas, { add: [doras.package] })
-    const lost = await createPendingMlsCommit(bob.engine, bobs, { add: [emils.package], remove: [2] })
+    const lost = await createPendingMlsCommit(bob.engine, bobs, {
+      add: [emils.package],
+      remove: [2],
+    })
     wipeGroupSecrets(lost.next)
     const [current, meanwhile] = await encryptText(bob, lost.current, 'while it was open')
     const rebased = await receiveExpecting(bob, restarted(bob, current), won.commit, 'commit')
-    const again = await createPendingMlsCommit(bob.engine, rebased.group, { add: [emils.package], remove: [2] })
+    const again = await createPendingMlsCommit(bob.engine, rebased.group, {
+      add: [emils.package],
+      remove: [2],
+    })
     wipeGroupSecrets(won.current)
     const heard = await receiveExpecting(ada, won.next, meanwhile, 'application')
     const seen = await receiveExpecting(ada, heard.group, again.commit, 'commit')
@@ -196,7 +213,9 @@ t.test('the key of a commit is used only once, even if the commit is discarded',
   const second = await createPendingMlsCommit(ada.engine, restarted(ada, first.current), {})
   const heard = await receiveExpecting(bob, bobs, second.commit, 'commit')
   t.equal(describeGroup(heard.group).epoch, 2)
-  matches(t, await decryptAndVerifyMessage(bob.engine, heard.group, first.commit), { kind: 'old-epoch' })
+  matches(t, await decryptAndVerifyMessage(bob.engine, heard.group, first.commit), {
+    kind: 'old-epoch',
+  })
   const [, message] = await encryptText(bob, heard.group, 'ok')
   t.equal(textOf((await receiveExpecting(ada, second.next, message, 'application')).content), 'ok')
 })
@@ -396,7 +415,9 @@ t.test("a leaf update announces the client's current capabilities", async (t) =>
   const world = new World(12)
   const [ada, bob] = [await world.device('ada'), await world.device('bob')]
   const own = await earlierPackage(bob)
-  const made = await createPendingMlsCommit(ada.engine, await world.newGroup(ada), { add: [own.package] })
+  const made = await createPendingMlsCommit(ada.engine, await world.newGroup(ada), {
+    add: [own.package],
+  })
   const { group: bobs } = await joinGroup(bob.engine, made.welcome ?? new Uint8Array(), own)
   t.strictSame([isEarlyClient(made.next, 1), supportsMessageStates(made.next, 1)], [true, false])
   const carol = await world.keyPackage(await world.device('carol'))

@@ -3,7 +3,11 @@ import t from 'tap'
 import { classifyKeyChange } from '../../client/messaging/contacts/key-changes.js'
 import type { RecipientInfo } from '../../client/messaging/mail/mail.js'
 import type { ContactRow } from '../../client/messaging/store/rows/contact-rows.js'
-import { type Action, keysAllowedToLogIn, signRegistration } from '../../proto/names/registration.js'
+import {
+  type Action,
+  keysAllowedToLogIn,
+  signRegistration,
+} from '../../proto/names/registration.js'
 import { p256Signer } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 
@@ -51,7 +55,11 @@ t.test('classifies a key change from a single registration', async (t) => {
   t.equal(classifyKeyChange(known, addressee('rotate', second, [phone], first)), 'devices-dropped')
   t.equal(classifyKeyChange(known, addressee('claim', second, [desk])), 'claimed-again')
   t.equal(classifyKeyChange(known, addressee('update', second, both)), undefined)
-  t.equal(classifyKeyChange(known, addressee('rotate', second, both, third)), undefined, 'by another key')
+  t.equal(
+    classifyKeyChange(known, addressee('rotate', second, both, third)),
+    undefined,
+    'by another key',
+  )
 })
 
 t.test('keeps the cause of an unaccepted key change when another follows', async (t) => {

@@ -91,7 +91,12 @@ t.test('rejects an invalid key package with the reason', async (t) => {
   const ada = await world.device('ada')
   const bob = await world.device('bob')
   const cases: readonly [string, Odd, string, RegExp?][] = [
-    ['a name that is not normal', { credential: credentialFromName('Bob') }, 'malformed', /not a name/],
+    [
+      'a name that is not normal',
+      { credential: credentialFromName('Bob') },
+      'malformed',
+      /not a name/,
+    ],
     ['an empty name', { credential: credentialFromName('') }, 'malformed', /not a name/],
     [
       'a name beyond ASCII',
@@ -126,7 +131,12 @@ t.test('rejects an invalid key package with the reason', async (t) => {
       'malformed',
       /extension/,
     ],
-    ['91 days and more', { lifetime: lifetimeRoundedToDays(nowMs, 92 * dayMs) }, 'malformed', /90 days/],
+    [
+      '91 days and more',
+      { lifetime: lifetimeRoundedToDays(nowMs, 92 * dayMs) },
+      'malformed',
+      /90 days/,
+    ],
     ['for ever', { lifetime: { notBefore: 0n, notAfter: 2n ** 63n } }, 'malformed', /90 days/],
     ['the end first', { lifetime: { notBefore: 9n, notAfter: 8n } }, 'malformed', /90 days/],
     ['over', { lifetime: lifetimeRoundedToDays(nowMs - 40 * dayMs, 30 * dayMs) }, 'stale'],

@@ -163,14 +163,16 @@ export function createMailboxNode(federationId: Uint8Array, nodeKey: Uint8Array)
 
   function takeKeyPackages(name: string, wanted?: Uint8Array): readonly DeviceKeyPackage[] {
     const registration = node?.names.get(name)?.registration
-    return (registration ? keysAllowedToLogIn(registration) : []).flatMap((device): DeviceKeyPackage[] => {
-      if (wanted !== undefined && !equalBytes(wanted, device)) return []
-      const shelf = shelves.get(bytesToHex(device))
-      const next = shelf?.packages.shift()
-      if (next !== undefined) return [{ device, package: next, isLastResort: false }]
-      const last = shelf?.lastResort
-      return last === undefined ? [] : [{ device, package: last, isLastResort: true }]
-    })
+    return (registration ? keysAllowedToLogIn(registration) : []).flatMap(
+      (device): DeviceKeyPackage[] => {
+        if (wanted !== undefined && !equalBytes(wanted, device)) return []
+        const shelf = shelves.get(bytesToHex(device))
+        const next = shelf?.packages.shift()
+        if (next !== undefined) return [{ device, package: next, isLastResort: false }]
+        const last = shelf?.lastResort
+        return last === undefined ? [] : [{ device, package: last, isLastResort: true }]
+      },
+    )
   }
 
   function login(body: Extract<RequestBody, { kind: 'login' }>, asker: SenderTag): ResponseBody {

@@ -4,7 +4,11 @@
  */
 import t from 'tap'
 import { createPendingMlsCommit } from '../../client/messaging/mls/committing.js'
-import { describeGroup, type MlsGroupHandle, wipeGroupSecrets } from '../../client/messaging/mls/group.js'
+import {
+  describeGroup,
+  type MlsGroupHandle,
+  wipeGroupSecrets,
+} from '../../client/messaging/mls/group.js'
 import { joinGroup } from '../../client/messaging/mls/joining.js'
 import { decryptAndVerifyMessage } from '../../client/messaging/mls/messages.js'
 import { type Device, encryptText, receiveExpecting, restarted, textOf, World } from './world.js'

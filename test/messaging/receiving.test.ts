@@ -15,7 +15,7 @@ import { keyRetentionLimitsFor } from '../../client/messaging/mls/engine.js'
 import { encodeGroup, type MlsGroupHandle } from '../../client/messaging/mls/group.js'
 import { groupMetadataType } from '../../client/messaging/mls/group-metadata.js'
 import { decodeKeyPackage } from '../../client/messaging/mls/key-packages.js'
-import { readMessageHeader, decryptAndVerifyMessage } from '../../client/messaging/mls/messages.js'
+import { decryptAndVerifyMessage, readMessageHeader } from '../../client/messaging/mls/messages.js'
 import { messagesPerLeafKeyMax } from '../../client/messaging/runtime/limits.js'
 import { asciiBytes } from '../../proto/basics/bytes.js'
 import { matches } from '../support/matches.js'
@@ -58,7 +58,8 @@ t.test(
   'keeps the key of a skipped message for a full epoch of messages, then discards it',
   async (t) => {
     const { ada, bob, adas, bobs } = await pair(21)
-    const { retainKeysForGenerations: kept, maximumForwardRatchetSteps: steps } = keyRetentionLimitsFor(2)
+    const { retainKeysForGenerations: kept, maximumForwardRatchetSteps: steps } =
+      keyRetentionLimitsFor(2)
     t.ok(kept > messagesPerLeafKeyMax, 'a device renews its keys before')
     let sender: MlsGroupHandle = adas
     const messages: Uint8Array[] = []
@@ -74,7 +75,10 @@ t.test(
       t.equal(textOf(heard.content), `number ${i}`)
       receiver = restarted(bob, heard.group)
     }
-    t.equal((await decryptAndVerifyMessage(bob.engine, receiver, messages[1] as Uint8Array)).kind, 'replayed')
+    t.equal(
+      (await decryptAndVerifyMessage(bob.engine, receiver, messages[1] as Uint8Array)).kind,
+      'replayed',
+    )
   },
 )
 
@@ -109,14 +113,19 @@ t.test(
     const { ada, bob, adas, bobs } = await pair(23)
     const renewal = await createPendingMlsCommit(ada.engine, adas, {})
     const [next, early] = await encryptText(ada, renewal.next, 'early')
-    t.strictSame(await decryptAndVerifyMessage(bob.engine, bobs, early), { kind: 'future-epoch', epoch: 2 })
+    t.strictSame(await decryptAndVerifyMessage(bob.engine, bobs, early), {
+      kind: 'future-epoch',
+      epoch: 2,
+    })
     const renewed = await receiveExpecting(bob, bobs, renewal.commit, 'commit')
     t.equal(
       textOf((await receiveExpecting(bob, renewed.group, early, 'application')).content),
       'early',
     )
     t.strictSame(await decryptAndVerifyMessage(ada.engine, next, early), { kind: 'own' })
-    t.strictSame(await decryptAndVerifyMessage(ada.engine, renewal.current, renewal.commit), { kind: 'own' })
+    t.strictSame(await decryptAndVerifyMessage(ada.engine, renewal.current, renewal.commit), {
+      kind: 'own',
+    })
   },
 )
 
@@ -205,7 +214,10 @@ t.test('all members reject commits that change more than members and keys', asyn
     { proposalType: 'remove', remove: { removed: 1 } },
     ada.engine.suite,
   )
-  t.equal((await decryptAndVerifyMessage(bob.engine, bobs, encodeMlsMessage(alone.message))).kind, 'undecryptable')
+  t.equal(
+    (await decryptAndVerifyMessage(bob.engine, bobs, encodeMlsMessage(alone.message))).kind,
+    'undecryptable',
+  )
   const [, message] = await encryptText(ada, adas, 'all is well')
   await receiveExpecting(bob, bobs, message, 'application')
 })
@@ -303,6 +315,9 @@ t.test('does not decrypt a message of another group', async (t) => {
   const [others] = await world.groupOf([ada, bob])
   if (!others) throw new Error('no group')
   const [, message] = await encryptText(ada, others, 'elsewhere')
-  matches(t, await decryptAndVerifyMessage(bob.engine, bobs, message), { kind: 'undecryptable', reason: /another/ })
+  matches(t, await decryptAndVerifyMessage(bob.engine, bobs, message), {
+    kind: 'undecryptable',
+    reason: /another/,
+  })
   t.ok(adas)
 })

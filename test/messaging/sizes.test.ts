@@ -66,7 +66,11 @@ t.test('the longest text fits an envelope for the maximum number of devices', as
     sentAtMs: 1_800_000_000_000,
     replyTo: id,
   })
-  const { message } = await encryptApplicationMessage(ada.engine, await world.newGroup(ada), content)
+  const { message } = await encryptApplicationMessage(
+    ada.engine,
+    await world.newGroup(ada),
+    content,
+  )
   t.ok(encodeInner(message).length <= innerBytesMax(devicesMax))
 })
 
@@ -104,7 +108,9 @@ t.test('the largest group can still be joined, and cannot grow further', async (
       Array.from({ length: batch }, (_, i) => world.device(`member-${members + i}`)),
     )
     const owns = await Promise.all(devices.map((device) => world.keyPackage(device)))
-    const adding = await createPendingMlsCommit(ada.engine, group, { add: owns.map((own) => own.package) })
+    const adding = await createPendingMlsCommit(ada.engine, group, {
+      add: owns.map((own) => own.package),
+    })
     group = adding.next
     const welcome = adding.welcome ?? new Uint8Array()
     t.ok(welcome.length < innerBytesMax(devicesMax), `${members + batch}: ${welcome.length} bytes`)
@@ -114,7 +120,9 @@ t.test('the largest group can still be joined, and cannot grow further', async (
     t.equal(describeGroup(joined.group).members.length, members + batch)
   }
   const own = await world.keyPackage(await world.device('one-more'))
-  await t.rejects(createPendingMlsCommit(ada.engine, group, { add: [own.package] }), { code: 'oversized' })
+  await t.rejects(createPendingMlsCommit(ada.engine, group, { add: [own.package] }), {
+    code: 'oversized',
+  })
 })
 
 t.test('bundles for a browser without Node.js modules', async (t) => {

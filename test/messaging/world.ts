@@ -1,6 +1,6 @@
 /** Fixture of devices with certified names, as the MLS layer sees them, and of their groups. */
 import { createPendingMlsCommit } from '../../client/messaging/mls/committing.js'
-import { type DeviceMlsEngine, createDeviceMlsEngine } from '../../client/messaging/mls/engine.js'
+import { createDeviceMlsEngine, type DeviceMlsEngine } from '../../client/messaging/mls/engine.js'
 import {
   createGroup,
   decodeGroup,
@@ -10,8 +10,15 @@ import {
 import type { GroupMetadata } from '../../client/messaging/mls/group-metadata.js'
 import { joinGroup } from '../../client/messaging/mls/joining.js'
 import { makeKeyPackage, type OwnKeyPackage } from '../../client/messaging/mls/key-packages.js'
-import { encryptApplicationMessage, type ReceiveResult, decryptAndVerifyMessage } from '../../client/messaging/mls/messages.js'
-import { type SeededRandom as Seeded, createSeededRandom } from '../../client/mixnet/seeded-random.js'
+import {
+  decryptAndVerifyMessage,
+  encryptApplicationMessage,
+  type ReceiveResult,
+} from '../../client/messaging/mls/messages.js'
+import {
+  createSeededRandom,
+  type SeededRandom as Seeded,
+} from '../../client/mixnet/seeded-random.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { asciiBytes, bytesToHex } from '../../proto/basics/bytes.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'

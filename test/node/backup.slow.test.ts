@@ -15,7 +15,7 @@ import {
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import t from 'tap'
-import { type MakeBackupOptions, createBackupFile } from '../../node/backup/make-backup.js'
+import { createBackupFile, type MakeBackupOptions } from '../../node/backup/make-backup.js'
 import { type RestoreOptions, restoreBackup } from '../../node/backup/restore-backup.js'
 import { type DataPaths, dataPaths } from '../../node/keys/data-directory.js'
 import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
@@ -175,7 +175,12 @@ t.test('refuses an invalid backup or a wrong passphrase without changing anythin
   const directory = temporaryDirectory(t)
   const passphrase = Buffer.from('correct')
   const data = join(directory, 'data')
-  foundSingleMemberFederation({ dataDirectory: data, admissionBits: 0, quarantineMs: 0, passphrase })
+  foundSingleMemberFederation({
+    dataDirectory: data,
+    admissionBits: 0,
+    quarantineMs: 0,
+    passphrase,
+  })
   const paths = dataPaths(data)
   const file = join(directory, 'good')
   await t.rejects(back(paths, file), { message: /is encrypted\. Give its passphrase/ })
@@ -310,7 +315,12 @@ t.test('works with a passphrase file that an older version decoded differently',
     writeFileSync(secret, content)
     const [line = ''] = readFileSync(secret, 'utf8').split(/\r?\n/)
     const passphrase = Buffer.from(line)
-    foundSingleMemberFederation({ dataDirectory: data, admissionBits: 0, quarantineMs: 0, passphrase })
+    foundSingleMemberFederation({
+      dataDirectory: data,
+      admissionBits: 0,
+      quarantineMs: 0,
+      passphrase,
+    })
     const runs = (...args: string[]) => runInProcess([...args, '--passphrase-file', secret])
     matches(t, await runs('backup', file, '--data', data), { code: 0 })
     matches(t, await runs('restore', file, '--data', other, '--only-member'), { code: 0 })

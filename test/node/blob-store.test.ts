@@ -35,7 +35,11 @@ function openTestShelf(
     database,
     put: (changes: Partial<NewChunk> = {}, nowMs = startMs) => {
       const one = { name: 'ada', fileId, number: 0, pieces: 1, piece: bytesOf(1_000) }
-      return shelf.put({ ...one, isByStranger: false, ...changes }, nowMs, retentionMs)
+      return shelf.storeChunkAndGetExpiryMs(
+        { ...one, isByStranger: false, ...changes },
+        nowMs,
+        retentionMs,
+      )
     },
     async sweepAll(nowMs: number): Promise<number> {
       for (let steps = 1; ; steps++) if (!(await shelf.sweepOneStep(nowMs))) return steps
@@ -47,20 +51,20 @@ function openTestShelf(
 
 t.test('stores chunks in any order, once each, and serves them by file id', async (t) => {
   const { shelf, put } = openTestShelf(t)
-  t.equal(shelf.state(fileId, startMs), undefined)
+  t.equal(shelf.storedFileState(fileId, startMs), undefined)
   const last = bytesOf(300, 9)
   const untilMs = await put({ number: 2, pieces: 3, piece: last })
   t.ok(untilMs >= startMs + retentionMs && untilMs < startMs + retentionMs + hourMs)
-  t.strictSame(shelf.state(fileId, startMs), { isThere: [false, false, true], untilMs })
-  t.equal(shelf.take(fileId, 0, startMs), undefined, 'not there yet')
+  t.strictSame(shelf.storedFileState(fileId, startMs), { isThere: [false, false, true], untilMs })
+  t.equal(shelf.readChunk(fileId, 0, startMs), undefined, 'not there yet')
   t.equal(
     await put({ number: 0, pieces: 3 }, startMs + 5 * hourMs),
     untilMs,
     'the first one counts',
   )
-  t.strictSame([...(shelf.take(fileId, 2, startMs) ?? [])], [...last])
-  t.throws(() => shelf.take(fileId, 3, startMs), { code: 'malformed' })
-  t.throws(() => shelf.take(labelBytes('other'), 0, startMs), { code: 'stale' })
+  t.strictSame([...(shelf.readChunk(fileId, 2, startMs) ?? [])], [...last])
+  t.throws(() => shelf.readChunk(fileId, 3, startMs), { code: 'malformed' })
+  t.throws(() => shelf.readChunk(labelBytes('other'), 0, startMs), { code: 'stale' })
   matches(t, shelf.counts(), { files: 1, bytes: 1_300 })
 })
 
@@ -72,9 +76,11 @@ t.test('keeps the first chunk stored under an index, and refuses conflicting one
   t.equal(await codeOf(put({ pieces: 2, number: 1 })), 'malformed', 'a longer file')
   t.equal(await codeOf(put({ name: 'bob' })), 'malformed', 'for another name')
   const one = { name: 'ada', fileId, number: 0, pieces: 1, isByStranger: false }
-  t.equal(shelf.earlier({ ...one, piece: bytesOf(1_000) }, startMs), untilMs)
-  t.throws(() => shelf.earlier({ ...one, piece: bytesOf(1) }, startMs), { code: 'malformed' })
-  t.strictSame([...(shelf.take(fileId, 0, startMs) ?? [])], [...bytesOf(1_000)])
+  t.equal(shelf.expiryMsIfAlreadyStored({ ...one, piece: bytesOf(1_000) }, startMs), untilMs)
+  t.throws(() => shelf.expiryMsIfAlreadyStored({ ...one, piece: bytesOf(1) }, startMs), {
+    code: 'malformed',
+  })
+  t.strictSame([...(shelf.readChunk(fileId, 0, startMs) ?? [])], [...bytesOf(1_000)])
   matches(t, shelf.counts(), { files: 1, bytes: 1_000 })
 })
 
@@ -102,9 +108,9 @@ t.test("a name's full quota does not affect others, and is freed when files expi
   await put({ fileId: third, name: 'bob' })
   t.equal(shelf.counts().files, 3)
 
-  t.ok(shelf.state(fileId, untilMs - 1))
-  t.equal(shelf.state(fileId, untilMs), undefined, 'gone, even before it is removed')
-  t.throws(() => shelf.take(fileId, 0, untilMs), { code: 'stale' })
+  t.ok(shelf.storedFileState(fileId, untilMs - 1))
+  t.equal(shelf.storedFileState(fileId, untilMs), undefined, 'gone, even before it is removed')
+  t.throws(() => shelf.readChunk(fileId, 0, untilMs), { code: 'stale' })
   t.equal(await codeOf(put({}, untilMs)), 'busy', 'the same id, before it is removed')
   await sweepAll(untilMs - 1)
   t.equal(shelf.counts().files, 3)
@@ -183,7 +189,10 @@ t.test('confirmed chunks survive a kill in the middle of an upload', async (t) =
   for (const end of ['', '-wal']) copyFileSync(`${path}${end}`, `${left}${end}`)
   const after = openTestShelf(t, {}, left)
   t.equal(after.database.sql.pragma('integrity_check', { simple: true }), 'ok')
-  t.strictSame(after.shelf.state(fileId, startMs), { isThere: [true, false, true], untilMs })
+  t.strictSame(after.shelf.storedFileState(fileId, startMs), {
+    isThere: [true, false, true],
+    untilMs,
+  })
   t.strictSame(after.shelf.counts(), shelf.counts(), 'and counted')
   t.equal(await after.put({ number: 1, pieces: 3 }), untilMs, 'the sender goes on')
   t.equal(await codeOf(after.put({ name: 'bob', pieces: 3 })), 'malformed', 'its name is known')

@@ -101,11 +101,14 @@ t.test('evicts retained commits to make space for messages and key packages', as
   box.reopen()
   for (let i = 0; i < 6; i++) await box.store(messageTo('bob', { envelope: envelope() }))
   t.equal(box.count('kept_commits'), 2)
-  await box.mailboxes.publish('cleo', phone, packages, startMs)
+  await box.mailboxes.storeKeyPackages('cleo', phone, packages, startMs)
   t.equal(box.count('kept_commits'), 1)
   t.strictSame([await rival(box, 1), await rival(box, 2)], ['superseded', commits[2]?.messageId])
-  await box.mailboxes.publish('dora', phone, packages, startMs)
+  await box.mailboxes.storeKeyPackages('dora', phone, packages, startMs)
   t.equal(box.count('kept_commits'), 0)
   t.equal(await rival(box, 2), 'superseded', 'its place is known all the same')
-  t.equal(await codeOf(box.mailboxes.publish('eve', phone, packages, startMs)), 'mailbox-full')
+  t.equal(
+    await codeOf(box.mailboxes.storeKeyPackages('eve', phone, packages, startMs)),
+    'mailbox-full',
+  )
 })

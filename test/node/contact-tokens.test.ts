@@ -120,7 +120,7 @@ t.test('removes contact tokens together with the devices that published them', a
   const box = openTestMailboxes(t)
   const word = wordOf(1)
   const packages = { packages: [new Uint8Array(9)], lifetimeSeconds: 60, replace: false }
-  await box.mailboxes.publish('ada', laptop, packages, startMs)
+  await box.mailboxes.storeKeyPackages('ada', laptop, packages, startMs)
   await box.mailboxes.leaveWords('ada', phone, [word])
   await box.mailboxes.dropDataOfUnlistedDevices('ada', [laptop, tablet])
   t.strictSame(
@@ -145,7 +145,7 @@ t.test(
     const all = [ofFriend, ...ofStrangers].map(({ messageId }) => messageId)
     await box.mailboxes.acknowledge('ada', phone, all)
     const nowMs = startMs + 1_000_000_000
-    await box.mailboxes.see('ada', phone, nowMs)
+    await box.mailboxes.recordDeviceActive('ada', phone, nowMs)
     const next = messageTo('ada', { sentAtMs: nowMs })
     await store(box, next, { devices, nowMs })
     const [, second] = ofStrangers
@@ -169,7 +169,7 @@ t.test('an abandoned device does not block senders while another device fetches'
       const read = messages.map(({ messageId }) => messageId)
       await box.mailboxes.acknowledge('ada', phone, read)
     }
-    await box.mailboxes.see('ada', phone, nowMs)
+    await box.mailboxes.recordDeviceActive('ada', phone, nowMs)
   }
   for (let i = 0; i < 200; i++) await store(box, fitting(word), { devices })
   await fetchAll()
@@ -181,7 +181,7 @@ t.test('an abandoned device does not block senders while another device fetches'
   for (let i = 0; i < 50; i++) {
     await store(box, fitting(word, 'ada', { sentAtMs: nowMs }), { devices, nowMs })
   }
-  t.equal(box.mailboxes.waiting('ada', laptop), 200)
+  t.equal(box.mailboxes.countWaitingMessages('ada', laptop), 200)
 })
 
 t.test('a nearly full node reserves some space for the contacts of a flooded name', async (t) => {

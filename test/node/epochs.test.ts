@@ -8,15 +8,22 @@ import { dataPaths } from '../../node/keys/data-directory.js'
 import { createKeyFile, openKeyFile } from '../../node/keys/key-file.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { openVotingKeyFiles } from '../../node/keys/voting-keys.js'
-import { federationFromVerifiedManifests, verifyStoredChain } from '../../node/membership/federation.js'
+import {
+  federationFromVerifiedManifests,
+  verifyStoredChain,
+} from '../../node/membership/federation.js'
 import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
-import { verifySnapshot, encodeSnapshotWithHash } from '../../node/names/snapshot.js'
+import { encodeSnapshotWithHash, verifySnapshot } from '../../node/names/snapshot.js'
 import { DeferredOverlay } from '../../node/peers/peering.js'
 import { defaultSettings } from '../../node/settings.js'
 import { startNode } from '../../node/start-node.js'
 import { openNameStore } from '../../node/store/store.js'
 import { realTimers } from '../../node/timers.js'
-import { signManifestApproval, decodeManifest, encodeManifest } from '../../proto/members/manifest.js'
+import {
+  decodeManifest,
+  encodeManifest,
+  signManifestApproval,
+} from '../../proto/members/manifest.js'
 import { openCertificate } from '../../proto/names/certificate.js'
 import { verifyClaimSignatures } from '../../proto/names/claim.js'
 import { createCertificateFactory } from '../../tools/bench/names.js'
@@ -151,7 +158,7 @@ t.test('a stop interrupts a long epoch change, and the next start resumes it', a
   expectKind(await caller.claim('ada', newOwner(), { epoch: 1 }), 'register')
   const look = openNameStore(paths.store, { readonly: true })
   t.teardown(() => look.close())
-  const [closing] = look.closings(0)
+  const [closing] = look.epochCloses(0)
   t.equal(closing?.cover.certified.length, count)
   t.equal([...(closing?.cover.certified ?? [])].length, count)
 })

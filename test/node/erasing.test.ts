@@ -14,8 +14,8 @@ async function withTraces(t: Test) {
   return { path, database, deleted, kept: hashOfSamples(database.sql) }
 }
 
-function sweepTwice(database: { tidy(): boolean }): void {
-  for (let sweeps = 0; sweeps < 2; ) if (!database.tidy()) sweeps += 1
+function sweepTwice(database: { reclaimSpaceOneStep(): boolean }): void {
+  for (let sweeps = 0; sweeps < 2; ) if (!database.reclaimSpaceOneStep()) sweeps += 1
 }
 
 t.test('sweeps erase the copies, and change no row', async (t) => {

@@ -53,8 +53,8 @@ t.test('reply routes', async (t) => {
     routes.login(tag('b'), 'bob', device(2), 10, startMs)
     t.equal(routes.tagOf('ada', device(1), startMs), undefined)
     t.equal(routes.size, 1)
-    t.ok(routes.end('bob', device(2)))
-    t.notOk(routes.end('bob', device(2)))
+    t.ok(routes.endDeviceSession('bob', device(2)))
+    t.notOk(routes.endDeviceSession('bob', device(2)))
     t.equal(routes.size, 0)
   })
 
@@ -136,7 +136,9 @@ t.test('reply routes', async (t) => {
     routes.login(tag('a'), 'ada', device(1), 10, startMs)
     t.strictSame(routes.pruneAndListExpiringSessions(startMs + 92_000).expiring, [])
     routes.recordRequest(tag('a'), 10, startMs + 93_000)
-    matches(t, routes.pruneAndListExpiringSessions(startMs + 93_000).expiring, [{ senderTag: 'a', sessionSeconds: 7 }])
+    matches(t, routes.pruneAndListExpiringSessions(startMs + 93_000).expiring, [
+      { senderTag: 'a', sessionSeconds: 7 },
+    ])
   })
 
   t.test('a sweep removes expired sessions, and reports each expiring one once', async (t) => {
@@ -244,7 +246,11 @@ t.test('a challenge is bound to its sender and purpose, and expires', async (t) 
   t.throws(() => open(issued, startMs + 1_001), bad, 'expired')
   t.throws(() => challenges.open(issued, tag('b'), 'login', startMs), bad, 'another sender')
   t.throws(() => challenges.open(issued, tag('a'), 'logout', startMs), bad, 'another purpose')
-  t.throws(() => createChallengeIssuer(1_000).open(issued, tag('a'), 'login', startMs), bad, 'a restart')
+  t.throws(
+    () => createChallengeIssuer(1_000).open(issued, tag('a'), 'login', startMs),
+    bad,
+    'a restart',
+  )
   for (let i = 0; i < issued.length; i++) {
     const forged = Uint8Array.from(issued)
     forged[i] = (forged[i] ?? 0) ^ 1

@@ -92,7 +92,12 @@ t.test('reports what is wrong with a key file', async (t) => {
 
 t.test('a node with encrypted keys starts only with the passphrase', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
-  const federationId = foundSingleMemberFederation({ dataDirectory, admissionBits: 0, quarantineMs: 0, passphrase })
+  const federationId = foundSingleMemberFederation({
+    dataDirectory,
+    admissionBits: 0,
+    quarantineMs: 0,
+    passphrase,
+  })
   const options = nodeOptions(dataDirectory)
   await t.rejects(startNode(options), { name: 'KeyFileError' })
   const node = await startNode({ ...options, passphrase })
@@ -114,13 +119,23 @@ t.test('init refuses to overwrite, and a node refuses keys that are not its own'
   const dataDirectory = join(temporaryDirectory(t), 'data')
   const policy = { admissionBits: 0, quarantineMs: 0 }
   foundSingleMemberFederation({ dataDirectory, ...policy })
-  t.throws(() => foundSingleMemberFederation({ dataDirectory, ...policy }), { message: /already a node in/ })
+  t.throws(() => foundSingleMemberFederation({ dataDirectory, ...policy }), {
+    message: /already a node in/,
+  })
 
   const unfinished = join(temporaryDirectory(t), 'data')
-  t.throws(() => foundSingleMemberFederation({ dataDirectory: unfinished, admissionBits: 99, quarantineMs: 0 }), {
-    name: 'InitialiseError',
-    message: /policy is not valid/,
-  })
+  t.throws(
+    () =>
+      foundSingleMemberFederation({
+        dataDirectory: unfinished,
+        admissionBits: 99,
+        quarantineMs: 0,
+      }),
+    {
+      name: 'InitialiseError',
+      message: /policy is not valid/,
+    },
+  )
 
   const other = join(temporaryDirectory(t), 'data')
   foundSingleMemberFederation({ dataDirectory: other, ...policy })

@@ -75,8 +75,8 @@ t.test('a late older certificate does not delete the data stored for a new devic
 
   const older = certify(federation, first)
   for (const one of [messages, rings]) one.onCertified(older)
-  await Promise.all([database.settled(), ringDatabase.settled()])
-  t.equal(messages.mailboxes.waiting('ada', laptop), 1)
+  await Promise.all([database.waitForQueuedWrites(), ringDatabase.waitForQueuedWrites()])
+  t.equal(messages.mailboxes.countWaitingMessages('ada', laptop), 1)
   t.equal(rings.counts().devices, 1)
   t.strictSame(faults, [])
 })

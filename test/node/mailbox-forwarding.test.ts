@@ -103,7 +103,11 @@ t.test('forwards unfetched messages a few minutes after the move', async (t) => 
   const untilMs = world.nowMs + dayMs
   await move('new')
   await pass(leftMs - minuteMs)
-  t.equal(mailboxes.waiting('ada', phone), 1, 'a device that knows of it can still fetch its own')
+  t.equal(
+    mailboxes.countWaitingMessages('ada', phone),
+    1,
+    'a device that knows of it can still fetch its own',
+  )
   t.strictSame(idsAt(world, 'new'), [])
   await pass(3 * minuteMs)
   t.strictSame(idsAt(world, 'new'), idsOf('first', 'second'), 'the oldest first, each once')
@@ -172,7 +176,11 @@ t.test('follows a name that moves again or moves back', async (t) => {
   await pass(minuteMs)
   await move(selfLabel)
   await pass(hourMs)
-  t.equal(leaving.mailboxes.waiting('ada', tablet), 1, 'it was back before anything had left')
+  t.equal(
+    leaving.mailboxes.countWaitingMessages('ada', tablet),
+    1,
+    'it was back before anything had left',
+  )
   await move('second')
   await pass(leftMs + minuteMs)
   world.connect('third')
@@ -182,7 +190,7 @@ t.test('follows a name that moves again or moves back', async (t) => {
 
   await move(selfLabel)
   await store(['one'])
-  t.equal(leaving.mailboxes.waiting('ada', tablet), 1, 'the third has handed it back')
+  t.equal(leaving.mailboxes.countWaitingMessages('ada', tablet), 1, 'the third has handed it back')
   t.equal(stateOf('one'), 'fetched')
   await move('third')
   await pass(leftMs + minuteMs)
@@ -221,7 +229,7 @@ t.test('forwards gradually when there are more messages than the outbox holds', 
   await move('new')
   await pass(leftMs + minuteMs)
   t.equal(world.relay.counts().queued, 5)
-  t.equal(leaving.mailboxes.waiting('ada', tablet), 7)
+  t.equal(leaving.mailboxes.countWaitingMessages('ada', tablet), 7)
   world.connect('new')
   await pass(3 * leftMs)
   t.strictSame(idsAt(world, 'new'), idsOf(...labels))
@@ -239,7 +247,7 @@ t.test('forwards nothing for names and devices that no longer exist', async (t) 
   await store(['two'])
   await move()
   await pass(hourMs)
-  t.equal(mailboxes.waiting('ada', phone), 1, 'without home nodes it stays')
+  t.equal(mailboxes.countWaitingMessages('ada', phone), 1, 'without home nodes it stays')
   world.register('ada', [], 'retire')
   await pass(hourMs)
   t.strictSame(idsAt(world, 'new'), [])

@@ -109,10 +109,12 @@ async function takesOver(t: Test, version: string): Promise<void> {
   const outbox = openOutbox(database, defaultOutboxLimits)
   const onTheirWay = [8, 9, 10].map((number) => {
     const { messageId, receiptKey } = numbered(number)
-    return outbox.stateOf('bob', messageId, receiptKey)
+    return outbox.deliveryStateOf('bob', messageId, receiptKey)
   })
   t.strictSame(onTheirWay, ['queued', 'stored', 'expired'])
-  matches(t, outbox.next('bob', 0, startMs), { message: { envelope: numbered(8).envelope } })
+  matches(t, outbox.nextUnexpiredMessage('bob', 0, startMs), {
+    message: { envelope: numbered(8).envelope },
+  })
 
   await box.sweepAll()
   t.notOk(box.holds(orderGroup), 'no group is left')
@@ -182,13 +184,13 @@ t.test(
     const packages = [1, 2].map((number) => new Uint8Array(9).fill(number))
     const lifetimeSeconds = (30 * dayMs) / 1_000
     for (const name of names) {
-      await box.mailboxes.publish(
+      await box.mailboxes.storeKeyPackages(
         name,
         phone,
         { packages, lifetimeSeconds, replace: false },
         startMs,
       )
-      await box.mailboxes.take(name, [phone], startMs, false)
+      await box.mailboxes.consumeKeyPackages(name, [phone], startMs, false)
     }
     const rows = packagesOf(box)
     const positions = rows.map(({ position }) => position)
@@ -215,16 +217,16 @@ t.test('the outbox forgets the recipient once a home node has stored the message
   const outbox = openOutbox(box.database, defaultOutboxLimits)
   const message = messageTo('bob', { sentAtMs: startMs - 12_345 })
   const { recipient, messageId, receiptKey } = message
-  await outbox.take(message, startMs + retentionMs - 12_345)
-  await outbox.stored(outbox.next(recipient, 0, startMs)?.place ?? 0)
+  await outbox.enqueue(message, startMs + retentionMs - 12_345)
+  await outbox.stored(outbox.nextUnexpiredMessage(recipient, 0, startMs)?.place ?? 0)
   await box.sweepAll()
   t.notOk(box.holds(messageId))
   t.notOk(valuesOf(box, 'outbox').includes('bob'))
   t.notOk(valuesOf(box, 'outbox').includes(String(message.sentAtMs)))
-  t.equal(outbox.stateOf(recipient, messageId, receiptKey), 'stored', 'its sender can ask')
+  t.equal(outbox.deliveryStateOf(recipient, messageId, receiptKey), 'stored', 'its sender can ask')
   const untilMs = roundUpToHour(startMs + retentionMs - 12_345)
   t.strictSame(
-    await outbox.take(message, startMs + retentionMs),
+    await outbox.enqueue(message, startMs + retentionMs),
     { untilMs },
     'and a repeat is known',
   )

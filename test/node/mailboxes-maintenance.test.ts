@@ -37,7 +37,11 @@ t.test('deletes expired messages, and reports them as expired for a while', asyn
   await box.sweepAll(endMs)
   t.strictSame(states(), ['fetched', 'fetched', 'expired'])
   matches(t, box.mailboxes.counts(), { names: 0, waiting: 0, bytes: 0 })
-  t.equal(box.mailboxes.waiting('ada', phone) + box.mailboxes.waiting('ada', laptop), 0)
+  t.equal(
+    box.mailboxes.countWaitingMessages('ada', phone) +
+      box.mailboxes.countWaitingMessages('ada', laptop),
+    0,
+  )
   t.strictSame([box.count('envelopes'), box.count('waiting')], [0, 0])
   await box.sweepAll(roundUpToHour(endMs + 5_000))
   t.strictSame(states(), ['unknown', 'unknown', 'unknown'])
@@ -133,7 +137,8 @@ t.test('devices that are no longer listed lose their queues and key packages', a
   const messages = Array.from({ length: 200 }, () => messageTo('ada'))
   await Promise.all(messages.map((one) => box.store(one, { devices })))
   const packages = { packages: [new Uint8Array(9)], lifetimeSeconds: 60, replace: false }
-  for (const device of devices) await box.mailboxes.publish('ada', device, packages, startMs)
+  for (const device of devices)
+    await box.mailboxes.storeKeyPackages('ada', device, packages, startMs)
 
   await box.mailboxes.dropDataOfUnlistedDevices('ada', [laptop])
   t.strictSame(box.fetch('ada', phone), { messages: [], waiting: 0, more: false })
@@ -169,7 +174,7 @@ t.test(
     box.reopen()
     await box.sweepAll()
     const left = (device: Uint8Array) =>
-      names.filter((name) => box.mailboxes.waiting(name, device) > 0).length
+      names.filter((name) => box.mailboxes.countWaitingMessages(name, device) > 0).length
     t.equal(left(phone), 1, 'all but the name that is not known')
     t.equal(left(laptop), 49, 'all but the retired one')
   },
@@ -181,14 +186,14 @@ t.test(
     const box = openTestMailboxes(t, { settings: { keyPackagesPerDevice: 4 } })
     const pack = (...numbers: number[]) => numbers.map((number) => new Uint8Array(20).fill(number))
     const publish = (packages: Uint8Array[], more: object = {}, device = phone) =>
-      box.mailboxes.publish(
+      box.mailboxes.storeKeyPackages(
         'ada',
         device,
         { packages, lifetimeSeconds: dayMs / 1_000, replace: false, ...more },
         startMs,
       )
     const take = async (nowMs = startMs, isScarce = false, devices = [phone, laptop]) =>
-      (await box.mailboxes.take('ada', devices, nowMs, isScarce)).map((one) => [
+      (await box.mailboxes.consumeKeyPackages('ada', devices, nowMs, isScarce)).map((one) => [
         ...[equalBytes(one.device, phone) ? 'phone' : 'laptop', one.package[0], one.isLastResort],
       ])
     t.strictSame(await take(), [], 'nothing is published')
@@ -332,7 +337,7 @@ t.test(
     )
     const stored = outcomes.filter(({ status }) => status === 'fulfilled').length
     t.equal(stored, 8_192)
-    t.equal(box.mailboxes.waiting('ada', phone), stored)
+    t.equal(box.mailboxes.countWaitingMessages('ada', phone), stored)
     const refused = outcomes.flatMap((one) => (one.status === 'rejected' ? [one.reason] : []))
     t.ok(refused.every((one) => one instanceof RefusedError && one.code === 'busy'))
   },

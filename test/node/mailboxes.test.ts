@@ -106,11 +106,11 @@ t.test('each device has its own queue with consecutive positions', async (t) => 
   await box.mailboxes.acknowledge('ada', phone, [one.messageId])
   t.equal(box.mailboxes.stateOf('ada', one.messageId, one.receiptKey), 'fetched')
   t.strictSame(idsOf(box.fetch('ada', laptop)), ids(one, two, three), 'the other still gets it')
-  t.equal(box.mailboxes.waiting('ada', phone), 2)
+  t.equal(box.mailboxes.countWaitingMessages('ada', phone), 2)
   await box.mailboxes.acknowledge('ada', laptop, [one.messageId, two.messageId])
   matches(t, box.mailboxes.counts(), { waiting: 2, atRest: 1 })
   t.equal(await box.mailboxes.acknowledge('bob', phone, [two.messageId]), 0, "not another's")
-  t.equal(box.mailboxes.waiting('ada', phone), 2)
+  t.equal(box.mailboxes.countWaitingMessages('ada', phone), 2)
 })
 
 t.test('a recreated queue continues after the positions of the old one', async (t) => {
@@ -154,7 +154,7 @@ t.test('the first commit for a commit slot wins it', async (t) => {
     envelope: first.envelope,
   }
   t.strictSame(outcomes[1].outcome, lost)
-  t.equal(box.mailboxes.waiting('ada', phone), 1)
+  t.equal(box.mailboxes.countWaitingMessages('ada', phone), 1)
   matches(
     t,
     (await box.store(first, { order })).outcome,
@@ -210,7 +210,10 @@ t.test('a full node refuses messages and key packages for all names', async (t) 
   await box.store(messageTo('bob'))
   t.equal(await codeOf(box.store(messageTo('cleo'))), 'mailbox-full')
   const packages = { packages: [new Uint8Array(409)], lifetimeSeconds: 60, replace: false }
-  t.equal(await codeOf(box.mailboxes.publish('ada', phone, packages, startMs)), 'mailbox-full')
+  t.equal(
+    await codeOf(box.mailboxes.storeKeyPackages('ada', phone, packages, startMs)),
+    'mailbox-full',
+  )
   box.reopen()
   t.equal(await codeOf(box.store(messageTo('cleo'))), 'mailbox-full', 'also after a restart')
   await box.mailboxes.acknowledge('ada', phone, [one.messageId])
@@ -259,7 +262,7 @@ t.test(
     t.equal(await codeOf(box.store(messageTo('ada'), { devices })), 'mailbox-full', 'not at once')
 
     const nowMs = startMs + 1_000_000_000
-    await box.mailboxes.see('ada', phone, nowMs)
+    await box.mailboxes.recordDeviceActive('ada', phone, nowMs)
     const fresh = messageTo('ada', { sentAtMs: nowMs })
     await box.store(fresh, { devices, nowMs })
     t.strictSame(
@@ -268,7 +271,7 @@ t.test(
       'the oldest is missing',
     )
     t.strictSame(idsOf(box.fetch('ada', phone)), ids(...unfetched, fresh), 'the other lost nothing')
-    t.equal(box.mailboxes.waiting('ada', laptop), 4)
+    t.equal(box.mailboxes.countWaitingMessages('ada', laptop), 4)
     const places = box.fetch('ada', laptop).messages.map(({ place }) => place - firstPlace)
     t.strictSame(places, [1, 2, 3, 4], 'and the place that is missing tells of it')
     matches(
@@ -286,7 +289,7 @@ t.test(
       phone,
       unfetched.map(({ messageId }) => messageId),
     )
-    await box.mailboxes.see('ada', laptop, nowMs)
+    await box.mailboxes.recordDeviceActive('ada', laptop, nowMs)
     const again = box.store(messageTo('ada', { sentAtMs: nowMs }), { devices, nowMs })
     t.equal(await codeOf(again), 'mailbox-full', 'nor while every device is here')
   },

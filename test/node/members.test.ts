@@ -9,7 +9,7 @@ import type { ClaimOutcome, Driver, Overlay, Timers } from '../../cluster/ports.
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { verifyStoredChain } from '../../node/membership/federation.js'
 import { defaultSettings } from '../../node/settings.js'
-import { openNameStore, type NameStore } from '../../node/store/store.js'
+import { type NameStore, openNameStore } from '../../node/store/store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { openCertificate } from '../../proto/names/certificate.js'
 import { signRegistration } from '../../proto/names/registration.js'
@@ -244,7 +244,7 @@ for (const seed of [1, 2, 3]) {
       )
 
       expectOneOwner(t, members, answers)
-      for (const { store } of members) t.strictSame(store.slots(), [])
+      for (const { store } of members) t.strictSame(store.undecidedSlots(), [])
     },
   )
 
@@ -274,7 +274,7 @@ for (const seed of [1, 2, 3]) {
           store.manifests().map(({ manifest: { epoch } }) => epoch),
           [0, 1],
         )
-        t.ok(store.closings(0).length >= 3, 'what it has settled by')
+        t.ok(store.epochCloses(0).length >= 3, 'what it has settled by')
         t.strictSame([...erased], [0])
       }
     },

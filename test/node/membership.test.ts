@@ -4,12 +4,16 @@ import { join } from 'node:path'
 import t from 'tap'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { memberCardToJson, parseAndVerifyMemberCard, signMemberCard } from '../../node/membership/card.js'
+import {
+  memberCardToJson,
+  parseAndVerifyMemberCard,
+  signMemberCard,
+} from '../../node/membership/card.js'
 import { verifyStoredChain } from '../../node/membership/federation.js'
 import {
   approveGenesis,
-  genesisOfCards,
   createFounderKeysAndCard,
+  genesisOfCards,
   joinAsFounder,
 } from '../../node/membership/found-from-cards.js'
 import {
@@ -268,7 +272,11 @@ t.test('operators found a federation without sharing private keys', async (t) =>
       passphrase,
       issuedAtMs: Date.now(),
     })
-    return parseAndVerifyMemberCard(JSON.parse(JSON.stringify(memberCardToJson(card))), nodeSignatures, 'card')
+    return parseAndVerifyMemberCard(
+      JSON.parse(JSON.stringify(memberCardToJson(card))),
+      nodeSignatures,
+      'card',
+    )
   })
   const policy = buildInitialPolicy({ admissionBits: 0, quarantineMs: 0 })
   t.throws(() => genesisOfCards(cards.slice(1), policy), {
@@ -277,9 +285,12 @@ t.test('operators found a federation without sharing private keys', async (t) =>
   let genesis = genesisOfCards(cards, policy)
   const [first = '', second = '', third = ''] = directories
   await t.rejects(several.start(first), { message: /no genesis yet.*rookery-node join/ })
-  t.throws(() => createFounderKeysAndCard({ dataDirectory: first, multiaddrs: [], issuedAtMs: 0 }), {
-    message: /Nothing was changed\. If this node is a founder .*: rookery-node join/,
-  })
+  t.throws(
+    () => createFounderKeysAndCard({ dataDirectory: first, multiaddrs: [], issuedAtMs: 0 }),
+    {
+      message: /Nothing was changed\. If this node is a founder .*: rookery-node join/,
+    },
+  )
   genesis = approveGenesis(first, genesis, passphrase)
   t.throws(() => joinAsFounder(first, genesis), {
     message: /Not all founders have approved the genesis yet: 1 approval instead/,

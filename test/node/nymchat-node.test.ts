@@ -12,14 +12,14 @@ import { foundSingleMemberFederation } from '../../node/membership/new-data-dire
 import { askOperatorJson } from '../../node/operator/client.js'
 import { defaultSettings } from '../../node/settings.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { verifyAndDecryptBody, encryptAndSignBody } from '../../proto/nymchat/encryption.js'
+import { encryptAndSignBody, verifyAndDecryptBody } from '../../proto/nymchat/encryption.js'
 import { clientFrames, type ReceivedReply } from '../../proto/nymchat/frames.js'
 import { parseJsonObject } from '../../proto/nymchat/json.js'
 import {
-  serialiseSendContent,
   decodeStoredMessage,
   encodeStoredMessage,
   isStoredMessage,
+  serialiseSendContent,
   storedMessageId,
 } from '../../proto/nymchat/message.js'
 import { isSignedText, signTextAsDerHex } from '../../proto/nymchat/signature.js'
@@ -268,7 +268,12 @@ t.test('a native user and a nymCHAT user exchange messages', async (t) => {
   const found = expectKind(await caller.ask({ kind: 'lookup', name: 'bob' }), 'lookup')
   if (found.outcome !== 'found') throw new Error('bob is not found')
   const { ownerKey } = found.certificate.registration
-  const body = encryptAndSignBody({ kind: 'chat', text: 'hello nymCHAT' }, ada, ownerKey, randomSecrets())
+  const body = encryptAndSignBody(
+    { kind: 'chat', text: 'hello nymCHAT' },
+    ada,
+    ownerKey,
+    randomSecrets(),
+  )
   const content = serialiseSendContent({ sender: 'ada', recipient: 'bob', body })
   const signature = signTextAsDerHex(ada, content)
   const messageId = storedMessageId(content, signature)

@@ -68,9 +68,9 @@ function rush({ packetsPerSecond, wayMs, lostEach = Number.POSITIVE_INFINITY }: 
   })
 
   function ask(hasSession: boolean): void {
-    if (backlog.admits(hasSession)) {
+    if (backlog.admitRequestOrRecordDrop(hasSession)) {
       waits.push({ atMs: time.nowMs, waitMs: send() })
-      backlog.add(1)
+      backlog.recordPacketsQueued(1)
       return
     }
     counts.dropped += 1
@@ -80,9 +80,9 @@ function rush({ packetsPerSecond, wayMs, lostEach = Number.POSITIVE_INFINITY }: 
   /** Sends file chunks for as long as the backlog admits them, and returns their number. */
   function givePieces(): number {
     let pieces = 0
-    for (; backlog.admitsPiece(); pieces++) {
+    for (; backlog.hasRoomForLargeResponse(); pieces++) {
       for (let i = 0; i < packetsOfPiece; i++) send()
-      backlog.add(packetsOfPiece)
+      backlog.recordPacketsQueued(packetsOfPiece)
     }
     return pieces
   }

@@ -105,14 +105,14 @@ t.test(
     for (let run = 0; run < 300; run++) {
       const { lists } = listsAt(run % 4)
       const order = said.map((list) => ({ list, at: random() })).sort((a, b) => a.at - b.at)
-      for (const { list } of order) lists.take(list)
+      for (const { list } of order) lists.handleGossipedList(list)
       outcomes.add(
         JSON.stringify(lists.nodes.map(({ key, places, namedBy }) => [key, places, namedBy])),
       )
     }
     t.equal(outcomes.size, 1)
     const { lists } = listsAt(0)
-    for (const list of said) lists.take(list)
+    for (const list of said) lists.handleGossipedList(list)
     const bob = lists.nodes.find(({ key }) => key === bytesToHex(labelBytes('bob')))
     t.equal(bob?.namedBy.length, 2, 'two members name it')
     t.notOk(
@@ -125,17 +125,20 @@ t.test(
 t.test('accepts, ignores or rejects gossiped lists as appropriate', async (t) => {
   const { lists, written } = listsAt(0)
   const list = listOf(1, 5, ['ada'])
-  t.equal(lists.take({ ...list, signature: listOf(2, 5, ['ada']).signature }), 'reject')
-  t.equal(lists.take({ ...list, federationId: labelBytes('another') }), 'reject')
+  t.equal(
+    lists.handleGossipedList({ ...list, signature: listOf(2, 5, ['ada']).signature }),
+    'reject',
+  )
+  t.equal(lists.handleGossipedList({ ...list, federationId: labelBytes('another') }), 'reject')
   const stranger = testFederation(5).members[4]?.node
   if (stranger === undefined) throw new RangeError('five members')
   const strange = signNymNodeList({ ...list, nodeKey: stranger.publicKey }, stranger)
-  t.equal(lists.take(strange), 'ignore')
-  t.equal(lists.take(list), 'accept')
-  t.equal(lists.take(list), 'ignore', 'it is known')
-  t.equal(lists.take(listOf(1, 4, ['bob'])), 'ignore', 'it is older')
+  t.equal(lists.handleGossipedList(strange), 'ignore')
+  t.equal(lists.handleGossipedList(list), 'accept')
+  t.equal(lists.handleGossipedList(list), 'ignore', 'it is known')
+  t.equal(lists.handleGossipedList(listOf(1, 4, ['bob'])), 'ignore', 'it is older')
   t.strictSame(written, [[list]], 'only what is new is kept')
-  lists.name({
+  lists.addOrUpdateInOwnList({
     identity: labelBytes('mine'),
     host: 'mine.example.org',
     httpPort: 80,
@@ -144,7 +147,7 @@ t.test('accepts, ignores or rejects gossiped lists as appropriate', async (t) =>
   t.equal(lists.lists.length, 2)
   t.throws(() => {
     for (let i = 0; i < 65; i++) {
-      lists.name({
+      lists.addOrUpdateInOwnList({
         identity: labelBytes(`${i}`),
         host: `m${i}.example.org`,
         httpPort: 80,
@@ -265,13 +268,13 @@ t.test('a failed mix loses its layer, and gets one again after it recovers', asy
     for (let i = 0; i < times; i++) {
       nowMs += 10_000
       ticks.pop()?.()
-      await watch.settled()
+      await watch.waitForRunningChecks()
     }
   }
-  await watch.settled()
+  await watch.waitForRunningChecks()
   const [mix] = nodes
   if (mix === undefined) throw new RangeError('four nodes')
-  matches(t, watch.of(mix.key), {
+  matches(t, watch.healthOf(mix.key), {
     asked: 1,
     answered: 1,
     fault: undefined,
@@ -280,14 +283,14 @@ t.test('a failed mix loses its layer, and gets one again after it recovers', asy
   t.equal(changes, 4)
   net.faults.powerMix(0, false)
   await look(1)
-  t.ok(answeredAtLeastHalfOfChecks(watch.of(mix.key)), 'one miss is nothing')
+  t.ok(answeredAtLeastHalfOfChecks(watch.healthOf(mix.key)), 'one miss is nothing')
   await look(3)
-  t.notOk(answeredAtLeastHalfOfChecks(watch.of(mix.key)))
-  t.match(watch.of(mix.key).fault, /Cannot reach a nym-node at 127\.0\.0\.1:\d+/)
+  t.notOk(answeredAtLeastHalfOfChecks(watch.healthOf(mix.key)))
+  t.match(watch.healthOf(mix.key).fault, /Cannot reach a nym-node at 127\.0\.0\.1:\d+/)
   net.faults.powerMix(0, true)
   await look(4)
-  t.ok(answeredAtLeastHalfOfChecks(watch.of(mix.key)))
-  matches(t, watch.of(mix.key), { fault: undefined, packets: { received: 0, sent: 0 } })
+  t.ok(answeredAtLeastHalfOfChecks(watch.healthOf(mix.key)))
+  matches(t, watch.healthOf(mix.key), { fault: undefined, packets: { received: 0, sent: 0 } })
   t.equal(changes, 6, 'everybody hears of it twice')
   t.equal(watch.measured.length, 4)
 })

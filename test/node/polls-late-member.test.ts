@@ -55,7 +55,11 @@ t.test('a late member acknowledges tickets, and helps to sign for an absent memb
     others.map(async (one) => expectKind(await voter.sign(one, notes, 0), 'sign-ticket').signed),
   )
   const { signed } = expectKind(await voter.sign(first, notes), 'sign-ticket')
-  t.strictSame(combineBlindSignatureShares(shares), signed, 'all shares give the absent member’s answer')
+  t.strictSame(
+    combineBlindSignatureShares(shares),
+    signed,
+    'all shares give the absent member’s answer',
+  )
   t.strictNotSame(combineBlindSignatureShares(shares.slice(1)), signed, 'fewer do not')
   t.equal(combineBlindSignatureShares([...shares, new Uint8Array(96)]), undefined)
 })
@@ -76,7 +80,8 @@ t.test(
   'a restored member does not join late, because it may already have acknowledged tickets',
   async (t) => {
     const { started, file, keep, late, voter } = await pollOfThree(t)
-    for (const { paths } of started) excludePollsBeforeRestore(paths.polls, utcDayNumberOf(Date.now()))
+    for (const { paths } of started)
+      excludePollsBeforeRestore(paths.polls, utcDayNumberOf(Date.now()))
     matches(t, refusal(await keep(file)), { sentence: /restored from a backup/ })
     matches(t, refusal(await voter.draw(late)), { code: 'no-ballot' })
   },
@@ -103,7 +108,10 @@ t.test('a key that an older version made without shares still signs', async (t) 
     return new PollKeys({ nodeSeed, nodeKey, federationId: labelBytes('federation'), membersOf })
   }
   const poll = { id: labelBytes('poll'), epoch: 0 }
-  const [unshared, shared] = [keysWith(4).publicKey(poll, 0), keysWith(3).publicKey(poll, 0)]
+  const [unshared, shared] = [
+    keysWith(4).derivePublicKeyWithProof(poll, 0),
+    keysWith(3).derivePublicKeyWithProof(poll, 0),
+  ]
   t.equal(
     Buffer.from(unshared.key).toString('hex'),
     '96087c859cac2bd7d46a69bcfc116497172de0234a2b22dc8d10316fc52c86da352578e87980d867e4873cd328d36fbe',
@@ -111,6 +119,6 @@ t.test('a key that an older version made without shares still signs', async (t) 
   )
   t.strictNotSame(shared.key, unshared.key)
   for (const one of [unshared, shared]) {
-    t.strictSame(keysWith(3).signer(poll, 0, one).publicKey, one.key)
+    t.strictSame(keysWith(3).signerForPublishedKey(poll, 0, one).publicKey, one.key)
   }
 })

@@ -18,17 +18,17 @@ t.test('evicts unproven addresses first, and keeps those that have received a pu
   t.teardown(() => database.close())
   const settings = { addressesMax: 2, keepMs }
   const addresses = new PushAddresses(database, settings)
-  const untilMs = await addresses.keep(one, 'https://push/1', startMs)
+  const untilMs = await addresses.storeAddress(one, 'https://push/1', startMs)
   t.ok(untilMs >= startMs + keepMs && untilMs < startMs + keepMs + dayMs)
-  await addresses.prove(one)
-  await addresses.keep(two, 'https://push/2', startMs)
-  await addresses.keep(three, 'https://push/3', startMs)
+  await addresses.markAcceptedByPushService(one)
+  await addresses.storeAddress(two, 'https://push/2', startMs)
+  await addresses.storeAddress(three, 'https://push/3', startMs)
   t.equal(addresses.count, 2)
   t.equal(addresses.find(two, startMs), undefined, 'nobody was ever rung there')
   t.equal(addresses.find(one, startMs), 'https://push/1')
-  await addresses.prove(three)
-  t.equal(await codeOf(addresses.keep(four, 'https://push/4', startMs)), 'busy')
-  await addresses.keep(three, 'https://push/new', startMs)
+  await addresses.markAcceptedByPushService(three)
+  t.equal(await codeOf(addresses.storeAddress(four, 'https://push/4', startMs)), 'busy')
+  await addresses.storeAddress(three, 'https://push/new', startMs)
   t.equal(addresses.find(three, startMs), 'https://push/new', 'a page may change its own')
   t.equal(new PushAddresses(database, settings).count, 2, 'also after a restart')
 
@@ -44,11 +44,11 @@ t.test('treats a corrupt address as missing until the browser registers it again
   t.teardown(() => database.close())
   const addresses = new PushAddresses(database, { addressesMax: 2, keepMs })
   for (const damage of ['zeroblob(3)', 'zeroblob(60)']) {
-    await addresses.keep(one, 'https://push/1', startMs)
+    await addresses.storeAddress(one, 'https://push/1', startMs)
     database.sql.exec(`UPDATE push_addresses SET sealed = ${damage}`)
     t.equal(addresses.find(one, startMs), undefined)
   }
-  await addresses.keep(one, 'https://push/1', startMs)
+  await addresses.storeAddress(one, 'https://push/1', startMs)
   t.equal(addresses.find(one, startMs), 'https://push/1')
 })
 
@@ -59,11 +59,15 @@ t.test('removes push tokens together with the devices that a name drops', async 
   const [phone, tablet] = [one, two].map((device) => ({ name: 'ada', device }))
   if (!phone || !tablet) throw new Error('two devices')
   const place = { node: three, number: four }
-  for (const device of [phone, tablet]) await numbers.leave(device, place, startMs)
-  await numbers.setDue(phone, { isDue: true })
-  await numbers.leave(phone, { ...place, number: three }, startMs)
-  t.equal(numbers.due().length, 1, 'what came is not forgotten with a new number')
+  for (const device of [phone, tablet]) await numbers.setOrClearPushTarget(device, place, startMs)
+  await numbers.setNotificationDue(phone, { isDue: true })
+  await numbers.setOrClearPushTarget(phone, { ...place, number: three }, startMs)
+  t.equal(
+    numbers.devicesDueForNotification().length,
+    1,
+    'what came is not forgotten with a new number',
+  )
   await numbers.deleteTokensOfOtherDevices('ada', [phone.device])
-  t.strictSame([numbers.count, numbers.of(tablet)], [1, undefined])
+  t.strictSame([numbers.count, numbers.pushTargetOf(tablet)], [1, undefined])
   t.equal(numbers.hasExpired(startMs + keepMs + dayMs), true)
 })

@@ -64,5 +64,8 @@ t.test('a push request is aborted when the node stops', async (t) => {
   const ringing = sendEmptyPushNotification(`${origin}/send`, newKey(), choice, closing.signal)
   setImmediate(() => closing.abort())
   t.equal(await ringing, 'failed')
-  t.equal(await sendEmptyPushNotification(`${origin}/send`, newKey(), choice, closing.signal), 'failed')
+  t.equal(
+    await sendEmptyPushNotification(`${origin}/send`, newKey(), choice, closing.signal),
+    'failed',
+  )
 })

@@ -21,7 +21,7 @@ t.test('a message that arrives while a push is in flight keeps another push due'
   const numbers = new PushTokens(database, defaultPushSettings.keepMs)
   const device = { name: 'ada', device: labelBytes('phone') }
   const place = { node: labelBytes('node'), number: labelBytes('number') }
-  await numbers.leave(device, place, startMs)
+  await numbers.setOrClearPushTarget(device, place, startMs)
   const time = createVirtualTime(1_000)
   const faults: unknown[] = []
   const rings: ((isRung: boolean) => void)[] = []
@@ -39,7 +39,7 @@ t.test('a message that arrives while a push is in flight keeps another push due'
   const answer = async (isRung: boolean) => {
     rings.at(-1)?.(isRung)
     await new Promise((resolve) => setImmediate(resolve))
-    await database.settled()
+    await database.waitForQueuedWrites()
   }
   const pass = (ms: number) => time.runUntil(time.nowMs + ms)
 
@@ -52,7 +52,7 @@ t.test('a message that arrives while a push is in flight keeps another push due'
   t.equal(rings.length, 2, 'one ring is to come for both')
   arrive()
   await answer(true)
-  t.equal(numbers.due().length, 1, 'also after a restart')
+  t.equal(numbers.devicesDueForNotification().length, 1, 'also after a restart')
   await waker.close()
   pass(hourMs)
   t.equal(rings.length, 2, 'nobody is rung any more')

@@ -9,7 +9,10 @@ import { dataPaths } from '../../node/keys/data-directory.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { foundFederationIfMissing } from '../../node/membership/found-locally.js'
 import { readGenesisFile, writeGenesisFile } from '../../node/membership/genesis-file.js'
-import { foundSingleMemberFederation, initialiseFollower } from '../../node/membership/new-data-directory.js'
+import {
+  foundSingleMemberFederation,
+  initialiseFollower,
+} from '../../node/membership/new-data-directory.js'
 import { startNode } from '../../node/start-node.js'
 import { verifyGenesisAndStartChain } from '../../proto/members/manifest.js'
 import { openCertificate } from '../../proto/names/certificate.js'
@@ -44,13 +47,17 @@ t.test('founding a federation again reuses the existing genesis', async (t) => {
   t.throws(() => foundFederationIfMissing({ ...options, directories: directories.slice(0, 2) }), {
     message: /With two members, registrations stop/,
   })
-  t.throws(() => foundFederationIfMissing({ ...options, directories: [...directories].reverse() }), {
-    message: /does not list .*n3 as member 0\. Nothing was changed/,
-  })
+  t.throws(
+    () => foundFederationIfMissing({ ...options, directories: [...directories].reverse() }),
+    {
+      message: /does not list .*n3 as member 0\. Nothing was changed/,
+    },
+  )
   const lonely = join(root, 'lonely')
   foundSingleMemberFederation({ dataDirectory: lonely, admissionBits: 0, quarantineMs: 0 })
   t.throws(
-    () => foundFederationIfMissing({ ...options, directories: [...directories.slice(0, 3), lonely] }),
+    () =>
+      foundFederationIfMissing({ ...options, directories: [...directories.slice(0, 3), lonely] }),
     {
       message: /a different federation/,
     },
@@ -90,7 +97,11 @@ t.test('four members certify a name, and a mirror has it too', async (t) => {
   const claimed = await new Caller(first, Date.now).claim('ada', owner)
   const registered = expectKind(claimed, 'register')
   if (registered.outcome !== 'certified') throw new Error(registered.outcome)
-  const chain = verifyGenesisAndStartChain(several.founded.genesis, first.federationId, nodeSignatures)
+  const chain = verifyGenesisAndStartChain(
+    several.founded.genesis,
+    first.federationId,
+    nodeSignatures,
+  )
   openCertificate(registered.certificate, chain, nodeSignatures)
   t.equal(registered.certificate.precommits.length, 3)
   for (const node of others) {
@@ -145,7 +156,11 @@ t.test(
     if (first === undefined) throw new RangeError('four nodes')
     const paths = dataPaths(first)
     const other = dataPaths(join(several.root, 'other'))
-    foundSingleMemberFederation({ dataDirectory: other.directory, admissionBits: 0, quarantineMs: 0 })
+    foundSingleMemberFederation({
+      dataDirectory: other.directory,
+      admissionBits: 0,
+      quarantineMs: 0,
+    })
     writeFileSync(paths.votingKey(0), readFileSync(other.votingKey(0)))
     const silent = await several.start(first)
     const nodes = await Promise.all(others.map((one) => several.start(one)))

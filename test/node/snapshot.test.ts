@@ -1,6 +1,6 @@
 import t from 'tap'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { verifySnapshot, encodeSnapshotWithHash } from '../../node/names/snapshot.js'
+import { encodeSnapshotWithHash, verifySnapshot } from '../../node/names/snapshot.js'
 import { encodeCertificate } from '../../proto/names/certificate.js'
 import { certify, claimName, extendFederation, testFederation } from '../support/federation.js'
 import { matches } from '../support/matches.js'
@@ -30,7 +30,9 @@ t.test('a snapshot verifies, however it is chunked', async (t) => {
 })
 
 t.test('a snapshot without names verifies', async (t) => {
-  const empty = Buffer.concat([...encodeSnapshotWithHash({ ...source, certificates: () => [].values() })])
+  const empty = Buffer.concat([
+    ...encodeSnapshotWithHash({ ...source, certificates: () => [].values() }),
+  ])
   matches(t, await verify(empty), { certificates: 0 })
 })
 
@@ -61,7 +63,10 @@ t.test("detects a forged certificate even if the snapshot's hash is right", asyn
   const other = testFederation(1, undefined, 'other')
   const forged = encodeCertificate(certify(other, claimName(other, 'ada')))
   const whole = Buffer.concat([
-    ...encodeSnapshotWithHash({ ...source, certificates: () => [...certificates, forged].values() }),
+    ...encodeSnapshotWithHash({
+      ...source,
+      certificates: () => [...certificates, forged].values(),
+    }),
   ])
   await t.rejects(verify(whole), { name: 'SnapshotError', message: /Certificate 4 is not valid/ })
 })

@@ -8,8 +8,8 @@ import { initialiseFollower } from '../../node/membership/new-data-directory.js'
 import { importSnapshot } from '../../node/names/import-snapshot.js'
 import { encodeSnapshotWithHash } from '../../node/names/snapshot.js'
 import { verifyStore } from '../../node/names/verify-store.js'
-import { requestOverOperatorSocket, askOperatorJson } from '../../node/operator/client.js'
-import { openNameStore, type NameStore } from '../../node/store/store.js'
+import { askOperatorJson, requestOverOperatorSocket } from '../../node/operator/client.js'
+import { type NameStore, openNameStore } from '../../node/store/store.js'
 import { verifyGenesisAndStartChain } from '../../proto/members/manifest.js'
 import { signRegistration } from '../../proto/names/registration.js'
 import { matches } from '../support/matches.js'
@@ -163,7 +163,9 @@ t.test('a member cannot skip closing an epoch by importing a snapshot', async (t
   const node = await several.start(directory)
   const { operatorSocket } = node.paths
   matches(t, await askOperatorJson(operatorSocket, 'propose', { change: 'renew' }), { epoch: 1 })
-  const snapshot = looking(node.paths.store, (one) => Buffer.concat([...encodeSnapshotWithHash(one)]))
+  const snapshot = looking(node.paths.store, (one) =>
+    Buffer.concat([...encodeSnapshotWithHash(one)]),
+  )
   const store = openNameStore(join(behind, 'names.sqlite'))
   t.teardown(() => store.close())
   const parts = { store, signatures: nodeSignatures, open: () => pieces(snapshot), nowMs: 1 }

@@ -332,7 +332,12 @@ t.test('key packages expire by their own dates, and a wrong clock removes none',
   const [device = new Uint8Array()] = keysAllowedToLogIn(certificate.registration)
   const body = { lifetimeSeconds: (30 * dayMs) / 1_000, replace: false }
   const { mailboxes, date } = machine.messages
-  await mailboxes.publish('ada', device, { ...body, packages: [new Uint8Array(9)] }, date())
+  await mailboxes.storeKeyPackages(
+    'ada',
+    device,
+    { ...body, packages: [new Uint8Array(9)] },
+    date(),
+  )
   machine.set(60 * dayMs)
   await machine.advance(2 * hourMs)
   t.equal(machine.messages.counts().keyPackageBytes, 9, 'a wrong clock removes none')

@@ -7,7 +7,7 @@ import type { TurnWrites } from '../../cluster/ports.js'
 import { emptySummary, rangeSetOf } from '../../cluster/rules/range-set.js'
 import { acquireExclusiveFileLock } from '../../node/store/lock.js'
 import { migrateToLatestSchema, schemaVersion } from '../../node/store/migrations.js'
-import { openNameStore, type NameStore } from '../../node/store/store.js'
+import { type NameStore, openNameStore } from '../../node/store/store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import {
   type CertifiedManifest,
@@ -284,7 +284,9 @@ t.test('refuses a foreign database or one of a newer version without modifying i
   newer.pragma(`user_version = ${schemaVersion + 1}`)
   newer.close()
   t.throws(() => openNameStore(path), { message: /newer version of Rookery/ })
-  t.throws(() => openNameStore(join(directory, 'missing'), { readonly: true }), { name: 'StoreFault' })
+  t.throws(() => openNameStore(join(directory, 'missing'), { readonly: true }), {
+    name: 'StoreFault',
+  })
   t.notOk(existsSync(join(directory, 'missing')))
 })
 
@@ -297,7 +299,9 @@ t.test('migrations run once, in order, and atomically', async (t) => {
     .prepare<[], { sql: string }>("SELECT sql FROM sqlite_schema WHERE type = 'table'")
     .all()
   const mine = Array.from({ length: schemaVersion }, () => 'SELECT 1')
-  t.throws(() => migrateToLatestSchema(database, [...mine, 'CREATE TABLE later (x) STRICT', 'nonsense']))
+  t.throws(() =>
+    migrateToLatestSchema(database, [...mine, 'CREATE TABLE later (x) STRICT', 'nonsense']),
+  )
   t.equal(database.pragma('user_version', { simple: true }), schemaVersion)
   t.strictSame(
     database.prepare("SELECT sql FROM sqlite_schema WHERE type = 'table'").all(),
@@ -324,7 +328,10 @@ t.test('a store that is being written can be read through another connection', a
 t.test('the lock file is exclusive until its holder releases it', async (t) => {
   const path = join(temporaryDirectory(t), 'lock')
   const lock = acquireExclusiveFileLock(path)
-  t.throws(() => acquireExclusiveFileLock(path), { name: 'LockedError', message: /another process/ })
+  t.throws(() => acquireExclusiveFileLock(path), {
+    name: 'LockedError',
+    message: /another process/,
+  })
   lock.release()
   acquireExclusiveFileLock(path).release()
 })
@@ -373,8 +380,8 @@ t.test(
     t.strictSame(store.certificateAt('ada', 0), { certificate: ada, storedAtMs: 77 })
     t.equal(store.batchNumber(0, 0)?.number, 41)
     t.strictSame(store.namesRoot(), root)
-    t.strictSame(store.slots(), [])
-    t.equal(store.settled(), 0)
+    t.strictSame(store.undecidedSlots(), [])
+    t.equal(store.settledEpoch(), 0)
   },
 )
 
@@ -434,8 +441,8 @@ t.test('a corrupt slot is a fault', async (t) => {
   const damages = ["claims = x'00'", "votes = x'0000000500'", "valid = x''", 'locked = slot']
   for (const damage of damages) {
     write(store, { slots: [richSlot] })
-    t.equal(store.slots().length, 1)
+    t.equal(store.undecidedSlots().length, 1)
     database.exec(`UPDATE slots SET ${damage}`)
-    t.throws(() => store.slots(), { name: 'StoreFault' }, damage)
+    t.throws(() => store.undecidedSlots(), { name: 'StoreFault' }, damage)
   }
 })

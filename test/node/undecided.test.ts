@@ -7,7 +7,10 @@ import { createDriver } from '../../cluster/driver.js'
 import type { Driver } from '../../cluster/ports.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { openMailboxDatabase } from '../../node/mailboxes/database.js'
-import { createLiveFederation, federationFromVerifiedManifests } from '../../node/membership/federation.js'
+import {
+  createLiveFederation,
+  federationFromVerifiedManifests,
+} from '../../node/membership/federation.js'
 import { createMessageService } from '../../node/messages/message-service.js'
 import { ReplyRoutes } from '../../node/mixnet/reply-routes.js'
 import { DeferredOverlay } from '../../node/peers/peering.js'
@@ -15,7 +18,7 @@ import { createChallengeIssuer } from '../../node/requests/challenge.js'
 import { FrameHandler } from '../../node/requests/handle-frame.js'
 import { createPendingRegistrations } from '../../node/requests/pending-registrations.js'
 import { createUsedChallenges } from '../../node/requests/used-challenges.js'
-import { openNameStore, type NameStore } from '../../node/store/store.js'
+import { type NameStore, openNameStore } from '../../node/store/store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { type Registration, signRegistration } from '../../proto/names/registration.js'
 import {
@@ -50,7 +53,11 @@ function neverAsked(): never {
  * Creates the request handler of one member of four that receives nothing from its peers. Timers fire only when the
  * test triggers them.
  */
-function memberDoor(t: CleanUp, prepare: (store: NameStore) => void = () => undefined, settings = {}) {
+function memberDoor(
+  t: CleanUp,
+  prepare: (store: NameStore) => void = () => undefined,
+  settings = {},
+) {
   const store = openNameStore(join(temporaryDirectory(t), 'names.sqlite'), { nodeKey: ownNodeKey })
   t.teardown(() => store.close())
   store.addManifest(federation.chain[0])
@@ -94,7 +101,7 @@ function memberDoor(t: CleanUp, prepare: (store: NameStore) => void = () => unde
   const routes = new ReplyRoutes({ ...all, noticeSeconds: 600 }, testTimeMs)
   const mailboxDatabase = openMailboxDatabase(join(temporaryDirectory(t), 'messages.sqlite'))
   t.teardown(() => mailboxDatabase.close())
-  const look = (name: string) => driver.look(name)
+  const look = (name: string) => driver.lookUpName(name)
   const messages = createMessageService({
     database: mailboxDatabase,
     settings: all.mailboxes,
@@ -129,7 +136,7 @@ function memberDoor(t: CleanUp, prepare: (store: NameStore) => void = () => unde
       look,
       routes,
       entrance: {
-        backlog: { admits: () => true, admitsPiece: () => true },
+        backlog: { admitRequestOrRecordDrop: () => true, hasRoomForLargeResponse: () => true },
         presence: neverAsked,
       },
       signatures: nodeSignatures,
@@ -299,7 +306,7 @@ t.test('a driver fault fails the waiting requests', async (t) => {
   const { register, driver, undecided } = memberDoor(t)
   const { answer } = await register(ada, 'owner of ada')
   const fault = new Error('the disk is gone')
-  driver.fail(fault)
+  driver.stopWithFault(fault)
   await t.rejects(answer, fault)
   t.equal(undecided.size, 0)
 })

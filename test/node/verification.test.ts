@@ -31,7 +31,7 @@ function open(
   certificates: readonly EncodedCertificate[],
   under = chain,
 ): Promise<readonly boolean[] | undefined> {
-  return new Promise((resolve) => verification.open(certificates, under, resolve))
+  return new Promise((resolve) => verification.verifyCertificates(certificates, under, resolve))
 }
 
 function withWorker(t: Tap, program: string): ClosableVerification {
@@ -84,7 +84,7 @@ t.test('leaves a small batch to the main thread without starting a worker', asyn
   t.teardown(() => verification.close())
   let isWithin = true
   const answer = new Promise((resolve) => {
-    verification.open(good.slice(0, 15), chain, (holds) => {
+    verification.verifyCertificates(good.slice(0, 15), chain, (holds) => {
       t.notOk(isWithin, 'never within the call')
       resolve(holds)
     })

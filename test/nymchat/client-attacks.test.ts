@@ -6,10 +6,10 @@ import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { encryptAndSignBody } from '../../proto/nymchat/encryption.js'
 import {
   clientFrames,
-  serialiseUserFoundResponse,
   serialiseChallengeContent,
-  type UnsignedServerReply,
   serialiseServerReply,
+  serialiseUserFoundResponse,
+  type UnsignedServerReply,
 } from '../../proto/nymchat/frames.js'
 import { stringifyLikePython } from '../../proto/nymchat/json.js'
 import { serialiseSendContent } from '../../proto/nymchat/message.js'
@@ -31,8 +31,11 @@ function by(signer: Signer, reply: UnsignedServerReply): string {
   return serialiseServerReply(reply, signTextAsDerHex(signer, reply.content))
 }
 
-const says = (action: UnsignedServerReply['action'], context: UnsignedServerReply['context'], content: string) =>
-  by(serverSigner, { action, context, content })
+const says = (
+  action: UnsignedServerReply['action'],
+  context: UnsignedServerReply['context'],
+  content: string,
+) => by(serverSigner, { action, context, content })
 const nonce = serialiseChallengeContent('0a'.repeat(16))
 
 /** Returns a client for alice that has logged in and has received two signed replies from her server. */
@@ -50,8 +53,14 @@ async function settledAlice(changes: Partial<NymchatClientDeps> = {}) {
 }
 
 function messageOf(signer: Signer, text: string, attached?: string): string {
-  const body = encryptAndSignBody({ kind: 'chat', text }, signer, aliceSigner.publicKey, randomSecrets())
-  const first = attached === undefined ? '' : `, "senderPublicKey": ${stringifyLikePython(attached)}`
+  const body = encryptAndSignBody(
+    { kind: 'chat', text },
+    signer,
+    aliceSigner.publicKey,
+    randomSecrets(),
+  )
+  const first =
+    attached === undefined ? '' : `, "senderPublicKey": ${stringifyLikePython(attached)}`
   return `{"sender": "bob", "body": ${stringifyLikePython(body)}${first}}`
 }
 
@@ -146,7 +155,10 @@ t.test('pins keys only from answers to its own queries, and never replaces them'
   t.strictSame([...contacts.pinned], ['bob'])
   const again = client.lookUp('bob')
   await until(() => sent.length === 2)
-  deliverFrame(client, says('queryResponse', 'query', serialiseUserFoundResponse('bob', pemOfKey(thief.publicKey))))
+  deliverFrame(
+    client,
+    says('queryResponse', 'query', serialiseUserFoundResponse('bob', pemOfKey(thief.publicKey))),
+  )
   await t.rejects(again, { code: 'key-changed' })
   t.strictSame(await contacts.keyOf('bob'), bobSigner.publicKey)
   t.equal(problems.length, 3)
@@ -228,7 +240,11 @@ t.test('with trust on first contact, an invalid message pins no key', async (t) 
 t.test('direct messages must be signed by their sender, for this recipient', async (t) => {
   const { client, sent, contacts, messages, problems } = await settledAlice()
   await contacts.pin('bob', bobSigner.publicKey)
-  const direct = (recipient: string, signer: Signer, saying: Parameters<typeof encryptAndSignBody>[0]) => {
+  const direct = (
+    recipient: string,
+    signer: Signer,
+    saying: Parameters<typeof encryptAndSignBody>[0],
+  ) => {
     const body = encryptAndSignBody(saying, bobSigner, aliceSigner.publicKey, randomSecrets())
     const content = serialiseSendContent({ sender: 'bob', recipient, body })
     return clientFrames.direct(content, signTextAsDerHex(signer, content))

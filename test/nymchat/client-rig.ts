@@ -14,7 +14,8 @@ import type {
 } from '../../client/nymchat/ports.js'
 import { p256Signer, portableSignatures } from '../../proto/signatures/portable-signatures.js'
 
-export const randomSecrets = () => generateMessageSecrets((length) => new Uint8Array(randomBytes(length)))
+export const randomSecrets = () =>
+  generateMessageSecrets((length) => new Uint8Array(randomBytes(length)))
 
 /** Returns an in-memory contact store that also records every name for which a key was pinned. */
 function watchedContacts() {

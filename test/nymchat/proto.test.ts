@@ -15,11 +15,16 @@ import {
 import { base64Of, bytesOfBase64 } from '../../proto/nymchat/base64.js'
 import {
   decryptPayload,
+  encryptAndSignBody,
   encryptPayload,
   verifyAndDecryptBody,
-  encryptAndSignBody,
 } from '../../proto/nymchat/encryption.js'
-import { clientFrames, parseNonce, parseServerReply, serialiseServerReply } from '../../proto/nymchat/frames.js'
+import {
+  clientFrames,
+  parseNonce,
+  parseServerReply,
+  serialiseServerReply,
+} from '../../proto/nymchat/frames.js'
 import {
   isFalsyInPython,
   type JsonObject,
@@ -29,10 +34,10 @@ import {
   stringifyLikePython,
 } from '../../proto/nymchat/json.js'
 import {
-  serialiseSendContent,
   decodeStoredMessage,
   encodeStoredMessage,
   serialiseForwardedContent,
+  serialiseSendContent,
   storedMessageId,
 } from '../../proto/nymchat/message.js'
 import { keyOfPem, pemOfKey } from '../../proto/nymchat/public-key.js'
@@ -78,9 +83,10 @@ t.test('reproduces the recorded ciphertexts byte for byte, and decrypts them', a
     const recorded = parseJsonObject(JSON.stringify(vector.encryptedPayload))
     t.equal(stringifyLikePython(recorded), vector.signedString, 'the order of members is kept')
     t.equal(bytesToHex(decryptPayload(recorded, recipientPrivateKey)), vector.plaintextUtf8Hex)
-    const [ours, theirs] = [signTextAsDerHex(sender, vector.signedString), vector.payloadSignature].map(
-      (signature) => normaliseToLowS(signatureOfHex(signature)),
-    )
+    const [ours, theirs] = [
+      signTextAsDerHex(sender, vector.signedString),
+      vector.payloadSignature,
+    ].map((signature) => normaliseToLowS(signatureOfHex(signature)))
     t.strictSame(ours, theirs, 'RFC 6979, but for the sign of s')
   }
 })
@@ -315,7 +321,12 @@ t.test('the recipient decrypts a body to what its sender wrote', async (t) => {
   const open = (one: JsonObject, key = senderKey, privateKey = recipientPrivateKey) =>
     verifyAndDecryptBody(one, key, privateKey, portableSignatures)
   t.strictSame(open(travelled), { kind: 'chat', text })
-  const greeting = encryptAndSignBody({ kind: 'handshake', address: 'a.b@c' }, sender, recipientKey, secrets)
+  const greeting = encryptAndSignBody(
+    { kind: 'handshake', address: 'a.b@c' },
+    sender,
+    recipientKey,
+    secrets,
+  )
   t.strictSame(open(greeting), { kind: 'handshake', address: 'a.b@c' })
   t.equal(
     refusedCode(() => open(travelled, recipientKey)),
@@ -330,7 +341,9 @@ t.test('the recipient decrypts a body to what its sender wrote', async (t) => {
     'malformed',
   )
   t.equal(
-    refusedCode(() => verifyAndDecryptBody('text', senderKey, recipientPrivateKey, portableSignatures)),
+    refusedCode(() =>
+      verifyAndDecryptBody('text', senderKey, recipientPrivateKey, portableSignatures),
+    ),
     'malformed',
   )
   const payload = travelled.get('encryptedPayload') as JsonObject
@@ -342,7 +355,9 @@ t.test('the recipient decrypts a body to what its sender wrote', async (t) => {
     'another order of members',
   )
   t.equal(
-    refusedCode(() => encryptAndSignBody({ kind: 'chat', text }, sender, new Uint8Array(33), secrets)),
+    refusedCode(() =>
+      encryptAndSignBody({ kind: 'chat', text }, sender, new Uint8Array(33), secrets),
+    ),
     'malformed',
   )
 })
@@ -381,7 +396,12 @@ t.test('encodes the signed, forwarded and stored forms of a message', async (t) 
     serialiseForwardedContent(parseJsonObject(content)),
     '{"sender": "bob", "body": {"z": 1, "2": "x", "1": [1.0]}, "senderPublicKey": "PEM\\n"}',
   )
-  t.equal(serialiseForwardedContent(parseJsonObject(serialiseSendContent(parts))).includes('senderPublicKey'), false)
+  t.equal(
+    serialiseForwardedContent(parseJsonObject(serialiseSendContent(parts))).includes(
+      'senderPublicKey',
+    ),
+    false,
+  )
   const signature = signTextAsDerHex(sender, content)
   const envelope = encodeStoredMessage(content, signature)
   t.equal(envelope[0], 2)

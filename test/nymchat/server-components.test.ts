@@ -22,7 +22,7 @@ import { NymchatRoutes } from '../../node/nymchat/routes.js'
 import { createSenderQueues } from '../../node/nymchat/sender-queues.js'
 import { withVerificationCache } from '../../node/nymchat/verification-cache.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
-import { type ProofOfWorkInput, leadingZeroBitsOfWork } from '../../proto/names/proof-of-work.js'
+import { leadingZeroBitsOfWork, type ProofOfWorkInput } from '../../proto/names/proof-of-work.js'
 import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import { newNymchatSigner } from '../../tools/fuzz/nymchat-client.js'
 import { temporaryDirectory } from '../node/support/directory.js'
@@ -94,7 +94,8 @@ t.test(
     t.teardown(() => work.close())
     const several = [worked(), worked(), worked()]
     const counters = await Promise.all(several.map((one) => work.find(one, 10, newTag())))
-    for (const [i, one] of several.entries()) t.ok(leadingZeroBitsOfWork(one, counters[i] ?? 0) >= 10)
+    for (const [i, one] of several.entries())
+      t.ok(leadingZeroBitsOfWork(one, counters[i] ?? 0) >= 10)
     await t.rejects(work.find(worked(), nodeWorkBitsMax + 1, newTag()), { code: 'busy' })
     // The first search takes minutes, so the others stay queued.
     const waiting = Array.from({ length: 64 }, () => work.find(worked(), nodeWorkBitsMax, newTag()))
@@ -225,8 +226,8 @@ t.test("a tag that switches between many names does not evict another tag's rout
   routes.set('ada', ownerKey, first, 0)
   routes.set('ada', ownerKey, second, 0)
   for (let i = 0; i < 9; i++) routes.set(`name-${i}`, ownerKey, first, 0)
-  t.equal(routes.of('ada', 0)?.senderTag, second)
-  t.equal(routes.of('name-0', 0), undefined, 'the first of nine')
-  t.equal(routes.of('name-8', 0)?.senderTag, first)
+  t.equal(routes.usableRouteTo('ada', 0)?.senderTag, second)
+  t.equal(routes.usableRouteTo('name-0', 0), undefined, 'the first of nine')
+  t.equal(routes.usableRouteTo('name-8', 0)?.senderTag, first)
   t.end()
 })

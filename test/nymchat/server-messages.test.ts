@@ -5,7 +5,11 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { envelopeBytesMax } from '../../proto/limits.js'
 import { clientFrames } from '../../proto/nymchat/frames.js'
-import { serialiseSendContent, encodeStoredMessage, storedMessageId } from '../../proto/nymchat/message.js'
+import {
+  encodeStoredMessage,
+  serialiseSendContent,
+  storedMessageId,
+} from '../../proto/nymchat/message.js'
 import { signTextAsDerHex } from '../../proto/nymchat/signature.js'
 import {
   NymchatClient,
@@ -110,7 +114,10 @@ t.test('tells the sender that a mailbox is full', async (t) => {
   const first = await alice.send('bob', 'one')
   t.equal(parseRepliesSentToTag(first, alice.tag)[0]?.content, 'success')
   const second = await alice.send('bob', 'two')
-  t.equal(parseRepliesSentToTag(second, alice.tag)[0]?.content, 'error: mailbox of recipient is full')
+  t.equal(
+    parseRepliesSentToTag(second, alice.tag)[0]?.content,
+    'error: mailbox of recipient is full',
+  )
 })
 
 t.test('a message too large to store is delivered directly or refused', async (t) => {

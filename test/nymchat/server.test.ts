@@ -115,7 +115,11 @@ t.test('a registration contains what its owner signed, and is visible to all use
   t.equal(await carol.ask(clientFrames.registrationResponse('other', signature)), 'success')
   const registration = world.newest('carol')?.certificate.registration
   if (registration === undefined) throw new Error('not certified')
-  t.equal(nymchatNonceOfRegistration(registration.bytes), nonce, 'the nonce commits to the registration')
+  t.equal(
+    nymchatNonceOfRegistration(registration.bytes),
+    nonce,
+    'the nonce commits to the registration',
+  )
   t.strictSame(registration.signature, signatureOfHex(signature))
   t.strictSame(registration.homeNodes, [world.federation.nodeKey.publicKey])
   t.strictSame(registration.devices, [])
@@ -149,7 +153,10 @@ t.test(
     const nonce = parseNonce(
       await carol.ask(clientFrames.register('carol', pemOfKey(carol.signer.publicKey))),
     )
-    const response = clientFrames.registrationResponse('carol', signTextAsDerHex(carol.signer, nonce))
+    const response = clientFrames.registrationResponse(
+      'carol',
+      signTextAsDerHex(carol.signer, nonce),
+    )
     const first = carol.ask(response)
     while (timeouts.length < 1) await new Promise(setImmediate)
     timeouts[0]?.()

@@ -25,7 +25,7 @@ function seen(...said: readonly (readonly [atMs: number, tag: string, body: Requ
   const reader = new ObservationCollector()
   for (const [atMs, tag, body] of said) {
     const hex = bytesToHex(encodeRequest({ id: new Uint8Array(16), body }))
-    reader.take({ kind: 'frame', atMs, tag, hex })
+    reader.addRecordingEntry({ kind: 'frame', atMs, tag, hex })
   }
   return reader
 }

@@ -16,7 +16,9 @@ import { matches } from '../support/matches.js'
 
 const names = Array.from({ length: 12 }, (_, i) => `user-${i + 1}`)
 /** Six pairs of users who have no other contacts. */
-const truth = new Set([0, 2, 4, 6, 8, 10].map((i) => sortedNamePair(names[i] ?? '', names[i + 1] ?? '')))
+const truth = new Set(
+  [0, 2, 4, 6, 8, 10].map((i) => sortedNamePair(names[i] ?? '', names[i + 1] ?? '')),
+)
 const hourMs = 3_600_000
 
 function friendOf(name: string): string {
@@ -186,5 +188,9 @@ t.test('a row on disk links the names and ids that it contains', async (t) => {
   t.strictSame(letter, { marks: [`message ${'01'.repeat(16)}`], asked: ['ben'] })
   t.strictSame(factOfRow([7, 'carl', id], people), [], 'of nobody here')
   const both = factOfRow(['ann', 3, 'ben'], people)
-  t.strictSame([...inferContactPairs(both).named], [sortedNamePair('ann', 'ben')], 'two names in one row')
+  t.strictSame(
+    [...inferContactPairs(both).named],
+    [sortedNamePair('ann', 'ben')],
+    'two names in one row',
+  )
 })

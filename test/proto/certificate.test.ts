@@ -2,10 +2,10 @@ import t from 'tap'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import {
   type Certificate,
-  precommitVoteOf,
   decodeCertificate,
   encodeCertificate,
   openCertificate,
+  precommitVoteOf,
 } from '../../proto/names/certificate.js'
 import { signRegistration } from '../../proto/names/registration.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'

@@ -5,11 +5,11 @@ import {
   type CloseContentPart,
   certifiedSlotLeafHash,
   type EpochClose,
-  type SlotLock,
-  toHashedLockEntry,
   lockLeafHash,
+  type SlotLock,
   signEpochClose,
   summariseCloseContent,
+  toHashedLockEntry,
   verifyCloseContent,
   verifyEpochClose,
 } from '../../proto/decisions/epoch-close.js'
@@ -206,7 +206,9 @@ t.test('an honest CLOSE can never be used as evidence', async (t) => {
     // An accuser may pick any entries that really are in the trees.
     const entries = cover.locks.map(toHashedLockEntry)
     const certifiedChoices = choices(
-      cover.certified.flatMap(({ slot }) => buildSlotProofs(slot, cover.certified, certifiedSlotLeafHash)),
+      cover.certified.flatMap(({ slot }) =>
+        buildSlotProofs(slot, cover.certified, certifiedSlotLeafHash),
+      ),
     )
     const lockChoices = choices(
       entries.flatMap(({ slot }) => buildSlotProofs(slot, entries, lockLeafHash)),

@@ -16,7 +16,11 @@ import {
   policyToWire,
   readPolicy,
 } from '../../proto/members/policy.js'
-import { decodeVoucher, encodeVoucher, verifyVoucherSignature } from '../../proto/members/voucher.js'
+import {
+  decodeVoucher,
+  encodeVoucher,
+  verifyVoucherSignature,
+} from '../../proto/members/voucher.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { labelBytes } from '../support/federation.js'
 import { voucher } from './samples.js'
@@ -60,7 +64,9 @@ t.test('a voucher survives a round trip, and fails verification if altered', asy
   t.strictSame(read, voucher)
   verifyVoucherSignature(read, portableSignatures)
   const nodeKey = labelBytes('another node')
-  t.throws(() => verifyVoucherSignature({ ...read, nodeKey }, portableSignatures), { code: 'bad-signature' })
+  t.throws(() => verifyVoucherSignature({ ...read, nodeKey }, portableSignatures), {
+    code: 'bad-signature',
+  })
   t.equal(utcDayNumberOf(86_400_000 * 20_778 - 1), 20_777)
 })
 

@@ -1,10 +1,10 @@
 /** Tests parsing invites as people share them: pasted from other programs, typed, or truncated. */
 import t from 'tap'
-import { formatInvite, type FederationInvite, parseInvite } from '../../proto/invites/invite.js'
+import { type FederationInvite, formatInvite, parseInvite } from '../../proto/invites/invite.js'
 import {
   formatMixnetAddress,
-  tryParseMixnetAddress,
   parsePastedAddress,
+  tryParseMixnetAddress,
 } from '../../proto/invites/mixnet-address.js'
 import { formatShortInvite } from '../../proto/invites/short-invite.js'
 

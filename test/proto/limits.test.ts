@@ -69,7 +69,9 @@ function largestProof(member: number, batchNumber: number): VoteProof {
 }
 
 const registration = largestRegistration(limits.nameLengthLimit, uint32Max)
-const proofs = many(quorumSizeOf(limits.membersMax), (i) => largestProof(i, Number.MAX_SAFE_INTEGER))
+const proofs = many(quorumSizeOf(limits.membersMax), (i) =>
+  largestProof(i, Number.MAX_SAFE_INTEGER),
+)
 const certificate: Certificate = {
   registration,
   epoch: uint32Max,

@@ -3,7 +3,6 @@ import { nodeSignatures } from '../../node/keys/signatures.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Vote } from '../../proto/decisions/votes.js'
 import {
-  signManifestApproval,
   type CertifiedManifest,
   decodeCertifiedManifest,
   decodeManifest,
@@ -11,12 +10,13 @@ import {
   encodeCertifiedManifest,
   encodeManifest,
   extendChain,
+  type FederationPolicy,
   type ManifestContent,
   manifestAtEpoch,
   manifestSlotId,
   newestManifestOf,
+  signManifestApproval,
   verifyGenesisAndStartChain,
-  type FederationPolicy,
 } from '../../proto/members/manifest.js'
 import {
   extendFederation,
@@ -65,7 +65,9 @@ t.test('a genesis is pinned by its hash and must be signed by all members', asyn
   }
   t.throws(() => open({ precommits: testProofs(vote, members, [0, 1, 2]) }), { code: 'malformed' })
   const later = nextManifest(four, members)
-  t.throws(() => verifyGenesisAndStartChain(later, federationId, nodeSignatures), { code: 'wrong-federation' })
+  t.throws(() => verifyGenesisAndStartChain(later, federationId, nodeSignatures), {
+    code: 'wrong-federation',
+  })
 })
 
 t.test(
@@ -77,7 +79,10 @@ t.test(
     }
     t.equal(newestManifestOf(federation.chain).manifest.epoch, 3)
     t.equal(manifestAtEpoch(federation.chain, 1).quorum, 4)
-    t.strictSame(manifestAtEpoch(federation.chain, 2).previous, manifestAtEpoch(federation.chain, 1).id)
+    t.strictSame(
+      manifestAtEpoch(federation.chain, 2).previous,
+      manifestAtEpoch(federation.chain, 1).id,
+    )
     t.throws(() => manifestAtEpoch(federation.chain, 4), { code: 'unknown-epoch' })
     const strict = { ...testPolicy, admissionBits: 20 }
     const changed = nextManifest(federation, federation.members, { policy: strict })
@@ -146,7 +151,9 @@ t.test('refuses a manifest that is not a valid successor', async (t) => {
         ...next,
         approvals: members
           .slice(0, 3)
-          .map((one, i) => signManifestApproval(federationId, next.manifest.bytes, i, one.voting(0))),
+          .map((one, i) =>
+            signManifestApproval(federationId, next.manifest.bytes, i, one.voting(0)),
+          ),
       },
       'bad-signature',
     ],

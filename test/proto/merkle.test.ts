@@ -117,7 +117,8 @@ t.test('a sorted tree proves inclusion and absence', async (t) => {
       const held = value % 2 === 1 && value < 2 * count
       if (isValidAbsenceProof(tree, places, slot, leafOf) === held) faults++
       const [only] = places
-      if (held && !(only && places.length === 1 && isValidInclusionProof(tree, only, leafOf))) faults++
+      if (held && !(only && places.length === 1 && isValidInclusionProof(tree, only, leafOf)))
+        faults++
       if (!held || only === undefined) continue
       // No choice of entries may prove the absence of a slot that is present.
       const all = entries.flatMap((entry) => buildSlotProofs(entry.slot, entries, leafOf))

@@ -40,7 +40,11 @@ t.test('the default grammar accepts and rejects the expected names', async (t) =
     ['--', /cannot start or end/],
   ]
   for (const [name, message] of outside) {
-    t.throws(() => expectNameFitsGrammar(name, defaultNameGrammar), { code: 'invalid-name', message }, name)
+    t.throws(
+      () => expectNameFitsGrammar(name, defaultNameGrammar),
+      { code: 'invalid-name', message },
+      name,
+    )
   }
 })
 

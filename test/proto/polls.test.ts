@@ -3,16 +3,21 @@ import { sha512 } from '@noble/hashes/sha2.js'
 import t from 'tap'
 import { asciiBytes, bytesToHex, concatBytes, hexToBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
-import { type Ballot, ballotId, encodeBallot, ticketBytesToBlindSign } from '../../proto/polls/ballot.js'
+import {
+  type Ballot,
+  ballotId,
+  encodeBallot,
+  ticketBytesToBlindSign,
+} from '../../proto/polls/ballot.js'
 import {
   blind,
   blindSignerFromSeeds,
+  combineAndUnblindSignatures,
   isKeyProven,
   isSignedBy,
   isValidBlindSignature,
   proveKeyPossession,
   signBlinded,
-  combineAndUnblindSignatures,
 } from '../../proto/polls/blind-signatures.js'
 import { countBallots, countRules } from '../../proto/polls/counting.js'
 import { isValidBallot, isValidTicket, verifyPollFile } from '../../proto/polls/poll-checks.js'
@@ -90,7 +95,9 @@ t.test('a key needs its proof of possession, and a point must be in the subgroup
 })
 
 t.test('identifies a lying member by its invalid blind signature', async (t) => {
-  const [honest, liar] = ['honest', 'liar'].map((name) => blindSignerFromSeeds(labelBytes(name, 48)))
+  const [honest, liar] = ['honest', 'liar'].map((name) =>
+    blindSignerFromSeeds(labelBytes(name, 48)),
+  )
   if (!honest || !liar) return
   const { point } = blind(asciiBytes('ticket'), labelBytes('blind', 48))
   t.ok(isValidBlindSignature(honest.publicKey, point, signBlinded(honest, point)))

@@ -8,15 +8,15 @@ import {
   proposalToWire,
   readProposal,
   signProposal,
-  verifyProposalSignature,
   verifyProposalOffer,
+  verifyProposalSignature,
 } from '../../proto/decisions/proposal.js'
 import {
   type Claim,
   claimId,
-  slotIdOfClaim,
   decodeClaim,
   encodeClaim,
+  slotIdOfClaim,
   verifyClaimSignatures,
 } from '../../proto/names/claim.js'
 import { signRegistration } from '../../proto/names/registration.js'
@@ -152,18 +152,27 @@ t.test('claims of both kinds survive a round trip, verify and yield their slot',
     const again = decodeClaim(encodeClaim(one))
     t.strictSame(again, one)
     t.ok(verifyClaimSignatures(again, four.chain, nodeSignatures))
-    t.ok(verifyClaimSignatures(again, later.chain, nodeSignatures), 'also when the chain has gone on')
+    t.ok(
+      verifyClaimSignatures(again, later.chain, nodeSignatures),
+      'also when the chain has gone on',
+    )
     t.equal(slotIdOfClaim(again).length + claimId(again).length, 64)
   }
-  t.throws(() => verifyClaimSignatures(claim, other.chain, nodeSignatures), { code: 'wrong-federation' })
-  t.throws(() => verifyClaimSignatures(approved, other.chain, nodeSignatures), { code: 'wrong-federation' })
+  t.throws(() => verifyClaimSignatures(claim, other.chain, nodeSignatures), {
+    code: 'wrong-federation',
+  })
+  t.throws(() => verifyClaimSignatures(approved, other.chain, nodeSignatures), {
+    code: 'wrong-federation',
+  })
   const few = { ...approved, approvals: next.approvals.slice(1) }
   t.throws(() => verifyClaimSignatures(few, four.chain, nodeSignatures), { code: 'bad-signature' })
   const stolen: Claim = {
     kind: 'registration',
     registration: signRegistration(claimContent(four, 'alice'), testOwner('thief'), 0),
   }
-  t.throws(() => verifyClaimSignatures(stolen, four.chain, nodeSignatures), { code: 'bad-signature' })
+  t.throws(() => verifyClaimSignatures(stolen, four.chain, nodeSignatures), {
+    code: 'bad-signature',
+  })
   const genesis = { manifest: four.chain[0].manifest.bytes, approvals: [] }
   t.throws(() => decodeClaim(encode(wire.Claim, { manifest: genesis })), { code: 'malformed' })
   t.throws(() => decodeClaim(new Uint8Array()), { code: 'malformed' })

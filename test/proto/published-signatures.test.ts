@@ -7,11 +7,11 @@ import { loadBlsVerifier } from '../../client/platform/native/bls-verifier.js'
 import {
   blind,
   blindSignerFromSeeds,
+  combineAndUnblindSignatures,
   expectValidBlindedPoint,
   isSignedBy,
   scalarSeedBytes,
   signBlinded,
-  combineAndUnblindSignatures,
 } from '../../proto/polls/blind-signatures.js'
 import { labelBytes } from '../support/federation.js'
 

@@ -34,7 +34,10 @@ t.test('a text that only resembles a reason has no code', async (t) => {
   t.equal(reasonFromEnglishText('You are not in this group. Or are you?'), undefined)
   t.equal(reasonFromEnglishText('Sorry. You are not in this group.'), undefined)
   t.equal(reasonFromEnglishText('You are not in this group!'), undefined)
-  t.equal(reasonFromEnglishText("Confirmed by the home node of 'ann', not yet by 'bob'."), undefined)
+  t.equal(
+    reasonFromEnglishText("Confirmed by the home node of 'ann', not yet by 'bob'."),
+    undefined,
+  )
 })
 
 t.test('an error carries its reason beside its code and its English message', async (t) => {

@@ -162,7 +162,10 @@ t.test(
 t.test('a nymCHAT client signs 32 hex digits that commit to the bytes', async (t) => {
   const one = sign({ scheme: 'nymchat' })
   t.match(nymchatNonceOfRegistration(one.bytes), /^[0-9a-f]{32}$/)
-  t.strictSame(registrationSigningBytes(one.bytes, 'nymchat'), asciiBytes(nymchatNonceOfRegistration(one.bytes)))
+  t.strictSame(
+    registrationSigningBytes(one.bytes, 'nymchat'),
+    asciiBytes(nymchatNonceOfRegistration(one.bytes)),
+  )
   t.equal(registrationSigningBytes(one.bytes, 'native')[0], 0xff, 'no text begins like this')
   const native = { ...one, signature: owner.sign(registrationSigningBytes(one.bytes, 'native')) }
   t.throws(() => verifyOwnerSignature(native, nodeSignatures), { code: 'bad-signature' })

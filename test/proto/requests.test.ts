@@ -7,8 +7,8 @@ import {
   decodeResponse,
   encodeRequest,
   registerSigningBytes,
-  tryExtractRequestId,
   sessionSigningBytes,
+  tryExtractRequestId,
 } from '../../proto/requests/requests.js'
 import * as wire from '../../proto/wire.js'
 import { labelBytes } from '../support/federation.js'
@@ -153,7 +153,10 @@ t.test('extracts the id from an otherwise malformed request', async (t) => {
   t.equal(tryExtractRequestId(request({ id: labelBytes('x', 15), ping: {} })), undefined)
   t.equal(tryExtractRequestId(new Uint8Array()), undefined)
   t.equal(tryExtractRequestId(Uint8Array.of(1, 0xff, 0xff)), undefined)
-  t.equal(tryExtractRequestId(Uint8Array.from('{"action":"query"}', (c) => c.charCodeAt(0))), undefined)
+  t.equal(
+    tryExtractRequestId(Uint8Array.from('{"action":"query"}', (c) => c.charCodeAt(0))),
+    undefined,
+  )
 })
 
 t.test('the bytes signed for a challenge are unambiguous', async (t) => {

@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import t from 'tap'
-import { concatBytes, asPlainUint8Array } from '../../proto/basics/bytes.js'
+import { asPlainUint8Array, concatBytes } from '../../proto/basics/bytes.js'
 import { decodeCanonical, encode } from '../../proto/codec.js'
 import { sha256, sha256OfParts } from '../../proto/signatures/sha256.js'
 import * as wire from '../../proto/wire.js'
@@ -17,7 +17,10 @@ t.test('an encoding is unaffected by earlier and later ones', async (t) => {
   const encoded = lengths.map((length) => encode(wire.VoteProof, { path: pathOf(length) }))
   for (const [i, bytes] of encoded.entries()) {
     t.strictSame(bytes, wire.VoteProof.encode({ path: pathOf(lengths[i] ?? 0) }).finish())
-    t.strictSame(decodeCanonical(wire.VoteProof, bytes, 200_000, 'Proof').path, pathOf(lengths[i] ?? 0))
+    t.strictSame(
+      decodeCanonical(wire.VoteProof, bytes, 200_000, 'Proof').path,
+      pathOf(lengths[i] ?? 0),
+    )
   }
 })
 

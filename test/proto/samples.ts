@@ -55,9 +55,9 @@ import {
 } from '../../proto/members/voucher.js'
 import { type SignedNameAbsence, signAbsence } from '../../proto/names/absence.js'
 import {
-  precommitVoteOf,
   decodeCertificate,
   encodeCertificate,
+  precommitVoteOf,
 } from '../../proto/names/certificate.js'
 import { type Claim, decodeClaim, encodeClaim } from '../../proto/names/claim.js'
 import {

@@ -6,7 +6,7 @@ import { faultsTolerated, quorumSizeOf } from '../../proto/decisions/quorum.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
 import { RefusedError, refusalCodeFromWire, refusalKinds } from '../../proto/errors.js'
 import { formatInvite, parseInvite } from '../../proto/invites/invite.js'
-import { searchProofOfWorkCounter, leadingZeroBitsOfWork } from '../../proto/names/proof-of-work.js'
+import { leadingZeroBitsOfWork, searchProofOfWorkCounter } from '../../proto/names/proof-of-work.js'
 import { toSendableRefusal } from '../../proto/requests/requests.js'
 import { domainSeparatedBytes, domainSeparatedHash } from '../../proto/signatures/domains.js'
 import * as wire from '../../proto/wire.js'
@@ -165,7 +165,11 @@ t.test('proof of work follows the specification, also for counters above 2^32', 
     2 ** 40 + 7,
     2 ** 53 - 1,
   ]) {
-    t.equal(leadingZeroBitsOfWork(worked, counter), zeroBits(workHash(BigInt(counter))), `${counter}`)
+    t.equal(
+      leadingZeroBitsOfWork(worked, counter),
+      zeroBits(workHash(BigInt(counter))),
+      `${counter}`,
+    )
   }
 })
 

@@ -3,14 +3,21 @@
  * version and implementation must derive from them, and messages that must be refused.
  */
 import { bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
-import { certifiedSlotLeafHash, toHashedLockEntry, lockLeafHash } from '../../proto/decisions/epoch-close.js'
+import {
+  certifiedSlotLeafHash,
+  lockLeafHash,
+  toHashedLockEntry,
+} from '../../proto/decisions/epoch-close.js'
 import { leafHash, merkleRootAndPaths } from '../../proto/decisions/merkle.js'
 import { encodeVote } from '../../proto/decisions/votes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { formatInvite } from '../../proto/invites/invite.js'
 import { manifestSlotId } from '../../proto/members/manifest.js'
 import { leadingZeroBitsOfWork } from '../../proto/names/proof-of-work.js'
-import { nymchatNonceOfRegistration, registrationSigningBytes } from '../../proto/names/registration.js'
+import {
+  nymchatNonceOfRegistration,
+  registrationSigningBytes,
+} from '../../proto/names/registration.js'
 import { domainSeparatedBytes } from '../../proto/signatures/domains.js'
 import {
   absence,

@@ -77,7 +77,9 @@ t.test('an invalid vote does not invalidate the others in its batch', async (t) 
   ]
   const leaves = votes.map((one) => leafHash('vote-leaf', encodeVote(one)))
   const header = { federationId, epoch: 3, number: 5, leafCount: 4, root: merkleRoot(leaves) }
-  const signature = voting.sign(domainSeparatedBytes('vote-batch', encode(wire.VoteBatchHeader, header)))
+  const signature = voting.sign(
+    domainSeparatedBytes('vote-batch', encode(wire.VoteBatchHeader, header)),
+  )
   const batch = { federationId, epoch: 3, number: 5, member: 0, votes, signature }
   const standing = provenVotesOf(verifyBatch(batch, voting.publicKey, nodeSignatures))
   t.strictSame(

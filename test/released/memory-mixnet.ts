@@ -23,7 +23,7 @@ export function startMemoryMixnet(t: Test): MemoryMixnet {
   t.teardown(() => Promise.all(closers.map((close) => close())))
   async function addClient() {
     const postbox = new IncomingQueue()
-    const carrier = await network.open({ onFrame: (frame) => postbox.put(frame) })
+    const carrier = await network.open({ onFrame: (frame) => postbox.enqueueDroppingOldest(frame) })
     const server = new WebSocketServer({ host: '127.0.0.1', port: 0 })
     let previousLeft: Promise<unknown> = Promise.resolve()
     server.on('connection', (socket) => {

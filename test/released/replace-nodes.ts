@@ -42,7 +42,11 @@ export async function replaceNodes(
   const stores = new Map(
     federation.nodes.map((node) => [node.name, readDecidedRegistrations(node.directory)]),
   )
-  t.strictSame(ledger.checkNamesAndDeliveries(stores).faults, [], 'no name is lost, and each message arrives once')
+  t.strictSame(
+    ledger.checkNamesAndDeliveries(stores).faults,
+    [],
+    'no name is lost, and each message arrives once',
+  )
   t.strictSame({ names: ledger.decided, messages: ledger.said }, { names: 9, messages: 36 })
 }
 
@@ -53,7 +57,11 @@ async function listen(user: Rookery, ledger: ChaosLedger, signal: AbortSignal): 
 }
 
 /** Each user sends one message, and one user registers another name. Recipients and the registering user rotate. */
-async function runRound(users: readonly Rookery[], round: number, ledger: ChaosLedger): Promise<void> {
+async function runRound(
+  users: readonly Rookery[],
+  round: number,
+  ledger: ChaosLedger,
+): Promise<void> {
   const send = async (user: Rookery) => {
     const others = users.filter((other) => other !== user)
     const to = others[round % others.length]?.name ?? ''

@@ -53,8 +53,9 @@ t.test('a node reads messages.sqlite of f24a687', async (t) => {
   const outbox = openOutbox(database, defaultOutboxLimits)
   const relayed = [8, 9, 10]
     .map((number) => numbered(number))
-    .map(({ messageId, receiptKey }) => outbox.stateOf('bob', messageId, receiptKey))
+    .map(({ messageId, receiptKey }) => outbox.deliveryStateOf('bob', messageId, receiptKey))
   t.strictSame(relayed, ['queued', 'stored', 'expired'])
-  const queued = outbox.next('bob', 0, startMs)?.message.envelope ?? new Uint8Array()
+  const queued =
+    outbox.nextUnexpiredMessage('bob', 0, startMs)?.message.envelope ?? new Uint8Array()
   t.equal(bytesToHex(queued), bytesToHex(numbered(8).envelope))
 })

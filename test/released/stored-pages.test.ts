@@ -10,7 +10,10 @@ import { openPageHome } from '../../client/library/page/home.js'
 import { loadCurrentHomeName } from '../../client/web/page/account/current-home.js'
 import { Draft } from '../../client/web/page/account/drafts.js'
 import { EncryptedLocalStorage } from '../../client/web/page/account/encrypted-local-storage.js'
-import { isPassphraseProtected, decryptHomeSecret } from '../../client/web/page/account/home-secret.js'
+import {
+  decryptHomeSecret,
+  isPassphraseProtected,
+} from '../../client/web/page/account/home-secret.js'
 import { loadPageValue } from '../../client/web/page/account/page-store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { parseInvite } from '../../proto/invites/invite.js'

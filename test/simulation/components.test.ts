@@ -4,7 +4,11 @@ import { asciiBytes, bytesToHex } from '../../proto/basics/bytes.js'
 import { createMembershipTracker } from '../../tools/simulator/member-census.js'
 import { createNetwork } from '../../tools/simulator/network.js'
 import { createRandomStream } from '../../tools/simulator/random-streams.js'
-import { fakeEd25519Signer, fakeP256Signer, simulatedSignatures } from '../../tools/simulator/signatures.js'
+import {
+  fakeEd25519Signer,
+  fakeP256Signer,
+  simulatedSignatures,
+} from '../../tools/simulator/signatures.js'
 import { createWorldEventCounters } from '../../tools/simulator/tally.js'
 import { createVirtualTime } from '../../tools/simulator/virtual-time.js'
 import { createVoteLedger } from '../../tools/simulator/vote-ledger.js'

@@ -57,7 +57,7 @@ function watched({ isBusy = false } = {}) {
     number += 1
     const batch = batchOf([voteFor(genesis, registration, vote)], from, number)
     const message: PeerMessage = { kind: 'batch', batch }
-    witness.heard(node, message)
+    witness.recordReceivedMessage(node, message)
     if (isTaken) member.receive(from, message)
     time.runUntil(time.nowMs + 2)
   }
@@ -87,7 +87,7 @@ t.test(
     hear(liar, { phase: 'precommit' })
     // f+1 members are in round 2, and so is this one. It has not voted there, so it has written nothing.
     for (const ahead of [1, 2]) hear(ahead, { round: 2, value: undefined })
-    t.equal(member.disk.slots()[0]?.round, 0)
+    t.equal(member.disk.undecidedSlots()[0]?.round, 0)
     hear(liar, { phase: 'precommit', value: rival.id })
     t.strictSame(member.driver.status.exposed, [])
     t.equal(witness.unexposed(), undefined)

@@ -6,7 +6,11 @@ import t from 'tap'
 import { type PlantedFault, plantedFaults } from '../../cluster/rules/planted-faults.js'
 import { makeScenario } from '../../tools/simulator/make-scenario.js'
 import { shrinkFailingScenario } from '../../tools/simulator/shrink.js'
-import { breaksProtocolPromise, failsWithinFaultAssumption, simulateSeed } from '../../tools/simulator/verdict.js'
+import {
+  breaksProtocolPromise,
+  failsWithinFaultAssumption,
+  simulateSeed,
+} from '../../tools/simulator/verdict.js'
 import { playScenario } from '../../tools/simulator/world.js'
 
 const seedOf: Record<PlantedFault, number> = {

@@ -35,7 +35,11 @@ for (const planted of pollFaults) {
     t.ok(caught.broken, `seed ${scenario.seed} notices: ${caught.broken?.sentence}`)
     t.notOk(runPollScenario(scenario).broken, `seed ${scenario.seed} passes without it`)
     const small = shrinkFailingPollScenario(caught, planted)
-    t.equal(runPollScenario(small, { planted }).broken?.promise, caught.broken?.promise, 'also shrunk')
+    t.equal(
+      runPollScenario(small, { planted }).broken?.promise,
+      caught.broken?.promise,
+      'also shrunk',
+    )
   })
 }
 

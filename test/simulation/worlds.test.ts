@@ -6,7 +6,11 @@ import t, { type Test } from 'tap'
 import '../../node/keys/sha256.js'
 import { makeScenario, type ScenarioOptions } from '../../tools/simulator/make-scenario.js'
 import { runSeeds } from '../../tools/simulator/run-seeds.js'
-import { failsWithinFaultAssumption, type WorldVerdict, simulateSeed } from '../../tools/simulator/verdict.js'
+import {
+  failsWithinFaultAssumption,
+  simulateSeed,
+  type WorldVerdict,
+} from '../../tools/simulator/verdict.js'
 import { playScenario } from '../../tools/simulator/world.js'
 
 const from = 1_000
@@ -15,7 +19,11 @@ function verdicts(from: number, seeds: number, wish: ScenarioOptions): WorldVerd
   return Array.from({ length: seeds }, (_, i) => simulateSeed(from + i, wish))
 }
 
-function expectKept(t: Test, all: readonly WorldVerdict[], { members, family }: ScenarioOptions): void {
+function expectKept(
+  t: Test,
+  all: readonly WorldVerdict[],
+  { members, family }: ScenarioOptions,
+): void {
   const wish = `${members ? ` --members ${members}` : ''}${family ? ` --family ${family}` : ''}`
   const failures = all.filter(failsWithinFaultAssumption).map(({ seed, broken }) => {
     const replay = `npm run simulate -- --seeds 1 --from ${seed}${wish} --trace`

@@ -6,18 +6,18 @@ import { sha256, sha512 } from '@noble/hashes/sha2.js'
 import { asciiBytes } from '../../proto/basics/bytes.js'
 import { signBatch, type Vote, type VoteProof } from '../../proto/decisions/votes.js'
 import {
-  signManifestApproval,
   type CertifiedManifest,
   decodeManifest,
   encodeManifest,
   extendChain,
+  type FederationPolicy,
   type Manifest,
   type ManifestChain,
   type ManifestContent,
   manifestSlotId,
   newestManifestOf,
+  signManifestApproval,
   verifyGenesisAndStartChain,
-  type FederationPolicy,
 } from '../../proto/members/manifest.js'
 import { type Certificate, precommitVoteOf } from '../../proto/names/certificate.js'
 import { defaultNameGrammar } from '../../proto/names/names.js'
@@ -110,7 +110,11 @@ export function testFederation(
   const { federationId } = manifest
   const approvals = members.map(({ node }, i) => signManifestApproval(federationId, bytes, i, node))
   const genesis: CertifiedManifest = { manifest, approvals, round: 0, precommits: [] }
-  return { federationId, chain: verifyGenesisAndStartChain(genesis, federationId, portableSignatures), members }
+  return {
+    federationId,
+    chain: verifyGenesisAndStartChain(genesis, federationId, portableSignatures),
+    members,
+  }
 }
 
 /** Returns proofs that the members in `voters` have cast this vote, each in a batch of its own. */
@@ -157,7 +161,9 @@ export function nextManifest(
   const voters = testVoters(chain)
   return {
     manifest,
-    approvals: voters.map((i) => signManifestApproval(federationId, bytes, i, (members[i] as TestMember).node)),
+    approvals: voters.map((i) =>
+      signManifestApproval(federationId, bytes, i, (members[i] as TestMember).node),
+    ),
     round: 0,
     precommits: testProofs(manifestVote(newest, manifest), members, voters),
   }

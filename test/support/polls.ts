@@ -5,17 +5,17 @@ import {
   type Ballot,
   ballotId,
   ballotListSigningBytes,
-  signBallot,
   type PollTicket,
+  signBallot,
   ticketBytesToBlindSign,
 } from '../../proto/polls/ballot.js'
 import {
   type BlindSigner,
   blind,
   blindSignerFromSeeds,
+  combineAndUnblindSignatures,
   proveKeyPossession,
   signBlinded,
-  combineAndUnblindSignatures,
 } from '../../proto/polls/blind-signatures.js'
 import {
   encodePollFile,
@@ -74,7 +74,11 @@ export function testPoll(
   const members = signers.map((own, member) => {
     const keys = own.map((signer, day) => {
       const key = signer.publicKey
-      const proof = proveKeyPossession(signer, keyProofContext(head, day), labelBytes(`proof ${member}`, 48))
+      const proof = proveKeyPossession(
+        signer,
+        keyProofContext(head, day),
+        labelBytes(`proof ${member}`, 48),
+      )
       const signed = pollKeySigningBytes(head, day, { key, proof })
       const signature = federation.members[member]?.node.sign(signed) ?? new Uint8Array()
       return { key, proof, signature }
@@ -93,11 +97,19 @@ export function testPoll(
  * Creates a ticket.
  * @param by The members that sign it. They must form a quorum for the ticket to be valid.
  */
-export function testTicket(poll: TestPoll, label: string, by?: readonly number[], day = 0): PollTicket {
+export function testTicket(
+  poll: TestPoll,
+  label: string,
+  by?: readonly number[],
+  day = 0,
+): PollTicket {
   const { file, signers, quorum } = poll
   const members = by ?? Array.from({ length: quorum }, (_, i) => i)
   const { publicKey: key } = ticketSigner(label)
-  const blinded = blind(ticketBytesToBlindSign(file, { key, day }), labelBytes(`blind ${label}`, 48))
+  const blinded = blind(
+    ticketBytesToBlindSign(file, { key, day }),
+    labelBytes(`blind ${label}`, 48),
+  )
   const answers = members.map((member) => {
     const signer = signers[member]?.[day]
     if (signer === undefined) throw new RangeError(`No member ${member}`)

@@ -52,12 +52,12 @@ type Test = Pick<typeof t, 'equal'>
 t.test('a backup counts only while its owner key is the current one', async (t) => {
   const { shows, replaceKey } = browser('one')
   const keeping = await shows(t, false, 'words', 'nothing is there yet')
-  await keeping.backupMade(await keeping.ownerKeyFingerprint())
+  await keeping.recordBackupMade(await keeping.ownerKeyFingerprint())
   await shows(t, true, undefined, 'a backup')
   // The page closes before it has recorded the key change.
   replaceKey()
   const after = await shows(t, false, 'new-words', 'the name has a new key')
-  await after.later()
+  await after.postponeReminder()
   await shows(t, false, undefined, 'later')
   replaceKey()
   await shows(t, false, 'new-words', 'another loss is another reason')

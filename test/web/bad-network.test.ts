@@ -67,16 +67,16 @@ t.test('reports being online when nodes answer', async (t) => {
       }),
   })
   const is = (reach: ConnectionStatus, when: string) => matches(t, watch.reach.value, reach, when)
-  watch.begin()
+  watch.recordAttemptStarted()
   watch.handleTransportState('connected', undefined)
   is({ state: 'connecting' }, 'a gateway is not enough')
-  watch.failed('No node answers.')
+  watch.recordConnectionFailed('No node answers.')
   is(
     { state: 'offline', reason: 'No node answers.', isPausing: true },
     'nobody answered, and one can have it try at once',
   )
-  watch.begin()
-  watch.opened()
+  watch.recordAttemptStarted()
+  watch.recordConnectionOpened()
   is({ state: 'online' }, 'a node has answered')
   watch.handleHomeStates([{ state: 'connecting', reason: undefined }])
   is({ state: 'connecting' }, 'the home nodes have not yet')

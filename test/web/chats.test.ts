@@ -66,8 +66,8 @@ t.test(
       rookery: async () => alice,
     } as unknown as Account
     const notes = new EncryptedLocalStorage(vault, emptyStorage())
-    notes.write('muted chats', '["@bob", "@gone"]')
-    notes.write('pinned chats', '["@carol"]')
+    notes.tryWrite('muted chats', '["@bob", "@gone"]')
+    notes.tryWrite('pinned chats', '["@carol"]')
     const chats = new ChatListStore(account, notes)
     while (!chats.isRead.value) await new Promise(setImmediate)
     t.equal(chats.unread.value, 1)

@@ -29,16 +29,16 @@ t.test('never sends the queued messages of a deleted chat, but sends later ones'
   const coming = new Promise<Rookery>((resolve) => {
     come = resolve
   })
-  const account = { speaking: () => coming, onEvent: () => () => {} }
+  const account = { waitForSendableRookery: () => coming, onEvent: () => () => {} }
   const notes = new EncryptedLocalStorage(vault, emptyStorage())
   const texts = new UnsentMessages(account, notes)
   t.teardown(() => texts.close())
 
-  texts.add('@carol', 'before anybody can be asked', undefined)
+  texts.queueForSending('@carol', 'before anybody can be asked', undefined)
   texts.discardAllInConversation('@carol')
   come(rookery)
-  for (const text of ['one', 'two', 'three']) texts.add('@bob', text, undefined)
-  texts.add('@dora', 'hello', undefined)
+  for (const text of ['one', 'two', 'three']) texts.queueForSending('@bob', text, undefined)
+  texts.queueForSending('@dora', 'hello', undefined)
   await settled()
   t.strictSame(sent, ['dora: hello'])
 
@@ -49,7 +49,7 @@ t.test('never sends the queued messages of a deleted chat, but sends later ones'
   t.strictSame(texts.all.value, [])
   t.strictSame(new UnsentMessages(account, notes).all.value, [], 'nor by the next page')
 
-  texts.add('@bob', 'a new chat', undefined)
+  texts.queueForSending('@bob', 'a new chat', undefined)
   await settled()
   t.strictSame(sent, ['dora: hello', 'bob: a new chat'])
 })

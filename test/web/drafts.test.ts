@@ -47,7 +47,7 @@ t.test('keeps the typed text if the message being edited is deleted', async (t) 
  */
 function accountThat(edit: (key: string, text: string) => Promise<unknown>) {
   const rookery = Promise.resolve({ edit } as unknown as Rookery)
-  return { speaking: () => rookery }
+  return { waitForSendableRookery: () => rookery }
 }
 
 function emptied({ all }: UnsavedEdits): Promise<void> {
@@ -63,8 +63,8 @@ t.test('the next page saves an edit that the previous one could not', async (t) 
   const notes = new EncryptedLocalStorage(vault, storage)
   const hanging = accountThat(() => new Promise(() => {}))
   const first = new UnsavedEdits(hanging, notes, () => {})
-  first.add('@bob', message.key, 'Hello yo')
-  first.add('@bob', message.key, 'Hello you')
+  first.queueEdit('@bob', message.key, 'Hello yo')
+  first.queueEdit('@bob', message.key, 'Hello you')
   t.equal(first.all.value.length, 1, 'the later takes the place of the first')
   first.close()
   const saved: string[] = []
@@ -85,11 +85,11 @@ t.test('an edit waits for free space, and reports the problem', async (t) => {
     new EncryptedLocalStorage(vault, emptyStorage()),
     () => {},
   )
-  edits.add('@bob', message.key, 'Hello you')
-  while (edits.of(message.key)?.problem === undefined) await new Promise(setImmediate)
+  edits.queueEdit('@bob', message.key, 'Hello you')
+  while (edits.pendingEditOf(message.key)?.problem === undefined) await new Promise(setImmediate)
   isFull = false
   await emptied(edits)
-  t.equal(edits.of(message.key), undefined)
+  t.equal(edits.pendingEditOf(message.key), undefined)
 })
 
 t.test('returns the text of an edit to the user if its message was deleted', async (t) => {
@@ -99,7 +99,7 @@ t.test('returns the text of an edit to the user if its message was deleted', asy
   const back: string[] = []
   const notes = new EncryptedLocalStorage(vault, emptyStorage())
   const edits = new UnsavedEdits(account, notes, (...words) => back.push(words.join(' ')))
-  edits.add('@bob', message.key, 'Hello you')
+  edits.queueEdit('@bob', message.key, 'Hello you')
   await emptied(edits)
   t.strictSame(back, ['@bob Hello you'])
 })

@@ -25,12 +25,12 @@ import {
 } from '../../client/web/page/account/home-lock.js'
 import { replaceCurrentHome } from '../../client/web/page/account/home-restore.js'
 import {
+  decryptHomeSecret,
+  encryptHomeSecret,
   isPassphraseProtected,
   loadOrCreateSecret,
   savePlainSecret,
-  encryptHomeSecret,
   secretScryptCost,
-  decryptHomeSecret,
   wasSecretStoredPlain,
 } from '../../client/web/page/account/home-secret.js'
 import {
@@ -118,7 +118,7 @@ async function livedIn(): Promise<HomeCredentials> {
   } as never)
   await place.nymchatArchive.addTexts(nymchat, [{ text: 'hi' } as never, { text: 'ho' } as never])
   const notes = new EncryptedLocalStorage(await place.keys.vault())
-  for (const [name, number, text] of noted) notes.write(name, text, number)
+  for (const [name, number, text] of noted) notes.tryWrite(name, text, number)
   await place.close()
   await savePageValue(`backup ${opened.home}`, 5)
   return opened
@@ -157,7 +157,11 @@ for (const kind of ['closed', 'full'] as const) {
       interruption.end()
       const opened = await isWhole(t, content, `after ${steps} steps`)
       const isNew = opened.home !== former.home
-      t.equal((await isPassphraseProtected(opened.home)) ?? false, isNew, 'only the new one is locked')
+      t.equal(
+        (await isPassphraseProtected(opened.home)) ?? false,
+        isNew,
+        'only the new one is locked',
+      )
       if (isNew) lockedSteps += 1
       if (locked instanceof Error && kind === 'full') {
         t.equal(locked.name, 'QuotaExceededError', 'it says why')

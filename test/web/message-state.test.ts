@@ -1,7 +1,10 @@
 /** Tests what the page shows about a message: the delivery state of its latest version, and its reactions. */
 import t from 'tap'
 import type { Message } from '../../client/library/index.js'
-import { shownTextDeliveryProgress, hasUploadFailed } from '../../client/web/page/views/message-state.js'
+import {
+  hasUploadFailed,
+  shownTextDeliveryProgress,
+} from '../../client/web/page/views/message-state.js'
 import { groupReactionsByEmoji } from '../../client/web/page/views/reactions.js'
 import { matches } from '../support/matches.js'
 

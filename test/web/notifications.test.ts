@@ -3,7 +3,10 @@ import { signal } from '@preact/signals'
 import t, { type Test } from 'tap'
 import type { ChatListStore } from '../../client/web/page/account/chats.js'
 import { settings } from '../../client/web/page/account/settings.js'
-import { closeRemovedMessageNotification, notifyOfMessageIfHidden } from '../../client/web/page/notifications.js'
+import {
+  closeRemovedMessageNotification,
+  notifyOfMessageIfHidden,
+} from '../../client/web/page/notifications.js'
 import { replaceGlobal } from './replace-global.js'
 
 const message = {

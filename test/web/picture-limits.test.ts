@@ -5,7 +5,10 @@ import t from 'tap'
 import { decodePixels } from '../../client/library/chats/pixels.js'
 import { decodePicture } from '../../client/library/page/decode-picture.js'
 import { pictureSizeOf } from '../../client/messaging/files/picture-size.js'
-import { decodablePictureBlobOf, decodablePreviewBlobOf } from '../../client/web/page/picture-types.js'
+import {
+  decodablePictureBlobOf,
+  decodablePreviewBlobOf,
+} from '../../client/web/page/picture-types.js'
 import { smallJpeg } from '../support/small-jpeg.js'
 import { repositoryFile } from '../support/vectors.js'
 

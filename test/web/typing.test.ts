@@ -44,7 +44,8 @@ t.test('search ignores case, accents and character width', async (t) => {
   ] as const
   for (const [typed, said] of other)
     t.notOk(foldForSearch(said).includes(foldForSearch(typed)), typed)
-  for (const typed of ['猫', 'あ', '봄', '🎉', '☕', 'ab', ' ab ']) t.ok(isQueryLongEnough(typed), typed)
+  for (const typed of ['猫', 'あ', '봄', '🎉', '☕', 'ab', ' ab '])
+    t.ok(isQueryLongEnough(typed), typed)
   for (const typed of ['', ' ', 'a', ' a ', 'é', 'я', '7']) t.notOk(isQueryLongEnough(typed), typed)
 })
 

@@ -15,8 +15,8 @@ import {
   lockWithPassphrase,
 } from '../../client/web/page/account/home-lock.js'
 import {
-  loadOrCreateSecret,
   encryptHomeSecret,
+  loadOrCreateSecret,
   secretScryptCost,
 } from '../../client/web/page/account/home-secret.js'
 import { pageValuesWithPrefix } from '../../client/web/page/account/page-store.js'
@@ -45,7 +45,7 @@ async function openFiles(
   const notes = new EncryptedLocalStorage(await place.keys.vault())
   await place.close()
   const speaking = () => rookery as Promise<Rookery>
-  return new UnsentFiles({ speaking }, notes, home, () => {})
+  return new UnsentFiles({ waitForSendableRookery: speaking }, notes, home, () => {})
 }
 
 const nobody = new Promise<Rookery>(() => {})
@@ -58,11 +58,15 @@ t.test('a queued file survives locking the storage, and is sent once', async (t)
   const home = await loadCurrentHomeName(federation)
   const former: HomeCredentials = { home, secret: await loadOrCreateSecret(home) }
   const first = await openFiles(former, nobody)
-  await first.add('@bob', picture, facts)
-  const number = await first.hold('@bob', picture.subarray(9), { name: '', text: '' })
-  await first.hold('@bob', picture.subarray(1), { name: '', text: '' }, number)
+  await first.queueForSending('@bob', picture, facts)
+  const number = await first.storeWithoutSending('@bob', picture.subarray(9), {
+    name: '',
+    text: '',
+  })
+  await first.storeWithoutSending('@bob', picture.subarray(1), { name: '', text: '' }, number)
   first.close()
-  const seal = (secret: string) => encryptHomeSecret(secret, 'otter lantern mosaic', secretScryptCost)
+  const seal = (secret: string) =>
+    encryptHomeSecret(secret, 'otter lantern mosaic', secretScryptCost)
   const locked = await lockWithPassphrase(federation, former, seal)
 
   const saved: Message[] = []
@@ -86,7 +90,11 @@ t.test('a queued file survives locking the storage, and is sent once', async (t)
   t.equal(sent.length, 1, 'the home had it')
   const [held] = third.all.value
   matches(t, held, { number, isHeld: true })
-  t.strictSame(await third.loadDecryptedContent({ number }), picture.subarray(1), 'with all that was said')
+  t.strictSame(
+    await third.loadDecryptedContent({ number }),
+    picture.subarray(1),
+    'with all that was said',
+  )
   await third.discard({ number })
   t.strictSame(await pageValuesWithPrefix('unsent file '), [], 'nothing is left of them')
   third.close()
@@ -103,7 +111,7 @@ t.test('without free space nothing is sent, and nothing is left behind', async (
   Object.getPrototypeOf(localStorage).setItem = () => {
     throw new DOMException('There is no space left.', 'QuotaExceededError')
   }
-  await t.rejects(files.add('@bob', picture, facts), { name: 'QuotaExceededError' })
+  await t.rejects(files.queueForSending('@bob', picture, facts), { name: 'QuotaExceededError' })
   Object.getPrototypeOf(localStorage).setItem = setItem
   t.strictSame(files.all.value, [])
   t.strictSame(await pageValuesWithPrefix('unsent file '), [])

@@ -23,12 +23,15 @@ t.test('110 messages in a burst are sent once each, in order', async (t) => {
       sent.push(text)
     }
     const rookery = Promise.resolve({ send } as unknown as Rookery)
-    return new UnsentMessages({ speaking: () => rookery, onEvent: () => () => {} }, notes)
+    return new UnsentMessages(
+      { waitForSendableRookery: () => rookery, onEvent: () => () => {} },
+      notes,
+    )
   }
   const texts = Array.from({ length: 110 }, (_, i) => `${i}`)
 
   const first = openPage(40)
-  for (const text of texts) first.add('@bob', text, undefined)
+  for (const text of texts) first.queueForSending('@bob', text, undefined)
   await until(() => first.all.value.length === 70)
   first.close()
   t.strictSame(sent, texts.slice(0, 40))
@@ -37,5 +40,5 @@ t.test('110 messages in a burst are sent once each, in order', async (t) => {
   await until(() => second.all.value.length === 0)
   second.close()
   t.strictSame(sent, texts)
-  t.strictSame(notes.numbers('unsent texts'), [], 'no note is left')
+  t.strictSame(notes.listEntryNumbers('unsent texts'), [], 'no note is left')
 })

@@ -8,12 +8,12 @@ import { describeReason } from '../../proto/reasons.js'
 import { type ChangeProgress, changeMsMax, GroupChanges } from '../../tools/year/group-changes.js'
 import { describeExcessRows, findWorkGrowth } from '../../tools/year/growth.js'
 import {
+  DeliveryLedger,
   describeDifferingDeviceViews,
-  type SimulationFault,
   findDeliveryFault,
   isValidTransition,
-  DeliveryLedger,
   type ReportedState,
+  type SimulationFault,
 } from '../../tools/year/ledger.js'
 import {
   type DeviceMoment,
@@ -337,7 +337,12 @@ t.test('a message must not be shown to a non-member', async (t) => {
   checkRowChangesAgainstRights(rights, [removalNote], 'alice', witness('alice-1'))
   t.strictSame(show('walks', 'carol', witness('alice-1')), fault, 'she has')
 
-  checkRowChangesAgainstRights(rights, [savedGroup({ continuedIn: 'next' })], 'alice', witness('alice-1'))
+  checkRowChangesAgainstRights(
+    rights,
+    [savedGroup({ continuedIn: 'next' })],
+    'alice',
+    witness('alice-1'),
+  )
   t.strictSame(show('next', 'bob', witness('alice-1')), [], 'a successor has the same members')
   t.strictSame(show('next', 'carol', witness('alice-1')), fault, 'and the same former members')
   rights.recordMembersAdded('next', ['carol'])
@@ -403,7 +408,7 @@ t.test('an unconfirmed change must eventually be applied or refused', async (t) 
   const changes = new GroupChanges((fault) => faults.push(fault))
   const isMade = ({ members }: Conversation) => members.includes('dave')
   const request = () =>
-    changes.request({
+    changes.trackRequestedChange({
       description: 'add',
       device: 'alice-1',
       group: 'walks',
@@ -413,7 +418,7 @@ t.test('an unconfirmed change must eventually be applied or refused', async (t) 
     })
   const faultsAfter = async (members: string[], progress: Partial<ChangeProgress> = {}) => {
     const group = { members } as unknown as Conversation
-    await changes.check(async () => ({
+    await changes.reportOverdueChanges(async () => ({
       group,
       onlineMs: changeMsMax + 1,
       needsAdmin: false,
@@ -428,6 +433,6 @@ t.test('an unconfirmed change must eventually be applied or refused', async (t) 
   request()
   t.equal(await faultsAfter(['dave']), 0, 'it was made')
   request()
-  changes.refused('alice-1', 'walks')
+  changes.recordChangeGivenUp('alice-1', 'walks')
   t.equal(await faultsAfter([]), 0, 'alice was told')
 })

@@ -34,18 +34,21 @@ async function written(lifetimeMs = dayMs) {
     fault: ({ kind }: { readonly kind: string }) => faults.push(kind),
   }
   const lifetimes = new LifetimeChecker(life as unknown as SimulationContext)
-  lifetimes.set(device, '@bob', lifetimeMs)
+  lifetimes.recordLifetimeSetting(device, '@bob', lifetimeMs)
   lifetimes.recordSend(device, messageFromRow(row), lifetimeMs)
-  lifetimes.told(device, messageFromRow({ ...row, deliveries: { bob: { state: 'stored' } } }))
+  lifetimes.recordDeliveryState(
+    device,
+    messageFromRow({ ...row, deliveries: { bob: { state: 'stored' } } }),
+  )
   return { faults, time, device, lifetimes }
 }
 
 t.test('a message that disappears on time is not a fault', async (t) => {
   const { faults, time, device, lifetimes } = await written()
   time.elapsedMs = dayMs
-  lifetimes.remove(device, removed)
+  lifetimes.checkRemovalIsNotEarly(device, removed)
   time.elapsedMs = 9 * dayMs
-  await lifetimes.check()
+  await lifetimes.reportOverdueMessages()
   t.strictSame([faults, lifetimes.gone], [[], 1])
 })
 
@@ -53,7 +56,7 @@ t.test('a message that disappears hours early, or should have stayed, is a fault
   for (const lifetimeMs of [dayMs, 0]) {
     const { faults, time, device, lifetimes } = await written(lifetimeMs)
     time.elapsedMs = dayMs / 2
-    lifetimes.remove(device, removed)
+    lifetimes.checkRemovalIsNotEarly(device, removed)
     t.strictSame(faults, ['vanished'])
   }
 })
@@ -61,10 +64,10 @@ t.test('a message that disappears hours early, or should have stayed, is a fault
 t.test('a message that still exists long after its expiry is a fault', async (t) => {
   const { faults, time, lifetimes } = await written()
   time.elapsedMs = 2 * dayMs
-  await lifetimes.check()
+  await lifetimes.reportOverdueMessages()
   t.strictSame(faults, [], 'its device may have been off')
   time.elapsedMs = 3 * dayMs
-  await lifetimes.check()
+  await lifetimes.reportOverdueMessages()
   t.strictSame(faults, ['outlives'])
 })
 
@@ -79,12 +82,12 @@ t.test(
     const of = { conversation: '@alice', key: '@alice/alice/1' }
     const text = { ...messageFromRow(row), ...of, direction: 'in' } as const
     const answer = { ...text, key: '@alice/bob/2', sender: 'bob', text: 'bob 2' }
-    lifetimes.show(laptop, text)
+    lifetimes.recordMessageShown(laptop, text)
     time.elapsedMs = dayMs
     lifetimes.recordSend(laptop, answer, dayMs)
     time.elapsedMs = 5 * dayMs
-    lifetimes.show(drawer, text)
-    for (const one of [drawer, laptop]) lifetimes.remove(one, { ...removed, ...of })
+    lifetimes.recordMessageShown(drawer, text)
+    for (const one of [drawer, laptop]) lifetimes.checkRemovalIsNotEarly(one, { ...removed, ...of })
     t.strictSame(faults, ['vanished'], 'he may not have looked at the laptop')
   },
 )

@@ -10,15 +10,15 @@ import { nodeEd25519Signer, nodeSignatures } from '../../node/keys/signatures.js
 import { encodeBallot, signBallot, ticketBytesToBlindSign } from '../../proto/polls/ballot.js'
 import {
   blind,
+  combineAndUnblindSignatures,
   isSignedBy,
   isValidBlindSignature,
   signBlinded,
-  combineAndUnblindSignatures,
 } from '../../proto/polls/blind-signatures.js'
 import { isValidBallot } from '../../proto/polls/poll-checks.js'
 import { writePollResult } from '../../proto/polls/result-file.js'
-import { type Row, createResultRow } from './measure.js'
-import { pollMembers, pollQuorum, createSamplePoll, seedBytes } from './sample-poll.js'
+import { createResultRow, type Row } from './measure.js'
+import { createSamplePoll, pollMembers, pollQuorum, seedBytes } from './sample-poll.js'
 
 const ballots = 10_000
 const recountSecondsMax = 60
@@ -47,8 +47,16 @@ export async function benchBallots(): Promise<Row[]> {
   const [ballot] = result.ballots
   return [
     ...steps.map(({ what }, i) => createResultRow(what, figures[i] ?? Number.NaN, 'ms')),
-    createResultRow('Size of a ballot', ballot === undefined ? 0 : encodeBallot(ballot).length, 'bytes'),
-    createResultRow(`Size of a poll's file, ${pollMembers} members`, poll.file.bytes.length, 'bytes'),
+    createResultRow(
+      'Size of a ballot',
+      ballot === undefined ? 0 : encodeBallot(ballot).length,
+      'bytes',
+    ),
+    createResultRow(
+      `Size of a poll's file, ${pollMembers} members`,
+      poll.file.bytes.length,
+      'bytes',
+    ),
     createResultRow(
       `Size of a result with ${ballots.toLocaleString('en-US')} ballots`,
       text.length / 1e6,
@@ -102,7 +110,10 @@ function votingStepsToTime(
       what: 'Voter checks one answer',
       run: () => void isValidBlindSignature(first.publicKey, blinded.point, answer),
     },
-    { what: `Voter adds up ${pollQuorum} answers`, run: () => void combineAndUnblindSignatures(answers, blinded) },
+    {
+      what: `Voter adds up ${pollQuorum} answers`,
+      run: () => void combineAndUnblindSignatures(answers, blinded),
+    },
     { what: 'Voter signs the ballot', run: () => void signBallot(file, ticket, 0, own) },
     { what: 'Ballot is checked by a node', run: () => assertValidBallot(check) },
     { what: 'Ballot is checked by a page', run: () => assertValidBallot(isSignedBy) },

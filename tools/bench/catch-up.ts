@@ -5,7 +5,7 @@
 import { copyFileSync } from 'node:fs'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { createProcessCluster, type MemberProcess, pollUntil } from './cluster-processes.js'
-import { type Row, createResultRow } from './measure.js'
+import { createResultRow, type Row } from './measure.js'
 import { createSignedNames } from './signed-names.js'
 
 const totalNames = 100_000
@@ -50,9 +50,14 @@ export async function benchCatchUp(): Promise<Row[]> {
       beside: { what: 'bytes of what is missing', value: count * names.certificateBytes },
     })
     return [
-      createResultRow('1,000 names missed of 100,000: verified and stored after', some.seconds, 's', {
-        target: { of: 'value', atMost: 2 },
-      }),
+      createResultRow(
+        '1,000 names missed of 100,000: verified and stored after',
+        some.seconds,
+        's',
+        {
+          target: { of: 'value', atMost: 2 },
+        },
+      ),
       createResultRow('  received for them', some.bytes, 'bytes', {
         ...missing(missedNames),
         target: { of: 'ratio', atMost: 3 },
@@ -65,7 +70,11 @@ export async function benchCatchUp(): Promise<Row[]> {
         target: { of: 'value', atMost: 30 },
       }),
       createResultRow('  received for them', everything.bytes, 'bytes', missing(totalNames)),
-      createResultRow('  CPU of that member, on all threads, for one of them', everything.cpuUs, 'us'),
+      createResultRow(
+        '  CPU of that member, on all threads, for one of them',
+        everything.cpuUs,
+        'us',
+      ),
     ]
   } finally {
     await cluster.close()

@@ -1,6 +1,6 @@
 /** Benchmarks a federation without a mixnet: four members as four processes that share this machine's cores. */
 import { createProcessCluster, type MemberProcess, pollUntil } from './cluster-processes.js'
-import { quantile, type Row, createResultRow } from './measure.js'
+import { createResultRow, quantile, type Row } from './measure.js'
 
 const members = 4
 const sustainedRegistrations = 6_000
@@ -33,16 +33,26 @@ export async function benchCluster(): Promise<Row[]> {
       }),
       createResultRow('  CPU of one member for one of them', load.cpuUs, 'us'),
       createResultRow('  latency under that load, p50', quantile(load.latenciesMs, 0.5), 'ms'),
-      createResultRow('Cluster of 4, idle: submit to certificate, p50', quantile(idle.latenciesMs, 0.5), 'ms', {
-        target: { of: 'value', atMost: 10 },
-      }),
+      createResultRow(
+        'Cluster of 4, idle: submit to certificate, p50',
+        quantile(idle.latenciesMs, 0.5),
+        'ms',
+        {
+          target: { of: 'value', atMost: 10 },
+        },
+      ),
       createResultRow('  the same, p99', quantile(idle.latenciesMs, 0.99), 'ms', {
         target: { of: 'value', atMost: 60 },
       }),
       createResultRow('  CPU of all members for one of them', idle.cpuMs, 'ms'),
-      createResultRow('100 clients race for each of 100 names, p99', quantile(race.latenciesMs, 0.99), 'ms', {
-        target: { of: 'value', atMost: 3_000 },
-      }),
+      createResultRow(
+        '100 clients race for each of 100 names, p99',
+        quantile(race.latenciesMs, 0.99),
+        'ms',
+        {
+          target: { of: 'value', atMost: 3_000 },
+        },
+      ),
       createResultRow('  names with one winner', race.winners, `of ${racedNames}`, {
         target: { of: 'value', atLeast: racedNames },
       }),
@@ -89,7 +99,9 @@ async function measureSustainedLoad(processes: readonly MemberProcess[]) {
   const results = await submit(warm, each)
   const seconds = (performance.now() - started) / 1_000
   const cpuUs =
-    (((await totalCpuMsOf(processes)) - cpuBefore) * 1_000) / sustainedRegistrations / processes.length
+    (((await totalCpuMsOf(processes)) - cpuBefore) * 1_000) /
+    sustainedRegistrations /
+    processes.length
   const verificationsAfter = await verificationsOnTwoCores(processes)
   for (const { outcomes } of results) {
     if (outcomes.certified !== each) throw new Error(`Not certified: ${JSON.stringify(outcomes)}`)

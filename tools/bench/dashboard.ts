@@ -6,7 +6,7 @@ import { startLocalNode } from '../cluster/local-node.js'
 import { registerSyntheticNames } from '../cluster/operator-requests.js'
 import { startLocalnet } from '../localnet/index.js'
 import { chromiumLaunchOptions } from './chromium.js'
-import { quantile, type Row, createResultRow, timed } from './measure.js'
+import { createResultRow, quantile, type Row, timed } from './measure.js'
 import { createTemporaryFolder } from './temporary-folder.js'
 
 const names = 100_000
@@ -31,7 +31,12 @@ export async function benchDashboard(): Promise<Row[]> {
   try {
     const loadOptions = { count: names, seconds: names / namesPerSecond }
     const { signal } = new AbortController()
-    const { certified } = await registerSyntheticNames(dataDirectory, loadOptions, () => undefined, signal)
+    const { certified } = await registerSyntheticNames(
+      dataDirectory,
+      loadOptions,
+      () => undefined,
+      signal,
+    )
     const scraping: number[] = []
     for (let i = 0; i < scrapes; i++) {
       const metrics = await timed(fetch(`${url}metrics`).then((response) => response.text()))
@@ -56,9 +61,14 @@ export async function benchDashboard(): Promise<Row[]> {
     await page.getByText('The node is running').waitFor()
     const watched = await measureIdleCpuPercent(url)
     return [
-      createResultRow(`Metrics of a node with ${certified} names, p50`, quantile(scraping, 0.5), 'ms', {
-        target: { of: 'value', atMost: 20 },
-      }),
+      createResultRow(
+        `Metrics of a node with ${certified} names, p50`,
+        quantile(scraping, 0.5),
+        'ms',
+        {
+          target: { of: 'value', atMost: 20 },
+        },
+      ),
       createResultRow('First paint of the dashboard, p50', quantile(paints, 0.5), 'ms', {
         target: { of: 'value', atMost: 1_000 },
       }),

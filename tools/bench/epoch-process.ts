@@ -92,7 +92,7 @@ async function lookUpUntil(driver: Driver, condition: () => boolean): Promise<nu
   for (let last = started; !condition(); ) {
     await new Promise((resolve) => setImmediate(resolve))
     lookups += 1
-    const known = driver.look(syntheticName(permuteIndex(lookups % names, names)))
+    const known = driver.lookUpName(syntheticName(permuteIndex(lookups % names, names)))
     if (known.kind !== 'certificate') throw new Error(`A name is ${known.kind}`)
     const now = performance.now()
     longestMs = Math.max(longestMs, now - last)
@@ -113,8 +113,8 @@ const stopMs = performance.now() - stopping
 const starting = performance.now()
 const driver = startDriver()
 const startMs = performance.now() - starting
-changeMs += await lookUpUntil(driver, () => store.closings(0).length > 0)
-const [own] = store.closings(0)
+changeMs += await lookUpUntil(driver, () => store.epochCloses(0).length > 0)
+const [own] = store.epochCloses(0)
 if (own === undefined) throw new Error('It has closed')
 for (const member of others.slice(0, 2)) {
   const closing = signEpochClose({ ...own.closing, member }, votingSignerOf(member, 0))

@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url'
 import { openRookery, type Rookery } from '../../client/library/index.js'
 import type { AttachedFile } from '../../client/messaging/content/attached-file.js'
 import { startLocalNode } from '../cluster/local-node.js'
-import { quantile, type Row, createResultRow, timed } from './measure.js'
+import { createResultRow, quantile, type Row, timed } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
 import type { ReadersRequest } from './readers-process.js'
 import { createTemporaryFolder } from './temporary-folder.js'
@@ -63,14 +63,33 @@ export async function benchFiles(): Promise<Row[]> {
     const seconds = (ms: number) => Math.round(ms / 100) / 10
     const within = (atMost: number) => ({ target: { of: 'value', atMost } }) as const
     const meanwhile = (textsMs: readonly number[]) => [
-      createResultRow('  a text meanwhile, until stored, p50', quantile(textsMs, 0.5), 'ms', within(1_000)),
+      createResultRow(
+        '  a text meanwhile, until stored, p50',
+        quantile(textsMs, 0.5),
+        'ms',
+        within(1_000),
+      ),
       createResultRow('  the same, longest', quantile(textsMs, 1), 'ms'),
     ]
     return [
-      createResultRow('Picture of 300 KB, until its reader has it', seconds(picture.ms), 's', within(10)),
-      createResultRow('File of 10 MB, until its reader has it', seconds(large.value.ms), 's', within(240)),
+      createResultRow(
+        'Picture of 300 KB, until its reader has it',
+        seconds(picture.ms),
+        's',
+        within(10),
+      ),
+      createResultRow(
+        'File of 10 MB, until its reader has it',
+        seconds(large.value.ms),
+        's',
+        within(240),
+      ),
       ...meanwhile(large.textsMs),
-      createResultRow(`${readers} people open the picture, until all have it`, seconds(crowd.ms), 's'),
+      createResultRow(
+        `${readers} people open the picture, until all have it`,
+        seconds(crowd.ms),
+        's',
+      ),
       ...meanwhile(crowd.textsMs),
     ]
   } finally {

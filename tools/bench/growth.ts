@@ -12,8 +12,8 @@ import { openRegisteredUsers } from '../testing/open-together.js'
 import { chromiumLaunchOptions } from './chromium.js'
 import { createProcessCluster, type MemberProcess, pollUntil } from './cluster-processes.js'
 import { writeLongBackup } from './long-backup.js'
-import { type Row, createResultRow } from './measure.js'
-import { fillWithSyntheticNames, createCertificateFactory } from './names.js'
+import { createResultRow, type Row } from './measure.js'
+import { createCertificateFactory, fillWithSyntheticNames } from './names.js'
 import { createStoreWithGenesis, syntheticName } from './synthetic-names.js'
 import { createTemporaryFolder } from './temporary-folder.js'
 import { openPageFromBackup } from './web.js'
@@ -38,7 +38,11 @@ const claimsAtOnce = 100
 export async function benchGrowth({ large }: { readonly large: boolean }): Promise<Row[]> {
   const counts = large ? [...nameCounts, namesLarge] : nameCounts
   const names = await measureAtSizes(counts, (count) => `${count} names`, microsecondsToStore)
-  const searches = await measureAtSizes(messageCounts, (count) => `${count} texts`, measureBrowserSearchCpuMs)
+  const searches = await measureAtSizes(
+    messageCounts,
+    (count) => `${count} texts`,
+    measureBrowserSearchCpuMs,
+  )
   const groups = await measureAtSizes(groupSizes, (count) => `${count} people`, measureGroupMessage)
   const members = await measureAtSizes(
     memberCounts,

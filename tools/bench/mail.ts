@@ -9,8 +9,13 @@ import type { Messenger } from '../../client/messaging/messenger.js'
 import type { DeliveryState } from '../../client/messaging/store/rows/history-rows.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import { startLocalNode } from '../cluster/local-node.js'
-import { ensureNameRegistered, openConnectedUser, openPersonMessenger, type ConnectedUser } from '../people/person.js'
-import { quantile, type Row, createResultRow, runAndTimeConcurrentJobs } from './measure.js'
+import {
+  type ConnectedUser,
+  ensureNameRegistered,
+  openConnectedUser,
+  openPersonMessenger,
+} from '../people/person.js'
+import { createResultRow, quantile, type Row, runAndTimeConcurrentJobs } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
 import { createTemporaryFolder } from './temporary-folder.js'
 

@@ -110,7 +110,11 @@ const others = rows.filter(({ sizes }) => sizes === undefined)
 if (others.length > 0) process.stdout.write(`\n${formatTable(others)}\n`)
 if (growthRows.length > 0) process.stdout.write(`\n${formatGrowthTable(growthRows)}\n`)
 if (options.json !== undefined) {
-  const figures = rows.map((one) => ({ ...one, ratio: ratioToReference(one), met: meetsTarget(one) }))
+  const figures = rows.map((one) => ({
+    ...one,
+    ratio: ratioToReference(one),
+    met: meetsTarget(one),
+  }))
   writeFileSync(
     options.json,
     `${JSON.stringify({ machine: machineInfo, rows: figures }, undefined, 2)}\n`,

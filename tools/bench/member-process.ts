@@ -20,7 +20,7 @@ import { createVerificationWorkerPool } from '../../node/verification/verificati
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { newestManifestOf } from '../../proto/members/manifest.js'
 import type { Registration } from '../../proto/names/registration.js'
-import { type RegistrationWithOwner, makeSignedNameClaims } from './claims.js'
+import { makeSignedNameClaims, type RegistrationWithOwner } from './claims.js'
 import { runAndTimeConcurrentJobs } from './measure.js'
 
 /** The requests that a member process accepts, each with its parameters (`ask`) and its result (`answer`). */
@@ -79,7 +79,7 @@ const overlay = await openOverlay({
   connected: (peer) => driver.connected(peer),
   log: { debug() {}, info() {}, warn() {} },
 })
-late.open(overlay)
+late.attachOpenedOverlay(overlay)
 for (const peer of overlay.peers()) driver.connected(peer)
 
 /**
@@ -97,19 +97,25 @@ const handlers: {
 } = {
   prepare({ prefix, count, owners }) {
     const target = { federationId: federation.id, nodeKey }
-    const claims = Array.from({ length: owners }, () => makeSignedNameClaims(count, prefix, target)).flat()
+    const claims = Array.from({ length: owners }, () =>
+      makeSignedNameClaims(count, prefix, target),
+    ).flat()
     prepared.set(prefix, claims)
     return claims.length
   },
   async submit({ prefix, from, count, width }) {
     const claims = prepared.get(prefix)?.slice(from, from + count) ?? []
     const outcomes: Record<string, number> = {}
-    const { perSecond, latenciesMs } = await runAndTimeConcurrentJobs(claims.length, width, async (i) => {
-      const claim = claims[i]
-      if (claim === undefined) throw new Error('That many claims were not prepared')
-      const { outcome } = await submitRegistration(claim.registration)
-      outcomes[outcome] = (outcomes[outcome] ?? 0) + 1
-    })
+    const { perSecond, latenciesMs } = await runAndTimeConcurrentJobs(
+      claims.length,
+      width,
+      async (i) => {
+        const claim = claims[i]
+        if (claim === undefined) throw new Error('That many claims were not prepared')
+        const { outcome } = await submitRegistration(claim.registration)
+        outcomes[outcome] = (outcomes[outcome] ?? 0) + 1
+      },
+    )
     return { perSecond, latenciesMs, outcomes }
   },
   status: () => ({

@@ -16,9 +16,9 @@ import {
   registerSigningBytes,
   sessionSigningBytes,
 } from '../../proto/requests/requests.js'
-import { type RegistrationWithOwner, makeSignedNameClaims } from './claims.js'
+import { makeSignedNameClaims, type RegistrationWithOwner } from './claims.js'
 import { type InProcessNode, nextRequestId, startInProcessNode } from './in-process-node.js'
-import { quantile, type Row, createResultRow, runAndTimeConcurrentJobs, timed } from './measure.js'
+import { createResultRow, quantile, type Row, runAndTimeConcurrentJobs, timed } from './measure.js'
 import { benchReplyBlocks } from './reply-blocks.js'
 
 const users = 64
@@ -37,9 +37,14 @@ export async function benchMessages(): Promise<Row[]> {
     const delivered = await deliveredPerSecond(bench)
     const [few, many] = await timeFetchesByMailboxSize(bench, [10, 100_000])
     return [
-      createResultRow('Messages accepted by a node in process, 256 in flight', accepted.perSecond, 'per s', {
-        target: { of: 'value', atLeast: 2_000 },
-      }),
+      createResultRow(
+        'Messages accepted by a node in process, 256 in flight',
+        accepted.perSecond,
+        'per s',
+        {
+          target: { of: 'value', atLeast: 2_000 },
+        },
+      ),
       createResultRow('  the same, until stored, p50', quantile(accepted.latenciesMs, 0.5), 'ms'),
       createResultRow('Messages delivered: fetched and acknowledged', delivered, 'per s', {
         target: { of: 'value', atLeast: 2_000 },
@@ -109,7 +114,10 @@ async function deliveredPerSecond(bench: InProcessNode): Promise<number> {
  * Times one user's fetch of ten messages, at each of the given mailbox sizes.
  * @returns the median for each size, in ms
  */
-async function timeFetchesByMailboxSize(bench: InProcessNode, sizes: readonly number[]): Promise<number[]> {
+async function timeFetchesByMailboxSize(
+  bench: InProcessNode,
+  sizes: readonly number[],
+): Promise<number[]> {
   const figures: number[] = []
   let waiting = 0
   for (const size of sizes) {
@@ -139,7 +147,10 @@ async function fetchMailboxPage(
   return answer
 }
 
-async function registerAll({ node, ask }: InProcessNode, claims: readonly RegistrationWithOwner[]): Promise<void> {
+async function registerAll(
+  { node, ask }: InProcessNode,
+  claims: readonly RegistrationWithOwner[],
+): Promise<void> {
   const { federationId, nodeKey } = node
   await runAndTimeConcurrentJobs(claims.length, 32, async (user) => {
     const { owner, registration } = claims[user] as RegistrationWithOwner
@@ -154,7 +165,10 @@ async function registerAll({ node, ask }: InProcessNode, claims: readonly Regist
   })
 }
 
-async function logInAll({ node, ask }: InProcessNode, claims: readonly RegistrationWithOwner[]): Promise<void> {
+async function logInAll(
+  { node, ask }: InProcessNode,
+  claims: readonly RegistrationWithOwner[],
+): Promise<void> {
   const { federationId, nodeKey } = node
   for (const [user, { owner }] of claims.entries()) {
     const asked = await ask({ kind: 'challenge', purpose: 'login' }, tagOf(user))

@@ -42,7 +42,7 @@ for (let i = 0; i < 50_000; i++) {
   // The order is scattered, so that most names are not cached in memory.
   const name = syntheticName(permuteIndex(i, count))
   const before = performance.now()
-  const known = driver.look(name)
+  const known = driver.lookUpName(name)
   lookups.push(performance.now() - before)
   if (known.kind !== 'certificate') throw new Error(`${name} is ${known.kind}`)
 }

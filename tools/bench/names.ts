@@ -13,13 +13,13 @@ import { signBatch } from '../../proto/decisions/votes.js'
 import { hashBytes, signatureBytes } from '../../proto/limits.js'
 import {
   type Certificate,
-  precommitVoteOf,
   encodeCertificate,
+  precommitVoteOf,
 } from '../../proto/names/certificate.js'
 import { nameSlotId, signRegistration } from '../../proto/names/registration.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import type { EpochFigures } from './epoch-process.js'
-import { type Row, createResultRow } from './measure.js'
+import { createResultRow, type Row } from './measure.js'
 import { createStoreWithGenesis, permuteIndex, syntheticName } from './synthetic-names.js'
 import { createTemporaryFolder } from './temporary-folder.js'
 
@@ -36,7 +36,11 @@ export async function benchNames(): Promise<Row[]> {
     const { federationId, nodeKey } = createStoreWithGenesis(path)
     const written = await fillWithSyntheticNames(path, federationId, nodeKey)
     const bytes = statSync(path).size
-    const figures = await runInChildProcess<NameStoreFigures>('names-process.js', path, String(nameCount))
+    const figures = await runInChildProcess<NameStoreFigures>(
+      'names-process.js',
+      path,
+      String(nameCount),
+    )
     const change = await runInChildProcess<EpochFigures>('epoch-process.js', path)
     const target = (of: { atMost?: number; atLeast?: number }) =>
       ({ target: { of: 'value', ...of } }) as const
@@ -49,9 +53,19 @@ export async function benchNames(): Promise<Row[]> {
       createResultRow('  of it for the names root', figures.rootMs, 'ms'),
       createResultRow('  memory', figures.memoryMiB, 'MiB', target({ atMost: 512 })),
       createResultRow('  change of the epoch, until it votes again', change.changeMs / 1_000, 's'),
-      createResultRow('    longest time that a lookup waits', change.waitMs, 'ms', target({ atMost: 500 })),
+      createResultRow(
+        '    longest time that a lookup waits',
+        change.waitMs,
+        'ms',
+        target({ atMost: 500 }),
+      ),
       createResultRow('    memory', change.memoryMiB, 'MiB', target({ atMost: 512 })),
-      createResultRow('    until it stops in the middle of it', change.stopMs, 'ms', target({ atMost: 1_000 })),
+      createResultRow(
+        '    until it stops in the middle of it',
+        change.stopMs,
+        'ms',
+        target({ atMost: 1_000 }),
+      ),
       createResultRow('    start after that', change.startMs, 'ms'),
     ]
   } finally {

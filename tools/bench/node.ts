@@ -11,7 +11,13 @@ import {
 } from '../../proto/requests/requests.js'
 import { makeSignedNameClaims } from './claims.js'
 import { type InProcessNode, nextRequestId, startInProcessNode } from './in-process-node.js'
-import { timeInterleavedMicroseconds, quantile, type Row, createResultRow, runAndTimeConcurrentJobs } from './measure.js'
+import {
+  createResultRow,
+  quantile,
+  type Row,
+  runAndTimeConcurrentJobs,
+  timeInterleavedMicroseconds,
+} from './measure.js'
 
 const senders = Array.from({ length: 64 }, (_, i) => `sender-${i}` as SenderTag)
 const senderOf = (i: number): SenderTag => senders[i % senders.length] ?? ('sender' as SenderTag)
@@ -26,10 +32,15 @@ export async function benchNode(): Promise<Row[]> {
       createResultRow('Node in process, lookups', lookups, 'per s', {
         target: { of: 'value', atLeast: 20_000 },
       }),
-      createResultRow('Node in process, registrations, 256 in flight', registrations.perSecond, 'per s', {
-        beside: { what: 'P-256 verifications with key import per s', value: verifications },
-        target: { of: 'ratio', atLeast: 0.2 },
-      }),
+      createResultRow(
+        'Node in process, registrations, 256 in flight',
+        registrations.perSecond,
+        'per s',
+        {
+          beside: { what: 'P-256 verifications with key import per s', value: verifications },
+          target: { of: 'ratio', atLeast: 0.2 },
+        },
+      ),
       createResultRow('  the same, p99', quantile(registrations.latenciesMs, 0.99), 'ms'),
       createResultRow('Memory of an idle route', bytesPerRoute(100_000), 'bytes', {
         target: { of: 'value', atMost: (64 * 2 ** 20) / 100_000 },

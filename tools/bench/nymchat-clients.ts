@@ -28,7 +28,8 @@ export async function openNymchatBenchClient(
 ): Promise<NymchatBenchClient> {
   const waiting: ((content: string) => void)[] = []
   const carrier = await open({
-    onFrame: ({ bytes }) => waiting.shift()?.(parseServerReply(Buffer.from(bytes).toString()).content),
+    onFrame: ({ bytes }) =>
+      waiting.shift()?.(parseServerReply(Buffer.from(bytes).toString()).content),
   })
   return {
     async ask(frame) {
@@ -78,7 +79,9 @@ export async function measureNymchatRates(
   const runRegistrations = (prefix: string, count: number) => {
     const owners = Array.from({ length: count }, generateOwnerKey)
     return runAndTimeConcurrentJobs(count, clients.length, (i) =>
-      withIdleClient((client) => register(client, `${prefix}${i}`, owners[i] ?? generateOwnerKey())),
+      withIdleClient((client) =>
+        register(client, `${prefix}${i}`, owners[i] ?? generateOwnerKey()),
+      ),
     )
   }
   const runLookups = (count: number) =>

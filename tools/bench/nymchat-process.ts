@@ -28,12 +28,16 @@ export type StandInMessage =
 
 const network = createMemoryNetwork()
 const postbox = new IncomingQueue()
-const transport = await network.open({ onFrame: (frame) => postbox.put(frame) })
+const transport = await network.open({ onFrame: (frame) => postbox.enqueueDroppingOldest(frame) })
 const websockets = new WebSocketServer({ host: '127.0.0.1', port: 0 })
 websockets.on('connection', (websocket) => serveApplicationSocket(websocket, transport, postbox))
 await once(websockets, 'listening')
 
-async function openClientsAndMeasureRates({ server, clients: count, counts }: MeasureRequest): Promise<NymchatRates> {
+async function openClientsAndMeasureRates({
+  server,
+  clients: count,
+  counts,
+}: MeasureRequest): Promise<NymchatRates> {
   const open = () => openNymchatBenchClient(server, (events) => network.open(events))
   const clients = await Promise.all(Array.from({ length: count }, open))
   return measureNymchatRates(clients, counts, 1)

@@ -16,7 +16,7 @@ import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { startLocalNode } from '../cluster/local-node.js'
 import { startInProcessNode } from './in-process-node.js'
-import { type Row, createResultRow } from './measure.js'
+import { createResultRow, type Row } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
 import {
   measureNymchatRates,
@@ -39,14 +39,24 @@ export async function benchNymchat(): Promise<Row[]> {
     beside: { what: 'per s, the real server at its best', value: realServer[what] },
   })
   return [
-    createResultRow('nymCHAT lookups, websocket, no mixnet, 256 clients', standIn.lookups, 'per s', {
-      ...beside('lookups'),
-      target,
-    }),
-    createResultRow('nymCHAT registrations, the same, no proof of work', standIn.registrations, 'per s', {
-      ...beside('registrations'),
-      target,
-    }),
+    createResultRow(
+      'nymCHAT lookups, websocket, no mixnet, 256 clients',
+      standIn.lookups,
+      'per s',
+      {
+        ...beside('lookups'),
+        target,
+      },
+    ),
+    createResultRow(
+      'nymCHAT registrations, the same, no proof of work',
+      standIn.registrations,
+      'per s',
+      {
+        ...beside('registrations'),
+        target,
+      },
+    ),
     createResultRow(
       'nymCHAT lookups, local mixnet, 2 clients, 8 each',
       mixnet.lookups,

@@ -9,7 +9,7 @@ import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { createProcessCluster, pollUntil } from './cluster-processes.js'
-import { type Row, createResultRow } from './measure.js'
+import { createResultRow, type Row } from './measure.js'
 import { createSignedNames } from './signed-names.js'
 import { createTemporaryFolder } from './temporary-folder.js'
 

@@ -1,8 +1,12 @@
 /** Times a user's commands while one home node is down. A command that needs no home node must not wait for one. */
 import { join } from 'node:path'
 import { Cluster } from '../cluster/cluster.js'
-import { type CommandLineUser, initCommandLineUser, registeredHomeNodesOf } from '../people/newcomer.js'
-import { type Row, createResultRow } from './measure.js'
+import {
+  type CommandLineUser,
+  initCommandLineUser,
+  registeredHomeNodesOf,
+} from '../people/newcomer.js'
+import { createResultRow, type Row } from './measure.js'
 import { createTemporaryFolder } from './temporary-folder.js'
 
 const members = 4
@@ -22,7 +26,12 @@ export async function benchOutage(): Promise<Row[]> {
     await cluster.startAll()
     const { invite = '', apiUrls: apiUrl } = cluster
     const registerUser = async (name: string) => {
-      const newcomer = await initCommandLineUser({ name, invite, apiUrl, folder: join(folder.path, name) })
+      const newcomer = await initCommandLineUser({
+        name,
+        invite,
+        apiUrl,
+        folder: join(folder.path, name),
+      })
       return { newcomer, homes: registeredHomeNodesOf(await newcomer.expect(0, 'register', name)) }
     }
     const [ann, jon, eve] = [

@@ -38,7 +38,7 @@ async function download(client: Client, file: AttachedFile): Promise<void> {
   await runAndTimeConcurrentJobs(
     file.pieces,
     chunksAtOnce,
-    async (number) => void (await downloader.take(number)),
+    async (number) => void (await downloader.fetchAndDecryptChunk(number)),
   )
 }
 

@@ -8,7 +8,7 @@ import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { localAckWaitMs } from '../../client/mixnet/settings.js'
 import type { FromWorker, WorkerStart } from '../../client/mixnet/worker-messages.js'
 import { replyBlocksKept } from '../../proto/limits.js'
-import { type Row, createResultRow } from './measure.js'
+import { createResultRow, type Row } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
 
 /** The number of users who log in before the measurement, so that the client's one-time allocations are not counted. */
@@ -47,7 +47,8 @@ async function bytesPerUser(apiUrl: string, answerer: MeasuredClient) {
     const last = answerer.tags.size + usersMax
     let next = answerer.tags.size
     const logInLoop = async () => {
-      while (next < last && performance.now() < untilMs) await sendLoginReplyBlocks(apiUrl, answerer, next++)
+      while (next < last && performance.now() < untilMs)
+        await sendLoginReplyBlocks(apiUrl, answerer, next++)
     }
     await Promise.all(Array.from({ length: concurrentLogins }, logInLoop))
     return answerer.memoryBytes()
@@ -59,7 +60,11 @@ async function bytesPerUser(apiUrl: string, answerer: MeasuredClient) {
 }
 
 /** Sends as many reply blocks as a login would, and disconnects. The node's Nym client keeps the reply blocks. */
-async function sendLoginReplyBlocks(apiUrl: string, answerer: MeasuredClient, user: number): Promise<void> {
+async function sendLoginReplyBlocks(
+  apiUrl: string,
+  answerer: MeasuredClient,
+  user: number,
+): Promise<void> {
   const asker = await openNymWasmTransport({ apiUrl, ...tuning }, { onFrame() {} })
   const received = answerer.hears(user)
   await asker.send(answerer.address, new Uint8Array(200).fill(user), replyBlocksKept)

@@ -14,7 +14,7 @@ import { faultsTolerated, quorumSizeOf } from '../../proto/decisions/quorum.js'
 import type { VoteProof } from '../../proto/decisions/votes.js'
 import { markAsVerified } from '../../proto/signatures/signatures.js'
 import { makeSignedNameClaims } from './claims.js'
-import { quantile, type Row, createResultRow } from './measure.js'
+import { createResultRow, quantile, type Row } from './measure.js'
 
 const members = 4
 const slots = 2_000
@@ -46,7 +46,13 @@ export async function benchConsensusRules(): Promise<Row[]> {
   })
   const scripts = claims.map(({ registration }): SlotScript => {
     const claim = markAsVerified({ kind: 'registration', registration } as const)
-    return { claim, inputs: [...voteInputsFromAllMembers(claim, 'prevote'), ...voteInputsFromAllMembers(claim, 'precommit')] }
+    return {
+      claim,
+      inputs: [
+        ...voteInputsFromAllMembers(claim, 'prevote'),
+        ...voteInputsFromAllMembers(claim, 'precommit'),
+      ],
+    }
   })
   const perSecond: number[] = []
   for (let round = -2; round < rounds; round++) {
@@ -62,7 +68,10 @@ export async function benchConsensusRules(): Promise<Row[]> {
   ]
 }
 
-function voteInputsFromAllMembers(claim: SlotScript['claim'], phase: KnownVote['phase']): SlotInput[] {
+function voteInputsFromAllMembers(
+  claim: SlotScript['claim'],
+  phase: KnownVote['phase'],
+): SlotInput[] {
   return Array.from({ length: members }, (_, member) => {
     const proof: VoteProof = {
       member,

@@ -5,10 +5,10 @@ import { nodeEd25519Signer, nodeP256Signer } from '../../node/keys/signatures.js
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { quorumSizeOf } from '../../proto/decisions/quorum.js'
 import {
-  signManifestApproval,
   type CertifiedManifest,
   decodeManifest,
   encodeManifest,
+  signManifestApproval,
 } from '../../proto/members/manifest.js'
 import { defaultNameGrammar } from '../../proto/names/names.js'
 import {
@@ -18,7 +18,11 @@ import {
   signBallot,
   ticketBytesToBlindSign,
 } from '../../proto/polls/ballot.js'
-import { type BlindSigner, blindSignerFromSeeds, proveKeyPossession } from '../../proto/polls/blind-signatures.js'
+import {
+  type BlindSigner,
+  blindSignerFromSeeds,
+  proveKeyPossession,
+} from '../../proto/polls/blind-signatures.js'
 import {
   encodePollFile,
   encodePollHead,
@@ -98,7 +102,9 @@ function createGenesisManifest(nodes: readonly Signer[]): CertifiedManifest {
     random: seedBytes(32),
   })
   const manifest = decodeManifest(bytes)
-  const approvals = nodes.map((node, i) => signManifestApproval(manifest.federationId, bytes, i, node))
+  const approvals = nodes.map((node, i) =>
+    signManifestApproval(manifest.federationId, bytes, i, node),
+  )
   return { manifest, approvals, round: 0, precommits: [] }
 }
 
@@ -106,7 +112,11 @@ function createGenesisManifest(nodes: readonly Signer[]): CertifiedManifest {
  * Creates `count` valid ballots, sorted by id. A ticket is an ordinary signature under the sum of the members' secrets,
  * so it is signed directly here, without the cost of blinding.
  */
-function createValidBallots(file: PollFile, signers: readonly BlindSigner[], count: number): Ballot[] {
+function createValidBallots(
+  file: PollFile,
+  signers: readonly BlindSigner[],
+  count: number,
+): Ballot[] {
   const quorum = signers.slice(0, pollQuorum)
   const sum = quorum.reduce((before, { secret }) => (before + secret) % groupOrder, 0n)
   const secret = SecretKey.fromHex(sum.toString(16).padStart(64, '0'))

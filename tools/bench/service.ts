@@ -7,7 +7,7 @@ import { type Client, connect } from '../../client/core/connect.js'
 import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { startLocalNode } from '../cluster/local-node.js'
-import { quantile, type Row, createResultRow, runAndTimeConcurrentJobs } from './measure.js'
+import { createResultRow, quantile, type Row, runAndTimeConcurrentJobs } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
 import { benchTrafficShaping } from './shaping.js'
 import { createTemporaryFolder } from './temporary-folder.js'
@@ -47,7 +47,11 @@ export async function benchNameServiceOverMixnet(): Promise<Row[]> {
       beside: { what: 'bare exchanges per s of the SDK on this mixnet', value: undelayed.bare },
       target: { of: 'value', atLeast: 100 },
     }),
-    createResultRow('Registrations through one node, 2 clients', undelayed.registrations.perSecond, 'per s'),
+    createResultRow(
+      'Registrations through one node, 2 clients',
+      undelayed.registrations.perSecond,
+      'per s',
+    ),
     shaping,
   ]
 }

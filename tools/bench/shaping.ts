@@ -6,7 +6,7 @@ import { type Client, connect } from '../../client/core/connect.js'
 import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { startInProcessNode } from './in-process-node.js'
-import { type Row, createResultRow } from './measure.js'
+import { createResultRow, type Row } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
 
 const clientsCount = 6
@@ -25,10 +25,15 @@ const warmUpMs = 10_000
 export async function benchTrafficShaping(): Promise<Row> {
   const unshaped = await lookupsPerSecond(false)
   const shaped = await lookupsPerSecond(true)
-  return createResultRow('Lookups of 6 clients with an even flow, a tenth as fast', unshaped, 'per s', {
-    beside: { what: 'per s by a node with the SDK’s default shaping', value: shaped },
-    target: { of: 'ratio', atLeast: 3 },
-  })
+  return createResultRow(
+    'Lookups of 6 clients with an even flow, a tenth as fast',
+    unshaped,
+    'per s',
+    {
+      beside: { what: 'per s by a node with the SDK’s default shaping', value: shaped },
+      target: { of: 'ratio', atLeast: 3 },
+    },
+  )
 }
 
 async function lookupsPerSecond(coverTraffic: boolean): Promise<number> {

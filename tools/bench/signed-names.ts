@@ -6,7 +6,7 @@ import { defaultSettings } from '../../node/settings.js'
 import { ShutdownSequence } from '../../node/shutdown.js'
 import { openNameStore } from '../../node/store/store.js'
 import { signBatch } from '../../proto/decisions/votes.js'
-import { precommitVoteOf, encodeCertificate } from '../../proto/names/certificate.js'
+import { encodeCertificate, precommitVoteOf } from '../../proto/names/certificate.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { makeSignedNameClaims } from './claims.js'
 

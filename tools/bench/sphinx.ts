@@ -8,7 +8,7 @@ import {
   importPrivateKey,
   importPublicKey,
 } from '../localnet/sphinx/keys.js'
-import { timeInterleavedMicroseconds, type Row, createResultRow } from './measure.js'
+import { createResultRow, type Row, timeInterleavedMicroseconds } from './measure.js'
 
 export async function benchSphinx(): Promise<Row[]> {
   const pairs = Array.from({ length: 4 }, generateEncryptionKeyPair)

@@ -4,11 +4,11 @@ import { nodeEd25519Signer } from '../../node/keys/signatures.js'
 import { openNameStore } from '../../node/store/store.js'
 import { signBatch } from '../../proto/decisions/votes.js'
 import {
-  signManifestApproval,
   type CertifiedManifest,
   decodeManifest,
   encodeManifest,
   manifestSlotId,
+  signManifestApproval,
 } from '../../proto/members/manifest.js'
 import { defaultNameGrammar } from '../../proto/names/names.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
@@ -56,7 +56,9 @@ export function createStoreWithGenesis(path: string): {
   const bytes = encodeManifest({ epoch: 0, members: manifestMembersOfEpoch(0), policy, random })
   const manifest = decodeManifest(bytes)
   const { federationId } = manifest
-  const approvals = memberIndexes.map((i) => signManifestApproval(federationId, bytes, i, nodeSignerOf(i)))
+  const approvals = memberIndexes.map((i) =>
+    signManifestApproval(federationId, bytes, i, nodeSignerOf(i)),
+  )
   const store = openNameStore(path)
   store.addManifest({ manifest, approvals, round: 0, precommits: [] })
   store.close()

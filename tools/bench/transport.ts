@@ -2,7 +2,7 @@
 
 import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import type { Frame, ServerTransport, TransportEvents } from '../../client/mixnet/transport.js'
-import { quantile, type Row, createResultRow, runAndTimeConcurrentJobs, timed } from './measure.js'
+import { createResultRow, quantile, type Row, runAndTimeConcurrentJobs, timed } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
 
 export async function benchTransport(): Promise<Row[]> {

@@ -7,7 +7,7 @@ import { loadSiteFiles } from '../../client/web/site-files.js'
 import { startCluster } from '../testing/index.js'
 import { chromiumLaunchOptions } from './chromium.js'
 import { writeLongBackup } from './long-backup.js'
-import { quantile, type Row, createResultRow, timed } from './measure.js'
+import { createResultRow, quantile, type Row, timed } from './measure.js'
 import { createTemporaryFolder } from './temporary-folder.js'
 
 const timedMessages = 30
@@ -42,25 +42,37 @@ export async function benchWeb(): Promise<Row[]> {
           target: { of: 'value', atMost: 250 },
         },
       ),
-      createResultRow('First paint', again.paintMs, 'ms', { target: { of: 'value', atMost: 1_000 } }),
+      createResultRow('First paint', again.paintMs, 'ms', {
+        target: { of: 'value', atMost: 1_000 },
+      }),
       createResultRow('From opening to connected, p50', again.onlineMs, 'ms', {
         target: { of: 'value', atMost: 3_000 },
       }),
       createResultRow('From opening to typing a name, p50', quantile(firstVisits, 0.5), 'ms', {
         target: { of: 'value', atMost: 2_000 },
       }),
-      createResultRow('From Enter to the own text on the screen, p50', quantile(localEchoes, 0.5), 'ms', {
-        target: { of: 'value', atMost: 50 },
-      }),
+      createResultRow(
+        'From Enter to the own text on the screen, p50',
+        quantile(localEchoes, 0.5),
+        'ms',
+        {
+          target: { of: 'value', atMost: 50 },
+        },
+      ),
       createResultRow('Text from browser to browser, p50', quantile(arrivals, 0.5), 'ms', {
         target: { of: 'value', atMost: 250 },
       }),
       createResultRow(`A conversation of ${messages} messages opens`, long.ms, 'ms', {
         target: { of: 'value', atMost: 1_000 },
       }),
-      createResultRow(`Longest pause while ${scrolledMessages} texts scroll by`, Math.max(...pauses), 'ms', {
-        target: { of: 'value', atMost: 100 },
-      }),
+      createResultRow(
+        `Longest pause while ${scrolledMessages} texts scroll by`,
+        Math.max(...pauses),
+        'ms',
+        {
+          target: { of: 'value', atMost: 100 },
+        },
+      ),
     ]
   } finally {
     await browser.close()

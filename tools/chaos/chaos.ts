@@ -9,8 +9,8 @@ import { clusterPaths } from '../cluster/cluster-plan.js'
 import { isNodeHealthy } from '../cluster/node-status.js'
 import { registerSyntheticNames } from '../cluster/operator-requests.js'
 import { readDecidedRegistrations } from './decided.js'
-import { type InjectedFault, disturbances, mountSmallDisk } from './disturbances.js'
-import { type DecidedRegistration, ChaosLedger } from './ledger.js'
+import { disturbances, type InjectedFault, mountSmallDisk } from './disturbances.js'
+import { ChaosLedger, type DecidedRegistration } from './ledger.js'
 
 export interface ChaosOptions {
   readonly directory: string
@@ -65,7 +65,7 @@ export async function runChaos(options: ChaosOptions): Promise<ChaosResult> {
     })
     try {
       await cluster.startAll()
-      return await new ChaosRun(cluster, options, unmount && smallDiskNode).whole()
+      return await new ChaosRun(cluster, options, unmount && smallDiskNode).runToCompletion()
     } finally {
       await cluster.close()
     }
@@ -87,7 +87,7 @@ class ChaosRun {
     private readonly smallDisk: string | undefined,
   ) {}
 
-  async whole(): Promise<ChaosResult> {
+  async runToCompletion(): Promise<ChaosResult> {
     const { options, cluster } = this
     const { tell: report, signal, minutes } = options
     await Promise.all(people.map((name) => this.#openUser(name)))
@@ -163,7 +163,12 @@ class ChaosRun {
     const directory = this.cluster.paths.node(name)
     const loadOptions = { count: registrationsPerSecond * loadSeconds, seconds: loadSeconds }
     while (this.#isRunning) {
-      const workload = registerSyntheticNames(directory, loadOptions, () => undefined, this.#done.signal)
+      const workload = registerSyntheticNames(
+        directory,
+        loadOptions,
+        () => undefined,
+        this.#done.signal,
+      )
       await Promise.race([workload.catch(() => undefined), this.#finished])
       await pause(1_000)
     }

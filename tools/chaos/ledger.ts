@@ -63,7 +63,9 @@ export class ChaosLedger {
    * Checks that no name has two owners, that every node has every name, and that every message arrived exactly once.
    * @param stores the registrations that each node has at the end, by node name
    */
-  checkNamesAndDeliveries(stores: ReadonlyMap<string, readonly DecidedRegistration[]>): LedgerCheckResult {
+  checkNamesAndDeliveries(
+    stores: ReadonlyMap<string, readonly DecidedRegistration[]>,
+  ): LedgerCheckResult {
     const faults: string[] = [...this.#contradictions].map((slot) => `Two owners: ${slot}.`)
     for (const [node, all] of stores) {
       const stored = new Map(all.map((one) => [`${one.name}, change ${one.sequence}`, one.id]))

@@ -128,7 +128,11 @@ export async function loadOrCreatePlan(
   else assertNoForeignNodeData(paths)
   const members = existing ? membersOf(existing) : await planMembers(layout)
   const known = existing ? mirrorsOf(existing) : []
-  const nodes = [...members, ...known, ...(await planMissingMirrors(layout.mirrors ?? 0, members, known))]
+  const nodes = [
+    ...members,
+    ...known,
+    ...(await planMissingMirrors(layout.mirrors ?? 0, members, known)),
+  ]
   const plan = { nodes }
   if (nodes.length === existing?.nodes.length) return existing
   mkdirSync(paths.directory, { recursive: true, mode: 0o700 })
@@ -211,7 +215,8 @@ function assertMatchesPlan(
         'you can add mirrors, but not remove them.',
     )
   }
-  const addresses = layout.addresses ?? consecutiveLoopbackAddresses(layout.basePort, members.length)
+  const addresses =
+    layout.addresses ?? consecutiveLoopbackAddresses(layout.basePort, members.length)
   const offending = addresses?.find((address, i) => address !== members[i]?.multiaddr)
   if (offending !== undefined) {
     throw usageError(
@@ -266,7 +271,10 @@ async function planMissingMirrors(
   }))
 }
 
-function consecutiveLoopbackAddresses(basePort: number | undefined, count: number): string[] | undefined {
+function consecutiveLoopbackAddresses(
+  basePort: number | undefined,
+  count: number,
+): string[] | undefined {
   if (basePort === undefined) return undefined
   return Array.from({ length: count }, (_, i) => loopback(basePort + i))
 }

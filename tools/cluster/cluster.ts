@@ -199,7 +199,9 @@ export class Cluster {
     mixnet.child.ended.then((how) => {
       if (this.#stopping !== undefined) return
       options.onEvent('mixnet', `ended by itself (${how})`)
-      this.#end(`The mixnet ended by itself (${how}); see ${formatPathForShell(paths.log('mixnet'))}.`)
+      this.#end(
+        `The mixnet ended by itself (${how}); see ${formatPathForShell(paths.log('mixnet'))}.`,
+      )
     })
   }
 
@@ -230,7 +232,10 @@ export class Cluster {
     })
   }
 
-  #programVariantForNode(name: string, { isLast }: { readonly isLast: boolean }): NodeVariant | undefined {
+  #programVariantForNode(
+    name: string,
+    { isLast }: { readonly isLast: boolean },
+  ): NodeVariant | undefined {
     const { recordsIn, cheating } = this.#options
     if (cheating !== undefined && isLast) return { program: 'dishonest-node', args: cheating }
     if (recordsIn === undefined) return undefined

@@ -5,7 +5,11 @@
 import { existsSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
 import { dataPaths } from '../../node/keys/data-directory.js'
-import { type ExclusiveFileLock, LockedError, acquireExclusiveFileLock } from '../../node/store/lock.js'
+import {
+  acquireExclusiveFileLock,
+  type ExclusiveFileLock,
+  LockedError,
+} from '../../node/store/lock.js'
 import { DirectoryInUseError, lockDirectory } from '../localnet/store/directory-lock.js'
 import { ClusterError } from './cluster-error.js'
 import { type ClusterPaths, type ClusterPlan, formatPathForShell } from './cluster-plan.js'

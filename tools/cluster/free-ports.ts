@@ -16,7 +16,10 @@ const attemptsMax = 1_000
  * @param avoid ports that are reserved for something else
  * @throws ClusterError if there are not enough
  */
-export async function findFreePorts(count: number, avoid: readonly number[] = []): Promise<number[]> {
+export async function findFreePorts(
+  count: number,
+  avoid: readonly number[] = [],
+): Promise<number[]> {
   const found: number[] = []
   let port = randomInt(portMin, portMax)
   for (let attempt = 0; found.length < count; attempt++) {

@@ -8,15 +8,15 @@ import { buildInitialPolicy } from '../../node/membership/new-data-directory.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { type ExitCode, exitCodes, usageError } from './cluster-error.js'
 import { formatPathForShell, loadOrCreatePlan, membersDefault, membersOf } from './cluster-plan.js'
-import { printToStdout, printToStderr, runAndSetExitCode } from './command-output.js'
+import { printToStderr, printToStdout, runAndSetExitCode } from './command-output.js'
 import { genesisPolicyFromOptions, initialiseCluster } from './initialise-cluster.js'
 import {
+  clusterPathsFromDataOption,
   dataOption,
   exitCodesText,
   foundingOptions,
   jsonOption,
   parseFoundingOptions,
-  clusterPathsFromDataOption,
 } from './shared-options.js'
 
 const options = {
@@ -123,7 +123,9 @@ function createGenesisFromCards(
 ): ExitCode {
   const { out, json } = args
   if (typeof out !== 'string' || out === '') throw usageError('--out must be one file.')
-  const cards = files.map((file) => parseAndVerifyMemberCard(readCardFile(file), nodeSignatures, file))
+  const cards = files.map((file) =>
+    parseAndVerifyMemberCard(readCardFile(file), nodeSignatures, file),
+  )
   const genesis = genesisOfCards(
     cards,
     buildInitialPolicy(genesisPolicyFromOptions(parseFoundingOptions(args))),

@@ -1,14 +1,14 @@
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
 import { type ExitCode, exitCodes } from './cluster-error.js'
 import { formatPathForShell } from './cluster-plan.js'
-import { printToStdout, printToStderr, runAndSetExitCode } from './command-output.js'
+import { printToStderr, printToStdout, runAndSetExitCode } from './command-output.js'
 import { askCluster } from './control-client.js'
 import {
   assertNumberOption,
+  clusterPathsFromDataOption,
   dataOption,
   exitCodesText,
   jsonOption,
-  clusterPathsFromDataOption,
 } from './shared-options.js'
 
 const options = {
@@ -64,7 +64,11 @@ async function runLoadCommand(args: ArgumentsCamelCase<LoadArguments>): Promise<
   })
   if (args.json) printToStdout(JSON.stringify(summary))
   else
-    for (const line of summaryLines(summary, formatPathForShell(clusterPathsFromDataOption(args).directory))) printToStdout(line)
+    for (const line of summaryLines(
+      summary,
+      formatPathForShell(clusterPathsFromDataOption(args).directory),
+    ))
+      printToStdout(line)
   return summary.isWell === true ? exitCodes.done : exitCodes.notWell
 }
 

@@ -57,15 +57,18 @@ export async function runRegistrationLoad(
         if (count === 0) return emptyLoadCounts
         const loadOptions = { count, seconds }
         const onProgress = (counts: LoadCounts) => soFar.set(target, counts)
-        return registerSyntheticNames(cluster.paths.node(target.name), loadOptions, onProgress, signal).catch(
-          (error: unknown) => {
-            signal.throwIfAborted()
-            const last = soFar.get(target)
-            if (target.state === 'running' && last === undefined) throw error
-            // If a node is killed or stops responding under load, its unanswered registrations count as undecided.
-            return { ...(last ?? emptyLoadCounts), submitted: count }
-          },
-        )
+        return registerSyntheticNames(
+          cluster.paths.node(target.name),
+          loadOptions,
+          onProgress,
+          signal,
+        ).catch((error: unknown) => {
+          signal.throwIfAborted()
+          const last = soFar.get(target)
+          if (target.state === 'running' && last === undefined) throw error
+          // If a node is killed or stops responding under load, its unanswered registrations count as undecided.
+          return { ...(last ?? emptyLoadCounts), submitted: count }
+        })
       }),
     )
   } finally {
@@ -101,7 +104,10 @@ function assertAffordableRate({ genesis: path }: ClusterPaths, rate: number): vo
   )
 }
 
-function selectNodesToLoad(cluster: LoadedCluster, node: string | undefined): readonly SupervisedNode[] {
+function selectNodesToLoad(
+  cluster: LoadedCluster,
+  node: string | undefined,
+): readonly SupervisedNode[] {
   if (node !== undefined) {
     const target = cluster.node(node)
     if (target.state === 'running') return [target]
@@ -131,7 +137,10 @@ function largest(values: readonly number[]): number | undefined {
  * Returns the running nodes that can have received the submitted names. During a partition, these are the nodes in the
  * same group as a target.
  */
-function nodesReachableFromTargets({ running, groups }: LoadedCluster, targets: readonly SupervisedNode[]) {
+function nodesReachableFromTargets(
+  { running, groups }: LoadedCluster,
+  targets: readonly SupervisedNode[],
+) {
   return running.filter(({ name }) => {
     const unreachable = cutOffFrom(name, groups)
     return targets.some((target) => !unreachable.includes(target.name))

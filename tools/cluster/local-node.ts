@@ -27,7 +27,11 @@ export async function startLocalNode(options: LocalNodeOptions): Promise<LocalNo
   const { dataDirectory, apiUrl, logFile, args = [], signal } = options
   if (!existsSync(dataPaths(dataDirectory).store)) {
     const { admissionBits = defaultPolicy.admissionBits } = options
-    foundSingleMemberFederation({ dataDirectory, admissionBits, quarantineMs: defaultPolicy.quarantineMs })
+    foundSingleMemberFederation({
+      dataDirectory,
+      admissionBits,
+      quarantineMs: defaultPolicy.quarantineMs,
+    })
   }
   const child = await startProgramUntilReady({
     program: 'rookery-node',

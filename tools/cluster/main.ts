@@ -2,8 +2,8 @@
 import yargs, { type Argv } from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import {
-  createCompletionCommand,
   completionHelpHint,
+  createCompletionCommand,
   isCompletionRequest,
 } from '../../client/platform/command-line/completion.js'
 import { rewriteHelpAndVersion } from '../../client/platform/command-line/help-and-version.js'

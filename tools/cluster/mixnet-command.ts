@@ -137,7 +137,9 @@ async function runMixnet(args: ArgumentsCamelCase<MixnetArguments>): Promise<voi
     return
   }
   for (const notice of net.notices) process.stderr.write(`rookery-cluster: ${notice}\n`)
-  process.stdout.write(args.json ? `${JSON.stringify(mixnetSummaryOf(net))}\n` : formatReadyText(net))
+  process.stdout.write(
+    args.json ? `${JSON.stringify(mixnetSummaryOf(net))}\n` : formatReadyText(net),
+  )
   await stopped.signal
   await net.close()
 }

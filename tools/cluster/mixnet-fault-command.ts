@@ -1,6 +1,6 @@
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
 import { type ExitCode, exitCodes } from './cluster-error.js'
-import { printToStdout, printToStderr, runAndSetExitCode } from './command-output.js'
+import { printToStderr, printToStdout, runAndSetExitCode } from './command-output.js'
 import { type FaultJson, injectMixnetFault } from './mixnet-faults.js'
 import { jsonOption } from './shared-options.js'
 
@@ -148,7 +148,11 @@ export const mixnetFaultCommand: CommandModule = {
   handler: () => {},
 }
 
-function faultCommand({ command, describe, tell }: FaultCommandDefinition): CommandModule<object, FaultArguments> {
+function faultCommand({
+  command,
+  describe,
+  tell,
+}: FaultCommandDefinition): CommandModule<object, FaultArguments> {
   const [fault = '', ...names] = command.replaceAll(/[<>[\]]/g, '').split(' ')
   return {
     command,

@@ -1,10 +1,15 @@
 import type { ArgumentsCamelCase, Argv, CommandModule } from 'yargs'
 import { lastOptionValue } from '../../client/platform/command-line/repeated-option.js'
 import { type ExitCode, exitCodes } from './cluster-error.js'
-import { printToStdout, printToStderr, runAndSetExitCode } from './command-output.js'
+import { printToStderr, printToStdout, runAndSetExitCode } from './command-output.js'
 import { askCluster } from './control-client.js'
 import { formatGroups } from './node-names.js'
-import { dataOption, exitCodesText, jsonOption, clusterPathsFromDataOption } from './shared-options.js'
+import {
+  clusterPathsFromDataOption,
+  dataOption,
+  exitCodesText,
+  jsonOption,
+} from './shared-options.js'
 
 const options = { ...dataOption, ...jsonOption } as const
 
@@ -20,7 +25,10 @@ interface NodeArguments extends CommonArguments {
 type NodeAction = 'kill' | 'start' | 'stop'
 
 /** Creates one of the commands `rookery-cluster kill|start|stop NODE`. */
-function createNodeActionCommand(ask: NodeAction, describe: string): CommandModule<object, NodeArguments> {
+function createNodeActionCommand(
+  ask: NodeAction,
+  describe: string,
+): CommandModule<object, NodeArguments> {
   return {
     command: `${ask} <node>`,
     describe,
@@ -39,14 +47,20 @@ function createNodeActionCommand(ask: NodeAction, describe: string): CommandModu
 }
 
 export const killCommand = createNodeActionCommand('kill', 'Kill a node (SIGKILL)')
-export const startCommand = createNodeActionCommand('start', 'Start a node that was killed or stopped')
+export const startCommand = createNodeActionCommand(
+  'start',
+  'Start a node that was killed or stopped',
+)
 export const stopCommand = createNodeActionCommand('stop', 'Stop a node')
 
 async function runNodeActionCommand(
   ask: NodeAction,
   args: ArgumentsCamelCase<NodeArguments>,
 ): Promise<ExitCode> {
-  const answer = await askCluster(clusterPathsFromDataOption(args), { ask, node: String(args.node) })
+  const answer = await askCluster(clusterPathsFromDataOption(args), {
+    ask,
+    node: String(args.node),
+  })
   if (args.json) printToStdout(JSON.stringify(answer))
   else printToStderr(`${answer.node} (process ${answer.pid}): ${answer.event}.`)
   return exitCodes.done
@@ -86,7 +100,9 @@ export const partitionCommand: CommandModule<object, PartitionArguments> = {
   handler: (args) => runAndSetExitCode(() => runPartitionCommand(args)),
 }
 
-async function runPartitionCommand(args: ArgumentsCamelCase<PartitionArguments>): Promise<ExitCode> {
+async function runPartitionCommand(
+  args: ArgumentsCamelCase<PartitionArguments>,
+): Promise<ExitCode> {
   const groups = args.groups.map(String)
   const answer = await askCluster(clusterPathsFromDataOption(args), { ask: 'partition', groups })
   if (args.json) printToStdout(JSON.stringify(answer))

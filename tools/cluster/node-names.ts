@@ -21,7 +21,10 @@ export function resolveNodeName(text: string, names: readonly string[]): string 
  * not named form one more group.
  * @throws ClusterError if there would be only one group, or a node is in two groups
  */
-export function parsePartitionGroups(texts: readonly string[], names: readonly string[]): PartitionGroups {
+export function parsePartitionGroups(
+  texts: readonly string[],
+  names: readonly string[],
+): PartitionGroups {
   const groups = texts
     .flatMap((text) => text.split('|'))
     .map((group) => group.split(',').map((name) => resolveNodeName(name, names)))

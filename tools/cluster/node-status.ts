@@ -94,7 +94,10 @@ function formatRoleAndVoting({ role, status }: NodeOverview): string {
   return role === 'member' && typeof status?.voting === 'string' ? 'member, not voting' : role
 }
 
-function formatConnectedPeerCount(status: JsonObject | undefined, others: number): string | undefined {
+function formatConnectedPeerCount(
+  status: JsonObject | undefined,
+  others: number,
+): string | undefined {
   const { peers } = status ?? {}
   if (!Array.isArray(peers)) return undefined
   const connected = peers.filter((peer) => isRecord(peer) && peer.connected === true)

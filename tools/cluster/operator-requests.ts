@@ -10,7 +10,10 @@ import { isRecord } from './control-protocol.js'
  * @param nodeKeys the peers' node keys, in hex
  * @throws OperatorError if the node refuses, ClusterError if it is not running
  */
-export async function setBlockedPeers(directory: string, nodeKeys: readonly string[]): Promise<void> {
+export async function setBlockedPeers(
+  directory: string,
+  nodeKeys: readonly string[],
+): Promise<void> {
   const { operatorSocket } = dataPaths(directory)
   const answer = await askOperatorJson(operatorSocket, 'block', { nodes: nodeKeys })
   if (answer === undefined) throw notRunningError(directory)

@@ -1,13 +1,18 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
-import { LockedError, acquireExclusiveFileLock } from '../../node/store/lock.js'
+import { acquireExclusiveFileLock, LockedError } from '../../node/store/lock.js'
 import type { ClusterOverview } from './cluster.js'
 import { ClusterError, type ExitCode, exitCodes } from './cluster-error.js'
 import { type ClusterPaths, formatPathForShell } from './cluster-plan.js'
-import { printToStdout, printToStderr, runAndSetExitCode } from './command-output.js'
+import { printToStderr, printToStdout, runAndSetExitCode } from './command-output.js'
 import { askCluster } from './control-client.js'
 import { isNodeHealthy } from './node-status.js'
-import { dataOption, exitCodesText, jsonOption, clusterPathsFromDataOption } from './shared-options.js'
+import {
+  clusterPathsFromDataOption,
+  dataOption,
+  exitCodesText,
+  jsonOption,
+} from './shared-options.js'
 import { overviewLines } from './up-display.js'
 
 const options = { ...dataOption, ...jsonOption } as const

@@ -94,7 +94,10 @@ export class SupervisedNode {
     }
   }
 
-  async #spawnAndAwaitReady(previousExit: Promise<unknown> | undefined, signal: AbortSignal): Promise<ReadyNode> {
+  async #spawnAndAwaitReady(
+    previousExit: Promise<unknown> | undefined,
+    signal: AbortSignal,
+  ): Promise<ReadyNode> {
     const { variant, args, logFile, readyMsMax } = this.#options
     const startedMs = performance.now()
     this.#setState('starting', 'starting')

@@ -11,19 +11,19 @@ import { clusterProgram } from './child-program.js'
 import { Cluster } from './cluster.js'
 import { ClusterError, type ExitCode, exitCodes, usageError } from './cluster-error.js'
 import { type ClusterPaths, formatPathForShell } from './cluster-plan.js'
-import { printToStdout, printToStderr, runAndSetExitCode } from './command-output.js'
+import { printToStderr, printToStdout, runAndSetExitCode } from './command-output.js'
 import { isRecord } from './control-protocol.js'
 import { preparePassphraseForwarding } from './forward-passphrase.js'
 import { createInterruptSignal } from './interruption.js'
 import {
   assertNumberOption,
+  clusterPathsFromDataOption,
   dataOption,
   exitCodesText,
   foundingOptions,
   jsonOption,
   likePublicOption,
   parseFoundingOptions,
-  clusterPathsFromDataOption,
 } from './shared-options.js'
 import { createLinePerEventDisplay, createLiveTableDisplay, type UpDisplay } from './up-display.js'
 import { waitForShutdown } from './wait-for-shutdown.js'
@@ -86,7 +86,8 @@ export const upCommand: CommandModule<object, UpArguments> = {
       .strict()
       .group(['data', 'nodes', 'mirrors', 'mean-delay-ms', 'loss', 'like-public'], 'Cluster:')
       .group(['admission-bits', 'quarantine-days', 'passphrase-file'], 'For a new federation:'),
-  handler: (args) => runAndSetExitCode(() => (args.detach ? rerunInBackground(args) : runUpCommand(args))),
+  handler: (args) =>
+    runAndSetExitCode(() => (args.detach ? rerunInBackground(args) : runUpCommand(args))),
 }
 
 function parseUpOptions(args: ArgumentsCamelCase<UpArguments>) {
@@ -123,7 +124,13 @@ async function runUpCommand(args: ArgumentsCamelCase<UpArguments>): Promise<Exit
       const { over } = cluster
       // If the mixnet ends or `down` arrives while the nodes start, the shutdown does not wait for them.
       const isUp = await Promise.race([cluster.startAll().then(() => true), over.then(() => false)])
-      if (isUp) printInviteAndAddresses(cluster, await cluster.serveChatPage(display.say), args.json, display)
+      if (isUp)
+        printInviteAndAddresses(
+          cluster,
+          await cluster.serveChatPage(display.say),
+          args.json,
+          display,
+        )
       const reason = await waitForShutdown(cluster, interrupted)
       if (reason !== undefined) throw new ClusterError(reason)
     } finally {
@@ -140,7 +147,9 @@ async function runUpCommand(args: ArgumentsCamelCase<UpArguments>): Promise<Exit
 
 function chooseDisplay(json: boolean): UpDisplay {
   if (json) return createLinePerEventDisplay(printToStderr)
-  return process.stdout.isTTY ? createLiveTableDisplay(process.stdout) : createLinePerEventDisplay(printToStdout)
+  return process.stdout.isTTY
+    ? createLiveTableDisplay(process.stdout)
+    : createLinePerEventDisplay(printToStdout)
 }
 
 /**
@@ -213,7 +222,10 @@ async function rerunInBackground(args: ArgumentsCamelCase<UpArguments>): Promise
     const [code] = await ended
     if (interrupted.aborted) throw new ClusterError('Interrupted. Nothing is left running.')
     const reason = readFileSync(paths.log('cluster')).subarray(logOffset).toString().trimEnd()
-    throw new ClusterError(withoutProgramPrefix(reason.split('\n').at(-1) ?? ''), knownExitCodeOrFailed(code))
+    throw new ClusterError(
+      withoutProgramPrefix(reason.split('\n').at(-1) ?? ''),
+      knownExitCodeOrFailed(code),
+    )
   }
   if (args.json) printToStdout(line)
   else printBackgroundReadyInfo(line, paths)
@@ -232,7 +244,9 @@ function printBackgroundReadyInfo(line: string, paths: ClusterPaths): void {
   }
   const chat = `Chat in your browser: ${ready.web}`
   printToStderr(
-    ready.web === undefined ? `No chat page: see ${formatPathForShell(paths.log('cluster'))}.` : chat,
+    ready.web === undefined
+      ? `No chat page: see ${formatPathForShell(paths.log('cluster'))}.`
+      : chat,
   )
   if (ready.dashboard !== undefined) printToStderr(`Dashboard of node-1: ${ready.dashboard}`)
   printToStderr(

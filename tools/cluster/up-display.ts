@@ -4,7 +4,7 @@ import type { Cluster, ClusterOverview } from './cluster.js'
 import { formatPathForShell } from './cluster-plan.js'
 import { createLiveRegion, type TerminalOutput } from './live-region.js'
 import { formatGroups } from './node-names.js'
-import { type NodeOverview, isConnectedToQuorum, nodeTableRowOf } from './node-status.js'
+import { isConnectedToQuorum, type NodeOverview, nodeTableRowOf } from './node-status.js'
 import { tableLines } from './table.js'
 
 export interface UpDisplay {

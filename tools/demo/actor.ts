@@ -5,9 +5,9 @@ import type { Messenger } from '../../client/messaging/messenger.js'
 import type { Timings } from '../../client/messaging/runtime/timings.js'
 import type { DeliveryState } from '../../client/messaging/store/rows/history-rows.js'
 import {
+  type ConnectedUser,
   openConnectedUser,
   openPersonMessenger,
-  type ConnectedUser,
   type PersonOptions,
 } from '../people/person.js'
 

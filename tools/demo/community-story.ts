@@ -8,9 +8,9 @@ import { openRookery, type Rookery } from '../../client/library/index.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import type { SupervisedNode } from '../cluster/supervised-node.js'
 import {
+  type CommandLineUser,
   type CommandResult,
   inboxTextsOf,
-  type CommandLineUser,
   initCommandLineUser,
 } from '../people/newcomer.js'
 import { startFlood } from './flood.js'
@@ -208,7 +208,10 @@ interface JoinScene {
   readonly link: string
 }
 
-async function admitByGroupLink(community: CommunityStoryContext, { ann, link }: JoinScene): Promise<void> {
+async function admitByGroupLink(
+  community: CommunityStoryContext,
+  { ann, link }: JoinScene,
+): Promise<void> {
   const { narrator } = community
   const { key, title } = await ann.groups.create('Sunday walk', ['ben'])
   const groupLink = (await ann.groups.changeLink(key)) ?? ''

@@ -27,7 +27,10 @@ const inFlightPerStranger = 8
 const envelopeBytes = 1_400
 const answerMsMax = 20_000
 
-export function startFlood(strangers: readonly Client[], { name, address }: FloodTarget): RunningMessageFlood {
+export function startFlood(
+  strangers: readonly Client[],
+  { name, address }: FloodTarget,
+): RunningMessageFlood {
   const stopping = new AbortController()
   let taken = 0
   let onRefused = () => {}

@@ -118,7 +118,10 @@ async function showOfflineDelivery({ narrator }: StoryOptions, { ann, bob }: Sto
   return { storedMs, deliveredMs }
 }
 
-async function showNodeOutage({ cluster, narrator }: StoryOptions, { ann, bob, carol }: StoryUsers) {
+async function showNodeOutage(
+  { cluster, narrator }: StoryOptions,
+  { ann, bob, carol }: StoryUsers,
+) {
   const hello = await ann.messenger.send('carol', 'Hello Carol, I am Ann.')
   await carol.waitForMessageAndAccept('@ann', hello.text)
   await ann.untilState(hello, ['delivered'])
@@ -215,7 +218,10 @@ async function showSecondDevice(options: StoryOptions, cast: StoryUsers): Promis
   const deviceMs = msSince(startedMs)
   narrator.tell('phone', `is in his chats after ${deviceMs} ms`)
   const later = await ann.messenger.send('bob', 'Is this your phone?')
-  await Promise.all([bob.waitForMessageAndAccept('@ann', later.text), phone.waitForMessageAndAccept('@ann', later.text)])
+  await Promise.all([
+    bob.waitForMessageAndAccept('@ann', later.text),
+    phone.waitForMessageAndAccept('@ann', later.text),
+  ])
   await ann.untilState(later, ['delivered'])
   const answer = await phone.messenger.send('ann', 'It is.')
   await ann.waitForMessageAndAccept('@bob', answer.text)

@@ -5,8 +5,8 @@
 import { join } from 'node:path'
 import type { SupervisedNode } from '../cluster/supervised-node.js'
 import {
-  inboxTextsOf,
   type CommandLineUser,
+  inboxTextsOf,
   initCommandLineUser,
   registeredHomeNodesOf,
 } from '../people/newcomer.js'
@@ -83,7 +83,11 @@ function findNodeByKey({ cluster }: StoryOptions, key: string): SupervisedNode {
   return node
 }
 
-function commonHomeNode(options: StoryOptions, one: UserWithHomeNodes, other: UserWithHomeNodes): SupervisedNode {
+function commonHomeNode(
+  options: StoryOptions,
+  one: UserWithHomeNodes,
+  other: UserWithHomeNodes,
+): SupervisedNode {
   const key = one.homes.find((home) => other.homes.includes(home))
   if (key === undefined) throw new Error('They have no home node in common.')
   return findNodeByKey(options, key)

@@ -53,7 +53,10 @@ export async function runNymchatStory(options: StoryOptions): Promise<NymchatFig
     const messageMs = await measureMessageDeliveryMs(options, cast)
     const waitedMs = await deliverAfterOffline(options, cast)
     const { alice, bob } = cast
-    const messages = { alice: textsAssertingNoDuplicates(alice), bob: textsAssertingNoDuplicates(bob) }
+    const messages = {
+      alice: textsAssertingNoDuplicates(alice),
+      bob: textsAssertingNoDuplicates(bob),
+    }
     const repeated = countRepeatedDeliveries([alice, bob])
     narrator.tell(
       'end',
@@ -63,7 +66,7 @@ export async function runNymchatStory(options: StoryOptions): Promise<NymchatFig
     const times = { registerMs, loginMs, lookupMs, messageMs, waitedMs }
     return { nodes, ...times, messages, certified, repeated }
   } finally {
-    await Promise.all([cast.alice.go(), cast.bob.go()])
+    await Promise.all([cast.alice.goOfflineSilently(), cast.bob.goOfflineSilently()])
   }
 }
 
@@ -114,7 +117,10 @@ async function verifyAtThirdNode(options: StoryOptions, { alice }: StoryUsers): 
   }
 }
 
-async function measureLookupMs({ narrator }: StoryOptions, { alice, bob }: StoryUsers): Promise<number> {
+async function measureLookupMs(
+  { narrator }: StoryOptions,
+  { alice, bob }: StoryUsers,
+): Promise<number> {
   const found = await narrator.timed(() => alice.client.lookUp('bob'))
   const key = found.value
   if (key === undefined || !equalBytes(key, bob.publicKey)) throw new Error("not bob's key")
@@ -124,7 +130,10 @@ async function measureLookupMs({ narrator }: StoryOptions, { alice, bob }: Story
   return found.ms
 }
 
-async function measureMessageDeliveryMs({ narrator }: StoryOptions, { alice, bob }: StoryUsers): Promise<number> {
+async function measureMessageDeliveryMs(
+  { narrator }: StoryOptions,
+  { alice, bob }: StoryUsers,
+): Promise<number> {
   const { ms } = await narrator.timed(async () => {
     await alice.client.send('bob', chat('Hello from another node.'))
     await bob.waitForMessageCount(1)
@@ -143,7 +152,7 @@ async function deliverAfterOffline(
   { narrator }: StoryOptions,
   { alice, bob }: StoryUsers,
 ): Promise<number> {
-  await bob.go()
+  await bob.goOfflineSilently()
   const before = bob.messages.length
   await alice.client.send('bob', chat('You are away.'))
   await alice.client.send('bob', chat('It will wait.'))

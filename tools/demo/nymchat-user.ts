@@ -96,7 +96,7 @@ export class NymchatUser {
   }
 
   /** Goes offline without notifying the server, as nymCHAT's client does. */
-  async go(): Promise<void> {
+  async goOfflineSilently(): Promise<void> {
     const running = this.#running
     if (running === undefined) return
     this.#running = undefined

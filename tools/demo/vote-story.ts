@@ -84,7 +84,11 @@ async function createPollAndGetLink(options: StoryOptions): Promise<string> {
  * Lets all users vote.
  * @returns the number of votes cast for each choice
  */
-async function castVotesAndCountByChoice(options: StoryOptions, link: string, people: number): Promise<number[]> {
+async function castVotesAndCountByChoice(
+  options: StoryOptions,
+  link: string,
+  people: number,
+): Promise<number[]> {
   const { narrator } = options
   const chosen = choices.map(() => 0)
   const names = [censoredName, ...Array.from({ length: people - 1 }, (_, i) => `voter-${i + 2}`)]
@@ -93,7 +97,9 @@ async function castVotesAndCountByChoice(options: StoryOptions, link: string, pe
   const voteInTurn = async (): Promise<void> => {
     for (const [i, name] of queue) {
       const choice = i % choices.length
-      await withClient(options, name, (rookery) => castVoteNow(options, rookery, { link, name, choice }))
+      await withClient(options, name, (rookery) =>
+        castVoteNow(options, rookery, { link, name, choice }),
+      )
       chosen[choice] = (chosen[choice] ?? 0) + 1
       cast += 1
       if (cast % 10 === 0) narrator.tell('voters', `${cast} of ${people} have voted`)

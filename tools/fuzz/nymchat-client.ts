@@ -86,7 +86,9 @@ export class NymchatClient {
     const content = await this.ask(clientFrames.login(this.name))
     if (!content.startsWith('{')) return [content]
     const signature = signTextAsDerHex(this.signer, parseNonce(content))
-    const sent = await this.sendFrameAndCollectOutput(clientFrames.loginResponse(this.name, signature))
+    const sent = await this.sendFrameAndCollectOutput(
+      clientFrames.loginResponse(this.name, signature),
+    )
     return parseRepliesSentToTag(sent, this.tag).map((reply) => reply.content)
   }
 

@@ -73,7 +73,7 @@ export class FuzzFrames {
       ['wrong types', 35, () => this.#frameWithWrongFieldTypes()],
       ['damaged', 15, (sender) => this.#corruptedFrame(sender)],
       ['replayed', 5, () => chance.pick(['{}', ...overheard(), ...this.#signed])],
-      ['no JSON object', 3, () => this.#values.value()],
+      ['no JSON object', 3, () => this.#values.randomJsonText()],
       ['noise', 3, () => randomNoise(chance)],
       ['deep', 3, () => deeplyNestedFrame(chance)],
       ['long', 1, () => oversizedFrame(chance)],
@@ -111,7 +111,11 @@ export class FuzzFrames {
       case 4:
         return clientFrames.query(name)
       default: {
-        const text = serialiseSendContent({ sender: name, recipient: this.#pickKnownOrFreshName(), body: 'x' })
+        const text = serialiseSendContent({
+          sender: name,
+          recipient: this.#pickKnownOrFreshName(),
+          body: 'x',
+        })
         return clientFrames.send(text, signTextAsDerHex(signer, text))
       }
     }
@@ -123,7 +127,7 @@ export class FuzzFrames {
    */
   #signedByOwner(): string {
     const { chance, owners } = this.#sources
-    const value = () => this.#values.value()
+    const value = () => this.#values.randomJsonText()
     const owner = chance.pick(owners)
     const recipient = JSON.stringify(this.#pickKnownOrFreshName())
     const text = `{"sender": "${owner.name}", "recipient": ${chance.happens(0.9) ? recipient : value()}, "body": ${value()}}`
@@ -155,7 +159,7 @@ export class FuzzFrames {
     const { chance } = this.#sources
     const members = [`"action": ${JSON.stringify(chance.pick(actions))}`]
     for (const field of chance.some(fields, 4)) {
-      members.push(`${JSON.stringify(field)}: ${this.#values.value()}`)
+      members.push(`${JSON.stringify(field)}: ${this.#values.randomJsonText()}`)
     }
     return `{${members.join(', ')}}`
   }
@@ -163,7 +167,12 @@ export class FuzzFrames {
   /** Returns a frame with some bytes changed, and sometimes truncated or concatenated. */
   #corruptedFrame(sender: FuzzSender): Uint8Array {
     const { chance, overheard } = this.#sources
-    const whole = [this.#wellFormedRequest(sender), this.#frameWithWrongFieldTypes(), ...overheard(), ...this.#signed]
+    const whole = [
+      this.#wellFormedRequest(sender),
+      this.#frameWithWrongFieldTypes(),
+      ...overheard(),
+      ...this.#signed,
+    ]
     const bytes = Buffer.from(chance.pick(whole))
     for (let i = 0; i < 1 + chance.below(4); i++)
       bytes[chance.below(bytes.length)] = chance.below(256)

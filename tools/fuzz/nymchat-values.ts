@@ -22,10 +22,10 @@ export class FuzzValues {
     this.#names = names
   }
 
-  value(depth = 0): string {
+  randomJsonText(depth = 0): string {
     const chance = this.#chance
     const kinds = depth < 4 ? 14 : 11
-    const inner = () => this.value(depth + 1)
+    const inner = () => this.randomJsonText(depth + 1)
     switch (chance.below(kinds)) {
       case 0:
         return 'null'
@@ -72,7 +72,7 @@ export class FuzzValues {
       return chance.pick(['[]', '5', 'null', '{}', 'hello', '{"sender":', '"'])
     const members = ['sender', 'recipient', 'body', 'encrypted', 'senderPublicKey']
       .filter(() => chance.happens(0.8))
-      .map((name) => `"${name}": ${this.value(1)}`)
+      .map((name) => `"${name}": ${this.randomJsonText(1)}`)
     return `{${members.join(', ')}}`
   }
 }

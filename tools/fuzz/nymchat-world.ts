@@ -75,7 +75,11 @@ export async function openNymchatWorld(options: WorldOptions = {}): Promise<Nymc
   const dataDirectory = join(folder.path, 'data')
   foundSingleMemberFederation({ dataDirectory, admissionBits, quarantineMs: 0 })
   const paths = dataPaths(dataDirectory)
-  const { store, federation: opened, votingKeys } = lockDirectoryAndOpenStores(paths, defaultSettings, shutdown)
+  const {
+    store,
+    federation: opened,
+    votingKeys,
+  } = lockDirectoryAndOpenStores(paths, defaultSettings, shutdown)
   const faults: unknown[] = []
   const onFault = (fault: unknown) => faults.push(fault)
   const timers = realTimers(clock)

@@ -53,11 +53,14 @@ export async function fuzzNymchat(options: FuzzOptions): Promise<FuzzSummary> {
   }
 }
 
-async function sendRandomFramesAndCheck(world: NymchatWorld, { seed, frames, onProgress }: FuzzOptions) {
+async function sendRandomFramesAndCheck(
+  world: NymchatWorld,
+  { seed, frames, onProgress }: FuzzOptions,
+) {
   const chance = createRandomStream(seed, 'nymchat frames')
   const overheard: string[] = []
   const users = new HonestUsers(world, overheard)
-  await users.start()
+  await users.registerBothUsers()
   const { senders, owners, signers } = await createFuzzSenders(world)
   const fuzzed = new FuzzFrames({
     chance,
@@ -85,7 +88,7 @@ async function sendRandomFramesAndCheck(world: NymchatWorld, { seed, frames, onP
     if (answer !== undefined) trackChallenge(sender, answer.reply)
     countOutcome(outcomes, kind, answer?.reply.content)
     if (i % framesBetweenChecks > 0 && i < frames) continue
-    await users.check(i)
+    await users.assertOperationsStillWork(i)
     checks += 1
     onProgress?.(i)
   }
@@ -166,7 +169,7 @@ class HonestUsers {
     this.#bob = new NymchatClient(world, 'bob')
   }
 
-  async start(): Promise<void> {
+  async registerBothUsers(): Promise<void> {
     for (const user of [this.#alice, this.#bob]) {
       assertEqual(await user.register(), 'success', `${user.name} registers`)
     }
@@ -194,7 +197,7 @@ class HonestUsers {
    * Runs the users' operations once.
    * @throws Error if any result differs from what it would be without the fuzzing
    */
-  async check(round: number): Promise<void> {
+  async assertOperationsStillWork(round: number): Promise<void> {
     const [alice, bob] = [this.#alice, this.#bob]
     const text = `round ${round}`
     const frame = alice.sending('bob', text)

@@ -95,7 +95,10 @@ function validateNymApiUrls(urls: readonly string[]): readonly string[] {
 const epochSecondsMax = 1_209_600
 const rotationEpochsMax = 10_000
 
-function validateEpochLengths({ epochSeconds = 3600, rotationEpochs = 24 }: LocalnetOptions): EpochLengths {
+function validateEpochLengths({
+  epochSeconds = 3600,
+  rotationEpochs = 24,
+}: LocalnetOptions): EpochLengths {
   if (!(epochSeconds >= 1 && epochSeconds <= epochSecondsMax)) {
     throw new OptionError('epochSeconds', `must be a number from 1 to ${epochSecondsMax}`)
   }

@@ -72,7 +72,7 @@ export function createFaultInjectors(deps: FaultDeps): LocalnetFaults {
   }
   return {
     endBandwidth: (index) => gatewayAt(index).gateway.door.expireAllBandwidth(),
-    charge: (index, isOn) => gatewayAt(index).gateway.door.charge(isOn),
+    charge: (index, isOn) => gatewayAt(index).gateway.door.setPaymentRequired(isOn),
     forgetClients: (index) => gatewayAt(index).gateway.door.wipeClientsAndMessages(),
     setClock(index, aheadSeconds) {
       if (!Number.isFinite(aheadSeconds)) throw new RangeError('aheadSeconds must be a number')
@@ -83,7 +83,7 @@ export function createFaultInjectors(deps: FaultDeps): LocalnetFaults {
       if (!(Number.isInteger(port) && port >= 0 && port <= 65_535)) {
         throw new RangeError('port must be a whole number from 0 to 65535')
       }
-      const { ws, wss } = await node.gateway.door.move({ ws: port, wss: 0 })
+      const { ws, wss } = await node.gateway.door.moveToPorts({ ws: port, wss: 0 })
       node.state.gatewayPort = ws
       if (wss > 0) node.state.gatewayTlsPort = wss
       await storage.saveState()

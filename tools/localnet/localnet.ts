@@ -7,7 +7,7 @@ import { createNymApiServer } from './api/api.js'
 import type { DocumentServer } from './api/document-server.js'
 import { handleFaultRequest } from './api/fault-requests.js'
 import { createNodeInformationServer } from './api/node-information.js'
-import { type CheckedOptions, validateAndFillDefaults, OptionError } from './checked-options.js'
+import { type CheckedOptions, OptionError, validateAndFillDefaults } from './checked-options.js'
 import { createFaultInjectors, type FaultDeps, type LocalnetFaults } from './faults.js'
 import { EpochSchedule } from './network/epochs.js'
 import { followExternalEpochSchedule } from './network/follow-epochs.js'
@@ -17,12 +17,12 @@ import { seededRandom } from './network/seeded-random.js'
 import type { LocalnetOptions } from './options.js'
 import { openingRoundTrips } from './profiles.js'
 import {
-  type GatewayNode,
-  nymApiEntryOf,
-  type NodeReport,
-  type RunningNode,
   buildNodeReport,
   createAndAttachNode,
+  type GatewayNode,
+  type NodeReport,
+  nymApiEntryOf,
+  type RunningNode,
 } from './running-node.js'
 import { countGateways, countMixes, growNetwork, type NetworkState } from './store/network-state.js'
 import { type NetworkStorage, openStorage } from './store/storage.js'
@@ -120,7 +120,7 @@ async function startComponents(
   await startGateways(gateways, options, closers)
 
   const counters = (): LocalnetCounters => ({
-    inTransit: router.inTransit(),
+    inTransit: router.inTransitTotals(),
     nodes: nodes.map(buildNodeReport),
   })
   const nymApi = { isAway: false }
@@ -159,7 +159,9 @@ async function startComponents(
     apiUrl: `${origin}/api`,
     countersUrl: `${origin}/counters`,
     nymNodes: isApiExternal
-      ? state.nodes.map(({ mixPort }) => `${localUrlHostFor(hostToAnnounceToNymApi(host))}:${mixPort}`)
+      ? state.nodes.map(
+          ({ mixPort }) => `${localUrlHostFor(hostToAnnounceToNymApi(host))}:${mixPort}`,
+        )
       : [],
     seed,
     notices,

@@ -83,11 +83,15 @@ export async function createAndAttachNode(
   const counters = createCounters(clock)
   const keys = new MixKeys(state.encryption, epochs)
   const listing = { isHidden: false, performance: 1 }
-  const parts = { counters, router, openers: (keyRotation: number) => keys.openers(keyRotation) }
+  const parts = {
+    counters,
+    router,
+    openers: (keyRotation: number) => keys.candidatePrivateKeys(keyRotation),
+  }
   if (state.kind === 'mix') {
     const power = { isOn: true }
     const isRunning = () => power.isOn
-    router.attach(state.mixPort, createMixNode({ ...parts, isRunning }))
+    router.registerReceiver(state.mixPort, createMixNode({ ...parts, isRunning }))
     return { state, counters, keys, listing, isRunning, power, gateway: undefined }
   }
   const gateway = await createGateway(state, counters, environment)
@@ -98,7 +102,7 @@ export async function createAndAttachNode(
     if (!isAck && deliveries.toLose.includes(deliveries.count++)) counters.dropped('lost')
     else server.deliverOrQueueAndAck(final, transit)
   }
-  router.attach(state.mixPort, createMixNode({ ...parts, isRunning, deliver }))
+  router.registerReceiver(state.mixPort, createMixNode({ ...parts, isRunning, deliver }))
   return { state, counters, keys, listing, isRunning, gateway }
 }
 

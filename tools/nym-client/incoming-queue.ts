@@ -21,7 +21,7 @@ export class IncomingQueue {
     this.#onPut = onPut
   }
 
-  put(frame: Frame): void {
+  enqueueDroppingOldest(frame: Frame): void {
     this.#frames.push(frame)
     this.#bytes += frame.bytes.length
     while (this.#frames.length > keptMessagesMax || this.#bytes > keptBytesMax) {

@@ -55,7 +55,12 @@ export async function startNymClientWebsocket(
   const listener = createWebsocketServer(carrier, queue)
   let port: number
   try {
-    port = await listenAndGetPort(listener.server, host, options.port ?? defaultPort, 'the nym-client')
+    port = await listenAndGetPort(
+      listener.server,
+      host,
+      options.port ?? defaultPort,
+      'the nym-client',
+    )
   } catch (error) {
     await carrier.close()
     throw error
@@ -88,7 +93,7 @@ function openCarrier(
       ...(preferredGateway !== undefined && { preferredGateway }),
       ...(connectTimeoutMs !== undefined && { connectTimeoutMs }),
     },
-    { onFrame: (frame) => queue.put(frame), ...(onState && { onState }) },
+    { onFrame: (frame) => queue.enqueueDroppingOldest(frame), ...(onState && { onState }) },
   )
 }
 

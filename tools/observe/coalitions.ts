@@ -1,5 +1,5 @@
 /** Evaluates the timing attacks for each single node and each coalition of three nodes. All functions are pure. */
-import { type LinkedNames, inferContactPairs } from './link-names.js'
+import { inferContactPairs, type LinkedNames } from './link-names.js'
 import type { ActivityCounts, SimulationResult } from './messaging-simulation.js'
 import type { UsagePattern } from './simulated-users.js'
 import {

@@ -25,14 +25,17 @@ export class CommandUser {
    * @throws Error with the command's output if it fails
    */
   async run(...argv: readonly string[]): Promise<void> {
-    await this.expect([exitCodes.ok], ...argv)
+    await this.runExpectingExitCodes([exitCodes.ok], ...argv)
   }
 
   /**
    * Runs a command, and returns its exit code.
    * @throws Error if the exit code is not among `expected`
    */
-  async expect(expected: readonly ExitCode[], ...argv: readonly string[]): Promise<ExitCode> {
+  async runExpectingExitCodes(
+    expected: readonly ExitCode[],
+    ...argv: readonly string[]
+  ): Promise<ExitCode> {
     const { time, folder, openCarrier } = this.#deps
     let output = ''
     const terminal = this.#createFakeTerminal((text) => {

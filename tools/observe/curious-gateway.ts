@@ -8,7 +8,11 @@ import { ackBytes } from '../../client/mixnet/stream/frame-router.js'
 import { type TrafficMode, trafficModes } from '../../client/mixnet/traffic-modes.js'
 import { type GatewayEvent, subscribeToGatewayEvents } from '../localnet/gateway/gateway-events.js'
 import { startLocalnet } from '../localnet/index.js'
-import { compareActiveAndIdleMinutes, type FeatureFindings, type FrameObservation } from './gateway-features.js'
+import {
+  compareActiveAndIdleMinutes,
+  type FeatureFindings,
+  type FrameObservation,
+} from './gateway-features.js'
 import type { GatewayUsersOptions, UserMinute } from './gateway-users.js'
 
 export interface GatewayFindings {
@@ -53,7 +57,9 @@ export async function runGatewayTrafficAnalysis({
     })
     return trafficModes.map((mode) => ({
       mode,
-      features: compareActiveAndIdleMinutes(played.filter((minute) => minute.mode === mode).map(withSightings)),
+      features: compareActiveAndIdleMinutes(
+        played.filter((minute) => minute.mode === mode).map(withSightings),
+      ),
     }))
   } finally {
     stopWatching()

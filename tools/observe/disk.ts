@@ -19,7 +19,10 @@ export interface DiskFindings {
  * Scans all tables of a node's databases.
  * @param names The usernames to look for.
  */
-export function scanDatabasesForLinkableData(files: readonly string[], names: ReadonlySet<string>): DiskFindings {
+export function scanDatabasesForLinkableData(
+  files: readonly string[],
+  names: ReadonlySet<string>,
+): DiskFindings {
   const facts: ObservedUserAction[] = []
   const exact = new Set<string>()
   for (const file of files) {
@@ -109,7 +112,10 @@ function isCounterOrExactTime(cell: unknown): boolean {
 }
 
 /** Returns the links that a row establishes. A row without a username links nothing to a user. */
-export function factOfRow(cells: readonly unknown[], names: ReadonlySet<string>): ObservedUserAction[] {
+export function factOfRow(
+  cells: readonly unknown[],
+  names: ReadonlySet<string>,
+): ObservedUserAction[] {
   const texts = cells.filter((cell) => typeof cell === 'string')
   const [first, ...others] = texts.filter((text) => names.has(text))
   if (first === undefined) return []

@@ -71,7 +71,9 @@ export function inferContactPairs(facts: readonly ObservedUserAction[]): LinkedN
 }
 
 function pairsBetween(some: ReadonlySet<string>, others: ReadonlySet<string>): NamePair[] {
-  return [...some].flatMap((a) => [...others].flatMap((b) => (a === b ? [] : [sortedNamePair(a, b)])))
+  return [...some].flatMap((a) =>
+    [...others].flatMap((b) => (a === b ? [] : [sortedNamePair(a, b)])),
+  )
 }
 
 /**

@@ -20,7 +20,11 @@ import {
   type TimingFindings,
 } from './coalitions.js'
 import { type GatewayFindings, runGatewayTrafficAnalysis } from './curious-gateway.js'
-import { type FeatureFindings, findUndocumentedLeaks, significanceLevel } from './gateway-features.js'
+import {
+  type FeatureFindings,
+  findUndocumentedLeaks,
+  significanceLevel,
+} from './gateway-features.js'
 import { type NodeFindings, type ObservedSoakResult, runSoakAndAnalyseNodes } from './observe.js'
 import { runTimingAttackSimulations, runVoteAttackSimulation } from './run-simulations.js'
 import { usagePatterns } from './simulated-users.js'
@@ -101,7 +105,9 @@ async function runPrivacyChecks(): Promise<number> {
     const isSelected = (part: (typeof checkNames)[number]) => only === undefined || only === part
     const named = isSelected('names') ? await runNamesCheck(seed) : undefined
     const guessed = isSelected('times') ? await runTimingCheck(seed) : undefined
-    const votes = isSelected('votes') ? await runVoteAttackSimulation(simulationOptions(seed)) : undefined
+    const votes = isSelected('votes')
+      ? await runVoteAttackSimulation(simulationOptions(seed))
+      : undefined
     const gateway = isSelected('gateway') ? await runGatewayCheck(seed) : undefined
     const isNamed = named?.nodes.some(
       ({ named, crowdedMarks, exact }) => named.size + crowdedMarks.length + exact.length,

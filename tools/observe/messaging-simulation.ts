@@ -60,7 +60,7 @@ export async function simulateMessaging(options: SimulationOptions): Promise<Sim
   let isRecording = true
   const town = await startSimulatedFederation(directory, nodeCount, time, (node, number) =>
     withRecording(node, (entry) => {
-      if (isRecording) collectors[number - 1]?.take(entry)
+      if (isRecording) collectors[number - 1]?.addRecordingEntry(entry)
     }),
   )
   const names = generateUserNames(users)
@@ -156,5 +156,7 @@ function trueContactsOf(habit: UsagePattern, people: readonly SimulatedUser[]): 
     some.flatMap((a, i) => some.slice(i + 1).map((b) => sortedNamePair(a, b)))
   const names = people.map(({ name }) => name)
   if (habit === 'groups') return new Set(splitIntoGroups(names).flatMap(pairs))
-  return new Set(people.flatMap(({ name, friends }) => friends.map((one) => sortedNamePair(name, one))))
+  return new Set(
+    people.flatMap(({ name, friends }) => friends.map((one) => sortedNamePair(name, one))),
+  )
 }

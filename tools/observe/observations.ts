@@ -47,7 +47,7 @@ export interface NodeObservations {
 
 export function collectObservations(entries: readonly RecordingEntry[]): NodeObservations {
   const collector = new ObservationCollector()
-  for (const entry of entries) collector.take(entry)
+  for (const entry of entries) collector.addRecordingEntry(entry)
   return collector
 }
 
@@ -73,7 +73,7 @@ export class ObservationCollector implements NodeObservations {
    */
   readonly #uploads = new Map<string, { readonly name: string; readonly takers: Set<string> }>()
 
-  take(entry: RecordingEntry): void {
+  addRecordingEntry(entry: RecordingEntry): void {
     if (entry.kind === 'start') this.requests = 0
     if (entry.kind === 'peer') this.#handlePeerMessage(entry.atMs, entry.said)
     if (entry.kind !== 'frame') return

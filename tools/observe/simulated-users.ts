@@ -59,7 +59,11 @@ export const userFactories: Readonly<
     for (const [i, name] of names.entries()) {
       const device = await registerUser(town, name)
       await device.close()
-      people.push({ name, friends: ringNeighboursOf(names, i), ...commandLineActions(town, device) })
+      people.push({
+        name,
+        friends: ringNeighboursOf(names, i),
+        ...commandLineActions(town, device),
+      })
     }
     return people
   },
@@ -69,7 +73,7 @@ export const userFactories: Readonly<
     const people: SimulatedUser[] = []
     for (const members of splitIntoGroups(names)) {
       const [creator = '', ...others] = members
-      const { key } = await (devices.get(creator) as Device).do((rookery) =>
+      const { key } = await (devices.get(creator) as Device).runInSimulatedTime((rookery) =>
         rookery.groups.create(`of ${creator}`, others),
       )
       await town.time.pass(minuteMs)
@@ -87,23 +91,25 @@ type UserActions = Omit<SimulatedUser, 'name' | 'friends'>
 function runningClientActions(device: Device): UserActions {
   const lastFrom = async (to: string): Promise<readonly Message[]> => {
     const conversation = to.length >= 32 ? to : `@${to}`
-    const last = await device.do((rookery) =>
+    const last = await device.runInSimulatedTime((rookery) =>
       rookery.history(conversation, { limit: recentMessagesMax }),
     )
     return last.filter(({ kind, direction }) => kind === 'text' && direction === 'in')
   }
   return {
-    write: (to, text, file) => device.do((rookery) => sendToNameOrGroup(rookery, to, text, file)),
+    write: (to, text, file) =>
+      device.runInSimulatedTime((rookery) => sendToNameOrGroup(rookery, to, text, file)),
     async react(from, chance) {
       const message = chance.pick(await lastFrom(from))
       const emoji = chance.pick(emojis) ?? ''
-      if (message !== undefined) await device.do((rookery) => rookery.react(message.key, emoji))
+      if (message !== undefined)
+        await device.runInSimulatedTime((rookery) => rookery.react(message.key, emoji))
       return message !== undefined
     },
     async fetchFile(from) {
       const message = (await lastFrom(from)).findLast(({ file }) => file !== undefined)
       if (message === undefined) return false
-      await device.do(async (rookery) => {
+      await device.runInSimulatedTime(async (rookery) => {
         for await (const _ of rookery.fileOf(message.key)) {
           // Read the whole file, as a user who opens it would.
         }
@@ -132,7 +138,7 @@ function commandLineActions(
     read: () => user.run('inbox'),
     async fetchFile(from) {
       const { ok, notFound } = exitCodes
-      return (await user.expect([ok, notFound], 'save', from, '--to', saved)) === ok
+      return (await user.runExpectingExitCodes([ok, notFound], 'save', from, '--to', saved)) === ok
     },
     close: async () => {},
   }
@@ -152,7 +158,8 @@ async function createUsersWithTwoDevices(
   for (const [i, name] of names.entries()) {
     const first = await registerUser(town, name)
     const second = await addDevice(town, first, name)
-    const look = () => second.do(async (rookery) => (await rookery.messenger()).attend())
+    const look = () =>
+      second.runInSimulatedTime(async (rookery) => (await rookery.messenger()).attend())
     people.push({
       name,
       friends: ringNeighboursOf(names, i),
@@ -181,7 +188,7 @@ export function splitIntoGroups(names: readonly string[]): string[][] {
 
 async function registerUser(town: SimulatedFederation, name: string): Promise<Device> {
   const device = await openDevice(town, name)
-  await device.do((rookery) => rookery.register(name))
+  await device.runInSimulatedTime((rookery) => rookery.register(name))
   return device
 }
 
@@ -195,9 +202,9 @@ async function openDevice(town: SimulatedFederation, name: string): Promise<Devi
 
 async function addDevice(town: SimulatedFederation, first: Device, name: string): Promise<Device> {
   const device = await openDevice(town, name)
-  const code = await device.do((rookery) => rookery.devices.request(name))
-  await first.do((rookery) => rookery.devices.add(code))
-  await device.do(async (rookery) => {
+  const code = await device.runInSimulatedTime((rookery) => rookery.devices.request(name))
+  await first.runInSimulatedTime((rookery) => rookery.devices.add(code))
+  await device.runInSimulatedTime(async (rookery) => {
     await rookery.devices.joined(name)
     await rookery.login()
   })

@@ -52,7 +52,10 @@ const voteAttacks: Readonly<Record<string, VoteAttack>> = {
   },
 }
 
-function voteGuessIfBallotSeen(name: string, ballot: ObservedBallot | undefined): [string, number][] {
+function voteGuessIfBallotSeen(
+  name: string,
+  ballot: ObservedBallot | undefined,
+): [string, number][] {
   return ballot === undefined ? [] : [[name, ballot.choice]]
 }
 

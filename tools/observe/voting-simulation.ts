@@ -23,17 +23,20 @@ export async function simulateVoting({
 }: Omit<SimulationOptions, 'habit' | 'texts'>): Promise<VotingResult> {
   const collectors = Array.from({ length: nodeCount }, () => new ObservationCollector())
   const town = await startSimulatedFederation(directory, nodeCount, time, (node, number) =>
-    withRecording(node, (entry) => collectors[number - 1]?.take(entry)),
+    withRecording(node, (entry) => collectors[number - 1]?.addRecordingEntry(entry)),
   )
-  const people = generateUserNames(users).map((name) => ({ name, device: town.device(name, 'sqlite') }))
+  const people = generateUserNames(users).map((name) => ({
+    name,
+    device: town.device(name, 'sqlite'),
+  }))
   for (const { name, device } of people) {
     await device.open()
-    await device.do((rookery) => rookery.register(name))
+    await device.runInSimulatedTime((rookery) => rookery.register(name))
   }
   const [organiser] = people
   if (organiser === undefined) throw new RangeError('Nobody votes.')
   const choices = Array.from({ length: choiceCount }, (_, i) => `Choice ${i + 1}`)
-  const { link } = await organiser.device.do(({ polls }) =>
+  const { link } = await organiser.device.runInSimulatedTime(({ polls }) =>
     polls.create('Which one?', choices, { ageDays: 0 }),
   )
   const chance = createSeededRandom(seed)
@@ -43,7 +46,7 @@ export async function simulateVoting({
   })
   for (const { device, choice, atMs } of votes.toSorted((a, b) => a.atMs - b.atMs)) {
     await time.pass(Math.max(0, startMs + atMs - time.elapsedMs))
-    await device.do(({ polls }) => polls.vote(link, choice))
+    await device.runInSimulatedTime(({ polls }) => polls.vote(link, choice))
   }
   tell(`votes: ${users} people have voted, and their ballots leave`)
   const isOver = () => collectors.every(({ ballots }) => ballots.size === users)

@@ -4,7 +4,7 @@ import { deadlineIn } from '../../client/core/deadlines.js'
 import { FileTransfers } from '../../client/messaging/files/file-transfers.js'
 import { createRecipientDirectory } from '../../client/messaging/mail/recipient-directory.js'
 import type { Messenger } from '../../client/messaging/messenger.js'
-import { ownDeviceKeyFor, type ConnectedUser, timeoutMs } from './person.js'
+import { type ConnectedUser, ownDeviceKeyFor, timeoutMs } from './person.js'
 
 /**
  * Opens the user's file transfers, and resumes those that an earlier run left unfinished. The caller must close the

@@ -156,7 +156,11 @@ export async function openPersonMessenger(
  * Returns the device key with which this data directory logs in under the name.
  * @throws ClientError `not-owner`
  */
-export async function ownDeviceKeyFor(home: Home, client: Client, name: string): Promise<Uint8Array> {
+export async function ownDeviceKeyFor(
+  home: Home,
+  client: Client,
+  name: string,
+): Promise<Uint8Array> {
   const device = await findDeviceKey(home, name, client, { timeoutMs })
   if (device !== undefined) return device
   throw new ClientError('not-owner', `'${name}' does not list a device of this home.`)

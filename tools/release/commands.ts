@@ -31,5 +31,7 @@ export async function runInFolderForStdout(
 /** Runs the npm that started this program, or else the one on the PATH. */
 export function runNpmIn(folder: string, args: readonly string[]): Promise<string> {
   const script = process.env.npm_execpath
-  return script ? runInFolderForStdout(folder, process.execPath, [script, ...args]) : runInFolderForStdout(folder, 'npm', args)
+  return script
+    ? runInFolderForStdout(folder, process.execPath, [script, ...args])
+    : runInFolderForStdout(folder, 'npm', args)
 }

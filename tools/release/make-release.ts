@@ -17,10 +17,20 @@ import { packFolderAsTarGz } from './archive.js'
 import { billOfMaterials } from './bill-of-materials.js'
 import { changelogSectionOf } from './changelog.js'
 import { runInFolderForStdout, runNpmIn } from './commands.js'
-import { type Architecture, architectures, dockerEngineArchitecture, buildDockerImageFile } from './image.js'
+import {
+  type Architecture,
+  architectures,
+  buildDockerImageFile,
+  dockerEngineArchitecture,
+} from './image.js'
 import { toPublishedManifest } from './publishable.js'
 import { ReleaseError } from './release-error.js'
-import { assertSourcesMatchRelease, commitTimestampSeconds, copyUnignoredFiles, type ReleaseTarget } from './sources.js'
+import {
+  assertSourcesMatchRelease,
+  commitTimestampSeconds,
+  copyUnignoredFiles,
+  type ReleaseTarget,
+} from './sources.js'
 
 export interface ReleaseOptions extends ReleaseTarget {
   /** The package's name on npm. */
@@ -105,11 +115,13 @@ async function buildImagesAndListOmitted(
     }
     tell(`builds ${image}`)
     const file = join(outputFolder, `rookery-${version}-image-${architecture}.tar.gz`)
-    await buildDockerImageFile({ source, version, seconds, architecture, file }).catch((error: Error) => {
-      if (architecture === own || !(error instanceof ReleaseError)) throw error
-      // This is not fatal, because the base image for another architecture may be unavailable.
-      omitted.set(image, error.message.split('\n').at(-1) ?? '')
-    })
+    await buildDockerImageFile({ source, version, seconds, architecture, file }).catch(
+      (error: Error) => {
+        if (architecture === own || !(error instanceof ReleaseError)) throw error
+        // This is not fatal, because the base image for another architecture may be unavailable.
+        omitted.set(image, error.message.split('\n').at(-1) ?? '')
+      },
+    )
   }
   return omitted
 }
@@ -120,9 +132,8 @@ async function buildImagesAndListOmitted(
  */
 async function exportChatPage(source: string): Promise<string> {
   const importBuilt = (file: string) => import(pathToFileURL(join(source, 'dist', file)).href)
-  const { loadSiteFiles: readSite }: typeof import('../../client/web/site-files.js') = await importBuilt(
-    'client/web/site-files.js',
-  )
+  const { loadSiteFiles: readSite }: typeof import('../../client/web/site-files.js') =
+    await importBuilt('client/web/site-files.js')
   const { exportSite }: typeof import('../../client/web/export-site.js') = await importBuilt(
     'client/web/export-site.js',
   )
@@ -131,7 +142,11 @@ async function exportChatPage(source: string): Promise<string> {
   return folder
 }
 
-async function packNpmTarballInto(outputFolder: string, source: string, name: string): Promise<void> {
+async function packNpmTarballInto(
+  outputFolder: string,
+  source: string,
+  name: string,
+): Promise<void> {
   const file = join(source, 'package.json')
   const manifest = toPublishedManifest(JSON.parse(readFileSync(file, 'utf8')), name)
   writeFileSync(file, `${JSON.stringify(manifest, undefined, 2)}\n`)

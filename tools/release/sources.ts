@@ -40,13 +40,16 @@ export async function assertSourcesMatchRelease({
     throw new ReleaseError(`${folder} is not empty. Delete it, or name another one with --out.`)
   }
   if (isDraft) return
-  const changed = (await runInFolderForStdout(root, 'git', ['status', '--porcelain'])).trimEnd().split('\n')
+  const changed = (await runInFolderForStdout(root, 'git', ['status', '--porcelain']))
+    .trimEnd()
+    .split('\n')
   if (changed[0] !== '') {
     const files = changed.slice(0, shownFiles).map((line) => line.slice(3))
     const others = changed.length > shownFiles ? ', …' : ''
     throw new ReleaseError(`Commit these changes first, or undo them: ${files.join(', ')}${others}`)
   }
-  const commitOf = (what: string) => runInFolderForStdout(root, 'git', ['rev-list', '-n', '1', what])
+  const commitOf = (what: string) =>
+    runInFolderForStdout(root, 'git', ['rev-list', '-n', '1', what])
   const tag = `v${version}`
   if ((await runInFolderForStdout(root, 'git', ['tag', '--list', tag])).trim() === '') return
   if ((await commitOf(`refs/tags/${tag}`)) !== (await commitOf('HEAD'))) {

@@ -27,7 +27,7 @@ export interface AccountabilityChecker {
    * Checks a member's own CLOSE.
    * @param cover The content of the CLOSE, or undefined if the CLOSE was sent without it.
    */
-  closed(closing: EpochClose, cover: CloseContent | undefined): void
+  checkEpochClose(closing: EpochClose, cover: CloseContent | undefined): void
   exposes(evidence: Evidence): void
 }
 
@@ -90,7 +90,7 @@ export function createAccountabilityChecker({
       if (earlier === undefined || earlier === bytesToHex(bytes)) return
       onBroken(`Honest member ${member} can be exposed: two proposals for ${epoch}/${round}.`)
     },
-    closed: checkEpochClose,
+    checkEpochClose,
     exposes(evidence) {
       const { nodeKey, epoch, kind } = verifyEvidence(evidence, census.chain, simulatedSignatures)
       if (census.isFaulty(bytesToHex(nodeKey))) return

@@ -10,7 +10,12 @@ import { createLiarContext, type LiarContext } from './liar-context.js'
 import { falsifyEpochClose } from './lying-epoch-closes.js'
 import { createLyingGatherer, type LyingGatherer } from './lying-gatherer.js'
 import { proposeAgainstVote, sendConflictingProposal } from './lying-proposals.js'
-import { voteForSameValue, sendFalseBatchNumber, sendFarVote, sendVotesDishonestly } from './lying-votes.js'
+import {
+  sendFalseBatchNumber,
+  sendFarVote,
+  sendVotesDishonestly,
+  voteForSameValue,
+} from './lying-votes.js'
 import type { Lie } from './scenario.js'
 import type { MemberNode, WorldContext } from './world-context.js'
 
@@ -32,7 +37,11 @@ export interface LiarTrafficHooks {
   hear(from: NodeId, message: PeerMessage): boolean
 }
 
-export function createLiarTrafficHooks(world: WorldContext, index: number, lies: readonly Lie[]): LiarTrafficHooks {
+export function createLiarTrafficHooks(
+  world: WorldContext,
+  index: number,
+  lies: readonly Lie[],
+): LiarTrafficHooks {
   const liar = createLiarContext(world, index, lies)
   const { chance, has } = liar
   const remembered: PeerMessage[] = []

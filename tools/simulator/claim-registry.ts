@@ -27,7 +27,10 @@ export function createClaimRegistry(nowMs: () => number): ClaimRegistry {
   const times = new Map<Hex, number>()
   const bySlot = new Map<Hex, Hex[]>()
 
-  function whySuccessionIsInvalid(registration: Registration, before: Registration): string | undefined {
+  function whySuccessionIsInvalid(
+    registration: Registration,
+    before: Registration,
+  ): string | undefined {
     if (before.action === 'retire') {
       return registration.action === 'claim' ? undefined : 'only a claim follows a retirement'
     }

@@ -73,7 +73,7 @@ export function createNodes(deps: PopulationDeps): WorldNodes {
     const [sender, receiver] = [nodes[from], nodes[to]]
     if (sender === undefined || receiver?.driver === undefined) return
     world.trace(() => `${from} -> ${to}  ${describeMessage(message)}`)
-    if (!receiver.liar && !receiver.restored) witness.heard(receiver, message)
+    if (!receiver.liar && !receiver.restored) witness.recordReceivedMessage(receiver, message)
     if (liars.get(to)?.hear(sender.id, message) === false) return
     receiver.driver.receive(sender.id, message)
   }
@@ -123,7 +123,11 @@ export function createNodes(deps: PopulationDeps): WorldNodes {
 
 /** Returns one node's overlay: its connection to the others. */
 function createOverlayForNode(
-  { network, ids, tally }: { network: SimulatedNetwork; ids: readonly NodeId[]; tally: WorldEventCounters },
+  {
+    network,
+    ids,
+    tally,
+  }: { network: SimulatedNetwork; ids: readonly NodeId[]; tally: WorldEventCounters },
   index: number,
 ): Overlay {
   const others = [...ids.keys()].filter((other) => other !== index)

@@ -52,7 +52,7 @@ export class DecisionChecker {
     return this.#bySlot
   }
 
-  valueOf(slot: Hex): Hex | undefined {
+  decidedValueOf(slot: Hex): Hex | undefined {
     return this.#bySlot.get(slot)?.value
   }
 
@@ -69,7 +69,7 @@ export class DecisionChecker {
       return
     }
     this.#bySlot.set(slot, { value, epoch, round })
-    const fault = registry.fault(slot, value, (one) => this.valueOf(one))
+    const fault = registry.fault(slot, value, (one) => this.decidedValueOf(one))
     if (fault !== undefined) {
       onBroken(
         'validity',
@@ -92,7 +92,7 @@ export class DecisionChecker {
     const { federationId, name, sequence, ownerKey } = claim.registration
     if (sequence === 0) return
     const retiredSlot = bytesToHex(nameSlotId(federationId, name, sequence - 1))
-    const retirement = this.valueOf(retiredSlot) ?? ''
+    const retirement = this.decidedValueOf(retiredSlot) ?? ''
     const retired = registry.claim(retirement)
     if (retired?.kind !== 'registration') return
     if (equalBytes(retired.registration.ownerKey, ownerKey)) return

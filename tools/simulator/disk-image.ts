@@ -78,7 +78,8 @@ export function applyWrites(image: DiskImage, writes: TurnWrites, nodeKey: Uint8
     const { federationId, epoch } = manifest.manifest
     image.slots.delete(bytesToHex(manifestSlotId(federationId, epoch)))
   }
-  for (const slot of writes.slots) image.slots.set(slot.key, slotWithOwnStatementsOnly(slot, image, nodeKey))
+  for (const slot of writes.slots)
+    image.slots.set(slot.key, slotWithOwnStatementsOnly(slot, image, nodeKey))
   for (const key of writes.dropped) image.slots.delete(key)
   for (const { certificate, storedAtMs } of writes.certificates) {
     const stored = { certificate, storedAtMs }
@@ -89,7 +90,8 @@ export function applyWrites(image: DiskImage, writes: TurnWrites, nodeKey: Uint8
       image.sorted = undefined
       image.ranges = undefined
     }
-    if (before === undefined || isSameDecisionStoredEarlier(stored, before)) image.certificates.set(key, stored)
+    if (before === undefined || isSameDecisionStoredEarlier(stored, before))
+      image.certificates.set(key, stored)
   }
   for (const { epoch, member, from, certified } of writes.coverPages ?? []) {
     const key = batchNumberMapKey(epoch, member)

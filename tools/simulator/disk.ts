@@ -8,7 +8,13 @@ import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
 import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import { encodeCertificate } from '../../proto/names/certificate.js'
-import { applyWrites, batchNumberMapKey, copyImage, createImage, type DiskImage } from './disk-image.js'
+import {
+  applyWrites,
+  batchNumberMapKey,
+  copyImage,
+  createImage,
+  type DiskImage,
+} from './disk-image.js'
 
 export interface DiskDeps {
   readonly nodeKey: Uint8Array
@@ -135,13 +141,14 @@ function createReadMethods(
         undefined,
       ),
     certificateOf: (slot) => image().certificates.get(bytesToHex(slot)),
-    encodedOf(slot) {
+    encodedCertificateOfSlot(slot) {
       const stored = image().certificates.get(bytesToHex(slot))
       if (stored === undefined) return undefined
       return { bytes: encodeCertificate(stored.certificate), storedAtMs: stored.storedAtMs }
     },
     certifiedSlots: () => sortedSlots(image()),
-    idOf: (slot) => image().certificates.get(bytesToHex(slot))?.certificate.registration.id,
+    certifiedIdOfSlot: (slot) =>
+      image().certificates.get(bytesToHex(slot))?.certificate.registration.id,
     certifiedAfter(after, countMax) {
       const sorted = sortedSlots(image())
       const from =
@@ -150,14 +157,14 @@ function createReadMethods(
     },
     rangeSet: () => ranges,
     manifests: () => image().manifests,
-    slots: () => [...image().slots.values()],
-    closings: (epoch) => image().closings.get(epoch) ?? [],
+    undecidedSlots: () => [...image().slots.values()],
+    epochCloses: (epoch) => image().closings.get(epoch) ?? [],
     coverPages(epoch, member, length) {
       const pages = image().coverPages.get(batchNumberMapKey(epoch, member)) ?? []
       if (pages.length < length) throw new Error(`A cover of ${length} names has ${pages.length}`)
       return pages.slice(0, length)
     },
-    settled: () => image().settled,
+    settledEpoch: () => image().settled,
     evidence: () => [...image().evidence],
     vouchers: () => [...image().vouchers],
     batchNumber: (epoch, member) => image().batchNumbers.get(batchNumberMapKey(epoch, member)),

@@ -24,7 +24,7 @@ const processingMs = 1
 
 export interface DoubleVoteChecker {
   /** Records a message that an honest node receives. */
-  heard(node: MemberNode, message: PeerMessage): void
+  recordReceivedMessage(node: MemberNode, message: PeerMessage): void
   /**
    * Describes a double vote that a node received but has no evidence for, if there is one. Call it once the world is
    * idle.
@@ -42,13 +42,13 @@ export function createDoubleVoteChecker(world: WorldContext): DoubleVoteChecker 
 
   function keepsVotesOfRound(node: MemberNode, { slot, epoch, round }: Vote): boolean {
     const key = bytesToHex(slot)
-    const open = node.disk.slots().find((one) => one.key === key)
-    return open?.epoch === epoch && rounds.newest(node, key, epoch) === round
+    const open = node.disk.undecidedSlots().find((one) => one.key === key)
+    return open?.epoch === epoch && rounds.highestReceivedRound(node, key, epoch) === round
   }
 
   function recordReceivedMessage(node: MemberNode, message: PeerMessage): void {
     if (!hasLiars) return
-    rounds.heard(node, message)
+    rounds.recordRoundsInMessage(node, message)
     if (message.kind !== 'batch' || !isByLiar(world, message.batch)) return
     const { votes, member } = message.batch
     const { life: incarnation } = node
@@ -75,7 +75,7 @@ export function createDoubleVoteChecker(world: WorldContext): DoubleVoteChecker 
   }
 
   return {
-    heard: recordReceivedMessage,
+    recordReceivedMessage,
     unexposed() {
       for (const [node, liars] of caught) {
         if (node.restored) continue
@@ -106,11 +106,11 @@ class ReceivedRounds {
    */
   readonly #byBytes = new Map<Uint8Array, number[][]>()
 
-  newest({ index }: MemberNode, slot: Hex, epoch: number): number | undefined {
+  highestReceivedRound({ index }: MemberNode, slot: Hex, epoch: number): number | undefined {
     return this.#newest.get(slot)?.[epoch]?.[index]
   }
 
-  heard(node: MemberNode, message: PeerMessage): void {
+  recordRoundsInMessage(node: MemberNode, message: PeerMessage): void {
     switch (message.kind) {
       case 'batch':
         for (const vote of message.batch.votes) this.#recordRound(node, vote.slot, vote)

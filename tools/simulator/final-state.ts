@@ -46,7 +46,7 @@ function findUnfinishedMemberWork(
   const { status } = driver
   if (status.epoch !== epoch) return `is in epoch ${status.epoch} of ${epoch}`
   if (!status.settled) return `has not settled in epoch ${epoch}`
-  const open = disk.slots().find(({ key }) => !mayStayOpen(world, key))
+  const open = disk.undecidedSlots().find(({ key }) => !mayStayOpen(world, key))
   if (open !== undefined) {
     return `slot ${shortId(open.slot)} is undecided in round ${open.epoch}/${open.round} (${open.step})`
   }

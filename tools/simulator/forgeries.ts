@@ -191,7 +191,7 @@ function forgeEpochClose(world: WorldContext, chance: RandomStream, node: Member
   const epoch = Math.max(0, census.newest.epoch - chance.below(2))
   const covered = world.nodes
     .filter(({ index }) => index !== node.index)
-    .flatMap(({ disk }) => disk.closings(epoch))
+    .flatMap(({ disk }) => disk.epochCloses(epoch))
   if (covered.length === 0) return undefined
   const { closing: theirs, cover } = chance.pick(covered)
   const signature = node.key.sign(theirs.bytes)

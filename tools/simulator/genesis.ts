@@ -2,10 +2,10 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { uint32BigEndianBytes } from '../../proto/basics/bytes.js'
 import {
-  signManifestApproval,
   type CertifiedManifest,
   decodeManifest,
   encodeManifest,
+  signManifestApproval,
 } from '../../proto/members/manifest.js'
 import { defaultNameGrammar } from '../../proto/names/names.js'
 import { keyOfNode, nameOfNode } from './node-identity.js'

@@ -6,7 +6,11 @@ import type { MemberNode, WorldContext } from './world-context.js'
 const firstBatchNumber = 1_000
 
 /** Signs a vote as the given node. Returns undefined if the node has no voting key for that epoch. */
-export function signVoteAs(world: WorldContext, node: MemberNode, vote: Vote): VoteBatch | undefined {
+export function signVoteAs(
+  world: WorldContext,
+  node: MemberNode,
+  vote: Vote,
+): VoteBatch | undefined {
   const member = world.promises.census.memberOf(vote.epoch, node.id)
   const signer = node.keys.signer(vote.epoch)
   if (member === undefined || signer === undefined) return undefined

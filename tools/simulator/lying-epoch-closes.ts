@@ -25,7 +25,8 @@ export function falsifyEpochClose(
   // An honest member serves the content on request. The liar's version includes it in the message.
   const cover =
     message.cover ??
-    self?.disk.closings(closing.epoch).find((one) => one.closing.member === closing.member)?.cover
+    self?.disk.epochCloses(closing.epoch).find((one) => one.closing.member === closing.member)
+      ?.cover
   if (cover === undefined) return [[message, 'all']]
   const withoutLocks = { certified: chance.happens(0.5) ? [] : cover.certified, locks: [] }
   if (lies.includes('unfetchable-closings') && chance.happens(0.8)) {

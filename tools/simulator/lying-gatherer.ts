@@ -78,7 +78,7 @@ export function createLyingGatherer(liar: LiarContext): LyingGatherer {
       if (message.kind !== 'batch' || divided.size === 0) return true
       const { votes } = message.batch
       for (const { vote, proof } of provenVotesOf(markAsVerified(message.batch))) {
-        if (divided.has(bytesToHex(vote.slot))) quorums.add(vote, proof)
+        if (divided.has(bytesToHex(vote.slot))) quorums.addAndSendOnQuorum(vote, proof)
       }
       // Hide votes for other values from the liar's driver, which would broadcast the rival claim.
       return votes.every(({ slot, value }) => {
@@ -108,7 +108,7 @@ class CollectedVotes {
     this.#liar = liar
   }
 
-  add(vote: Vote, proof: VoteProof): void {
+  addAndSendOnQuorum(vote: Vote, proof: VoteProof): void {
     if (vote.value === undefined || vote.round > 0) return
     const key = [vote.slot, vote.value].map(bytesToHex).concat(vote.phase, `${vote.epoch}`).join()
     const proofs = this.#proofs.get(key) ?? this.#votesOfAllLiars(vote)
@@ -126,13 +126,19 @@ class CollectedVotes {
     const { stage: world } = this.#liar
     const proofs = world.nodes.flatMap((node) => {
       const batch = node.liar ? signVoteAs(world, node, vote) : undefined
-      return batch === undefined ? [] : provenVotesOf(markAsVerified(batch)).map(({ proof }) => proof)
+      return batch === undefined
+        ? []
+        : provenVotesOf(markAsVerified(batch)).map(({ proof }) => proof)
     })
     return new Map(proofs.map((proof) => [proof.member, proof]))
   }
 
   /** Sends a polka or certificate to a random half of the other nodes, regardless of how they have voted. */
-  #sendQuorumToRandomHalf({ slot, epoch, round, phase }: Vote, value: Uint8Array, proofs: VoteProof[]): void {
+  #sendQuorumToRandomHalf(
+    { slot, epoch, round, phase }: Vote,
+    value: Uint8Array,
+    proofs: VoteProof[],
+  ): void {
     const liar = this.#liar
     if (phase === 'prevote') {
       const polka = { kind: 'polka', slot, value, epoch, round, prevotes: proofs } as const

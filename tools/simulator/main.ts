@@ -144,7 +144,9 @@ function checkPollWorldsPass(): boolean {
   }
   const [first] = failures
   if (trace && (isPollsOnly || first !== undefined)) {
-    const tracedScenario = first ? shrinkFailingPollScenario(first, planted) : makePollScenario(from, members)
+    const tracedScenario = first
+      ? shrinkFailingPollScenario(first, planted)
+      : makePollScenario(from, members)
     printScenario(tracedScenario, first)
     runPollScenario(tracedScenario, { planted, trace: (line) => console.log(line) })
   }

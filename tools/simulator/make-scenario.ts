@@ -3,7 +3,7 @@ import { faultsTolerated } from '../../proto/decisions/quorum.js'
 import { type BlindSpot, makeBlindSpot } from './make-blind-spot.js'
 import { planMembershipChanges } from './make-changes.js'
 import type { LinkQuality } from './network.js'
-import { type RandomStream, createRandomStream } from './random-streams.js'
+import { createRandomStream, type RandomStream } from './random-streams.js'
 import {
   type ChangePlan,
   gatheringLies,
@@ -75,7 +75,9 @@ export function makeScenario(seed: number, options: ScenarioOptions = {}): Scena
   // The quarantine must be even, because the encoding of a policy gives odd values another meaning
   // (proto/members/policy.ts).
   const quarantineMs = 2 * Math.floor(chance.between(300, 900) / 2)
-  const owners = ownerPlans(parameters).map((plan) => maybeReclaimAfterRetiring(plan, reclaimChance))
+  const owners = ownerPlans(parameters).map((plan) =>
+    maybeReclaimAfterRetiring(plan, reclaimChance),
+  )
   const invited = createRandomStream(seed, 'invitations')
   const invitations = invitationPlan(invited, owners)
   const changes = plan?.changes ?? restored?.changes ?? []
@@ -185,7 +187,10 @@ function maybeReclaimAfterRetiring(plan: OwnerPlan, chance: RandomStream): Owner
 }
 
 /** Makes names require an invitation in about a third of all worlds, from the start or from a policy change on. */
-function invitationPlan(chance: RandomStream, owners: readonly OwnerPlan[]): InvitationPlan | undefined {
+function invitationPlan(
+  chance: RandomStream,
+  owners: readonly OwnerPlan[],
+): InvitationPlan | undefined {
   if (!chance.happens(0.35)) return undefined
   return {
     isFromStart: chance.happens(0.8),

@@ -79,7 +79,7 @@ class SimulatedNode implements MemberNode {
           ? this.#diskChance.exponential(slowSyncMs)
           : plan.syncMs && this.#diskChance.exponential(plan.syncMs),
       onDurable: (writes) => {
-        if (this.#isHonest) world.promises.stored(this.id, writes)
+        if (this.#isHonest) world.promises.checkDurableWrites(this.id, writes)
         if (writes.closings.length > 0) deps.onClosing(this)
       },
     })
@@ -116,7 +116,7 @@ class SimulatedNode implements MemberNode {
       nodeKey: this.key.publicKey,
       settings,
       onFault: (fault) =>
-        world.promises.broken('no fault', `${name} gave up: ${describeFault(fault)}`),
+        world.promises.reportBrokenPromise('no fault', `${name} gave up: ${describeFault(fault)}`),
       planted: this.liar ? undefined : planted,
       keepsOutFormerOwners: plan.isOfEarlierVersion,
       gathersNoVotes: plan.isOfEarlierVersion,
@@ -159,7 +159,7 @@ class SimulatedNode implements MemberNode {
     const { overlay, wrapOverlay, stage: world } = this.#deps
     const guardedSend = (message: PeerMessage, send: () => void) => {
       if (incarnation !== this.#incarnation) return
-      if (this.#isHonest) world.promises.said(this.id, message)
+      if (this.#isHonest) world.promises.checkSentMessage(this.id, message)
       send()
     }
     const guarded: Overlay = {

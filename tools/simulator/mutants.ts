@@ -5,7 +5,12 @@ import { type PlantedFault, plantedFaults } from '../../cluster/rules/planted-fa
 import { pollFaults } from './polls/poll-faults.js'
 import { findPollFault } from './polls/run-polls.js'
 import { runSeeds } from './run-seeds.js'
-import { breaksProtocolPromise, failsWithinFaultAssumption, type WorldVerdict, simulateSeed } from './verdict.js'
+import {
+  breaksProtocolPromise,
+  failsWithinFaultAssumption,
+  simulateSeed,
+  type WorldVerdict,
+} from './verdict.js'
 
 const { from, seeds, threads } = await yargs(hideBin(process.argv))
   .scriptName('simulate:mutants')

@@ -62,7 +62,14 @@ export function createNetwork(deps: NetworkDeps, quality: LinkQuality): Simulate
   /** The number of active cuts on each link. */
   const cuts = new Uint8Array(nodes * nodes)
   const drops = new Set<ActiveDrop>()
-  const network: SimulatedNetwork = { quality, send, canReach, cut: cutLinkOneWay, drop: addDropRule, healAll }
+  const network: SimulatedNetwork = {
+    quality,
+    send,
+    canReach,
+    cut: cutLinkOneWay,
+    drop: addDropRule,
+    healAll,
+  }
 
   function healAll(): void {
     cuts.fill(0)

@@ -3,17 +3,22 @@
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import {
   type ApprovedManifest,
-  signManifestApproval,
   decodeManifest,
   encodeManifest,
   type Manifest,
   type Member,
+  signManifestApproval,
 } from '../../proto/members/manifest.js'
 import type { FederationPolicy } from '../../proto/members/policy.js'
 import { defaultNameGrammar } from '../../proto/names/names.js'
 import type { Change, ChangePlan } from './scenario.js'
 import type { MemberNode } from './world-context.js'
-import { type AwaitedActor, randomStreamOf, submitClaim, type WorldContext } from './world-context.js'
+import {
+  type AwaitedActor,
+  randomStreamOf,
+  submitClaim,
+  type WorldContext,
+} from './world-context.js'
 
 const retryMs = 900
 const changeGapMinMs = 150
@@ -65,7 +70,8 @@ export function startOperators(world: WorldContext): AwaitedActor {
 
   function schedulePendingChange(): void {
     const plan = scenario.changes[next]
-    if (plan !== undefined) time.after(Math.max(changeGapMinMs, plan.atMs - time.nowMs), submitCurrentPlannedChange)
+    if (plan !== undefined)
+      time.after(Math.max(changeGapMinMs, plan.atMs - time.nowMs), submitCurrentPlannedChange)
   }
 
   schedulePendingChange()

@@ -13,7 +13,12 @@ import type { Signer } from '../../proto/signatures/signatures.js'
 import type { RandomStream } from './random-streams.js'
 import type { OwnerPlan, OwnerStep } from './scenario.js'
 import { fakeP256Signer } from './signatures.js'
-import { type AwaitedActor, randomStreamOf, submitClaim, type WorldContext } from './world-context.js'
+import {
+  type AwaitedActor,
+  randomStreamOf,
+  submitClaim,
+  type WorldContext,
+} from './world-context.js'
 
 const issuedAtMs = 1_795_228_759_123
 /** The delay before a client retries after a temporary refusal. */
@@ -139,7 +144,12 @@ class SimulatedNameOwner implements AwaitedActor {
       issuedAtMs,
       nonce: sha256(asciiBytes(`${this.#plan.label} ${this.#statementNumber}`)).subarray(0, 16),
     }
-    return signRegistration(content, signer, 0, rotates ? this.#signerForKeyNumber(this.#keyNumber) : undefined)
+    return signRegistration(
+      content,
+      signer,
+      0,
+      rotates ? this.#signerForKeyNumber(this.#keyNumber) : undefined,
+    )
   }
 
   /**
@@ -155,7 +165,9 @@ class SimulatedNameOwner implements AwaitedActor {
       const onAnswer = (answer: ClaimOutcome) => this.#handleAnswer(request, answer)
       submitClaim(world, chance, node, claimOf(statement), onAnswer, this.#voucherFor(statement))
     }
-    request.cancelRetry = world.time.after(this.#plan.patienceMs, () => this.#submitWithRetries(request))
+    request.cancelRetry = world.time.after(this.#plan.patienceMs, () =>
+      this.#submitWithRetries(request),
+    )
   }
 
   /** Retries after a delay. A refusal is an answer, so the owner does not count as waiting meanwhile. */
@@ -181,7 +193,10 @@ class SimulatedNameOwner implements AwaitedActor {
   #onDecided(request: OwnerRequest, winner: Registration): void {
     request.cancelRetry()
     this.#request = undefined
-    if (!request.statements.some(({ id }) => equalBytes(id, winner.id)) && !this.#hasOwnKey(winner)) {
+    if (
+      !request.statements.some(({ id }) => equalBytes(id, winner.id)) &&
+      !this.#hasOwnKey(winner)
+    ) {
       this.#isDone = true
       return
     }

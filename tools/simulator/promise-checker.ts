@@ -13,7 +13,11 @@ import type { Certificate } from '../../proto/names/certificate.js'
 import { type AccountabilityChecker, createAccountabilityChecker } from './accountability.js'
 import { type ClaimRegistry, createClaimRegistry } from './claim-registry.js'
 import { type Decision, DecisionChecker } from './decisions.js'
-import { type MembershipAndFaultTracker, createMembershipTracker, memberCountOf } from './member-census.js'
+import {
+  createMembershipTracker,
+  type MembershipAndFaultTracker,
+  memberCountOf,
+} from './member-census.js'
 import { type CastVote, createVoteLedger, type VoteLedger } from './vote-ledger.js'
 import type { VoucherIssuer } from './voucher-issuer.js'
 
@@ -46,18 +50,18 @@ export interface PromiseChecker {
   readonly census: MembershipAndFaultTracker
   readonly registry: ClaimRegistry
   /** Returns the value that can be certified for a slot, whether or not a node has assembled the certificate. */
-  decided(slot: Hex): Hex | undefined
+  decidedValueOf(slot: Hex): Hex | undefined
   /** All decisions by slot, each with its round. */
   readonly decisions: ReadonlyMap<Hex, Decision>
   /** Returns the highest sequence number of a name for which a client has seen a certificate. */
   highestSequenceSeenByClients(name: string): number | undefined
   /** The values of the certificates that clients have seen, by slot. */
   readonly seen: ReadonlyMap<Hex, Hex>
-  broken(promise: PromiseName, sentence: string): void
+  reportBrokenPromise(promise: PromiseName, sentence: string): void
   /** Checks a message that an honest member sends. */
-  said(member: Hex, message: PeerMessage): void
+  checkSentMessage(member: Hex, message: PeerMessage): void
   /** Checks writes that have become durable on an honest member's disk. */
-  stored(member: Hex, writes: TurnWrites): void
+  checkDurableWrites(member: Hex, writes: TurnWrites): void
   checkCertificateSeenByClient(certificate: Certificate): void
 }
 
@@ -88,7 +92,7 @@ class WorldPromiseChecker implements PromiseChecker {
       vouching,
       quarantineMs: genesis.manifest.policy.quarantineMs,
       nowMs,
-      onBroken: (promise, sentence) => this.broken(promise, sentence),
+      onBroken: (promise, sentence) => this.reportBrokenPromise(promise, sentence),
       onDecided,
     })
     const census = createMembershipTracker(genesis, (epoch) => this.#ledger.recount(epoch))
@@ -96,20 +100,20 @@ class WorldPromiseChecker implements PromiseChecker {
       census,
       onCertifiable: (...certifiable) => decisions.recordAndCheckDecision(...certifiable),
       onTwoVotes: (vote, earlier) =>
-        this.broken('accountability', describeDoubleVote(vote, earlier)),
+        this.reportBrokenPromise('accountability', describeDoubleVote(vote, earlier)),
       onLostEpoch: (epoch) => decisions.onLostEpoch(epoch),
     })
     this.#accountability = createAccountabilityChecker({
       census,
       ledger: this.#ledger,
-      onBroken: (sentence) => this.broken('accountability', sentence),
+      onBroken: (sentence) => this.reportBrokenPromise('accountability', sentence),
     })
     this.registry = registry
     this.census = census
     this.#decisions = decisions
   }
 
-  broken(promise: PromiseName, sentence: string): void {
+  reportBrokenPromise(promise: PromiseName, sentence: string): void {
     this.#deps.onBroken({ promise, sentence })
   }
 
@@ -117,8 +121,8 @@ class WorldPromiseChecker implements PromiseChecker {
     return this.#decisions.bySlot
   }
 
-  decided(slot: Hex): Hex | undefined {
-    return this.#decisions.valueOf(slot)
+  decidedValueOf(slot: Hex): Hex | undefined {
+    return this.#decisions.decidedValueOf(slot)
   }
 
   highestSequenceSeenByClients(name: string): number | undefined {
@@ -127,7 +131,7 @@ class WorldPromiseChecker implements PromiseChecker {
 
   // ---------------------------------------------------------------- messages of honest members
 
-  said(node: Hex, message: PeerMessage): void {
+  checkSentMessage(node: Hex, message: PeerMessage): void {
     if (this.#inspected.has(message)) return
     this.#inspected.add(message)
     switch (message.kind) {
@@ -176,12 +180,12 @@ class WorldPromiseChecker implements PromiseChecker {
     { closing, cover }: { readonly closing: EpochClose; readonly cover?: CloseContent },
   ): void {
     const isOwn = this.census.memberOf(closing.epoch, node) === closing.member
-    if (isOwn) this.#accountability.closed(closing, cover)
+    if (isOwn) this.#accountability.checkEpochClose(closing, cover)
   }
 
   // ---------------------------------------------------------------- durable writes
 
-  stored(node: Hex, writes: TurnWrites): void {
+  checkDurableWrites(node: Hex, writes: TurnWrites): void {
     for (const manifest of writes.manifests) this.#recordStoredManifest(node, manifest)
     for (const slot of writes.slots) this.#recordStoredSlot(node, slot)
     for (const { certificate } of writes.certificates) {
@@ -202,10 +206,13 @@ class WorldPromiseChecker implements PromiseChecker {
     }
     const isNew = this.census.manifest(epoch) === undefined
     if (!this.census.decided(manifest))
-      this.broken('agreement', `Epoch ${epoch} has two manifests.`)
-    const known = this.decided(slot)
+      this.reportBrokenPromise('agreement', `Epoch ${epoch} has two manifests.`)
+    const known = this.decidedValueOf(slot)
     if (known === undefined || known !== bytesToHex(id)) {
-      this.broken('agreement', `Manifest ${epoch} is stored, but its votes do not exist.`)
+      this.reportBrokenPromise(
+        'agreement',
+        `Manifest ${epoch} is stored, but its votes do not exist.`,
+      )
     }
     if (isNew) this.#deps.onEpoch(manifest)
   }
@@ -251,7 +258,7 @@ class WorldPromiseChecker implements PromiseChecker {
       if (member !== undefined) left |= 1 << member
     }
     if (memberCountOf(left) < quorum) {
-      this.broken(
+      this.reportBrokenPromise(
         'durability',
         `A client saw ${value.slice(0, 6)}; its votes would not survive a crash.`,
       )
@@ -263,8 +270,8 @@ class WorldPromiseChecker implements PromiseChecker {
 
   #checkIsDecided({ registration, epoch, round }: Certificate): void {
     const slot = bytesToHex(registration.slot)
-    if (this.decided(slot) === bytesToHex(registration.id)) return
-    this.broken(
+    if (this.decidedValueOf(slot) === bytesToHex(registration.id)) return
+    this.reportBrokenPromise(
       'agreement',
       `A certificate of slot ${slot.slice(0, 6)} in round ${epoch}/${round} has not the votes.`,
     )

@@ -34,10 +34,20 @@ interface QuorumAnswers {
 export function startLookUp(world: WorldContext, name: string, number: number): void {
   const chance = randomStreamOf(world, `look-up ${number}`)
   world.tally.lookUp()
-  queryQuorum(world, chance, { name, seen: world.promises.highestSequenceSeenByClients(name) }, attemptsMax)
+  queryQuorum(
+    world,
+    chance,
+    { name, seen: world.promises.highestSequenceSeenByClients(name) },
+    attemptsMax,
+  )
 }
 
-function queryQuorum(world: WorldContext, chance: RandomStream, lookUp: LookUp, tries: number): void {
+function queryQuorum(
+  world: WorldContext,
+  chance: RandomStream,
+  lookUp: LookUp,
+  tries: number,
+): void {
   const manifest = world.promises.census.newest
   const answers: QuorumAnswers = { answers: 0, sequence: undefined, pending: false }
   let hasEpochChanged = false
@@ -70,7 +80,7 @@ function addMemberLookupAnswer(
     answers.answers += 1
     return undefined
   }
-  const known = driver.look(name)
+  const known = driver.lookUpName(name)
   world.trace(() => `node ${index} answers a look-up of ${name}: ${describeLookupResult(known)}`)
   if (driver.status.epoch > epoch) return 'newer'
   if (known.kind === 'certificate') {
@@ -93,7 +103,7 @@ function checkLookUp(
   { sequence, pending }: QuorumAnswers,
 ): void {
   if (seen === undefined || pending || (sequence !== undefined && sequence >= seen)) return
-  world.promises.broken(
+  world.promises.reportBrokenPromise(
     'lookup',
     `q members of epoch ${epoch} say that ${name} ` +
       `${sequence === undefined ? 'is not registered' : `stands at sequence ${sequence}`}; ` +

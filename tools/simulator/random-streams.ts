@@ -1,5 +1,5 @@
 /** Seeded randomness. Every random choice in a world comes from its seed, through independent streams. */
-import { sampleExponential, type Random, seededRandom } from '../localnet/network/seeded-random.js'
+import { type Random, sampleExponential, seededRandom } from '../localnet/network/seeded-random.js'
 
 export interface RandomStream {
   happens(probability: number): boolean

@@ -16,10 +16,10 @@ import { nodeEd25519Signer, nodeP256Signer, nodeSignatures } from '../../node/ke
 import { defaultSettings } from '../../node/settings.js'
 import { asciiBytes, bytesToHex } from '../../proto/basics/bytes.js'
 import {
-  signManifestApproval,
   type CertifiedManifest,
   decodeManifest,
   encodeManifest,
+  signManifestApproval,
 } from '../../proto/members/manifest.js'
 import { defaultNameGrammar } from '../../proto/names/names.js'
 import { type Registration, signRegistration } from '../../proto/names/registration.js'
@@ -229,6 +229,8 @@ function createGenesis(signers: readonly MemberSigners[]): CertifiedManifest {
     random: sha256(asciiBytes('growth')),
   })
   const manifest = decodeManifest(bytes)
-  const approvals = signers.map(({ node }, i) => signManifestApproval(manifest.federationId, bytes, i, node))
+  const approvals = signers.map(({ node }, i) =>
+    signManifestApproval(manifest.federationId, bytes, i, node),
+  )
   return { manifest, approvals, round: 0, precommits: [] }
 }

@@ -26,7 +26,7 @@ export function createRoundCounter(): RoundCounter {
   let most = 0
 
   function countFromHere(nodes: readonly MemberNode[], concerns: (key: Hex) => boolean): void {
-    for (const slot of nodes.flatMap(({ disk, liar }) => (liar ? [] : disk.slots()))) {
+    for (const slot of nodes.flatMap(({ disk, liar }) => (liar ? [] : disk.undecidedSlots()))) {
       if (!concerns(slot.key)) continue
       const known = startRounds.get(slot.key)
       if (known === undefined || compareRounds(slot, known) > 0) startRounds.set(slot.key, slot)

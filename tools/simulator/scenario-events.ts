@@ -73,7 +73,12 @@ function startEvent(
   }
 }
 
-function crashAndScheduleRestart(deps: ActsDeps, node: MemberNode, forMs: number, chance: RandomStream): void {
+function crashAndScheduleRestart(
+  deps: ActsDeps,
+  node: MemberNode,
+  forMs: number,
+  chance: RandomStream,
+): void {
   if (node.driver === undefined) return
   const { unsynced } = node.disk
   const kept = chance.below(unsynced + 1)

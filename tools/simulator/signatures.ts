@@ -14,9 +14,11 @@ const kindOfOwner = 0x6f776e72
 
 export const simulatedSignatures: SignatureVerifier = {
   verifyEd25519: (publicKey, message, signature) =>
-    publicKey.length === nodeKeyBytes && isValidFakeSignature(kindOfNode, publicKey, message, signature),
+    publicKey.length === nodeKeyBytes &&
+    isValidFakeSignature(kindOfNode, publicKey, message, signature),
   verifyP256: (publicKey, message, signature) =>
-    publicKey.length === ownerKeyBytes && isValidFakeSignature(kindOfOwner, publicKey, message, signature),
+    publicKey.length === ownerKeyBytes &&
+    isValidFakeSignature(kindOfOwner, publicKey, message, signature),
 }
 
 /**

@@ -29,7 +29,11 @@ export interface WorldVerdict {
   readonly events: number
 }
 
-export function simulateSeed(seed: number, wish: ScenarioOptions, planted?: PlantedFault): WorldVerdict {
+export function simulateSeed(
+  seed: number,
+  wish: ScenarioOptions,
+  planted?: PlantedFault,
+): WorldVerdict {
   const { scenario, broken, outside, tally, contested, roundsAfterHealing, events } = playScenario(
     makeScenario(seed, wish),
     { planted },

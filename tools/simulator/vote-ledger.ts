@@ -5,7 +5,7 @@
  */
 import type { Hex } from '../../cluster/rules/slot.js'
 import type { Phase } from '../../proto/decisions/votes.js'
-import { type MembershipAndFaultTracker, type MemberSet, memberCountOf } from './member-census.js'
+import { type MemberSet, type MembershipAndFaultTracker, memberCountOf } from './member-census.js'
 
 export interface CastVote {
   readonly slot: Hex
@@ -59,7 +59,12 @@ export function createVoteLedger(deps: LedgerDeps): VoteLedger {
   const counts = new Map<string, PrecommitCount>()
   const highest = new Map<string, Map<Hex, number>>()
 
-  function getOrCreatePrecommitCount(slot: Hex, epoch: number, round: number, value: Hex): PrecommitCount {
+  function getOrCreatePrecommitCount(
+    slot: Hex,
+    epoch: number,
+    round: number,
+    value: Hex,
+  ): PrecommitCount {
     const key = `${slot} ${epoch} ${round} ${value}`
     const known = counts.get(key)
     if (known !== undefined) return known

@@ -68,7 +68,10 @@ export function createVoucherIssuer(
       return scenario.nodes[i]?.lies !== undefined && equalBytes(publicKey, nodeKey)
     })
 
-  function nextVoucherDayAndNumber(node: number): { readonly day: number; readonly number: number } {
+  function nextVoucherDayAndNumber(node: number): {
+    readonly day: number
+    readonly number: number
+  } {
     const before = last.get(node)
     const isRepeated = repeats && scenario.nodes[node]?.lies !== undefined
     const isTooOften = (before?.number ?? 0) > sharedNumbersMax

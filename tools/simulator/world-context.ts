@@ -5,10 +5,10 @@ import { RefusedError } from '../../proto/errors.js'
 import type { Voucher } from '../../proto/members/voucher.js'
 import type { Claim } from '../../proto/names/claim.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import { describeClaimOutcome, describeClaim } from './describe.js'
+import { describeClaim, describeClaimOutcome } from './describe.js'
 import type { SimulatedDisk } from './disk.js'
 import type { PromiseChecker } from './promise-checker.js'
-import { type RandomStream, createRandomStream } from './random-streams.js'
+import { createRandomStream, type RandomStream } from './random-streams.js'
 import type { Scenario } from './scenario.js'
 import { simulatedSignatures } from './signatures.js'
 import type { WorldEventCounters } from './tally.js'
@@ -90,7 +90,8 @@ export function submitClaim(
     world.trace(() => `client asks node ${index}: ${describeClaim(claim)}`)
     let answered = false
     handleClaimRequest(node, claim, voucher, (answer) => {
-      if (answered) world.promises.broken('no fault', `Node ${index} answers a claim twice.`)
+      if (answered)
+        world.promises.reportBrokenPromise('no fault', `Node ${index} answers a claim twice.`)
       answered = true
       world.trace(() => `node ${index} answers: ${describeClaimOutcome(answer)}`)
       world.time.after(chance.exponential(mixnetMeanMs), () => {

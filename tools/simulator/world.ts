@@ -79,7 +79,10 @@ export function playScenario(
   try {
     startNodesAndRunWorld(world, nodes)
   } catch (bug) {
-    promises.broken('no fault', bug instanceof Error ? (bug.stack ?? bug.message) : String(bug))
+    promises.reportBrokenPromise(
+      'no fault',
+      bug instanceof Error ? (bug.stack ?? bug.message) : String(bug),
+    )
   }
   const { registry, decisions, census } = promises
   return {
@@ -102,7 +105,7 @@ export function playScenario(
     time.runUntil(scenario.healedAtMs + watchMs)
     runUntilFinished(world, actors, () => broken !== undefined)
     const unexposed = witness.unexposed()
-    if (unexposed !== undefined) promises.broken('accountability', unexposed)
+    if (unexposed !== undefined) promises.reportBrokenPromise('accountability', unexposed)
   }
 }
 
@@ -120,7 +123,8 @@ function runUntilFinished(
     if (why === undefined) return
     if (promises.decisions.size !== decided) decidedAtMs = time.nowMs
     decided = promises.decisions.size
-    if (time.nowMs - decidedAtMs > decisionTimeoutMs) promises.broken('termination', `${why}.`)
+    if (time.nowMs - decidedAtMs > decisionTimeoutMs)
+      promises.reportBrokenPromise('termination', `${why}.`)
     time.runUntil(time.nowMs + watchMs)
   }
 }

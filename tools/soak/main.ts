@@ -7,7 +7,7 @@ import { createNarrator } from '../start/narrator.js'
 import { openWorkDirectory } from '../start/work-directory.js'
 import { randomSeed, withRunOptions } from './options.js'
 import { ramDiskOrTempDirectory } from './scratch.js'
-import { type SoakResult, runSoakTest } from './soak.js'
+import { runSoakTest, type SoakResult } from './soak.js'
 import { formatFault } from './verdict.js'
 
 const options = await withRunOptions(

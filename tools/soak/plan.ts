@@ -74,11 +74,16 @@ export function makePlan({
     const own = groups.filter(({ members }) => members.includes(name))
     const group = own[randomInt(Math.max(1, own.length))]
     const hasPicture = hasPictures && randomPictureInt(messagesPerPicture) === 0
-    const content = { text: generateMessageText(name, number, randomInt), ...(hasPicture && { hasPicture }) }
+    const content = {
+      text: generateMessageText(name, number, randomInt),
+      ...(hasPicture && { hasPicture }),
+    }
     if (group !== undefined && randomInt(messagesPerGroupMessage) === 0) {
       texts.get(name)?.push({ to: group.title, kind: 'group', ...content })
     } else {
-      texts.get(name)?.push({ to: pickNeighbourAsRecipient(names, at, randomInt), kind: 'pair', ...content })
+      texts
+        .get(name)
+        ?.push({ to: pickNeighbourAsRecipient(names, at, randomInt), kind: 'pair', ...content })
     }
   }
   return {
@@ -116,7 +121,11 @@ function makeGroups(names: readonly string[]): PlannedGroup[] {
   return groups
 }
 
-function generateMessageText(name: string, number: number, randomInt: (below: number) => number): string {
+function generateMessageText(
+  name: string,
+  number: number,
+  randomInt: (below: number) => number,
+): string {
   const text = `${number} by ${name}: ${'la '.repeat(1 + randomInt(30))}`.trim()
   return randomInt(messagesPerLongMessage) === 0 ? text.padEnd(longCharacters, ' la') : text
 }

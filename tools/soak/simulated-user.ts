@@ -11,7 +11,12 @@ import type { Messenger, WriteOptions } from '../../client/messaging/messenger.j
 import type { Timings } from '../../client/messaging/runtime/timings.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import { openFileTransfers } from '../people/files.js'
-import { ensureNameRegistered, openConnectedUser, openPersonMessenger, type ConnectedUser } from '../people/person.js'
+import {
+  type ConnectedUser,
+  ensureNameRegistered,
+  openConnectedUser,
+  openPersonMessenger,
+} from '../people/person.js'
 import type { PlannedGroup, PlannedMessage } from './plan.js'
 import type { UserConfig } from './user-process-requests.js'
 import type { UserReport } from './verdict.js'
@@ -232,7 +237,10 @@ export class LibraryUser {
     // The JPEG magic bytes, by which clients recognize a picture.
     content.set([0xff, 0xd8, 0xff])
     try {
-      const prepared = await this.#files?.prepare(conversation, { content, name: 'picture.jpg' })
+      const prepared = await this.#files?.encryptAndStageUpload(conversation, {
+        content,
+        name: 'picture.jpg',
+      })
       return prepared?.options ?? {}
     } catch (error) {
       if (!(error instanceof ClientError)) throw error

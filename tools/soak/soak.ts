@@ -96,9 +96,9 @@ export async function runSoakTest(options: SoakOptions): Promise<SoakResult> {
     if (isPageNeeded && page === undefined) throw new Error('The chat page is not served.')
     town.push(...createUserProcesses(plan, cluster, options, page))
     const run = new SoakRun(plan, cluster, town, options)
-    await run.open()
+    await run.openUsersAndGroups()
     const openedMs = performance.now() - startedMs
-    await run.talk()
+    await run.sendUntilDeliveredOrStalled()
     await run.removeMemberFromFirstGroup()
     await options.beforeEnd?.(cluster)
     return { ...(await run.collectResults()), figures: { ...run.figures, openedMs } }
@@ -164,7 +164,7 @@ class SoakRun {
     )
   }
 
-  async open(): Promise<void> {
+  async openUsersAndGroups(): Promise<void> {
     const { plan, town } = this
     const { tell } = this.options
     tell(`${plan.users.length} users open their homes and take their names`)
@@ -185,7 +185,7 @@ class SoakRun {
   }
 
   /** Lets the users send their messages, until all are delivered or progress stalls. */
-  async talk(): Promise<void> {
+  async sendUntilDeliveredOrStalled(): Promise<void> {
     const { tell } = this.options
     const { messages } = this.options
     const startedMs = performance.now()
@@ -278,7 +278,11 @@ class SoakRun {
     this.figures.nodeAwayMs = performance.now() - killedMs
   }
 
-  async #waitForSentShare(part: number, sentShare: () => Promise<number>, msMax = Infinity): Promise<void> {
+  async #waitForSentShare(
+    part: number,
+    sentShare: () => Promise<number>,
+    msMax = Infinity,
+  ): Promise<void> {
     const startedMs = performance.now()
     while ((await sentShare()) < part && performance.now() - startedMs < msMax) {
       await pause(pollMs / 4, undefined, { signal: this.options.signal })

@@ -6,9 +6,15 @@ import process from 'node:process'
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import { checks, runCheck } from './checks.js'
-import { formatTotals, type FileOrCheckResult } from './results.js'
+import { type FileOrCheckResult, formatTotals } from './results.js'
 import { root } from './root.js'
-import { needsOwnProcess, needsWholeMachine, selectFiles, takeNextPreferringSameFolder, tiers } from './selection.js'
+import {
+  needsOwnProcess,
+  needsWholeMachine,
+  selectFiles,
+  takeNextPreferringSameFolder,
+  tiers,
+} from './selection.js'
 import { TestProcess } from './test-process.js'
 
 const options = await yargs(hideBin(process.argv))
@@ -56,7 +62,9 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
 process.stdout.on('error', () => process.kill(process.pid, 'SIGTERM'))
 
 const parallelFiles = files.filter((file) => !needsWholeMachine(file))
-await Promise.all(Array.from({ length: options.jobs }, () => runChecksThenQueuedFiles(parallelFiles)))
+await Promise.all(
+  Array.from({ length: options.jobs }, () => runChecksThenQueuedFiles(parallelFiles)),
+)
 await runChecksThenQueuedFiles(files.filter(needsWholeMachine))
 
 const failures = results.filter(({ counts }) => counts.fail > 0)

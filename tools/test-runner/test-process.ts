@@ -3,7 +3,7 @@ import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import process from 'node:process'
-import { type FileReport, failureSkipAndFigureLines, type FileOrCheckResult } from './results.js'
+import { type FileOrCheckResult, type FileReport, failureSkipAndFigureLines } from './results.js'
 import { root } from './root.js'
 
 export interface Options {

@@ -39,7 +39,10 @@ process.once('SIGALRM', () => {
 process.once('exit', () => {
   if (output === '') return
   // A file ended the process, or a test made an assertion after its file had finished.
-  const unreported = new Set([...failureSkipAndFigureLines(output), ...output.trimEnd().split('\n').slice(-5)])
+  const unreported = new Set([
+    ...failureSkipAndFigureLines(output),
+    ...output.trimEnd().split('\n').slice(-5),
+  ])
   process.stderr.write(`The last output of a test process:\n${[...unreported].join('\n')}\n`)
   process.exitCode ||= 1
 })

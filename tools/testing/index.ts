@@ -140,7 +140,9 @@ export async function startCluster<const Name extends string = never>(
       return one
     }
     const entries = await Promise.all(
-      users.map(async (name) => [name, await registerAndAssertReachable(await open(), name)] as const),
+      users.map(
+        async (name) => [name, await registerAndAssertReachable(await open(), name)] as const,
+      ),
     )
     return {
       invite,

@@ -43,7 +43,9 @@ export async function openRegisteredUsers(
   })
   const opened = new Map(await Promise.all(opening))
   try {
-    await Promise.all([...opened].map(([name, rookery]) => registerAndAssertReachable(rookery, name)))
+    await Promise.all(
+      [...opened].map(([name, rookery]) => registerAndAssertReachable(rookery, name)),
+    )
     return opened
   } catch (error) {
     await Promise.all([...opened.values()].map((one) => one.close()))

@@ -38,18 +38,22 @@ export async function createForgeryContext(
   chat: Conversation,
 ): Promise<ForgeryContext> {
   const { chance } = simulation
-  const history = await device.do((rookery) => rookery.history(chat.key, { limit: 20 }))
+  const history = await device.runInSimulatedTime((rookery) =>
+    rookery.history(chat.key, { limit: 20 }),
+  )
   const texts = history.filter(({ kind, text }) => kind === 'text' && text !== '')
   return {
     chance,
     conversation: chat.key,
     sender: device.name,
     deviceKey: device.signer?.publicKey ?? random(33),
-    marker: () => simulation.marker(),
+    marker: () => simulation.nextForgeryMarkerText(),
     own: chance.pick(texts.filter(({ sender }) => sender === device.name)),
     foreign: chance.pick(texts.filter(({ sender }) => sender !== device.name)),
     member: chance.pick(chat.members) ?? device.name,
-    outsider: chance.pick(nonStrangerNamesExcept(simulation, [device.name, ...chat.members])) ?? device.name,
+    outsider:
+      chance.pick(nonStrangerNamesExcept(simulation, [device.name, ...chat.members])) ??
+      device.name,
   }
 }
 
@@ -59,7 +63,7 @@ export async function copyConversationKeys(
   chat: Conversation,
 ): Promise<KeyCopy | undefined> {
   const setting = await createForgeryContext(simulation, device, chat)
-  const forger = await Forger.copy(device, device.memory, chat.key)
+  const forger = await Forger.fromDeviceMlsState(device, device.memory, chat.key)
   await forger?.skipMessageKeys(skippedKeys)
   return forger && { forger, setting, device: device.id, names: [...chat.members, device.name] }
 }
@@ -116,11 +120,15 @@ export async function attackFromCopy(
       device: copy.device,
     }
     const onExcused = () => expectForgeryEffects(simulation, copy.setting, name)
-    rights.trackForgery({ ...forgery, onExcused, subject: needs === 'nobody' ? undefined : subject })
+    rights.trackForgery({
+      ...forgery,
+      onExcused,
+      subject: needs === 'nobody' ? undefined : subject,
+    })
   }
   const messages = await encryptAll(copy.forger, all)
   if (copy.isFormerMember) {
-    const text = simulation.marker()
+    const text = simulation.nextForgeryMarkerText()
     const description = `the text of a 'LEFT' note from ${attacker}`
     rights.trackForgery({ description, traces: [trace.label(text)], sentAtMs: Date.now() })
     messages.push(await copy.forger.encrypt({ kind: 'group-note', note: 'left', text }))
@@ -143,6 +151,8 @@ export async function attackAtIncreasingDelays(
   await time.leap(16 * minuteMs)
   await attack()
   for (const days of [2, 8 + simulation.chance.below(30)]) {
-    simulation.later(days, () => simulation.attempt('a later attack', attack))
+    simulation.scheduleAfterDays(days, () =>
+      simulation.runAndReportErrorAsFault('a later attack', attack),
+    )
   }
 }

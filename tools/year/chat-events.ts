@@ -11,7 +11,7 @@ async function pickUserDeviceAndChat({ chance, here, decisions, retired }: Simul
   const person = chance.pick(here.filter(({ isStranger }) => !isStranger))
   const device = person && chance.pick(person.open)
   if (person === undefined || device === undefined) return undefined
-  const all = await device.do((rookery) => rookery.conversations())
+  const all = await device.runInSimulatedTime((rookery) => rookery.conversations())
   const chat = chance.pick(
     all.filter(({ standing, successor, key }) => {
       if (retired.has(key.slice(1))) return false
@@ -32,7 +32,7 @@ export const chatEvents: readonly SimulationEvent[] = [
       if (found === undefined) return undefined
       const { device, chat, title } = found
       if (!hasRight(chat, device.name, 'timer')) return undefined
-      simulation.lifetimes.set(device, chat.key, days * dayMs)
+      simulation.lifetimes.recordLifetimeSetting(device, chat.key, days * dayMs)
       await device.doAcceptingKeys((rookery) => rookery.setLifetime(chat.key, days * dayMs))
       return `${device.id} in ${title}: ${days} days`
     },
@@ -45,7 +45,7 @@ export const chatEvents: readonly SimulationEvent[] = [
       const found = await pickUserDeviceAndChat(simulation)
       if (found === undefined) return undefined
       const { device, chat, title } = found
-      await device.do((rookery) => rookery.archive(chat.key))
+      await device.runInSimulatedTime((rookery) => rookery.archive(chat.key))
       return `${device.id} archives ${title}`
     },
   },
@@ -68,7 +68,7 @@ export const chatEvents: readonly SimulationEvent[] = [
       }
       await device.acceptChangedContactKeys()
       forget()
-      await device.do((rookery) => rookery.deleteConversation(key))
+      await device.runInSimulatedTime((rookery) => rookery.deleteConversation(key))
       forget()
       return `${device.id} deletes ${title}`
     },

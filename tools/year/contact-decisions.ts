@@ -3,7 +3,12 @@
  * simulation checks that their other devices learn of the decision soon.
  */
 import type { Device } from './device.js'
-import { deliveryDeadlineMs, type SimulationFault, type DeliveryLedger, type TrackedMessage } from './ledger.js'
+import {
+  type DeliveryLedger,
+  deliveryDeadlineMs,
+  type SimulationFault,
+  type TrackedMessage,
+} from './ledger.js'
 import type { SeededRandom } from './seeded-random.js'
 import { dayMs } from './simulated-time.js'
 import type { SimulatedUser } from './simulated-user.js'
@@ -16,8 +21,8 @@ export interface SimulationContext {
   readonly ledger: DeliveryLedger
   readonly here: readonly SimulatedUser[]
   readonly people: readonly SimulatedUser[]
-  fault(fault: SimulationFault): void
-  attempt(what: string, work: () => Promise<unknown>): Promise<unknown>
+  reportFault(fault: SimulationFault): void
+  runAndReportErrorAsFault(what: string, work: () => Promise<unknown>): Promise<unknown>
 }
 
 type Answer = 'accept' | 'block' | 'unblock'
@@ -46,9 +51,10 @@ async function applyDecision(
   conversation: string,
   answer: Answer,
 ): Promise<unknown> {
-  if (!isDirect(conversation)) return device.do((one) => one.groups.accept(conversation))
+  if (!isDirect(conversation))
+    return device.runInSimulatedTime((one) => one.groups.accept(conversation))
   const name = conversation.slice(1)
-  return device.do(async ({ contacts }) => {
+  return device.runInSimulatedTime(async ({ contacts }) => {
     if (answer === 'accept') await contacts.accept(name)
     else if (answer === 'block') await contacts.block(name)
     else await contacts.unblock(name)
@@ -62,11 +68,11 @@ async function applyDecision(
  */
 async function hasAppliedDecision(device: Device, conversation: string, answer: Answer) {
   if (answer === 'accept') {
-    const all = await device.do((one) => one.conversations())
+    const all = await device.runInSimulatedTime((one) => one.conversations())
     const row = all.find(({ key }) => key === conversation)
     return row && row.standing !== 'request'
   }
-  const contacts = await device.do((one) => one.contacts.list())
+  const contacts = await device.runInSimulatedTime((one) => one.contacts.list())
   const contact = contacts.find(({ name }) => conversation === `@${name}`)
   return contact && contact.isBlocked === (answer === 'block')
 }
@@ -95,7 +101,7 @@ export class ContactDecisions {
   }
 
   /** Forgets all decisions of a user, because a recovered name has no contacts: docs/messages.md, "24 words". */
-  forget(person: string): void {
+  forgetAllDecisionsOf(person: string): void {
     for (const map of [this.#latest, this.#acceptedSinceMs]) {
       for (const key of map.keys()) if (key.startsWith(`${person} `)) map.delete(key)
     }
@@ -112,7 +118,7 @@ export class ContactDecisions {
       const conversation = key.slice(person.name.length + 1)
       for (const device of person.open.filter((one) => open.has(one))) {
         if ((await hasAppliedDecision(device, conversation, answer)) === false)
-          await this.answer(person, conversation, answer, device)
+          await this.applyAndRecordDecision(person, conversation, answer, device)
       }
     }
   }
@@ -120,7 +126,7 @@ export class ContactDecisions {
   /**
    * Returns whether a device must hide the messages of `name`, because it knows that its user has blocked that name.
    */
-  isHidden(person: string, device: string, name: string): boolean {
+  mustHideBlockedSender(person: string, device: string, name: string): boolean {
     const decision = this.#latest.get(keyOf(person, `@${name}`))
     return decision?.answer === 'block' && [...decision.known].some(({ id }) => id === device)
   }
@@ -129,13 +135,13 @@ export class ContactDecisions {
    * Returns for how long the recipient `name` has had the message's conversation accepted and unblocked, or 0 if it is
    * not.
    */
-  wantedMs({ from, conversation }: TrackedMessage, name: string): number {
+  acceptedDurationMs({ from, conversation }: TrackedMessage, name: string): number {
     const key = keyOf(name, isDirect(conversation) ? `@${from}` : conversation)
     const sinceMs = this.#acceptedSinceMs.get(key)
     return sinceMs === undefined ? 0 : this.#simulation.town.time.elapsedMs - sinceMs
   }
 
-  async answer(
+  async applyAndRecordDecision(
     person: SimulatedUser,
     conversation: string,
     answer: Answer,
@@ -150,11 +156,11 @@ export class ContactDecisions {
     }
   }
 
-  async delete(person: SimulatedUser, name: string): Promise<void> {
+  async dismissContact(person: SimulatedUser, name: string): Promise<void> {
     const device = this.#simulation.chance.pick(person.open)
     if (device === undefined) return
     await this.#excuseMessagesOfRequest(person, device, `@${name}`)
-    await device.do((one) => one.contacts.dismiss(name))
+    await device.runInSimulatedTime((one) => one.contacts.dismiss(name))
   }
 
   /**
@@ -180,8 +186,12 @@ export class ContactDecisions {
     this.#latest.set(keyOf(name, conversation), { answer, atMs, known: new Set([device]), open })
   }
 
-  async #excuseMessagesOfRequest(person: SimulatedUser, device: Device, conversation: string): Promise<void> {
-    const all = await device.do((one) => one.conversations())
+  async #excuseMessagesOfRequest(
+    person: SimulatedUser,
+    device: Device,
+    conversation: string,
+  ): Promise<void> {
+    const all = await device.runInSimulatedTime((one) => one.conversations())
     const row = all.find(({ key }) => key === conversation)
     if (row?.standing === 'request')
       this.#simulation.ledger.forget(conversation.slice(1), person.name)
@@ -191,13 +201,13 @@ export class ContactDecisions {
    * Runs once a day: checks that decisions have reached all devices, and lets online users accept some of their pending
    * requests. Requests from strangers are left to the `stranger` event.
    */
-  async look(): Promise<void> {
+  async checkSyncAndAcceptRequests(): Promise<void> {
     const { here, people, chance } = this.#simulation
     for (const person of here) {
       await this.#checkOtherDevices(person)
       const accepted = new Set<string>()
       for (const device of person.open) {
-        for (const row of await device.do((one) => one.conversations())) {
+        for (const row of await device.runInSimulatedTime((one) => one.conversations())) {
           const { key, standing, creator } = row
           if (standing === 'open') accepted.add(key)
           if (standing !== 'request') continue
@@ -206,8 +216,8 @@ export class ContactDecisions {
           if (decision?.open.has(device) || decision?.answer === 'block') continue
           // The blocked strangers of `hostile-outsiders.ts` are not in `people`, so they are recognised by their names.
           if (initiator?.isStranger || creator.startsWith('pest-') || chance.oneIn(3)) continue
-          await this.#simulation.attempt(`${person.name} accepts`, () =>
-            this.answer(person, key, 'accept', device),
+          await this.#simulation.runAndReportErrorAsFault(`${person.name} accepts`, () =>
+            this.applyAndRecordDecision(person, key, 'accept', device),
           )
         }
       }
@@ -245,13 +255,13 @@ export class ContactDecisions {
         if ((await hasAppliedDecision(device, conversation, answer)) !== false) continue
         const [first] = known
         const sentence = `${first?.id} was told to ${answer} ${conversation.slice(0, 12)}, and ${device.id} does not know it`
-        this.#simulation.fault({
+        this.#simulation.reportFault({
           kind: 'on one device',
           sentence,
           about: `${answer} on one device`,
         })
         // A real user would repeat the decision on this device.
-        await this.#simulation.attempt(`${person.name} says it again`, () =>
+        await this.#simulation.runAndReportErrorAsFault(`${person.name} says it again`, () =>
           applyDecision(device, conversation, answer),
         )
       }

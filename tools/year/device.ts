@@ -127,7 +127,8 @@ export class Device {
       throw error
     }
     this.openedAtMs = time.elapsedMs
-    if (this.#rookery.name !== undefined) await this.do((rookery) => rookery.login())
+    if (this.#rookery.name !== undefined)
+      await this.runInSimulatedTime((rookery) => rookery.login())
   }
 
   async close(): Promise<void> {
@@ -146,7 +147,7 @@ export class Device {
    * Runs `work` on the device's client, and advances simulated time until it has finished.
    * @throws Any error of `work`, or Error if the device is closed or `work` takes longer than ten simulated minutes.
    */
-  do<Value>(work: (rookery: Rookery) => Promise<Value>): Promise<Value> {
+  runInSimulatedTime<Value>(work: (rookery: Rookery) => Promise<Value>): Promise<Value> {
     if (this.#rookery === undefined) throw new Error(`${this.id} is closed.`)
     return this.#environment.time.outcome(work(this.#rookery))
   }
@@ -155,24 +156,29 @@ export class Device {
   async doAcceptingKeys<Value>(work: (rookery: Rookery) => Promise<Value>): Promise<Value> {
     for (let attempt = 1; ; attempt++) {
       try {
-        return await this.do(work)
+        return await this.runInSimulatedTime(work)
       } catch (error) {
         const isChanged = error instanceof ClientError && error.code === 'key-changed'
         if (!isChanged || attempt === keyChangesMax) throw error
         const name = /'(.+?)'/.exec(error.message)?.[1] ?? ''
-        await this.do(({ contacts }) => contacts.accept(name))
+        await this.runInSimulatedTime(({ contacts }) => contacts.accept(name))
       }
     }
   }
 
   async acceptChangedContactKeys(): Promise<void> {
-    for (const { name, state } of await this.do(({ contacts }) => contacts.list())) {
-      if (state === 'changed') await this.do(({ contacts }) => contacts.accept(name))
+    for (const { name, state } of await this.runInSimulatedTime(({ contacts }) =>
+      contacts.list(),
+    )) {
+      if (state === 'changed')
+        await this.runInSimulatedTime(({ contacts }) => contacts.accept(name))
     }
   }
 
   /** Stops the client, lets `work` modify its store directly, and starts the client again. */
-  async editStoreWhileStopped<Value>(work: (messageStore: MessageStore) => Promise<Value>): Promise<Value> {
+  async editStoreWhileStopped<Value>(
+    work: (messageStore: MessageStore) => Promise<Value>,
+  ): Promise<Value> {
     const { time } = this.#environment
     await this.close()
     const storage = await time.outcome(time.awaiting(() => this.#openStorage()))
@@ -187,7 +193,9 @@ export class Device {
 
   /** Returns the texts of the last 200 messages that the device shows in a conversation. */
   async texts(conversation: string): Promise<string[]> {
-    const messages = await this.do((rookery) => rookery.history(conversation, { limit: 200 }))
+    const messages = await this.runInSimulatedTime((rookery) =>
+      rookery.history(conversation, { limit: 200 }),
+    )
     return messages.filter(({ kind }) => kind === 'text').map(({ text }) => text)
   }
 

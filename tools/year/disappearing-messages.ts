@@ -64,7 +64,7 @@ export class LifetimeChecker {
     this.#simulation = simulation
   }
 
-  set(device: Device, conversation: string, lifetimeMs: number): void {
+  recordLifetimeSetting(device: Device, conversation: string, lifetimeMs: number): void {
     this.#currentLifetimes.set(sharedKey(device, conversation), lifetimeMs)
   }
 
@@ -98,11 +98,11 @@ export class LifetimeChecker {
       if (one.device.name !== device.name || !one.key.startsWith(`${conversation}/`)) continue
       if (!one.isOwn && one.device !== device) one.readAtMs ??= writtenAtMs
     }
-    this.show(device, message)
+    this.recordMessageShown(device, message)
   }
 
   /** Handles a new delivery state on the sending device, to record when the message first reached a node. */
-  told(device: Device, message: Message): void {
+  recordDeliveryState(device: Device, message: Message): void {
     const one = this.#lifetimes.get(firstLineOf(message.text))
     const states = Object.values(message.deliveries ?? {}).map(({ state }) => state)
     const hasReachedNode = states.some((state) =>
@@ -132,7 +132,7 @@ export class LifetimeChecker {
     return replies.find((one) => one.device !== device && one.atMs > writtenAtMs)?.atMs
   }
 
-  show(device: Device, message: Message): void {
+  recordMessageShown(device: Device, message: Message): void {
     const { key, kind } = message
     // Skip forged messages: an attacker can choose any lifetime for them.
     if (firstLineOf(message.text).includes(forgedPrefix)) return
@@ -147,7 +147,7 @@ export class LifetimeChecker {
     })
   }
 
-  remove(device: Device, { key }: MessageRemovedEvent): void {
+  checkRemovalIsNotEarly(device: Device, { key }: MessageRemovedEvent): void {
     const one = this.#shown.get(`${device.id} ${key}`)
     if (one === undefined) return
     this.#shown.delete(`${device.id} ${key}`)
@@ -160,19 +160,21 @@ export class LifetimeChecker {
       ? `${formatHours(endMs - this.#nowMs)} hours early`
       : 'for no reason'
     const sentence = `'${one.head}' has disappeared on ${device.id} ${early}`
-    this.#simulation.fault({ kind: 'vanished', sentence, about: `vanished ${device.id}` })
+    this.#simulation.reportFault({ kind: 'vanished', sentence, about: `vanished ${device.id}` })
   }
 
   /** Lets users read their unread disappearing messages, on a random half of the open devices. */
-  async read(): Promise<void> {
+  async readUnreadOnRandomDevices(): Promise<void> {
     const { here, chance } = this.#simulation
     for (const device of here.flatMap(({ open }) => open)) {
       if (device.disk !== 'works' || !chance.oneIn(2)) continue
-      const all = await device.do((one) => one.conversations())
+      const all = await device.runInSimulatedTime((one) => one.conversations())
       for (const { key, lifetimeMs, standing } of all) {
         if (lifetimeMs === 0 || standing !== 'open') continue
-        const unread = await device.do((one) => one.newMessages(key, { limit: 200 }))
-        await device.do((one) => one.markRead(unread))
+        const unread = await device.runInSimulatedTime((one) =>
+          one.newMessages(key, { limit: 200 }),
+        )
+        await device.runInSimulatedTime((one) => one.markRead(unread))
         for (const message of unread) {
           const shown = this.#shown.get(`${device.id} ${message.key}`)
           if (shown !== undefined) shown.readAtMs ??= this.#nowMs
@@ -184,7 +186,7 @@ export class LifetimeChecker {
   }
 
   /** Reports messages that a device still stores although they should have disappeared. */
-  async check(): Promise<void> {
+  async reportOverdueMessages(): Promise<void> {
     for (const [id, one] of this.#shown) {
       const { device, head, key } = one
       const lateMs = this.#nowMs - this.#latestEndMs(one)
@@ -196,7 +198,7 @@ export class LifetimeChecker {
       if (this.#simulation.ledger.rights.isRevoked(subject)) continue
       if ((await device.memory?.get('history', key)) === undefined) continue
       const sentence = `'${head}' is still on ${device.id}, ${formatHours(lateMs)} hours after its time`
-      this.#simulation.fault({ kind: 'outlives', sentence, about: `outlives ${device.id}` })
+      this.#simulation.reportFault({ kind: 'outlives', sentence, about: `outlives ${device.id}` })
     }
   }
 

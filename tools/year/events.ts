@@ -24,7 +24,7 @@ async function takeNodeOffline(simulation: Simulation, days: number): Promise<st
   const node = simulation.chance.pick(nodes)
   if (node === undefined || nodes.some(({ isOn }) => !isOn)) return undefined
   await node.stop()
-  simulation.later(days, async () => {
+  simulation.scheduleAfterDays(days, async () => {
     await node.start()
     simulation.stableSinceMs = time.elapsedMs
   })
@@ -37,12 +37,12 @@ async function takeNodeOffline(simulation: Simulation, days: number): Promise<st
  */
 function scheduleHomeNodeMove(simulation: Simulation, person: SimulatedUser, node: string): void {
   person.movedAtMs = Number.POSITIVE_INFINITY
-  simulation.later(2, async () => {
+  simulation.scheduleAfterDays(2, async () => {
     if (!simulation.people.includes(person)) return
     const { name, first } = person
     if (!first.isOpen) return scheduleHomeNodeMove(simulation, person, node)
-    await simulation.attempt(`${name} leaves the node that is gone`, () =>
-      first.do(async (rookery) => {
+    await simulation.runAndReportErrorAsFault(`${name} leaves the node that is gone`, () =>
+      first.runInSimulatedTime(async (rookery) => {
         const homes = await rookery.homeNodes.list()
         const gone = homes.find((one) => Buffer.from(one.node).toString('hex') === node)
         if (gone !== undefined) await rookery.homeNodes.move(gone.node, { leaveSilent: () => true })
@@ -140,10 +140,10 @@ export const allEvents: readonly SimulationEvent[] = [
     describe: 'somebody new registers and writes to somebody',
     everyDays: 35,
     async perform(simulation) {
-      const person = await simulation.settle()
+      const person = await simulation.addRegisteredUser()
       const to = simulation.chance.pick(nonStrangerNamesExcept(simulation, [person?.name ?? '']))
       if (person === undefined || to === undefined) return undefined
-      await simulation.write(person, to)
+      await simulation.sendAndTrackMessage(person, to)
       return `${person.name} writes to ${to}`
     },
   },
@@ -152,7 +152,7 @@ export const allEvents: readonly SimulationEvent[] = [
     describe:
       'somebody sends a picture or a file, which others fetch at once, after days, or when it has expired',
     everyDays: 2,
-    perform: (simulation) => simulation.files.send(),
+    perform: (simulation) => simulation.files.sendRandomFile(),
   },
   ...groupEvents,
   {
@@ -173,7 +173,7 @@ export const allEvents: readonly SimulationEvent[] = [
       const person = simulation.chance.pick(simulation.here.filter((one) => one.owned.length > 1))
       const device = person?.owned[1]?.device
       if (person === undefined || device === undefined || !person.first.isOpen) return undefined
-      await person.first.do(async (rookery) => {
+      await person.first.runInSimulatedTime(async (rookery) => {
         const known = await rookery.devices.list()
         const other = known.find(({ isHere, isOwner }) => !isHere && !isOwner)
         if (other !== undefined) await rookery.devices.remove(other.key)
@@ -203,7 +203,7 @@ export const allEvents: readonly SimulationEvent[] = [
     async perform(simulation) {
       const person = pickOnlineUser(simulation)
       if (person === undefined) return undefined
-      await person.first.do(async (rookery) => rookery.client?.rotate(person.name))
+      await person.first.runInSimulatedTime(async (rookery) => rookery.client?.rotate(person.name))
       simulation.ledger.rights.recordNameChange(person.name, Date.now())
       acceptKeyLater(simulation, person.name)
       return person.name
@@ -216,7 +216,7 @@ export const allEvents: readonly SimulationEvent[] = [
     async perform(simulation) {
       const person = pickOnlineUser(simulation)
       if (person === undefined || simulation.town.nodes.some(({ isOn }) => !isOn)) return undefined
-      await person.first.do(async (rookery) => {
+      await person.first.runInSimulatedTime(async (rookery) => {
         const [home] = await rookery.homeNodes.list()
         if (home !== undefined) await rookery.homeNodes.move(home.node)
       })

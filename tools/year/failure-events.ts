@@ -44,8 +44,8 @@ async function runWithFailingDisk(
   const owner = simulation.here.find(({ name }) => name === device.name)
   const friends = simulation.here.filter((one) => one !== owner && !one.isStranger).slice(0, 3)
   for (const friend of friends) {
-    await simulation.write(friend, device.name)
-    if (owner !== undefined) await simulation.write(owner, friend.name)
+    await simulation.sendAndTrackMessage(friend, device.name)
+    if (owner !== undefined) await simulation.sendAndTrackMessage(owner, friend.name)
   }
   await simulation.town.time.leap(hourMs)
   await simulation.town.time.pass(minuteMs)
@@ -128,7 +128,7 @@ export const failureEvents: readonly SimulationEvent[] = [
       // The long messages take about half of the mailbox's byte quota. The short ones count against its limit on the
       // number of messages.
       for (let i = 1; i <= 120; i++) {
-        await simulation.write(from, to.name, i % 2 === 0 ? 16_000 : 0)
+        await simulation.sendAndTrackMessage(from, to.name, i % 2 === 0 ? 16_000 : 0)
         if (i % 20 === 0) await simulation.town.time.pass(minuteMs)
       }
       return `${from.name} writes 120 texts to ${to.name}`

@@ -7,8 +7,11 @@ import { type Content, encodeContent } from '../../client/messaging/content/cont
 import { encodeInner } from '../../client/messaging/content/inner-message.js'
 import { sealEnvelope } from '../../client/messaging/envelope/envelope.js'
 import { createMail } from '../../client/messaging/mail/create-mail.js'
-import { createPendingMlsCommit, type MembershipChange } from '../../client/messaging/mls/committing.js'
-import { type DeviceMlsEngine, createDeviceMlsEngine } from '../../client/messaging/mls/engine.js'
+import {
+  createPendingMlsCommit,
+  type MembershipChange,
+} from '../../client/messaging/mls/committing.js'
+import { createDeviceMlsEngine, type DeviceMlsEngine } from '../../client/messaging/mls/engine.js'
 import { decodeGroup, encodeGroup, membersOf } from '../../client/messaging/mls/group.js'
 import { encryptApplicationMessage } from '../../client/messaging/mls/messages.js'
 import type { MessageStore } from '../../client/messaging/store/message-store.js'
@@ -34,7 +37,7 @@ export class Forger {
   }
 
   /** Copies a device's MLS state for a conversation. Returns undefined if the device has no active keys for it. */
-  static async copy(
+  static async fromDeviceMlsState(
     { name, signer }: Device,
     messageStore: MessageStore | undefined,
     conversation: string,
@@ -43,14 +46,24 @@ export class Forger {
     const row = await messageStore?.get('states', key)
     if (row === undefined || signer === undefined) return undefined
     const signatures = portableSignatures
-    const engine = await createDeviceMlsEngine({ name, signer, signatures, random, isCertified: () => true })
+    const engine = await createDeviceMlsEngine({
+      name,
+      signer,
+      signatures,
+      random,
+      isCertified: () => true,
+    })
     const isActive = decodeGroup(engine, row.state).mls.groupActiveState.kind === 'active'
     return isActive ? new Forger(engine, key, row.state) : undefined
   }
 
   async encrypt(content: Content): Promise<Uint8Array> {
     const before = decodeGroup(this.#engine, this.#state)
-    const { group, message } = await encryptApplicationMessage(this.#engine, before, encodeContent(content))
+    const { group, message } = await encryptApplicationMessage(
+      this.#engine,
+      before,
+      encodeContent(content),
+    )
     this.#state = encodeGroup(group)
     return message
   }
@@ -65,7 +78,10 @@ export class Forger {
   }
 
   /** Creates a commit, which optionally removes a member. The forger does not apply the commit to its own state. */
-  async commit(claim: MembershipChange['claim'], removedName?: string): Promise<Uint8Array> {
+  async createUnappliedCommit(
+    claim: MembershipChange['claim'],
+    removedName?: string,
+  ): Promise<Uint8Array> {
     const group = decodeGroup(this.#engine, this.#state)
     const leaves = membersOf(group.mls.ratchetTree).filter(({ name }) => name === removedName)
     const remove = leaves.map(({ leafIndex }) => leafIndex)
@@ -75,7 +91,7 @@ export class Forger {
   }
 
   /** Stores the advanced state, so that the device's own client can continue. */
-  save(messageStore: MessageStore): Promise<void> {
+  saveMlsState(messageStore: MessageStore): Promise<void> {
     return messageStore.commit([{ table: 'states', put: { key: this.#group, state: this.#state } }])
   }
 }
@@ -89,7 +105,7 @@ export function postToMailboxes(
   names: readonly string[],
   messages: readonly Uint8Array[],
 ): Promise<void> {
-  return courier.do(async ({ client, federationId: federation }) => {
+  return courier.runInSimulatedTime(async ({ client, federationId: federation }) => {
     if (client === undefined) throw new Error(`${courier.id} is offline.`)
     const context = contextOf(client)
     const mail = createMail(context)

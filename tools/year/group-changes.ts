@@ -44,17 +44,17 @@ export class GroupChanges {
     this.#reportFault = fault
   }
 
-  request(change: RequestedChange): void {
-    this.withdraw(change.group, change.topic)
+  trackRequestedChange(change: RequestedChange): void {
+    this.stopTrackingChange(change.group, change.topic)
     this.#pending.push(change)
   }
 
-  withdraw(group: string, topic: string): void {
+  stopTrackingChange(group: string, topic: string): void {
     this.#pending = this.#pending.filter((one) => one.group !== group || one.topic !== topic)
   }
 
   /** Records that a device has warned its user that it gave up a change of the group. */
-  refused(device: string, group: string): void {
+  recordChangeGivenUp(device: string, group: string): void {
     this.#pending = this.#pending.filter((one) => one.group !== group || one.device !== device)
   }
 
@@ -62,7 +62,7 @@ export class GroupChanges {
    * Reports changes that are overdue, and stops tracking those that are finished.
    * @param progressOf Returns the state of the requesting device, or undefined while that device is closed.
    */
-  async check(
+  async reportOverdueChanges(
     progressOf: (change: RequestedChange) => Promise<ChangeProgress | undefined>,
   ): Promise<void> {
     for (const change of this.#pending) {

@@ -57,13 +57,18 @@ async function makeGroupChange(
 ): Promise<string> {
   const origin = simulation.ledger.rights.firstGroupInSuccessorChain(group.key)
   const atMs = simulation.town.time.elapsedMs
-  simulation.ledger.changes.withdraw(origin, requested.topic)
+  simulation.ledger.changes.stopTrackingChange(origin, requested.topic)
   try {
     await device.doAcceptingKeys(call)
   } catch (error) {
     const isTimeout = error instanceof ClientError && error.code === 'timeout'
     if (!isTimeout || !error.message.startsWith('The change is not confirmed yet.')) throw error
-    simulation.ledger.changes.request({ ...requested, device: device.id, group: origin, atMs })
+    simulation.ledger.changes.trackRequestedChange({
+      ...requested,
+      device: device.id,
+      group: origin,
+      atMs,
+    })
     return `${requested.description}, which is not confirmed yet`
   }
   return requested.description
@@ -107,7 +112,7 @@ export async function leaveGroup(
 ): Promise<string> {
   await device.acceptChangedContactKeys()
   simulation.ledger.remove(group.key, device.name, Date.now())
-  await device.do(({ groups }) => groups.leave(group.key))
+  await device.runInSimulatedTime(({ groups }) => groups.leave(group.key))
   return `${device.name} leaves ${group.title}`
 }
 
@@ -148,7 +153,9 @@ export const groupEvents: readonly SimulationEvent[] = [
     async perform(simulation) {
       const person = pickOnlineUser(simulation)
       if (person === undefined) return undefined
-      const names = nonStrangerNamesExcept(simulation, [person.name]).filter(() => !simulation.chance.oneIn(3))
+      const names = nonStrangerNamesExcept(simulation, [person.name]).filter(
+        () => !simulation.chance.oneIn(3),
+      )
       if (names.length === 0) return undefined
       const hasAdmins = simulation.chance.oneIn(2)
       await createGroup(simulation, person.first, names, { hasAdmins })
@@ -163,7 +170,9 @@ export const groupEvents: readonly SimulationEvent[] = [
       const membership = await pickDeviceAndGroup(simulation, 'invite')
       if (membership === undefined) return undefined
       const { device, group } = membership
-      const name = simulation.chance.pick(nonStrangerNamesExcept(simulation, [device.name, ...group.members]))
+      const name = simulation.chance.pick(
+        nonStrangerNamesExcept(simulation, [device.name, ...group.members]),
+      )
       if (name === undefined) return undefined
       simulation.ledger.rights.recordMembersAdded(group.key, [name])
       const description = `${device.name} adds ${name} to ${group.title}`

@@ -6,7 +6,7 @@ import type { Conversation } from '../../client/messaging/events.js'
 import { createForgeryContext, encryptAll } from './attacks.js'
 import { type ForgedContent, type ForgeryName, forgeOneOfEachKind } from './forged-contents.js'
 import { Forger, postToMailboxes } from './forger.js'
-import { type DeviceAndGroup, pickDeviceAndGroup, otherUnremovedMembers } from './group-events.js'
+import { type DeviceAndGroup, otherUnremovedMembers, pickDeviceAndGroup } from './group-events.js'
 import { minuteMs } from './simulated-time.js'
 import { hasRight, listOpenGroups } from './simulated-user.js'
 import type { Simulation, SimulationEvent } from './simulation.js'
@@ -25,7 +25,11 @@ const ordinaryActions: readonly ForgeryName[] = [
   'announced removal',
 ]
 
-function hasRightToSendContent({ needs }: ForgedContent, group: Conversation, name: string): boolean {
+function hasRightToSendContent(
+  { needs }: ForgedContent,
+  group: Conversation,
+  name: string,
+): boolean {
   if (needs === 'member' || needs === 'author') return true
   if (needs === 'own-device' || needs === 'pair' || needs === 'nobody') return false
   return needs === 'admin'
@@ -37,7 +41,10 @@ function hasRightToSendContent({ needs }: ForgedContent, group: Conversation, na
  * Returns whether all online members see the same roles. If they do not, the sender's rights are in the middle of a
  * change.
  */
-async function areRolesSettled(simulation: Simulation, { group }: DeviceAndGroup): Promise<boolean> {
+async function areRolesSettled(
+  simulation: Simulation,
+  { group }: DeviceAndGroup,
+): Promise<boolean> {
   const { rights } = simulation.ledger
   const hasLeft = (name: string): boolean =>
     simulation.retired.has(name) || rights.isRevoked(rights.membershipRightOf(group.key, name))
@@ -72,29 +79,33 @@ async function createForbiddenCommit(
   )
   if (removed !== undefined && simulation.chance.oneIn(2)) {
     forbid('removes a member', trace.removal(key, device.name, removed))
-    return [await forger.commit(claim, removed)]
+    return [await forger.createUnappliedCommit(claim, removed)]
   }
   const admins = [...roles.admins, device.name].sort()
   forbid('changes roles', trace.roles(key, admins, roles.rights))
-  return [await forger.commit({ ...claim, admins })]
+  return [await forger.createUnappliedCommit({ ...claim, admins })]
 }
 
-async function sendForgeriesAsMember(simulation: Simulation, membership: DeviceAndGroup): Promise<string> {
+async function sendForgeriesAsMember(
+  simulation: Simulation,
+  membership: DeviceAndGroup,
+): Promise<string> {
   const { device, group } = membership
   const { chance, ledger, lifetimes } = simulation
-  const chosen = forgeOneOfEachKind(await createForgeryContext(simulation, device, group)).filter((forged) =>
-    hasRightToSendContent(forged, group, device.name)
-      ? !ordinaryActions.includes(forged.name) && chance.oneIn(2)
-      : true,
+  const chosen = forgeOneOfEachKind(await createForgeryContext(simulation, device, group)).filter(
+    (forged) =>
+      hasRightToSendContent(forged, group, device.name)
+        ? !ordinaryActions.includes(forged.name) && chance.oneIn(2)
+        : true,
   )
   const messages = await device.editStoreWhileStopped(async (memory) => {
-    const forger = await Forger.copy(device, memory, group.key)
+    const forger = await Forger.fromDeviceMlsState(device, memory, group.key)
     if (forger === undefined) return []
     const all = [
       ...(await encryptAll(forger, chosen)),
       ...(await createForbiddenCommit(simulation, forger, membership)),
     ]
-    await forger.save(memory)
+    await forger.saveMlsState(memory)
     return all
   })
   for (const forged of chosen) {

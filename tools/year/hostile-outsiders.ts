@@ -1,17 +1,26 @@
 /** Attackers who have lost their rights: a thief, a former member, and a blocked stranger. */
 import type { Rookery } from '../../client/library/rookery.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { attackFromCopy, attackAtIncreasingDelays, copyConversationKeys, type KeyCopy } from './attacks.js'
+import {
+  attackAtIncreasingDelays,
+  attackFromCopy,
+  copyConversationKeys,
+  type KeyCopy,
+} from './attacks.js'
 import type { Device } from './device.js'
 import { ignoreClientError, random } from './forger.js'
 import {
   createGroup,
   leaveGroup,
-  pickDeviceAndGroup,
   otherUnremovedMembers,
+  pickDeviceAndGroup,
   removeMember,
 } from './group-events.js'
-import { recoverNameOnNewDevice, runDevicesLostCommand, recordDevicesRevoked } from './name-events.js'
+import {
+  recordDevicesRevoked,
+  recoverNameOnNewDevice,
+  runDevicesLostCommand,
+} from './name-events.js'
 import { nonStrangerNamesExcept, pickOnlineUser } from './pick-users.js'
 import { contactSubject, deviceSubject, type RevocableRight } from './rights.js'
 import { dayMs, minuteMs } from './simulated-time.js'
@@ -37,23 +46,33 @@ async function actAsOwner(simulation: Simulation, device: Device): Promise<void>
   const group = simulation.chance.pick(await listOpenGroups(device))
   const to = simulation.chance.pick(nonStrangerNamesExcept(simulation, [device.name]))
   if (to !== undefined && !simulation.decisions.isBlocked(device.name, to)) {
-    await callIgnoringRefusal(device, (one) => one.send(to, simulation.marker(), untilWritten))
+    await callIgnoringRefusal(device, (one) =>
+      one.send(to, simulation.nextForgeryMarkerText(), untilWritten),
+    )
   }
   if (group === undefined) return
   const { key, members } = group
   await callIgnoringRefusal(device, async (one) => {
-    const message = await one.groups.send(key, simulation.marker(), untilWritten)
+    const message = await one.groups.send(key, simulation.nextForgeryMarkerText(), untilWritten)
     await one.react(message.key, '💰')
-    await one.edit(message.key, simulation.marker())
+    await one.edit(message.key, simulation.nextForgeryMarkerText())
     await one.deleteForAll(message.key)
   })
-  await callIgnoringRefusal(device, (one) => one.groups.rename(key, simulation.marker()))
-  await callIgnoringRefusal(device, (one) => one.groups.changeLink(key, { entry: 'by-hand', isNew: true }))
-  if (hasRight(group, device.name, 'timer')) simulation.lifetimes.set(device, key, 7 * dayMs)
+  await callIgnoringRefusal(device, (one) =>
+    one.groups.rename(key, simulation.nextForgeryMarkerText()),
+  )
+  await callIgnoringRefusal(device, (one) =>
+    one.groups.changeLink(key, { entry: 'by-hand', isNew: true }),
+  )
+  if (hasRight(group, device.name, 'timer'))
+    simulation.lifetimes.recordLifetimeSetting(device, key, 7 * dayMs)
   await callIgnoringRefusal(device, (one) => one.setLifetime(key, 7 * dayMs))
   if (simulation.chance.oneIn(3)) {
-    const next = await callIgnoringRefusal(device, (one) => one.groups.recreate(key, simulation.marker()))
-    if (next !== undefined) simulation.ledger.rights.recordMembersAdded(next.key, [device.name, ...members])
+    const next = await callIgnoringRefusal(device, (one) =>
+      one.groups.recreate(key, simulation.nextForgeryMarkerText()),
+    )
+    if (next !== undefined)
+      simulation.ledger.rights.recordMembersAdded(next.key, [device.name, ...members])
   }
   await simulation.town.time.pass(minuteMs)
 }
@@ -68,7 +87,7 @@ function registerForbiddenMarkerText(
   description: string,
   subject: RevocableRight,
 ): string {
-  const marker = simulation.marker()
+  const marker = simulation.nextForgeryMarkerText()
   const traces = [trace.text(sender.name, marker), trace.label(marker)]
   simulation.ledger.rights.trackForgery({
     description,
@@ -94,16 +113,26 @@ async function attackAfterLoss(
   await attackAtIncreasingDelays(simulation, async () => {
     for (const copy of copies) await attackFromCopy(simulation, copy, attacker, subject)
   })
-  simulation.later(2, async () => {
+  simulation.scheduleAfterDays(2, async () => {
     const names = nonStrangerNamesExcept(simulation, [device.name]).slice(0, 2)
-    const title = registerForbiddenMarkerText(simulation, device, `a new group from ${attacker}`, subject)
+    const title = registerForbiddenMarkerText(
+      simulation,
+      device,
+      `a new group from ${attacker}`,
+      subject,
+    )
     await callIgnoringRefusal(device, (one) => one.groups.create(title, names))
     for (const name of names) {
-      const text = registerForbiddenMarkerText(simulation, device, `a message from ${attacker}`, subject)
+      const text = registerForbiddenMarkerText(
+        simulation,
+        device,
+        `a message from ${attacker}`,
+        subject,
+      )
       await callIgnoringRefusal(device, (one) => one.send(name, text, untilWritten))
     }
   })
-  simulation.later(3, () => device.close())
+  simulation.scheduleAfterDays(3, () => device.close())
 }
 
 /**
@@ -114,7 +143,7 @@ async function stealDevice(simulation: Simulation, person: SimulatedUser): Promi
   const device = person.open.at(-1) ?? person.first
   const hasOwnerKey = device === person.first
   await actAsOwner(simulation, device)
-  const chats = (await device.do((one) => one.conversations())).filter(
+  const chats = (await device.runInSimulatedTime((one) => one.conversations())).filter(
     ({ standing }) => standing === 'open',
   )
   const copies: KeyCopy[] = []
@@ -124,7 +153,9 @@ async function stealDevice(simulation: Simulation, person: SimulatedUser): Promi
     if (copy !== undefined) copies.push(copy)
   }
   person.remove(device)
-  await (hasOwnerKey ? recoverNameOnNewDevice(simulation, person, device) : runDevicesLostCommand(simulation, person))
+  await (hasOwnerKey
+    ? recoverNameOnNewDevice(simulation, person, device)
+    : runDevicesLostCommand(simulation, person))
   recordDevicesRevoked(simulation, [device])
   await simulation.decisions.repeatAfterLoss(person, device)
   // One contact learns of the loss at once. The others may have to wait for their own periodic check.
@@ -137,10 +168,11 @@ async function stealDevice(simulation: Simulation, person: SimulatedUser): Promi
 
 async function attackAsFormerMember(simulation: Simulation): Promise<string | undefined> {
   const membership = await pickDeviceAndGroup(simulation, 'manage')
-  const name = membership && simulation.chance.pick(otherUnremovedMembers(simulation, membership.group))
+  const name =
+    membership && simulation.chance.pick(otherUnremovedMembers(simulation, membership.group))
   const device = simulation.here.find((person) => person.name === name)?.open[0]
   if (membership === undefined || device === undefined) return undefined
-  const group = (await device.do(({ groups }) => groups.list())).find(
+  const group = (await device.runInSimulatedTime(({ groups }) => groups.list())).find(
     ({ key, standing }) => key === membership.group.key && ['open', 'request'].includes(standing),
   )
   const copy = group && (await copyConversationKeys(simulation, device, group))
@@ -153,7 +185,9 @@ async function attackAsFormerMember(simulation: Simulation): Promise<string | un
   // Do not attack the former member's own devices: they rightly accept that user's decisions and profile, and forward
   // them.
   const onOthers = { ...copy, names: group.members, isFormerMember: true } as const
-  await attackAtIncreasingDelays(simulation, () => attackFromCopy(simulation, onOthers, attacker, subject))
+  await attackAtIncreasingDelays(simulation, () =>
+    attackFromCopy(simulation, onOthers, attacker, subject),
+  )
   return outcome
 }
 
@@ -170,22 +204,24 @@ async function attackAsBlockedStranger(
   const name = `pest-${simulation.today}`
   const device = simulation.newDevice(name)
   await device.open()
-  await device.do((one) => one.register(name))
-  simulation.later(6, () => device.close())
+  await device.runInSimulatedTime((one) => one.register(name))
+  simulation.scheduleAfterDays(6, () => device.close())
   const strangersGroup = await createGroup(simulation, device, [victim.name], { hasAdmins: false })
   await time.pass(minuteMs)
-  await victim.first.do(({ groups }) => groups.accept(strangersGroup.key))
+  await victim.first.runInSimulatedTime(({ groups }) => groups.accept(strangersGroup.key))
   await leaveGroup(simulation, { device: victim.first, group: strangersGroup })
   const own = (await listOpenGroups(victim.first)).find((group) =>
     hasRight(group, victim.name, 'manage'),
   )
   const link =
     own &&
-    (await callIgnoringRefusal(victim.first, ({ groups }) => groups.changeLink(own.key, { entry: 'by-hand' })))
+    (await callIgnoringRefusal(victim.first, ({ groups }) =>
+      groups.changeLink(own.key, { entry: 'by-hand' }),
+    ))
   await time.pass(minuteMs)
   const subject = contactSubject(victim.name, name)
   rights.revoke(subject, Date.now())
-  await simulation.decisions.answer(victim, `@${name}`, 'block', victim.first)
+  await simulation.decisions.applyAndRecordDecision(victim, `@${name}`, 'block', victim.first)
   const marker = (what: string) =>
     registerForbiddenMarkerText(simulation, device, `${what} from the blocked ${name}`, subject)
   const attack = async () => {
@@ -195,20 +231,28 @@ async function attackAsBlockedStranger(
     ]
     const description = `an invitation or a join request from the blocked ${name}`
     rights.trackForgery({ description, traces, sentAtMs: Date.now(), subject })
-    await callIgnoringRefusal(device, (one) => one.send(victim.name, marker('a message'), untilWritten))
+    await callIgnoringRefusal(device, (one) =>
+      one.send(victim.name, marker('a message'), untilWritten),
+    )
     await callIgnoringRefusal(device, (one) =>
       one.sendFile(victim.name, random(60_000), { ...untilWritten, text: marker('a file') }),
     )
-    await callIgnoringRefusal(device, ({ groups }) => groups.invite(strangersGroup.key, [victim.name]))
+    await callIgnoringRefusal(device, ({ groups }) =>
+      groups.invite(strangersGroup.key, [victim.name]),
+    )
     await callIgnoringRefusal(device, ({ groups }) =>
       groups.send(strangersGroup.key, marker('a group message'), untilWritten),
     )
-    await callIgnoringRefusal(device, ({ groups }) => groups.create(marker('a new group'), [victim.name]))
+    await callIgnoringRefusal(device, ({ groups }) =>
+      groups.create(marker('a new group'), [victim.name]),
+    )
     if (link !== undefined) await callIgnoringRefusal(device, ({ groups }) => groups.join(link))
     await time.pass(minuteMs)
   }
   await attack()
-  simulation.later(4, () => simulation.attempt(`${name} tries again`, attack))
+  simulation.scheduleAfterDays(4, () =>
+    simulation.runAndReportErrorAsFault(`${name} tries again`, attack),
+  )
   return `${victim.name} blocks ${name}`
 }
 

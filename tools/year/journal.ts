@@ -29,7 +29,10 @@ export function openRowChangeJournal(path: string): Journal {
     const prefix = `${formatDayAndTime(elapsedMs)} ${device}`
     const lines = changes
       .filter(({ table }) => !omittedTables.includes(table))
-      .map(({ table, ...change }) => `${prefix} ${table} ${JSON.stringify(change, shorteningJsonReplacer)}\n`)
+      .map(
+        ({ table, ...change }) =>
+          `${prefix} ${table} ${JSON.stringify(change, shorteningJsonReplacer)}\n`,
+      )
     writeSync(file, lines.join(''))
   }
 }

@@ -6,7 +6,7 @@ import { resendsMax } from '../../client/messaging/runtime/limits.js'
 import { defaultTimings } from '../../client/messaging/runtime/timings.js'
 import type { DeliveryState } from '../../client/messaging/store/rows/history-rows.js'
 import { GroupChanges } from './group-changes.js'
-import { type SimulationFault, type RevocableRight, RightsLedger } from './rights.js'
+import { type RevocableRight, RightsLedger, type SimulationFault } from './rights.js'
 import { dayMs } from './simulated-time.js'
 
 export type { SimulationFault }
@@ -162,7 +162,8 @@ export function findDeliveryFault(
       if (isToldOut) return undefined
       return `was given up early: ${state}, ${reported?.reason ?? 'without a reason'}`
     }
-    if (isUnconfirmableAfterLeaving(reported) || state === 'delivered' || cutOffNow.length > 0) return undefined
+    if (isUnconfirmableAfterLeaving(reported) || state === 'delivered' || cutOffNow.length > 0)
+      return undefined
     if (state !== 'held') return isOverdue ? `never came; its writer is told '${state}'` : undefined
     const isAccepted = isOverdue && wantedMs > deliveryDeadlineMs
     return isAccepted ? 'is held, although its writer was accepted long ago' : undefined
@@ -200,7 +201,9 @@ function isUnconfirmableAfterLeaving(reported: ReportedState | undefined): boole
  * @param views The message as each device shows it, by device id.
  * @returns A description of the difference, or undefined if all devices show the same.
  */
-export function describeDifferingDeviceViews(views: ReadonlyMap<string, string>): string | undefined {
+export function describeDifferingDeviceViews(
+  views: ReadonlyMap<string, string>,
+): string | undefined {
   if (new Set(views.values()).size < 2) return undefined
   return [...views].map(([device, view]) => `${device} shows '${view}'`).join('; ')
 }
@@ -306,14 +309,15 @@ export class DeliveryLedger {
     const origin = this.rights.firstGroupInSuccessorChain(conversation)
     this.#departures.add(`${origin} ${name}`)
     for (const message of this.#unsettledAndLateMessages()) {
-      if (this.rights.firstGroupInSuccessorChain(message.conversation) === origin) markDeliverySettled(message.fates.get(name))
+      if (this.rights.firstGroupInSuccessorChain(message.conversation) === origin)
+        markDeliverySettled(message.fates.get(name))
     }
   }
 
   /** Records that a name has left a group or was removed. After that it must neither read nor change anything there. */
   remove(group: string, name: string, atMs: number): void {
     this.leave(group, name)
-    this.changes.withdraw(this.rights.firstGroupInSuccessorChain(group), name)
+    this.changes.stopTrackingChange(this.rights.firstGroupInSuccessorChain(group), name)
     this.rights.revoke(this.rights.membershipRightOf(group, name), atMs)
   }
 
@@ -388,7 +392,8 @@ export class DeliveryLedger {
         if (fault !== undefined)
           this.#reportFault(fault.replace(/[:;].*| on .*/, ''), message, name, fault)
         const isOverdue = conditions.togetherMs > deliveryDeadlineMs
-        const isComplete = isOverdue && delivery.shown.size > 0 && !isStoredButUnconfirmed(delivery.told)
+        const isComplete =
+          isOverdue && delivery.shown.size > 0 && !isStoredButUnconfirmed(delivery.told)
         delivery.isSettled =
           fault !== undefined || isComplete || this.#isGivenUp(delivery, conditions)
         if (fault !== undefined || !isComplete) continue
@@ -405,7 +410,9 @@ export class DeliveryLedger {
    * Rechecks messages that one device of the recipient has shown, to verify that devices which were offline show them
    * too.
    */
-  checkDeliveryToLateDevices(lateDevicesOf: (message: TrackedMessage, name: string) => LateDevices): void {
+  checkDeliveryToLateDevices(
+    lateDevicesOf: (message: TrackedMessage, name: string) => LateDevices,
+  ): void {
     for (const [text, message] of this.#late) {
       for (const [name, delivery] of message.fates) {
         if (!delivery.isAwaited) continue

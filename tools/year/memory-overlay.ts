@@ -78,7 +78,7 @@ export function createMemoryOverlay(): MemoryOverlay {
           if (nodes.get(to) === other && canReach(self, other)) return outcome
           throw new RelayError('cut', 'The connection has ended.')
         },
-        async ring(to, number) {
+        async requestPush(to, number) {
           const other = nodes.get(to)
           if (other?.options.ring === undefined || !canReach(self, other)) return false
           other.options.ring(id, number)

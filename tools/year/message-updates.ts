@@ -58,12 +58,14 @@ export class MessageUpdates {
     const person = chance.pick(here.filter(({ isStranger }) => !isStranger))
     const device = person && chance.pick(person.open)
     if (person === undefined || device === undefined) return
-    const all = await device.do((one) => one.conversations())
+    const all = await device.runInSimulatedTime((one) => one.conversations())
     const open = all.filter(({ standing, successor }) => standing === 'open' && !successor)
     const conversation = chance.pick(open)?.key
     if (conversation === undefined || decisions.isBlocked(person.name, conversation.slice(1)))
       return
-    const last = await device.do((one) => one.history(conversation, { limit: recentMessagesMax }))
+    const last = await device.runInSimulatedTime((one) =>
+      one.history(conversation, { limit: recentMessagesMax }),
+    )
     const message = chance.pick(last.filter(({ kind }) => kind === 'text'))
     if (message === undefined) return
     const [head = ''] = message.text.split('\n', 1)
@@ -73,7 +75,7 @@ export class MessageUpdates {
     this.count += 1
     if (isDeletion) this.#simulation.ledger.rights.allow(trace.deletion(message.sender, message.id))
     try {
-      await device.do((one) => {
+      await device.runInSimulatedTime((one) => {
         if (isDeletion) return one.deleteForAll(message.key)
         if (isEditOrDeletion) return one.edit(message.key, `${head}\nedited ${this.count}`)
         return one.react(message.key, emoji)
@@ -104,7 +106,11 @@ export class MessageUpdates {
     if (error instanceof ClientError && ['key-changed', 'refused'].includes(code)) return
     if (device.disk !== 'works') return
     const sentence = `${device.id} could not amend a text: ${code} ${message}`
-    this.#simulation.fault({ kind: 'not amended', sentence, about: `amend ${device.id} ${code}` })
+    this.#simulation.reportFault({
+      kind: 'not amended',
+      sentence,
+      about: `amend ${device.id} ${code}`,
+    })
   }
 
   /** Returns the number of updates made on a device that may still be in flight. */
@@ -117,7 +123,7 @@ export class MessageUpdates {
   /**
    * Reports updated messages that differ between devices. Call it after all users have been online for several days.
    */
-  async compare(): Promise<void> {
+  async reportDifferencesOnDevices(): Promise<void> {
     const seen = new Map<string, ReadonlyMap<string, string>>()
     /**
      * The messages with an edit that is shown to its sender as failed, with a reason. They may differ between devices.
@@ -140,7 +146,7 @@ export class MessageUpdates {
       const difference = describeDifferingDeviceViews(views)
       if (difference === undefined) continue
       const sentence = `'${head}' is not the same everywhere: ${difference}`
-      this.#simulation.fault({ kind: 'differs', sentence, about: `differs ${head}` })
+      this.#simulation.reportFault({ kind: 'differs', sentence, about: `differs ${head}` })
     }
   }
 

@@ -17,8 +17,8 @@ export const missedChange: ScriptedScenario = {
     const dave = await stage.person('dave')
     const { sequencer = new Uint8Array() } = (await alice.memory?.get('groups', key)) ?? {}
     for (const device of [alice, dave]) await device.close()
-    await bob.do((rookery) => rookery.groups.invite(key, ['dave']))
-    await bob.do((rookery) => rookery.groups.remove(key, 'carol'))
+    await bob.runInSimulatedTime((rookery) => rookery.groups.invite(key, ['dave']))
+    await bob.runInSimulatedTime((rookery) => rookery.groups.remove(key, 'carol'))
     await stage.hours(1)
     await carol.close()
     await stage.town.nodes.find((node) => node.key === bytesToHex(sequencer))?.stop()

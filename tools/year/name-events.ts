@@ -12,10 +12,10 @@ import type { Simulation, SimulationEvent } from './simulation.js'
 export async function addDevice(simulation: Simulation, person: SimulatedUser): Promise<Device> {
   const device = simulation.newDevice(person.name)
   await device.open()
-  const code = await device.do((rookery) => rookery.devices.request(person.name))
-  await person.first.do((rookery) => rookery.devices.add(code))
+  const code = await device.runInSimulatedTime((rookery) => rookery.devices.request(person.name))
+  await person.first.runInSimulatedTime((rookery) => rookery.devices.add(code))
   simulation.ledger.rights.recordNameChange(person.name, Date.now())
-  await device.do(async (rookery) => {
+  await device.runInSimulatedTime(async (rookery) => {
     await rookery.devices.joined(person.name)
     await rookery.login()
   })
@@ -30,13 +30,13 @@ export async function addDevice(simulation: Simulation, person: SimulatedUser): 
  * next send a message.
  */
 export function acceptKeyLater(simulation: Simulation, name: string): void {
-  simulation.later(1, async () => {
+  simulation.scheduleAfterDays(1, async () => {
     for (const device of simulation.here.flatMap(({ open }) => open)) {
       if (device.name === name) continue
-      const contacts = await device.do((rookery) => rookery.contacts.list())
+      const contacts = await device.runInSimulatedTime((rookery) => rookery.contacts.list())
       if (!contacts.some((contact) => contact.name === name)) continue
-      await simulation.attempt(`${device.id} accepts the key of ${name}`, () =>
-        device.do((rookery) => rookery.contacts.accept(name)),
+      await simulation.runAndReportErrorAsFault(`${device.id} accepts the key of ${name}`, () =>
+        device.runInSimulatedTime((rookery) => rookery.contacts.accept(name)),
       )
     }
   })
@@ -71,8 +71,11 @@ async function closeAndRevokeOtherDevices(
 }
 
 /** Runs `devices lost` on the device that has the owner key. */
-export async function runDevicesLostCommand(simulation: Simulation, person: SimulatedUser): Promise<void> {
-  await person.first.do((rookery) => rookery.devices.lost())
+export async function runDevicesLostCommand(
+  simulation: Simulation,
+  person: SimulatedUser,
+): Promise<void> {
+  await person.first.runInSimulatedTime((rookery) => rookery.devices.lost())
   await closeAndRevokeOtherDevices(simulation, person, person.first)
   acceptKeyLater(simulation, person.name)
 }
@@ -84,18 +87,18 @@ export async function recoverNameOnNewDevice(
   old: Device,
 ): Promise<void> {
   const { name } = person
-  const recoveryPhrase = await old.do((rookery) => rookery.words())
+  const recoveryPhrase = await old.runInSimulatedTime((rookery) => rookery.words())
   const groups = await listOpenGroups(old)
   const device = simulation.newDevice(name)
   await device.open()
-  await device.do((rookery) => rookery.recover(recoveryPhrase, { name }))
+  await device.runInSimulatedTime((rookery) => rookery.recover(recoveryPhrase, { name }))
   await closeAndRevokeOtherDevices(simulation, person)
   // Groups invite the name again only after a member has accepted its new key, so allow a day.
   person.add(device, simulation.town.time.elapsedMs + dayMs)
-  simulation.decisions.forget(name)
+  simulation.decisions.forgetAllDecisionsOf(name)
   simulation.ledger.recordAllDevicesLost(name)
   acceptKeyLater(simulation, name)
-  simulation.later(1, () => expectRejoin(simulation, name, groups))
+  simulation.scheduleAfterDays(1, () => expectRejoin(simulation, name, groups))
 }
 
 /**
@@ -116,7 +119,7 @@ async function expectRejoin(
       rights.isRevoked(rights.membershipRightOf(key, name))
     )
       continue
-    changes.request({
+    changes.trackRequestedChange({
       description: `${name} returns to ${title}`,
       device: device.id,
       group: rights.firstGroupInSuccessorChain(key),
@@ -160,7 +163,7 @@ export const nameEvents: readonly SimulationEvent[] = [
       const person = pickOnlineUser(simulation)
       const remaining = simulation.people.filter(({ isStranger }) => !isStranger).length - 1
       if (person === undefined || remaining < 3) return undefined
-      await person.first.do(async (rookery) => rookery.client?.retire(person.name))
+      await person.first.runInSimulatedTime(async (rookery) => rookery.client?.retire(person.name))
       simulation.people.splice(simulation.people.indexOf(person), 1)
       simulation.retired.add(person.name)
       await closeAndRevokeOtherDevices(simulation, person)

@@ -106,7 +106,10 @@ export class RightsLedger {
   }
 
   recordSuccessor(group: string, successor: string): void {
-    const [origin, other] = [this.firstGroupInSuccessorChain(group), this.firstGroupInSuccessorChain(successor)]
+    const [origin, other] = [
+      this.firstGroupInSuccessorChain(group),
+      this.firstGroupInSuccessorChain(successor),
+    ]
     if (origin !== other) this.#predecessors.set(other, origin)
   }
 
@@ -152,7 +155,9 @@ export class RightsLedger {
   /** Returns the revocations that a device knows or must know: "Members stop sending … as soon as they hear of the removal." */
   revocationsKnownTo(witness: DeviceMoment): ReadonlySet<RevocableRight> {
     const subjects = [...this.#revocations.keys()]
-    return new Set(subjects.filter((subject) => this.#rightEndedAtMsForDevice(subject, witness) !== undefined))
+    return new Set(
+      subjects.filter((subject) => this.#rightEndedAtMsForDevice(subject, witness) !== undefined),
+    )
   }
 
   /**
@@ -191,7 +196,10 @@ export class RightsLedger {
     if (forgery === undefined || forgery.judged.has(witness.device)) return
     forgery.judged.add(witness.device)
     const { subject, sentAtMs, description } = forgery
-    const endMs = subject === undefined ? Number.NEGATIVE_INFINITY : this.#rightEndedAtMsForDevice(subject, witness)
+    const endMs =
+      subject === undefined
+        ? Number.NEGATIVE_INFINITY
+        : this.#rightEndedAtMsForDevice(subject, witness)
     // "Content that arrived earlier is accepted", and so is content on a device that cannot know yet.
     if (endMs === undefined || sentAtMs < endMs) {
       if (forgery.isRelayed) for (const one of forgery.traces) this.allow(one)

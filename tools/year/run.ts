@@ -52,9 +52,9 @@ export async function runYear(
   })
   process.on('unhandledRejection', (reason) => {
     const sentence = `nobody caught: ${reason instanceof Error ? reason.stack : String(reason)}`
-    simulation.fault({ kind: 'not caught', sentence, about: sentence })
+    simulation.reportFault({ kind: 'not caught', sentence, about: sentence })
   })
-  await simulation.live()
+  await simulation.runAllDays()
   const faults = [...simulation.faults.values()]
   for (const { day, sentence, times } of faults.slice(0, printedFaultsMax)) {
     log(`day ${day}: ${sentence}${times > 1 ? ` (${times} times)` : ''}`)

@@ -25,9 +25,9 @@ const fork: ScriptedScenario = {
     await stage.hours(1)
     await carol.close()
     await stage.days(2)
-    await alice.do((rookery) => rookery.groups.invite(key, ['dave']))
+    await alice.runInSimulatedTime((rookery) => rookery.groups.invite(key, ['dave']))
     await stage.hours(1)
-    await dave.do((rookery) => rookery.groups.accept(key))
+    await dave.runInSimulatedTime((rookery) => rookery.groups.accept(key))
     await stage.days(stage.away - 3)
     await sendToGroup(bob, key, 'bob: carol is back tomorrow')
     await stage.days(1)
@@ -64,12 +64,14 @@ const senderAway: ScriptedScenario = {
     const alice = await stage.person('alice')
     const bob = await stage.person('bob')
     const carol = await stage.person('carol')
-    await alice.do((rookery) => rookery.send('bob', 'old times'))
+    await alice.runInSimulatedTime((rookery) => rookery.send('bob', 'old times'))
     await stage.town.time.pass(minuteMs)
     await bob.close()
     await carol.close()
-    const { key } = await alice.do((rookery) => rookery.groups.create('Walks', ['bob', 'carol']))
-    await alice.do((rookery) => rookery.send('bob', 'see you'))
+    const { key } = await alice.runInSimulatedTime((rookery) =>
+      rookery.groups.create('Walks', ['bob', 'carol']),
+    )
+    await alice.runInSimulatedTime((rookery) => rookery.send('bob', 'see you'))
     await sendToGroup(alice, key, 'bye all')
     await stage.town.time.pass(minuteMs)
     await alice.close()
@@ -94,7 +96,9 @@ const senderAway: ScriptedScenario = {
       toAll.bob === 'delivered' && toAll.carol === 'delivered',
       toAll,
     )
-    const group = await alice.do(async (rookery) => (await rookery.messenger()).conversation(key))
+    const group = await alice.runInSimulatedTime(async (rookery) =>
+      (await rookery.messenger()).conversation(key),
+    )
     stage.expect(
       'they are still in the group',
       group?.members.join() === 'bob,carol',
@@ -115,11 +119,12 @@ const newcomer: ScriptedScenario = {
     for (const day of [...days, stage.away]) {
       await stage.days(day - today)
       today = day
-      if (day < stage.away) await alice.do((rookery) => rookery.send('bob', `of day ${day}`))
+      if (day < stage.away)
+        await alice.runInSimulatedTime((rookery) => rookery.send('bob', `of day ${day}`))
     }
     await bringOnline(bob, stage)
     await stage.days(2)
-    await alice.do((rookery) => rookery.send('bob', 'welcome back'))
+    await alice.runInSimulatedTime((rookery) => rookery.send('bob', 'welcome back'))
     await stage.days(1)
     const shown: string[] = await bob.texts('@alice').catch(() => [])
     stage.expect('bob reads what she writes now', shown.includes('welcome back'), shown)
@@ -140,9 +145,9 @@ const nodeAway: ScriptedScenario = {
   async run(stage) {
     const alice = await stage.person('alice')
     const bob = await stage.person('bob')
-    await alice.do((rookery) => rookery.send('bob', 'before'))
+    await alice.runInSimulatedTime((rookery) => rookery.send('bob', 'before'))
     await stage.hours(1)
-    await bob.do((rookery) => rookery.send('alice', 'yes'))
+    await bob.runInSimulatedTime((rookery) => rookery.send('alice', 'yes'))
     await stage.hours(1)
     await alice.close()
     await bob.close()
@@ -152,7 +157,7 @@ const nodeAway: ScriptedScenario = {
     await node?.start()
     await stage.town.time.pass(minuteMs)
     await alice.open()
-    await alice.do((rookery) => rookery.send('bob', 'after the pause'))
+    await alice.runInSimulatedTime((rookery) => rookery.send('bob', 'after the pause'))
     await stage.days(4)
     const waiting = await deliveryStatesOf(alice, '@bob', 'after the pause')
     stage.expect('the text waits for him', waiting.bob === 'stored', waiting)
@@ -173,12 +178,12 @@ const stale: ScriptedScenario = {
     const bob = await stage.person('bob')
     await bob.close()
     await stage.days(stage.away)
-    await alice.do((rookery) => rookery.send('bob', 'hello'))
+    await alice.runInSimulatedTime((rookery) => rookery.send('bob', 'hello'))
     await stage.hours(1)
     const states = await deliveryStatesOf(alice, '@bob', 'hello')
     stage.expect('the text waits for him', states.bob === 'stored', states)
     const made = await alice
-      .do((rookery) => rookery.groups.create('Walks', ['bob']))
+      .runInSimulatedTime((rookery) => rookery.groups.create('Walks', ['bob']))
       .then(
         ({ key }) => ({ key }),
         (error: Error) => ({ key: '', reason: error.message }),
@@ -197,16 +202,16 @@ const sequencerGone: ScriptedScenario = {
   async run(stage) {
     const alice = await stage.person('alice')
     const bob = await stage.person('bob')
-    await alice.do((rookery) => rookery.send('bob', 'before'))
+    await alice.runInSimulatedTime((rookery) => rookery.send('bob', 'before'))
     await stage.hours(1)
-    await bob.do((rookery) => rookery.send('alice', 'yes'))
+    await bob.runInSimulatedTime((rookery) => rookery.send('alice', 'yes'))
     await stage.hours(1)
-    const [home] = await alice.do((rookery) => rookery.homeNodes.list())
+    const [home] = await alice.runInSimulatedTime((rookery) => rookery.homeNodes.list())
     const key = Buffer.from(home?.node ?? []).toString('hex')
     await stage.town.nodes.find((node) => node.key === key)?.stop()
     await stage.days(stage.away)
     for (const device of [alice, bob]) {
-      await device.do(async (rookery) => {
+      await device.runInSimulatedTime(async (rookery) => {
         const homes = await rookery.homeNodes.list()
         const gone = homes.find(({ node }) => Buffer.from(node).toString('hex') === key)
         if (gone) await rookery.homeNodes.move(gone.node, { leaveSilent: () => true })
@@ -214,7 +219,7 @@ const sequencerGone: ScriptedScenario = {
     }
     const tablet = await addSecondDevice(bob, stage)
     await stage.days(3)
-    await alice.do((rookery) => rookery.send('bob', 'to all devices'))
+    await alice.runInSimulatedTime((rookery) => rookery.send('bob', 'to all devices'))
     await stage.days(1)
     for (const device of [bob, tablet]) {
       const texts: string[] = await device.texts('@alice').catch(() => [])
@@ -232,9 +237,11 @@ const lateMember: ScriptedScenario = {
     const carol = await stage.person('carol')
     await bob.close()
     await stage.days(1)
-    const { key } = await alice.do((rookery) => rookery.groups.create('Walks', ['bob', 'carol']))
+    const { key } = await alice.runInSimulatedTime((rookery) =>
+      rookery.groups.create('Walks', ['bob', 'carol']),
+    )
     await stage.town.time.pass(minuteMs)
-    await carol.do((rookery) => rookery.groups.accept(key))
+    await carol.runInSimulatedTime((rookery) => rookery.groups.accept(key))
     await stage.days(9)
     await sendToGroup(carol, key, 'while bob is away')
     await stage.days(Math.max(0, stage.away - 10))
@@ -242,10 +249,10 @@ const lateMember: ScriptedScenario = {
     await stage.days(4)
     await sendToGroup(alice, key, 'welcome back')
     await stage.days(2)
-    const groups = await bob.do((rookery) => rookery.groups.list())
+    const groups = await bob.runInSimulatedTime((rookery) => rookery.groups.list())
     const walks = groups.find(({ title }) => title === 'Walks')
     const texts: string[] = walks === undefined ? [] : await bob.texts(walks.key)
-    const members = await alice.do(
+    const members = await alice.runInSimulatedTime(
       async (rookery) => (await rookery.messenger()).conversation(key)?.members,
     )
     // If Bob could not be added, he must not be listed as a member.
@@ -269,17 +276,17 @@ const moved: ScriptedScenario = {
     const alice = await stage.person('alice')
     const bob = await stage.person('bob')
     const tablet = await addSecondDevice(alice, stage)
-    await bob.do((rookery) => rookery.send('alice', 'before'))
+    await bob.runInSimulatedTime((rookery) => rookery.send('alice', 'before'))
     await stage.days(2)
     for (let times = 1; times <= 3; times++) {
-      await alice.do(async (rookery) => {
+      await alice.runInSimulatedTime(async (rookery) => {
         const [home] = await rookery.homeNodes.list()
         if (home !== undefined) await rookery.homeNodes.move(home.node)
       })
       await stage.days(stage.away)
-      await bob.do((rookery) => rookery.send('alice', `after ${times}`))
+      await bob.runInSimulatedTime((rookery) => rookery.send('alice', `after ${times}`))
       const newcomer = await stage.person(`newcomer-${times}`)
-      await newcomer.do((rookery) => rookery.send('alice', 'hello'))
+      await newcomer.runInSimulatedTime((rookery) => rookery.send('alice', 'hello'))
       await stage.days(1)
       for (const device of [alice, tablet]) {
         const texts: string[] = await device.texts('@bob')
@@ -299,12 +306,12 @@ const movedWithout: ScriptedScenario = {
     const alice = await stage.person('alice')
     const bob = await stage.person('bob')
     const tablet = await addSecondDevice(alice, stage)
-    await bob.do((rookery) => rookery.send('alice', 'before'))
+    await bob.runInSimulatedTime((rookery) => rookery.send('alice', 'before'))
     await stage.days(1)
     await tablet.close()
-    await bob.do((rookery) => rookery.send('alice', 'while it is off'))
+    await bob.runInSimulatedTime((rookery) => rookery.send('alice', 'while it is off'))
     await stage.hours(1)
-    await alice.do(async (rookery) => {
+    await alice.runInSimulatedTime(async (rookery) => {
       const [home] = await rookery.homeNodes.list()
       if (home !== undefined) await rookery.homeNodes.move(home.node)
     })
@@ -329,7 +336,7 @@ const left: ScriptedScenario = {
     await carol.close()
     await sendToGroup(alice, key, 'bye all')
     await stage.days(1)
-    await alice.do((rookery) => rookery.groups.leave(key))
+    await alice.runInSimulatedTime((rookery) => rookery.groups.leave(key))
     await stage.days(stage.away)
     await bringOnline(carol, stage)
     await stage.days(4)
@@ -355,14 +362,14 @@ const fullMailbox: ScriptedScenario = {
   async run(stage) {
     const alice = await stage.person('alice')
     const bob = await stage.person('bob')
-    await alice.do((rookery) => rookery.send('bob', 'before'))
+    await alice.runInSimulatedTime((rookery) => rookery.send('bob', 'before'))
     await stage.hours(1)
-    await bob.do((rookery) => rookery.send('alice', 'yes'))
+    await bob.runInSimulatedTime((rookery) => rookery.send('alice', 'yes'))
     await stage.hours(1)
     await bob.close()
     const texts = Array.from({ length: 100 }, (_, i) => `text ${i + 1}\n`.padEnd(16_000, '.'))
     for (const text of texts)
-      await alice.do((rookery) => rookery.send('bob', text, { wait: 'written' }))
+      await alice.runInSimulatedTime((rookery) => rookery.send('bob', text, { wait: 'written' }))
     await stage.days(stage.away)
     await bringOnline(bob, stage)
     await stage.days(2)

@@ -39,9 +39,9 @@ interface SentFilesContext {
   readonly here: readonly SimulatedUser[]
   readonly people: readonly SimulatedUser[]
   readonly stableSinceMs: number
-  fault(fault: SimulationFault): void
-  later(days: number, work: () => Promise<unknown>): void
-  write(
+  reportFault(fault: SimulationFault): void
+  scheduleAfterDays(days: number, work: () => Promise<unknown>): void
+  sendAndTrackMessage(
     from: SimulatedUser,
     to: string,
     length?: number,
@@ -96,7 +96,7 @@ export class SentFiles {
    * Sends a random file from a random user, and schedules the recipients' downloads.
    * @returns A description for the log, or undefined if nothing was sent.
    */
-  async send(): Promise<string | undefined> {
+  async sendRandomFile(): Promise<string | undefined> {
     const { chance, here, people, town } = this.#simulation
     const from = chance.pick(here.filter(({ isStranger }) => !isStranger))
     const device = from && chance.pick(from.open)
@@ -109,7 +109,7 @@ export class SentFiles {
     const content = new Uint8Array(randomBytes(size))
     // The JPEG signature makes the file a picture, which the chat page downloads automatically.
     if (chance.oneIn(2)) content.set([0xff, 0xd8, 0xff].slice(0, size))
-    const head = await this.#simulation.write(from, to, 0, content)
+    const head = await this.#simulation.sendAndTrackMessage(from, to, 0, content)
     if (head === undefined) return undefined
     const file = { head, from, to, size, hash: hashOf(content), atMs: town.time.elapsedMs }
     this.#sent.push(file)
@@ -124,7 +124,7 @@ export class SentFiles {
 
   /** Schedules a download. If the recipient is offline on that day, it is postponed until they are back. */
   #scheduleDownload(recipient: SimulatedUser, file: SentFile, days: number): void {
-    this.#simulation.later(Math.max(1, days), async () => {
+    this.#simulation.scheduleAfterDays(Math.max(1, days), async () => {
       const device = this.#simulation.chance.pick(recipient.open)
       if (device === undefined) this.#scheduleDownload(recipient, file, 1)
       else await this.#downloadAndVerify(device, file)
@@ -138,7 +138,7 @@ export class SentFiles {
     // A missing message is not reported here: the ledger decides whether it should have arrived.
     if (message?.file === undefined || device.disk !== 'works') return
     try {
-      const parts = await device.do(async (rookery) => {
+      const parts = await device.runInSimulatedTime(async (rookery) => {
         const all: Uint8Array[] = []
         for await (const part of rookery.fileOf(message.key, { timeoutMs: 60_000 })) all.push(part)
         return all
@@ -208,7 +208,11 @@ export class SentFiles {
   #reportFault(kind: string, { head, size, atMs, from }: SentFile, what: string): void {
     const day = Math.floor(atMs / dayMs) + 1
     const sentence = `The file of '${head}' of day ${day}, with ${size} bytes, ${what}`
-    this.#simulation.fault({ kind: `file ${kind}`, sentence, about: `file ${kind} ${from.name}` })
+    this.#simulation.reportFault({
+      kind: `file ${kind}`,
+      sentence,
+      about: `file ${kind} ${from.name}`,
+    })
   }
 }
 
@@ -217,8 +221,10 @@ async function findMessageByFirstLine(
   conversation: string,
   head: string,
 ): Promise<Message | undefined> {
-  const all = await device.do((one) => one.conversations())
+  const all = await device.runInSimulatedTime((one) => one.conversations())
   if (!all.some(({ key }) => key === conversation)) return undefined
-  const last = await device.do((one) => one.history(conversation, { limit: searchedMessagesMax }))
+  const last = await device.runInSimulatedTime((one) =>
+    one.history(conversation, { limit: searchedMessagesMax }),
+  )
   return last.find(({ text }) => text.split('\n', 1)[0] === head)
 }

@@ -72,7 +72,7 @@ export class SimulatedUser {
   }
 
   /** Starts a day: closes the devices that are not used on it, and opens the others. */
-  async begin(day: number, nowMs: number): Promise<void> {
+  async openAndCloseDevicesForDay(day: number, nowMs: number): Promise<void> {
     for (const one of this.owned) {
       const isUsed = this.awayUntilDay <= day && one.unusedUntilDay <= day
       if (one.device.isOpen && !isUsed) {
@@ -143,7 +143,7 @@ export function hasRight(
 
 /** Returns the groups in which a device can send messages. */
 export async function listOpenGroups(device: Device): Promise<readonly Conversation[]> {
-  const all = await device.do((rookery) => rookery.groups.list())
+  const all = await device.runInSimulatedTime((rookery) => rookery.groups.list())
   return all.filter(
     ({ standing, successor, members }) =>
       standing === 'open' && successor === undefined && members.length > 0,

@@ -21,11 +21,11 @@ import {
 } from './growth.js'
 import type { Journal } from './journal.js'
 import {
+  DeliveryLedger,
   deliveryDeadlineMs,
-  type SimulationFault,
   giveUpMsMin,
   type LateDevices,
-  DeliveryLedger,
+  type SimulationFault,
   type TrackedMessage,
 } from './ledger.js'
 import { MessageUpdates } from './message-updates.js'
@@ -41,7 +41,7 @@ import {
   SimulatedUser,
 } from './simulated-user.js'
 import type { SimulatedFederation } from './town.js'
-import { firstLineOf, forgedPrefix, checkRowChangesAgainstRights } from './traces.js'
+import { checkRowChangesAgainstRights, firstLineOf, forgedPrefix } from './traces.js'
 
 /** A random event that happens besides ordinary messaging, such as a holiday or a node outage. */
 export interface SimulationEvent {
@@ -95,7 +95,7 @@ export class Simulation {
   readonly faults = new Map<string, CountedFault>()
   readonly happened = new Map<string, number>()
   readonly warnings = new Map<string, number>()
-  readonly ledger = new DeliveryLedger((fault) => this.fault(fault))
+  readonly ledger = new DeliveryLedger((fault) => this.reportFault(fault))
   readonly decisions = new ContactDecisions(this)
   readonly updates = new MessageUpdates(this)
   readonly lifetimes = new LifetimeChecker(this)
@@ -129,7 +129,7 @@ export class Simulation {
     return this.people.filter(({ isHere }) => isHere)
   }
 
-  fault(fault: SimulationFault): void {
+  reportFault(fault: SimulationFault): void {
     const known = this.faults.get(fault.about)
     if (known !== undefined) {
       known.times += 1
@@ -140,24 +140,24 @@ export class Simulation {
   }
 
   /** Returns a unique text for an attacker to use as a message or title. */
-  marker(): string {
+  nextForgeryMarkerText(): string {
     return `${forgedPrefix}${++this.#markers}`
   }
 
   /** Schedules `work` for the morning of the day that is `days` days from today. */
-  later(days: number, work: () => Promise<unknown>): void {
+  scheduleAfterDays(days: number, work: () => Promise<unknown>): void {
     this.#scheduled.push({ day: this.today + days, work })
   }
 
   /**
    * Adds a user with one device, registered and online. Returns undefined if the maximum number of users is reached.
    */
-  async settle(name = this.#unusedNames.shift()): Promise<SimulatedUser | undefined> {
+  async addRegisteredUser(name = this.#unusedNames.shift()): Promise<SimulatedUser | undefined> {
     if (name === undefined || this.people.length >= peopleMax) return undefined
     const person = new SimulatedUser(name)
     const device = this.newDevice(name)
     await device.open()
-    await device.do((rookery) => rookery.register(name))
+    await device.runInSimulatedTime((rookery) => rookery.register(name))
     person.add(device, this.town.time.elapsedMs)
     this.people.push(person)
     return person
@@ -168,21 +168,25 @@ export class Simulation {
     const device = this.town.device(name, store === 'mixed' ? this.#nextStoreKind() : store)
     const { id } = device
     listenToDevice(device, {
-      removed: (event) => this.lifetimes.remove(device, event),
+      removed: (event) => this.lifetimes.checkRemovalIsNotEarly(device, event),
       shown: (message) => {
         const { kind, text, conversation, sender, direction } = message
-        this.lifetimes.show(device, message)
+        this.lifetimes.recordMessageShown(device, message)
         if (kind !== 'text') return
         const listing = device.signer && deviceSubject(bytesToHex(device.signer.publicKey))
         this.ledger.show(firstLineOf(text), name, id, listing)
         if (direction === 'out') return
-        if (conversation !== `@${sender}` || !this.decisions.isHidden(name, id, sender)) return
+        if (
+          conversation !== `@${sender}` ||
+          !this.decisions.mustHideBlockedSender(name, id, sender)
+        )
+          return
         const sentence = `${id} shows '${firstLineOf(text)}', whose writer is blocked there`
-        this.fault({ kind: 'blocked', sentence, about: `blocked ${id} ${sender}` })
+        this.reportFault({ kind: 'blocked', sentence, about: `blocked ${id} ${sender}` })
       },
       told: (message) => {
         const { text, deliveries = {} } = message
-        this.lifetimes.told(device, message)
+        this.lifetimes.recordDeliveryState(device, message)
         for (const [to, { state, reason }] of Object.entries(deliveries)) {
           this.ledger.tell(firstLineOf(text), to, id, {
             state,
@@ -193,7 +197,10 @@ export class Simulation {
       },
       warned: (code, sentence, group = '') => {
         if (code === 'not-changed')
-          this.ledger.changes.refused(id, this.ledger.rights.firstGroupInSuccessorChain(group))
+          this.ledger.changes.recordChangeGivenUp(
+            id,
+            this.ledger.rights.firstGroupInSuccessorChain(group),
+          )
         this.#handleWarning(id, code, sentence)
       },
     })
@@ -205,7 +212,12 @@ export class Simulation {
       for (const change of changes)
         if (change.table === 'groups' && 'put' in change)
           this.#joined.add(`${id} ${change.put.key}`)
-      checkRowChangesAgainstRights(this.ledger.rights, changes, name, this.#currentMomentOfDevice(device))
+      checkRowChangesAgainstRights(
+        this.ledger.rights,
+        changes,
+        name,
+        this.#currentMomentOfDevice(device),
+      )
     }
     return device
   }
@@ -227,13 +239,21 @@ export class Simulation {
   }: RequestedChange): Promise<ChangeProgress | undefined> {
     const device = this.here.flatMap(({ open }) => open).find((one) => one.id === id)
     if (device === undefined) return undefined
-    const groups = await device.do((rookery) => rookery.groups.list())
+    const groups = await device.runInSimulatedTime((rookery) => rookery.groups.list())
     const group = groups.find(({ key, standing, successor }) => {
-      return standing === 'open' && !successor && this.ledger.rights.firstGroupInSuccessorChain(key) === origin
+      return (
+        standing === 'open' &&
+        !successor &&
+        this.ledger.rights.firstGroupInSuccessorChain(key) === origin
+      )
     })
     const isNodeOff = this.town.nodes.some(({ isOn }) => !isOn)
     const needsAdmin = isNodeOff && group !== undefined && !hasRight(group, device.name, 'manage')
-    return { group, needsAdmin, onlineMs: this.#stableOnlineDurationMs(Math.max(atMs, device.openedAtMs ?? 0)) }
+    return {
+      group,
+      needsAdmin,
+      onlineMs: this.#stableOnlineDurationMs(Math.max(atMs, device.openedAtMs ?? 0)),
+    }
   }
 
   /**
@@ -243,7 +263,7 @@ export class Simulation {
    * @param file The content of a file to attach.
    * @returns The message's first line, which is unique, or undefined if it was not sent.
    */
-  async write(
+  async sendAndTrackMessage(
     from: SimulatedUser,
     to: string,
     length = 0,
@@ -266,7 +286,9 @@ export class Simulation {
     const atMs = this.town.time.elapsedMs
     const conversation = isGroup ? to : `@${to}`
     const facts = { text: head, from: from.name, device: device.id, conversation, atMs }
-    const revoked = new Set(this.ledger.rights.revocationsKnownTo(this.#currentMomentOfDevice(device)))
+    const revoked = new Set(
+      this.ledger.rights.revocationsKnownTo(this.#currentMomentOfDevice(device)),
+    )
     if (group !== undefined && this.#isBackButNotYetAnswered(from, device, group.members))
       revoked.delete(this.ledger.rights.membershipRightOf(to, from.name))
     const recipients = (group?.members ?? [to]).filter((name) => !this.retired.has(name))
@@ -291,7 +313,7 @@ export class Simulation {
       if (device.disk !== 'works') return undefined
       const { code = '', message } = error as ClientError
       const sentence = `${device.id} could not write to ${to.slice(0, 8)}: ${code} ${message}`
-      this.fault({ kind: 'not written', sentence, about: `${device.id} ${code} ${to}` })
+      this.reportFault({ kind: 'not written', sentence, about: `${device.id} ${code} ${to}` })
       return undefined
     }
   }
@@ -300,7 +322,11 @@ export class Simulation {
    * Whether a device is back from a long absence, and no other member of a group has had time to answer it. docs/messages.md,
    * "New keys": "If you have left the group or were removed meanwhile, the device may show the group until another member is online."
    */
-  #isBackButNotYetAnswered({ owned }: SimulatedUser, device: Device, members: readonly string[]): boolean {
+  #isBackButNotYetAnswered(
+    { owned }: SimulatedUser,
+    device: Device,
+    members: readonly string[],
+  ): boolean {
     const sinceMs = this.town.time.elapsedMs - deliveryDeadlineMs
     const isAnswering = ({
       name,
@@ -311,12 +337,12 @@ export class Simulation {
   }
 
   /** Runs an action of a user, and reports a fault if it throws. */
-  async attempt(what: string, work: () => Promise<unknown>): Promise<void> {
+  async runAndReportErrorAsFault(what: string, work: () => Promise<unknown>): Promise<void> {
     try {
       await work()
     } catch (error) {
       const { code = '', message } = error as ClientError
-      this.fault({
+      this.reportFault({
         kind: 'failed',
         sentence: `${what}: ${code} ${message}`,
         about: `${what} ${code}`,
@@ -324,10 +350,10 @@ export class Simulation {
     }
   }
 
-  async live(): Promise<void> {
+  async runAllDays(): Promise<void> {
     const { days, people, events: occasions, tell } = this.options
     const { time } = this.town
-    for (let i = 0; i < people; i++) await this.settle()
+    for (let i = 0; i < people; i++) await this.addRegisteredUser()
     const startedMs = time.wallMs()
     const work: DailyWork[] = []
     for (this.today = 1; this.today <= days; this.today++) {
@@ -350,7 +376,7 @@ export class Simulation {
     await this.#runQuietDaysAndFinalChecks()
     for (const [what, growth] of findWorkGrowth(work)) {
       const sentence = `There are ${growth.toFixed(1)} times as many ${what} as in the beginning.`
-      this.fault({ kind: 'more work', sentence, about: what })
+      this.reportFault({ kind: 'more work', sentence, about: what })
     }
   }
 
@@ -377,7 +403,7 @@ export class Simulation {
       const excess = describeExcessRows(await countDeviceRows(device), inFlight)
       if (excess === undefined) continue
       const sentence = `${device.id} keeps ${excess}, when ${inFlight} texts of it are on their way`
-      this.fault({ kind: 'rows left', sentence, about: `rows ${device.id}` })
+      this.reportFault({ kind: 'rows left', sentence, about: `rows ${device.id}` })
     }
   }
 
@@ -401,7 +427,7 @@ export class Simulation {
     }
     for (const { name, everyDays, perform: happen } of events) {
       if (!this.chance.oneIn(everyDays / this.options.often)) continue
-      await this.attempt(name, async () => {
+      await this.runAndReportErrorAsFault(name, async () => {
         const description = await happen(this)
         if (description === undefined) return
         this.happened.set(name, (this.happened.get(name) ?? 0) + 1)
@@ -410,16 +436,18 @@ export class Simulation {
     }
     for (const person of this.people) {
       const what = `${person.name} opens`
-      await this.attempt(what, () => person.begin(this.today, time.elapsedMs))
+      await this.runAndReportErrorAsFault(what, () =>
+        person.openAndCloseDevicesForDay(this.today, time.elapsedMs),
+      )
     }
-    await this.decisions.look()
-    await this.lifetimes.read()
+    await this.decisions.checkSyncAndAcceptRequests()
+    await this.lifetimes.readUnreadOnRandomDevices()
     await this.#sendRandomMessagesForDay()
     await time.leap(Math.max(0, this.#startMs + this.today * dayMs - time.elapsedMs))
     await time.pass(10_000)
     this.#checkDeliveries()
-    await this.lifetimes.check()
-    await this.ledger.changes.check((change) => this.#groupChangeProgressOf(change))
+    await this.lifetimes.reportOverdueMessages()
+    await this.ledger.changes.reportOverdueChanges((change) => this.#groupChangeProgressOf(change))
   }
 
   async #sendRandomMessagesForDay(): Promise<void> {
@@ -432,8 +460,8 @@ export class Simulation {
         device !== undefined && this.chance.oneIn(3) ? await listOpenGroups(device) : []
       const to = this.chance.pick(this.people.filter((one) => one !== from && !one.isStranger))
       const group = this.chance.pick(groups)
-      if (group !== undefined) await this.write(from, group.key)
-      else if (to !== undefined) await this.write(from, to.name)
+      if (group !== undefined) await this.sendAndTrackMessage(from, group.key)
+      else if (to !== undefined) await this.sendAndTrackMessage(from, to.name)
       if (this.chance.oneIn(2)) await this.updates.updateRandomMessage()
       await time.pass(this.chance.below(minuteMs))
       if (i % 4 === 0) await time.leap(this.chance.below(4) * hourMs)
@@ -445,7 +473,9 @@ export class Simulation {
   #checkDeliveries(): void {
     const nowMs = this.town.time.elapsedMs
     this.ledger.check((one, name) => this.deliveryConditionsOf(one, name, nowMs))
-    this.ledger.checkDeliveryToLateDevices((one, name) => this.#devicesToRecheckForMessage(one, name, nowMs))
+    this.ledger.checkDeliveryToLateDevices((one, name) =>
+      this.#devicesToRecheckForMessage(one, name, nowMs),
+    )
   }
 
   #devicesToRecheckForMessage(tracked: TrackedMessage, name: string, nowMs: number): LateDevices {
@@ -454,7 +484,10 @@ export class Simulation {
     const isKept = nowMs - atMs < giveUpMsMin && atMs > this.nodeLostAtMs
     const hasRecipientLeft = this.ledger.isGone(tracked.conversation, name)
     if (recipient === undefined || !isKept || hasRecipientLeft) return { expected: [], back: [] }
-    const stableMs = Math.min(nowMs - this.stableSinceMs, this.decisions.wantedMs(tracked, name))
+    const stableMs = Math.min(
+      nowMs - this.stableSinceMs,
+      this.decisions.acceptedDurationMs(tracked, name),
+    )
     const isStable =
       stableMs > deliveryDeadlineMs && this.town.nodes.every((one) => one.isOn || one.isGone)
     const back = isStable ? recipient.deviceIdsDueToShowMessage(atMs, nowMs) : []
@@ -478,7 +511,7 @@ export class Simulation {
     return {
       nowMs,
       togetherMs: Math.max(0, nowMs - sinceMs),
-      wantedMs: this.decisions.wantedMs(tracked, name),
+      wantedMs: this.decisions.acceptedDurationMs(tracked, name),
       devices: hasRecipientLeft ? [] : (recipient?.deviceIdsDueToShowMessage(atMs, nowMs) ?? []),
       writerBackAtMs: hasSenderLeft ? Number.POSITIVE_INFINITY : sendingDevice?.returnedAtMs,
       isReaderOut:
@@ -494,7 +527,10 @@ export class Simulation {
    * Returns the devices of a reader who has never joined a group whose admins are all away. docs/messages.md, "Admins": "Only an
    * admin's client repeats an invitation that has expired after 14 days."
    */
-  #devicesAwaitingAdminInvite({ conversation }: TrackedMessage, recipient: SimulatedUser | undefined): string[] {
+  #devicesAwaitingAdminInvite(
+    { conversation }: TrackedMessage,
+    recipient: SimulatedUser | undefined,
+  ): string[] {
     const admins = this.#admins.get(conversation)
     if (admins === undefined || this.here.some(({ name }) => admins.includes(name))) return []
     const devices = recipient?.owned.map(({ device }) => device.id) ?? []
@@ -540,7 +576,7 @@ export class Simulation {
         .flatMap(({ owned }) => owned)
         .find((one) => one.device.id === device)
       if (owner !== undefined && owner.device.disk !== 'works') return
-      this.fault({
+      this.reportFault({
         kind: 'inbox stopped',
         sentence: `${device}: ${sentence}`,
         about: `${device} memory`,
@@ -564,21 +600,24 @@ export class Simulation {
     for (const person of this.people) {
       person.awayUntilDay = 0
       for (const one of person.owned) one.unusedUntilDay = 0
-      await this.attempt(`${person.name} opens`, () => person.begin(this.today, time.elapsedMs))
+      await this.runAndReportErrorAsFault(`${person.name} opens`, () =>
+        person.openAndCloseDevicesForDay(this.today, time.elapsedMs),
+      )
     }
     for (let i = 0; i < 8; i++) {
-      for (const device of this.here.flatMap(({ open }) => open)) await device.acceptChangedContactKeys()
+      for (const device of this.here.flatMap(({ open }) => open))
+        await device.acceptChangedContactKeys()
       await time.leap(12 * hourMs)
       // Hundreds of messages may still have to be sent, and none are sent during a leap, which is like a sleeping
       // machine.
       await time.pass(15 * minuteMs)
     }
     this.#checkDeliveries()
-    await this.lifetimes.check()
-    await this.ledger.changes.check((change) => this.#groupChangeProgressOf(change))
+    await this.lifetimes.reportOverdueMessages()
+    await this.ledger.changes.reportOverdueChanges((change) => this.#groupChangeProgressOf(change))
     await this.#logRowCounts()
     await this.#checkRowCounts(true)
-    await this.updates.compare()
+    await this.updates.reportDifferencesOnDevices()
     await this.files.reportUnfinishedUploads()
   }
 }

@@ -34,7 +34,9 @@ export interface ScenarioContext {
 
 /** Returns the delivery state that the sender sees for a message, by recipient name. */
 export async function deliveryStatesOf(device: Device, conversation: string, text: string) {
-  const all = await device.do((rookery) => rookery.history(conversation, { limit: 200 }))
+  const all = await device.runInSimulatedTime((rookery) =>
+    rookery.history(conversation, { limit: 200 }),
+  )
   const one = all.find((message) => message.direction === 'out' && message.text === text)
   return Object.fromEntries(
     Object.entries(one?.deliveries ?? {}).map(([name, { state }]) => [name, state]),
@@ -50,22 +52,25 @@ export async function createGroupOfThree(stage: ScenarioContext) {
   const alice = await stage.person('alice')
   const bob = await stage.person('bob')
   const carol = await stage.person('carol')
-  const { key } = await alice.do((one) => one.groups.create('Walks', ['bob', 'carol']))
+  const { key } = await alice.runInSimulatedTime((one) =>
+    one.groups.create('Walks', ['bob', 'carol']),
+  )
   await stage.town.time.pass(minuteMs)
-  for (const device of [bob, carol]) await device.do((one) => one.groups.accept(key))
+  for (const device of [bob, carol])
+    await device.runInSimulatedTime((one) => one.groups.accept(key))
   await stage.hours(1)
   return { alice, bob, carol, key }
 }
 
 export const sendToGroup = (device: Device, group: string, text: string) =>
-  device.do((one) => one.groups.send(group, text, { wait: 'written' }))
+  device.runInSimulatedTime((one) => one.groups.send(group, text, { wait: 'written' }))
 
 export async function addSecondDevice(first: Device, { town }: ScenarioContext): Promise<Device> {
   const device = town.device(first.name, first.store)
   await device.open()
-  const code = await device.do((one) => one.devices.request(first.name))
-  await first.do((one) => one.devices.add(code))
-  await device.do(async (one) => {
+  const code = await device.runInSimulatedTime((one) => one.devices.request(first.name))
+  await first.runInSimulatedTime((one) => one.devices.add(code))
+  await device.runInSimulatedTime(async (one) => {
     await one.devices.joined(first.name)
     await one.login()
   })
@@ -92,7 +97,7 @@ export async function runScenarioAndListFaults(
     async person(name) {
       const device = town.device(name, store)
       await device.open()
-      await device.do((rookery) => rookery.register(name))
+      await device.runInSimulatedTime((rookery) => rookery.register(name))
       return device
     },
     async days(count) {

@@ -23,7 +23,7 @@ async function sendMessageBurst(
   { texts, length }: { readonly texts: number; readonly length: number },
 ): Promise<void> {
   for (let i = 1; i <= texts; i++) {
-    await simulation.write(from, to, length)
+    await simulation.sendAndTrackMessage(from, to, length)
     if (i % 20 === 0) await simulation.town.time.pass(minuteMs)
   }
   // After a large batch, the sender stays online until all of it has been sent.
@@ -37,34 +37,34 @@ const responses: Readonly<
   Record<string, (simulation: Simulation, to: SimulatedUser, stranger: string) => Promise<number>>
 > = {
   'accepted at once': async (simulation, to, stranger) => {
-    await simulation.decisions.answer(to, `@${stranger}`, 'accept')
+    await simulation.decisions.applyAndRecordDecision(to, `@${stranger}`, 'accept')
     return 0
   },
   'accepted hours later': async (simulation, to, stranger) => {
     await simulation.town.time.leap(5 * hourMs)
-    await simulation.decisions.answer(to, `@${stranger}`, 'accept')
+    await simulation.decisions.applyAndRecordDecision(to, `@${stranger}`, 'accept')
     return 0
   },
   'accepted weeks later': async (simulation, to, stranger) => {
     const days = randomBetween(simulation, 8, 25)
     scheduleWhenOnline(simulation, days, to, () =>
-      simulation.decisions.answer(to, `@${stranger}`, 'accept'),
+      simulation.decisions.applyAndRecordDecision(to, `@${stranger}`, 'accept'),
     )
     return days
   },
   deleted: async (simulation, to, stranger) => {
-    await simulation.decisions.delete(to, stranger)
+    await simulation.decisions.dismissContact(to, stranger)
     return 0
   },
   blocked: async (simulation, to, stranger) => {
-    await simulation.decisions.answer(to, `@${stranger}`, 'block')
+    await simulation.decisions.applyAndRecordDecision(to, `@${stranger}`, 'block')
     return 0
   },
   'blocked for days': async (simulation, to, stranger) => {
-    await simulation.decisions.answer(to, `@${stranger}`, 'block')
+    await simulation.decisions.applyAndRecordDecision(to, `@${stranger}`, 'block')
     const days = randomBetween(simulation, 2, 10)
     scheduleWhenOnline(simulation, days, to, () =>
-      simulation.decisions.answer(to, `@${stranger}`, 'unblock'),
+      simulation.decisions.applyAndRecordDecision(to, `@${stranger}`, 'unblock'),
     )
     return days
   },
@@ -78,9 +78,9 @@ function scheduleWhenOnline(
   to: SimulatedUser,
   work: () => Promise<unknown>,
 ): void {
-  simulation.later(days, async () => {
+  simulation.scheduleAfterDays(days, async () => {
     if (!to.isHere) scheduleWhenOnline(simulation, 1, to, work)
-    else await simulation.attempt(`${to.name} answers a stranger`, work)
+    else await simulation.runAndReportErrorAsFault(`${to.name} answers a stranger`, work)
   })
 }
 
@@ -92,7 +92,7 @@ export const strangerEvents: readonly SimulationEvent[] = [
     everyDays: 25,
     async perform(simulation) {
       const number = simulation.people.filter(({ isStranger }) => isStranger).length + 1
-      const person = await simulation.settle(`stranger-${number}`)
+      const person = await simulation.addRegisteredUser(`stranger-${number}`)
       if (person !== undefined) person.isStranger = true
       const to = pickOnlineUser(simulation)
       const volume = simulation.chance.pick(messageVolumes)
@@ -104,9 +104,9 @@ export const strangerEvents: readonly SimulationEvent[] = [
       for (let minutes = 0; minutes < 15 && !(await knows(to, person.name)); minutes++)
         await simulation.town.time.pass(minuteMs)
       const days = await answer(simulation, to, person.name)
-      simulation.later(3, () => simulation.write(person, to.name))
+      simulation.scheduleAfterDays(3, () => simulation.sendAndTrackMessage(person, to.name))
       // Take the stranger offline for good: an idle client would keep running and slow the simulation down.
-      simulation.later(days + 10, async () => {
+      simulation.scheduleAfterDays(days + 10, async () => {
         person.awayUntilDay = Number.POSITIVE_INFINITY
       })
       return `${person.name} writes ${volume.texts} texts to ${to.name}, and is ${name}`
@@ -120,16 +120,16 @@ export const strangerEvents: readonly SimulationEvent[] = [
       const person = pickOnlineUser(simulation)
       const device = simulation.chance.pick(person?.open ?? [])
       // Ask the device itself for its contacts, because a device that was added recently has fewer.
-      const contacts = await device?.do((one) => one.contacts.list())
+      const contacts = await device?.runInSimulatedTime((one) => one.contacts.list())
       const names = nonStrangerNamesExcept(simulation, [person?.name ?? ''])
       const known = contacts?.filter((one) => names.includes(one.name) && !one.isBlocked)
       const friend = simulation.chance.pick(known ?? [])
       if (person === undefined || friend === undefined) return undefined
       const conversation = `@${friend.name}`
-      await simulation.decisions.answer(person, conversation, 'block', device)
+      await simulation.decisions.applyAndRecordDecision(person, conversation, 'block', device)
       const days = randomBetween(simulation, 2, 10)
       scheduleWhenOnline(simulation, days, person, () =>
-        simulation.decisions.answer(person, conversation, 'unblock'),
+        simulation.decisions.applyAndRecordDecision(person, conversation, 'unblock'),
       )
       return `${person.name} blocks ${friend.name} for ${days} days`
     },
@@ -151,7 +151,7 @@ export const strangerEvents: readonly SimulationEvent[] = [
 
 async function knows(user: SimulatedUser, name: string): Promise<boolean> {
   const lists = await Promise.all(
-    user.open.map((device) => device.do(({ contacts }) => contacts.list())),
+    user.open.map((device) => device.runInSimulatedTime(({ contacts }) => contacts.list())),
   )
   return lists.every((contacts) => contacts.some((contact) => contact.name === name))
 }

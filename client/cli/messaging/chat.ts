@@ -18,7 +18,10 @@ export interface ChatOptions {
   readonly group: string | undefined
 }
 
-export async function runInteractiveChat(context: CommandContext, options: ChatOptions): Promise<ExitCode> {
+export async function runInteractiveChat(
+  context: CommandContext,
+  options: ChatOptions,
+): Promise<ExitCode> {
   const { screen } = context.terminal
   if (screen === undefined) {
     throw new UsageError(
@@ -47,11 +50,11 @@ export async function runInteractiveChat(context: CommandContext, options: ChatO
     )
     // The title bar shows the connection state, so only warnings are passed to the view.
     const stopDiversion = context.feedback.redirect((line) => {
-      if (line.startsWith('Warning')) view.warn(line)
+      if (line.startsWith('Warning')) view.showWarning(line)
     })
     const lookAlikeWarning = await findLookAlikeWarning(calls, conversation)
-    if (lookAlikeWarning !== undefined) view.warn(lookAlikeWarning)
-    warnings.tellTo((warning) => view.warn(warning))
+    if (lookAlikeWarning !== undefined) view.showWarning(lookAlikeWarning)
+    warnings.tellTo((warning) => view.showWarning(warning))
     let typed = ''
     try {
       typed = await runChatAndReturnUnsentText({

@@ -25,14 +25,20 @@ export function listContacts(context: CommandContext, as: As): Promise<ExitCode>
     })
     context.print(
       { ok: true, name, contacts },
-      rows.length === 0 ? [addHomeOption(none, context.options.typedHome)] : formatLabelValueTable(rows),
+      rows.length === 0
+        ? [addHomeOption(none, context.options.typedHome)]
+        : formatLabelValueTable(rows),
     )
     return exitCodes.ok
   })
 }
 
 /** Looks up the contact's current key, if the home is online, and shows the safety number. */
-export function showContactSafetyNumber(context: CommandContext, as: As, typed: string): Promise<ExitCode> {
+export function showContactSafetyNumber(
+  context: CommandContext,
+  as: As,
+  typed: string,
+): Promise<ExitCode> {
   const name = normaliseName(typed)
   return withHomeCalls(context, { as, isOfflineToo: true }, async ({ ask, isOnline }) => {
     context.feedback.doing('Checking the current key')
@@ -57,7 +63,11 @@ export function showContactSafetyNumber(context: CommandContext, as: As, typed: 
 }
 
 /** Trusts the contact's current owner key, and accepts its message request if there is one. */
-export function acceptContactKeyAndRequest(context: CommandContext, as: As, typed: string): Promise<ExitCode> {
+export function acceptContactKeyAndRequest(
+  context: CommandContext,
+  as: As,
+  typed: string,
+): Promise<ExitCode> {
   const name = normaliseName(typed)
   return withHomeCalls(context, { as, isOfflineToo: true }, async (calls) => {
     const before = await getContact(calls, name)
@@ -72,7 +82,11 @@ export function acceptContactKeyAndRequest(context: CommandContext, as: As, type
 }
 
 /** Deletes a stranger's message request. */
-export function dismissMessageRequest(context: CommandContext, as: As, typed: string): Promise<ExitCode> {
+export function dismissMessageRequest(
+  context: CommandContext,
+  as: As,
+  typed: string,
+): Promise<ExitCode> {
   const name = normaliseName(typed)
   return withHomeCalls(context, { as, isOfflineToo: true }, async ({ ask }) => {
     await ask('contacts.dismiss', { name })

@@ -2,7 +2,7 @@
  * The `conversations` commands: list, archive, mute, pin and delete conversations, and set the lifetime of their
  * messages.
  */
-import { normaliseName, displayTitleOf } from '../../library/helpers.js'
+import { displayTitleOf, normaliseName } from '../../library/helpers.js'
 import type { ConversationMarks } from '../../library/index.js'
 import { UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
@@ -11,7 +11,7 @@ import { shortKeyOf } from '../../tui/text/format-messages.js'
 import { formatLifetime, parseLifetimeMs } from '../../tui/text/lifetime.js'
 import { formatLabelValueTable } from '../../tui/text/table.js'
 import type { CommandContext } from '../command-context.js'
-import { canPrompt, askYesOrNo } from '../confirm.js'
+import { askYesOrNo, canPrompt } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { addHomeOption } from '../suggested-commands.js'

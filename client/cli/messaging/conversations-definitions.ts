@@ -26,7 +26,11 @@ export function defineConversationsCommand(
       .command(
         'archive [name]',
         'archive a conversation until a new message arrives',
-        (d) => withSelector(d).option('stay', booleanFlagOption('keep it archived when new messages arrive')),
+        (d) =>
+          withSelector(d).option(
+            'stay',
+            booleanFlagOption('keep it archived when new messages arrive'),
+          ),
         (o) => run(load().then((m) => m.archiveConversation(running(o), o))),
       )
       .command(

@@ -2,7 +2,7 @@
 import { backupPassphraseOption } from '../backup-options.js'
 import { requiredPositional, withAsOption, withNameArgument } from '../command-line.js'
 import type { DefinitionContext } from '../definition-context.js'
-import { createNonEmptyPathCoercer, booleanFlagOption, type GlobalArgv } from '../global-options.js'
+import { booleanFlagOption, createNonEmptyPathCoercer, type GlobalArgv } from '../global-options.js'
 
 export function defineDevicesCommand(
   y: GlobalArgv,

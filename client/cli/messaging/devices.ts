@@ -44,7 +44,10 @@ export function listDevices(context: CommandContext, nameInput: string): Promise
  * Runs on the new device: creates a device key, and prints the code that the user enters on the device with the owner
  * key.
  */
-export function createDeviceKeyAndPrintCode(context: CommandContext, nameInput: string): Promise<ExitCode> {
+export function createDeviceKeyAndPrintCode(
+  context: CommandContext,
+  nameInput: string,
+): Promise<ExitCode> {
   const name = normaliseName(nameInput)
   const needs = { as: undefined, isNameless: true, uses: 'home' } as const
   return withHomeCalls(context, needs, async ({ ask }) => {
@@ -73,7 +76,9 @@ export async function addDevice(
   return withHomeCalls(context, { as, isNameless: true }, async ({ ask }) => {
     const answer = await withUsageErrors(() => ask('devices.add', { code }))
     if (!answer.changed) {
-      return printChangedDevices(context, answer, [`This device is already added to '${answer.name}'.`])
+      return printChangedDevices(context, answer, [
+        `This device is already added to '${answer.name}'.`,
+      ])
     }
     context.feedback.show(`Added the device ${fingerprintOfHex(answer.device)}`)
     printChangedDevices(context, answer, [

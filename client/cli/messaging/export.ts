@@ -1,6 +1,10 @@
 /** The `export` command: writes a backup of the home as one encrypted file. */
 import { resolve } from 'node:path'
-import { type PassphraseReadings, passphraseForEncryption, tryEachPassphraseReading } from '../../library/home.js'
+import {
+  type PassphraseReadings,
+  passphraseForEncryption,
+  tryEachPassphraseReading,
+} from '../../library/home.js'
 import { expandTilde } from '../../platform/files/folders.js'
 import { runLocallyOrRemotely } from '../../rpc/connection/locked-home.js'
 import { assertWritableTarget, writeBackup } from '../../rpc/server/write-backup.js'
@@ -41,10 +45,15 @@ export async function exportHomeBackup(
         await home.keys.unlock()
         const separatePassphrase = await readSeparatePassphrase(context, options)
         feedback.doing('Writing the backup')
-        return writeBackup(home, target, separatePassphrase ?? passphraseForEncryption(homePassphrase), {
-          signal,
-          tell: feedback.tell,
-        })
+        return writeBackup(
+          home,
+          target,
+          separatePassphrase ?? passphraseForEncryption(homePassphrase),
+          {
+            signal,
+            tell: feedback.tell,
+          },
+        )
       })
     },
     async ({ request }) => {

@@ -51,7 +51,12 @@ export function defineGroupCommand(
         'admins <group>',
         'show or change the admins, and the rights of other members',
         (d) => withRoleOptions(withGroupArgument(d)),
-        (o) => run(import('./group-admins.js').then((m) => m.showOrChangeGroupAdmins(running(o), o.group, o))),
+        (o) =>
+          run(
+            import('./group-admins.js').then((m) =>
+              m.showOrChangeGroupAdmins(running(o), o.group, o),
+            ),
+          ),
       )
       .command(
         'leave <group>',

@@ -56,7 +56,10 @@ export function listGroups(context: CommandContext, as: As): Promise<ExitCode> {
     const { groups, joining = [] } = await ask('groups.list', {})
     const rows = groups.map((group) => {
       const requesters = (group.knocks ?? []).map((one) => one.name).join(', ')
-      const lines = [`${group.title}${membershipStatusSuffix(group, context)}`, formatMemberList(group)]
+      const lines = [
+        `${group.title}${membershipStatusSuffix(group, context)}`,
+        formatMemberList(group),
+      ]
       if (requesters !== '') lines.push(`ask to join: ${requesters}`)
       return [shortKeyOf(group.key), lines] as const
     })
@@ -65,7 +68,10 @@ export function listGroups(context: CommandContext, as: As): Promise<ExitCode> {
       { ok: true, name, groups, joining },
       groups.length + joining.length === 0
         ? [addHomeOption(none, context.options.typedHome)]
-        : [...rows.flatMap((row) => formatLabelValueTable([row])), ...joining.map(describePendingJoin)],
+        : [
+            ...rows.flatMap((row) => formatLabelValueTable([row])),
+            ...joining.map(describePendingJoin),
+          ],
     )
     return exitCodes.ok
   })
@@ -184,7 +190,10 @@ export function dismissGroupInvitation(
   })
 }
 
-export async function findOwnGroupByTitleOrKey({ ask }: HomeCalls, groupInput: string): Promise<Group> {
+export async function findOwnGroupByTitleOrKey(
+  { ask }: HomeCalls,
+  groupInput: string,
+): Promise<Group> {
   return resolveGroup((await ask('groups.list', {})).groups, groupInput)
 }
 
@@ -262,7 +271,10 @@ function formatMemberList({ members }: Group): string {
   return members.length === 0 ? 'nobody else' : `you, ${members.join(', ')}`
 }
 
-function membershipStatusSuffix({ key, standing, successor }: Group, { options }: CommandContext): string {
+function membershipStatusSuffix(
+  { key, standing, successor }: Group,
+  { options }: CommandContext,
+): string {
   if (successor !== undefined) return ' (replaced by another group)'
   if (standing === 'request') {
     const accept = addHomeOption(`rookery group accept ${shortKeyOf(key)}`, options.typedHome)

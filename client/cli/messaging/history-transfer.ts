@@ -40,9 +40,13 @@ export function startOrStopHistoryTransfer(
       context.print({ ok: true }, ['Copying stopped. Messages that were already copied stay.'])
       return exitCodes.ok
     }
-    if (device === undefined) return printTransferOutcomes(context, await showProgressUntilTransfersEnd(context, ask))
+    if (device === undefined)
+      return printTransferOutcomes(context, await showProgressUntilTransfersEnd(context, ask))
     const begun = await withUsageErrors(() => ask('devices.bring', { device }))
-    return printTransferOutcomes(context, await showProgressUntilTransfersEnd(context, ask, begun.device))
+    return printTransferOutcomes(
+      context,
+      await showProgressUntilTransfersEnd(context, ask, begun.device),
+    )
   })
 }
 

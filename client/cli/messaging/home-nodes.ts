@@ -38,7 +38,9 @@ export function showHomeNodes(context: CommandContext, { as }: HomeNodeOptions):
         ['name', name],
         ['home nodes', homes.length === 0 ? 'none' : homes.map(formatHomeNode)],
       ]),
-      ...adviceForHomeNodeCount(homes.length).map((one) => addHomeOption(one, context.options.typedHome)),
+      ...adviceForHomeNodeCount(homes.length).map((one) =>
+        addHomeOption(one, context.options.typedHome),
+      ),
     ])
     return isReached ? exitCodes.ok : exitCodes.timeout
   })
@@ -72,7 +74,10 @@ export function runAddHomeNodes(
     context.feedback.doing(
       nodes.length === 0 ? 'Looking for nodes that answer' : 'Checking the node',
     )
-    return printChangedHomeNodes(context, await withUsageErrors(() => ask('homeNodes.add', { nodes }), advice))
+    return printChangedHomeNodes(
+      context,
+      await withUsageErrors(() => ask('homeNodes.add', { nodes }), advice),
+    )
   })
 }
 

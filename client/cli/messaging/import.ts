@@ -10,10 +10,10 @@ import { fingerprintOf, HomeError, showTime } from '../../library/helpers.js'
 import {
   assertNoHome,
   defaultHome,
+  findRequestedDeviceCode,
   openLockedBackup,
   passphraseForEncryption,
   replaceFormerDevices,
-  findRequestedDeviceCode,
   type UnlockedBackup,
 } from '../../library/home.js'
 import type { NewDevice, RestoredHome } from '../../library/index.js'
@@ -49,7 +49,9 @@ export async function importHomeFromBackup(
   const owned = devices.filter(({ isOwned, former }) => isOwned && former.length > 0)
   const shouldReplace =
     owned.length > 0 && (options.replaceDevice ?? (await askToReplace(context, owned)))
-  const replaced = shouldReplace ? await replaceLostDevicesWithThisOne(context, owned, passphrase) : []
+  const replaced = shouldReplace
+    ? await replaceLostDevicesWithThisOne(context, owned, passphrase)
+    : []
   await printRestoredHome(context, folder, restored, replaced)
   return exitCodes.ok
 }
@@ -73,7 +75,10 @@ async function restoreIntoFolder(
     feedback.doing('Decrypting')
     const unlocked = await backup.unlock(passphraseInput)
     const passphrase = passphraseForEncryption(passphraseInput)
-    return { restored: await restoreHomeFromBackup(context, folder, unlocked, passphrase), passphrase }
+    return {
+      restored: await restoreHomeFromBackup(context, folder, unlocked, passphrase),
+      passphrase,
+    }
   } finally {
     stream.destroy()
   }
@@ -124,14 +129,18 @@ function replaceLostDevicesWithThisOne(
     context.options.passphraseFile === undefined ? async () => passphrase : context.passphrase
   const { options, signal, feedback } = context
   const { timeoutMs } = options
-  return withConnectedClient({ ...context, passphrase: own }, { keys: true }, async ({ home, client }) => {
-    for (const { name } of owned) {
-      feedback.doing('Looking up the name')
-      await replaceFormerDevices(home, client, name, { timeoutMs, signal })
-      feedback.done()
-    }
-    return owned.map(({ name }) => name)
-  })
+  return withConnectedClient(
+    { ...context, passphrase: own },
+    { keys: true },
+    async ({ home, client }) => {
+      for (const { name } of owned) {
+        feedback.doing('Looking up the name')
+        await replaceFormerDevices(home, client, name, { timeoutMs, signal })
+        feedback.done()
+      }
+      return owned.map(({ name }) => name)
+    },
+  )
 }
 
 async function printRestoredHome(
@@ -141,7 +150,9 @@ async function printRestoredHome(
   replaced: readonly string[],
 ): Promise<void> {
   const codes = await withOfflineHome(context, { create: false }, (home) =>
-    Promise.all(devices.map(async ({ name }) => [name, await findRequestedDeviceCode(home, name)] as const)),
+    Promise.all(
+      devices.map(async ({ name }) => [name, await findRequestedDeviceCode(home, name)] as const),
+    ),
   )
   const lines = devices.flatMap(({ name, publicKey, isOwned }) => {
     const code = codes.find(([one]) => one === name)?.[1] ?? ''

@@ -4,7 +4,11 @@ import { toReportableFailure, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
 import { shortFileIdOf } from '../../tui/text/format-message-parts.js'
-import { formatConversationHeading, formatMessageLines, shortKeyOf } from '../../tui/text/format-messages.js'
+import {
+  formatConversationHeading,
+  formatMessageLines,
+  shortKeyOf,
+} from '../../tui/text/format-messages.js'
 import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
@@ -40,7 +44,12 @@ export function runInboxCommand(context: CommandContext, options: InboxOptions):
   if (options.watch) return watchInbox(context, options)
   return withHomeCalls(context, { as, isOfflineToo: true }, async (calls) => {
     const isFetched = await tryFetchNewMessages(context, calls)
-    await printMessagesOfConversations(context, calls, await selectedOrAllConversations(calls, options), options)
+    await printMessagesOfConversations(
+      context,
+      calls,
+      await selectedOrAllConversations(calls, options),
+      options,
+    )
     return isFetched ? exitCodes.ok : exitCodes.timeout
   })
 }
@@ -182,7 +191,10 @@ function formatInboxMessage(message: Message): string[] {
   return formatMessageLines({ ...message, arrivedAtMs: Date.parse(message.arrivedAt) })
 }
 
-async function markIncomingMessagesRead({ ask }: HomeCalls, messages: readonly Message[]): Promise<void> {
+async function markIncomingMessagesRead(
+  { ask }: HomeCalls,
+  messages: readonly Message[],
+): Promise<void> {
   const keys = messages.filter(({ direction }) => direction === 'in').map(({ key }) => key)
   for (let first = 0; first < keys.length; first += markReadBatchMax) {
     await ask('markRead', { keys: keys.slice(first, first + markReadBatchMax) })

@@ -1,6 +1,6 @@
 /** The `login` command: logs this device in at all home nodes of its name, either briefly or until Ctrl-C. */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
-import { fingerprintOf, keyPrefixHex, displayTitleOf } from '../../library/helpers.js'
+import { displayTitleOf, fingerprintOf, keyPrefixHex } from '../../library/helpers.js'
 import type { homeStateData } from '../../rpc/answers/json-results.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import { formatLabelValueTable } from '../../tui/text/table.js'
@@ -28,7 +28,10 @@ export function runLoginCommand(
   })
 }
 
-async function logInFetchAndPrintStatus(context: CommandContext, calls: HomeCalls): Promise<ExitCode> {
+async function logInFetchAndPrintStatus(
+  context: CommandContext,
+  calls: HomeCalls,
+): Promise<ExitCode> {
   const { name, ask } = calls
   context.feedback.doing('Connecting to your home nodes')
   const { device, homes } = await ask('login', {})

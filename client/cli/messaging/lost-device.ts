@@ -8,7 +8,7 @@ import { promptForLine as askPerson, askYesOrNo } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { type ChangedDevices, printChangedDevices } from './devices.js'
-import { loginTimeoutMsOf, logInAndReportReachability } from './reachability.js'
+import { logInAndReportReachability, loginTimeoutMsOf } from './reachability.js'
 
 export interface LostDevicesOptions {
   /** The user's name to act as. If undefined, the home's only name. */

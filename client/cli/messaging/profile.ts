@@ -26,7 +26,11 @@ export function setDisplayName(
   return updateProfile(context, as, { displayName })
 }
 
-export function setProfilePicture(context: CommandContext, as: As, file: string): Promise<ExitCode> {
+export function setProfilePicture(
+  context: CommandContext,
+  as: As,
+  file: string,
+): Promise<ExitCode> {
   // Make the path absolute: the process that has the home open may have another working directory.
   return updateProfile(context, as, {
     picture: resolve(context.terminal.folder, expandTilde(file)),

@@ -36,7 +36,11 @@ export async function showRecoveryPhrase(
     const { words } = await tryEachPassphraseReading(homePassphrase, (passphrase) =>
       ask('words', { passphrase }),
     )
-    context.print({ ok: true, name, words }, [`name: ${name}`, '', ...formatNumberedWordRows(words.split(' '))])
+    context.print({ ok: true, name, words }, [
+      `name: ${name}`,
+      '',
+      ...formatNumberedWordRows(words.split(' ')),
+    ])
     feedback.show(
       'Write down the words and the name, and keep the paper safe: anybody who has the words can take over the name.',
     )
@@ -67,7 +71,10 @@ function formatNumberedWordRows(words: readonly string[]): string[] {
  * @param nameInput If undefined, the name comes from the `name:` line of the input or from this home, or else the user
  *   is asked.
  */
-export function recoverNameFromPhrase(context: CommandContext, nameInput: string | undefined): Promise<ExitCode> {
+export function recoverNameFromPhrase(
+  context: CommandContext,
+  nameInput: string | undefined,
+): Promise<ExitCode> {
   const as = nameInput === undefined ? undefined : normaliseName(nameInput)
   return withHomeCalls(context, { as, isNameless: true }, async (calls) => {
     const recoveryInput = await readRecoveryInput(context)

@@ -21,7 +21,9 @@ export function resolveGroup<Group extends GroupIdentity>(
   groups: readonly Group[],
   input: string,
 ): Group {
-  const alike = groups.filter(({ title }) => normaliseTitleForComparison(title) === normaliseTitleForComparison(input))
+  const alike = groups.filter(
+    ({ title }) => normaliseTitleForComparison(title) === normaliseTitleForComparison(input),
+  )
   const same = alike.filter(({ title }) => title === input)
   // An exact match counts only if the user has accepted that group. A stranger could otherwise copy the title of one of
   // the user's groups, in the letter case that the user tends to type.

@@ -27,7 +27,10 @@ export interface SaveOptions {
 
 type Message = ResultOf<'history'>['messages'][number]
 
-export async function saveAttachedFiles(context: CommandContext, options: SaveOptions): Promise<ExitCode> {
+export async function saveAttachedFiles(
+  context: CommandContext,
+  options: SaveOptions,
+): Promise<ExitCode> {
   const { as, group, words } = options
   const name = group === undefined ? words[0] : undefined
   if (group === undefined && name === undefined) {
@@ -42,8 +45,14 @@ export async function saveAttachedFiles(context: CommandContext, options: SaveOp
     const key = conversation?.key ?? ''
     const files: object[] = []
     for (const fileInput of fileInputs.length === 0 ? [undefined] : fileInputs) {
-      const message = await findMessageWithFile((before) => readHistoryPage(calls, key, before), fileInput)
-      files.push({ path: await downloadAttachmentToPath(context, calls, message, target), key: message.key })
+      const message = await findMessageWithFile(
+        (before) => readHistoryPage(calls, key, before),
+        fileInput,
+      )
+      files.push({
+        path: await downloadAttachmentToPath(context, calls, message, target),
+        key: message.key,
+      })
     }
     context.print(
       { ok: true, files },

@@ -35,7 +35,10 @@ export interface SendOptions {
   readonly original?: boolean
 }
 
-export async function runSendCommand(context: CommandContext, options: SendOptions): Promise<ExitCode> {
+export async function runSendCommand(
+  context: CommandContext,
+  options: SendOptions,
+): Promise<ExitCode> {
   const { group: groupInput, words, wait, as, keepDetails = false, original = false } = options
   const name = groupInput === undefined ? words[0] : undefined
   const rest = groupInput === undefined ? words.slice(1) : words

@@ -35,7 +35,10 @@ export async function printUnreadAndArrivingMessages(
   const show = async (messages: readonly Message[]) => {
     for (const message of messages) {
       const { place, ...data } = message
-      print({ event: 'message', ...data }, formatMessageWithGroupTitle(message, groups.get(message.conversation)))
+      print(
+        { event: 'message', ...data },
+        formatMessageWithGroupTitle(message, groups.get(message.conversation)),
+      )
     }
     await terminal.written()
     await ask('markRead', { keys: messages.map(({ key }) => key) })

@@ -11,7 +11,7 @@ import { runChatAndReturnUnsentText } from '../../tui/terminal/open-chat.js'
 import { parseChatInput } from '../../tui/terminal/parse-input.js'
 import { assertStoppedByUser } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { logInToServer, describeSendOutcome } from './commands.js'
+import { describeSendOutcome, logInToServer } from './commands.js'
 import { type NymchatCalls, type NymchatCommandContext, withNymchatCalls } from './with-nymchat.js'
 
 /** The number of messages shown at first, and added each time the user scrolls past the oldest. */
@@ -19,7 +19,10 @@ const pageSize = 100
 const commandsText =
   'Commands: /help, /quit. To send a text that starts with a slash, type two slashes.'
 
-export async function runInteractiveChat(context: NymchatCommandContext, nameInput: string): Promise<ExitCode> {
+export async function runInteractiveChat(
+  context: NymchatCommandContext,
+  nameInput: string,
+): Promise<ExitCode> {
   const { screen } = context.terminal
   if (screen === undefined || context.options.json) {
     throw new UsageError(
@@ -32,26 +35,30 @@ export async function runInteractiveChat(context: NymchatCommandContext, nameInp
     warnings.push(line)
   }
   const onWarning = (line: string) => warn(line)
-  return withNymchatCalls(context, { onWarning, staysAs: 'rookery --nymchat chat' }, async (calls) => {
-    await logInToServer(context, calls)
-    const view = await openContactView(calls, typed)
-    warn = (line) => view.notice(line)
-    for (const line of warnings) view.notice(line)
-    const restore = context.feedback.redirect(() => {})
-    try {
-      await runChatAndReturnUnsentText({
-        port: view.port,
-        sentenceOf: (error) => toReportableFailure(error)?.message,
-        noteActivity: () => calls.ask('nymchat.noteActivity', {}),
-        signal: calls.signal,
-        ...screen,
-      })
-      assertStoppedByUser(calls)
-    } finally {
-      restore()
-    }
-    return exitCodes.ok
-  })
+  return withNymchatCalls(
+    context,
+    { onWarning, staysAs: 'rookery --nymchat chat' },
+    async (calls) => {
+      await logInToServer(context, calls)
+      const view = await openContactView(calls, typed)
+      warn = (line) => view.showNotice(line)
+      for (const line of warnings) view.showNotice(line)
+      const restore = context.feedback.redirect(() => {})
+      try {
+        await runChatAndReturnUnsentText({
+          port: view.port,
+          sentenceOf: (error) => toReportableFailure(error)?.message,
+          noteActivity: () => calls.ask('nymchat.noteActivity', {}),
+          signal: calls.signal,
+          ...screen,
+        })
+        assertStoppedByUser(calls)
+      } finally {
+        restore()
+      }
+      return exitCodes.ok
+    },
+  )
 }
 
 /**
@@ -62,9 +69,9 @@ export async function openContactView(calls: NymchatCalls, typed: string): Promi
   const { name } = await calls.ask('nymchat.recipient', { name: typed })
   const view = new ContactView(calls, name)
   await calls.follow((text) => {
-    if (text.peer === name) view.take(text)
+    if (text.peer === name) view.appendArrivedMessage(text)
   })
-  await view.read()
+  await view.loadMessagesAndMarkRead()
   return view
 }
 
@@ -97,19 +104,19 @@ class ContactView {
       submit: (text) => this.#handleSubmittedInput(text),
       older: () => {
         this.#count += pageSize
-        return this.read()
+        return this.loadMessagesAndMarkRead()
       },
     }
   }
 
-  notice(line: string, { isAlarming = true } = {}): void {
+  showNotice(line: string, { isAlarming = true } = {}): void {
     const key = `notice ${this.#notices.length}`
     const item = { kind: 'notice', isOwn: false, sender: '', text: line } as const
     this.#notices.push({ ...item, key, atMs: Date.now(), isAlarming })
     this.#rebuildItemsAndNotify()
   }
 
-  async read(): Promise<void> {
+  async loadMessagesAndMarkRead(): Promise<void> {
     const params = { name: this.#peer, isExact: true, limit: this.#count }
     this.#texts = (await this.#calls.ask('nymchat.texts', params)).texts
     this.#rebuildItemsAndNotify()
@@ -117,7 +124,7 @@ class ContactView {
   }
 
   /** Appends a message that has just arrived. Reloading all messages would be slow. */
-  take(text: NymchatMessageData): void {
+  appendArrivedMessage(text: NymchatMessageData): void {
     if (this.#texts.some(({ place }) => place === text.place)) return
     this.#texts = [...this.#texts, text]
     this.#rebuildItemsAndNotify()
@@ -157,7 +164,7 @@ class ContactView {
     const typed = parseChatInput(text)
     if (typed.kind === 'command' && typed.word === '/quit') return 'quit'
     if (typed.kind === 'command' && typed.word === '/help') {
-      this.notice(`${commandsText} Ctrl-J starts a new line, PageUp and PageDown scroll.`, {
+      this.showNotice(`${commandsText} Ctrl-J starts a new line, PageUp and PageDown scroll.`, {
         isAlarming: false,
       })
       return 'stay'
@@ -166,7 +173,7 @@ class ContactView {
     try {
       await this.#calls.ask('nymchat.send', { to: this.#peer, text: typed.text })
     } finally {
-      await this.read()
+      await this.loadMessagesAndMarkRead()
     }
     return 'stay'
   }

@@ -63,7 +63,10 @@ export function runLoginCommand(context: NymchatCommandContext, stay: boolean): 
   })
 }
 
-export function lookUpAndPrintOwnerKey(context: NymchatCommandContext, nameInput: string): Promise<ExitCode> {
+export function lookUpAndPrintOwnerKey(
+  context: NymchatCommandContext,
+  nameInput: string,
+): Promise<ExitCode> {
   const name = parseNymchatName(nameInput)
   return withNymchatCalls(context, {}, async ({ ask }) => {
     context.feedback.doing('Asking the server')
@@ -146,7 +149,10 @@ export async function logInToServer(
   feedback.done()
 }
 
-async function fetchNewMessages({ feedback }: NymchatCommandContext, { ask }: NymchatCalls): Promise<void> {
+async function fetchNewMessages(
+  { feedback }: NymchatCommandContext,
+  { ask }: NymchatCalls,
+): Promise<void> {
   feedback.doing('Fetching')
   await ask('nymchat.fetch', {})
   feedback.done()
@@ -170,7 +176,10 @@ async function acknowledgeMessages(
 }
 
 /** Prints the unread messages, and then new ones as they arrive, until Ctrl-C. */
-async function printUnreadAndArrivingMessages(context: NymchatCommandContext, calls: NymchatCalls): Promise<void> {
+async function printUnreadAndArrivingMessages(
+  context: NymchatCommandContext,
+  calls: NymchatCalls,
+): Promise<void> {
   const { ask, follow, name, signal } = calls
   let tail = Promise.resolve()
   /** The position of the last printed message. It filters out messages that are reported twice. */

@@ -11,7 +11,10 @@ import { type NymchatCommandContext, withNymchatCalls } from './with-nymchat.js'
 
 type Contact = NymchatAnswer<'nymchat.contacts.list'>['contacts'][number]
 
-export function shareOwnAddressWithContact(context: NymchatCommandContext, nameInput: string): Promise<ExitCode> {
+export function shareOwnAddressWithContact(
+  context: NymchatCommandContext,
+  nameInput: string,
+): Promise<ExitCode> {
   const typed = parseNymchatName(nameInput)
   return withNymchatCalls(context, {}, async ({ ask }) => {
     context.feedback.doing('Sending')
@@ -30,14 +33,19 @@ export function listContacts(context: NymchatCommandContext): Promise<ExitCode> 
     const rows = contacts.map((one) => [one.name, formatKeyAndDirectFlag(one)] as const)
     context.print(
       { ok: true, server: context.server, name, contacts },
-      rows.length === 0 ? ['No contacts yet. Write to somebody: send NAME TEXT'] : formatLabelValueTable(rows),
+      rows.length === 0
+        ? ['No contacts yet. Write to somebody: send NAME TEXT']
+        : formatLabelValueTable(rows),
     )
     return exitCodes.ok
   })
 }
 
 /** Compares the contact's pinned key with the key that the server currently has. It changes nothing. */
-export function showPinnedAndServerKey(context: NymchatCommandContext, nameInput: string): Promise<ExitCode> {
+export function showPinnedAndServerKey(
+  context: NymchatCommandContext,
+  nameInput: string,
+): Promise<ExitCode> {
   const typed = parseNymchatName(nameInput)
   return withNymchatCalls(context, {}, async ({ ask }) => {
     context.feedback.doing('Asking the server')

@@ -16,10 +16,10 @@ import {
 import type { ExitCode } from '../exit-codes.js'
 import type { SplitCommandLine } from '../free-text.js'
 import {
-  type Environment,
-  booleanFlagOption,
-  type GlobalArguments,
   addGlobalOptions,
+  booleanFlagOption,
+  type Environment,
+  type GlobalArguments,
   parseTimeoutMs,
 } from '../global-options.js'
 import { directOption, freeTextHelp } from '../send-options.js'
@@ -172,7 +172,8 @@ function defineContactCommands(
       'greet <name>',
       'send your mixnet address to a person, who can then write to you directly',
       (c) => withNameArgument(c, 'recipient'),
-      (o) => run(importContactCommands().then((m) => m.shareOwnAddressWithContact(running(o), o.name))),
+      (o) =>
+        run(importContactCommands().then((m) => m.shareOwnAddressWithContact(running(o), o.name))),
     )
     .command('contacts', 'list contacts and check their keys', (c) =>
       c
@@ -186,13 +187,15 @@ function defineContactCommands(
           'show <name>',
           'show the key you know and the key that the server has now',
           (d) => withNameArgument(d),
-          (o) => run(importContactCommands().then((m) => m.showPinnedAndServerKey(running(o), o.name))),
+          (o) =>
+            run(importContactCommands().then((m) => m.showPinnedAndServerKey(running(o), o.name))),
         )
         .command(
           'accept <name>',
           'accept the new key of a contact',
           (d) => withNameArgument(d),
-          (o) => run(importContactCommands().then((m) => m.pinCurrentContactKey(running(o), o.name))),
+          (o) =>
+            run(importContactCommands().then((m) => m.pinCurrentContactKey(running(o), o.name))),
         ),
     )
 }

@@ -34,7 +34,10 @@ export function trustCurrentServerKey(context: NymchatCommandContext): Promise<E
       isSame
         ? 'The server signs with the same key as before.'
         : 'The key of the server is accepted.',
-      ...formatLabelValueTable([...keyFingerprintRows('key', currentKeys), ...(isSame ? [] : keyFingerprintRows('before', former))]),
+      ...formatLabelValueTable([
+        ...keyFingerprintRows('key', currentKeys),
+        ...(isSame ? [] : keyFingerprintRows('before', former)),
+      ]),
     ])
     return exitCodes.ok
   })

@@ -203,7 +203,13 @@ async function whileSharingHome<T>(
   }
 }
 
-function resolveTransportConfiguration({ options }: NymchatCommandContext, home: Home): CarrierConfiguration {
+function resolveTransportConfiguration(
+  { options }: NymchatCommandContext,
+  home: Home,
+): CarrierConfiguration {
   const stored = home.setting('mixnet')
-  return mergeMixnetConfiguration(options, stored === undefined ? undefined : parseStoredMixnet(stored))
+  return mergeMixnetConfiguration(
+    options,
+    stored === undefined ? undefined : parseStoredMixnet(stored),
+  )
 }

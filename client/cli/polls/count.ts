@@ -60,7 +60,11 @@ async function countVotesFromResultFiles(
   return printPollCount(context, merged.count, target?.path)
 }
 
-function printPollCount(context: CommandContext, count: PollCount, file: string | undefined): ExitCode {
+function printPollCount(
+  context: CommandContext,
+  count: PollCount,
+  file: string | undefined,
+): ExitCode {
   const { question, choices, votes, members, late, double, isOwnCounted, federationId } = count
   context.feedback.done()
   const width = Math.max(...votes.map((one) => `${one}`.length))

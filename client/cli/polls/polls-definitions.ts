@@ -57,7 +57,9 @@ function definePollCommand(y: GlobalArgv, { env, running, run }: DefinitionConte
             .positional('choice', variadicPositional('number or text of the choice'))
             .option(
               'now',
-              booleanFlagOption('send the vote at once; members may be able to guess that it is yours'),
+              booleanFlagOption(
+                'send the vote at once; members may be able to guess that it is yours',
+              ),
             )
             .option('yes', booleanFlagOption('do not ask for confirmation')),
         (o) => run(load().then((m) => m.castVote(running(o), o))),

@@ -4,14 +4,14 @@ import { RemoteError, UsageError, withUsageErrors } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import { parseDayMs } from '../../rpc/server/typed-days.js'
 import {
+  formatLastVotingDay,
   formatOwnVote,
   formatPollCard,
-  formatLastVotingDay,
   type Poll,
   resolveChoiceIndex,
 } from '../../tui/text/poll-lines.js'
 import type { CommandContext } from '../command-context.js'
-import { canPrompt, askYesOrNo } from '../confirm.js'
+import { askYesOrNo, canPrompt } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { addHomeOption } from '../suggested-commands.js'
@@ -83,7 +83,10 @@ export function listPolls(context: CommandContext, as: string | undefined): Prom
       { ok: true, polls },
       polls.length === 0
         ? [addHomeOption(none, context.options.typedHome)]
-        : polls.flatMap((poll, i) => [...(i === 0 ? [] : ['']), ...formatPollWithOwnBallot(context, poll)]),
+        : polls.flatMap((poll, i) => [
+            ...(i === 0 ? [] : ['']),
+            ...formatPollWithOwnBallot(context, poll),
+          ]),
     )
     return exitCodes.ok
   })

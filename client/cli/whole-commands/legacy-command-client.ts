@@ -30,7 +30,7 @@ export async function runInLegacyProcess(
     errorOf: toJsonRpcError,
   })
   let isBegun = false
-  connection.method('begun', () => {
+  connection.registerMethod('begun', () => {
     isBegun = true
   })
   const lent = serveTerminalOverRpc(connection, terminal)
@@ -39,7 +39,12 @@ export async function runInLegacyProcess(
   signal.addEventListener('abort', interrupt)
   try {
     const { facts } = lent
-    const params = { words, version: legacyVersion, env: pickRookeryEnvVariables(env), terminal: facts }
+    const params = {
+      words,
+      version: legacyVersion,
+      env: pickRookeryEnvVariables(env),
+      terminal: facts,
+    }
     const response = connection.request('command', params)
     if (signal.aborted) interrupt()
     return parseRemoteExitCode(await response)

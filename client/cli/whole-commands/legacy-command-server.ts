@@ -21,7 +21,11 @@ export function createLegacyCommandServer(
   const shutdown = new AbortController()
   const commands = new Set<Promise<unknown>>()
 
-  async function runCommandForRemoteCaller(connection: RpcConnection, params: unknown, stop: AbortSignal) {
+  async function runCommandForRemoteCaller(
+    connection: RpcConnection,
+    params: unknown,
+    stop: AbortSignal,
+  ) {
     const { words, env, terminal } = isObject(params) ? params : {}
     if (!Array.isArray(words) || !isObject(env) || !isObject(terminal)) {
       throw new UsageError('A command has words, env, terminal and version.')
@@ -40,11 +44,11 @@ export function createLegacyCommandServer(
     serve(connection) {
       const stop = new AbortController()
       connection.inputEnded.addEventListener('abort', () => stop.abort())
-      connection.method('interrupt', (params) => {
+      connection.registerMethod('interrupt', (params) => {
         const isUnheard = isObject(params) && params.isUnheard === true
         stop.abort(isUnheard ? new OutputError() : undefined)
       })
-      connection.method('command', (params) => {
+      connection.registerMethod('command', (params) => {
         const command = runCommandForRemoteCaller(connection, params, stop.signal)
         commands.add(command)
         return command.finally(() => commands.delete(command))

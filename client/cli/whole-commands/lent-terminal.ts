@@ -17,17 +17,20 @@ export interface TerminalService {
   close(): void
 }
 
-export function serveTerminalOverRpc(connection: RpcConnection, terminal: Terminal): TerminalService {
+export function serveTerminalOverRpc(
+  connection: RpcConnection,
+  terminal: Terminal,
+): TerminalService {
   const textOf = (params: unknown) => (isObject(params) ? String(params.text) : '')
-  connection.method('write', (params) => {
+  connection.registerMethod('write', (params) => {
     terminal.write(textOf(params))
     return terminal.written()
   })
-  connection.method('talk', (params) => {
+  connection.registerMethod('talk', (params) => {
     terminal.feedback.write(textOf(params))
   })
-  connection.method('readAll', () => terminal.readAll())
-  connection.method('passphrase', (params) => {
+  connection.registerMethod('readAll', () => terminal.readAll())
+  connection.registerMethod('passphrase', (params) => {
     const { file, question, newQuestion, isNew } = isObject(params) ? params : {}
     return terminal.passphrase({
       file: textOrNone(file),
@@ -70,7 +73,7 @@ function serveRawScreenOverRpc(connection: RpcConnection, screen: ChatTtyStreams
     output.off('resize', onResize)
   }
   let isLent = false
-  connection.method('setRawMode', (params) => {
+  connection.registerMethod('setRawMode', (params) => {
     const isRaw = isObject(params) && params.isRaw === true
     if (isRaw === isLent) return
     isLent = isRaw

@@ -73,7 +73,10 @@ function toLocalPassphraseError(error: unknown): Error {
 }
 
 /** Emulates as much of the TTY streams of Node.js as the chat uses. */
-function createRemoteScreen(connection: RpcConnection, description: TerminalDescription): ChatTtyStreams {
+function createRemoteScreen(
+  connection: RpcConnection,
+  description: TerminalDescription,
+): ChatTtyStreams {
   const sizeIn = ({ columns, rows }: TerminalDescription) => ({
     columns: Number(columns),
     rows: Number(rows),
@@ -95,10 +98,10 @@ function createRemoteScreen(connection: RpcConnection, description: TerminalDesc
     }),
     { isTTY: true, ...sizeIn(description) },
   )
-  connection.method('keys', (params) => {
+  connection.registerMethod('keys', (params) => {
     if (isObject(params) && typeof params.text === 'string') input.write(params.text)
   })
-  connection.method('resize', (params) => {
+  connection.registerMethod('resize', (params) => {
     if (isObject(params)) Object.assign(output, sizeIn(params)).emit('resize')
   })
   return {

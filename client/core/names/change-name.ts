@@ -27,8 +27,13 @@ import {
 import { type LookupResult, lookupFieldsOf, settledLookupAt } from './lookup.js'
 import { hasPrivateKey } from './own-keys.js'
 import { pickHomeNodes } from './pick-home-nodes.js'
-import { intentFromDraft, signAndStoreDraft, type RegistrationIntent, requireSigner } from './sign-registration.js'
-import { isSameChange, submitRegistration, nameTakenError } from './submit-registration.js'
+import {
+  intentFromDraft,
+  type RegistrationIntent,
+  requireSigner,
+  signAndStoreDraft,
+} from './sign-registration.js'
+import { isSameChange, nameTakenError, submitRegistration } from './submit-registration.js'
 
 export interface NameChangeResult {
   readonly name: string
@@ -107,7 +112,10 @@ export async function registerName(
     const intent = { action: 'claim', name, previous, owner, devices, homeNodes } as const
     if (!isReclaim) return signAndSubmitRegistration(context, intent, node, nodeDeadline)
     try {
-      return { ...(await signAndSubmitRegistration(context, intent, node, nodeDeadline)), regained: true }
+      return {
+        ...(await signAndSubmitRegistration(context, intent, node, nodeDeadline)),
+        regained: true,
+      }
     } catch (error) {
       // Older nodes apply the quarantine to the former owner too. Report the remaining time in readable units, not in
       // seconds.
@@ -187,7 +195,10 @@ export function updateDevicesAndHomeNodes(
     const { registration } = previous
     const devices = options.devices ?? registration.devices
     const homeNodes = options.homeNodes ?? registration.homeNodes
-    if (areSameKeysInOrder(devices, registration.devices) && areSameKeysInOrder(homeNodes, registration.homeNodes)) {
+    if (
+      areSameKeysInOrder(devices, registration.devices) &&
+      areSameKeysInOrder(homeNodes, registration.homeNodes)
+    ) {
       return { name, certificate: previous, changed: resumed === 'update' }
     }
     return signAndSubmitRegistration(
@@ -219,7 +230,8 @@ export function rotateOwnerKey(
     const devices = options.devices ?? registration.devices
     const homeNodes = options.homeNodes ?? registration.homeNodes
     const isAsRequested =
-      areSameKeysInOrder(devices, registration.devices) && areSameKeysInOrder(homeNodes, registration.homeNodes)
+      areSameKeysInOrder(devices, registration.devices) &&
+      areSameKeysInOrder(homeNodes, registration.homeNodes)
     if (resumed === 'rotate' && isAsRequested) return { name, certificate: previous, changed: true }
     const owner = await context.keys.create({ name, purpose: 'owner' })
     const intent = { action: 'rotate', name, previous, owner, previousOwner } as const
@@ -292,7 +304,13 @@ function actAtOneNode(
       'certificate' in found ? found.certificate : await context.memory.loadCertificate(name)
     if (previous === undefined || previous.registration.sequence < draft.sequence) {
       context.tell({ kind: 'resuming', name, action: draft.action })
-      const { certificate } = await submitDraftResigningIfOld(context, draft, previous, node, nodeDeadline)
+      const { certificate } = await submitDraftResigningIfOld(
+        context,
+        draft,
+        previous,
+        node,
+        nodeDeadline,
+      )
       return act(nameStateOf(certificate, node), node, nodeDeadline, draft.action)
     }
     await context.memory.dropDraft(name)
@@ -361,7 +379,13 @@ async function signAndSubmitRegistration(
   const startedMs = context.clock.elapsedMs()
   const draft = await signAndStoreDraft(context, intent, node, deadline)
   // The time for our own proof of work and signing does not count against the node's deadline.
-  return submitDraftResigningIfOld(context, draft, intent.previous, node, extendByOwnTime(deadline, startedMs))
+  return submitDraftResigningIfOld(
+    context,
+    draft,
+    intent.previous,
+    node,
+    extendByOwnTime(deadline, startedMs),
+  )
 }
 
 /**
@@ -395,12 +419,20 @@ async function submitDraftResigningIfOld(
       const fresh = await federation.answers.hello(node.address, deadline)
       if (!isTooOld(context, draft, fresh, error)) throw error
       tell({ kind: 'signing-again', name: draft.name, reason: error.message })
-      draft = await signAndStoreDraft(context, await intentFromDraft(context, draft, previous), fresh, deadline)
+      draft = await signAndStoreDraft(
+        context,
+        await intentFromDraft(context, draft, previous),
+        fresh,
+        deadline,
+      )
     }
   }
 }
 
-function nameChangeResultOf(draft: Registration, certificate: Verified<Certificate>): NameChangeResult {
+function nameChangeResultOf(
+  draft: Registration,
+  certificate: Verified<Certificate>,
+): NameChangeResult {
   const { name, id } = draft
   const { registration } = certificate
   const changed = equalBytes(registration.id, id) || isSameChange(registration, draft)

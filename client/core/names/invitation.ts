@@ -124,7 +124,7 @@ async function requestVoucher(
 ): Promise<Voucher> {
   const registrationId = draft.id
   const ask = (replaced: Registration | undefined) =>
-    federation.withMember(member, deadline, async ({ address }, nodeDeadline) => {
+    federation.withMemberNode(member, deadline, async ({ address }, nodeDeadline) => {
       const request = { kind: 'vouch', code, registrationId, replaced } as const
       return (await federation.ask(address, request, nodeDeadline)).body.voucher
     })

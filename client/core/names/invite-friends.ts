@@ -2,7 +2,10 @@
  * Creates invite links for friends. If the federation requires invitations, each link has a code, which the node learns
  * only when a friend presents it. See docs/protocol/names.md, "Codes".
  */
-import { formatInvitationCode, hashInvitationSecret } from '../../../proto/invites/invitation-code.js'
+import {
+  formatInvitationCode,
+  hashInvitationSecret,
+} from '../../../proto/invites/invitation-code.js'
 import { formatInvite, withInvitationCode } from '../../../proto/invites/invite.js'
 import { invitationSecretBytes } from '../../../proto/limits.js'
 import type { Context } from '../context.js'
@@ -48,7 +51,7 @@ export async function createFriendInviteLinks(
   let unreachableError: ClientError | undefined
   for (const nodeKey of found.certificate.registration.homeNodes) {
     try {
-      return await federation.withMember({ nodeKey }, deadline, async (node, nodeDeadline) => {
+      return await federation.withMemberNode({ nodeKey }, deadline, async (node, nodeDeadline) => {
         await loginAsOwnDevice(context, node, name, nodeDeadline)
         const request = { kind: 'leave-invitations', hashes } as const
         const { left } = (await federation.ask(node.address, request, nodeDeadline)).body

@@ -4,10 +4,16 @@
  */
 import { lookupNamesMax } from '../../../proto/limits.js'
 import type { LookupOutcome, ResponseBody } from '../../../proto/requests/requests.js'
-import { type Deadline, pauseAllowancesWithRequest, resultWithinDeadline, remainingMs, deadlineWithStopwatch } from '../deadlines.js'
+import {
+  type Deadline,
+  deadlineWithStopwatch,
+  pauseAllowancesWithRequest,
+  remainingMs,
+  resultWithinDeadline,
+} from '../deadlines.js'
 import { misbehaviour } from '../errors.js'
 import { lookupBatchDelayMs } from '../limits.js'
-import { type RequestExchange, type NodeResponse, timeoutError } from '../requests/exchange.js'
+import { type NodeResponse, type RequestExchange, timeoutError } from '../requests/exchange.js'
 import { NodeWaitStopwatch } from '../stopwatch.js'
 
 /** A call that is waiting for the response about one name. */
@@ -124,7 +130,11 @@ export class LookupBatcher {
       })
   }
 
-  async #requestBatchAndResolve(queue: NodeQueue, names: readonly string[], lookups: readonly WaitingLookup[]) {
+  async #requestBatchAndResolve(
+    queue: NodeQueue,
+    names: readonly string[],
+    lookups: readonly WaitingLookup[],
+  ) {
     const [name = '', ...more] = names
     const body = { kind: 'lookup', name, ...(more.length > 0 && { more }) } as const
     const answered = await this.#exchange.ask(queue.address, body, batchDeadline(lookups))
@@ -157,7 +167,10 @@ function batchDeadline(lookups: readonly WaitingLookup[]): Deadline {
     }
   }
   const shared: Deadline = { ...last, signal: stop.signal }
-  return lookups.reduce((deadline, { stopwatch }) => deadlineWithStopwatch(deadline, stopwatch), shared)
+  return lookups.reduce(
+    (deadline, { stopwatch }) => deadlineWithStopwatch(deadline, stopwatch),
+    shared,
+  )
 }
 
 /** Whether an older node refused the batch. Such nodes accept only one name per Lookup. */

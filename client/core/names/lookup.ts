@@ -87,7 +87,12 @@ export async function lookup(
   try {
     const { federation } = context
     return await federation.withNodeFailover(deadline, async (node, nodeDeadline) => {
-      const found = await lookupAtNodeRejectingStale(context, node, name, federation.soon(nodeDeadline))
+      const found = await lookupAtNodeRejectingStale(
+        context,
+        node,
+        name,
+        federation.quickRequestDeadline(nodeDeadline),
+      )
       if (!isFromUnsettledNode(found)) return withFormerHolder(found, unsettled)
       // This certificate is at least as new as an earlier one, or `lookupAtNodeRejectingStale` would have thrown `outdated`.
       unsettled = withFormerHolder(found, unsettled)
@@ -151,7 +156,7 @@ export async function fetchVerifiedLookup(
     return { kind: 'absence', absence }
   }
   const { epoch } = body
-  await federation.answers.reach(epoch, node, deadline)
+  await federation.answers.fetchManifestsUpToEpoch(epoch, node, deadline)
   if (body.outcome === 'pending') return { kind: 'pending', id: body.id, epoch }
   const certificate = await federation.answers.openCertificate(
     name,

@@ -25,7 +25,10 @@ export async function isOwnName(
  * if there are none. A data directory restored from a backup has both kinds, and must not act as the same device as the
  * one that the owner key came from.
  */
-export function deviceKeysOrOwnerKey(entries: readonly KeyEntry[], name: string): readonly KeyEntry[] {
+export function deviceKeysOrOwnerKey(
+  entries: readonly KeyEntry[],
+  name: string,
+): readonly KeyEntry[] {
   const own = entries.filter((entry) => entry.name === name)
   const devices = own.filter(({ purpose }) => purpose === 'device')
   return devices.length > 0 ? devices : own

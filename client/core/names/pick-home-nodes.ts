@@ -28,19 +28,25 @@ export async function pickHomeNodes(
   wanted = homeNodesMax - listed.length,
 ): Promise<readonly Uint8Array[]> {
   if (wanted <= 0) return []
-  await discoverMemberAddresses(federation, federation.share(deadline, deadlineDivisor))
+  await discoverMemberAddresses(
+    federation,
+    federation.deadlineShareForNode(deadline, deadlineDivisor),
+  )
   const isNew = (nodeKey: Uint8Array) => !listed.some((one) => equalBytes(one, nodeKey))
   const members = federation.newest.members.map(({ nodeKey }) => nodeKey).filter(isNew)
   const candidates = shuffled(members, random)
   const stopwatch = new NodeWaitStopwatch(clock)
-  const probeDeadline = deadlineWithStopwatch(federation.share(deadline, deadlineDivisor), stopwatch)
+  const probeDeadline = deadlineWithStopwatch(
+    federation.deadlineShareForNode(deadline, deadlineDivisor),
+    stopwatch,
+  )
   const responsive = new Set<Uint8Array>()
   const answers = askInTurn(candidates, {
     clock,
     stopwatch,
     width: wanted,
     doubtMs: () => federation.doubtMs,
-    ask: (nodeKey) => federation.withMember({ nodeKey }, probeDeadline, async () => undefined),
+    ask: (nodeKey) => federation.withMemberNode({ nodeKey }, probeDeadline, async () => undefined),
   })
   for await (const { asked, answer } of answers) {
     try {

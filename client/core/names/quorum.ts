@@ -19,17 +19,17 @@ import type { Certificate } from '../../../proto/names/certificate.js'
 import type { Verified } from '../../../proto/signatures/signatures.js'
 import { CarrierError } from '../../mixnet/transport.js'
 import type { Context } from '../context.js'
-import { type Deadline, sleep, remainingMs } from '../deadlines.js'
+import { type Deadline, remainingMs, sleep } from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import { quorumSilentRoundsMax } from '../limits.js'
 import { discoverMemberAddresses, learnPresencesFromNode } from '../nodes/discover-members.js'
 import { askUntilEnough } from './ask-until-enough.js'
 import {
+  fetchVerifiedLookup,
   holderOf,
   type LookupResult,
   lookupFieldsOf,
   type NodeLookupResponse,
-  fetchVerifiedLookup,
   storeNewestCertificate,
 } from './lookup.js'
 import {
@@ -151,8 +151,8 @@ async function lookUpNameAtMember(
 ): Promise<MemberResponse> {
   const { federation } = context
   try {
-    const nodeDeadline = federation.share(deadline)
-    return await federation.withMember(member, nodeDeadline, async (node) => {
+    const nodeDeadline = federation.deadlineShareForNode(deadline)
+    return await federation.withMemberNode(member, nodeDeadline, async (node) => {
       const statement = await fetchVerifiedLookup(context, node, name, nodeDeadline)
       return { said: classifyResponse(statement), node: node.address, statement }
     })
@@ -298,7 +298,8 @@ async function refreshMemberAddresses(
   const opinions = [...inquiry.opinions.values()]
   const isLost = opinions.some(({ said }) => said === 'silent' || said === 'unknown')
   const helper = opinions.find((one) => countsTowardsQuorum(one) && one.node !== undefined)?.node
-  if (isLost && helper !== undefined) await learnPresencesFromNode(context.federation, helper, deadline)
+  if (isLost && helper !== undefined)
+    await learnPresencesFromNode(context.federation, helper, deadline)
 }
 
 /**

@@ -1,7 +1,10 @@
 /**
  * Solves a proof of work in slices, so that the program stays responsive. See docs/protocol/names.md, "Proof of work".
  */
-import { searchProofOfWorkCounter, type ProofOfWorkInput } from '../../../proto/names/proof-of-work.js'
+import {
+  type ProofOfWorkInput,
+  searchProofOfWorkCounter,
+} from '../../../proto/names/proof-of-work.js'
 import { sleep, throwIfAborted } from '../deadlines.js'
 import type { Tell } from '../events.js'
 import type { Clock } from '../ports.js'

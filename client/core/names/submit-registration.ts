@@ -11,7 +11,7 @@ import type { Registration } from '../../../proto/names/registration.js'
 import { type RegisterOutcome, registerSigningBytes } from '../../../proto/requests/requests.js'
 import type { Verified } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
-import { type Deadline, resultWithinTimeout, remainingMs } from '../deadlines.js'
+import { type Deadline, remainingMs, resultWithinTimeout } from '../deadlines.js'
 import { ClientError, misbehaviour } from '../errors.js'
 import { registrationChallengeAttemptsMax } from '../limits.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
@@ -176,7 +176,10 @@ function isTimeout(error: unknown): boolean {
   return error instanceof ClientError && error.code === 'timeout'
 }
 
-function registrationPendingError({ name }: Registration, { address: node }: IntroducedNode): ClientError {
+function registrationPendingError(
+  { name }: Registration,
+  { address: node }: IntroducedNode,
+): ClientError {
   const message = `The registration of '${name}' was accepted, but is not confirmed yet. Try again later.`
   return new ClientError('pending', message, { node })
 }
@@ -195,9 +198,19 @@ async function waitForCertificate(
 ): Promise<Verified<Certificate>> {
   for (let polls = 0; ; polls++) {
     const waitMs = retryDelayMs(polls, pollDelays)
-    const certificate = await resultWithinTimeout(pushed, Math.min(waitMs, remainingMs(deadline)), deadline)
+    const certificate = await resultWithinTimeout(
+      pushed,
+      Math.min(waitMs, remainingMs(deadline)),
+      deadline,
+    )
     if (certificate !== undefined) {
-      const verified = await verifyAndStorePushedCertificate(context, draft, certificate, node, deadline)
+      const verified = await verifyAndStorePushedCertificate(
+        context,
+        draft,
+        certificate,
+        node,
+        deadline,
+      )
       if (verified !== undefined) return checkDraftAgainstCertificate(context, draft, verified)
       pushed = new Promise(() => {})
     }

@@ -161,7 +161,9 @@ export function verifyAbsenceFor(
   const { epoch } = newestManifestOf(chain).manifest
   const fault = whyAbsenceIsInvalid()
   if (fault !== undefined) throw misbehaviour(node, 'absence', fault)
-  const verified = blameNodeOnFailure(node, 'absence', () => verifyAbsenceSignature(absence, signatures))
+  const verified = blameNodeOnFailure(node, 'absence', () =>
+    verifyAbsenceSignature(absence, signatures),
+  )
   if (absence.epoch > epoch) return undefined
   if (absence.epoch < epoch) {
     const message = `The node says that '${name}' is free, but only for epoch ${absence.epoch}.`

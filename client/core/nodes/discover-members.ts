@@ -24,7 +24,9 @@ export function createMemberDiscovery(
   let running: Promise<void> = Promise.resolve()
   return {
     start() {
-      running = running.then(() => discoverMemberAddresses(federation, until())).catch(ignoreClientError)
+      running = running
+        .then(() => discoverMemberAddresses(federation, until()))
+        .catch(ignoreClientError)
       // A failure is reported by `ended`.
       running.catch(() => {})
     },
@@ -41,7 +43,10 @@ function ignoreClientError(error: unknown): void {
  * are up to date. Addresses that are still missing are left to later calls.
  * @throws ClientError `aborted`, `closed`
  */
-export async function discoverMemberAddresses(federation: Federation, deadline: Deadline): Promise<void> {
+export async function discoverMemberAddresses(
+  federation: Federation,
+  deadline: Deadline,
+): Promise<void> {
   for (const address of federation.addresses.slice(0, discoverySourceNodesMax)) {
     if (!federation.needsDiscovery) return
     await learnPresencesFromNode(federation, address, deadline)
@@ -94,12 +99,16 @@ export async function learnPresencesFromNode(
   isEnough: () => boolean = () => !federation.needsDiscovery,
 ): Promise<void> {
   try {
-    await federation.withNodeAt(address, federation.share(deadline), async (node, nodeDeadline) => {
-      for await (const nodes of fetchPresences(federation, node.address, nodeDeadline)) {
-        await federation.answers.meet(address, nodes, nodeDeadline)
-        if (isEnough()) return
-      }
-    })
+    await federation.withNodeAt(
+      address,
+      federation.deadlineShareForNode(deadline),
+      async (node, nodeDeadline) => {
+        for await (const nodes of fetchPresences(federation, node.address, nodeDeadline)) {
+          await federation.answers.verifyAndStorePresences(address, nodes, nodeDeadline)
+          if (isEnough()) return
+        }
+      },
+    )
   } catch (error) {
     const isExpected = error instanceof ClientError
     if (!isExpected || error.code === 'aborted' || error.code === 'closed') throw error

@@ -7,7 +7,13 @@ import type { FederationInvite } from '../../../proto/invites/invite.js'
 import type { Manifest, ManifestChain, Member } from '../../../proto/members/manifest.js'
 import type { RequestBody } from '../../../proto/requests/requests.js'
 import type { SignatureVerifier } from '../../../proto/signatures/signatures.js'
-import { type Deadline, narrowDeadline, sleep, remainingMs, deadlineWithStopwatch } from '../deadlines.js'
+import {
+  type Deadline,
+  deadlineWithStopwatch,
+  narrowDeadline,
+  remainingMs,
+  sleep,
+} from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import type { Tell } from '../events.js'
 import {
@@ -21,7 +27,7 @@ import { LookupBatcher } from '../names/lookup-batcher.js'
 import type { Clock, Memory, RandomBytes } from '../ports.js'
 import { askInTurn } from '../requests/ask-in-turn.js'
 import { PrefetchedChallenges } from '../requests/challenges.js'
-import type { RequestExchange, NodeResponse } from '../requests/exchange.js'
+import type { NodeResponse, RequestExchange } from '../requests/exchange.js'
 import {
   isNodeTimeout,
   mostInformativeError,
@@ -32,10 +38,10 @@ import { NodeWaitStopwatch } from '../stopwatch.js'
 import { KnownNodes } from './known-nodes.js'
 import { NodeClocks } from './node-clocks.js'
 import {
-  type MatchedResponse,
   type AnswerTo,
   type IntroducedNode,
   loadStoredChain,
+  type MatchedResponse,
   type NodeKnowledge,
   VerifiedAnswers,
 } from './verified-answers.js'
@@ -106,7 +112,7 @@ export class Federation {
         tell,
         ask: (address, request, deadline) => this.ask(address, request, deadline),
         onNews,
-        onLeft: (node, deadline) => onLeft(node, this.share(deadline, 2)),
+        onLeft: (node, deadline) => onLeft(node, this.deadlineShareForNode(deadline, 2)),
       },
       knowledge,
     )
@@ -147,7 +153,7 @@ export class Federation {
    * @param round The per-node limit doubles with each round, because failing over early does not help if all nodes are
    *   slow.
    */
-  share(deadline: Deadline, among = 1, round = 1): Deadline {
+  deadlineShareForNode(deadline: Deadline, among = 1, round = 1): Deadline {
     const part = remainingMs(deadline) / Math.min(among, deadlineSplitMax)
     return narrowDeadline(deadline, Math.min(this.#options.nodeShareMs * 2 ** (round - 1), part))
   }
@@ -163,7 +169,7 @@ export class Federation {
   }
 
   /** Returns a deadline for a request that a working node answers immediately: twice `silenceMs`. */
-  soon(deadline: Deadline): Deadline {
+  quickRequestDeadline(deadline: Deadline): Deadline {
     return narrowDeadline(deadline, 2 * this.silenceMs)
   }
 
@@ -183,15 +189,17 @@ export class Federation {
   }
 
   /** Whether a request to this node has gone unanswered within the last minute. */
-  isSilent(nodeKey: Uint8Array): boolean {
+  timedOutInLastMinute(nodeKey: Uint8Array): boolean {
     const address = this.addressOf(nodeKey)
-    return address !== undefined && this.#nodes.isSilent(address)
+    return address !== undefined && this.#nodes.timedOutInLastMinute(address)
   }
 
   /** Whether a node other than the given ones is known that has not been unresponsive within the last hour. */
   hasOtherResponsiveNode(nodeKeys: readonly Uint8Array[]): boolean {
     const except = nodeKeys.map((key) => this.addressOf(key))
-    return this.addresses.some((one) => !except.includes(one) && !this.#nodes.timedOutInLastHour(one))
+    return this.addresses.some(
+      (one) => !except.includes(one) && !this.#nodes.timedOutInLastHour(one),
+    )
   }
 
   /** Saves which nodes were unresponsive, for the next run. */
@@ -246,14 +254,17 @@ export class Federation {
       const deadlineFor = (position: number) =>
         candidates.length === 1
           ? deadline
-          : this.share(deadline, candidates.length - position, round)
+          : this.deadlineShareForNode(deadline, candidates.length - position, round)
       const stopwatch = new NodeWaitStopwatch(deadline.clock)
       const introductions = askInTurn(candidates, {
         clock: this.#options.clock,
         stopwatch,
         doubtMs: () => this.doubtMs,
         ask: (address, position) =>
-          this.answers.cachedOrFreshIntroduction(address, deadlineWithStopwatch(deadlineFor(position), stopwatch)),
+          this.answers.cachedOrFreshIntroduction(
+            address,
+            deadlineWithStopwatch(deadlineFor(position), stopwatch),
+          ),
         onDoubt: (address) => this.#nodes.markUnresponsive(address),
       })
       let position = 0
@@ -308,7 +319,10 @@ export class Federation {
       const helloTimeoutMs = isPatient
         ? Math.max(usualTimeoutMs, slowHelloTimeoutMs)
         : usualTimeoutMs
-      const node = await this.answers.cachedOrFreshIntroduction(address, narrowDeadline(deadline, helloTimeoutMs))
+      const node = await this.answers.cachedOrFreshIntroduction(
+        address,
+        narrowDeadline(deadline, helloTimeoutMs),
+      )
       const result = await operation(node, deadline)
       this.#nodes.markResponsive(address)
       return result
@@ -325,7 +339,7 @@ export class Federation {
    * @param waitOptions The options of `withNodeAt`.
    * @throws ClientError `misbehaviour`, also for earlier misbehaviour; `unreachable` if the node's address is unknown
    */
-  async withMember<T>(
+  async withMemberNode<T>(
     { nodeKey }: Pick<Member, 'nodeKey'>,
     deadline: Deadline,
     operation: (node: IntroducedNode, deadline: Deadline) => Promise<T>,

@@ -65,7 +65,9 @@ export class KnownNodes {
   get addresses(): readonly string[] {
     const preferred = this.#preferred === undefined ? [] : [this.#preferred]
     const known = [...preferred, ...this.#addressesOfRole('member'), ...this.#invited]
-    const addresses = [...new Set([...this.#sortUnresponsiveLast(known), ...this.#addressesOfRole('mirror')])]
+    const addresses = [
+      ...new Set([...this.#sortUnresponsiveLast(known), ...this.#addressesOfRole('mirror')]),
+    ]
     return addresses.filter((one) => !this.#distrusted.has(one))
   }
 
@@ -89,7 +91,7 @@ export class KnownNodes {
   }
 
   /** Whether a request to this node has gone unanswered within the last minute. */
-  isSilent(address: string): boolean {
+  timedOutInLastMinute(address: string): boolean {
     return this.#sinceSilenceMs(address) < skipAfterSilenceMs
   }
 

@@ -25,7 +25,7 @@ export class NodeClocks {
     this.#clock = clock
   }
 
-  note(address: string, aheadMs: number): void {
+  recordClockOffset(address: string, aheadMs: number): void {
     const clock = this.#clock
     this.#samples.delete(address)
     this.#samples.set(address, { aheadMs, atMs: clock.elapsedMs(), wallAtMs: clock.nowMs() })
@@ -34,7 +34,7 @@ export class NodeClocks {
   }
 
   /** Whether a node's clock must be sampled again, because the local wall clock has jumped since the last sample. */
-  isDoubtful(address: string): boolean {
+  needsNewSample(address: string): boolean {
     const sample = this.#samples.get(address)
     if (sample === undefined) return false
     const jumpMs = Math.abs(wallClockJumpMs(this.#clock, sample))

@@ -36,8 +36,8 @@ import {
 import {
   type AbsenceRequest,
   verifyAbsenceFor,
-  verifyCertificateFor,
   verifyAndExtendChain,
+  verifyCertificateFor,
   verifyPresenceAt,
   verifyPresenceInChain,
 } from '../names/verify-responses.js'
@@ -158,9 +158,12 @@ export class VerifiedAnswers {
     const known = this.#knowledge.introduced.get(address)
     const isOld = known !== undefined && clock.elapsedMs() - known.atMs > introductionMsMax
     if (isOld) onNews()
-    const needsHello = known === undefined || isOld || this.#knowledge.clocks.isDoubtful(address)
+    const needsHello =
+      known === undefined || isOld || this.#knowledge.clocks.needsNewSample(address)
     if (!needsHello) return known
-    return this.#knowledge.greetings.run(address, deadline, (own) => this.hello(address, own))
+    return this.#knowledge.greetings.joinOrStart(address, deadline, (own) =>
+      this.hello(address, own),
+    )
   }
 
   /**
@@ -225,7 +228,7 @@ export class VerifiedAnswers {
       hasKeyShares: version >= keySharesVersion,
     }
     this.#knowledge.nodes.markResponsive(address)
-    this.#knowledge.clocks.note(address, Math.abs(aheadMs) > roundTripMs ? aheadMs : 0)
+    this.#knowledge.clocks.recordClockOffset(address, Math.abs(aheadMs) > roundTripMs ? aheadMs : 0)
     this.#knowledge.introduced.set(address, { ...node, atMs: clock.elapsedMs() })
     return node
   }
@@ -252,7 +255,7 @@ export class VerifiedAnswers {
    * from that node.
    * @throws ClientError as `hello`
    */
-  async meet(
+  async verifyAndStorePresences(
     node: string,
     nodes: readonly Presence[],
     deadline: Deadline,
@@ -274,7 +277,7 @@ export class VerifiedAnswers {
    * Fetches the manifests up to an epoch that a node claims to be in, unless they are known already.
    * @throws ClientError `misbehaviour` (manifest) if the node has no manifest for that epoch, and the errors of `hello`
    */
-  async reach(epoch: number, node: string, deadline: Deadline): Promise<void> {
+  async fetchManifestsUpToEpoch(epoch: number, node: string, deadline: Deadline): Promise<void> {
     if (epoch <= this.newest.epoch) return
     await this.hello(node, deadline)
     if (epoch <= this.newest.epoch) return

@@ -30,22 +30,31 @@ export interface MembersRequest<Answer> {
 export async function askMembersInParallel<Answer>(
   federation: Federation,
   manifest: Pick<Manifest, 'members'>,
-  { members, ask, shareOf = (deadline) => federation.share(deadline) }: MembersRequest<Answer>,
+  {
+    members,
+    ask,
+    shareOf = (deadline) => federation.deadlineShareForNode(deadline),
+  }: MembersRequest<Answer>,
   deadline: Deadline,
 ): Promise<readonly MemberOutcome<Answer>[]> {
   const isUnknown = members.some((member) => {
     const key = manifest.members[member]?.nodeKey
     return key !== undefined && federation.addressOf(key) === undefined
   })
-  if (isUnknown) await discoverMemberAddresses(federation, federation.soon(deadline))
+  if (isUnknown)
+    await discoverMemberAddresses(federation, federation.quickRequestDeadline(deadline))
   const asking = members.map(async (member): Promise<MemberOutcome<Answer>> => {
     const entry = manifest.members[member]
     if (entry === undefined) throw new RangeError(`There is no member ${member}`)
     try {
-      const answer = await federation.withMember(entry, shareOf(deadline), (node, nodeDeadline) => {
-        if (!node.knowsPolls) throw pollsUnsupportedError(node)
-        return ask(node, nodeDeadline, member)
-      })
+      const answer = await federation.withMemberNode(
+        entry,
+        shareOf(deadline),
+        (node, nodeDeadline) => {
+          if (!node.knowsPolls) throw pollsUnsupportedError(node)
+          return ask(node, nodeDeadline, member)
+        },
+      )
       return { member, answer }
     } catch (error) {
       if (!(error instanceof ClientError) || isAbortedOrClosed(error)) throw error
@@ -59,7 +68,12 @@ export async function askMembersInParallel<Answer>(
   const address = helperKey && federation.addressOf(helperKey)
   // An unresponsive member may have moved. Fetch the addresses from a member that responded, for the next attempt.
   if (isSilent && address !== undefined) {
-    await learnPresencesFromNode(federation, address, federation.soon(deadline), () => false)
+    await learnPresencesFromNode(
+      federation,
+      address,
+      federation.quickRequestDeadline(deadline),
+      () => false,
+    )
   }
   return outcomes
 }

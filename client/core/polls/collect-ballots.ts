@@ -17,11 +17,11 @@ import {
 import type { PollRequestBody } from '../../../proto/requests/polls.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import type { Context } from '../context.js'
-import { type Deadline, narrowDeadline, sleep, remainingMs } from '../deadlines.js'
+import { type Deadline, narrowDeadline, remainingMs, sleep } from '../deadlines.js'
 import { ClientError, misbehaviour } from '../errors.js'
 import { ballotPageMsMax } from '../limits.js'
 import type { Federation } from '../nodes/federation.js'
-import type { MatchedResponse, IntroducedNode } from '../nodes/verified-answers.js'
+import type { IntroducedNode, MatchedResponse } from '../nodes/verified-answers.js'
 import { shuffled } from '../shuffled.js'
 import { askMembersInParallel, askWithFile, type MemberOutcome } from './ask-members.js'
 import type { CountChecks } from './count-result.js'
@@ -66,7 +66,11 @@ export async function collectBallots(
         members: [list.member],
         shareOf: halfDeadline,
         ask: (node, nodeDeadline) =>
-          fetchMissingBallots(context, { node, file, manifest, list, ballots, checks }, nodeDeadline),
+          fetchMissingBallots(
+            context,
+            { node, file, manifest, list, ballots, checks },
+            nodeDeadline,
+          ),
       },
       deadline,
     )

@@ -7,10 +7,10 @@ import type { Manifest } from '../../../proto/members/manifest.js'
 import { type PollTicket, ticketBytesToBlindSign } from '../../../proto/polls/ballot.js'
 import {
   blind,
+  combineAndUnblindSignatures,
   combineBlindSignatureShares,
   isValidBlindSignature,
   scalarSeedBytes,
-  combineAndUnblindSignatures,
 } from '../../../proto/polls/blind-signatures.js'
 import { isValidTicket } from '../../../proto/polls/poll-checks.js'
 import { hasKeysIn, type PollFile } from '../../../proto/polls/poll-file.js'
@@ -25,7 +25,12 @@ import { ClientError } from '../errors.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import type { RandomBytes } from '../ports.js'
 import { shuffled } from '../shuffled.js'
-import { askMembersInParallel, askWithFile, isFinalRefusal, type MemberOutcome } from './ask-members.js'
+import {
+  askMembersInParallel,
+  askWithFile,
+  isFinalRefusal,
+  type MemberOutcome,
+} from './ask-members.js'
 
 /**
  * The secret state of a ticket request. It must be stored before any member is asked, because members never acknowledge
@@ -76,7 +81,10 @@ export interface BallotWarning {
 export function beginTicketRequest(file: PollFile, random: RandomBytes, day = 0): TicketRequest {
   const seed = random(32)
   const { publicKey: key } = ed25519Signer(seed)
-  const { point, factor } = blind(ticketBytesToBlindSign(file, { key, day }), random(scalarSeedBytes))
+  const { point, factor } = blind(
+    ticketBytesToBlindSign(file, { key, day }),
+    random(scalarSeedBytes),
+  )
   return { day, seed, point, factor, notes: [], answers: [], refusals: [] }
 }
 
@@ -115,7 +123,10 @@ export async function advanceTicketRequest(
   return recoverSignatureFromShares(context, manifest, { ...input, draw: answered }, deadline)
 }
 
-function hasAcknowledgementQuorum({ notes }: TicketRequest, { quorum }: Pick<Manifest, 'quorum'>): boolean {
+function hasAcknowledgementQuorum(
+  { notes }: TicketRequest,
+  { quorum }: Pick<Manifest, 'quorum'>,
+): boolean {
   return notes.length >= quorum
 }
 
@@ -252,7 +263,8 @@ function splitAnswersAndRefusals(
     } else if (answer !== undefined) refusals.set(member, { member })
     else if (error !== undefined && isFinalRefusal(error)) {
       const { refusal } = error.details
-      if (refusal !== undefined && !lacksNewestRegistration(refusal)) refusals.set(member, { member, refusal })
+      if (refusal !== undefined && !lacksNewestRegistration(refusal))
+        refusals.set(member, { member, refusal })
     }
   }
   return { good, refusals: [...refusals.values()] }
@@ -353,7 +365,9 @@ function createWarning(
  * Returns the refusal whose code most members gave. Undefined if none refused, as when they returned invalid signatures
  * instead.
  */
-export function mostFrequentRefusal({ refusals }: Pick<TicketRequest, 'refusals'>): Refusal | undefined {
+export function mostFrequentRefusal({
+  refusals,
+}: Pick<TicketRequest, 'refusals'>): Refusal | undefined {
   const all = refusals.flatMap(({ refusal }) => refusal ?? [])
   const countOf = ({ code }: Refusal) => all.filter((one) => one.code === code).length
   return all.toSorted((a, b) => countOf(b) - countOf(a))[0]

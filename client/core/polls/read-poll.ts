@@ -74,7 +74,7 @@ async function fetchPollFileFromNode(
   const { file } = (await federation.ask(address, request, deadline)).body
   if (!equalBytes(file.hash, fileHash)) throw misbehaviour(address, 'answer', 'it is another poll.')
   const { epoch } = file.head
-  await federation.answers.reach(epoch, address, deadline)
+  await federation.answers.fetchManifestsUpToEpoch(epoch, address, deadline)
   return requireValidPoll(file, manifestAtEpoch(federation.chain, epoch))
 }
 

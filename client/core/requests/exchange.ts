@@ -23,9 +23,9 @@ import {
   type Deadline,
   narrowDeadline,
   pauseAllowancesWithRequest,
+  remainingMs,
   resultWithinDeadline,
   resultWithinTimeout,
-  remainingMs,
   throwIfAborted,
 } from '../deadlines.js'
 import { ClientError, misbehaviour, shortAddress } from '../errors.js'
@@ -142,11 +142,15 @@ export class RequestExchange {
       signal: withdrawal.signal,
       isBulk: mayStartSendBurst(body) || this.#isFirstLogin(address, body),
     }
-    const surbs = this.#replyBlocks.take(address, body)
+    const surbs = this.#replyBlocks.reserveBlocksToAttach(address, body)
     const stopwatch = new NodeWaitStopwatch(this.#options.clock)
     pauseAllowancesWithRequest(deadline, stopwatch)
     const send = () =>
-      this.#pauseStopwatchWhileQueued(this.#send(address, bytes, surbs, options), stopwatch, withdrawal.signal)
+      this.#pauseStopwatchWhileQueued(
+        this.#send(address, bytes, surbs, options),
+        stopwatch,
+        withdrawal.signal,
+      )
     try {
       const response = await this.#sendUntilAnswered(address, send, answer, deadline)
       if (response === undefined) throw timeoutError(address, deadline, stopwatch)
@@ -161,7 +165,7 @@ export class RequestExchange {
       }
       throw error
     } finally {
-      this.#replyBlocks.release(address, body)
+      this.#replyBlocks.releaseReservedBlocks(address, body)
       this.#waiting.delete(key)
       withdrawal.abort()
     }
@@ -190,7 +194,7 @@ export class RequestExchange {
     const late = this.#late.get(requestId)
     if (late === undefined) return
     this.#late.delete(requestId)
-    this.#replyBlocks.answered(late.address, bytes.length)
+    this.#replyBlocks.deductBlocksForResponse(late.address, bytes.length)
     this.#options.roundTrips.recordLateResponse(late.stopwatch.elapsedMs)
   }
 
@@ -238,13 +242,16 @@ export class RequestExchange {
       if (early === undefined) break
       if (early !== 'sent') return early
       const sentAtMs = clock.elapsedMs()
-      const response = await resultWithinDeadline(answer, narrowDeadline(deadline, this.#addJitterMs(waitMs)))
+      const response = await resultWithinDeadline(
+        answer,
+        narrowDeadline(deadline, this.#addJitterMs(waitMs)),
+      )
       if (response !== undefined) {
-        if (attempt === 1) roundTrips.answered(clock.elapsedMs() - sentAtMs)
+        if (attempt === 1) roundTrips.recordRoundTrip(clock.elapsedMs() - sentAtMs)
         else roundTrips.recordLateResponse(waitMs)
         return response
       }
-      waitMs = roundTrips.after(waitMs)
+      waitMs = roundTrips.nextTimeoutMs(waitMs)
     }
     return undefined
   }
@@ -296,7 +303,7 @@ export class RequestExchange {
     const incoming = classifyFrame(bytes)
     if (incoming.kind === 'noise') return
     if (incoming.kind === 'unasked') {
-      this.#replyBlocks.pushed(bytes.length)
+      this.#replyBlocks.deductPushFromAllNodes(bytes.length)
       this.#options.onUnasked(incoming.body)
       return
     }
@@ -305,7 +312,7 @@ export class RequestExchange {
       this.#handleLateResponse(incoming.requestId, bytes)
       return
     }
-    this.#replyBlocks.answered(waiting.address, bytes.length)
+    this.#replyBlocks.deductBlocksForResponse(waiting.address, bytes.length)
     waiting.settle(
       incoming.kind === 'answer'
         ? incoming.body
@@ -354,7 +361,11 @@ export async function openExchange(
  * Creates the `timeout` error of a request. The error names the node, unless the caller's deadline passed while the
  * request had spent most of its time in our own send queue.
  */
-export function timeoutError(address: string, deadline: Deadline, request: NodeWaitStopwatch): ClientError {
+export function timeoutError(
+  address: string,
+  deadline: Deadline,
+  request: NodeWaitStopwatch,
+): ClientError {
   if (remainingMs({ ...deadline, allowances: [] }) === 0 && request.pausedMs >= request.elapsedMs) {
     return new ClientError('timeout', 'The time ran out before a node could answer.')
   }

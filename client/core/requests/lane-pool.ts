@@ -6,9 +6,9 @@ import { CarrierError } from '../../mixnet/transport.js'
 import {
   type Deadline,
   pauseAllowancesWithRequest,
+  remainingMs,
   resultWithinDeadline,
   resultWithinTimeout,
-  remainingMs,
   throwIfAborted,
 } from '../deadlines.js'
 import { ClientError } from '../errors.js'
@@ -50,7 +50,7 @@ export class LanePool<NymClient extends { close(): Promise<void> }> {
    * Runs `work` on the lane for a name, and opens that lane if necessary.
    * @throws ClientError `unreachable`, `timeout`, `aborted`, `closed`, and any error of `work`
    */
-  async use<T>(
+  async withLaneForName<T>(
     name: string,
     deadline: Deadline,
     work: (client: NymClient) => Promise<T>,

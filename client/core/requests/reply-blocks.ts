@@ -48,7 +48,7 @@ export class ReplyBlockBudget {
   readonly #reserved = new Map<string, number>()
 
   /** Returns the number of reply blocks to attach to a request, and adds them to the node's estimate. */
-  take(address: string, body: RequestBody): number {
+  reserveBlocksToAttach(address: string, body: RequestBody): number {
     // A login starts the count from zero, because the node may have restarted and lost all blocks.
     const remaining = body.kind === 'login' ? 0 : (this.#remaining.get(address) ?? 0)
     const answer = packetsOfAnswer(body)
@@ -68,13 +68,13 @@ export class ReplyBlockBudget {
    * Releases the blocks reserved for a request. Call it once for each `take`, when the request has been answered or
    * abandoned.
    */
-  release(address: string, body: RequestBody): void {
+  releaseReservedBlocks(address: string, body: RequestBody): void {
     if (body.kind !== 'take-piece') return
     this.#reserved.set(address, (this.#reserved.get(address) ?? 0) - packetsOfAnswer(body))
   }
 
   /** Subtracts the blocks that a node used for a response of this size. */
-  answered(address: string, bytes: number): void {
+  deductBlocksForResponse(address: string, bytes: number): void {
     const remaining = this.#remaining.get(address)
     const packets = countReplyPackets(bytes)
     const used = packets > 1 ? packets * (1 + retransmittedShare) : packets
@@ -82,8 +82,8 @@ export class ReplyBlockBudget {
   }
 
   /** Subtracts the blocks of a push from every node's estimate, because the sender of a push is unknown. */
-  pushed(bytes: number): void {
-    for (const address of this.#remaining.keys()) this.answered(address, bytes)
+  deductPushFromAllNodes(bytes: number): void {
+    for (const address of this.#remaining.keys()) this.deductBlocksForResponse(address, bytes)
   }
 }
 

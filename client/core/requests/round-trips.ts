@@ -68,13 +68,13 @@ export class RoundTripEstimator {
   }
 
   /** Returns the timeout for the next attempt, after an attempt went unanswered for `waitMs`. */
-  after(waitMs: number): number {
+  nextTimeoutMs(waitMs: number): number {
     const { factor, longestMs } = this.#timing
     return Math.min(longestMs, waitMs * factor)
   }
 
   /** Records the round-trip time of a request that was sent only once. */
-  answered(tookMs: number): void {
+  recordRoundTrip(tookMs: number): void {
     if (tookMs > sleepFactor * this.#timing.longestMs) return
     this.#backedOffMs = 0
     if (this.#meanMs === undefined) {

@@ -123,7 +123,10 @@ export function ping(
   if (node !== undefined) return federation.withNodeAt(node, deadline, pingIntroducedNode)
   return federation.withNodeFailover(deadline, pingIntroducedNode)
 
-  async function pingIntroducedNode({ address }: IntroducedNode, nodeDeadline: Deadline): Promise<Pong> {
+  async function pingIntroducedNode(
+    { address }: IntroducedNode,
+    nodeDeadline: Deadline,
+  ): Promise<Pong> {
     const askedAtMs = clock.elapsedMs()
     const { body } = await federation.ask(address, { kind: 'ping' }, nodeDeadline)
     const { timeMs, sessionSeconds } = body

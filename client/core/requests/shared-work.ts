@@ -1,4 +1,9 @@
-import { type Deadline, pauseAllowancesWithRequest, resultWithinDeadline, deadlineWithStopwatch } from '../deadlines.js'
+import {
+  type Deadline,
+  deadlineWithStopwatch,
+  pauseAllowancesWithRequest,
+  resultWithinDeadline,
+} from '../deadlines.js'
 import { NodeWaitStopwatch } from '../stopwatch.js'
 
 interface RunningWork<Result> {
@@ -15,7 +20,7 @@ export class SharedWork<Result extends object> {
    * Returns the result of the running work for this key, or else starts `work`. A failure is not shared, since it may
    * be due to the first caller's lane or deadline: the next caller then does the work itself.
    */
-  async run(
+  async joinOrStart(
     key: string,
     deadline: Deadline,
     work: (deadline: Deadline) => Promise<Result>,
@@ -28,7 +33,9 @@ export class SharedWork<Result extends object> {
       if (outcome.result !== undefined) return outcome.result
     }
     const stopwatch = new NodeWaitStopwatch(deadline.clock)
-    const done = work(deadlineWithStopwatch(deadline, stopwatch)).finally(() => this.#running.delete(key))
+    const done = work(deadlineWithStopwatch(deadline, stopwatch)).finally(() =>
+      this.#running.delete(key),
+    )
     const outcome = done.then((result) => ({ result })).catch(() => ({}))
     this.#running.set(key, { outcome, stopwatch })
     return done

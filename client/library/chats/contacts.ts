@@ -20,7 +20,8 @@ export function createContactsApi(
       const name = normaliseName(text)
       return (await (await messenger()).checkContact(name)) ?? throwUnknownContact(name)
     },
-    lookAlikes: async (name) => findLookAlikeContacts(await readOnlyMessenger(), normaliseName(name)),
+    lookAlikes: async (name) =>
+      findLookAlikeContacts(await readOnlyMessenger(), normaliseName(name)),
     safetyNumber: async (name) => (await messenger()).safetyNumber(normaliseName(name)),
     async accept(text) {
       const name = normaliseName(text)

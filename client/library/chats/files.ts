@@ -21,7 +21,7 @@ type FileApi = Pick<Rookery, 'sendFile' | 'fileOf' | 'retryFile' | 'stopFile' | 
 export function createFileApi(activeName: ActiveName, sender: MessageSender): FileApi {
   const transfers = async (): Promise<FileTransfers> => {
     activeName.assertOpen()
-    return (await activeName.messaging()).files
+    return (await activeName.getOrOpenMessaging()).files
   }
 
   async function prepareAndSendFile(
@@ -48,12 +48,12 @@ export function createFileApi(activeName: ActiveName, sender: MessageSender): Fi
       ...(height !== undefined && { height }),
       ...(durationMs !== undefined && { durationMs }),
     }
-    const prepared = await files.prepare(conversation, attachment, signal)
+    const prepared = await files.encryptAndStageUpload(conversation, attachment, signal)
     let sent: SentMessage
     try {
       sent = await write(prepared)
     } finally {
-      await files.discard(prepared.key)
+      await files.discardUnsentFile(prepared.key)
     }
     return options.wait === 'written' ? sent : waitForUpload(files, sent, options)
   }
@@ -66,7 +66,7 @@ export function createFileApi(activeName: ActiveName, sender: MessageSender): Fi
     const abortSignal =
       signal === undefined ? activeName.signal : AbortSignal.any([signal, activeName.signal])
     // The upload continues even if the caller stops waiting for it.
-    const uploadEnded = files.settled(sent.key).then((upload) => ({ upload }))
+    const uploadEnded = files.waitForUploadOutcome(sent.key).then((upload) => ({ upload }))
     const settled = await resultWithinTimeout(uploadEnded, timeoutMs, {
       clock: systemClock,
       signal: abortSignal,
@@ -88,18 +88,26 @@ export function createFileApi(activeName: ActiveName, sender: MessageSender): Fi
     },
     async sendGroupFile(key, file, options = {}) {
       activeName.assertOpen()
-      const group = (await activeName.messenger()).currentGroup(key)
+      const group = (await activeName.getOrOpenMessenger()).currentGroup(key)
       return prepareAndSendFile(group, file, options, (prepared) =>
-        sender.sendGroup(group, options.text ?? '', captionSendOptionsOf(options), prepared.options),
+        sender.sendToGroup(
+          group,
+          options.text ?? '',
+          captionSendOptionsOf(options),
+          prepared.options,
+        ),
       )
     },
     async *fileOf(key, { timeoutMs, signal } = {}) {
       activeName.assertOpen()
-      yield* (await activeName.reading()).files.streamFileContent(key, { signal, patienceMs: timeoutMs })
+      yield* (await activeName.messagingForReading()).files.streamFileContent(key, {
+        signal,
+        patienceMs: timeoutMs,
+      })
     },
-    retryFile: async (key) => (await transfers()).retry(key),
-    stopFile: async (key) => (await transfers()).stop(key),
-    filesUnderWay: async () => (await transfers()).underWay(),
+    retryFile: async (key) => (await transfers()).retryUpload(key),
+    stopFile: async (key) => (await transfers()).cancelTransfersOf(key),
+    filesUnderWay: async () => (await transfers()).listActiveProgress(),
   }
 }
 

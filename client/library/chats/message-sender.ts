@@ -52,7 +52,7 @@ export class MessageSender {
     })
   }
 
-  async sendGroup(
+  async sendToGroup(
     group: string,
     text: string,
     call: SendOptions = {},
@@ -98,7 +98,7 @@ export class MessageSender {
     name: string | undefined,
     prepare: (messenger: Messenger) => Promise<() => Promise<Message>>,
   ) {
-    const messenger = await this.#activeName.messenger()
+    const messenger = await this.#activeName.getOrOpenMessenger()
     const write = await prepare(messenger)
     if (this.#waitsForDelivery(call) && !(await this.#maySkipFetch(messenger, name))) {
       await this.#fetchBeforeFirstSend(messenger)
@@ -110,8 +110,12 @@ export class MessageSender {
    * Refuses a name that is not registered. If no node answers in time, the message waits on this device. The messenger
    * makes the lookup, so that it need not repeat it before sending.
    */
-  async #assertRecipientRegistered(messenger: Messenger, name: string, call: CallOptions): Promise<void> {
-    const { timeoutMs } = this.#activeName.untilOf(call)
+  async #assertRecipientRegistered(
+    messenger: Messenger,
+    name: string,
+    call: CallOptions,
+  ): Promise<void> {
+    const { timeoutMs } = this.#activeName.waitLimitsFor(call)
     const waitOptions = { clock: systemClock, signal: call.signal }
     try {
       await resultWithinTimeout(messenger.checkContact(name), timeoutMs, waitOptions)
@@ -133,7 +137,7 @@ export class MessageSender {
     const { wait = 'stored' } = call
     const message =
       wait !== 'written' && this.#waitsForDelivery(call)
-        ? await sendAndWait(messenger, write, wait, this.#activeName.untilOf(call))
+        ? await sendAndWait(messenger, write, wait, this.#activeName.waitLimitsFor(call))
         : await write()
     const { state = 'waiting' } = message
     const reason =
@@ -156,7 +160,7 @@ export class MessageSender {
    */
   async #maySkipFetch(messenger: Messenger, name: string | undefined): Promise<boolean> {
     if (!this.#activeName.isWriting || name === undefined) return false
-    const { readAtMs } = await this.#activeName.messaging()
+    const { readAtMs } = await this.#activeName.getOrOpenMessaging()
     const times = messenger.homes.map((home) => home.readAtMs ?? 0)
     if (Date.now() - Math.max(readAtMs, ...times) > fetchIntervalMsMax) return false
     try {

@@ -65,7 +65,11 @@ export function sizeAfterOrientation({ width, height, turn }: DecodedPicture): P
  * centre to fill the size, and drawn on white.
  * @param quality The JPEG quality, from 0 to 1.
  */
-export async function renderCroppedJpeg(pixels: DecodedPicture, size: PixelSize, quality: number): Promise<Uint8Array> {
+export async function renderCroppedJpeg(
+  pixels: DecodedPicture,
+  size: PixelSize,
+  quality: number,
+): Promise<Uint8Array> {
   const { default: jpeg } = await import('jpeg-js')
   const image = { ...size, data: cropAndScaleUpright(pixels, size) }
   return new Uint8Array(jpeg.encode(image, Math.round(100 * quality)).data)
@@ -94,7 +98,12 @@ function cropAndScaleUpright(pixels: DecodedPicture, size: PixelSize): Uint8Arra
 }
 
 /** Returns the average colour of a square of pixels on a white background, as RGBA. */
-function averageColourOfSquare({ width, data }: DecodedPicture, left: number, top: number, side: number): number[] {
+function averageColourOfSquare(
+  { width, data }: DecodedPicture,
+  left: number,
+  top: number,
+  side: number,
+): number[] {
   const [fromX, fromY] = [Math.max(0, Math.floor(left)), Math.max(0, Math.floor(top))]
   const toX = Math.max(fromX + 1, Math.floor(left + side))
   const toY = Math.max(fromY + 1, Math.floor(top + side))

@@ -74,7 +74,10 @@ export async function sendAndWait(
  * Returns why a message failed or is waiting, or which node has reported its delivery. With several recipients, it
  * returns the reason of the one with the least progress.
  */
-export function deliveryStateReasonOf({ state, deliveries = {} }: DeliveryProgress): string | undefined {
+export function deliveryStateReasonOf({
+  state,
+  deliveries = {},
+}: DeliveryProgress): string | undefined {
   return Object.values(deliveries).find((delivery) => delivery.state === state && delivery.reason)
     ?.reason
 }

@@ -42,7 +42,10 @@ export async function requestedDeviceCode(
  * @param name The name, in normal form.
  * @throws ClientError `invalid-input` if this device has the owner key
  */
-export async function ensureDeviceKeyAndGetCode(storage: DeviceRequestStorage, name: string): Promise<string> {
+export async function ensureDeviceKeyAndGetCode(
+  storage: DeviceRequestStorage,
+  name: string,
+): Promise<string> {
   const { keys, federationId } = storage
   if (await hasOwnerKey(storage, name)) {
     const errorMessage = `This device already has the owner key of '${name}' and needs no request.`

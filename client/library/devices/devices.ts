@@ -14,7 +14,11 @@ import { deviceCheckDelayMsMax, deviceCheckDelayMsMin } from '../limits.js'
 import type { EventListenerSet } from '../listeners.js'
 import type { ActiveName } from '../messenger/active-name.js'
 import { parseDeviceCode } from './device-code.js'
-import { pendingDeviceRequests, ensureDeviceKeyAndGetCode, requestedDeviceCode } from './device-requests.js'
+import {
+  ensureDeviceKeyAndGetCode,
+  pendingDeviceRequests,
+  requestedDeviceCode,
+} from './device-requests.js'
 import { devicesInRegistration, withDeviceAdded, withDeviceRemoved } from './listed-devices.js'
 import { dropOtherDevices, importOwnerKey } from './lost-device.js'
 import { lookUpOwnedRegistration, lookUpRegistration } from './registrations.js'
@@ -68,7 +72,7 @@ export function createDevicesApi({
    */
   async function syncDevicesInConversations(): Promise<void> {
     try {
-      const messenger = await activeName.messenger()
+      const messenger = await activeName.getOrOpenMessenger()
       // Needed without conversations, too: the next one would start from the cached list of devices.
       await messenger.syncDevices()
     } catch (error) {
@@ -82,7 +86,10 @@ export function createDevicesApi({
    * Whether the name's current registration lists this device. Returns false after a temporary failure.
    * @throws ClientError `unknown-name`, `aborted`, `closed`
    */
-  async function isThisDeviceListed(name: string, signal: AbortSignal | undefined): Promise<boolean> {
+  async function isThisDeviceListed(
+    name: string,
+    signal: AbortSignal | undefined,
+  ): Promise<boolean> {
     const client = activeName.requireClient()
     throwIfAborted(signal)
     try {
@@ -127,7 +134,7 @@ export function createDevicesApi({
         // If the pause is aborted, the next `isListed` call throws the matching error.
         await sleep(delayMs, { clock: systemClock, signal: abortSignal }).catch(() => undefined)
       }
-      activeName.registered(name)
+      activeName.activateIfNoneActive(name)
     },
     async add(text, given) {
       const client = activeName.requireClient()
@@ -165,11 +172,12 @@ export function createDevicesApi({
         await importOwnerKey(storage, current, found, 'backup')
       }
       const registration = await dropOtherDevices(storage, client, name, call, current)
-      activeName.registered(name)
+      activeName.activateIfNoneActive(name)
       onRegistered?.(registration, true)
       return syncAndListDevices(registration)
     },
-    toBring: async () => (await (await activeName.reading()).history()).size(),
+    toBring: async () =>
+      (await (await activeName.messagingForReading()).history()).estimateTransferSize(),
     async bring(device) {
       const registration = await lookUpRegistration(
         activeName.requireClient(),
@@ -180,19 +188,20 @@ export function createDevicesApi({
       if (!listed.some(({ key, isHere }) => !isHere && equalBytes(key, device))) {
         throw new ClientError('invalid-input', 'This is not one of your other devices.')
       }
-      const { messenger, history } = await activeName.messaging()
+      const { messenger, history } = await activeName.getOrOpenMessaging()
       // Adds the other device to the conversations, if that has not happened yet.
       await messenger.syncDevices()
-      return (await history()).bring(device)
+      return (await history()).startTransferTo(device)
     },
     async bringing() {
-      const { messenger, history } = await activeName.messaging()
+      const { messenger, history } = await activeName.getOrOpenMessaging()
       if (messenger.transfers.list().length === 0) return []
       const transfers = await history()
-      transfers.resume()
+      transfers.resumeUnfinished()
       return transfers.list()
     },
-    stopBringing: async (device) => (await (await activeName.messaging()).history()).stop(device),
+    stopBringing: async (device) =>
+      (await (await activeName.getOrOpenMessaging()).history()).cancelTransfersWith(device),
   }
 }
 

@@ -107,7 +107,8 @@ async function deviceToKeep(
 ): Promise<Uint8Array> {
   const own = (await keys.list()).filter((one) => one.name === name && one.purpose === 'device')
   const registration = (await memory.loadCertificate(name))?.registration
-  const listed = registration && devicesInRegistration(registration, own).find(({ isHere }) => isHere)
+  const listed =
+    registration && devicesInRegistration(registration, own).find(({ isHere }) => isHere)
   const key = listed?.key ?? own.at(-1)?.publicKey
   return key ?? (await keys.create({ name, purpose: 'device' })).publicKey
 }

@@ -52,7 +52,7 @@ export class HistoryTransfers {
   }
 
   /** Returns the number of messages that `bring` would transfer, and the estimated duration. */
-  async size(): Promise<HistorySize> {
+  async estimateTransferSize(): Promise<HistorySize> {
     const { memory, name } = this.#deps
     const { messages, bytes } = await measureHistoryToTransfer(memory, name)
     const transferMs = (bytes / 2 ** 20) * costMs.megabyte
@@ -68,7 +68,7 @@ export class HistoryTransfers {
    * Starts a transfer to a device, unless one is already running.
    * @param device The key of another listed device of this name.
    */
-  async bring(device: Uint8Array): Promise<HistoryProgress> {
+  async startTransferTo(device: Uint8Array): Promise<HistoryProgress> {
     const { memory, name, random, clock, messenger } = this.#deps
     const key = transferKey('out', device)
     if (this.#findTransferRow(key)?.state !== 'going') {
@@ -101,7 +101,7 @@ export class HistoryTransfers {
   }
 
   /** Cancels the transfers to and from a device, and notifies that device. */
-  async stop(device: Uint8Array): Promise<void> {
+  async cancelTransfersWith(device: Uint8Array): Promise<void> {
     for (const direction of ['in', 'out'] as const) {
       await this.#deps.messenger.transfers.change(transferKey(direction, device), (current) => {
         if (current?.state !== 'going') return undefined
@@ -113,7 +113,7 @@ export class HistoryTransfers {
   }
 
   /** Resumes the unfinished transfers, and from then on also runs each new one. */
-  resume(): void {
+  resumeUnfinished(): void {
     this.#isResumed = this.#deps.context !== undefined
     for (const { key } of this.#deps.messenger.transfers.list()) this.#startIfPending(key)
   }

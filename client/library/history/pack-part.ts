@@ -13,7 +13,7 @@ import type {
 } from '../../messaging/store/rows/history-rows.js'
 import { historyFirstPartBytes, historyPartBytesMax } from '../limits.js'
 import { iterateMessagesNewestFirst } from './newest-first.js'
-import { encodeMessageLine, encodeAndCompressPart } from './part-format.js'
+import { encodeAndCompressPart, encodeMessageLine } from './part-format.js'
 
 type Reader = Pick<MessageStore, 'all' | 'get' | 'page'>
 

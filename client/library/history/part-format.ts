@@ -51,7 +51,9 @@ export async function encodeAndCompressPart(
  * Decodes a part, and skips messages of kinds that only newer clients know.
  * @throws ClientError `misbehaviour` if the part is malformed
  */
-export async function decompressAndDecodePart(part: Uint8Array): Promise<Omit<TransferredHistory, 'isLast'>> {
+export async function decompressAndDecodePart(
+  part: Uint8Array,
+): Promise<Omit<TransferredHistory, 'isLast'>> {
   try {
     const content = await pipeThroughTransform(part, new DecompressionStream('gzip'))
     const [first = new Uint8Array(), ...lines] = splitLines(content)
@@ -98,8 +100,12 @@ function decodeMessageLine(line: Uint8Array): HistoryRow | undefined {
 }
 
 function readOldConversation(conversation: JsonReader): TransferredConversation {
-  const isAssumed = conversation.maybe('isAssumed', (one) => one.flag('isAssumed'))
-  const formerMembers = conversation.maybe('formerMembers', (one) => one.requireStringList('formerMembers'))
+  const isAssumed = conversation.readIfPresent('isAssumed', (one) =>
+    one.requireBoolean('isAssumed'),
+  )
+  const formerMembers = conversation.readIfPresent('formerMembers', (one) =>
+    one.requireStringList('formerMembers'),
+  )
   return {
     ...parseConversationInfo(conversation),
     ...(isAssumed && { isAssumed }),
@@ -108,13 +114,15 @@ function readOldConversation(conversation: JsonReader): TransferredConversation 
 }
 
 function parseTransferredContact(contact: JsonReader): TransferredContact {
-  const isBlocked = contact.maybe('isBlocked', (one) => one.flag('isBlocked'))
-  const blockedAtMs = contact.maybe('blockedAtMs', (one) => one.number('blockedAtMs'))
+  const isBlocked = contact.readIfPresent('isBlocked', (one) => one.requireBoolean('isBlocked'))
+  const blockedAtMs = contact.readIfPresent('blockedAtMs', (one) =>
+    one.requireInteger('blockedAtMs'),
+  )
   return {
     key: contact.text('key'),
     pinnedKey: contact.bytes('pinnedKey'),
     ownerKey: contact.bytes('ownerKey'),
-    firstSeenMs: contact.number('firstSeenMs'),
+    firstSeenMs: contact.requireInteger('firstSeenMs'),
     ...(isBlocked !== undefined && { isBlocked }),
     ...(blockedAtMs !== undefined && { blockedAtMs }),
   }

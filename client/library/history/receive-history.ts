@@ -73,7 +73,7 @@ async function downloadPart(work: TransferTask, file: AttachedFile): Promise<Uin
   const pieces: Uint8Array[] = []
   try {
     for await (const { content } of runInOrder(file.pieces, downloadWindow, (one) =>
-      downloader.take(one),
+      downloader.fetchAndDecryptChunk(one),
     )) {
       work.waitFor(undefined)
       pieces.push(content)

@@ -117,7 +117,10 @@ async function pickRandomMembers(
  * Pings a node, and returns its key.
  * @throws ClientError `timeout` if it does not respond
  */
-async function requireNodeAnswersPing(pingContext: PingContext, node: Uint8Array): Promise<Uint8Array> {
+async function requireNodeAnswersPing(
+  pingContext: PingContext,
+  node: Uint8Array,
+): Promise<Uint8Array> {
   const answer = await pingNode(pingContext, node)
   if (answer.answers) return node
   throw new ClientError('timeout', `${keyPrefixHex(node)} does not answer: ${answer.reason}`)

@@ -16,7 +16,10 @@ export interface KnownNode {
 }
 
 /** Returns the member number and the mixnet address of each node, as far as the client knows them. It sends no request. */
-export function describeNodesFromCache(client: Client, keys: readonly Uint8Array[]): readonly KnownNode[] {
+export function describeNodesFromCache(
+  client: Client,
+  keys: readonly Uint8Array[],
+): readonly KnownNode[] {
   const { federation } = contextOf(client)
   return keys.map((nodeKey) => {
     const member = indexInNewestManifest(nodeKey, client.manifests)

@@ -56,7 +56,7 @@ export function createHomeNodesApi(activeName: ActiveName, keys: Keys): HomeNode
         onRegistered?.(certificate.registration, changed)
         return changed
       },
-      withMessenger: async (work) => work(await activeName.messenger()),
+      withMessenger: async (work) => work(await activeName.getOrOpenMessenger()),
       fetchAll(messenger) {
         const signal = call.signal ?? activeName.signal
         return fetchAllWaiting(messenger, { signal, onProgress: () => {} })
@@ -78,10 +78,10 @@ export function createHomeNodesApi(activeName: ActiveName, keys: Keys): HomeNode
     call: CallOptions,
   ): Promise<readonly HomeState[]> {
     try {
-      const messenger = await activeName.messenger()
+      const messenger = await activeName.getOrOpenMessenger()
       const isKnown = messenger.homes.every(({ node }) => includesNodeKey(nodes, node))
       if (!isKnown || messenger.homes.length !== nodes.length) await messenger.syncHomes()
-      return await waitForHomeNodes(messenger, activeName.untilOf(call))
+      return await waitForHomeNodes(messenger, activeName.waitLimitsFor(call))
     } catch (error) {
       if (isTemporaryError(error)) return activeName.openMessenger?.homes ?? []
       throw error
@@ -98,7 +98,12 @@ export function createHomeNodesApi(activeName: ActiveName, keys: Keys): HomeNode
         homeNodes.map(async (node) => {
           const answer = await pingNode(pingContext, node)
           const mixnetAddress = contextOf(client).federation.addressOf(node)
-          return { node, member: indexInNewestManifest(node, client.manifests), mixnetAddress, ...answer }
+          return {
+            node,
+            member: indexInNewestManifest(node, client.manifests),
+            mixnetAddress,
+            ...answer,
+          }
         }),
       )
     },
@@ -109,7 +114,9 @@ export function createHomeNodesApi(activeName: ActiveName, keys: Keys): HomeNode
         return withHomeNodesAdded(pingContext, before, nodes)
       }),
     remove: (choice, call = {}) =>
-      applyHomeNodeChange(call, (_, before) => withHomeNodeRemoved(before, resolveHomeNode(before, choice))),
+      applyHomeNodeChange(call, (_, before) =>
+        withHomeNodeRemoved(before, resolveHomeNode(before, choice)),
+      ),
     move: (choice, { to, ...call } = {}) =>
       applyHomeNodeChange(call, (pingContext, before) => {
         const from = resolveHomeNode(before, choice)

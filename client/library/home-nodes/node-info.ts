@@ -24,7 +24,10 @@ export async function toPingAnswer(ping: () => Promise<number>): Promise<Answer>
 }
 
 /** Returns the node's index in the newest manifest, or undefined if it is not a member. */
-export function indexInNewestManifest(nodeKey: Uint8Array, chain: ManifestChain): number | undefined {
+export function indexInNewestManifest(
+  nodeKey: Uint8Array,
+  chain: ManifestChain,
+): number | undefined {
   const { members } = newestManifestOf(chain).manifest
   const index = members.findIndex((one) => equalBytes(one.nodeKey, nodeKey))
   return index === -1 ? undefined : index

@@ -15,7 +15,11 @@ export async function waitForHomeNodes(
   messenger: Pick<Messenger, 'homes' | 'onEvent'>,
   limits: WaitLimits,
 ): Promise<readonly HomeState[]> {
-  await waitForCondition(messenger, limits, () => areHomeNodesReadyOrFailed(messenger.homes) || undefined)
+  await waitForCondition(
+    messenger,
+    limits,
+    () => areHomeNodesReadyOrFailed(messenger.homes) || undefined,
+  )
   for (const signal of limits.signals) throwIfAborted(signal)
   return messenger.homes
 }

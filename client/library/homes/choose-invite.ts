@@ -1,6 +1,6 @@
 /** Chooses between the invite that the user has given and the one that a home has stored. */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import { formatInvite, type FederationInvite, parseInvite } from '../../../proto/invites/invite.js'
+import { type FederationInvite, formatInvite, parseInvite } from '../../../proto/invites/invite.js'
 import type { HomeStorage } from './storage-location.js'
 
 /** Returns the id of the home's federation (32 bytes), or undefined if the home has not joined one yet. */

@@ -10,7 +10,9 @@ import { tryParseMixnetAddress } from '../../../proto/invites/mixnet-address.js'
  */
 export function parseEnteredInvite(text: string): FederationInvite {
   const invite = parseInvite(text)
-  const invalidAddress = invite.addresses.find((address) => tryParseMixnetAddress(address) === undefined)
+  const invalidAddress = invite.addresses.find(
+    (address) => tryParseMixnetAddress(address) === undefined,
+  )
   if (invalidAddress === undefined) return invite
   const errorMessage = `This invite is cut off or damaged: ${quoteTruncated(invalidAddress)} is not a complete mixnet address. Copy the whole invite.`
   throw new RefusedError('malformed', errorMessage)

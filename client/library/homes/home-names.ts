@@ -15,7 +15,10 @@ export async function listNamesWithKeys(home: Home): Promise<readonly string[]> 
 }
 
 /** Returns the device code of the key that this home created for the name, or undefined if there is no such key. */
-export async function findRequestedDeviceCode(home: Home, name: string): Promise<string | undefined> {
+export async function findRequestedDeviceCode(
+  home: Home,
+  name: string,
+): Promise<string | undefined> {
   const federationId = federationIdOf(home)
   const { requestedDeviceCode: codeOf } = await import('../devices/device-requests.js')
   return federationId && codeOf({ keys: home.keys, federationId }, name)

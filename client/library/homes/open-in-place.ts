@@ -88,7 +88,10 @@ export async function openInPlace({
  * @param parse The parser. Pass `parseEnteredInvite` for an invite that the user has just entered.
  * @throws ClientError `invalid-input`
  */
-export function readInvite(text: string, parse: (text: string) => FederationInvite = parseInvite): FederationInvite {
+export function readInvite(
+  text: string,
+  parse: (text: string) => FederationInvite = parseInvite,
+): FederationInvite {
   return asInvalidInput(() => parse(text))
 }
 

@@ -90,7 +90,9 @@ export async function readOwnerKeys(
  * Yields the bytes of a backup file, and closes the file at the end or when the caller stops early.
  * @throws HomeError `backup`
  */
-async function* streamBackupFileBytes(file: BackupFile): AsyncGenerator<Uint8Array, void, undefined> {
+async function* streamBackupFileBytes(
+  file: BackupFile,
+): AsyncGenerator<Uint8Array, void, undefined> {
   try {
     if (file instanceof Uint8Array) yield file
     else if (file instanceof Blob) yield* iterateStreamChunks(file.stream())

@@ -17,7 +17,7 @@ import { flushMsMax } from '../limits.js'
 import type { EventListenerSet } from '../listeners.js'
 import type { CommonOptions } from '../rookery.js'
 import { IncomingQueue } from './incoming-queue.js'
-import type { MessagingServices, MessagingDeps } from './messaging.js'
+import type { MessagingDeps, MessagingServices } from './messaging.js'
 import { findDeviceKey } from './own-names.js'
 import type { WaitLimits } from './wait-for-condition.js'
 
@@ -139,7 +139,7 @@ export class ActiveName {
     return command === undefined || (command.isStaying ?? false)
   }
 
-  untilOf(call: CallOptions = {}): WaitLimits {
+  waitLimitsFor(call: CallOptions = {}): WaitLimits {
     return { timeoutMs: call.timeoutMs ?? this.timeoutMs, signals: [call.signal, this.signal] }
   }
 
@@ -163,7 +163,7 @@ export class ActiveName {
    * Makes a name that has just listed this device the active one, unless another is active already.
    * @returns Whether it is now the active name.
    */
-  registered(name: string): boolean {
+  activateIfNoneActive(name: string): boolean {
     this.#mayBeListed = true
     const isFree = this.#deps.others?.isFree(name) ?? true
     if (isFree && this.#opening === undefined) this.#name ??= name
@@ -174,9 +174,9 @@ export class ActiveName {
    * Returns the messenger, and opens it on first use.
    * @throws ClientError `closed`, `no-name`, `not-owner`, and the errors of opening a messenger
    */
-  async messenger(): Promise<Messenger> {
+  async getOrOpenMessenger(): Promise<Messenger> {
     this.assertOpen()
-    return (await this.messaging()).messenger
+    return (await this.getOrOpenMessaging()).messenger
   }
 
   /**
@@ -184,11 +184,11 @@ export class ActiveName {
    * home has its history before it is added.
    * @throws The same errors as `messenger`, except that an unlisted device is no error.
    */
-  async reading(): Promise<MessagingServices> {
+  async messagingForReading(): Promise<MessagingServices> {
     this.assertOpen()
     if (!this.#mayBeListed && this.#opening === undefined) return this.#openReadOnlyMessaging()
     try {
-      return await this.messaging()
+      return await this.getOrOpenMessaging()
     } catch (error) {
       if (this.#mayBeListed || !(error instanceof ClientError)) throw error
       const sentence = `${error.message} Until then, you can read the messages on this device.`
@@ -230,7 +230,7 @@ export class ActiveName {
    * Returns the messenger with its services, and opens them on first use.
    * @throws The same errors as `messenger`.
    */
-  messaging(): Promise<OpenMessaging> {
+  getOrOpenMessaging(): Promise<OpenMessaging> {
     this.#opening ??= this.#openActiveNameMessaging().catch((error: unknown) => {
       this.#opening = undefined
       // If the Rookery was closed during the opening, throw `closed` instead.
@@ -296,7 +296,7 @@ export class ActiveName {
     // A send-only command sends nothing else at the same time, not even ballots.
     if (!this.isWriting) this.#backgroundTask?.resume()
     if (!this.isStaying) return
-    const resumeHistory = async () => (await history()).resume()
+    const resumeHistory = async () => (await history()).resumeUnfinished()
     if (messenger.transfers.list().some(({ state }) => state === 'going')) void resumeHistory()
     else {
       const unsubscribe = messenger.onEvent(({ kind }) => {
@@ -346,7 +346,7 @@ export class ActiveName {
     const closeClient = async () => (others === undefined ? client?.close() : undefined)
     try {
       if (this.#open !== undefined) {
-        this.#open.incoming.end()
+        this.#open.incoming.endAllLoops()
         await this.#waitForUnsentMessages(this.#open)
       }
       await this.#waitForDueBallots()
@@ -358,7 +358,7 @@ export class ActiveName {
       await last?.messenger.close()
       await this.#closeReadOnlyMessaging()
       await closeClient()
-      await last?.incoming.settled()
+      await last?.incoming.stopAndFlushReadMarks()
     } finally {
       if (others === undefined) await storage.close()
       else others.onClosed()

@@ -47,7 +47,9 @@ export class IncomingQueue {
    * next message marks the previous one as handled.
    * @throws ClientError `memory`
    */
-  async *iterateMessages(signal: AbortSignal | undefined): AsyncGenerator<YieldedMessage, void, undefined> {
+  async *iterateMessages(
+    signal: AbortSignal | undefined,
+  ): AsyncGenerator<YieldedMessage, void, undefined> {
     this.#registerConsumerLoop()
     try {
       for (;;) {
@@ -61,7 +63,7 @@ export class IncomingQueue {
   }
 
   /** Ends every loop when it next asks for a message. */
-  end(): void {
+  endAllLoops(): void {
     this.#isEnded = true
     this.#wakeWaitingLoops()
   }
@@ -70,7 +72,7 @@ export class IncomingQueue {
    * Stops marking messages, and resolves when the last mark is written. Messages that are still being handled are
    * yielded again in the next run.
    */
-  async settled(): Promise<void> {
+  async stopAndFlushReadMarks(): Promise<void> {
     this.#isSettled = true
     await this.#marking.catch(() => undefined)
   }

@@ -180,7 +180,10 @@ function closeBeforeMessenger(messenger: Messenger, closeOther: () => Promise<un
  * Reports read messages to the messenger, which starts their expiry timers. A message that is read while the messenger
  * closes expires like an unread one.
  */
-async function reportReadToStartExpiry(messenger: Messenger, keys: readonly string[]): Promise<void> {
+async function reportReadToStartExpiry(
+  messenger: Messenger,
+  keys: readonly string[],
+): Promise<void> {
   try {
     await messenger.noteShown(keys)
   } catch (error) {

@@ -11,7 +11,10 @@ interface KeysAndMemory {
 }
 
 /** Returns the names as which this home has a key to act, now or once a pending change completes. */
-export async function listNamesWithUsableKey({ keys, memory }: KeysAndMemory): Promise<readonly string[]> {
+export async function listNamesWithUsableKey({
+  keys,
+  memory,
+}: KeysAndMemory): Promise<readonly string[]> {
   const names = [...new Set((await keys.list()).map(({ name }) => name))].sort()
   const areOwn = await Promise.all(names.map((name) => isOwnName({ keys, memory }, name)))
   return names.filter((_, i) => areOwn[i])

@@ -39,7 +39,13 @@ export function createReadMarks(
     const found: UnreadRow[] = []
     const start = after === undefined ? undefined : unreadPositionAfter(after)
     const pageRows = Math.min(limit, pageRowsMax)
-    for await (const row of iteratePartitionDescending(memory, 'news', conversation, pageRows, start)) {
+    for await (const row of iteratePartitionDescending(
+      memory,
+      'news',
+      conversation,
+      pageRows,
+      start,
+    )) {
       found.push(row)
       if (found.length >= limit) break
     }

@@ -5,7 +5,11 @@ import { systemClock, systemRandom } from '../../core/ports.js'
 import { toShowable } from '../../messaging/content/showable.js'
 import type { CarrierConfiguration } from '../../mixnet/open-carrier.js'
 import type { Frame } from '../../mixnet/transport.js'
-import { createNymchatClient, generateMessageSecrets, type NymchatClient } from '../../nymchat/client.js'
+import {
+  createNymchatClient,
+  generateMessageSecrets,
+  type NymchatClient,
+} from '../../nymchat/client.js'
 import type { NymchatMessage, NymchatProblem } from '../../nymchat/ports.js'
 import type { Home } from '../../store/home.js'
 import type {

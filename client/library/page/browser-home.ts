@@ -1,6 +1,6 @@
 /** A home that stays open while its connections come and go, for a web client that also works offline. */
 import { text } from '../../../proto/basics/input-validators.js'
-import { formatInvite, type FederationInvite } from '../../../proto/invites/invite.js'
+import { type FederationInvite, formatInvite } from '../../../proto/invites/invite.js'
 import type { CallOptions } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import { deviceKeysOrOwnerKey } from '../../core/names/own-keys.js'
@@ -19,7 +19,7 @@ import { restoreOptionsSchema } from '../option-schemas.js'
 import type { CommonOptions, Rookery, RookeryEvent } from '../rookery.js'
 import { validateArgument, validateOptions } from '../validate-calls.js'
 import { homeDatabaseName, openPageHome } from './home.js'
-import { browserTransportFactories, serializeMixnetSetting, type PageMixnet } from './transports.js'
+import { browserTransportFactories, type PageMixnet, serializeMixnetSetting } from './transports.js'
 
 /** Identifies a home in this browser, and unlocks it. */
 export interface BrowserHomeOptions {
@@ -158,7 +158,8 @@ async function finishReplacementsAndStart(
     (await resumeKeyReplacement(place, client, name, call).catch(createErrorCodeIgnorer('refused')))
   if (isKeyReplaced) onKeyReplaced?.()
   // The holder of the owner key may have added this device already, and kept the old one.
-  if (hasBackedUpDevicesToReplace(place, name)) await rookery.replaceDevices().catch(createErrorCodeIgnorer('not-owner'))
+  if (hasBackedUpDevicesToReplace(place, name))
+    await rookery.replaceDevices().catch(createErrorCodeIgnorer('not-owner'))
   const messenger = await rookery.messenger()
   // Conversations that cannot be updated now catch up within hours.
   if (isKeyReplaced) void messenger.syncDevices().catch(() => {})

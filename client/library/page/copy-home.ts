@@ -27,7 +27,12 @@ export interface CopiedHome {
  * Copies a home under a new key and passphrase, so that the old passphrase opens nothing in the copy. The original stays.
  * @throws HomeError `locked` (a tab has one of them open), `passphrase`, `damaged`, `exists`; the browser's error if the disk is full
  */
-export async function copyHomeUnderNewKey({ from, to, onProgress, onCopied }: CopyHomeOptions): Promise<void> {
+export async function copyHomeUnderNewKey({
+  from,
+  to,
+  onProgress,
+  onCopied,
+}: CopyHomeOptions): Promise<void> {
   const { copyPageHome } = await import('./home-copy.js')
   await copyPageHome({
     from: { name: from.home, passphrase: from.passphrase },
@@ -37,7 +42,10 @@ export async function copyHomeUnderNewKey({ from, to, onProgress, onCopied }: Co
       onCopied({
         fromVault: await original.keys.vault(),
         toVault: await copy.keys.vault(),
-        conversations: [...names.map((name) => `@${name}`), ...(await listConversationKeys(original))],
+        conversations: [
+          ...names.map((name) => `@${name}`),
+          ...(await listConversationKeys(original)),
+        ],
       }),
   })
 }

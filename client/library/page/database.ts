@@ -113,7 +113,9 @@ export class PageDatabase {
    * Runs `work` with the connection, and once more with a new connection if the first was lost.
    * @param work Must start its transaction at once, and the transaction must not wait for anything else.
    */
-  async use<Result>(work: (connection: IDBDatabase) => Promise<Result>): Promise<Result> {
+  async withConnectionRetry<Result>(
+    work: (connection: IDBDatabase) => Promise<Result>,
+  ): Promise<Result> {
     await this.#connecting
     const used = this.#connection
     try {
@@ -171,7 +173,7 @@ export async function runWriteTransaction(
   const onAdd = () => {
     hasAdded = true
   }
-  const writing = database.use<void>((connection) => {
+  const writing = database.withConnectionRetry<void>((connection) => {
     const transaction = connection.transaction(names, 'readwrite', { durability: 'strict' })
     return new Promise((resolve, reject) => {
       waitForTransactionCommit(transaction).then(resolve, reject)
@@ -243,7 +245,7 @@ export function runReadRequest<Row>(
   store: Store,
   query: (store: IDBObjectStore) => IDBRequest<Row>,
 ): Promise<Row> {
-  return database.use((connection) =>
+  return database.withConnectionRetry((connection) =>
     awaitRequestResult(query(connection.transaction(store).objectStore(store))),
   )
 }

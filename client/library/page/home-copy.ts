@@ -3,7 +3,7 @@
  * copy.
  */
 import { nymClientDatabaseName } from '../../mixnet/browser-messages.js'
-import { readDatabase, createDatabaseWithContent } from '../../mixnet/indexed-db-content.js'
+import { createDatabaseWithContent, readDatabase } from '../../mixnet/indexed-db-content.js'
 import { HomeError } from '../../store/errors.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 import {
@@ -16,9 +16,9 @@ import {
 } from './database.js'
 import { createPageStorage } from './home.js'
 import {
+  acquireHomeWebLock,
   databaseOwnRowKeys,
   type HomeDatabase,
-  acquireHomeWebLock,
   makeHomeDatabase,
   openHomeDatabase,
   type PageHomeOptions,
@@ -67,7 +67,9 @@ export async function copyPageHome({
       await copyMixnetIdentity(from, to)
       const copy = await openHomeDatabase(to)
       try {
-        const names = await runReadRequest(former.database, 'certificates', (store) => store.getAllKeys())
+        const names = await runReadRequest(former.database, 'certificates', (store) =>
+          store.getAllKeys(),
+        )
         await adopt(
           await createPageStorage(former),
           await openVerifiedCopy(former, copy),
@@ -105,7 +107,9 @@ async function copyAndReencryptRows(
   copy: HomeDatabase,
   onProgress: (share: number) => void,
 ): Promise<void> {
-  const facts = await runReadRequest<KeyValueRow[]>(former.database, 'facts', (store) => store.getAll())
+  const facts = await runReadRequest<KeyValueRow[]>(former.database, 'facts', (store) =>
+    store.getAll(),
+  )
   const copiedFacts = facts.filter(({ name }) => !databaseOwnRowKeys.includes(name))
   await runWriteTransaction(copy.database, 'facts', (store) => {
     for (const fact of copiedFacts) store.put(fact)
@@ -155,7 +159,9 @@ function readMessageRowsInBatches(database: PageDatabase): AsyncGenerator<readon
   return readStoreInBatches<MessageRow>(database, 'messages', ({ space, key }) => [space, key])
 }
 
-function readCertificatesInBatches(database: PageDatabase): AsyncGenerator<readonly CertificateRow[]> {
+function readCertificatesInBatches(
+  database: PageDatabase,
+): AsyncGenerator<readonly CertificateRow[]> {
   return readStoreInBatches<CertificateRow>(database, 'certificates', ({ name }) => name)
 }
 
@@ -179,5 +185,8 @@ async function copyMixnetIdentity(from: PageHomeOptions, to: PageHomeOptions): P
   const { factory = indexedDB } = from
   const identity = await readDatabase(factory, nymClientDatabaseName(nymClientIdOf(from.name)))
   if (identity === undefined) return
-  await createDatabaseWithContent(factory, { ...identity, name: nymClientDatabaseName(nymClientIdOf(to.name)) })
+  await createDatabaseWithContent(factory, {
+    ...identity,
+    name: nymClientDatabaseName(nymClientIdOf(to.name)),
+  })
 }

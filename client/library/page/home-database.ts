@@ -7,7 +7,13 @@ import { removeDatabase } from '../../mixnet/indexed-db-content.js'
 import { type ScryptCost, saltBytes, scryptCostDefault } from '../../store/cipher.js'
 import { HomeError } from '../../store/errors.js'
 import { portableCipher } from '../../store/portable-sealing.js'
-import { type KeyValueRow, openPageDatabase, type PageDatabase, runReadRequest, runWriteTransaction } from './database.js'
+import {
+  type KeyValueRow,
+  openPageDatabase,
+  type PageDatabase,
+  runReadRequest,
+  runWriteTransaction,
+} from './database.js'
 import { createPageVault, type PageVault } from './vault.js'
 
 export interface PageHomeOptions {
@@ -74,7 +80,9 @@ export async function makeHomeDatabase<Made>(
   const { name, factory = indexedDB } = options
   const database = await openEmptyHomeDatabase(factory, name)
   try {
-    await runWriteTransaction(database, 'facts', (store) => store.put({ name: unfinishedRowKey, content: true }))
+    await runWriteTransaction(database, 'facts', (store) =>
+      store.put({ name: unfinishedRowKey, content: true }),
+    )
     const result = await fill({ database, vault: await unlockOrCreateVault(database, options) })
     await runWriteTransaction(database, 'facts', (store) => store.delete(unfinishedRowKey))
     database.close()
@@ -117,7 +125,9 @@ async function deleteAndRecreateDatabase(
 }
 
 export async function readMetadataValue(database: PageDatabase, name: string): Promise<unknown> {
-  const row = await runReadRequest<KeyValueRow | undefined>(database, 'facts', (store) => store.get(name))
+  const row = await runReadRequest<KeyValueRow | undefined>(database, 'facts', (store) =>
+    store.get(name),
+  )
   return row?.content
 }
 
@@ -137,7 +147,9 @@ async function unlockOrCreateVault(
     const vault = createPageVault(await portableCipher.deriveKey(passphrase, salt, scryptCost))
     const probe = vault.seal(new Uint8Array(32), probeLabel)
     const content: VaultParameters = { salt, cost: scryptCost, probe }
-    await runWriteTransaction(database, 'facts', (store) => store.put({ name: vaultRowKey, content }))
+    await runWriteTransaction(database, 'facts', (store) =>
+      store.put({ name: vaultRowKey, content }),
+    )
     return vault
   }
   const { salt, cost, probe } = known

@@ -25,8 +25,8 @@ import {
   runWriteTransaction,
 } from './database.js'
 import {
-  type HomeDatabase,
   acquireHomeWebLock,
+  type HomeDatabase,
   makeHomeDatabase,
   openHomeDatabase,
   type PageHomeOptions,
@@ -89,7 +89,9 @@ export async function createPageStorage(
   )
   return {
     cipher: portableCipher,
-    keys: createKeyStore(vault, keys, (key) => runWriteTransaction(database, 'keys', (store) => store.add(key))),
+    keys: createKeyStore(vault, keys, (key) =>
+      runWriteTransaction(database, 'keys', (store) => store.add(key)),
+    ),
     memory: createDirectoryStore(database),
     nymchatArchive: pageNymchatArchive(database, vault),
     async messages(name, deviceKey) {
@@ -135,8 +137,10 @@ function createDirectoryStore(database: PageDatabase): Memory {
     loadNodes: async () => ((await load<Uint8Array[]>('nodes')) ?? []).map(decodePresence),
     saveNodes: (nodes) => save('nodes', nodes.map(encodePresence)),
     async loadCertificate(name) {
-      const row = await runReadRequest<CertificateRow | undefined>(database, 'certificates', (store) =>
-        store.get(name),
+      const row = await runReadRequest<CertificateRow | undefined>(
+        database,
+        'certificates',
+        (store) => store.get(name),
       )
       return row && decodeCertificate(row.content)
     },
@@ -155,7 +159,8 @@ function createDirectoryStore(database: PageDatabase): Memory {
       return bytes && decodeSignedRegistration(bytes)
     },
     saveDraft: (draft) => save(`draft ${draft.name}`, encodeSignedRegistration(draft)),
-    dropDraft: (name) => runWriteTransaction(database, 'facts', (store) => store.delete(`draft ${name}`)),
+    dropDraft: (name) =>
+      runWriteTransaction(database, 'facts', (store) => store.delete(`draft ${name}`)),
     async loadInvitation() {
       const invitation = await load<StoredInvitation>('invitation')
       return (

@@ -15,7 +15,13 @@ import type { Row } from '../../messaging/store/rows/row.js'
 import { decodeBytesJson, encodeBytesJson } from '../../store/bytes-json.js'
 import { HomeError } from '../../store/errors.js'
 import type { Vault } from '../../store/vault.js'
-import { type MessageRow, type PageDatabase, runReadRequest, type WritableStore, runWriteTransaction } from './database.js'
+import {
+  type MessageRow,
+  type PageDatabase,
+  runReadRequest,
+  runWriteTransaction,
+  type WritableStore,
+} from './database.js'
 import { type BlindedPartitionId, keyRangeOfPositions, readLastRows } from './partitions.js'
 import { isQuotaExceeded } from './storage-quota.js'
 import {
@@ -128,7 +134,9 @@ export function createPageMessageStore(
       const space = blinded(table)
       // Keys are hex digits, which all sort before 'z'.
       const range = IDBKeyRange.bound([space, ''], [space, 'z'])
-      const rows = await runReadRequest<MessageRow[]>(database, 'messages', (store) => store.getAll(range))
+      const rows = await runReadRequest<MessageRow[]>(database, 'messages', (store) =>
+        store.getAll(range),
+      )
       return decryptRows(table, rows)
     },
     async get(table, key) {
@@ -234,7 +242,11 @@ export const tables = Object.keys({
   passes: true,
 } satisfies Record<Table, true>) as readonly Table[]
 
-export function createMessageReencryptor(from: Vault, to: Vault, accounts: readonly string[]): RowCopier {
+export function createMessageReencryptor(
+  from: Vault,
+  to: Vault,
+  accounts: readonly string[],
+): RowCopier {
   const origins = new Map<string, RowOrigin>(
     accounts.flatMap((account) => {
       const blinded = createRowNameBlinder(from, account)

@@ -9,7 +9,12 @@ import { HomeError } from '../../store/errors.js'
 import type { NymchatText } from '../../store/nymchat-store.js'
 import type { NymchatArchive } from '../../store/portable-home.js'
 import type { Vault } from '../../store/vault.js'
-import { type MessageRow, type PageDatabase, runReadRequest, runWriteTransaction } from './database.js'
+import {
+  type MessageRow,
+  type PageDatabase,
+  runReadRequest,
+  runWriteTransaction,
+} from './database.js'
 import type { RowCopier } from './message-store.js'
 
 const accountsList = 'nymchat accounts'

@@ -38,7 +38,7 @@ export function readLastRows(
   limit: number,
 ): Promise<MessageRow[]> {
   const range = keyRangeOfPositions(partition, lowest, before)
-  return database.use((connection) => {
+  return database.withConnectionRetry((connection) => {
     const index = connection.transaction('messages').objectStore('messages').index('places')
     return new Promise((resolve, reject) => {
       const readFrom = (first: IDBValidKey) => {

@@ -8,7 +8,12 @@ import type { BareText, TextPage } from '../../messaging/store/bare-texts.js'
 import type { HistoryRow } from '../../messaging/store/rows/history-rows.js'
 import { toBareTexts } from '../../messaging/store/text-pages.js'
 import { nonceBytes } from '../../store/cipher.js'
-import { type MessageRow, type PageDatabase, runReadRequest, waitForTransactionCommit } from './database.js'
+import {
+  type MessageRow,
+  type PageDatabase,
+  runReadRequest,
+  waitForTransactionCommit,
+} from './database.js'
 import { type BlindedPartitionId, keyRangeOfPositions, readLastRows } from './partitions.js'
 import type { PageVault } from './vault.js'
 
@@ -53,7 +58,12 @@ export async function readIndexedTexts(
     afterBlock < before &&
     (await readLastRows(database, shelf, afterBlock, before, 1)).length > 0
   ) {
-    return buildAndSaveTextBlock(deps, shelf, block.rows < mergeBelowRows ? block.first : afterBlock, before)
+    return buildAndSaveTextBlock(
+      deps,
+      shelf,
+      block.rows < mergeBelowRows ? block.first : afterBlock,
+      before,
+    )
   }
   const [content] = await vault.unsealEach([{ sealed: block.sealed, label: sealingLabelOf(block) }])
   // A damaged block is simply rebuilt.
@@ -81,7 +91,9 @@ async function buildAndSaveTextBlock(
       sealingLabelOf(range),
     )
     // Ignore a failure, such as a full disk. Without the block, searching is only slower.
-    await saveBlockIfRowsUnchanged(database, { ...range, rows: rows.length, sealed }, rows).catch(() => undefined)
+    await saveBlockIfRowsUnchanged(database, { ...range, rows: rows.length, sealed }, rows).catch(
+      () => undefined,
+    )
   }
   return { texts, from: first }
 }
@@ -101,7 +113,8 @@ async function loadLastBlockBelow(
   before: number,
 ): Promise<TextBlock | undefined> {
   const range = keyRangeOfBlocksBelow(shelf, before)
-  return (await runReadRequest(database, 'texts', (blocks) => blocks.openCursor(range, 'prev')))?.value
+  return (await runReadRequest(database, 'texts', (blocks) => blocks.openCursor(range, 'prev')))
+    ?.value
 }
 
 /**
@@ -116,7 +129,7 @@ function saveBlockIfRowsUnchanged(
   const { first, last } = block
   const nonceOf = (row: MessageRow | undefined) =>
     row?.sealed.subarray(0, nonceBytes) ?? new Uint8Array()
-  return database.use((connection) => {
+  return database.withConnectionRetry((connection) => {
     const transaction = connection.transaction(['messages', 'texts'], 'readwrite')
     const range = keyRangeOfPositions(block, first, last + 1)
     const request = transaction.objectStore('messages').index('places').getAll(range)
@@ -136,7 +149,7 @@ function saveBlockIfRowsUnchanged(
  * @returns Whether there was anything to delete.
  */
 export function clearIndex(database: PageDatabase): Promise<boolean> {
-  const clearing = database.use(async (connection) => {
+  const clearing = database.withConnectionRetry(async (connection) => {
     const transaction = connection.transaction('texts', 'readwrite')
     const count = transaction.objectStore('texts').count()
     transaction.objectStore('texts').clear()
@@ -184,7 +197,8 @@ export function invalidateTextBlocks(
   firstBlock.onsuccess = () => {
     if (firstBlock.result.length === 0) return
     for (const change of changed)
-      if ('shelf' in change) deleteOverlappingBlocks(blocks, change.shelf, change.first, change.last)
+      if ('shelf' in change)
+        deleteOverlappingBlocks(blocks, change.shelf, change.first, change.last)
   }
   for (const change of changed) {
     if (!('key' in change)) continue

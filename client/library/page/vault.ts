@@ -33,11 +33,18 @@ export function createPageVault(key: Uint8Array): PageVault {
   const { subtle } = crypto
   let imported: Promise<CryptoKey> | undefined
   const importedKey = () => {
-    imported ??= subtle.importKey('raw', copyToArrayBuffer(key), 'AES-GCM', false, ['encrypt', 'decrypt'])
+    imported ??= subtle.importKey('raw', copyToArrayBuffer(key), 'AES-GCM', false, [
+      'encrypt',
+      'decrypt',
+    ])
     return imported
   }
   const algorithmOf = (nonce: Uint8Array, label: string) => {
-    return { name: 'AES-GCM', iv: copyToArrayBuffer(nonce), additionalData: copyToArrayBuffer(utf8(label)) }
+    return {
+      name: 'AES-GCM',
+      iv: copyToArrayBuffer(nonce),
+      additionalData: copyToArrayBuffer(utf8(label)),
+    }
   }
   return {
     seal: (content, label) => portableCipher.seal(key, content, label),

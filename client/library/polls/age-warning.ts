@@ -1,5 +1,5 @@
 /** Warns the creator of a poll whose minimum age may exclude every voter. */
-import { dayMs, utcDayNumberOf, formatDayAsIsoDate } from '../../../proto/basics/days.js'
+import { dayMs, formatDayAsIsoDate, utcDayNumberOf } from '../../../proto/basics/days.js'
 import type { Registration } from '../../../proto/names/registration.js'
 import { lastEligibleDay } from '../../../proto/polls/poll-file.js'
 import type { AgeWarning } from './polls.js'

@@ -27,11 +27,11 @@ export async function runTicketRound(
   const device = await firstDeviceSigner(parts, deadline)
   if (device === undefined) {
     const obstacle = `You can only vote on the first device of '${name}'. Open the poll there.`
-    return polls.change(key, { obstacle })
+    return polls.updateRow(key, { obstacle })
   }
-  const { row, file, manifest } = polls.facts(key)
+  const { row, file, manifest } = polls.requirePollState(key)
   const before = row.draw ?? beginTicketRequest(file, random)
-  if (row.draw === undefined) await polls.change(key, { draw: before })
+  if (row.draw === undefined) await polls.updateRow(key, { draw: before })
   const draw = await advanceTicketRequest(
     context,
     manifest,
@@ -40,11 +40,11 @@ export async function runTicketRound(
   )
   const isNewlyComplete = isTicketSigned(draw, manifest) && !isTicketSigned(before, manifest)
   const drawnAtMs = federation.timeMs
-  await polls.change(key, {
+  await polls.updateRow(key, {
     draw,
     ...(isNewlyComplete && {
       drawnAtMs,
-      ...rerandomizeEarlyVoteTime(polls.facts(key).row, drawnAtMs, random),
+      ...rerandomizeEarlyVoteTime(polls.requirePollState(key).row, drawnAtMs, random),
     }),
   })
 }
@@ -69,7 +69,7 @@ export async function runCastRound(
   key: string,
   deadline: Deadline,
 ): Promise<void> {
-  const { row, file, manifest } = polls.facts(key)
+  const { row, file, manifest } = polls.requirePollState(key)
   const { draw, vote } = row
   if (draw === undefined || vote === undefined) return
   const buildBallot = () => {
@@ -84,8 +84,8 @@ export async function runCastRound(
     ballot: vote.ballot ?? buildBallot(),
     ...(hasQuorum && { further: (vote.further ?? 0) + 1 }),
   }
-  await polls.change(key, { vote: outgoingVote })
+  await polls.updateRow(key, { vote: outgoingVote })
   const casting = { file, ballot: decodeBallot(outgoingVote.ballot), receipts: vote.receipts }
   const receipts = await castBallot(context, manifest, casting, deadline)
-  await polls.change(key, { vote: { ...outgoingVote, receipts } })
+  await polls.updateRow(key, { vote: { ...outgoingVote, receipts } })
 }

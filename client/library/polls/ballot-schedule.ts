@@ -52,7 +52,7 @@ export class BallotSchedule {
   #isClosed = false
 
   /** Creates the schedule. Ballots whose send time passed while no program was running get a new one. */
-  static async begin(deps: BallotScheduleDeps): Promise<BallotSchedule> {
+  static async createAndRescheduleMissed(deps: BallotScheduleDeps): Promise<BallotSchedule> {
     const schedule = new BallotSchedule(deps)
     for (const key of deps.polls.keys) await schedule.#postponeIfOverdue(key)
     return schedule
@@ -68,13 +68,13 @@ export class BallotSchedule {
   }
 
   /** Schedules the next step of a poll, and cancels any earlier timer for it. */
-  plan(key: string): void {
+  scheduleNextStep(key: string): void {
     this.#timers.get(key)?.()
     this.#timers.delete(key)
     const { polls, organising: identity, context } = this.#deps
     if (this.#isClosed || !polls.has(key)) return
     const nowMs = this.#timeMs
-    const facts = polls.facts(key)
+    const facts = polls.requirePollState(key)
     const { endsAtMs, vote } = facts.row
     const step = identity && nextBallotStep(facts, nowMs)
     if (step === undefined) {
@@ -99,7 +99,7 @@ export class BallotSchedule {
       this.#timers.delete(key)
       if (this.#timeMs > dueMs + ballotSleepThresholdMs) await this.#postponeIfOverdue(key)
       if (waitMs === delayMs) await work()
-      this.plan(key)
+      this.scheduleNextStep(key)
     }
     this.#timers.set(
       key,
@@ -117,8 +117,9 @@ export class BallotSchedule {
     await ignoreClientErrors(() =>
       inTurn(key, async () => {
         const vote =
-          polls.has(key) && postponeOverdueVote(polls.facts(key), this.#timeMs, context.random)
-        if (vote) await polls.change(key, { vote })
+          polls.has(key) &&
+          postponeOverdueVote(polls.requirePollState(key), this.#timeMs, context.random)
+        if (vote) await polls.updateRow(key, { vote })
       }),
     )
   }
@@ -126,7 +127,7 @@ export class BallotSchedule {
   // ---------------------------------------------------------------- rounds of requests
 
   /** Resets the backoff of a poll, so that earlier failures do not delay its next step. */
-  hurry(key: string): void {
+  resetBackoff(key: string): void {
     for (const counts of Object.values(this.#attempts)) counts.delete(key)
   }
 
@@ -134,7 +135,7 @@ export class BallotSchedule {
   async #runInBackground(key: string): Promise<void> {
     const { context, signal } = this.#deps
     await ignoreClientErrors(() =>
-      this.run(key, deadlineIn(context.clock, ballotRoundTimeoutMs, signal)),
+      this.runStepIfDue(key, deadlineIn(context.clock, ballotRoundTimeoutMs, signal)),
     )
   }
 
@@ -142,11 +143,11 @@ export class BallotSchedule {
    * Runs the next step of a poll, if it is due.
    * @throws ClientError
    */
-  async run(key: string, deadline: Deadline): Promise<void> {
+  async runStepIfDue(key: string, deadline: Deadline): Promise<void> {
     const { polls, inTurn } = this.#deps
     // The poll may have been evicted to make space for another one.
     if (!polls.has(key)) return
-    const isNeeded = nextBallotStep(polls.facts(key), this.#timeMs)?.isNeeded ?? false
+    const isNeeded = nextBallotStep(polls.requirePollState(key), this.#timeMs)?.isNeeded ?? false
     const running = inTurn(key, () => this.#runTicketAndCastRounds(key, deadline))
     const ended = running.then(
       () => {},
@@ -163,43 +164,45 @@ export class BallotSchedule {
     const rounds = { draw: runTicketRound, cast: runCastRound }
     // Try both steps in one run, so that a vote that is due at once need not wait for the next round.
     for (const kind of ['draw', 'cast'] as const) {
-      const step = nextBallotStep(polls.facts(key), this.#timeMs)
+      const step = nextBallotStep(polls.requirePollState(key), this.#timeMs)
       if (step?.kind !== kind || step.atMs > this.#timeMs) continue
       const attempts = this.#attempts[kind]
-      const before = countMemberAnswers(polls.facts(key))
+      const before = countMemberAnswers(polls.requirePollState(key))
       // Count the round as unsuccessful until it is known to have made progress.
       attempts.set(key, (attempts.get(key) ?? 0) + 1)
       await rounds[kind](identity, polls, key, deadline)
-      if (countMemberAnswers(polls.facts(key)) > before) attempts.set(key, 1)
+      if (countMemberAnswers(polls.requirePollState(key)) > before) attempts.set(key, 1)
     }
   }
 
   // ---------------------------------------------------------------- shutdown
 
   /** Resolves when every step that is due and needed for a quorum has been tried once, or after `timeoutMs`. */
-  async settle(timeoutMs: number, signal: AbortSignal): Promise<void> {
+  async waitForDueQuorumSteps(timeoutMs: number, signal: AbortSignal): Promise<void> {
     const { polls } = this.#deps
     for (const key of polls.keys.filter((one) => this.#timers.has(one))) {
       await ignoreClientErrors(() => this.#makePostponedBallotDue(key))
-      const step = nextBallotStep(polls.facts(key), this.#timeMs)
+      const step = nextBallotStep(polls.requirePollState(key), this.#timeMs)
       const isDue = step?.isNeeded && step.atMs <= this.#timeMs
       if (isDue && !this.#attempts[step.kind].has(key)) void this.#runInBackground(key)
     }
     const needed = [...this.#running].flatMap(([run, { isNeeded }]) => (isNeeded ? [run] : []))
     if (needed.length === 0 || signal.aborted) return
     const { clock } = this.#deps.context
-    await ignoreClientErrors(() => resultWithinTimeout(Promise.all(needed), timeoutMs, { clock, signal }))
+    await ignoreClientErrors(() =>
+      resultWithinTimeout(Promise.all(needed), timeoutMs, { clock, signal }),
+    )
   }
 
   /** Makes a postponed ballot due now, during shutdown. No program may run in this home again before the poll ends. */
   async #makePostponedBallotDue(key: string): Promise<void> {
     const { polls } = this.#deps
-    const { row, manifest } = polls.facts(key)
+    const { row, manifest } = polls.requirePollState(key)
     const { vote } = row
     const isPutOff = vote?.missed !== undefined && vote.leavesAtMs > this.#timeMs
     if (!isPutOff || vote.receipts.length >= manifest.quorum) return
-    await polls.change(key, { vote: { ...vote, leavesAtMs: this.#timeMs } })
-    this.hurry(key)
+    await polls.updateRow(key, { vote: { ...vote, leavesAtMs: this.#timeMs } })
+    this.resetBackoff(key)
   }
 
   /** Cancels the timers, and resolves when no round is running. The caller must have aborted the signal. */

@@ -55,7 +55,7 @@ export class OpenedPolls {
    * Returns the stored row, the file and the manifest of a poll.
    * @throws RangeError if the poll was not opened
    */
-  facts(key: string): PollState {
+  requirePollState(key: string): PollState {
     const opened = this.#polls.get(key)
     const manifest = this.#deps.chain()[opened?.file.head.epoch ?? 0]?.manifest
     if (opened === undefined || manifest === undefined)
@@ -67,11 +67,11 @@ export class OpenedPolls {
   list(): readonly Poll[] {
     return [...this.#polls.values()]
       .sort((a, b) => b.row.openedAtMs - a.row.openedAtMs)
-      .map(({ row }) => this.shown(row.key))
+      .map(({ row }) => this.pollForDisplay(row.key))
   }
 
-  shown(key: string): Poll {
-    const facts = this.facts(key)
+  pollForDisplay(key: string): Poll {
+    const facts = this.requirePollState(key)
     const { row, file } = facts
     const { question, choices, organiser, ageDays } = file.head
     const nowMs = this.#deps.timeMs()
@@ -107,11 +107,11 @@ export class OpenedPolls {
   }
 
   /** Updates the row of a poll. The change is durable when the promise resolves. */
-  async change(key: string, change: Partial<PollRow>): Promise<void> {
-    await this.replace({ ...this.facts(key).row, ...change })
+  async updateRow(key: string, change: Partial<PollRow>): Promise<void> {
+    await this.replaceRow({ ...this.requirePollState(key).row, ...change })
   }
 
-  async replace(row: PollRow): Promise<void> {
+  async replaceRow(row: PollRow): Promise<void> {
     await this.#deps.rows.commit([{ table: 'polls', put: row }])
     const opened = this.#polls.get(row.key)
     if (opened !== undefined) this.#polls.set(row.key, { ...opened, row })
@@ -123,7 +123,7 @@ export class OpenedPolls {
    */
   emitIfChanged(key: string): void {
     const opened = this.#polls.get(key)
-    const poll = this.shown(key)
+    const poll = this.pollForDisplay(key)
     const shown = JSON.stringify(poll)
     if (opened === undefined || shown === opened.shown) return
     this.#polls.set(key, { ...opened, shown })
@@ -132,7 +132,7 @@ export class OpenedPolls {
 
   #cachePoll(row: PollRow, file: PollFile): void {
     this.#polls.set(row.key, { row, file, shown: '' })
-    this.#polls.set(row.key, { row, file, shown: JSON.stringify(this.shown(row.key)) })
+    this.#polls.set(row.key, { row, file, shown: JSON.stringify(this.pollForDisplay(row.key)) })
   }
 
   /**

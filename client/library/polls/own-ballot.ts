@@ -5,11 +5,11 @@
 import type { Manifest } from '../../../proto/members/manifest.js'
 import type { PollFile } from '../../../proto/polls/poll-file.js'
 import {
-  unequalTreatmentWarningOf,
-  mostFrequentRefusal,
   isTicketRefused,
   isTicketSigned,
+  mostFrequentRefusal,
   ticketRefusedError,
+  unequalTreatmentWarningOf,
 } from '../../core/polls/obtain-ticket.js'
 import type { RandomBytes } from '../../core/ports.js'
 import type { PollRow, VoteRow } from '../../messaging/store/rows/poll-rows.js'
@@ -79,7 +79,10 @@ export interface PollState {
   readonly manifest: Manifest
 }
 
-export function ownBallotStateWithWarning({ row, file, manifest }: PollState, nowMs: number): OwnBallot {
+export function ownBallotStateWithWarning(
+  { row, file, manifest }: PollState,
+  nowMs: number,
+): OwnBallot {
   const state = ownBallotStateOf({ row, file, manifest }, nowMs)
   const warning = row.draw && unequalTreatmentWarningOf(row.draw, file, manifest)
   return warning === undefined ? state : { ...state, warning }
@@ -103,7 +106,8 @@ function ownBallotStateOf(facts: PollState, nowMs: number): OwnBallotState {
   if (!isTicketUnobtainable(facts)) return { state: 'none' }
   if (obstacle !== undefined) return { state: 'refused', code: 'other-device', reason: obstacle }
   const refusals = draw ?? { refusals: [] }
-  const code = voterRefusalCodes.find((one) => one === mostFrequentRefusal(refusals)?.code) ?? 'refused'
+  const code =
+    voterRefusalCodes.find((one) => one === mostFrequentRefusal(refusals)?.code) ?? 'refused'
   return { state: 'refused', code, reason: ticketRefusedError(refusals).message }
 }
 

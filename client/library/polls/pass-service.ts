@@ -1,12 +1,12 @@
 /** Creates services and obtains passes. It is loaded on first use, because the BLS code that it needs is large. */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { dayMs, utcDayNumberOf, formatDayAsIsoDate } from '../../../proto/basics/days.js'
+import { dayMs, formatDayAsIsoDate, utcDayNumberOf } from '../../../proto/basics/days.js'
 import { passDaysMax, pollFileBytesMax, questionLengthMax } from '../../../proto/limits.js'
 import { type Manifest, manifestAtEpoch } from '../../../proto/members/manifest.js'
 import { formatPass } from '../../../proto/polls/pass.js'
 import type { PollFile } from '../../../proto/polls/poll-file.js'
-import { type Deadline, sleep, remainingMs } from '../../core/deadlines.js'
+import { type Deadline, remainingMs, sleep } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import { buildAndPublishPollFile } from '../../core/polls/create-poll.js'
 import {
@@ -50,7 +50,9 @@ export async function createPassServiceFile(
 ): Promise<string> {
   const { context, name, rows } = parts
   const { federation } = context
-  asInvalidInput(() => expectShowableText(what, questionLengthMax, 'line', 'What the passes are for'))
+  asInvalidInput(() =>
+    expectShowableText(what, questionLengthMax, 'line', 'What the passes are for'),
+  )
   const daysMax = maxServiceDaysFor(federation.newest)
   const dayCount = days ?? daysMax
   if (dayCount < 1 || dayCount > daysMax) {
@@ -97,13 +99,16 @@ export async function getOrObtainDailyPass(
   const { firstDay, lastDay } = passes.head
   if (date < firstDay || date > lastDay) {
     const days = `${formatDayAsIsoDate(firstDay)} to ${formatDayAsIsoDate(lastDay)}`
-    throw invalidInputError(`This service has no passes for ${formatDayAsIsoDate(date)}, only for ${days}.`)
+    throw invalidInputError(
+      `This service has no passes for ${formatDayAsIsoDate(date)}, only for ${days}.`,
+    )
   }
   const key = `${bytesToHex(passes.hash)} ${date}`
   const storedPasses = await rows.passes()
   const known = storedPasses.find((one) => one.key === key)
   if (known?.pass !== undefined) return known.pass
-  if (date < utcDayNumberOf(nowMs)) throw invalidInputError(`${formatDayAsIsoDate(date)} is over (UTC).`)
+  if (date < utcDayNumberOf(nowMs))
+    throw invalidInputError(`${formatDayAsIsoDate(date)} is over (UTC).`)
 
   const manifest = await fetchPassSignersManifest(parts, passes, deadline)
   const draw = known?.draw ?? beginTicketRequest(passes, context.random, date - firstDay)

@@ -25,7 +25,7 @@ export function createPassesApi({ activeName, place: storage, whileOpen }: Passe
   ): Promise<Answer> {
     const context = contextOf(activeName.requireClient())
     const name = activeName.requireName()
-    const { timeoutMs, signals } = activeName.untilOf(call)
+    const { timeoutMs, signals } = activeName.waitLimitsFor(call)
     const signal = AbortSignal.any(signals.filter((one) => one !== undefined))
     const deadline = deadlineIn(context.clock, timeoutMs, signal)
     const result = inTurn(name, async () => {

@@ -1,7 +1,7 @@
 /** The logic behind `rookery.polls`. It is loaded on first use, because the BLS code that it needs is large. */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { utcDayNumberOf, formatDayAsIsoDate } from '../../../proto/basics/days.js'
+import { formatDayAsIsoDate, utcDayNumberOf } from '../../../proto/basics/days.js'
 import { parsePollLink } from '../../../proto/invites/poll-link.js'
 import { choiceLengthMax, questionLengthMax } from '../../../proto/limits.js'
 import type { CertifiedManifest } from '../../../proto/members/manifest.js'
@@ -9,12 +9,16 @@ import { ballotId, decodeBallot } from '../../../proto/polls/ballot.js'
 import { type PollFile, pollEndMs } from '../../../proto/polls/poll-file.js'
 import { writePollResult } from '../../../proto/polls/result-file.js'
 import type { Context } from '../../core/context.js'
-import { type Deadline, sleep, remainingMs } from '../../core/deadlines.js'
+import { type Deadline, remainingMs, sleep } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import { createKeyedMutex } from '../../core/keyed-mutex.js'
 import { assertCanVoteAnonymously } from '../../core/polls/cast-ballot.js'
 import { collectBallots } from '../../core/polls/collect-ballots.js'
-import { type CountChecks, tallyVerifiedResult, wasBallotCounted } from '../../core/polls/count-result.js'
+import {
+  type CountChecks,
+  tallyVerifiedResult,
+  wasBallotCounted,
+} from '../../core/polls/count-result.js'
 import { buildAndPublishPollFile } from '../../core/polls/create-poll.js'
 import {
   isTicketRefused,
@@ -93,7 +97,7 @@ export class PollService {
     const identity = context && name !== undefined ? { context, name, keys, rows } : undefined
     const ballots =
       context &&
-      (await BallotSchedule.begin({
+      (await BallotSchedule.createAndRescheduleMissed({
         polls,
         context,
         organising: identity,
@@ -118,13 +122,13 @@ export class PollService {
   }
 
   /** Resumes the ballots that an earlier run has left unfinished. */
-  resume(): void {
-    for (const key of this.#polls.keys) this.#ballots?.plan(key)
+  resumeBallots(): void {
+    for (const key of this.#polls.keys) this.#ballots?.scheduleNextStep(key)
   }
 
   // ---------------------------------------------------------------- calls
 
-  async checkAge(
+  async fetchNameAgeWarning(
     { ageDays = daysDefault }: AgeCheckOptions,
     deadline: Deadline,
   ): Promise<AgeWarning | undefined> {
@@ -160,15 +164,15 @@ export class PollService {
       return made
     })
     const key = bytesToHex(file.hash)
-    this.#ballots?.plan(key)
-    return this.#polls.shown(key)
+    this.#ballots?.scheduleNextStep(key)
+    return this.#polls.pollForDisplay(key)
   }
 
   async open(link: string, deadline: Deadline): Promise<Poll> {
     const key = await this.#ensureStoredAndGetKey(link, deadline)
     await this.#clearTicketRefusals(key)
-    this.#ballots?.plan(key)
-    return this.#polls.shown(key)
+    this.#ballots?.scheduleNextStep(key)
+    return this.#polls.pollForDisplay(key)
   }
 
   list(): readonly Poll[] {
@@ -184,7 +188,7 @@ export class PollService {
     this.#requireActiveName()
     if (this.#deps.context !== undefined) assertCanVoteAnonymously(this.#deps.context)
     const key = await this.#ensureStoredAndGetKey(link, deadline)
-    const { file, row } = this.#polls.facts(key)
+    const { file, row } = this.#polls.requirePollState(key)
     const { choices } = file.head
     if (choice >= choices.length)
       throw invalidInputError(`The choices are 0 to ${choices.length - 1}.`)
@@ -195,17 +199,17 @@ export class PollService {
       await this.#waitForTicket(key, deadline)
     }
     await this.#inTurn(key, () => this.#saveVoteChoice(key, choice, isNow))
-    this.#ballots?.hurry(key)
+    this.#ballots?.resetBackoff(key)
     if (isNow && this.#deps.context !== undefined) await this.#runStepNow(key, deadline)
-    this.#ballots?.plan(key)
-    return this.#polls.shown(key)
+    this.#ballots?.scheduleNextStep(key)
+    return this.#polls.pollForDisplay(key)
   }
 
-  async count(link: string, deadline: Deadline): Promise<CountedPoll> {
+  async countVotes(link: string, deadline: Deadline): Promise<CountedPoll> {
     const context = this.#requireOnlineContext()
     const hash = this.#pollHashFromLink(link)
     const key = bytesToHex(hash)
-    const known = this.#polls.has(key) ? this.#polls.facts(key) : undefined
+    const known = this.#polls.has(key) ? this.#polls.requirePollState(key) : undefined
     const file = known?.file ?? (await this.#fetchPollFile(hash, deadline))
     if (this.#timeMs < pollEndMs(file.head)) {
       const end = formatDayAsIsoDate(file.head.lastDay + 1)
@@ -218,15 +222,17 @@ export class PollService {
     const { ballot } = vote ?? {}
     // A vote that was never sent has no ballot, and so was not counted.
     const isOwnCounted =
-      vote && ballot !== undefined && wasBallotCounted(counted.count, ballotId(decodeBallot(ballot)))
+      vote &&
+      ballot !== undefined &&
+      wasBallotCounted(counted.count, ballotId(decodeBallot(ballot)))
     return { count: toPollCount(counted, isOwnCounted), file: writePollResult(result) }
   }
 
   // ---------------------------------------------------------------- shutdown
 
   /** Resolves when every ballot step that is due and needed for a quorum has been tried once, or after `timeoutMs`. */
-  async settle(timeoutMs: number, signal: AbortSignal): Promise<void> {
-    await this.#ballots?.settle(timeoutMs, signal)
+  async waitForDueQuorumSteps(timeoutMs: number, signal: AbortSignal): Promise<void> {
+    await this.#ballots?.waitForDueQuorumSteps(timeoutMs, signal)
   }
 
   /** Resolves when no request is running any more. The caller must have aborted the signal. */
@@ -303,15 +309,15 @@ export class PollService {
    * devices may have changed.
    */
   async #clearTicketRefusals(key: string): Promise<void> {
-    this.#ballots?.hurry(key)
+    this.#ballots?.resetBackoff(key)
     if (this.#deps.context === undefined) return
     await this.#inTurn(key, async () => {
-      const { row, file, manifest } = this.#polls.facts(key)
+      const { row, file, manifest } = this.#polls.requirePollState(key)
       const { obstacle, draw, ...others } = row
       const wasRefused = draw !== undefined && isTicketRefused(draw, file, manifest)
       if (obstacle === undefined && !wasRefused) return
       const withoutRefusals = draw && { draw: { ...draw, refusals: [] } }
-      await this.#polls.replace({ ...others, ...withoutRefusals })
+      await this.#polls.replaceRow({ ...others, ...withoutRefusals })
     })
   }
 
@@ -321,7 +327,7 @@ export class PollService {
    */
   async #waitForTicket(key: string, deadline: Deadline): Promise<void> {
     for (let attempt = 0; ; attempt++) {
-      const { row, file, manifest } = this.#polls.facts(key)
+      const { row, file, manifest } = this.#polls.requirePollState(key)
       const { draw, obstacle } = row
       if (draw !== undefined && isTicketSigned(draw, manifest)) return
       if (obstacle !== undefined) throw refusedError(obstacle)
@@ -338,7 +344,7 @@ export class PollService {
   }
 
   async #saveVoteChoice(key: string, choice: number, isNow: boolean): Promise<void> {
-    const { row } = this.#polls.facts(key)
+    const { row } = this.#polls.requirePollState(key)
     const nowMs = this.#timeMs
     const { vote, drawnAtMs = nowMs, endsAtMs } = row
     if (vote !== undefined && vote.choice !== choice) {
@@ -347,7 +353,7 @@ export class PollService {
     if (vote !== undefined && (!isNow || vote.leavesAtMs <= nowMs)) return
     const random = this.#deps.context?.random ?? systemRandom
     const leavesAtMs = isNow ? nowMs : pickSendTimeMs({ drawnAtMs, endsAtMs }, nowMs, random)
-    await this.#polls.change(key, {
+    await this.#polls.updateRow(key, {
       vote: { receipts: [], ...vote, choice, leavesAtMs, ...(isNow && { isNow }) },
     })
   }
@@ -359,7 +365,7 @@ export class PollService {
   async #runStepNow(key: string, deadline: Deadline): Promise<void> {
     this.#requireOnlineContext()
     try {
-      await this.#ballots?.run(key, deadline)
+      await this.#ballots?.runStepIfDue(key, deadline)
     } catch (error) {
       if (!isUnreachableError(error)) throw error
     }

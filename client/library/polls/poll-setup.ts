@@ -17,7 +17,11 @@ import type { Context } from '../../core/context.js'
 import type { Deadline } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import { lookup } from '../../core/names/lookup.js'
-import { createSignedPollHead, type PendingPoll, type PollHeadOptions } from '../../core/polls/create-poll.js'
+import {
+  createSignedPollHead,
+  type PendingPoll,
+  type PollHeadOptions,
+} from '../../core/polls/create-poll.js'
 import type { Keys } from '../../core/ports.js'
 import type { PollDraftRow } from '../../messaging/store/rows/poll-rows.js'
 import type { PollRows } from './poll-rows.js'
@@ -66,7 +70,8 @@ export async function startOrResumePoll(
   if (storedDraft !== undefined) {
     const head = decodePollHead(storedDraft.head)
     const isSame =
-      serializeHeadForComparison(head) === serializeHeadForComparison({ ...content, ...daysFrom(head.firstDay) })
+      serializeHeadForComparison(head) ===
+      serializeHeadForComparison({ ...content, ...daysFrom(head.firstDay) })
     // Members accept no head whose first day is before yesterday.
     const isRecent = head.firstDay >= today - 1
     const isCurrentEpoch = head.epoch === context.federation.newest.epoch

@@ -98,7 +98,10 @@ export function createPollsApi(deps: PollsDeps): PollsApi {
     return trackRunningCall(getOrOpenPollService().then(useService))
   }
 
-  function deadlineFromCallOptions({ timeoutMs = activeName.timeoutMs, signal }: CallOptions = {}): Deadline {
+  function deadlineFromCallOptions({
+    timeoutMs = activeName.timeoutMs,
+    signal,
+  }: CallOptions = {}): Deadline {
     const signals = signal ? AbortSignal.any([signal, activeName.signal]) : activeName.signal
     return deadlineIn(context?.clock ?? systemClock, timeoutMs, signals)
   }
@@ -107,28 +110,38 @@ export function createPollsApi(deps: PollsDeps): PollsApi {
   async function resumeBallots(): Promise<void> {
     const nowMs = context?.federation.timeMs ?? 0
     const storedPolls = await (await openPollRows(storage, activeName.name)).polls()
-    if (storedPolls.some(({ endsAtMs }) => endsAtMs > nowMs)) (await getOrOpenPollService()).resume()
+    if (storedPolls.some(({ endsAtMs }) => endsAtMs > nowMs))
+      (await getOrOpenPollService()).resumeBallots()
   }
 
   return {
     whileOpen: trackRunningCall,
     async checkAge(call = {}) {
       activeName.requireName()
-      return withPollService((service) => service.checkAge(call, deadlineFromCallOptions(call)))
+      return withPollService((service) =>
+        service.fetchNameAgeWarning(call, deadlineFromCallOptions(call)),
+      )
     },
     async create(question, choices, call = {}) {
       activeName.requireName()
-      return withPollService((service) => service.create(question, choices, call, deadlineFromCallOptions(call)))
+      return withPollService((service) =>
+        service.create(question, choices, call, deadlineFromCallOptions(call)),
+      )
     },
-    open: (link, call) => withPollService((service) => service.open(link, deadlineFromCallOptions(call))),
+    open: (link, call) =>
+      withPollService((service) => service.open(link, deadlineFromCallOptions(call))),
     list: () => withPollService((service) => service.list()),
     async vote(link, choice, call = {}) {
       activeName.requireName()
-      return withPollService((service) => service.vote(link, choice, call, deadlineFromCallOptions(call)))
+      return withPollService((service) =>
+        service.vote(link, choice, call, deadlineFromCallOptions(call)),
+      )
     },
     count(link, call = {}) {
       const timeoutMs = Math.max(countTimeoutMsMin, activeName.timeoutMs)
-      return withPollService((service) => service.count(link, deadlineFromCallOptions({ timeoutMs, ...call })))
+      return withPollService((service) =>
+        service.countVotes(link, deadlineFromCallOptions({ timeoutMs, ...call })),
+      )
     },
     backgroundTask: {
       resume() {
@@ -140,7 +153,7 @@ export function createPollsApi(deps: PollsDeps): PollsApi {
       },
       async settle(timeoutMs, signal) {
         await resuming
-        await (await serviceIfOpened(open))?.settle(timeoutMs, signal)
+        await (await serviceIfOpened(open))?.waitForDueQuorumSteps(timeoutMs, signal)
       },
       async close() {
         await Promise.all([resuming, ...runningCalls])

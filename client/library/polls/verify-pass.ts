@@ -1,10 +1,10 @@
 /** Verifies a pass on behalf of a service. It needs no home, no name and no connection. */
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import { utcDayNumberOf, formatDayAsIsoDate } from '../../../proto/basics/days.js'
+import { formatDayAsIsoDate, utcDayNumberOf } from '../../../proto/basics/days.js'
 import { number, optionsObjectValidator, text } from '../../../proto/basics/input-validators.js'
 import { RefusedError } from '../../../proto/errors.js'
-import { type ServicePass, parsePass, serviceFingerprintOf } from '../../../proto/polls/pass.js'
+import { parsePass, type ServicePass, serviceFingerprintOf } from '../../../proto/polls/pass.js'
 import { passEarlyMsMax, passLateMsMax } from '../limits.js'
 import { validateArgument, validateOptions } from '../validate-calls.js'
 import { readServiceFile } from './service-file.js'
@@ -62,7 +62,9 @@ export async function verifyPass(
     throw new PassError('other-service', 'This pass is for another service.')
   }
   const day = passes.head.firstDay + ticket.day
-  const acceptedDays = new Set([nowMs, nowMs - passLateMsMax, nowMs + passEarlyMsMax].map(utcDayNumberOf))
+  const acceptedDays = new Set(
+    [nowMs, nowMs - passLateMsMax, nowMs + passEarlyMsMax].map(utcDayNumberOf),
+  )
   if (!acceptedDays.has(day)) {
     const sentence = `This pass is for ${formatDayAsIsoDate(day)}. Today is ${formatDayAsIsoDate(utcDayNumberOf(nowMs))} (UTC).`
     throw new PassError('other-day', sentence)

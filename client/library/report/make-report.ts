@@ -33,7 +33,7 @@ export async function buildProblemReport(
   activeName.assertOpen()
   const names = await listNamesWithUsableKey(storage)
   // Do not open the messenger if it is not open, because the opening may be what fails.
-  const open = activeName.openMessenger && (await activeName.messaging())
+  const open = activeName.openMessenger && (await activeName.getOrOpenMessaging())
   const storedBytes = await storage.storedBytes?.()
   const nowHour = Math.floor(Date.now() / hourMs)
   const fields = {
@@ -47,7 +47,7 @@ export async function buildProblemReport(
     storedBytes: storedBytes && roundToOneSignificantDigit(storedBytes),
     waiting: open && {
       unsent: open.pending.untried,
-      files: (await open.files.underWay()).length,
+      files: (await open.files.listActiveProgress()).length,
     },
     problems: recentProblems()
       .map(({ hour, ...problem }) => ({ ...problem, hoursAgo: Math.max(0, nowHour - hour) }))

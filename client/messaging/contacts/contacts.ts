@@ -9,7 +9,7 @@ import { safetyNumber } from '../content/safety-number.js'
 import { addSystemMessage } from '../conversations/history.js'
 import type { Contact } from '../events.js'
 import { syncGroupsWithRegistration } from '../groups/pending-changes.js'
-import { withLostEarlier, unlistedTimesFieldAfter } from '../groups/removed-senders.js'
+import { unlistedTimesFieldAfter, withLostEarlier } from '../groups/removed-senders.js'
 import type { RecipientInfo } from '../mail/mail.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
@@ -22,9 +22,13 @@ import { pruneUpdateSupport } from './update-support.js'
  * Creates a contact and pins its owner key, if the name is registered and not a contact yet.
  * @throws LookupNeeded
  */
-export function pinOwnerKeyIfNewContact(deps: MessengerDeps, transaction: Transaction, name: string): void {
+export function pinOwnerKeyIfNewContact(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  name: string,
+): void {
   if (transaction.find('contacts', name) !== undefined) return
-  const addressee = deps.nameCache.known(name)
+  const addressee = deps.nameCache.cachedRegistrationOf(name)
   if (addressee === undefined) return
   const { ownerKey, sequence, devices } = addressee
   transaction.put('contacts', {
@@ -68,11 +72,13 @@ export async function applyContactRegistration(
       ...unlistedTimesFieldAfter(before, devices, Math.min(issuedAtMs, deps.timeMs())),
       ...withLostEarlier(before, addressee),
       ...(devicesSinceMs !== undefined && { devicesSinceMs }),
-      ...(!equalBytes(ownerKey, before.ownerKey) && { keyChange: classifyKeyChange(before, addressee) }),
+      ...(!equalBytes(ownerKey, before.ownerKey) && {
+        keyChange: classifyKeyChange(before, addressee),
+      }),
     }
     transaction.put('contacts', after)
     if (hasKeyChanged(after) !== hasKeyChanged(before)) {
-      transaction.tell({ kind: 'contact-changed', contact: contactFromRow(after) })
+      transaction.emitAfterCommit({ kind: 'contact-changed', contact: contactFromRow(after) })
       if (hasKeyChanged(after)) addKeyChangeNotes(deps, transaction, after)
     }
     syncGroupsWithRegistration(deps, transaction, after)
@@ -136,7 +142,7 @@ export async function acceptContactKeyChange(deps: MessengerDeps, name: string):
     const isSigned = before.keyChange === 'rotated' || before.keyChange === 'devices-dropped'
     // The name may have a different owner, who must not appear with the former owner's display name and picture.
     if (!isSigned) deleteDisplayNameAndPicture(transaction, name)
-    transaction.tell({ kind: 'contact-changed', contact: contactFromRow(after) })
+    transaction.emitAfterCommit({ kind: 'contact-changed', contact: contactFromRow(after) })
     syncGroupsWithRegistration(deps, transaction, after)
   })
 }

@@ -16,5 +16,5 @@ export function deleteDisplayNameAndPicture(
   const { said: _, ...others } = row
   transaction.put('profiles', { ...others, ...instead })
   transaction.remove('pictures', name)
-  transaction.tell({ kind: 'profile-changed', name })
+  transaction.emitAfterCommit({ kind: 'profile-changed', name })
 }

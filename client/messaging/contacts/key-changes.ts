@@ -10,7 +10,10 @@ import type { KeyChange } from '../store/rows/history-rows.js'
 const bySeverity: readonly KeyChange[] = ['rotated', 'devices-dropped', 'claimed-again']
 
 /** Returns the kind of key change, or undefined if it cannot be determined, for example after missed registrations. */
-export function classifyKeyChange(before: ContactRow, addressee: RecipientInfo): KeyChange | undefined {
+export function classifyKeyChange(
+  before: ContactRow,
+  addressee: RecipientInfo,
+): KeyChange | undefined {
   const last = classifyLastChange(before, addressee)
   if (equalBytes(before.pinnedKey, before.ownerKey)) return last
   // The user has not accepted the previous key change, so both changes count.

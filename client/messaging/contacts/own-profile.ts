@@ -32,7 +32,10 @@ export async function readOwnProfile(
  * Stores the changed profile and queues it for our other devices.
  * @throws ClientError `invalid-input`
  */
-export function saveAndSyncOwnProfile(deps: MessengerDeps, change: ProfileChange): Promise<OwnProfile> {
+export function saveAndSyncOwnProfile(
+  deps: MessengerDeps,
+  change: ProfileChange,
+): Promise<OwnProfile> {
   return deps.transactions.step(async (transaction) => {
     const { name, random } = deps
     const before = await readOwnProfile(deps, transaction)

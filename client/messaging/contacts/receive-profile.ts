@@ -30,7 +30,7 @@ export function storeProfileUnlessOutdated(
   transaction.put('profiles', { ...others, said })
   if (hasPicture) transaction.put('pictures', { key: name, picture })
   else if (before?.hasPicture) transaction.remove('pictures', name)
-  transaction.tell({ kind: 'profile-changed', name })
+  transaction.emitAfterCommit({ kind: 'profile-changed', name })
 }
 
 /**
@@ -65,7 +65,8 @@ export async function handleProfile(
     return
   const receiptTarget = { conversation, sender: name, isByEarlierVersion: false }
   const removedId = transaction.find('profiles', name)?.removedId
-  if (removedId !== undefined) stopRequestingResend(transaction, { ...receiptTarget, id: removedId })
+  if (removedId !== undefined)
+    stopRequestingResend(transaction, { ...receiptTarget, id: removedId })
   scheduleReceipt(deps, transaction, { ...receiptTarget, id: content.id })
   storeProfileUnlessOutdated(deps, transaction, name, content)
 }

@@ -8,7 +8,7 @@
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { hasKey, loadMlsState } from '../groups/group-states.js'
-import type { MlsGroupHandle, Member } from '../mls/group.js'
+import type { Member, MlsGroupHandle } from '../mls/group.js'
 import { announcesMessageUpdates } from '../mls/leaf-capabilities.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'

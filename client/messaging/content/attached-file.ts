@@ -1,5 +1,5 @@
 /** The description of an attachment inside a message. The file itself is stored at a node. */
-import { expectSafeInteger, expectLength } from '../../../proto/codec.js'
+import { expectLength, expectSafeInteger } from '../../../proto/codec.js'
 import {
   fileIdBytes,
   fileKeyBytes,
@@ -74,7 +74,8 @@ export function readAttachedFile(message: wire.FileContent.$Properties): Attache
   } = message
   const none = new Uint8Array()
   if (!pieces) throw malformedError('File: of no pieces.')
-  if ((preview?.length ?? 0) > filePreviewBytesMax) throw malformedError('File: too large a preview.')
+  if ((preview?.length ?? 0) > filePreviewBytesMax)
+    throw malformedError('File: too large a preview.')
   if (!type || type.length > fileTypeLengthMax || !mediaType.test(type)) {
     throw malformedError('File: of no media type.')
   }

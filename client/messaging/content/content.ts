@@ -2,7 +2,13 @@
  * Encodes and decodes the content of an MLS application message: everything that the members of a group send to each
  * other.
  */
-import { decodeCanonical, encode, expectLength, expectPrintableLine, expectTimestampMs } from '../../../proto/codec.js'
+import {
+  decodeCanonical,
+  encode,
+  expectLength,
+  expectPrintableLine,
+  expectTimestampMs,
+} from '../../../proto/codec.js'
 import {
   contentBytesMax,
   groupIdBytes,
@@ -29,18 +35,18 @@ import {
 } from './message-lifetime.js'
 import {
   type DeletionContent,
-  type EditContent,
-  type ReactionContent,
   deletionFromWire,
+  type EditContent,
   editFromWire,
-  reactionFromWire,
   editToWire,
+  type ReactionContent,
+  reactionFromWire,
   reactionToWire,
 } from './message-updates.js'
 import { type ProfileContent, profileFromWire, profileToWire } from './profile.js'
-import { malformedError, expectMessageId } from './read-fields.js'
+import { expectMessageId, malformedError } from './read-fields.js'
 import { expectShowableText } from './showable.js'
-import { textContentFromWire, type TextContent, textContentToWire } from './text-content.js'
+import { type TextContent, textContentFromWire, textContentToWire } from './text-content.js'
 
 export type {
   DeletionContent,
@@ -274,14 +280,21 @@ function readTextState({ state, ids }: wire.TextStateContent.$Properties): TextS
   const what = textStates[state ?? 0]
   if (what === undefined) throw malformedError('Text state: of no known kind.')
   const wantsAll = what === 'wanted' && (ids ?? []).length === 0
-  return { kind: 'text-state', state: what, ids: wantsAll ? [] : expectMessageIds(ids, 'Text state') }
+  return {
+    kind: 'text-state',
+    state: what,
+    ids: wantsAll ? [] : expectMessageIds(ids, 'Text state'),
+  }
 }
 
 /**
  * Reads a list of message ids.
  * @throws RefusedError unless there are 1 to 64 distinct ids
  */
-function expectMessageIds(listed: readonly Uint8Array[] | null | undefined, what: string): Uint8Array[] {
+function expectMessageIds(
+  listed: readonly Uint8Array[] | null | undefined,
+  what: string,
+): Uint8Array[] {
   const ids = (listed ?? []).map((id) => expectMessageId(id, what))
   if (ids.length === 0 || ids.length > receiptIdsMax) {
     throw malformedError(`${what}: of ${ids.length} messages, not 1 to ${receiptIdsMax}.`)
@@ -293,7 +306,11 @@ function expectMessageIds(listed: readonly Uint8Array[] | null | undefined, what
 }
 
 function readDirectAddress(message: wire.DirectAddressContent.$Properties): DirectAddressContent {
-  const address = expectPrintableLine(message.address ?? '', mixnetAddressLengthMax, 'Direct address')
+  const address = expectPrintableLine(
+    message.address ?? '',
+    mixnetAddressLengthMax,
+    'Direct address',
+  )
   const expiresAtMs = expectTimestampMs(message.expiresAtMs, 'Direct address until')
   if ((address === '') !== (expiresAtMs === 0)) {
     throw malformedError('Direct address: neither given until a time nor taken back.')
@@ -306,11 +323,13 @@ function readGroupNote(message: wire.GroupNoteContent.$Properties): GroupNoteCon
   const text = expectShowableText(message.text ?? '', systemMessageLengthMax, 'line', 'Group note')
   const groupId = message.groupId ?? new Uint8Array()
   const name = message.name ?? ''
-  if (note !== 'removed' && name !== '') throw malformedError('Group note: only a removal has a name.')
+  if (note !== 'removed' && name !== '')
+    throw malformedError('Group note: only a removal has a name.')
   if (note === 'recreated') {
     return { kind: 'group-note', note, text, groupId: expectLength(groupId, groupIdBytes, 'Group') }
   }
-  if (note === undefined || groupId.length > 0) throw malformedError('Group note: of no known kind.')
+  if (note === undefined || groupId.length > 0)
+    throw malformedError('Group note: of no known kind.')
   if (note === 'removed') return { kind: 'group-note', note, text, name: expectNormalName(name) }
   return { kind: 'group-note', note, text }
 }
@@ -318,11 +337,20 @@ function readGroupNote(message: wire.GroupNoteContent.$Properties): GroupNoteCon
 function readHistoryNote(message: wire.HistoryNoteContent.$Properties): HistoryNoteContent {
   const note = historyNotes[message.kind ?? 0]
   if (note === undefined) throw malformedError('History note: of no known kind.')
-  const text = expectShowableText(message.text ?? '', systemMessageLengthMax, 'line', 'History note')
+  const text = expectShowableText(
+    message.text ?? '',
+    systemMessageLengthMax,
+    'line',
+    'History note',
+  )
   return { kind: 'history-note', note, text }
 }
 
-function decisionFromWire({ decision, name, atMs }: wire.DecisionContent.$Properties): DecisionContent {
+function decisionFromWire({
+  decision,
+  name,
+  atMs,
+}: wire.DecisionContent.$Properties): DecisionContent {
   const what = decisions[decision ?? 0]
   if (what === undefined) throw malformedError('Decision: of no known kind.')
   const isAboutGroup = groupDecisions.includes(what) && (name ?? '') === ''

@@ -6,7 +6,7 @@ import { expectLength, expectTimestampMs } from '../../../proto/codec.js'
 import { linkSecretBytes, ownerKeyBytes } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
 import type * as wire from '../../../proto/wire.js'
-import { malformedError, expectMessageId } from './read-fields.js'
+import { expectMessageId, malformedError } from './read-fields.js'
 
 /**
  * The rule for admitting people who have a group's join link.

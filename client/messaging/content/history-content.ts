@@ -4,7 +4,7 @@
  */
 import type * as wire from '../../../proto/wire.js'
 import { type AttachedFile, readAttachedFile, writeAttachedFile } from './attached-file.js'
-import { malformedError, expectMessageId } from './read-fields.js'
+import { expectMessageId, malformedError } from './read-fields.js'
 
 interface HistoryStep {
   readonly kind: 'history'
@@ -52,7 +52,10 @@ export function writeHistoryStep(content: HistoryContent): wire.HistoryContent.$
 export function readHistoryStep(message: wire.HistoryContent.$Properties): HistoryContent {
   const { number = 0, file, messages, allMessages, isLast } = message
   const step = steps[message.step ?? 0]
-  const common = { kind: 'history', transfer: expectMessageId(message.transfer, 'Transfer') } as const
+  const common = {
+    kind: 'history',
+    transfer: expectMessageId(message.transfer, 'Transfer'),
+  } as const
   const isNumbered = step === 'part' || step === 'taken'
   if (step === undefined || isNumbered !== Boolean(number) || (step === 'part') !== Boolean(file)) {
     throw malformedError('History: of no known step.')

@@ -20,7 +20,7 @@ import { type Domain, domainSeparatedBytes } from '../../../proto/signatures/dom
 import { sha256OfParts } from '../../../proto/signatures/sha256.js'
 import type { SignatureVerifier, Signer } from '../../../proto/signatures/signatures.js'
 import * as wire from '../../../proto/wire.js'
-import { malformedError, expectMessageId } from './read-fields.js'
+import { expectMessageId, malformedError } from './read-fields.js'
 
 export interface JoinRequest {
   /** The id of the request: 16 random bytes. */
@@ -88,7 +88,13 @@ export function decodeJoinRequest(
   const signed = knock.claim ?? new Uint8Array()
   const claim = decodeCanonical(wire.KnockClaim, signed, joinRequestClaimBytesMax, what)
   const signingContext = { domain: 'knock', federationId } as const
-  const deviceKey = expectSigningDeviceKey(signingContext, signatures, signed, claim.device, knock.signature)
+  const deviceKey = expectSigningDeviceKey(
+    signingContext,
+    signatures,
+    signed,
+    claim.device,
+    knock.signature,
+  )
   const name = claim.name ?? ''
   if (name.length > nameLengthLimit) throw malformedError(`${what}: of nobody.`)
   return {
@@ -151,7 +157,9 @@ function expectSigningDeviceKey(
 ): Uint8Array {
   const deviceKey = expectLength(device ?? new Uint8Array(), ownerKeyBytes, 'Device')
   const signature = expectLength(given ?? new Uint8Array(), signatureBytes, 'Signature of a device')
-  if (signatures.verifyP256(deviceKey, domainSeparatedBytes(domain, federationId, signed), signature)) {
+  if (
+    signatures.verifyP256(deviceKey, domainSeparatedBytes(domain, federationId, signed), signature)
+  ) {
     return deviceKey
   }
   throw new RefusedError('bad-signature', 'It is not signed by its device.')

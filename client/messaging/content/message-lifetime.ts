@@ -4,7 +4,7 @@
  */
 import { expectTimestampMs } from '../../../proto/codec.js'
 import type * as wire from '../../../proto/wire.js'
-import { malformedError, expectMessageId } from './read-fields.js'
+import { expectMessageId, malformedError } from './read-fields.js'
 
 export interface MessageLifetime {
   /** The lifetime in seconds, or 0 if messages never disappear. */

@@ -6,8 +6,8 @@ import { expectTimestampMs } from '../../../proto/codec.js'
 import { expectNormalName } from '../../../proto/names/names.js'
 import type * as wire from '../../../proto/wire.js'
 import { isSingleEmoji } from './emoji.js'
-import { malformedError, expectMessageId } from './read-fields.js'
-import { textContentFromWire, type TextContent, textContentToWire } from './text-content.js'
+import { expectMessageId, malformedError } from './read-fields.js'
+import { type TextContent, textContentFromWire, textContentToWire } from './text-content.js'
 
 /** A reaction to a message. Only the latest reaction of each name counts. */
 export interface ReactionContent {

@@ -4,7 +4,7 @@ import { expectTimestampMs } from '../../../proto/codec.js'
 import { displayNameLengthMax } from '../../../proto/limits.js'
 import type * as wire from '../../../proto/wire.js'
 import { stripProfilePicture } from './profile-picture.js'
-import { malformedError, expectMessageId } from './read-fields.js'
+import { expectMessageId, malformedError } from './read-fields.js'
 import { expectShowableText } from './showable.js'
 
 export interface ProfileContent {

@@ -6,8 +6,8 @@
 import {
   decodeCanonical,
   encode,
-  expectSafeInteger,
   expectLength,
+  expectSafeInteger,
   expectTimestampMs,
 } from '../../../proto/codec.js'
 import { RefusedError } from '../../../proto/errors.js'

@@ -53,7 +53,13 @@ export function decodeRemovalNotice(
   const deviceKey = expectLength(claim.device ?? new Uint8Array(), ownerKeyBytes, 'Device')
   const given = notice.signature ?? new Uint8Array()
   const signature = expectLength(given, signatureBytes, 'Signature of a device')
-  if (!signatures.verifyP256(deviceKey, domainSeparatedBytes('removal', federationId, signed), signature)) {
+  if (
+    !signatures.verifyP256(
+      deviceKey,
+      domainSeparatedBytes('removal', federationId, signed),
+      signature,
+    )
+  ) {
     throw new RefusedError('bad-signature', `${what}: not signed by its device.`)
   }
   return {

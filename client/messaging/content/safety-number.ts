@@ -31,7 +31,9 @@ export function safetyNumber(
   nameB: string,
   ownerKeyB: Uint8Array,
 ): string {
-  return [safetyNumberHalfOf(nameA, ownerKeyA), safetyNumberHalfOf(nameB, ownerKeyB)].sort().join(' ')
+  return [safetyNumberHalfOf(nameA, ownerKeyA), safetyNumberHalfOf(nameB, ownerKeyB)]
+    .sort()
+    .join(' ')
 }
 
 function safetyNumberHalfOf(name: string, ownerKey: Uint8Array): string {

@@ -4,8 +4,8 @@ import { captionLengthMax, textLengthMax } from '../../../proto/limits.js'
 import { type ContactToken, readContactToken } from '../../../proto/requests/contact-tokens.js'
 import type * as wire from '../../../proto/wire.js'
 import { type AttachedFile, readAttachedFile, writeAttachedFile } from './attached-file.js'
-import { type MessageLifetime, lifetimeFromWire, lifetimeToWire } from './message-lifetime.js'
-import { malformedError, expectMessageId } from './read-fields.js'
+import { lifetimeFromWire, lifetimeToWire, type MessageLifetime } from './message-lifetime.js'
+import { expectMessageId, malformedError } from './read-fields.js'
 import { expectShowableText } from './showable.js'
 
 export interface TextContent {
@@ -31,7 +31,9 @@ export interface TextContent {
   readonly contactWord?: ContactToken
 }
 
-export function textContentToWire(content: Omit<TextContent, 'kind'>): wire.TextContent.$Properties {
+export function textContentToWire(
+  content: Omit<TextContent, 'kind'>,
+): wire.TextContent.$Properties {
   const { id, text, sentAtMs, replyTo, file, lifetime, contactWord } = content
   return {
     id,

@@ -81,7 +81,7 @@ function updateConversation(
     const after = changed(requireConversation(transaction, key))
     transaction.put('conversations', after)
     const conversation = conversationOf(transaction, after, deps.name)
-    transaction.tell({ kind: 'group-changed', conversation })
+    transaction.emitAfterCommit({ kind: 'group-changed', conversation })
   })
 }
 
@@ -89,7 +89,10 @@ function updateConversation(
  * Deletes a conversation on this device and tells our other devices to do the same. A group is left first.
  * @throws ClientError `unknown-name`
  */
-export async function deleteConversationOnOwnDevices(deps: MessengerDeps, key: string): Promise<void> {
+export async function deleteConversationOnOwnDevices(
+  deps: MessengerDeps,
+  key: string,
+): Promise<void> {
   if (requireConversation(deps.transactions, key).standing === 'request')
     return dismissMessageRequest(deps, key)
   await deps.transactions.step(async (transaction) => {
@@ -144,7 +147,7 @@ async function deletionCutoffMs(
   transaction: Transaction,
   key: string,
 ): Promise<number> {
-  const last = await transaction.page(key, Number.MAX_SAFE_INTEGER, historyPageMax)
+  const last = await transaction.readHistoryPage(key, Number.MAX_SAFE_INTEGER, historyPageMax)
   // A message that arrived late is sorted by its send time, so it may not be on the last page.
   const all = [...last, ...(await rowsPossiblyArrivedAfter(deps, transaction, key))]
   const times = all.flatMap((row) => (row.kind === 'text' ? [messageTimeMs(row)] : []))
@@ -179,7 +182,7 @@ async function rowsPossiblyArrivedAfter(
   const rows: HistoryRow[] = []
   let before = Number.MAX_SAFE_INTEGER
   for (let count = historyPageMax; count === historyPageMax && before > from; ) {
-    const page = await transaction.page(key, before, historyPageMax)
+    const page = await transaction.readHistoryPage(key, before, historyPageMax)
     rows.push(...page.filter(({ place = 0 }) => place >= from))
     before = page.at(-1)?.place ?? 0
     count = page.length
@@ -198,7 +201,7 @@ async function rowsToRememberAsDeleted(
 ): Promise<HistoryRow[]> {
   const rows: HistoryRow[] = []
   while (rows.length < deletedMessageIdsMax) {
-    const page = await transaction.page(key, rows.at(-1)?.place ?? place, historyPageMax)
+    const page = await transaction.readHistoryPage(key, rows.at(-1)?.place ?? place, historyPageMax)
     rows.push(...page)
     if (page.length < historyPageMax) break
   }
@@ -227,7 +230,10 @@ async function clearHistoryAndDeleteIfEmpty(
   const gone = clearsAll ? rows : rows.filter((row) => messageTimeMs(row) <= untilMs)
   const staying = clearsAll ? [] : rows.filter((row) => messageTimeMs(row) > untilMs)
   const below = recentStartPosition(deps, untilMs)
-  rememberDeletedMessages(transaction, [...gone, ...(await rowsToRememberAsDeleted(transaction, key, below))])
+  rememberDeletedMessages(transaction, [
+    ...gone,
+    ...(await rowsToRememberAsDeleted(transaction, key, below)),
+  ])
   await clearHistory(transaction, key, { gone, staying, below, untilMs })
   const row = transaction.find('conversations', key)
   if (row === undefined) return
@@ -237,5 +243,5 @@ async function clearHistoryAndDeleteIfEmpty(
   // Without an MLS group, no message can ever reopen the conversation.
   else if (row.kind === 'group' && row.groups.length === 0) transaction.remove('conversations', key)
   else transaction.put('conversations', { ...after, isDeleted: true })
-  transaction.tell({ kind: 'conversation-deleted', conversation: key })
+  transaction.emitAfterCommit({ kind: 'conversation-deleted', conversation: key })
 }

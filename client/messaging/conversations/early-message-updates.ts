@@ -49,7 +49,10 @@ export function storeEarlyUpdates(
  * them, their authors may edit them, and others may still react to ours.
  * @param rows The deleted rows, newest first.
  */
-export function rememberDeletedMessages(transaction: Transaction, rows: readonly HistoryRow[]): void {
+export function rememberDeletedMessages(
+  transaction: Transaction,
+  rows: readonly HistoryRow[],
+): void {
   const texts = rows.filter(({ kind }) => kind === 'text')
   for (const { key } of texts.slice(0, deletedMessageIdsMax)) {
     storeEarlyUpdates(transaction, key, { isDeleted: true })

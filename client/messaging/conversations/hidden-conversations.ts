@@ -13,7 +13,7 @@ export function unhideConversation(transaction: Transaction, key: string, ownNam
   const after = archived === 'always' ? { ...others, archived } : others
   transaction.put('conversations', after)
   const conversation = conversationOf(transaction, after, ownName)
-  transaction.tell({ kind: 'group-changed', conversation })
+  transaction.emitAfterCommit({ kind: 'group-changed', conversation })
 }
 
 /**

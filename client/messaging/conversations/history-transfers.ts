@@ -65,7 +65,8 @@ export function createHistoryTransferState(deps: MessengerDeps): HistoryTransfer
         return reachability
       }),
     // The module is loaded on demand, because most devices never import history.
-    add: async (messages) => (await import('./import-history.js')).importHistoryPart(deps, messages),
+    add: async (messages) =>
+      (await import('./import-history.js')).importHistoryPart(deps, messages),
   }
 }
 
@@ -88,7 +89,8 @@ export async function handleTransferMessage(
   }
   if (content.step === 'stopped') {
     for (const row of [rowOf('in'), rowOf('out')]) {
-      if (row?.state === 'going') putTransferAndEmitProgress(transaction, asEndedTransferRow(row, 'stopped'))
+      if (row?.state === 'going')
+        putTransferAndEmitProgress(transaction, asEndedTransferRow(row, 'stopped'))
     }
     return
   }
@@ -108,7 +110,10 @@ export async function handleTransferMessage(
   // The answer uses the group that the message arrived in. The sender tries several groups in turn, because some may be
   // broken.
   const answer = (step: HistoryContent) =>
-    encryptAndQueueContent(deps, transaction, group, step, { names: [deps.name], devices: [device] })
+    encryptAndQueueContent(deps, transaction, group, step, {
+      names: [deps.name],
+      devices: [device],
+    })
   const { kind, step: _, transfer: __, ...part } = content
   if (known && part.number <= known.number) {
     // This part was imported before, and the other device has missed our confirmation.

@@ -56,7 +56,11 @@ export function clampedArrivalTimeMs(storedAtMs: number | undefined, nowMs: numb
  * arrival, and at most 30 days before it, where the user would not see it. `number` keeps messages of the same
  * millisecond in their order of arrival.
  */
-export function positionFromTimestamps(sentAtMs: number, arrivedAtMs: number, number: number): number {
+export function positionFromTimestamps(
+  sentAtMs: number,
+  arrivedAtMs: number,
+  number: number,
+): number {
   const timeMs = Math.max(0, arrivedAtMs - ageMaxMs, Math.min(sentAtMs, arrivedAtMs))
   return Math.floor(Math.min(timeMs, positionTimeMsMax)) * 1_000 + (number % 1_000)
 }
@@ -71,7 +75,11 @@ export async function nextSendTimeMs(
   transaction: Transaction,
   conversation: string,
 ): Promise<number> {
-  const last = await transaction.page(conversation, Number.MAX_SAFE_INTEGER, recentMessagesMax)
+  const last = await transaction.readHistoryPage(
+    conversation,
+    Number.MAX_SAFE_INTEGER,
+    recentMessagesMax,
+  )
   const recentTimesMs = last.map(({ sentAtMs, arrivedAtMs }) => {
     return sentAtMs <= arrivedAtMs + clockAheadMsMax ? sentAtMs : arrivedAtMs
   })
@@ -95,7 +103,7 @@ async function positionAfterSeenMessages(
   let place = byTimes
   let before = Number.MAX_SAFE_INTEGER
   for (let rows = 1; rows > 0; rows = Math.min(4 * rows, neighboursMax - below.length)) {
-    const page = await transaction.page(conversation, before, rows)
+    const page = await transaction.readHistoryPage(conversation, before, rows)
     const end = page.findIndex((row) => (row.place ?? 0) < byTimes || wasSeenByAuthor(row))
     below.push(...page.slice(0, end === -1 ? page.length : end).map((row) => row.place ?? 0))
     const last = page[end]
@@ -194,14 +202,18 @@ export async function addMessageToHistory(
 function putNewRowAndEmit(transaction: Transaction, row: HistoryRow): void {
   transaction.put('history', row)
   if (row.direction === 'in') transaction.put('news', unreadRowOf(row))
-  transaction.tell({ kind: 'message', message: messageFromRow(row) })
+  transaction.emitAfterCommit({ kind: 'message', message: messageFromRow(row) })
 }
 
 /** Stores a changed version of an existing message, and emits `message-changed`. */
 export function putChangedMessage(transaction: Transaction, row: HistoryRow): void {
   transaction.put('history', row)
   const { conversation } = row
-  transaction.tell({ kind: 'message-changed', conversation, message: messageFromRow(row) })
+  transaction.emitAfterCommit({
+    kind: 'message-changed',
+    conversation,
+    message: messageFromRow(row),
+  })
 }
 
 export interface NewNote {
@@ -214,7 +226,11 @@ export interface NewNote {
   readonly atMs?: number
 }
 
-export function addSystemMessage(deps: MessengerDeps, transaction: Transaction, newNote: NewNote): void {
+export function addSystemMessage(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  newNote: NewNote,
+): void {
   const { conversation, note, sender, names, text = '' } = newNote
   if (isDeletedGroup(transaction, conversation)) return
   const atMs = newNote.atMs ?? deps.timeMs()
@@ -256,7 +272,7 @@ export async function recordDeliveryReport(
   transaction.put('history', changed)
   if (row.amends !== undefined) return copyEditDeliveries(transaction, changed)
   const message = messageFromRow(changed)
-  transaction.tell({ kind: 'state-change', conversation: row.conversation, message })
+  transaction.emitAfterCommit({ kind: 'state-change', conversation: row.conversation, message })
 }
 
 /**
@@ -274,7 +290,7 @@ export async function recordUploadState(
   const changed: HistoryRow = upload === undefined ? others : { ...others, upload }
   transaction.put('history', changed)
   const message = messageFromRow(changed)
-  transaction.tell({ kind: 'state-change', conversation: row.conversation, message })
+  transaction.emitAfterCommit({ kind: 'state-change', conversation: row.conversation, message })
 }
 
 /** Copies the delivery states of an edit to the edited message, if it is that message's latest edit. */
@@ -288,7 +304,11 @@ async function copyEditDeliveries(
   if (text === undefined || last === undefined || !equalBytes(last.id, id)) return
   const changed = { ...text, editDeliveries: deliveries }
   transaction.put('history', changed)
-  transaction.tell({ kind: 'state-change', conversation, message: messageFromRow(changed) })
+  transaction.emitAfterCommit({
+    kind: 'state-change',
+    conversation,
+    message: messageFromRow(changed),
+  })
 }
 
 /**
@@ -303,7 +323,7 @@ export async function readHistoryRows(
   const rows: HistoryRow[] = []
   let before = Number.MAX_SAFE_INTEGER
   for (let count = historyPageMax; count === historyPageMax; ) {
-    const page = await transaction.page(conversation, before, historyPageMax)
+    const page = await transaction.readHistoryPage(conversation, before, historyPageMax)
     rows.push(...page.filter(matches))
     before = page.at(-1)?.place ?? 0
     count = page.length

@@ -7,7 +7,7 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { contactFromRow, hasKeyChanged, pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
 import { formerNamesMax } from '../content/group-link-content.js'
 import { awaitedGroup } from '../groups/awaited-groups.js'
-import { activeGroupOf, mlsGroupRowKeysOf, memberNamesOf } from '../groups/group-states.js'
+import { activeGroupOf, memberNamesOf, mlsGroupRowKeysOf } from '../groups/group-states.js'
 import { unseenSequence } from '../groups/pending-changes.js'
 import { applyOwnDeviceDecision, markRequestAccepted } from '../receive/requests-and-blocking.js'
 import { conversationsMax, historyPageMax } from '../runtime/limits.js'
@@ -155,7 +155,7 @@ function importFormerMembers(
 async function scheduleExpiryCheck(transaction: Transaction, key: string): Promise<void> {
   const known = transaction.find('conversations', key)
   if (known === undefined || known.nextEndMs !== undefined) return
-  const endings = await transaction.endings(key, Number.MAX_SAFE_INTEGER, 1)
+  const endings = await transaction.readExpiryRows(key, Number.MAX_SAFE_INTEGER, 1)
   if (endings.length > 0) transaction.put('conversations', { ...known, nextEndMs: 0 })
 }
 
@@ -167,7 +167,11 @@ async function removeJoinedLaterNotes(
   transaction: Transaction,
   conversation: string,
 ): Promise<void> {
-  const last = await transaction.page(conversation, Number.MAX_SAFE_INTEGER, historyPageMax)
+  const last = await transaction.readHistoryPage(
+    conversation,
+    Number.MAX_SAFE_INTEGER,
+    historyPageMax,
+  )
   for (const { key, note, names } of last) {
     if (note !== 'joined-later' || !names?.includes(name)) continue
     for (const table of ['history', 'news'] as const) transaction.remove(table, key)
@@ -181,12 +185,16 @@ function putConversationAndEmit(
 ): void {
   transaction.put('conversations', row)
   const conversation = conversationOf(transaction, row, deps.name)
-  transaction.tell({ kind: 'group-changed', conversation })
+  transaction.emitAfterCommit({ kind: 'group-changed', conversation })
 }
 
 /** Whether this device has itself seen the group being renamed since it joined. */
 async function hasSeenRename(transaction: Transaction, conversation: string): Promise<boolean> {
-  const last = await transaction.page(conversation, Number.MAX_SAFE_INTEGER, historyPageMax)
+  const last = await transaction.readHistoryPage(
+    conversation,
+    Number.MAX_SAFE_INTEGER,
+    historyPageMax,
+  )
   return last.some(({ note, isBrought }) => note === 'renamed' && !isBrought)
 }
 
@@ -223,7 +231,8 @@ async function importContact(
     const isOther = !hasKeyChanged(known) && !equalBytes(pinnedKey, known.ownerKey)
     const after = { ...known, isPinBrought: true, ...(isOther && { pinnedKey }) }
     transaction.put('contacts', after)
-    if (isOther) transaction.tell({ kind: 'contact-changed', contact: contactFromRow(after) })
+    if (isOther)
+      transaction.emitAfterCommit({ kind: 'contact-changed', contact: contactFromRow(after) })
   }
   if (!isBlocked) return
   const decided = { kind: 'decision', decision: 'blocked', name, atMs: blockedAtMs ?? 1 } as const
@@ -285,7 +294,11 @@ async function storedRowsNearPositions(
   let before = Math.max(...places) + sameEventMs * positionsPerMs
   const found: HistoryRow[] = []
   for (;;) {
-    const page = await transaction.page(rows[0]?.conversation ?? '', before, historyPageMax)
+    const page = await transaction.readHistoryPage(
+      rows[0]?.conversation ?? '',
+      before,
+      historyPageMax,
+    )
     found.push(...page)
     before = page.at(-1)?.place ?? 0
     if (page.length < historyPageMax || before < lowest) return found
@@ -316,7 +329,8 @@ async function withEarlyUpdates(
   for (const [name, delivery] of Object.entries(isOwn ? (row.deliveries ?? {}) : {})) {
     const reported = await deliveryFromEarlyReceipt(transaction, row.key, name)
     const hasReceipt = reported.state !== 'sent'
-    deliveries[name] = (hasReceipt && deliveryAfterReport(delivery, reported, 'recipient')) || delivery
+    deliveries[name] =
+      (hasReceipt && deliveryAfterReport(delivery, reported, 'recipient')) || delivery
   }
   const { deliveries: _, ...others } = row
   return withMergedReactions(

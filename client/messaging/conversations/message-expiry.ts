@@ -21,8 +21,17 @@ import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { DeliveryState, ExpiryRow, HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { storeEarlyUpdates } from './early-message-updates.js'
-import { emitRemoved, removeFilesAndOwnUpdates, removeRowsWithMessageKey } from './message-removal.js'
-import { earlyReadAtMs, readReceiptIdOf, scheduleReadReceipt, storeEarlyRead } from './read-receipts.js'
+import {
+  emitRemoved,
+  removeFilesAndOwnUpdates,
+  removeRowsWithMessageKey,
+} from './message-removal.js'
+import {
+  earlyReadAtMs,
+  readReceiptIdOf,
+  scheduleReadReceipt,
+  storeEarlyRead,
+} from './read-receipts.js'
 
 /** The number of history rows that are read at once. */
 const pageRows = 50
@@ -105,7 +114,7 @@ export async function applyLifetimeSince(
 ): Promise<void> {
   if (lifetime.seconds === 0) return
   for (let before = Number.MAX_SAFE_INTEGER, isMore = true; isMore; ) {
-    const page = await transaction.page(conversation, before, pageRows)
+    const page = await transaction.readHistoryPage(conversation, before, pageRows)
     for (const row of page) {
       const isAffected = row.kind === 'text' && row.lifetime === undefined && !row.isDeleted
       if (!isAffected || row.arrivedAtMs < announcedAtMs) continue
@@ -216,10 +225,11 @@ export async function handleReadReceipt(
   const missing = new Set(ids.map((id) => bytesToHex(id)))
   let before = Number.MAX_SAFE_INTEGER
   for (let isMore = nextEndMs !== undefined; isMore && missing.size > 0; ) {
-    const page = await transaction.page(conversation, before, pageRows)
+    const page = await transaction.readHistoryPage(conversation, before, pageRows)
     for (const row of page) {
       if (row.direction === 'out' || row.endsAtMs === undefined) continue
-      if (missing.delete(bytesToHex(readReceiptIdOf(row.key)))) startExpiryTimer(transaction, row, readAtMs)
+      if (missing.delete(bytesToHex(readReceiptIdOf(row.key))))
+        startExpiryTimer(transaction, row, readAtMs)
     }
     before = page.at(-1)?.place ?? 0
     // Paging stops at messages so old that they already count as read.
@@ -247,7 +257,7 @@ export async function startExpiryOnReply(
   const readAtMs = Math.min(sentAtMs, deps.timeMs())
   // Paging stops when a page changes nothing: if its messages were read already, so were the older ones.
   for (let before = place, isMore = true; isMore; ) {
-    const page = await transaction.page(conversation, before, pageRows)
+    const page = await transaction.readHistoryPage(conversation, before, pageRows)
     before = page.at(-1)?.place ?? 0
     isMore = false
     for (const row of page) {
@@ -296,12 +306,12 @@ export function makeAllExpiryChecksDue(transaction: Transaction): void {
 export async function runDueMessageExpiry(deps: MessengerDeps, key: string): Promise<void> {
   await deps.transactions.step(async (transaction) => {
     const { nowMs, isSure } = currentTimeForExpiry(deps)
-    const rows = await transaction.endings(key, Number.MAX_SAFE_INTEGER, historyPageMax)
+    const rows = await transaction.readExpiryRows(key, Number.MAX_SAFE_INTEGER, historyPageMax)
     const over = rows.filter((row) => expiryOf(row) <= nowMs)
     const expired = await messagesOfExpiryRows(transaction, over)
     if (isSure) await removeExpired(deps, transaction, over, expired)
     for (const message of expired) emitRemoved(transaction, message)
-    const [next] = await transaction.endings(key, positionMax - nowMs, 1)
+    const [next] = await transaction.readExpiryRows(key, positionMax - nowMs, 1)
     const conversation = transaction.find('conversations', key)
     if (conversation === undefined) return
     const { nextEndMs: _, ...others } = conversation

@@ -79,14 +79,14 @@ export async function clearHistory(
 ): Promise<void> {
   const kept = new Set(staying.map(({ key }) => key))
   const isGone = (key: string) => key.startsWith(`${conversation}/`) && !kept.has(key)
-  for (const { key } of await transaction.files()) {
+  for (const { key } of await transaction.readFileRows()) {
     // A file without a message is about to be sent.
     if (isGone(key) && (await transaction.get('history', key))) removeFile(transaction, key)
   }
   for (const { key } of gone) removeRowsWithMessageKey(transaction, key)
-  transaction.removeBelow('history', conversation, below)
+  transaction.removeBelowPosition('history', conversation, below)
   if (staying.length === 0) {
-    transaction.removeBelow('history', updatesPartitionOf(conversation), allPositions)
+    transaction.removeBelowPosition('history', updatesPartitionOf(conversation), allPositions)
   }
   for (const row of staying.length === 0 ? [] : await readUpdateRows(transaction, conversation)) {
     const target = updatedMessageKeyOf(row)
@@ -96,22 +96,25 @@ export async function clearHistory(
   }
   for (const table of ['news', 'endings'] as const) {
     const rows = await Promise.all([...kept].map((key) => transaction.get(table, key)))
-    transaction.removeBelow(table, conversation, allPositions)
+    transaction.removeBelowPosition(table, conversation, allPositions)
     for (const row of rows) if (row !== undefined) transaction.put(table, row)
   }
   dropDraftsAndOutboxRows(transaction, isGone)
 }
 
 export function emitRemoved(transaction: Transaction, { key, id, conversation }: HistoryRow): void {
-  transaction.tell({ kind: 'message-removed', conversation, key, id: bytesToHex(id) })
+  transaction.emitAfterCommit({ kind: 'message-removed', conversation, key, id: bytesToHex(id) })
 }
 
 function removeFile(transaction: Transaction, message: string): void {
   transaction.remove('files', message)
-  transaction.removeBelow('pieces', message, allPositions)
+  transaction.removeBelowPosition('pieces', message, allPositions)
 }
 
-function dropDraftsAndOutboxRows(transaction: Transaction, isGone: (message: string) => boolean): void {
+function dropDraftsAndOutboxRows(
+  transaction: Transaction,
+  isGone: (message: string) => boolean,
+): void {
   for (const { key } of transaction.list('drafts')) {
     if (isGone(key)) transaction.remove('drafts', key)
   }
@@ -128,7 +131,11 @@ async function readUpdateRows(
   for (;;) {
     const before = rows.at(-1)?.place ?? allPositions
     // A page is short if this transaction has removed some of its rows, so only an empty one ends the search.
-    const page = await transaction.page(updatesPartitionOf(conversation), before, historyPageMax)
+    const page = await transaction.readHistoryPage(
+      updatesPartitionOf(conversation),
+      before,
+      historyPageMax,
+    )
     if (page.length === 0) return rows
     rows.push(...page)
   }

@@ -56,5 +56,6 @@ export async function earlyReadAtMs(
   transaction: Transaction,
   messageKey: string,
 ): Promise<number | undefined> {
-  return (await transaction.get('seen', `read ${bytesToHex(readReceiptIdOf(messageKey))}`))?.readAtMs
+  return (await transaction.get('seen', `read ${bytesToHex(readReceiptIdOf(messageKey))}`))
+    ?.readAtMs
 }

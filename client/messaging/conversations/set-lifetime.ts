@@ -25,7 +25,7 @@ import { makePostponedWorkDueNow } from '../send/retry-now.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { conversationOf } from './conversation-view.js'
-import { nextSendTimeMs, addSystemMessage } from './history.js'
+import { addSystemMessage, nextSendTimeMs } from './history.js'
 import { applyLifetimeSince } from './message-expiry.js'
 import { putMessageUpdate } from './message-updates.js'
 
@@ -110,7 +110,7 @@ function storeLifetimeAndNotify(
     })
   }
   const conversation = conversationOf(transaction, after, deps.name)
-  transaction.tell({ kind: 'group-changed', conversation })
+  transaction.emitAfterCommit({ kind: 'group-changed', conversation })
 }
 
 export async function handleLifetime(

@@ -10,7 +10,7 @@ export function transferKey(direction: TransferRow['direction'], device: Uint8Ar
 
 export function putTransferAndEmitProgress(transaction: Transaction, row: TransferRow): void {
   transaction.put('transfers', row)
-  transaction.tell(progressOf(row))
+  transaction.emitAfterCommit(progressOf(row))
 }
 
 export function progressOf(row: TransferRow): HistoryProgress {

@@ -77,7 +77,9 @@ export async function sealEnvelope(options: SealOptions): Promise<Uint8Array> {
   }
   const info = hpkeInfoBytes(options)
   const contentKey = random(contentKeyBytes)
-  const slots = await Promise.all(deviceKeys.map((key) => sealContentKeyForDevice(key, contentKey, info)))
+  const slots = await Promise.all(
+    deviceKeys.map((key) => sealContentKeyForDevice(key, contentKey, info)),
+  )
   const header = concatBytes(Uint8Array.of(envelopeVersion, slots.length), ...slots)
   const leastBytes = overheadBytes(slots.length) + inner.length
   const bucket = envelopeBuckets.find((size) => size >= leastBytes) ?? leastBytes
@@ -160,7 +162,11 @@ async function encryptWithSingleUseKey(
 ): Promise<Uint8Array> {
   const cipher = new Aes128Gcm().createEncryptionContext(copyToArrayBuffer(key))
   return new Uint8Array(
-    await cipher.seal(copyToArrayBuffer(zeroNonce), copyToArrayBuffer(padded), copyToArrayBuffer(header)),
+    await cipher.seal(
+      copyToArrayBuffer(zeroNonce),
+      copyToArrayBuffer(padded),
+      copyToArrayBuffer(header),
+    ),
   )
 }
 
@@ -172,7 +178,11 @@ async function decryptWithSingleUseKey(
   const cipher = new Aes128Gcm().createEncryptionContext(copyToArrayBuffer(key))
   try {
     return new Uint8Array(
-      await cipher.open(copyToArrayBuffer(zeroNonce), copyToArrayBuffer(ciphertext), copyToArrayBuffer(header)),
+      await cipher.open(
+        copyToArrayBuffer(zeroNonce),
+        copyToArrayBuffer(ciphertext),
+        copyToArrayBuffer(header),
+      ),
     )
   } catch {
     return undefined

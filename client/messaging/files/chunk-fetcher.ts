@@ -4,7 +4,7 @@
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { DedicatedLane } from '../../core/context.js'
-import { deadlineIn, sleep, remainingMs } from '../../core/deadlines.js'
+import { deadlineIn, remainingMs, sleep } from '../../core/deadlines.js'
 import { ClientError, misbehaviour } from '../../core/errors.js'
 import { mostInformativeError, rethrowUnlessNextNodeHelps } from '../../core/requests/failures.js'
 import type { AttachedFile } from '../content/attached-file.js'
@@ -55,7 +55,7 @@ export class ChunkFetcher {
    * Downloads and decrypts one chunk, retrying temporary failures.
    * @throws ClientError `timeout`, `misbehaviour`, `refused`, `aborted`
    */
-  async take(number: number): Promise<FetchedChunk> {
+  async fetchAndDecryptChunk(number: number): Promise<FetchedChunk> {
     for (let attempt = 0; ; attempt++) {
       this.#blobStore ??= this.#findBlobStore()
       const finding = this.#blobStore

@@ -42,7 +42,7 @@ export class FileDownloader {
     timeoutMs: number,
   ): AsyncGenerator<Uint8Array<ArrayBuffer>, void, undefined> {
     const { key, file } = message
-    const reporter = this.#progress.of(message, file, 'down')
+    const reporter = this.#progress.reporterFor(message, file, 'down')
     const fetcher = new ChunkFetcher({
       clock: this.#deps.clock,
       signal: ended,
@@ -54,7 +54,7 @@ export class FileDownloader {
     })
     let isDownloading = false
     const readChunk = async (number: number) => {
-      const stored = await this.#localFiles.piece(key, number)
+      const stored = await this.#localFiles.readEncryptedChunk(key, number)
       const decrypted = stored && decryptChunk(file, number, stored)
       if (decrypted !== undefined) return decrypted
       if (!isDownloading) {
@@ -64,8 +64,8 @@ export class FileDownloader {
         throwIfAborted(ended)
         await this.#addToLocalFiles(key, file)
       }
-      const { sealed, content } = await fetcher.take(number)
-      await this.#localFiles.addPiece(key, number, sealed).catch(ignoreFullDisk)
+      const { sealed, content } = await fetcher.fetchAndDecryptChunk(number)
+      await this.#localFiles.saveEncryptedChunk(key, number, sealed).catch(ignoreFullDisk)
       return content
     }
     let outcome: FileProgress['state'] = 'stopped'

@@ -59,7 +59,10 @@ export class FileNodes {
   }
 
   /** Returns the nodes that may also have a message's file. A retired name has none. */
-  async fallbackNodesForFile(message: Message, signal: AbortSignal): Promise<readonly Uint8Array[]> {
+  async fallbackNodesForFile(
+    message: Message,
+    signal: AbortSignal,
+  ): Promise<readonly Uint8Array[]> {
     try {
       return (await this.quotaOwnerAndHomeNodes(message, signal)).nodes
     } catch (error) {

@@ -93,7 +93,7 @@ export class FileTransfers {
   }
 
   /** Returns the progress of all active transfers, including uploads that were resumed from an earlier run. */
-  async underWay(): Promise<readonly FileProgress[]> {
+  async listActiveProgress(): Promise<readonly FileProgress[]> {
     await this.#resuming
     return this.#progress.underWay
   }
@@ -102,7 +102,7 @@ export class FileTransfers {
    * Waits until the upload of our message's file has succeeded or failed. Returns its upload state, which is undefined
    * after success.
    */
-  async settled(message: string): Promise<Upload | undefined> {
+  async waitForUploadOutcome(message: string): Promise<Upload | undefined> {
     await this.#uploading.get(message)
     return (await this.#loadMessage(message))?.upload
   }
@@ -113,14 +113,17 @@ export class FileTransfers {
    * @throws ClientError `invalid-input` (too large), `memory` (no local space), `refused` (no home node of the
    *   recipient stores files), `unknown-name`, `no-mailbox`, and the errors of node requests
    */
-  async prepare(
+  async encryptAndStageUpload(
     conversation: string,
     { content, ...metadata }: OutgoingFile,
     signal?: AbortSignal,
   ): Promise<PreparedFile> {
     expectFileSize(content.length)
     const { name, memory, random, clock } = this.#deps
-    const { owner, nodes } = await this.#nodes.quotaOwnerAndHomeNodes({ conversation, sender: name }, signal)
+    const { owner, nodes } = await this.#nodes.quotaOwnerAndHomeNodes(
+      { conversation, sender: name },
+      signal,
+    )
     const node = await this.#nodes.chooseUploadNode(owner, nodes, signal)
     const [token] = (await memory.get('words', owner))?.words ?? []
     const [messageId, id, key] = [
@@ -140,7 +143,7 @@ export class FileTransfers {
   }
 
   /** Deletes a prepared file, unless its message was sent. */
-  async discard(message: string): Promise<void> {
+  async discardUnsentFile(message: string): Promise<void> {
     if (this.#prepared.delete(message)) await this.#localFiles.remove(message)
   }
 
@@ -170,7 +173,7 @@ export class FileTransfers {
    * Uploads the file of one of our messages again.
    * @throws ClientError `unknown-name`, or `refused` if the file is no longer stored locally
    */
-  async retry(key: string): Promise<void> {
+  async retryUpload(key: string): Promise<void> {
     const message = await this.#requireMessageWithFile(key)
     const row = this.#localFiles.get(key)
     if (row === undefined || message.direction === 'in') {
@@ -182,7 +185,7 @@ export class FileTransfers {
   }
 
   /** Cancels the transfers of a message's file. */
-  stop(key: string): void {
+  cancelTransfersOf(key: string): void {
     for (const { message, stopping } of this.#activeTransfers) if (message === key) stopping.abort()
   }
 
@@ -237,8 +240,9 @@ export class FileTransfers {
   }
 
   #deleteFile(key: string): void {
-    this.stop(key)
-    if (this.#localFiles.get(key) !== undefined) this.#runBackgroundTask(() => this.#localFiles.remove(key))
+    this.cancelTransfersOf(key)
+    if (this.#localFiles.get(key) !== undefined)
+      this.#runBackgroundTask(() => this.#localFiles.remove(key))
   }
 
   /**
@@ -283,7 +287,7 @@ export class FileTransfers {
     this.#activeTransfers.add(underWay)
     const sending = this.#runBackgroundTask(async () => {
       try {
-        await this.#uploader.send(message, file, underWay.stopping.signal)
+        await this.#uploader.uploadAndSaveOutcome(message, file, underWay.stopping.signal)
       } finally {
         this.#uploading.delete(key)
         this.#activeTransfers.delete(underWay)

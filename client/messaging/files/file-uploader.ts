@@ -6,7 +6,7 @@ import { ClientError } from '../../core/errors.js'
 import type { AttachedFile } from '../content/attached-file.js'
 import type { Message } from '../events.js'
 import { errorMessageOf } from '../runtime/messenger-deps.js'
-import { jitteredBackoffMs, defaultTimings } from '../runtime/timings.js'
+import { defaultTimings, jitteredBackoffMs } from '../runtime/timings.js'
 import type { Upload } from '../store/rows/history-rows.js'
 import { isDiskFullError } from '../store/transactions.js'
 import { chunkBytes } from './encrypted-chunks.js'
@@ -39,9 +39,13 @@ export class FileUploader {
     this.#closing = closing
   }
 
-  async send(message: Message, file: AttachedFile, stopped: AbortSignal): Promise<void> {
+  async uploadAndSaveOutcome(
+    message: Message,
+    file: AttachedFile,
+    stopped: AbortSignal,
+  ): Promise<void> {
     const { key } = message
-    const reporter = this.#progress.of(message, file, 'up')
+    const reporter = this.#progress.reporterFor(message, file, 'up')
     reporter.waiting()
     let failure: unknown
     try {
@@ -120,7 +124,7 @@ export class FileUploader {
   }
 
   async #readChunk(key: string, number: number): Promise<Uint8Array> {
-    const chunk = await this.#localFiles.piece(key, number)
+    const chunk = await this.#localFiles.readEncryptedChunk(key, number)
     if (chunk !== undefined) return chunk
     throw new ClientError('refused', { code: 'file-gone' })
   }

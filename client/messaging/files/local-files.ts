@@ -113,12 +113,12 @@ export class LocalFiles {
    * Saves one encrypted chunk, unless the file has no row.
    * @throws ClientError `memory`
    */
-  async addPiece(message: string, number: number, sealed: Uint8Array): Promise<void> {
+  async saveEncryptedChunk(message: string, number: number, sealed: Uint8Array): Promise<void> {
     if (!this.#rows.has(message)) return
     await this.#commit([{ table: 'pieces', put: chunkRow(message, number, sealed) }])
   }
 
-  async piece(message: string, number: number): Promise<Uint8Array | undefined> {
+  async readEncryptedChunk(message: string, number: number): Promise<Uint8Array | undefined> {
     if (!this.#rows.has(message)) return undefined
     return (await this.#store.get('pieces', chunkKey(message, number)))?.piece
   }

@@ -95,7 +95,8 @@ function measureJpeg(view: DataView, found: Measurement): void {
 function measurePng(view: DataView, found: Measurement): void {
   for (let at = 8; fourCharacterCodeAt(view, at + 4) !== 'IEND'; at += 12 + view.getUint32(at)) {
     const name = fourCharacterCodeAt(view, at + 4)
-    if (name === 'IHDR') growMeasurementToFit(found, view.getUint32(at + 8), view.getUint32(at + 12))
+    if (name === 'IHDR')
+      growMeasurementToFit(found, view.getUint32(at + 8), view.getUint32(at + 12))
     if (name === 'fcTL') found.frames += 1
   }
 }
@@ -134,8 +135,10 @@ function measureWebp(view: DataView, found: Measurement): void {
   const word = (at: number) => view.getUint32(at, true)
   for (let at = 12; at < 8 + word(4); at += 8 + word(at + 4) + (word(at + 4) % 2)) {
     const name = fourCharacterCodeAt(view, at)
-    if (name === 'VP8X') growMeasurementToFit(found, 1 + (word(at + 11) >>> 8), 1 + (word(at + 14) >>> 8))
-    if (name === 'VP8 ') growMeasurementToFit(found, word(at + 14) & 0x3fff, (word(at + 14) >>> 16) & 0x3fff)
+    if (name === 'VP8X')
+      growMeasurementToFit(found, 1 + (word(at + 11) >>> 8), 1 + (word(at + 14) >>> 8))
+    if (name === 'VP8 ')
+      growMeasurementToFit(found, word(at + 14) & 0x3fff, (word(at + 14) >>> 16) & 0x3fff)
     if (name === 'VP8L') {
       growMeasurementToFit(found, 1 + (word(at + 9) & 0x3fff), 1 + ((word(at + 9) >>> 14) & 0x3fff))
     }

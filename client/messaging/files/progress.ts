@@ -77,7 +77,7 @@ export class ProgressTracker {
   }
 
   /** Returns the reporter for one upload or download of a message's file. */
-  of(
+  reporterFor(
     { key, conversation }: Pick<Message, 'key' | 'conversation'>,
     { size }: Pick<AttachedFile, 'size'>,
     direction: FileProgress['direction'],

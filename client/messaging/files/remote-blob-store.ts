@@ -8,8 +8,8 @@ import {
   backgroundDeadline,
   type Deadline,
   narrowDeadline,
-  sleep,
   remainingMs,
+  sleep,
 } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import type { AnswerTo } from '../../core/nodes/verified-answers.js'

@@ -13,12 +13,12 @@ import { type ContentSendOptions, encryptAndQueueContent } from '../send/outgoin
 import type { AnnouncedRemoval, GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { loadMlsState, memberDevicesOf } from './group-states.js'
-import { recipientNamesWithOwn, latestSuccessorKeyOf, isMemberWithoutDevice } from './membership.js'
+import { isMemberWithoutDevice, latestSuccessorKeyOf, recipientNamesWithOwn } from './membership.js'
 import { applyOwnRemoval } from './own-removal.js'
 import {
-  joinedUnreplacedGroups,
   dropPendingAdditions,
   isRemovalQueued,
+  joinedUnreplacedGroups,
   ownTurnIndex,
   queueGroupChange,
 } from './pending-changes.js'
@@ -74,7 +74,13 @@ export async function recordAnnouncedRemoval(
   }
   dropPendingAdditions(transaction, key, name)
   const { conversation } = group
-  addSystemMessage(deps, transaction, { conversation, note: 'removed', sender: by, names: [name], atMs })
+  addSystemMessage(deps, transaction, {
+    conversation,
+    note: 'removed',
+    sender: by,
+    names: [name],
+    atMs,
+  })
 }
 
 /** Removes a name on behalf of the user: at once for this device, by announcement for the others, and then by a commit. */
@@ -114,7 +120,10 @@ export function notifyNameOfRemoval(
   key: string,
   name: string,
 ): Promise<void> {
-  return sendRemovalAnnouncement(deps, transaction, key, name, { names: [name], includesRemoved: true })
+  return sendRemovalAnnouncement(deps, transaction, key, name, {
+    names: [name],
+    includesRemoved: true,
+  })
 }
 
 /**

@@ -7,13 +7,13 @@ import { conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage } from '../conversations/history.js'
 import { sendLifetimeToNewDevices } from '../conversations/set-lifetime.js'
 import { flushReceipts } from '../receive/receipts.js'
-import { newRequestDeadline, type MessengerDeps } from '../runtime/messenger-deps.js'
+import { type MessengerDeps, newRequestDeadline } from '../runtime/messenger-deps.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
 import { encryptAndQueueContent, requireWritableGroup } from '../send/outgoing-messages.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { notifyNameOfRemoval, announceAndQueueRemoval } from './announced-removals.js'
+import { announceAndQueueRemoval, notifyNameOfRemoval } from './announced-removals.js'
 import {
   acceptSuccessor,
   gatherSuccessorMembers,
@@ -24,7 +24,7 @@ import { keepAsMemberWithoutDevice } from './departures.js'
 import { activeGroupOf, memberNamesOf, requireGroupConversation } from './group-states.js'
 import { sendLinkState } from './join-links/group-link.js'
 import { queueLeaveNote } from './leave-notes.js'
-import { recipientNamesWithOwn, latestSuccessorKeyOf, isMemberWithoutDevice } from './membership.js'
+import { isMemberWithoutDevice, latestSuccessorKeyOf, recipientNamesWithOwn } from './membership.js'
 import { createDirectGroup } from './new-direct-conversation.js'
 import { createMlsGroup, gatherKeyPackages } from './new-group.js'
 import { queueGroupChange } from './pending-changes.js'
@@ -86,7 +86,7 @@ function putNewGroupConversation(
     requestTexts: 0,
   }
   transaction.put('conversations', conversation)
-  transaction.tell({
+  transaction.emitAfterCommit({
     kind: 'group-changed',
     conversation: conversationOf(transaction, conversation, deps.name),
   })
@@ -140,7 +140,9 @@ export async function leaveGroupAndPredecessors(
 ): Promise<void> {
   const replaced = transaction
     .list('conversations')
-    .filter(({ key, continuedIn }) => continuedIn && latestSuccessorKeyOf(transaction, key) === row.key)
+    .filter(
+      ({ key, continuedIn }) => continuedIn && latestSuccessorKeyOf(transaction, key) === row.key,
+    )
   for (const one of [row, ...replaced.filter(({ key }) => key !== row.key)])
     await leaveOneGroup(deps, transaction, one)
 }
@@ -168,7 +170,7 @@ async function leaveOneGroup(
     sender: deps.name,
     names: [deps.name],
   })
-  transaction.tell({
+  transaction.emitAfterCommit({
     kind: 'group-changed',
     conversation: conversationOf(transaction, after, deps.name),
   })
@@ -196,7 +198,7 @@ export async function setGroupTitle(
       sender: deps.name,
       text: title,
     })
-    transaction.tell({
+    transaction.emitAfterCommit({
       kind: 'group-changed',
       conversation: conversationOf(transaction, after, deps.name),
     })
@@ -269,7 +271,10 @@ export async function continueInNewMlsGroup(
       await sendLinkState(deps, transaction, group, group.members)
     }
     const note = { kind: 'group-note', note: 'recreated', text: reason } as const
-    await encryptAndQueueContent(deps, transaction, current, { ...note, groupId: hexToBytes(group.key) })
+    await encryptAndQueueContent(deps, transaction, current, {
+      ...note,
+      groupId: hexToBytes(group.key),
+    })
     for (const absent of gathered.absent.filter((one) => remaining.includes(one)))
       keepAsMemberWithoutDevice(deps, transaction, group.key, absent)
     if (isAutomatic) {
@@ -280,7 +285,12 @@ export async function continueInNewMlsGroup(
       if (removal.by === name) await notifyNameOfRemoval(deps, transaction, key, removal.name)
     transaction.put('conversations', { ...before, successor: group.key })
     for (const conversation of [key, group.key]) {
-      addSystemMessage(deps, transaction, { conversation, note: 'recreated', sender: name, text: reason })
+      addSystemMessage(deps, transaction, {
+        conversation,
+        note: 'recreated',
+        sender: name,
+        text: reason,
+      })
     }
     return group.key
   })

@@ -4,9 +4,9 @@
  */
 
 import {
-  newRequestDeadline,
   directConversationKey,
   type MessengerDeps,
+  newRequestDeadline,
 } from '../runtime/messenger-deps.js'
 import { activeGroupOf, hasKey, memberDevicesOf } from './group-states.js'
 
@@ -20,7 +20,7 @@ export async function hasCurrentDevices(deps: MessengerDeps, peer: string): Prom
   const conversation = transactions.find('conversations', directConversationKey(peer))
   // The first message creates the conversation with the current devices.
   if (conversation === undefined) return true
-  await nameCache.ask(peer, newRequestDeadline(deps))
+  await nameCache.lookUpAndNotify(peer, newRequestDeadline(deps))
   const group = activeGroupOf(transactions, conversation)
   if (group === undefined) return false
   return [peer, name].every((one) => {

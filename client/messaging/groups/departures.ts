@@ -30,7 +30,10 @@ export interface DeviceRemovalReason {
 export function isOnlyUnlisted(reading: RowReader, group: GroupRow, leaf: LeafRow): boolean {
   const contact = reading.find('contacts', leaf.name)
   if (contact === undefined || contact.sequence === unseenSequence) return false
-  return !hasKey(contact.devices, leaf.deviceKey) && !isRemovalAnnouncedOrQueued(reading, group, leaf.name)
+  return (
+    !hasKey(contact.devices, leaf.deviceKey) &&
+    !isRemovalAnnouncedOrQueued(reading, group, leaf.name)
+  )
 }
 
 function isRemovalAnnouncedOrQueued(reading: RowReader, group: GroupRow, name: string): boolean {
@@ -59,7 +62,9 @@ export function deviceRemovalReasonOf(
   const isMarking = supportsAnnouncedRemovals(group, committer.leafIndex)
   const unlisted = removed
     .filter(
-      ({ name }) => memberDevicesOf(after, name).length === 0 && !isRemovalAnnouncedOrQueued(reading, before, name),
+      ({ name }) =>
+        memberDevicesOf(after, name).length === 0 &&
+        !isRemovalAnnouncedOrQueued(reading, before, name),
     )
     .filter(({ leafIndex }) => !isMarking || unlistedLeaves.includes(leafIndex))
     .filter(({ name, deviceKey }) => nameCache.hasDroppedDevice(name, deviceKey))

@@ -5,7 +5,13 @@
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import type { DeviceMlsEngine } from '../mls/engine.js'
-import { decodeGroup, describeGroup, encodeGroup, type MlsGroupHandle, newHandleSharingState } from '../mls/group.js'
+import {
+  decodeGroup,
+  describeGroup,
+  encodeGroup,
+  type MlsGroupHandle,
+  newHandleSharingState,
+} from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
@@ -15,7 +21,10 @@ import type { RowReader, Transaction } from '../store/transactions.js'
  * Caches the decoded group of the last message, with the bytes that were stored for it. Receipts for a message arrive
  * in quick succession, and decoding the state of a large group takes longer than decrypting a receipt.
  */
-const lastGroupCache = new WeakMap<DeviceMlsEngine, { readonly state: Uint8Array; readonly group: MlsGroupHandle }>()
+const lastGroupCache = new WeakMap<
+  DeviceMlsEngine,
+  { readonly state: Uint8Array; readonly group: MlsGroupHandle }
+>()
 
 /**
  * Loads the MLS state of a group. The cached state is used at most once, and only if it matches the stored bytes. A
@@ -197,7 +206,10 @@ export function mlsGroupRowKeysOf(reading: RowReader, conversation: string): str
 }
 
 /** Returns the MLS group in which receipts for a conversation are sent, even if the conversation is deleted. */
-export function groupForSendingReceipts(reading: RowReader, conversation: string): GroupRow | undefined {
+export function groupForSendingReceipts(
+  reading: RowReader,
+  conversation: string,
+): GroupRow | undefined {
   const known = reading.find('conversations', conversation)
   if (known !== undefined) return activeGroupOf(reading, known)
   const groups = mlsGroupRowKeysOf(reading, conversation).flatMap(

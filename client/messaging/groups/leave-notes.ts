@@ -34,7 +34,11 @@ export async function queueLeaveNote(
   transaction: Transaction,
   group: GroupRow,
 ): Promise<void> {
-  await encryptAndQueueContent(deps, transaction, group, { kind: 'group-note', note: 'left', text: '' })
+  await encryptAndQueueContent(deps, transaction, group, {
+    kind: 'group-note',
+    note: 'left',
+    text: '',
+  })
   recordLeaveNoteSent(deps, transaction, group)
 }
 

@@ -7,21 +7,21 @@ import { assertKeysTrusted } from '../contacts/contacts.js'
 import { recordDeliveryReport } from '../conversations/history.js'
 import { pairGroupsMax } from '../runtime/limits.js'
 import {
-  newRequestDeadline,
   directConversationKey,
   errorMessageOf,
   hasOutboxExpired,
   isRetryable,
   type MessengerDeps,
+  newRequestDeadline,
   retryAtMs,
 } from '../runtime/messenger-deps.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
 import { earliestPerQueue, type WorkQueue } from '../runtime/work-queues.js'
-import { draftsOf, isOutboxFull, encryptOldestDrafts, runGroupDrafts } from '../send/drafts.js'
+import { draftsOf, encryptOldestDrafts, isOutboxFull, runGroupDrafts } from '../send/drafts.js'
 import { nextUnreachableRetry, retryDueAtOf, shouldWaitForUser } from '../send/unreachable-names.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { activeGroupOf, removeMlsGroupRows, mlsGroupRowKeysOf } from './group-states.js'
+import { activeGroupOf, mlsGroupRowKeysOf, removeMlsGroupRows } from './group-states.js'
 import { createMlsGroup, gatherKeyPackages } from './new-group.js'
 import { resendInNewDirectGroup } from './resend-to-new-devices.js'
 
@@ -107,7 +107,11 @@ export function newDirectConversation(
  * Schedules a retry of the drafts if waiting can help. Otherwise marks their messages as failed or expired, with the
  * reason.
  */
-async function postponeOrFailDrafts(deps: MessengerDeps, key: string, error: unknown): Promise<void> {
+async function postponeOrFailDrafts(
+  deps: MessengerDeps,
+  key: string,
+  error: unknown,
+): Promise<void> {
   const peer = key.slice(1)
   const reason = errorMessageOf(error)
   const isRepeatable = isRetryable(error)

@@ -44,7 +44,7 @@ export async function gatherKeyPackages(
 ): Promise<AddableDevice[]> {
   const ofNames = names.map((name) => fetchKeyPackagesOf(deps, name, deadline))
   const gathered = (await Promise.all(ofNames)).flat()
-  const own = await deps.nameCache.ask(deps.name, deadline)
+  const own = await deps.nameCache.lookUpAndNotify(deps.name, deadline)
   if (own.devices.length > 1)
     gathered.push(...(await fetchValidPackages(deps, own, deadline)).addable)
   if (gathered.length < groupDevicesMax) return gathered
@@ -66,7 +66,7 @@ export async function fetchKeyPackagesOf(
 ): Promise<AddableDevice[]> {
   throwIfAborted(deps.signal)
   const isFresh = deviceKey !== undefined || !deps.nameCache.wasJustAsked(name)
-  const addressee = await deps.nameCache.ask(name, deadline, { isFresh })
+  const addressee = await deps.nameCache.lookUpAndNotify(name, deadline, { isFresh })
   assertHasMailbox(addressee)
   const { addable, fault } = await fetchValidPackages(deps, addressee, deadline, deviceKey)
   if (addable.length > 0) return [...addable]
@@ -105,7 +105,10 @@ async function fetchValidPackages(
       },
     )
     if (opened?.name !== addressee.name || !hasKey(addressee.devices, opened.deviceKey)) continue
-    const isDuplicate = hasKey([engine.deviceKey, ...deviceKeysOfAddable(addable)], opened.deviceKey)
+    const isDuplicate = hasKey(
+      [engine.deviceKey, ...deviceKeysOfAddable(addable)],
+      opened.deviceKey,
+    )
     if (isDuplicate) continue
     addable.push({ name: opened.name, deviceKey: opened.deviceKey, package: opened.bytes })
   }
@@ -176,7 +179,7 @@ function throwInvalidInput(cause: unknown): never {
  * @throws LookupNeeded
  */
 function pickSequencer({ nameCache, name, homes }: MessengerDeps): Uint8Array | undefined {
-  const listed = nameCache.known(name)?.homeNodes ?? []
+  const listed = nameCache.cachedRegistrationOf(name)?.homeNodes ?? []
   const live = homes().flatMap(({ node, state }) => (state === 'live' ? [node] : []))
   return listed.find((node) => hasKey(live, node)) ?? listed[0]
 }
@@ -207,9 +210,10 @@ export async function createMlsGroup(
   }
   const groupId = random(groupIdBytes)
   const empty = await createGroup(engine, { groupId, ...facts }, clock.nowMs())
-  const { welcome, current, next } = await createPendingMlsCommit(engine, empty, { add, claim }).catch(
-    throwInvalidInput,
-  )
+  const { welcome, current, next } = await createPendingMlsCommit(engine, empty, {
+    add,
+    claim,
+  }).catch(throwInvalidInput)
   wipeGroupSecrets(current)
   for (const member of members) pinOwnerKeyIfNewContact(deps, transaction, member.name)
   const key = bytesToHex(groupId)
@@ -220,13 +224,17 @@ export async function createMlsGroup(
     encrypted: 0,
   })
   // An own device that was listed a moment ago may not have published key packages yet.
-  for (const deviceKey of deps.nameCache.known(name)?.devices ?? []) {
+  for (const deviceKey of deps.nameCache.cachedRegistrationOf(name)?.devices ?? []) {
     if (!hasKey(memberDevicesOf(row, name), deviceKey))
       queueGroupChange(deps, transaction, key, { want: 'add', name, deviceKey })
   }
   if (welcome === undefined) return row
   const recipients = deviceKeysByName(members)
   const outgoing = { conversation: row.conversation, group: key, message: welcome, recipients }
-  await sealAndQueueEnvelopes(deps, transaction, { ...outgoing, isChange: true, isInvitation: true })
+  await sealAndQueueEnvelopes(deps, transaction, {
+    ...outgoing,
+    isChange: true,
+    isInvitation: true,
+  })
   return row
 }

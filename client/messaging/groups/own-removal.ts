@@ -49,7 +49,7 @@ export async function applyOwnRemoval(
         : ({ note: 'removed', sender: by } as const)
     addSystemMessage(deps, transaction, { ...note, conversation: current.key, names: [deps.name] })
   }
-  transaction.tell({
+  transaction.emitAfterCommit({
     kind: 'group-changed',
     conversation: conversationOf(transaction, removed, deps.name),
   })
@@ -86,7 +86,7 @@ export async function handleRemovalNotice(deps: MessengerDeps, message: Uint8Arr
     if (!(error instanceof RefusedError)) throw error
     const sentence = `A message cannot be used: ${error.message}`
     return transactions.step(async (transaction) =>
-      transaction.tell({ kind: 'warning', code: 'unreadable', sentence }),
+      transaction.emitAfterCommit({ kind: 'warning', code: 'unreadable', sentence }),
     )
   }
   await transactions.step(async (transaction) => {

@@ -99,7 +99,7 @@ export function giveUpChange(
     remove: `'${name}' could not be removed`,
     refresh: 'The keys of this device could not be renewed',
   }
-  transaction.tell({
+  transaction.emitAfterCommit({
     kind: 'warning',
     code: 'not-changed',
     sentence: `${what[want] ?? 'The roles could not be changed'}: ${reason}`,
@@ -147,7 +147,8 @@ export function syncGroupsWithRegistration(
         delayMs,
       })
     }
-    const isMember = contact.key === deps.name || leaves.length > 0 || mayReaddAutomatically(group, contact)
+    const isMember =
+      contact.key === deps.name || leaves.length > 0 || mayReaddAutomatically(group, contact)
     if (!isMember || !isTrusted || hasUncommittedRemoval(group, contact.key)) continue
     for (const deviceKey of contact.devices.filter((key) => !hasKey(leaves, key))) {
       queueGroupChange(deps, transaction, group.key, {

@@ -123,7 +123,7 @@ export function unlistedAtMs(
   const atMs = contact.unlistedAtMs?.[bytesToHex(deviceKey)]
   if (atMs !== undefined) return atMs
   // The device may be newer than the registration that we have.
-  return deps.nameCache.isListed(name, deviceKey) ? undefined : longAgo
+  return deps.nameCache.isDeviceListed(name, deviceKey) ? undefined : longAgo
 }
 
 /** Returns the time at which the device left the group or was removed, if it was. */

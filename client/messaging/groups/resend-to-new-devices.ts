@@ -82,7 +82,7 @@ async function resendRecentMessagesToName(
 ): Promise<void> {
   const last = await Promise.all(
     [updatesPartitionOf(conversation), conversation].map((shelf) =>
-      transaction.page(shelf, Number.MAX_SAFE_INTEGER, resentMessagesMax),
+      transaction.readHistoryPage(shelf, Number.MAX_SAFE_INTEGER, resentMessagesMax),
     ),
   )
   const missed = last.flat().filter(({ key: text, kind, sender, arrivedAtMs }) => {

@@ -31,7 +31,9 @@ export async function handleLookupResult(
   await applyContactRegistration(deps, addressee)
   const { transactions } = deps
   if (!hasUncheckedDevices(transactions, addressee.name)) return
-  await transactions.step(async (transaction) => verifyOrRemoveMemberDevices(deps, transaction, addressee.name))
+  await transactions.step(async (transaction) =>
+    verifyOrRemoveMemberDevices(deps, transaction, addressee.name),
+  )
 }
 
 /**
@@ -39,7 +41,11 @@ export async function handleLookupResult(
  * groups.
  * @throws LookupNeeded
  */
-function verifyOrRemoveMemberDevices(deps: MessengerDeps, transaction: Transaction, name: string): void {
+function verifyOrRemoveMemberDevices(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  name: string,
+): void {
   pinOwnerKeyIfNewContact(deps, transaction, name)
   const contact = transaction.find('contacts', name)
   if (contact === undefined) return
@@ -63,7 +69,7 @@ export function isSenderVerified(
   { name, deviceKey }: Member,
 ): boolean {
   if (!hasKey(group.unchecked ?? [], deviceKey)) return true
-  const isListed = deps.nameCache.isListed(name, deviceKey)
+  const isListed = deps.nameCache.isDeviceListed(name, deviceKey)
   verifyOrRemoveMemberDevices(deps, transaction, name)
   return isListed
 }

@@ -30,7 +30,8 @@ export function trustInWelcome(
   sender: string,
 ): WelcomeTrust {
   // Rejoining an epoch that we already had would reuse its encryption keys.
-  if (welcome.epoch <= known.epoch || !countsWelcomeSenderAsMember(deps, reading, known, sender)) return 'none'
+  if (welcome.epoch <= known.epoch || !countsWelcomeSenderAsMember(deps, reading, known, sender))
+    return 'none'
   const resync = reading.find('doubts', known.key)
   // An admin adds a device again to give it the roles that it has missed.
   const bringsRoles = known.roles === undefined && isAdmin(welcome, sender)
@@ -62,7 +63,12 @@ function keepsRolesAndAdminDevice(known: GroupRow, { roles, members }: GroupDesc
  * Whether the sender of a Welcome counts as a member. One that we do not know may have joined while we were away, or
  * may be a former member, so it counts only if no known member has answered.
  */
-function countsWelcomeSenderAsMember(deps: MessengerDeps, reading: RowReader, known: GroupRow, name: string): boolean {
+function countsWelcomeSenderAsMember(
+  deps: MessengerDeps,
+  reading: RowReader,
+  known: GroupRow,
+  name: string,
+): boolean {
   const leaves = known.members.filter((leaf) => leaf.name === name)
   if (leaves.some((leaf) => removedAtMs(reading, known, leaf) === undefined)) return true
   return name === deps.name || isUnansweredAfterAbsence(deps, reading, known.key)

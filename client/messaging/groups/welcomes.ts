@@ -23,10 +23,16 @@ import type { RowReader, Transaction } from '../store/transactions.js'
 import { retryWaitingMessages } from './commits/incoming-commits.js'
 import { firstLeafUpdate } from './commits/leaf-updates.js'
 import { declineInvitation } from './decline-invitation.js'
-import { dropUnsettledCommitRows, removeMlsGroupRows, mlsGroupRowKeysOf, hasKey, saveMlsStateAndRow } from './group-states.js'
 import {
-  hasRequestedToJoin,
+  dropUnsettledCommitRows,
+  hasKey,
+  mlsGroupRowKeysOf,
+  removeMlsGroupRows,
+  saveMlsStateAndRow,
+} from './group-states.js'
+import {
   endFulfilledJoinRequest,
+  hasRequestedToJoin,
   syncJoinAccepted,
 } from './join-links/outgoing-join-requests.js'
 import { consumeKeyPackage } from './key-packages.js'
@@ -133,7 +139,10 @@ async function acceptWelcome(
     // This Welcome answers our rejoin request. The members have not read our leave note, so it is sent again.
     dropUnsettledCommitRows(transaction, key)
     finishResync(deps, transaction, key)
-    const group = saveMlsStateAndRow(transaction, joined.group, { ...fresh, conversation: before.key })
+    const group = saveMlsStateAndRow(transaction, joined.group, {
+      ...fresh,
+      conversation: before.key,
+    })
     return queueLeaveNote(deps, transaction, group)
   }
   const isOut = before?.standing === 'left' || (before?.standing === 'removed' && !before.isAwaited)
@@ -156,7 +165,10 @@ async function acceptWelcome(
   if (known !== undefined) dropUnsettledCommitRows(transaction, key)
   else if (conversation.kind === 'pair')
     await supersedeFormerGroups(deps, transaction, conversation, key, description.creatorName)
-  const group = saveMlsStateAndRow(transaction, joined.group, { ...fresh, conversation: conversation.key })
+  const group = saveMlsStateAndRow(transaction, joined.group, {
+    ...fresh,
+    conversation: conversation.key,
+  })
   if (known === undefined && !hasPermission(group, inviter, 'timer'))
     transaction.put('conversations', { ...conversation, isLifetimeUnconfirmed: true })
   clearRemovalsOfMembers(transaction, group)
@@ -202,7 +214,7 @@ async function acceptWelcome(
     const contact = transaction.find('contacts', name)
     if (contact !== undefined) syncGroupsWithRegistration(deps, transaction, contact)
   }
-  transaction.tell({
+  transaction.emitAfterCommit({
     kind: 'group-changed',
     conversation: conversationOf(transaction, conversation, deps.name),
   })
@@ -213,7 +225,11 @@ async function hasTransferredHistory(
   transaction: Transaction,
   conversation: string,
 ): Promise<boolean> {
-  const last = await transaction.page(conversation, Number.MAX_SAFE_INTEGER, historyPageMax)
+  const last = await transaction.readHistoryPage(
+    conversation,
+    Number.MAX_SAFE_INTEGER,
+    historyPageMax,
+  )
   return last.some(({ isBrought }) => isBrought)
 }
 
@@ -246,7 +262,7 @@ async function joinAndVerifyInviter(
     // are checked below.
     const joined = await joinGroup(engine, welcome, own, () => true)
     const { inviter } = joined
-    if (!nameCache.isListed(inviter.name, inviter.deviceKey)) {
+    if (!nameCache.isDeviceListed(inviter.name, inviter.deviceKey)) {
       return 'A Welcome is of a device that its name does not list.'
     }
     const { kind, members } = describeGroup(joined.group)
@@ -259,7 +275,7 @@ async function joinAndVerifyInviter(
         // The stored devices of a contact are trusted, because its registration is refreshed periodically.
         if (hasKey(contact.devices, deviceKey)) return false
       }
-      return !nameCache.isListed(name, deviceKey)
+      return !nameCache.isDeviceListed(name, deviceKey)
     }
     return { ...joined, unchecked: members.filter(isUnchecked).map(({ deviceKey }) => deviceKey) }
   } catch (error) {
@@ -269,7 +285,7 @@ async function joinAndVerifyInviter(
 }
 
 function warnNotJoined(transaction: Transaction, sentence: string): void {
-  transaction.tell({ kind: 'warning', code: 'not-joined', sentence })
+  transaction.emitAfterCommit({ kind: 'warning', code: 'not-joined', sentence })
 }
 
 function conversationKey({ name }: MessengerDeps, description: GroupDescription): string {

@@ -44,10 +44,12 @@ export async function fetchDeliveryState(
     acceptedBy && !homeNodes.some((node) => equalBytes(node, acceptedBy)) ? [acceptedBy] : []
   const failures: ClientError[] = []
   const acceptingHome = homeNodes.find(
-    (node) => acceptedBy && equalBytes(node, acceptedBy) && !context.federation.isSilent(node),
+    (node) =>
+      acceptedBy && equalBytes(node, acceptedBy) && !context.federation.timedOutInLastMinute(node),
   )
   const askAll = async (about: Context): Promise<(NodeAnswer | undefined)[]> => {
-    const first = acceptingHome && (await askNodeForDeliveryState(about, acceptingHome, { isHome: true }))
+    const first =
+      acceptingHome && (await askNodeForDeliveryState(about, acceptingHome, { isHome: true }))
     if (first?.state === 'stored' || first?.state === 'fetched') return [first]
     const rest = homeNodes.filter((node) => node !== acceptingHome)
     return Promise.all([

@@ -94,7 +94,7 @@ export class EnvelopeSender {
     const skipped = to.homeNodes.filter((node) => !failures.has(bytesToHex(node)))
     try {
       // All possible relays may be down for good, so half of the time is reserved for the skipped home nodes.
-      const share = this.#context.federation.share(deadline, 2)
+      const share = this.#context.federation.deadlineShareForNode(deadline, 2)
       return await sendThroughRelay(
         skipped.length > 0 ? { ...attempt, deadline: share } : attempt,
         to.homeNodes,
@@ -153,7 +153,7 @@ export class EnvelopeSender {
     const { clock, federation } = this.#context
     const atMs = this.#silentAtMs.get(bytesToHex(node))
     const isSilentHere = atMs !== undefined && clock.elapsedMs() - atMs < skipSilentNodeMs
-    return isSilentHere || federation.isSilent(node)
+    return isSilentHere || federation.timedOutInLastMinute(node)
   }
 
   /** Looks the recipient up again, and returns the result if its registration is newer than the known one. */
@@ -162,7 +162,7 @@ export class EnvelopeSender {
     { deadline, failures }: SendAttempt,
   ): Promise<RecipientInfo | undefined> {
     try {
-      const share = this.#context.federation.share(deadline, 2)
+      const share = this.#context.federation.deadlineShareForNode(deadline, 2)
       const found = await this.#recipients.findNewest(known.name, share)
       return found.sequence > known.sequence ? found : undefined
     } catch (error) {

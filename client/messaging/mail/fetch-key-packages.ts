@@ -37,7 +37,7 @@ async function fetchFromHomeNodes(
   const { federation } = context
   let owner = await recipients.find(name, deadline)
   const listed = expectHomeNodes(owner)
-  const isSilent = (node: Uint8Array) => federation.isSilent(node)
+  const isSilent = (node: Uint8Array) => federation.timedOutInLastMinute(node)
   // Responsive nodes come first, since a node that just failed to answer will probably fail again.
   const homes = [...listed.filter((node) => !isSilent(node)), ...listed.filter(isSilent)]
   const failures: ClientError[] = []

@@ -22,7 +22,7 @@ export class FetchWaiters {
   }
 
   /** Adds a waiter. The promise resolves with the number of envelopes that the fetch accepted. */
-  add(nowMs: number): Promise<number> {
+  waitForFetchedCount(nowMs: number): Promise<number> {
     return new Promise((resolve, reject) => {
       this.#waiters.push({ atMs: nowMs, resolve, reject })
     })
@@ -47,7 +47,7 @@ export class FetchWaiters {
    * Runs one fetch for all current waiters. If it throws, they keep waiting, and the caller either logs in again or
    * rejects them.
    */
-  async serve(fetch: () => Promise<number>): Promise<void> {
+  async runFetchForWaiters(fetch: () => Promise<number>): Promise<void> {
     const waiters = this.#waiters.splice(0)
     try {
       const taken = await fetch()
@@ -63,7 +63,7 @@ export class FetchWaiters {
    * Rejects the waiters for which the failed attempt was started, and those that arrived in the first half of a failed
    * login.
    */
-  fail(reason: unknown, nowMs: number): void {
+  rejectAffectedWaiters(reason: unknown, nowMs: number): void {
     const sinceMs = this.#loginAtMs
     this.#loginAtMs = undefined
     const halfMs = sinceMs === undefined ? Number.NEGATIVE_INFINITY : (sinceMs + nowMs) / 2

@@ -7,8 +7,8 @@ import {
   backgroundDeadline,
   type Deadline,
   deadlineIn,
-  resultWithinTimeout,
   remainingMs,
+  resultWithinTimeout,
 } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import { findNewAddress } from '../../core/nodes/discover-members.js'
@@ -106,13 +106,23 @@ export class HomeMailbox {
     this.#reader = new MailboxReader({
       incoming: deps.incoming,
       fetch: (request, check, isFirstPage) =>
-        this.#requestAndPostponePing(request, check, isFirstPage ? this.#shortDeadline() : this.#requestDeadline()),
+        this.#requestAndPostponePing(
+          request,
+          check,
+          isFirstPage ? this.#shortDeadline() : this.#requestDeadline(),
+        ),
       acknowledge: async (messageIds, deadline) =>
-        (await this.#requestAndPostponePing({ kind: 'acknowledge', messageIds }, undefined, deadline)).waiting,
+        (
+          await this.#requestAndPostponePing(
+            { kind: 'acknowledge', messageIds },
+            undefined,
+            deadline,
+          )
+        ).waiting,
       onAcknowledgementsDue: (areDue) => {
         this.#due.acknowledgeMs = areDue ? this.#nowMs : never
       },
-      onMissedPush: () => this.hint(),
+      onMissedPush: () => this.scheduleFetch(),
     })
     this.#state = { node, state: 'connecting', reason: undefined }
     this.#ended = this.#runSessionsUntilClosed()
@@ -131,7 +141,7 @@ export class HomeMailbox {
    * Schedules a fetch because the mailbox may have a new envelope. If a fetch has just run, the next one waits for
    * `hintPauseMs`.
    */
-  hint(): void {
+  scheduleFetch(): void {
     const { hintPauseMs } = this.#deps.timings
     this.#fetchNoLaterThan(Math.max(this.#nowMs, this.#fetchedAtMs + hintPauseMs))
   }
@@ -140,13 +150,13 @@ export class HomeMailbox {
    * Fetches an envelope that was pushed, in order to acknowledge it. Calls `onMissing` if this home node does not have
    * it.
    */
-  expect(messageId: Uint8Array, onMissing: () => void): void {
-    this.#reader.expect(messageId, onMissing)
-    this.hint()
+  fetchPushedEnvelope(messageId: Uint8Array, onMissing: () => void): void {
+    this.#reader.expectInNextFetch(messageId, onMissing)
+    this.scheduleFetch()
   }
 
   /** Schedules another fetch after an envelope was rejected. The delay grows with each rejection. */
-  rejected(): void {
+  scheduleFetchAfterRejection(): void {
     const { backoffMs, fetchMs } = this.#deps.timings
     const retryDelays = { firstMs: backoffMs, longestMs: fetchMs }
     this.#fetchNoLaterThan(this.#nowMs + retryDelayMs(this.#rejections, retryDelays))
@@ -156,7 +166,7 @@ export class HomeMailbox {
   /**
    * Schedules a ping because the session may end soon. If a ping has just run, the next one waits for `checkPauseMs`.
    */
-  check(): void {
+  scheduleSessionPing(): void {
     const { checkPauseMs } = this.#deps.timings
     const soonestMs = Math.max(this.#nowMs, this.#pingedAtMs + checkPauseMs)
     this.#due.pingMs = Math.min(this.#due.pingMs, soonestMs)
@@ -171,7 +181,7 @@ export class HomeMailbox {
   }
 
   /** Acknowledges a pushed envelope. A home node that does not have the envelope ignores the acknowledgement. */
-  acknowledge(messageId: Uint8Array, isNew: boolean): void {
+  acknowledgePushedEnvelope(messageId: Uint8Array, isNew: boolean): void {
     // After the next login the envelope is fetched again, recognised as a duplicate, and acknowledged.
     if (this.#state.state !== 'live') return
     this.#reader.queueAcknowledgement(messageId, isNew)
@@ -188,7 +198,7 @@ export class HomeMailbox {
    */
   async fetch(): Promise<number> {
     if (this.#stop.signal.aborted) throw closedError()
-    const taken = this.#waiters.add(this.#nowMs)
+    const taken = this.#waiters.waitForFetchedCount(this.#nowMs)
     this.#fetchNoLaterThan(0)
     return taken
   }
@@ -216,7 +226,7 @@ export class HomeMailbox {
    */
   #shortDeadline(): Deadline {
     const { context, timings } = this.#deps
-    const soonMs = remainingMs(context.federation.soon(this.#requestDeadline()))
+    const soonMs = remainingMs(context.federation.quickRequestDeadline(this.#requestDeadline()))
     return this.#requestDeadline(Math.min(timings.requestMs, soonMs * 2 ** this.#failures))
   }
 
@@ -272,7 +282,7 @@ export class HomeMailbox {
     if (federation.addressOf(this.node) === undefined) {
       await findNewAddress(federation, this.node, deadline)
     }
-    const { sessionSeconds, waiting } = await federation.withMember(
+    const { sessionSeconds, waiting } = await federation.withMemberNode(
       { nodeKey: this.node },
       deadline,
       (node, share) => {
@@ -294,7 +304,7 @@ export class HomeMailbox {
     this.#due.pingMs = this.#nowMs + (isFirst ? this.#deps.timings.pingMs : 0)
     // The node may have lost our push token, or may have had it for so long that it is about to expire.
     this.#due.ringMs = this.#nowMs
-    this.#contactTokens.forget()
+    this.#contactTokens.resetPublishedState()
     this.#waiters.onLoginSucceeded()
     this.#setState('live')
   }
@@ -341,7 +351,7 @@ export class HomeMailbox {
     }
     const isRefused = failure.code === 'refused' || failure.code === 'misbehaviour'
     this.#setState(isRefused ? 'refused' : 'unreachable', failure.message)
-    this.#waiters.fail(failure, this.#nowMs)
+    this.#waiters.rejectAffectedWaiters(failure, this.#nowMs)
     this.#silentSinceMs = isNodeUnresponsive(failure)
       ? (this.#silentSinceMs ?? this.#nowMs)
       : undefined
@@ -365,7 +375,11 @@ export class HomeMailbox {
   /** Looks up the home node's address again, since it may have come back at another one. */
   async #refreshHomeNodeAddress(): Promise<void> {
     const { federation } = this.#deps.context
-    await findNewAddress(federation, this.node, federation.share(this.#requestDeadline()))
+    await findNewAddress(
+      federation,
+      this.node,
+      federation.deadlineShareForNode(this.#requestDeadline()),
+    )
   }
 
   // ------------------------------------------------------------ requests
@@ -382,7 +396,7 @@ export class HomeMailbox {
     const { context, timings } = this.#deps
     const { federation } = context
     const nodeKey = this.node
-    const answer = await federation.withMember({ nodeKey }, deadline, async (node, share) => {
+    const answer = await federation.withMemberNode({ nodeKey }, deadline, async (node, share) => {
       const { body } = await federation.ask(node.address, request, share)
       check(body, node.address)
       return body
@@ -408,7 +422,9 @@ export class HomeMailbox {
 
   async #publishKeyPackages(): Promise<void> {
     this.#due.supplyMs = this.#nowMs + this.#deps.timings.supplyMs
-    await this.#published.fill(async (body) => (await this.#requestAndPostponePing(body)).available)
+    await this.#published.replenishIfLow(
+      async (body) => (await this.#requestAndPostponePing(body)).available,
+    )
     if (this.#hasKeyPackages) return
     this.#hasKeyPackages = true
     this.#deps.onChange()
@@ -425,7 +441,11 @@ export class HomeMailbox {
         await federation.ask(address, { kind: 'leave-ring-number', place: target }, share)
       return hasRings
     }
-    const leaving = federation.withMember({ nodeKey: this.node }, this.#requestDeadline(), leave)
+    const leaving = federation.withMemberNode(
+      { nodeKey: this.node },
+      this.#requestDeadline(),
+      leave,
+    )
     const isAccepted = await leaving.catch((error: unknown) => {
       // A refusal only disables push notifications. The session continues.
       const isRefused = error instanceof ClientError && error.code === 'refused'
@@ -440,12 +460,19 @@ export class HomeMailbox {
   #publishContactTokens(): Promise<void> {
     const { federation } = this.#deps.context
     const ask: ExchangeTokens = (tokens) =>
-      federation.withMember({ nodeKey: this.node }, this.#requestDeadline(), async (node, share) => {
-        if (!node.knowsWords) return undefined
-        return (await federation.ask(node.address, { kind: 'contact-words', words: tokens }, share))
-          .body
-      })
-    return this.#contactTokens.leave(this.#nowMs, ask, { isOnlyDevice: this.#deps.isOnlyDevice })
+      federation.withMemberNode(
+        { nodeKey: this.node },
+        this.#requestDeadline(),
+        async (node, share) => {
+          if (!node.knowsWords) return undefined
+          return (
+            await federation.ask(node.address, { kind: 'contact-words', words: tokens }, share)
+          ).body
+        },
+      )
+    return this.#contactTokens.syncWithNode(this.#nowMs, ask, {
+      isOnlyDevice: this.#deps.isOnlyDevice,
+    })
   }
 
   /** Fetches the envelopes in the mailbox page by page, and acknowledges them. */
@@ -453,10 +480,10 @@ export class HomeMailbox {
     this.#fetchedAtMs = this.#nowMs
     this.#due.fetchMs = this.#nowMs + this.#deps.timings.fetchMs
     try {
-      await this.#waiters.serve(async () => {
+      await this.#waiters.runFetchForWaiters(async () => {
         const isEmpty = this.#isEmpty
         this.#isEmpty = false
-        const { taken, rejected, isMore } = await this.#reader.read(isEmpty)
+        const { taken, rejected, isMore } = await this.#reader.fetchAndAcknowledge(isEmpty)
         this.#isRead ||= !isMore && rejected === 0
         await this.#reportMailboxReadTime()
         // Key packages are published before the fetch resolves, so that a client that fetches and exits can be
@@ -466,9 +493,9 @@ export class HomeMailbox {
         // The fetch has shown that the session works.
         this.#failures = 0
         this.#silentSinceMs = undefined
-        if (rejected > 0) this.rejected()
+        if (rejected > 0) this.scheduleFetchAfterRejection()
         else this.#rejections = 0
-        if (isMore && taken > 0) this.hint()
+        if (isMore && taken > 0) this.scheduleFetch()
         return taken
       })
       if (this.#contactTokens.isSyncDue(this.#nowMs)) await this.#publishContactTokens()

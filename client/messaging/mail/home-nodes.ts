@@ -19,10 +19,11 @@ export async function withNodeByKey<T>(
   operation: (node: IntroducedNode, deadline: Deadline) => Promise<T>,
 ): Promise<T> {
   const attempt = () => {
-    const share = federation.soon(federation.share(deadline, among))
-    return federation.withMember({ nodeKey }, share, operation)
+    const share = federation.quickRequestDeadline(federation.deadlineShareForNode(deadline, among))
+    return federation.withMemberNode({ nodeKey }, share, operation)
   }
-  const seek = () => findNewAddress(federation, nodeKey, federation.share(deadline, among))
+  const seek = () =>
+    findNewAddress(federation, nodeKey, federation.deadlineShareForNode(deadline, among))
   if (federation.addressOf(nodeKey) === undefined) await seek()
   try {
     return await attempt()

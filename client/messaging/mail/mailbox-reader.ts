@@ -60,7 +60,7 @@ export class MailboxReader {
   }
 
   /** Calls `onMissing` if the next fetch does not return this envelope. */
-  expect(messageId: Uint8Array, onMissing: () => void): void {
+  expectInNextFetch(messageId: Uint8Array, onMissing: () => void): void {
     if (this.#expected.size >= acknowledgementsMax) onMissing()
     else this.#expected.set(bytesToHex(messageId), onMissing)
   }
@@ -83,7 +83,7 @@ export class MailboxReader {
    * Fetches the envelopes in the mailbox, and acknowledges them.
    * @param isEmpty Whether the login has just reported an empty mailbox. No Fetch is sent then.
    */
-  async read(isEmpty: boolean): Promise<FetchResult> {
+  async fetchAndAcknowledge(isEmpty: boolean): Promise<FetchResult> {
     const expected = [...this.#expected.keys()]
     const result = isEmpty ? { taken: 0, rejected: 0, isMore: false } : await this.#fetchPages()
     this.reportMissing(expected)

@@ -5,9 +5,9 @@ import type { Context, OnlineLane } from '../../core/context.js'
 import {
   backgroundDeadline,
   type Deadline,
-  sleep,
-  resultWithinTimeout,
   remainingMs,
+  resultWithinTimeout,
+  sleep,
   withRetries,
 } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
@@ -72,7 +72,7 @@ async function prefetchLoginChallenges(
   const { homeNodes = [] } = (await memory.loadCertificate(name))?.registration ?? {}
   for (const address of homeNodes.map((nodeKey) => federation.introducedAddressOf(nodeKey))) {
     if (address !== undefined)
-      federation.challenges.prefetch(address, 'login', federation.soon(deadline))
+      federation.challenges.prefetch(address, 'login', federation.quickRequestDeadline(deadline))
   }
 }
 
@@ -124,11 +124,13 @@ class OpenMailbox implements Mailbox {
       context.onPushed('arrived', ({ message }) => {
         const isOffered =
           message !== undefined &&
-          incoming.offer(message, (outcome) => this.#arrangePushAcknowledgement(message.messageId, outcome))
-        if (!isOffered) for (const home of this.#homeMailboxes) home.hint()
+          incoming.offer(message, (outcome) =>
+            this.#arrangePushAcknowledgement(message.messageId, outcome),
+          )
+        if (!isOffered) for (const home of this.#homeMailboxes) home.scheduleFetch()
       }),
       context.onPushed('expiring', () => {
-        for (const home of this.#homeMailboxes) home.check()
+        for (const home of this.#homeMailboxes) home.scheduleSessionPing()
       }),
       context.onForeign((bytes) => {
         const envelope = readDirectEnvelope(bytes)
@@ -152,7 +154,9 @@ class OpenMailbox implements Mailbox {
 
   async fetch(deadline: Deadline): Promise<number> {
     const outcomes = await Promise.allSettled(
-      this.#homeMailboxes.map((home) => resultWithinTimeout(home.fetch(), remainingMs(deadline), deadline)),
+      this.#homeMailboxes.map((home) =>
+        resultWithinTimeout(home.fetch(), remainingMs(deadline), deadline),
+      ),
     )
     const counts = outcomes.flatMap((one) =>
       one.status === 'fulfilled' && one.value !== undefined ? [one.value] : [],
@@ -221,12 +225,13 @@ class OpenMailbox implements Mailbox {
     const homes = this.#homeMailboxes
     const first = homes.find(({ state }) => state.state === 'live')
     const hintOthers = () => {
-      for (const home of homes) if (home !== first) home.hint()
+      for (const home of homes) if (home !== first) home.scheduleFetch()
     }
-    if (outcome === 'rejected') for (const home of homes) home.rejected()
-    else if (homes.length === 1) first?.acknowledge(messageId, outcome === 'taken')
-    else if (first === undefined || outcome === 'known') for (const home of homes) home.hint()
-    else first.expect(messageId, hintOthers)
+    if (outcome === 'rejected') for (const home of homes) home.scheduleFetchAfterRejection()
+    else if (homes.length === 1) first?.acknowledgePushedEnvelope(messageId, outcome === 'taken')
+    else if (first === undefined || outcome === 'known')
+      for (const home of homes) home.scheduleFetch()
+    else first.fetchPushedEnvelope(messageId, hintOthers)
   }
 
   /** Opens the mailboxes at new home nodes, and closes those at former ones. */

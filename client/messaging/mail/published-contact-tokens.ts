@@ -41,7 +41,7 @@ export class PublishedContactTokens {
    * Forgets what the node was sent. Called after each login, since the node may have been restored from a backup, or
    * moved.
    */
-  forget(): void {
+  resetPublishedState(): void {
     this.#published = undefined
   }
 
@@ -57,7 +57,11 @@ export class PublishedContactTokens {
    * @param isOnlyDevice No other device can have published a token, so this one creates the first without asking.
    * @throws any error of `ask`, except refusals that do not concern our session
    */
-  async leave(nowMs: number, ask: ExchangeTokens, { isOnlyDevice = false } = {}): Promise<void> {
+  async syncWithNode(
+    nowMs: number,
+    ask: ExchangeTokens,
+    { isOnlyDevice = false } = {},
+  ): Promise<void> {
     const tokens = this.#tokens
     if (tokens === undefined) return
     this.#askedAtMs = nowMs

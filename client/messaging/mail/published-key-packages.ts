@@ -27,7 +27,7 @@ export class PublishedKeyPackages {
    * first batch along with that request.
    * @throws any error of `publish` or of the supply
    */
-  async fill(publish: PublishKeyPackages): Promise<void> {
+  async replenishIfLow(publish: PublishKeyPackages): Promise<void> {
     const lastResort = await this.#currentLastResort()
     const isNew = lastResort && this.#made === 0 && this.#supply.isNewAt?.(this.#node)
     const first = isNew ? await this.#createWithinDailyQuota(keyPackagesTarget) : []

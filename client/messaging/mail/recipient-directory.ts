@@ -34,7 +34,7 @@ export class LookupCache {
    * Caches a lookup result, and returns the newest known one. That stays the same object until there is a later
    * registration.
    */
-  keep(recipient: RecipientInfo): RecipientInfo {
+  cacheAndGetNewest(recipient: RecipientInfo): RecipientInfo {
     const earlier = this.#answers.get(recipient.name)?.addressee
     // Concurrent lookups can finish out of order: client/core only refuses results older than what it had verified when
     // each began.
@@ -74,7 +74,10 @@ export function createRecipientDirectory(context: Context): RecipientDirectory {
   const names = new LookupCache(context.clock)
   const lookups = new SharedWork<RecipientInfo>()
 
-  async function lookUpNewestRegistration(name: string, deadline: Deadline): Promise<RecipientInfo> {
+  async function lookUpNewestRegistration(
+    name: string,
+    deadline: Deadline,
+  ): Promise<RecipientInfo> {
     const found = await context.about(name, deadline, (about) => lookup(about, name, deadline))
     if (found.status === 'pending') {
       throw new ClientError('pending', `'${name}' is being registered right now.`)
@@ -86,7 +89,15 @@ export function createRecipientDirectory(context: Context): RecipientDirectory {
     const { registration } = found.certificate
     const { sequence, issuedAtMs, ownerKey, homeNodes } = registration
     const devices = keysAllowedToLogIn(registration)
-    return names.keep({ name, sequence, issuedAtMs, ownerKey, devices, homeNodes, registration })
+    return names.cacheAndGetNewest({
+      name,
+      sequence,
+      issuedAtMs,
+      ownerKey,
+      devices,
+      homeNodes,
+      registration,
+    })
   }
 
   return {
@@ -95,7 +106,7 @@ export function createRecipientDirectory(context: Context): RecipientDirectory {
       // A cached "not registered" is not reused, because the name may have been registered since.
       if (known?.addressee !== undefined && known.ageMs < recipientCacheMaxAgeMs)
         return known.addressee
-      return lookups.run(name, deadline, (own) => lookUpNewestRegistration(name, own))
+      return lookups.joinOrStart(name, deadline, (own) => lookUpNewestRegistration(name, own))
     },
     findNewest: lookUpNewestRegistration,
     remembered: (name) => names.get(name),

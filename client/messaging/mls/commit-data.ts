@@ -25,7 +25,12 @@ export function encodeCommitData({
 
 export function decodeCommitData(bytes: Uint8Array): CommitData {
   try {
-    const { unlisted, roles } = decodeCanonical(wire.CommitData, bytes, rolesBytesMax, 'Commit data')
+    const { unlisted, roles } = decodeCanonical(
+      wire.CommitData,
+      bytes,
+      rolesBytesMax,
+      'Commit data',
+    )
     const claim = roles?.length ? decodeRoleClaim(roles) : undefined
     return { claim, unlistedLeaves: [...(unlisted ?? [])] }
   } catch (error) {

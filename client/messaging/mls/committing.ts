@@ -12,14 +12,14 @@ import { expectAddProposalsValid } from './check-additions.js'
 import { encodeCommitData } from './commit-data.js'
 import { CertificationUnknown, type DeviceMlsEngine } from './engine.js'
 import {
-  runAndMarkGroupSpent,
   decodeGroup,
   encodeGroup,
-  type MlsGroupHandle,
   type GroupState,
-  requireUnspentState,
+  type MlsGroupHandle,
   memberFromLeaf,
   membersOf,
+  requireUnspentState,
+  runAndMarkGroupSpent,
 } from './group.js'
 import { capabilities, decodeKeyPackage } from './key-packages.js'
 import { rolesAfterCommit } from './role-transition.js'

@@ -95,7 +95,12 @@ export function createMlsSignatureProvider(signer: Signer): MlsSignature {
       const signature = derSignatureToCompact(der)
       const key = compressedKey(publicKey) && (await importVerificationKey(publicKey))
       if (key === undefined || signature === undefined) return false
-      return crypto.subtle.verify(ecdsa, key, copyToArrayBuffer(signature), copyToArrayBuffer(message))
+      return crypto.subtle.verify(
+        ecdsa,
+        key,
+        copyToArrayBuffer(signature),
+        copyToArrayBuffer(message),
+      )
     },
     async keygen() {
       throw new Error('A device signs with the key of its registration, never with another.')

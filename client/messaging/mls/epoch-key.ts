@@ -41,7 +41,10 @@ export function epochAuthenticator(group: MlsGroupHandle): Uint8Array {
   return requireUnspentState(group).keySchedule.epochAuthenticator
 }
 
-export async function deriveEpochKeyPair(engine: DeviceMlsEngine, group: MlsGroupHandle): Promise<EpochKey> {
+export async function deriveEpochKeyPair(
+  engine: DeviceMlsEngine,
+  group: MlsGroupHandle,
+): Promise<EpochKey> {
   const seed = await exportEpochSecret(engine, group, label, seedBytes)
   const privateKey = p256PrivateKey(seed)
   return { publicKey: p256Signer(privateKey).publicKey, opener: createHpkeOpener(privateKey) }

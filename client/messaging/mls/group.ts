@@ -6,7 +6,7 @@ import { expectLength } from '../../../proto/codec.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupIdBytes, keyPackageLifetimeMsMax } from '../../../proto/limits.js'
 import { compressedKey } from './device-signatures.js'
-import { nameFromCredential, type DeviceMlsEngine } from './engine.js'
+import { type DeviceMlsEngine, nameFromCredential } from './engine.js'
 import { encodeState } from './group-encoding.js'
 import {
   encodeGroupMetadata,
@@ -210,7 +210,10 @@ export function decodeGroup(engine: DeviceMlsEngine, bytes: Uint8Array): MlsGrou
  * Returns a fresh `Group` value that shares this one's state. The caller must be sure that the original is never used
  * again.
  */
-export function newHandleSharingState(engine: DeviceMlsEngine, group: MlsGroupHandle): MlsGroupHandle {
+export function newHandleSharingState(
+  engine: DeviceMlsEngine,
+  group: MlsGroupHandle,
+): MlsGroupHandle {
   return { mls: { ...requireUnspentState(group), clientConfig: engine.config } }
 }
 
@@ -219,7 +222,8 @@ export function newHandleSharingState(engine: DeviceMlsEngine, group: MlsGroupHa
  * replaced.
  */
 export function wipeGroupSecrets(group: MlsGroupHandle): void {
-  const { keySchedule, secretTree, privatePath, historicalReceiverData } = requireUnspentState(group)
+  const { keySchedule, secretTree, privatePath, historicalReceiverData } =
+    requireUnspentState(group)
   spent.add(group)
   for (const secret of Object.values(keySchedule)) if (secret instanceof Uint8Array) secret.fill(0)
   for (const key of Object.values(privatePath.privateKeys)) key.fill(0)

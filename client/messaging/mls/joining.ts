@@ -32,7 +32,7 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupIdBytes } from '../../../proto/limits.js'
 import { CertificationUnknown, type DeviceMlsEngine, isOwnLeaf, suiteName } from './engine.js'
-import { type MlsGroupHandle, type Member, memberAt } from './group.js'
+import { type Member, type MlsGroupHandle, memberAt } from './group.js'
 import { groupMetadataOf } from './group-metadata.js'
 import { decodeKeyPackage, decodePrivateKeyPackage, type OwnKeyPackage } from './key-packages.js'
 import { rolesIn } from './roles.js'
@@ -97,7 +97,14 @@ async function joinFromDecodedWelcome(
   expectOurContext(groupContext)
   await expectValidTree(engine, tree, groupContext, isCheckDeferred)
   const inviter = await verifyGroupInfoSigner(engine, groupInfo, tree)
-  const privatePath = await derivePrivatePathKeys(engine, tree, inviter, keyPackage, secrets, pathSecret)
+  const privatePath = await derivePrivatePathKeys(
+    engine,
+    tree,
+    inviter,
+    keyPackage,
+    secrets,
+    pathSecret,
+  )
   const [keySchedule, encryptionSecret] = await deriveKeySchedule(
     joinerSecret,
     noPsk,
@@ -134,7 +141,11 @@ function expectOurContext(context: GroupContext): void {
   }
 }
 
-async function verifyGroupInfoSigner(engine: DeviceMlsEngine, groupInfo: GroupInfo, tree: RatchetTree): Promise<Member> {
+async function verifyGroupInfoSigner(
+  engine: DeviceMlsEngine,
+  groupInfo: GroupInfo,
+  tree: RatchetTree,
+): Promise<Member> {
   const node = tree[groupInfo.signer * 2]
   const signer = memberAt(tree, groupInfo.signer)
   if (signer === undefined || node?.nodeType !== 'leaf') throw new Error('Nobody signed it.')

@@ -15,7 +15,12 @@ import { expectLength } from '../../../proto/codec.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { keyPackageBytesMax, keyPackageLifetimeMsMax } from '../../../proto/limits.js'
 import { compressedKey } from './device-signatures.js'
-import { nameFromCredential, type DeviceMlsEngine, credentialFromName, suiteName } from './engine.js'
+import {
+  credentialFromName,
+  type DeviceMlsEngine,
+  nameFromCredential,
+  suiteName,
+} from './engine.js'
 import { groupMetadataType } from './group-metadata.js'
 import { rolesType } from './roles.js'
 
@@ -243,7 +248,8 @@ export function decodeKeyPackage(bytes: Uint8Array): KeyPackage {
   }
   const keyPackage = decodedOrUndefined(bytes)
   if (keyPackage === undefined) throw unusableKeyPackageError('it is not in its one exact encoding')
-  if (keyPackage.cipherSuite !== suiteName) throw unusableKeyPackageError('it is of another cipher suite')
+  if (keyPackage.cipherSuite !== suiteName)
+    throw unusableKeyPackageError('it is of another cipher suite')
   return keyPackage
 }
 

@@ -24,13 +24,13 @@ import { decodeCommitData } from './commit-data.js'
 import { compressedKey } from './device-signatures.js'
 import { CertificationUnknown, type DeviceMlsEngine, keyRetentionLimitsFor } from './engine.js'
 import {
-  runAndMarkGroupSpent,
-  type MlsGroupHandle,
   type GroupState,
   type Member,
+  type MlsGroupHandle,
   memberAt,
   memberFromLeaf,
   membersOf,
+  runAndMarkGroupSpent,
   wipeSecretTree,
 } from './group.js'
 import { rolesAfterCommit } from './role-transition.js'
@@ -129,7 +129,11 @@ export function encryptApplicationMessage(
  * save the new group and the message in one transaction.
  * @throws any error of `isCertified`. The group is then unchanged.
  */
-export function decryptAndVerifyMessage(engine: DeviceMlsEngine, group: MlsGroupHandle, bytes: Uint8Array): Promise<ReceiveResult> {
+export function decryptAndVerifyMessage(
+  engine: DeviceMlsEngine,
+  group: MlsGroupHandle,
+  bytes: Uint8Array,
+): Promise<ReceiveResult> {
   const run = (state: ClientState) => decodeAndDecryptMessage(engine, state, bytes)
   return runAndMarkGroupSpent(group, run, (received) => !('group' in received))
 }
@@ -146,7 +150,8 @@ async function decodeAndDecryptMessage(
   const { groupId, epoch, contentType } = privateMessage
   if (!equalBytes(groupId, state.groupContext.groupId))
     return undecryptableResult('It belongs to another group.')
-  if (state.groupActiveState.kind !== 'active') return undecryptableResult('This device was removed.')
+  if (state.groupActiveState.kind !== 'active')
+    return undecryptableResult('This device was removed.')
   if (contentType === 'proposal') return undecryptableResult('It is a proposal without a commit.')
   const { epoch: currentEpoch } = state.groupContext
   if (epoch > currentEpoch) return { kind: 'future-epoch', epoch: Number(epoch) }
@@ -282,7 +287,12 @@ async function receiveCommit(
     ...state,
     clientConfig: { ...state.clientConfig, authService: acceptAllCredentials },
   }
-  await expectAddProposalsValid(engine.suite, accepting, await decryptCommitProposals(engine, state, message), sender)
+  await expectAddProposalsValid(
+    engine.suite,
+    accepting,
+    await decryptCommitProposals(engine, state, message),
+    sender,
+  )
   const result = await processPrivateMessage(
     accepting,
     message,

@@ -15,7 +15,10 @@ const label = 'rookery order'
  * Returns the slot for the next commit. Two commits for one epoch must compete for the same slot. So while any device's
  * client lacks support for secret ids, all members use the group's id and the number of the epoch instead.
  */
-export async function nextCommitOrder(engine: DeviceMlsEngine, group: MlsGroupHandle): Promise<CommitOrder> {
+export async function nextCommitOrder(
+  engine: DeviceMlsEngine,
+  group: MlsGroupHandle,
+): Promise<CommitOrder> {
   const { ratchetTree, groupContext } = requireUnspentState(group)
   const allSupportSecretIds = ratchetTree.every(
     (node) => node?.nodeType !== 'leaf' || !lacksSecretOrders(node.leaf),

@@ -41,7 +41,11 @@ async function encrypt(
   associated: Uint8Array,
   plain: Uint8Array,
 ): Promise<Uint8Array> {
-  const [iv, data, aad] = [copyToArrayBuffer(nonce), copyToArrayBuffer(plain), copyToArrayBuffer(associated)]
+  const [iv, data, aad] = [
+    copyToArrayBuffer(nonce),
+    copyToArrayBuffer(plain),
+    copyToArrayBuffer(associated),
+  ]
   return new Uint8Array(await aesGcmContextFor(key).seal(iv, data, aad))
 }
 
@@ -51,7 +55,11 @@ async function decrypt(
   associated: Uint8Array,
   sealed: Uint8Array,
 ): Promise<Uint8Array> {
-  const [iv, data, aad] = [copyToArrayBuffer(nonce), copyToArrayBuffer(sealed), copyToArrayBuffer(associated)]
+  const [iv, data, aad] = [
+    copyToArrayBuffer(nonce),
+    copyToArrayBuffer(sealed),
+    copyToArrayBuffer(associated),
+  ]
   return new Uint8Array(await aesGcmContextFor(key).open(iv, data, aad))
 }
 

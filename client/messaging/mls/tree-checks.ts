@@ -15,7 +15,7 @@ import { treeHashRoot } from 'ts-mls/treeHash.js'
 import { directPath, isLeaf, leafWidth, toNodeIndex } from 'ts-mls/treemath.js'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
-import { nameFromCredential, type DeviceMlsEngine } from './engine.js'
+import { type DeviceMlsEngine, nameFromCredential } from './engine.js'
 import { memberFromLeaf } from './group.js'
 import { groupMetadataType } from './group-metadata.js'
 
@@ -108,7 +108,12 @@ function expectValidTreeLayout(tree: RatchetTree): void {
 }
 
 /** Checks that a leaf which is unmerged at a parent lies below it, and is unmerged at every parent between the two. */
-function expectUnmergedAlongPath(tree: RatchetTree, leaf: number, parent: number, width: number): void {
+function expectUnmergedAlongPath(
+  tree: RatchetTree,
+  leaf: number,
+  parent: number,
+  width: number,
+): void {
   const leafNode = toNodeIndex(leaf * 2)
   const path = leaf < width ? directPath(leafNode, width) : []
   const below = path.indexOf(toNodeIndex(parent))

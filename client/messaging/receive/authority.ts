@@ -8,7 +8,12 @@ import type { Content } from '../content/content.js'
 import { isValidTitle } from '../content/group-title.js'
 import { hasKey, memberDevicesOf } from '../groups/group-states.js'
 import { removedAtMs, unlistedAtMs } from '../groups/removed-senders.js'
-import { type Action, hasPermission, isAdmin, mayRecreateGroup } from '../groups/roles/permissions.js'
+import {
+  type Action,
+  hasPermission,
+  isAdmin,
+  mayRecreateGroup,
+} from '../groups/roles/permissions.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { removalGraceMs } from '../runtime/timings.js'
@@ -60,8 +65,13 @@ export interface ReceivedContent {
  * Checks a content against the rules, and against the time at which its sender lost the right to send.
  * @throws LookupNeeded
  */
-export function checkSenderMaySendContent(deps: MessengerDeps, reading: RowReader, arrival: ReceivedContent): Verdict {
-  if (!isAllowedByContentRule(deps, reading, arrival) || !isInRange(reading, arrival)) return 'refused'
+export function checkSenderMaySendContent(
+  deps: MessengerDeps,
+  reading: RowReader,
+  arrival: ReceivedContent,
+): Verdict {
+  if (!isAllowedByContentRule(deps, reading, arrival) || !isInRange(reading, arrival))
+    return 'refused'
   const endMs = isOpenToFormerMembers(arrival)
     ? (unlistedAtMs(deps, reading, arrival.sender) ?? Number.POSITIVE_INFINITY)
     : authorityEndMs(deps, reading, arrival)

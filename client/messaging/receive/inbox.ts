@@ -7,7 +7,7 @@ import { bytesToHex, concatBytes } from '../../../proto/basics/bytes.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import { ClientError } from '../../core/errors.js'
 import { decodeInner } from '../content/inner-message.js'
-import { clampedArrivalTimeMs, addSystemMessage } from '../conversations/history.js'
+import { addSystemMessage, clampedArrivalTimeMs } from '../conversations/history.js'
 import { openEnvelope } from '../envelope/envelope.js'
 import {
   appendUnconfirmedCommit,
@@ -31,10 +31,10 @@ import { handleRefusedCommit } from '../groups/roles/role-effects.js'
 import { handleWelcome } from '../groups/welcomes.js'
 import type { ReceivedEnvelope as Arrived } from '../mail/mail.js'
 import {
+  decryptAndVerifyMessage,
   type MlsMessageHeader,
   type ReceivedCommit,
   readMessageHeader,
-  decryptAndVerifyMessage,
 } from '../mls/messages.js'
 import { seenEnvelopesMax, waitingMax, waitingPerGroupMax } from '../runtime/limits.js'
 import {
@@ -141,7 +141,7 @@ async function decryptIncomingEnvelope(
   if (inner?.kind !== 'mls' || facts === undefined) {
     const sentence = 'You received a message that this version of Rookery cannot read.'
     await transactions.step(async (transaction) =>
-      transaction.tell({ kind: 'warning', code: 'unreadable', sentence }),
+      transaction.emitAfterCommit({ kind: 'warning', code: 'unreadable', sentence }),
     )
     return undefined
   }
@@ -155,7 +155,7 @@ function markEnvelopeSeen(transaction: Transaction, key: string): void {
   // Old rows are pruned about every 256 numbers. Two remainders count, because an envelope and its message use a number
   // each, so those of envelopes may all be odd.
   if (place % 256 < 2 && place > seenEnvelopesMax) {
-    transaction.removeBelow('seen', seenPartition, place - seenEnvelopesMax)
+    transaction.removeBelowPosition('seen', seenPartition, place - seenEnvelopesMax)
   }
 }
 
@@ -221,7 +221,12 @@ async function handlePrivateMessage(
       }
       const sentence = `Could not decrypt a message: ${received.reason}`
       const conversation = row.conversation
-      return transaction.tell({ kind: 'warning', code: 'unreadable', sentence, conversation })
+      return transaction.emitAfterCommit({
+        kind: 'warning',
+        code: 'unreadable',
+        sentence,
+        conversation,
+      })
     }
     case 'old-epoch':
       if (isCommit) recheckOwnCommit(transaction, row.key)
@@ -328,7 +333,7 @@ function giveUpWaiting(deps: MessengerDeps, transaction: Transaction, row: Waiti
   if (conversation === undefined) return
   addSystemMessage(deps, transaction, { conversation, note: 'messages-lost', sender: deps.name })
   const sentence = 'A message could not be decrypted, because the keys for it never arrived.'
-  transaction.tell({ kind: 'warning', code: 'given-up', sentence, conversation })
+  transaction.emitAfterCommit({ kind: 'warning', code: 'given-up', sentence, conversation })
 }
 
 /**

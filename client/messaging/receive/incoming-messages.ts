@@ -32,7 +32,7 @@ import {
 import { conversationOf } from '../conversations/conversation-view.js'
 import { handleConversationCleared } from '../conversations/delete-conversation.js'
 import { storeEarlyReceipt } from '../conversations/early-receipts.js'
-import { recordDeliveryReport, addSystemMessage } from '../conversations/history.js'
+import { addSystemMessage, recordDeliveryReport } from '../conversations/history.js'
 import { handleTransferMessage } from '../conversations/history-transfers.js'
 import { handleReadReceipt, startOwnExpiry } from '../conversations/message-expiry.js'
 import { handleLifetime } from '../conversations/set-lifetime.js'
@@ -62,8 +62,8 @@ import { outboxKeyOf } from '../send/outgoing-envelopes.js'
 import { makeOwnCopiesDueWithin } from '../send/own-copies.js'
 import { announceUpdateSupport } from '../send/own-devices.js'
 import {
-  handleWithheldOrRefused,
   handleResendRequest,
+  handleWithheldOrRefused,
   resendWithheldBefore,
 } from '../send/withheld-messages.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
@@ -101,7 +101,7 @@ export async function handleApplicationMessage(
   if (isAccepted) stopTrackingDeviceWelcome(transaction, group.key, sender)
   const warnUnreadable = (sentence: string) => {
     const { conversation } = group
-    transaction.tell({ kind: 'warning', code: 'unreadable', sentence, conversation })
+    transaction.emitAfterCommit({ kind: 'warning', code: 'unreadable', sentence, conversation })
   }
   if (!isSenderVerified(deps, transaction, group, sender)) {
     return warnUnreadable(
@@ -133,7 +133,8 @@ export async function handleApplicationMessage(
   if (contactWord) storeContactToken(deps, transaction, sender.name, contactWord)
   const answersRejoinRequests = supportsMessageStates(received.group, sender.leafIndex)
   if (content.kind === 'decision') {
-    const handle = content.decision === 'cleared' ? handleConversationCleared : applyOwnDeviceDecision
+    const handle =
+      content.decision === 'cleared' ? handleConversationCleared : applyOwnDeviceDecision
     return handle(deps, transaction, group.conversation, content)
   }
   if (content.kind === 'history') {
@@ -241,7 +242,7 @@ async function handleInDeletedConversation(
   await handleText(deps, transaction, { ...context, conversation }, content)
   const now = transaction.find('conversations', key)
   if (now === undefined) return
-  transaction.tell({
+  transaction.emitAfterCommit({
     kind: 'group-changed',
     conversation: conversationOf(transaction, now, deps.name),
   })
@@ -417,7 +418,7 @@ async function handleGroupNote(
     putMemberNote(deps, transaction, context, { ...content, text: '' })
   const changed = conversationAfterGroupNote(deps, conversation, sender.name, content)
   transaction.put('conversations', changed)
-  transaction.tell({
+  transaction.emitAfterCommit({
     kind: 'group-changed',
     conversation: conversationOf(transaction, changed, deps.name),
   })

@@ -5,7 +5,11 @@ import type { EditContent, TextContent } from '../content/content.js'
 import { sanitiseFileName } from '../content/safe-file-name.js'
 import { findEarlyUpdates, storeEarlyUpdates } from '../conversations/early-message-updates.js'
 import { deliveryFromEarlyReceipt } from '../conversations/early-receipts.js'
-import { positionFromTimestamps, putChangedMessage, addMessageToHistory } from '../conversations/history.js'
+import {
+  addMessageToHistory,
+  positionFromTimestamps,
+  putChangedMessage,
+} from '../conversations/history.js'
 import {
   applicableLifetime,
   copyExpiryMs,
@@ -19,7 +23,11 @@ import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { markWithheldBy } from '../send/withheld-messages.js'
 import type { Delivery, HistoryRow, MessageVersion } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { countMessageUnlessWithheld, type MessageContext, receiptTargetOf } from './message-context.js'
+import {
+  countMessageUnlessWithheld,
+  type MessageContext,
+  receiptTargetOf,
+} from './message-context.js'
 import { scheduleReceipt, scheduleRefusedReceipt, withholdMessage } from './receipts.js'
 import { markRequestAccepted } from './requests-and-blocking.js'
 

@@ -10,7 +10,7 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { receiptIdsMax } from '../../../proto/limits.js'
 import { queueProfileIfNeeded } from '../contacts/send-profile.js'
 import type { Content } from '../content/content.js'
-import { loadMlsState, groupForSendingReceipts } from '../groups/group-states.js'
+import { groupForSendingReceipts, loadMlsState } from '../groups/group-states.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { heldIdsMax, resendRequestsMax } from '../runtime/limits.js'
 import { clampDueTime, type MessengerDeps } from '../runtime/messenger-deps.js'
@@ -51,7 +51,10 @@ export function scheduleReceipt(
   // The id joins a pending receipt and keeps its due time, unless the sender needs a quick answer.
   const earlierAtMs = before?.dueAtMs ?? randomDueAtMs
   const dueAtMs = isUrgent ? Math.min(earlierAtMs, randomDueAtMs) : earlierAtMs
-  transaction.put('owed', receiptRowWithAddedId(before, target, { key: `${conversation}/${sender}`, dueAtMs }))
+  transaction.put(
+    'owed',
+    receiptRowWithAddedId(before, target, { key: `${conversation}/${sender}`, dueAtMs }),
+  )
   stopRequestingResend(transaction, target)
 }
 
@@ -85,9 +88,15 @@ export function withholdMessage(
   const before = transaction.find('owed', key)
   const randomDueAtMs = clock.nowMs() + randomDelayMs(timings.receiptDelayMs, random)
   const dueAtMs = before?.dueAtMs ?? randomDueAtMs
-  transaction.put('owed', { ...receiptRowWithAddedId(before, target, { key, dueAtMs }), about: 'held' })
+  transaction.put('owed', {
+    ...receiptRowWithAddedId(before, target, { key, dueAtMs }),
+    about: 'held',
+  })
   const laterKey = resendRequestRowKey(conversation, name)
-  const row = receiptRowWithAddedId(transaction.find('owed', laterKey), target, { key: laterKey, dueAtMs: 0 })
+  const row = receiptRowWithAddedId(transaction.find('owed', laterKey), target, {
+    key: laterKey,
+    dueAtMs: 0,
+  })
   const isDeleted = transaction.find('conversations', conversation) === undefined
   const about = isDeleted ? 'deleted' : 'wanted-later'
   transaction.put('owed', { ...row, ids: row.ids.slice(-heldIdsMax), about })
@@ -104,7 +113,11 @@ export function rememberForRequest(
   const key = resendRequestRowKey(target.conversation, target.sender)
   const before = transaction.find('owed', key)
   const about = before?.about ?? 'deleted'
-  transaction.put('owed', { ...before, ...receiptRowWithAddedId(before, target, { key, dueAtMs: 0 }), about })
+  transaction.put('owed', {
+    ...before,
+    ...receiptRowWithAddedId(before, target, { key, dueAtMs: 0 }),
+    about,
+  })
 }
 
 /** Schedules a `refused` receipt for a message that this client cannot show. */
@@ -117,7 +130,10 @@ export function scheduleRefusedReceipt(
   const key = `${target.conversation}/${target.sender}/refused`
   const before = transaction.find('owed', key)
   const randomDueAtMs = clock.nowMs() + randomDelayMs(timings.receiptDelayMs, random)
-  const row = receiptRowWithAddedId(before, target, { key, dueAtMs: before?.dueAtMs ?? randomDueAtMs })
+  const row = receiptRowWithAddedId(before, target, {
+    key,
+    dueAtMs: before?.dueAtMs ?? randomDueAtMs,
+  })
   transaction.put('owed', { ...row, about: 'refused' })
 }
 
@@ -142,7 +158,11 @@ function resendRequestRowKey(conversation: string, name: string): string {
  * Whether messages of a name are already withheld in a conversation. Later ones are then withheld too, so that none
  * overtakes them.
  */
-export function hasWithheldMessagesFrom(reading: RowReader, conversation: string, name: string): boolean {
+export function hasWithheldMessagesFrom(
+  reading: RowReader,
+  conversation: string,
+  name: string,
+): boolean {
   return reading.find('owed', resendRequestRowKey(conversation, name))?.about === 'wanted-later'
 }
 
@@ -272,7 +292,10 @@ async function sendResendRequest(
     if (group === undefined || !(await canReceiveReceipt(deps, transaction, group, pending))) return
     const some = ids.slice(asked, asked + receiptIdsMax)
     const content = { kind: 'text-state', state: 'wanted', ids: some } as const
-    await encryptAndQueueContent(deps, transaction, group, content, { names: [name], isExpendable: true })
+    await encryptAndQueueContent(deps, transaction, group, content, {
+      names: [name],
+      isExpendable: true,
+    })
   }
 }
 

@@ -79,7 +79,7 @@ export function markRequestAccepted(
   const after = acceptRowAndRequestWithheld(deps, transaction, before)
   transaction.put('conversations', after)
   const conversation = conversationOf(transaction, after, deps.name)
-  transaction.tell({ kind: 'group-changed', conversation })
+  transaction.emitAfterCommit({ kind: 'group-changed', conversation })
   return true
 }
 
@@ -104,7 +104,8 @@ export function acceptRowAndRequestWithheld(
   requestResendOfWithheld(deps, transaction, before.key)
   const name = before.key.slice(1)
   // The stranger's profile becomes visible with the acceptance.
-  if (transaction.find('profiles', name)?.said) transaction.tell({ kind: 'profile-changed', name })
+  if (transaction.find('profiles', name)?.said)
+    transaction.emitAfterCommit({ kind: 'profile-changed', name })
   return { ...before, standing: 'open', requestTexts: 0 }
 }
 
@@ -152,7 +153,7 @@ export async function handleDeclinedElsewhere(
   key: string,
 ): Promise<void> {
   await removeMessageRequestRows(transaction, key)
-  transaction.tell({ kind: 'conversation-deleted', conversation: key })
+  transaction.emitAfterCommit({ kind: 'conversation-deleted', conversation: key })
 }
 
 async function removeMessageRequestRows(transaction: Transaction, key: string): Promise<void> {
@@ -195,7 +196,14 @@ export function blockName(deps: MessengerDeps, name: string): Promise<Contact> {
     if (isInOurGroups(transaction, name)) pinOwnerKeyIfNewContact(deps, transaction, name)
     const atMs = deps.timeMs()
     const contact = setBlocked(transaction, name, { isBlocked: true, blockedAtMs: atMs })
-    await syncDecisionToOwnDevices(deps, transaction, directConversationKey(name), 'blocked', name, atMs)
+    await syncDecisionToOwnDevices(
+      deps,
+      transaction,
+      directConversationKey(name),
+      'blocked',
+      name,
+      atMs,
+    )
     pauseWithheldRequests(transaction, directConversationKey(name))
     const requests = transaction.list('conversations').filter(({ key, inviter }) => {
       return key === directConversationKey(name) || inviter === name
@@ -220,7 +228,14 @@ export function unblockName(deps: MessengerDeps, name: string): Promise<Contact>
   return deps.transactions.step(async (transaction) => {
     const atMs = deps.timeMs()
     const contact = setBlocked(transaction, name, { isBlocked: false, blockedAtMs: atMs })
-    await syncDecisionToOwnDevices(deps, transaction, directConversationKey(name), 'unblocked', name, atMs)
+    await syncDecisionToOwnDevices(
+      deps,
+      transaction,
+      directConversationKey(name),
+      'unblocked',
+      name,
+      atMs,
+    )
     requestResendOfWithheld(deps, transaction, directConversationKey(name))
     return contact
   })
@@ -274,7 +289,7 @@ async function revertToRequest(
   const after = { ...others, standing, requestTexts: texts.length, requestCharacters, ...inviter }
   transaction.put('conversations', after)
   const conversation = conversationOf(transaction, after, deps.name)
-  transaction.tell({ kind: 'group-changed', conversation })
+  transaction.emitAfterCommit({ kind: 'group-changed', conversation })
 }
 
 /**
@@ -301,7 +316,8 @@ async function discardRequestUntil(
     markWithheldDeleted(transaction, key)
   }
   const contact = transaction.find('contacts', key.slice(1))
-  if (contact) transaction.tell({ kind: 'contact-changed', contact: contactFromRow(contact) })
+  if (contact)
+    transaction.emitAfterCommit({ kind: 'contact-changed', contact: contactFromRow(contact) })
 }
 
 function setBlocked(
@@ -317,7 +333,7 @@ function setBlocked(
   transaction.put('contacts', after)
   if (isBlocked) removeRejectedContactProfile(transaction, name)
   const shown = contactFromRow(after)
-  if (before !== isBlocked) transaction.tell({ kind: 'contact-changed', contact: shown })
+  if (before !== isBlocked) transaction.emitAfterCommit({ kind: 'contact-changed', contact: shown })
   return shown
 }
 

@@ -46,7 +46,9 @@ export function newRequestDeadline({ clock, timings, signal }: MessengerDeps): D
 /** Returns when to retry an operation that has failed this number of times. */
 export function retryAtMs(deps: MessengerDeps, attempts: number): number {
   const { clock, timings, random } = deps
-  return clock.nowMs() + jitteredBackoffMs(attempts, timings.repeatFromMs, timings.repeatMaxMs, random)
+  return (
+    clock.nowMs() + jitteredBackoffMs(attempts, timings.repeatFromMs, timings.repeatMaxMs, random)
+  )
 }
 
 /** Whether at least one of our home nodes is currently reachable. */

@@ -54,7 +54,7 @@ export class NameCache {
    * Returns the cached registration of a name, or undefined if the name is not registered.
    * @throws LookupNeeded
    */
-  known(name: string): RecipientInfo | undefined {
+  cachedRegistrationOf(name: string): RecipientInfo | undefined {
     const answer = this.#deps.mail.remembered(name)
     if (answer === undefined || answer.ageMs > lookupResultMaxAgeMs) throw new LookupNeeded(name)
     const { addressee } = answer
@@ -66,8 +66,8 @@ export class NameCache {
    * Whether the newest registration lists the device.
    * @throws LookupNeeded
    */
-  isListed(name: string, deviceKey: Uint8Array): boolean {
-    const addressee = this.known(name)
+  isDeviceListed(name: string, deviceKey: Uint8Array): boolean {
+    const addressee = this.cachedRegistrationOf(name)
     if (addressee?.devices.some((device) => equalBytes(device, deviceKey))) return true
     const askedMs = this.#freshLookupAtMs.get(name) ?? Number.NEGATIVE_INFINITY
     if (this.#deps.clock.elapsedMs() - askedMs > unlistedTrustMs)
@@ -81,7 +81,8 @@ export class NameCache {
    * @throws LookupNeeded
    */
   hasDroppedDevice(name: string, deviceKey: Uint8Array): boolean {
-    if (!this.known(name)?.devices.some((device) => equalBytes(device, deviceKey))) return true
+    if (!this.cachedRegistrationOf(name)?.devices.some((device) => equalBytes(device, deviceKey)))
+      return true
     const ageMs = this.#deps.mail.remembered(name)?.ageMs ?? 0
     if (ageMs > unlistedTrustMs) throw new LookupNeeded(name, { isFresh: true })
     return false
@@ -97,7 +98,7 @@ export class NameCache {
    * Looks a name up, and passes the result to `onAnswer`.
    * @throws ClientError `unknown-name`, and the errors of node requests
    */
-  async ask(
+  async lookUpAndNotify(
     name: string,
     deadline: Deadline,
     { isFresh = false }: RecipientLookupOptions = {},

@@ -5,7 +5,7 @@ import { ClientError } from '../../core/errors.js'
 import type { RecipientLookupOptions } from '../mail/mail.js'
 import type { Transaction } from '../store/transactions.js'
 import { stepLookupsMax } from './limits.js'
-import { newRequestDeadline, type MessengerDeps } from './messenger-deps.js'
+import { type MessengerDeps, newRequestDeadline } from './messenger-deps.js'
 import { LookupNeeded } from './name-cache.js'
 
 /**
@@ -39,7 +39,7 @@ export async function lookUpIfRegistered(
   options?: RecipientLookupOptions,
 ): Promise<void> {
   try {
-    await nameCache.ask(name, deadline, options)
+    await nameCache.lookUpAndNotify(name, deadline, options)
   } catch (error) {
     if (!(error instanceof ClientError && error.code === 'unknown-name')) throw error
   }

@@ -54,7 +54,7 @@ export class WorkQueues {
   }
 
   /** Starts the queues that are due, and sets a timer for the next one. */
-  wake(): void {
+  startDueQueues(): void {
     if (this.#isClosed) return
     this.#cancelTimer?.()
     this.#cancelTimer = undefined
@@ -77,7 +77,7 @@ export class WorkQueues {
     const delayMs = Math.min(nextMs - nowMs, 3_600_000)
     this.#cancelTimer = clock.startTimer(delayMs, () => {
       this.#starts = 0
-      this.wake()
+      this.startDueQueues()
     })
   }
 
@@ -106,7 +106,7 @@ export class WorkQueues {
       this.#deps.clock.startTimer(yieldMs, () => {
         this.#starts = 0
         this.#yielding = undefined
-        this.wake()
+        this.startDueQueues()
         resolve()
       })
     })
@@ -124,7 +124,7 @@ export class WorkQueues {
       })
       .finally(() => {
         this.#running.delete(queue)
-        this.wake()
+        this.startDueQueues()
       })
     this.#running.set(queue, running)
   }

@@ -46,7 +46,8 @@ export function requireRecipients(
 ): readonly string[] {
   const isPair = conversation.startsWith('@')
   const group = activeGroupOf(transaction, transaction.find('conversations', conversation))
-  const members = group === undefined ? [] : recipientNamesWithOwn(group).filter((one) => one !== name)
+  const members =
+    group === undefined ? [] : recipientNamesWithOwn(group).filter((one) => one !== name)
   const names = isPair ? [conversation.slice(1)] : members
   assertKeysTrusted(transaction, names)
   if (isPair) assertNotBlocked(transaction, conversation.slice(1))
@@ -57,7 +58,11 @@ export function requireRecipients(
  * Sets the user's reaction to a message.
  * @param emoji An empty string removes the reaction.
  */
-export function setOwnReaction(deps: MessengerDeps, key: string, emoji: string): Promise<HistoryRow> {
+export function setOwnReaction(
+  deps: MessengerDeps,
+  key: string,
+  emoji: string,
+): Promise<HistoryRow> {
   return deps.transactions.step(async (transaction) => {
     const row = await requireUpdatableMessage(transaction, key)
     const { conversation, sender: writer, id, lifetime, endsAtMs } = row
@@ -98,7 +103,11 @@ function remainingRecipientsOf(
   return requireRecipients(deps, transaction, conversation).filter((name) => name in deliveries)
 }
 
-export function editOwnMessage(deps: MessengerDeps, key: string, text: string): Promise<HistoryRow> {
+export function editOwnMessage(
+  deps: MessengerDeps,
+  key: string,
+  text: string,
+): Promise<HistoryRow> {
   return deps.transactions.step(async (transaction) => {
     const row = await requireOwnMessage(deps, transaction, key)
     expectMessageInput(text, { file: row.file })
@@ -125,7 +134,10 @@ export function editOwnMessage(deps: MessengerDeps, key: string, text: string): 
       ...fields,
     })
     const { deliveries: editDeliveries = {} } = updateRow
-    const after = { ...(withVersionIfNew(row, { id: updateRow.id, text, atMs }) ?? row), editDeliveries }
+    const after = {
+      ...(withVersionIfNew(row, { id: updateRow.id, text, atMs }) ?? row),
+      editDeliveries,
+    }
     putChangedMessage(transaction, after)
     await queueMessageUpdate(deps, transaction, updateRow)
     makePostponedWorkDueNow(deps, transaction, conversation)

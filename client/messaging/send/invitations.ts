@@ -8,7 +8,11 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { describeReason } from '../../../proto/reasons.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
 import { hasKey, loadMlsState, memberDevicesOf } from '../groups/group-states.js'
-import { joinedUnreplacedGroups, ownTurnIndex, queueGroupChange } from '../groups/pending-changes.js'
+import {
+  joinedUnreplacedGroups,
+  ownTurnIndex,
+  queueGroupChange,
+} from '../groups/pending-changes.js'
 import { hasPermission } from '../groups/roles/permissions.js'
 import type { Member } from '../mls/group.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
@@ -67,7 +71,7 @@ export async function removeUninvitableDevices(
   const sentence = hasPermission(group, deps.name, 'manage')
     ? describeReason({ code: 'group-invitation-expired', name })
     : describeReason({ code: 'group-invitation-expired-needs-admin', name })
-  transaction.tell({
+  transaction.emitAfterCommit({
     kind: 'warning',
     code: 'not-changed',
     sentence,
@@ -107,7 +111,11 @@ export async function hasHeardFrom(
   name: string,
   sinceMs = 0,
 ): Promise<boolean> {
-  const newest = await transaction.page(conversation, Number.MAX_SAFE_INTEGER, historyPageMax)
+  const newest = await transaction.readHistoryPage(
+    conversation,
+    Number.MAX_SAFE_INTEGER,
+    historyPageMax,
+  )
   return newest.some(({ kind, sender, deliveries, arrivedAtMs, isAfterRemoval }) => {
     if (arrivedAtMs < sinceMs || isAfterRemoval) return false
     const delivery = deliveries?.[name]

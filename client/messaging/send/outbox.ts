@@ -12,13 +12,13 @@ import { startOwnExpiry } from '../conversations/message-expiry.js'
 import type { PostResult } from '../mail/mail.js'
 import { outboxQueuedChecksMax, resendsMax } from '../runtime/limits.js'
 import {
-  newRequestDeadline,
   clampDueTime,
   directConversationKey,
   errorMessageOf,
   hasOutboxExpired,
   isRetryable,
   type MessengerDeps,
+  newRequestDeadline,
   retryAtMs,
 } from '../runtime/messenger-deps.js'
 import { lookUpIfRegistered } from '../runtime/step-with-lookups.js'
@@ -30,22 +30,22 @@ import type { RowReader, Transaction } from '../store/transactions.js'
 import { directAddressOf } from './direct-mode.js'
 import {
   hasHeardFrom,
-  reinviteSilentMember,
   reinviteAfterExpiredWelcome,
+  reinviteSilentMember,
   removeUninvitableDevices,
 } from './invitations.js'
 import { outgoingEnvelopeOf, queueRedundantCopy } from './outgoing-envelopes.js'
 import { copyDueAtOf, isWaitingCopy } from './own-copies.js'
 import {
-  hasResendsLeft,
   failAsUnreadable,
-  isRetentionEndingOrOver,
+  finaliseUnconfirmedDelivery,
+  hasResendsLeft,
   isFetchedButUnreadable,
+  isRetentionEndingOrOver,
   recordUndeliverable,
   resendMessage,
   restartDirectConversation,
   revertToUnconfirmed,
-  finaliseUnconfirmedDelivery,
   wasFetched,
 } from './resend.js'
 import {
@@ -146,7 +146,10 @@ function withCurrentRowIfPresent(
  * Whether the delivery of an envelope is tracked. Only messages and Welcomes to other names are, because nothing else
  * is confirmed.
  */
-function isDeliveryTracked({ name }: MessengerDeps, { text, invited, recipient }: OutboxRow): boolean {
+function isDeliveryTracked(
+  { name }: MessengerDeps,
+  { text, invited, recipient }: OutboxRow,
+): boolean {
   return (text !== undefined || invited !== undefined) && recipient !== name
 }
 
@@ -155,7 +158,8 @@ async function recordDelivery(
   row: OutboxRow,
   delivery: Delivery,
 ): Promise<void> {
-  if (row.text !== undefined) await recordDeliveryReport(transaction, row.text, row.recipient, delivery)
+  if (row.text !== undefined)
+    await recordDeliveryReport(transaction, row.text, row.recipient, delivery)
 }
 
 async function sendEnvelope(deps: MessengerDeps, row: OutboxRow): Promise<void> {
@@ -175,7 +179,7 @@ async function sendEnvelope(deps: MessengerDeps, row: OutboxRow): Promise<void> 
   }
   if (row.text !== undefined) {
     // No message is sent to a name that has no mailbox or an unaccepted key.
-    assertHasMailbox(await nameCache.ask(row.recipient, newRequestDeadline(deps)))
+    assertHasMailbox(await nameCache.lookUpAndNotify(row.recipient, newRequestDeadline(deps)))
     assertKeysTrusted(deps.transactions, [row.recipient])
   }
   if (row.attempts === 0 && row.text !== undefined && row.stage === 'waiting') {
@@ -256,14 +260,19 @@ function firstCheckAtMs({ clock, timings, random }: MessengerDeps): number {
 }
 
 function checkAtMs({ clock, timings, random }: MessengerDeps, attempts: number): number {
-  return clock.nowMs() + jitteredBackoffMs(attempts, timings.checkFromMs, timings.checkMaxMs, random)
+  return (
+    clock.nowMs() + jitteredBackoffMs(attempts, timings.checkFromMs, timings.checkMaxMs, random)
+  )
 }
 
 /**
  * Asks the nodes now about the messages of a conversation that have no receipt yet, because the user is looking at
  * them.
  */
-export async function queryUnconfirmedDeliveries(deps: MessengerDeps, conversation: string): Promise<void> {
+export async function queryUnconfirmedDeliveries(
+  deps: MessengerDeps,
+  conversation: string,
+): Promise<void> {
   const { transactions, signal } = deps
   const rows = transactions
     .list('outbox')
@@ -310,7 +319,8 @@ async function handleStatus(
     case 'expired':
       return handleExpired(deps, transaction, row)
     case 'unknown':
-      if (!mayStillBeInMailbox(deps, row)) return handleEnvelopeUnknownToNodes(deps, transaction, row)
+      if (!mayStillBeInMailbox(deps, row))
+        return handleEnvelopeUnknownToNodes(deps, transaction, row)
       return scheduleNextStatusCheck(deps, transaction, row, 'stored', isExtra)
     case 'stored':
     case 'queued':
@@ -338,7 +348,8 @@ async function handleExpired(
   row: OutboxRow,
 ): Promise<void> {
   // An envelope expires early when the name has replaced the devices that it waited for, so the message is resent.
-  if (!isRetentionEndingOrOver(deps, row) && hasResendsLeft(row)) return resendMessage(deps, transaction, row)
+  if (!isRetentionEndingOrOver(deps, row) && hasResendsLeft(row))
+    return resendMessage(deps, transaction, row)
   const reason = describeReason({ code: 'recipient-away', name: row.recipient })
   await recordUndeliverable(deps, transaction, row, { state: 'expired', reason })
   await giveUpEnvelope(deps, transaction, row)
@@ -411,7 +422,11 @@ async function handleEnvelopeUnknownToNodes(
 }
 
 /** Queues the identical envelope again. A recipient that has it already recognizes the duplicate. */
-function requeueSameEnvelope({ clock }: MessengerDeps, transaction: Transaction, row: OutboxRow): void {
+function requeueSameEnvelope(
+  { clock }: MessengerDeps,
+  transaction: Transaction,
+  row: OutboxRow,
+): void {
   transaction.put('outbox', { ...row, stage: 'waiting', attempts: 0, dueAtMs: clock.nowMs() })
 }
 

@@ -31,11 +31,14 @@ export async function resendOutdatedSettings(
 ): Promise<void> {
   for (const row of sentSettingRowsOf(transaction, key)) {
     const group = transaction.find('groups', key)
-    if (row.setting === undefined || group === undefined || !areEpochKeysDeleted(group, row)) continue
+    if (row.setting === undefined || group === undefined || !areEpochKeysDeleted(group, row))
+      continue
     transaction.remove('returns', row.key)
     if (row.atMs < sinceMs) continue
     const names = row.setting.names.filter((name) => memberNamesOf(group).includes(name))
-    await encryptAndQueueContent(deps, transaction, group, decodeContent(row.setting.content), { names })
+    await encryptAndQueueContent(deps, transaction, group, decodeContent(row.setting.content), {
+      names,
+    })
   }
 }
 

@@ -15,7 +15,7 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { randomBelow } from '../runtime/timings.js'
 import type { OutboxRow, StoredEnvelope } from '../store/rows/queue-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { ownCopyQueueNameOf, nextCopyDueAtMs } from './own-copies.js'
+import { nextCopyDueAtMs, ownCopyQueueNameOf } from './own-copies.js'
 
 /**
  * Seals a message for the given devices of one name.

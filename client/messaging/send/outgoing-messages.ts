@@ -101,7 +101,9 @@ async function dropAndFailRemovedRecipients(
   { names = memberNamesOf(group), text, includesRemoved }: ContentSendOptions,
 ): Promise<string[]> {
   const current = transaction.find('groups', group.key) ?? group
-  const removed = includesRemoved ? [] : names.filter((name) => hasUncommittedRemoval(current, name))
+  const removed = includesRemoved
+    ? []
+    : names.filter((name) => hasUncommittedRemoval(current, name))
   if (text !== undefined) {
     for (const name of removed) {
       const reason = describeReason({ code: 'recipient-left', name })
@@ -184,7 +186,10 @@ export async function queueHistoryRow(
   const supporting = await namesSupportingUpdates(deps, transaction, group, able)
   const others = names.filter((name) => !supporting.includes(name))
   if (supporting.length > 0) {
-    await encryptAndQueueContent(deps, transaction, group, content, { ...addressing, names: supporting })
+    await encryptAndQueueContent(deps, transaction, group, content, {
+      ...addressing,
+      names: supporting,
+    })
   }
   if (others.length === 0) return
   const text = fallbackTextForOlderClients(row, content)

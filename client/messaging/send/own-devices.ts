@@ -5,7 +5,7 @@
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { resendProfileToOwnDevice } from '../contacts/send-profile.js'
 import type { DecisionContent, HistoryContent } from '../content/content.js'
-import { hasKey, loadMlsState, groupForSendingReceipts } from '../groups/group-states.js'
+import { groupForSendingReceipts, hasKey, loadMlsState } from '../groups/group-states.js'
 import type { Member } from '../mls/group.js'
 import { announcesMessageUpdates, supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { ownDeviceGroupsSearchedMax } from '../runtime/limits.js'
@@ -137,7 +137,10 @@ export async function sendTransferMessage(
   if (typeof groups === 'string') return groups
   const group = groups[attempt % groups.length]
   if (group === undefined) return 'absent'
-  await encryptAndQueueContent(deps, transaction, group, content, { names: [deps.name], devices: [device] })
+  await encryptAndQueueContent(deps, transaction, group, content, {
+    names: [deps.name],
+    devices: [device],
+  })
   return 'told'
 }
 

@@ -12,7 +12,10 @@ import type { Transaction } from '../store/transactions.js'
 import { encryptAndQueueContent } from './outgoing-messages.js'
 
 /** Asks our other devices to send their waiting copies at once. Older clients do not delay copies. */
-export async function requestCopiesFromOwnDevices(deps: MessengerDeps, transaction: Transaction): Promise<void> {
+export async function requestCopiesFromOwnDevices(
+  deps: MessengerDeps,
+  transaction: Transaction,
+): Promise<void> {
   const group = await findSharedGroup(deps, transaction)
   if (group === undefined) return
   const content = { kind: 'text-state', state: 'wanted', ids: [] } as const

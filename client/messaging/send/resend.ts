@@ -19,7 +19,7 @@ import type { Delivery } from '../store/rows/history-rows.js'
 import type { OutboxRow } from '../store/rows/queue-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { queueForLaterEncryption } from './drafts.js'
-import { queueHistoryRow, encryptAndQueueMessage } from './outgoing-messages.js'
+import { encryptAndQueueMessage, queueHistoryRow } from './outgoing-messages.js'
 import { isWaitingCopy } from './own-copies.js'
 
 /** Whether the envelope carries a message that has resends left. */
@@ -56,7 +56,8 @@ export async function resendMessage(
   }
   if (group === undefined) return
   const isMember = recipientNamesWithOwn(group).includes(row.recipient)
-  if (isMember) return encryptAndQueueMessage(deps, transaction, group, text, [row.recipient], timesAgain)
+  if (isMember)
+    return encryptAndQueueMessage(deps, transaction, group, text, [row.recipient], timesAgain)
   if (await wasFetched(transaction, row)) return failAsUnreadable(transaction, row)
   const reason = describeReason({ code: 'recipient-left', name: row.recipient })
   await recordDeliveryReport(transaction, text.key, row.recipient, { state: 'expired', reason })
@@ -101,7 +102,13 @@ export async function recordUndeliverable(
     return recordDeliveryReport(transaction, text, recipient, delivery)
   }
   const reason = describeReason({ code: 'received-never-confirmed', name: recipient })
-  await recordDeliveryReport(transaction, text, recipient, { state: 'expired', reason }, 'recipient')
+  await recordDeliveryReport(
+    transaction,
+    text,
+    recipient,
+    { state: 'expired', reason },
+    'recipient',
+  )
 }
 
 /** Moves a message that only the home node reported as delivered back to `stored`. A receipt can still arrive. */
@@ -110,7 +117,13 @@ export function revertToUnconfirmed(
   { text = '', recipient }: OutboxRow,
 ): Promise<void> {
   const reason = describeReason({ code: 'received-not-yet-confirmed', name: recipient })
-  return recordDeliveryReport(transaction, text, recipient, { state: 'stored', reason }, 'recipient')
+  return recordDeliveryReport(
+    transaction,
+    text,
+    recipient,
+    { state: 'stored', reason },
+    'recipient',
+  )
 }
 
 /**
@@ -167,7 +180,13 @@ export async function failAsUnreadable(transaction: Transaction, row: OutboxRow)
   if (row.text === undefined) return
   const { recipient } = row
   const reason = describeReason({ code: 'recipient-left-unread', name: recipient })
-  await recordDeliveryReport(transaction, row.text, recipient, { state: 'failed', reason }, 'recipient')
+  await recordDeliveryReport(
+    transaction,
+    row.text,
+    recipient,
+    { state: 'failed', reason },
+    'recipient',
+  )
 }
 
 /**
@@ -214,7 +233,10 @@ export async function resendToRejoined(
 }
 
 /** Whether an envelope's retention has ended or is about to, so that its message is left to expire. */
-export function isRetentionEndingOrOver({ earliestTimeMs }: MessengerDeps, { untilMs }: OutboxRow): boolean {
+export function isRetentionEndingOrOver(
+  { earliestTimeMs }: MessengerDeps,
+  { untilMs }: OutboxRow,
+): boolean {
   return untilMs !== undefined && untilMs <= earliestTimeMs() + resendExpiryMarginMs
 }
 

@@ -5,7 +5,11 @@ import { ClientError } from '../../core/errors.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
 import { queueProfileIfNeeded } from '../contacts/send-profile.js'
 import type { AttachedFile } from '../content/attached-file.js'
-import { nextSendTimeMs, recordDeliveryReport, addMessageToHistory } from '../conversations/history.js'
+import {
+  addMessageToHistory,
+  nextSendTimeMs,
+  recordDeliveryReport,
+} from '../conversations/history.js'
 import { lastEdit } from '../conversations/message-versions.js'
 import { activeGroupOf } from '../groups/group-states.js'
 import { recipientNamesWithOwn } from '../groups/membership.js'
@@ -81,7 +85,11 @@ export function sendDirectMessage(
     const conversation =
       known?.standing === 'open'
         ? known
-        : acceptRowAndRequestWithheld(deps, transaction, known ?? newDirectConversation(deps, transaction, peer))
+        : acceptRowAndRequestWithheld(
+            deps,
+            transaction,
+            known ?? newDirectConversation(deps, transaction, peer),
+          )
     transaction.put('conversations', conversation)
     const row = await putOwnMessage(deps, transaction, key, [peer], input)
     const group = activeGroupOf(transaction, conversation)
@@ -131,7 +139,8 @@ export async function retryFailedMessage(deps: MessengerDeps, key: string): Prom
     if (text?.deliveries === undefined) {
       throw new ClientError('unknown-name', 'Message not found.')
     }
-    const row = failedRecipientsOf(text).length > 0 ? text : await latestLocalEditRowOf(transaction, text)
+    const row =
+      failedRecipientsOf(text).length > 0 ? text : await latestLocalEditRowOf(transaction, text)
     const lost = failedRecipientsOf(row)
     if (row === undefined || lost.length === 0) {
       throw new ClientError('refused', 'This message has not failed.')

@@ -83,7 +83,7 @@ async function unconfirmedFromOtherDevices(
   const sinceMs = deps.earliestTimeMs() - resendAgeMsMax
   const found: HistoryRow[] = []
   for (let before = Number.MAX_SAFE_INTEGER, isMore = true; isMore; ) {
-    const page = await transaction.page(key, before, historyPageMax)
+    const page = await transaction.readHistoryPage(key, before, historyPageMax)
     found.push(
       ...page.filter(
         (row) => row.sentAtMs >= sinceMs && recipientsPossiblyLacking(transaction, row).length > 0,

@@ -5,7 +5,7 @@
 
 import { describeReason } from '../../../proto/reasons.js'
 import { deliveryFromReceipt } from '../conversations/early-receipts.js'
-import { recordDeliveryReport, readHistoryRows } from '../conversations/history.js'
+import { readHistoryRows, recordDeliveryReport } from '../conversations/history.js'
 import { groupForSendingReceipts } from '../groups/group-states.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
@@ -27,7 +27,13 @@ export async function handleWithheldOrRefused(
   answer: 'held' | 'refused',
 ): Promise<boolean> {
   if (isWaitingToSend(transaction, text, name)) return false
-  await recordDeliveryReport(transaction, text, name, deliveryFromReceipt(answer, name), 'recipient')
+  await recordDeliveryReport(
+    transaction,
+    text,
+    name,
+    deliveryFromReceipt(answer, name),
+    'recipient',
+  )
   if (answer === 'held') markWithheldBy(transaction, conversation, name)
   const outboxKey = outboxKeyOf(text, name)
   if (transaction.find('outbox', outboxKey) !== undefined) transaction.remove('outbox', outboxKey)

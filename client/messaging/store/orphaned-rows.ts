@@ -22,7 +22,11 @@ export async function removeOrphanedRows(store: MessageStore): Promise<void> {
   }
   const changes: RowChange[] = []
   for (const { key: conversation } of await store.all('conversations')) {
-    for await (const row of iteratePartitionDescending(store, 'history', updatesPartitionOf(conversation))) {
+    for await (const row of iteratePartitionDescending(
+      store,
+      'history',
+      updatesPartitionOf(conversation),
+    )) {
       const target = updatedMessageKeyOf(row)
       if (target === undefined || (await hasContent(target))) continue
       changes.push({ table: 'history', remove: row.key }, { table: 'endings', remove: row.key })

@@ -22,7 +22,13 @@ export async function readTextPage(
 ): Promise<TextPage> {
   if (store.texts !== undefined) return store.texts(conversation, before)
   const rows: HistoryRow[] = []
-  for await (const row of iteratePartitionDescending(store, 'history', conversation, pageRows + 1, before)) {
+  for await (const row of iteratePartitionDescending(
+    store,
+    'history',
+    conversation,
+    pageRows + 1,
+    before,
+  )) {
     const from = rows.at(-1)?.place ?? 0
     if (rows.length >= pageRows && row.place !== from) return { texts: toBareTexts(rows), from }
     rows.push(row)

@@ -35,16 +35,20 @@ export interface RowReader {
 export interface Transaction extends RowReader {
   get<T extends Table>(table: T, key: string): Promise<Tables[T] | undefined>
   /** Returns a page of a conversation's history, newest first. */
-  page(conversation: string, before: number, limit: number): Promise<readonly HistoryRow[]>
+  readHistoryPage(
+    conversation: string,
+    before: number,
+    limit: number,
+  ): Promise<readonly HistoryRow[]>
   /** Returns a conversation's expiry rows as they were before the step, the soonest first. */
-  endings(conversation: string, before: number, limit: number): Promise<readonly ExpiryRow[]>
+  readExpiryRows(conversation: string, before: number, limit: number): Promise<readonly ExpiryRow[]>
   /** Returns the stored files as they were before the step. */
-  files(): Promise<readonly FileRow[]>
+  readFileRows(): Promise<readonly FileRow[]>
   put<T extends Table>(table: T, row: Tables[T]): void
   remove(table: Table, key: string): void
-  removeBelow(table: Table, shelf: string, place: number): void
+  removeBelowPosition(table: Table, shelf: string, place: number): void
   /** Queues an event, which is emitted once the step is saved. */
-  tell(event: MessengerEvent): void
+  emitAfterCommit(event: MessengerEvent): void
   /** Returns the next value of a rising counter. No stored row has had that number. */
   nextNumber(): number
 }
@@ -194,7 +198,11 @@ class RunningTransaction implements Transaction {
       : this.memory.get(table, key)
   }
 
-  async page(conversation: string, before: number, limit: number): Promise<readonly HistoryRow[]> {
+  async readHistoryPage(
+    conversation: string,
+    before: number,
+    limit: number,
+  ): Promise<readonly HistoryRow[]> {
     const changed = this.#overlay.get('history') ?? new Map<string, Row | undefined>()
     const rows = await this.memory.page('history', conversation, before, limit)
     const kept = rows.filter(({ key }) => !changed.has(key))
@@ -206,11 +214,15 @@ class RunningTransaction implements Transaction {
       .slice(0, limit)
   }
 
-  endings(conversation: string, before: number, limit: number): Promise<readonly ExpiryRow[]> {
+  readExpiryRows(
+    conversation: string,
+    before: number,
+    limit: number,
+  ): Promise<readonly ExpiryRow[]> {
     return this.memory.page('endings', conversation, before, limit)
   }
 
-  files(): Promise<readonly FileRow[]> {
+  readFileRows(): Promise<readonly FileRow[]> {
     return this.memory.all('files')
   }
 
@@ -224,11 +236,11 @@ class RunningTransaction implements Transaction {
     this.#setOverlay(table, key, undefined)
   }
 
-  removeBelow(table: Table, shelf: string, place: number): void {
+  removeBelowPosition(table: Table, shelf: string, place: number): void {
     this.changes.push({ table, shelf, removeBelow: place })
   }
 
-  tell(event: MessengerEvent): void {
+  emitAfterCommit(event: MessengerEvent): void {
     this.events.push(event)
   }
 

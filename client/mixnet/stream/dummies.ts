@@ -63,7 +63,10 @@ export class DummyGenerator {
   start(client: NymClient, secret: Uint8Array): void {
     this.#client = client
     this.#secret = secret
-    this.#mark = Uint8Array.of(...deriveSecretDummyPrefix(secret), ...crypto.getRandomValues(new Uint8Array(8)))
+    this.#mark = Uint8Array.of(
+      ...deriveSecretDummyPrefix(secret),
+      ...crypto.getRandomValues(new Uint8Array(8)),
+    )
     this.#refillDummyQueues()
   }
 
@@ -74,7 +77,7 @@ export class DummyGenerator {
   }
 
   /** Queues the packet that the client has written for the current dummy. */
-  write(packet: Uint8Array): void {
+  enqueueDummyPacket(packet: Uint8Array): void {
     if (this.#making === undefined) return
     const { queue, timer } = this.#making
     clearTimeout(timer)
@@ -91,7 +94,7 @@ export class DummyGenerator {
   }
 
   /** Handles a dummy that has come back to us. If it has a sender tag, it brought new reply blocks. */
-  receive(senderTag: string | undefined): void {
+  onDummyReturned(senderTag: string | undefined): void {
     if (senderTag === undefined) return
     this.#ownTag = senderTag
     this.#blocks += blocksPerSupply

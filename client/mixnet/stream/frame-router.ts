@@ -36,7 +36,7 @@ export class FrameRouter {
   }
 
   /** Returns the route of the client that expects this plaintext, if any, and removes that route. */
-  take(plaintext: Uint8Array): FrameRoute | undefined {
+  takeMatchingRoute(plaintext: Uint8Array): FrameRoute | undefined {
     const lookupKey = lookupKeyOf(plaintext)
     for (const [client, values] of this.#valuesByClient) {
       const drawn = values.get(lookupKey)
@@ -48,7 +48,7 @@ export class FrameRouter {
     return undefined
   }
 
-  forget(client: number): void {
+  removeRoutesOfClient(client: number): void {
     this.#valuesByClient.delete(client)
   }
 }

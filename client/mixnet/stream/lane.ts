@@ -65,7 +65,7 @@ export class Lane {
     this.reportSentAndFeedClient()
   }
 
-  withdraw(id: number): void {
+  withdrawWaitingJob(id: number): void {
     this.#jobs.delete(id)
   }
 
@@ -76,7 +76,7 @@ export class Lane {
   }
 
   /** Queues a packet that the client has written, and pauses the client's clock until it has left. */
-  write(packet: Uint8Array): void {
+  enqueuePacketAndPauseClock(packet: Uint8Array): void {
     this.#written += 1
     this.traffic.countPacketQueued()
     const expectedKind = this.#written <= this.#bulkUntil ? 'bulk' : 'message'
@@ -96,7 +96,8 @@ export class Lane {
     this.#reportJobsSentUpTo(this.#deps.isPaced() ? this.#left : Number.POSITIVE_INFINITY)
     clearTimeout(this.#dropTimer)
     const isExpecting = this.#leaving.length > 0 || this.#expected > this.#written
-    if (isExpecting) this.#dropTimer = setTimeout(() => this.#reportAllDoneIfDrained(), streamLaneDropMs)
+    if (isExpecting)
+      this.#dropTimer = setTimeout(() => this.#reportAllDoneIfDrained(), streamLaneDropMs)
     if (!this.#isFeeding && this.#client !== undefined) void this.#feedJobsToClient(this.#client)
   }
 

@@ -83,7 +83,7 @@ export function startPacerService(
       case 'pace':
         return pacer.setPace(message.pace)
       case 'activity':
-        return pacer.noteActivity()
+        return pacer.recordUserActivity()
       case 'discard':
         return pacer.discard()
     }

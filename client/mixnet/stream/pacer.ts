@@ -78,7 +78,7 @@ export class Pacer {
     this.#rescheduleNextSlot()
   }
 
-  noteActivity(): void {
+  recordUserActivity(): void {
     const slotMs = this.#currentMeanSlotMs()
     this.#activeAtMs = this.#deps.nowMs()
     if (this.#currentMeanSlotMs() !== slotMs) this.#rescheduleNextSlot()

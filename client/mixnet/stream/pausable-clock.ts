@@ -25,7 +25,10 @@ export class PausableClock {
   readonly globals = {
     performance: { now: (): number => this.#nowMsExcludingPauses() },
     setTimeout: (call: () => void, ms = 0): PendingTimeout => {
-      const timeout = { call, dueMs: ms > 0 ? this.#nowMsExcludingPauses() + ms : Number.NEGATIVE_INFINITY }
+      const timeout = {
+        call,
+        dueMs: ms > 0 ? this.#nowMsExcludingPauses() + ms : Number.NEGATIVE_INFINITY,
+      }
       if (!this.#isStopped) this.#startRealTimer(timeout)
       return timeout
     },
@@ -58,7 +61,7 @@ export class PausableClock {
     this.#postponed.clear()
   }
 
-  stop(): void {
+  stopAndCancelTimers(): void {
     this.#isStopped = true
     for (const timeout of this.#timeouts) this.globals.clearTimeout(timeout)
     for (const timer of this.#intervals) this.globals.clearInterval(timer)

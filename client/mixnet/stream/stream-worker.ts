@@ -4,7 +4,11 @@
  */
 import { nymClientDatabaseName } from '../browser-messages.js'
 import { withTopologySettings } from '../client-override.js'
-import { pollForSuitableGateway, GatewayChoiceError, ownGatewayAttempts } from '../gateway-choice.js'
+import {
+  GatewayChoiceError,
+  ownGatewayAttempts,
+  pollForSuitableGateway,
+} from '../gateway-choice.js'
 import { createOutageWatcher } from '../gateway-outage.js'
 import { createGatewayUrlResolver } from '../gateway-url.js'
 import type { PlainSocket } from '../gateway-websocket.js'
@@ -15,7 +19,12 @@ import {
   registeredGatewayKeyOf,
   withGatewayKey,
 } from '../identity-content.js'
-import { deleteGatewayRegistration, putRowsInExistingDatabase, readDatabase, createDatabaseWithContent } from '../indexed-db-content.js'
+import {
+  createDatabaseWithContent,
+  deleteGatewayRegistration,
+  putRowsInExistingDatabase,
+  readDatabase,
+} from '../indexed-db-content.js'
 import { NetworkDirectory } from '../network-directory.js'
 import type { FromWorker, ToWorker, WorkerStart } from '../worker-messages.js'
 import { PacedMixnetStream } from './stream.js'
@@ -47,7 +56,8 @@ export async function runStreamWorker(start: WorkerStart, platform: WorkerPlatfo
 async function connectAndServe(start: WorkerStart, platform: WorkerPlatform): Promise<void> {
   const { indexedDB, tell } = platform
   const name = nymClientDatabaseName(start.clientId)
-  if (start.identity !== undefined) await createDatabaseWithContent(indexedDB, decodeIdentity(start.identity))
+  if (start.identity !== undefined)
+    await createDatabaseWithContent(indexedDB, decodeIdentity(start.identity))
   const registered = registeredGatewayKeyOf(await readDatabase(indexedDB, name))
   let ownGateway = registered
   const directory = new NetworkDirectory({
@@ -57,7 +67,7 @@ async function connectAndServe(start: WorkerStart, platform: WorkerPlatform): Pr
       const { rotations } = directory
       if (rotations !== undefined) tell({ kind: 'rotations', rotations })
       if (ownGateway !== undefined)
-        tell({ kind: 'listing', isListed: directory.isListed(ownGateway) })
+        tell({ kind: 'listing', isListed: directory.isGatewayListedNow(ownGateway) })
     },
   })
   const hasFailed = registered !== undefined && start.failedBefore.includes(registered)
@@ -157,7 +167,7 @@ function serveTransportMessages(
       case 'job':
         return stream.lane(message.lane).submit(message.id, message.job)
       case 'withdraw':
-        return stream.lane(message.lane).withdraw(message.id)
+        return stream.lane(message.lane).withdrawWaitingJob(message.id)
       case 'close-lane':
         return stream.closeLane(message.lane, message.graceMs)
       case 'pace':

@@ -108,7 +108,7 @@ export class PacedMixnetStream {
       id,
       running,
       this.#deps.sdk,
-      (packet) => lane.write(packet),
+      (packet) => lane.enqueuePacketAndPauseClock(packet),
       onMessage,
     ).then(
       ({ client }) => lane.start(client),
@@ -124,7 +124,7 @@ export class PacedMixnetStream {
   async closeLane(id: number, graceMs: number): Promise<void> {
     const lane = this.#lanes.get(id)
     lane?.rejectWaitingJobs('the lane is closed')
-    await lane?.traffic.settled(graceMs)
+    await lane?.traffic.waitUntilAllAcked(graceMs)
     this.#stopClient(id)
   }
 
@@ -175,7 +175,7 @@ export class PacedMixnetStream {
         this.#setLinkUp(link.isUp)
         gateway.onLink(link)
       },
-      onPacket: (packet) => lane.write(packet),
+      onPacket: (packet) => lane.enqueuePacketAndPauseClock(packet),
       onPush: (frame, plaintext) => this.#routeIncomingFrame(frame, plaintext),
       onReceived: (bytes) => {
         this.#receivedBytes += bytes
@@ -191,11 +191,11 @@ export class PacedMixnetStream {
 
   #stopClient(id: number): void {
     const running = this.#running.get(id)
-    running?.clock.stop()
+    running?.clock.stopAndCancelTimers()
     running?.stop.abort()
     this.#running.delete(id)
     this.#lanes.delete(id)
-    this.#routes.forget(id)
+    this.#routes.removeRoutesOfClient(id)
     this.#pacer.post({ kind: 'drop', queue: id })
   }
 
@@ -254,13 +254,13 @@ export class PacedMixnetStream {
       this.#enqueueAtPacer(queue, running, packet, 'message')
     const dummies = new DummyGenerator({ enqueue, onStuck: restart })
     this.#dummies = dummies
-    const write = (packet: Uint8Array): void => dummies.write(packet)
+    const write = (packet: Uint8Array): void => dummies.enqueueDummyPacket(packet)
     this.#startAdditionalClient(
       dummyClient,
       running,
       dummyClientEnvironment(this.#deps.sdk),
       write,
-      (_, tag) => dummies.receive(tag),
+      (_, tag) => dummies.onDummyReturned(tag),
     ).then(
       ({ client, identity }) =>
         running.stop.signal.aborted || dummies.start(client, encryptionSecretKeyOf(identity)),
@@ -304,12 +304,14 @@ export class PacedMixnetStream {
    */
   #routeIncomingFrame(frame: Uint8Array, plaintext: Uint8Array | undefined): void {
     const isAck = plaintext?.length === ackBytes
-    const route = plaintext && this.#routes.take(plaintext)
-    const isDummy = route === undefined && !isAck && plaintext && this.#dummies?.isOwnSupplyDummy(plaintext)
+    const route = plaintext && this.#routes.takeMatchingRoute(plaintext)
+    const isDummy =
+      route === undefined && !isAck && plaintext && this.#dummies?.isOwnSupplyDummy(plaintext)
     const id = route?.client ?? (isDummy ? dummyClient : mainLane)
     const lane = this.#lanes.get(id)
     if (isAck) lane?.traffic.countAck()
-    else if (route && lane?.blockRequests.admitReplyWithinCredit(plaintext, route.drawn) === false) return
+    else if (route && lane?.blockRequests.admitReplyWithinCredit(plaintext, route.drawn) === false)
+      return
     const running = this.#running.get(id)
     running?.socket?.deliver(reencryptIfNeeded(frame, this.#connection?.key, running.key))
   }

@@ -63,7 +63,10 @@ export function readPathBytesSync(path: string, options: ReadingOptions): Uint8A
  * Opens a path for reading. An inherited descriptor such as stdin may be a socket, which cannot be reopened by its
  * path, so the descriptor itself is used then.
  */
-function openOrReuseDescriptor(path: string): { readonly descriptor: number; readonly isOurs: boolean } {
+function openOrReuseDescriptor(path: string): {
+  readonly descriptor: number
+  readonly isOurs: boolean
+} {
   try {
     return { descriptor: openSync(path, 'r'), isOurs: true }
   } catch (error) {

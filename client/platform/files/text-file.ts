@@ -27,5 +27,8 @@ export async function readTextStream(
   stream: Parameters<typeof readStreamToEnd>[0],
   options: ReadingOptions,
 ): Promise<string> {
-  return decodeTextStrictly(await readStreamToEnd(stream, options), options.what).replaceAll('\r\n', '\n')
+  return decodeTextStrictly(await readStreamToEnd(stream, options), options.what).replaceAll(
+    '\r\n',
+    '\n',
+  )
 }

@@ -45,7 +45,7 @@ export class PageScrubber {
    * the file holds every committed page, and that no other connection writes to it during the call.
    * @throws Error if the file cannot be read or written. The next call repeats that slice.
    */
-  step(): void {
+  scrubNextSlice(): void {
     if (!this.hasWork) return
     const layout = readPageLayout(this.#database)
     const slices = Math.ceil((layout.pages * layout.pageBytes) / sliceBytes)
@@ -105,7 +105,10 @@ function readPageLayout(database: Database.Database): DatabasePageLayout {
 }
 
 /** Pointer map pages (section 1.8) can begin with the same byte as a b-tree page, so they are recognised by their number. */
-function isPointerMap({ pageBytes, hasPointerMaps }: DatabasePageLayout, pageNumber: number): boolean {
+function isPointerMap(
+  { pageBytes, hasPointerMaps }: DatabasePageLayout,
+  pageNumber: number,
+): boolean {
   if (!hasPointerMaps) return false
   const usual = pageNumber - ((pageNumber - 2) % (Math.floor(pageBytes / 5) + 1))
   const lockPage = lockOffset / pageBytes + 1

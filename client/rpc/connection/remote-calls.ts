@@ -73,7 +73,7 @@ export async function openRemoteCalls(
   }
   const gone = new AbortController()
   connection.inputEnded.addEventListener('abort', () => gone.abort(processEndedError()))
-  connection.method('progress', (params) => {
+  connection.registerMethod('progress', (params) => {
     if (isObject(params)) feedback.tell(params as ProgressUpdate)
   })
   const request = async (method: string, params: object) => {
@@ -88,10 +88,10 @@ export async function openRemoteCalls(
     ...info,
     signal: AbortSignal.any([signal, gone.signal]),
     request: (method, params) => request(method, { ...params, progress: true }),
-    hear: (method, listener) => connection.method(method, listener),
+    hear: (method, listener) => connection.registerMethod(method, listener),
     async follow(as, listener) {
       for (const kind of Object.keys(homeEventKinds)) {
-        connection.method(kind, (data) => listener({ kind, data } as HomeEvent))
+        connection.registerMethod(kind, (data) => listener({ kind, data } as HomeEvent))
       }
       await request('subscribe', { as, markRead: false })
     },

@@ -51,7 +51,7 @@ export interface RpcConnection {
    * closed.
    */
   readonly inputEnded: AbortSignal
-  method(name: string, answer: RpcMethod): void
+  registerMethod(name: string, answer: RpcMethod): void
   /**
    * Sends a request and resolves to its result.
    * @throws JSONRPCErrorException for an error response, or if the connection closes first
@@ -62,7 +62,7 @@ export interface RpcConnection {
    * Sends a notification like `notify`, and resolves once it has been written.
    * @throws Error if the connection closes first
    */
-  tell(method: string, params: object): Promise<void>
+  notifyAndAwaitWrite(method: string, params: object): Promise<void>
   /** Flushes the output and closes the connection. It is safe to call twice. */
   close(): void
 }
@@ -116,7 +116,7 @@ class StreamConnection implements RpcConnection {
     return this.#inputEnded.signal
   }
 
-  method(name: string, answer: RpcMethod): void {
+  registerMethod(name: string, answer: RpcMethod): void {
     this.#server.addMethod(name, async (params) => answer(params))
   }
 
@@ -128,7 +128,7 @@ class StreamConnection implements RpcConnection {
     this.#client.notify(method, params)
   }
 
-  tell(method: string, params: object): Promise<void> {
+  notifyAndAwaitWrite(method: string, params: object): Promise<void> {
     return new Promise((resolve, reject) => {
       const onWritten = (error?: Error | null) => (error ? reject(error) : resolve())
       this.#write(createJSONRPCNotification(method, params), onWritten)
@@ -165,10 +165,13 @@ class StreamConnection implements RpcConnection {
       )
     }
     const { content } = parsed
-    if (!Array.isArray(content)) return this.#writeResponseIfOpen(await this.#answerWithId(content, parsed))
+    if (!Array.isArray(content))
+      return this.#writeResponseIfOpen(await this.#answerWithId(content, parsed))
     if (content.length === 0) {
       const errorMessage = 'A batch must have at least one request.'
-      return this.#writeResponseIfOpen(errorResponseWithoutId(JSONRPCErrorCode.InvalidRequest, errorMessage))
+      return this.#writeResponseIfOpen(
+        errorResponseWithoutId(JSONRPCErrorCode.InvalidRequest, errorMessage),
+      )
     }
     const all = await Promise.all(content.map((message) => this.#answerWithId(message, parsed)))
     const answers = all.filter((one) => one !== undefined)

@@ -33,7 +33,7 @@ export function registerNymchatMethods(
       return answer(rest, asked, call)
     })
   }
-  connection.method('nymchat.subscribe', async (params) => {
+  connection.registerMethod('nymchat.subscribe', async (params) => {
     const { asked } = await resolveRequestAccount(state, params)
     const stop = asked
       .online()

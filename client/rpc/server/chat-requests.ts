@@ -16,7 +16,10 @@ export const chatRequests = {
     return { text: content === undefined ? '' : new TextDecoder().decode(content) }
   }),
   saveDraft: defineMethod({ conversation: text, text }, async (params, requestContext) => {
-    const { home, vault, key, label } = await draftStorageKeyAndVault(requestContext, params.conversation)
+    const { home, vault, key, label } = await draftStorageKeyAndVault(
+      requestContext,
+      params.conversation,
+    )
     if (params.text === '' && !home.setting(key)) return {}
     const content = vault.seal(new TextEncoder().encode(params.text), label)
     home.saveSettings({ [key]: params.text === '' ? '' : base64url.encode(content) })

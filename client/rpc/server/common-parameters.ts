@@ -10,7 +10,12 @@ export const nymchatParameters = { server: text, as: optionalParameter(text) }
 
 export const processRequests = {
   settings: {},
-  backup: { path: text, passphrase: text, isNew: optionalParameter(yesOrNo), replace: optionalParameter(yesOrNo) },
+  backup: {
+    path: text,
+    passphrase: text,
+    isNew: optionalParameter(yesOrNo),
+    replace: optionalParameter(yesOrNo),
+  },
   subscribe: { ...activeNameParameters, markRead: optionalParameter(yesOrNo) },
   unsubscribe: {},
 } as const

@@ -17,7 +17,10 @@ export function runForCaller<T>(caller: MethodCallContext, work: () => Promise<T
  * Sends an event as a progress update to the caller of the current request.
  * @param feedback This process's own output, which gets the update if there is no such caller.
  */
-export function reportProgressToCaller(feedback: Pick<MethodCallContext, 'tell'>, event: RookeryEvent): void {
+export function reportProgressToCaller(
+  feedback: Pick<MethodCallContext, 'tell'>,
+  event: RookeryEvent,
+): void {
   const caller = currentCaller.getStore()
   const isConnected = caller !== undefined && !caller.signal.aborted
   ;(isConnected ? caller : feedback).tell(progressUpdateOf(event))

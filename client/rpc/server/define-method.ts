@@ -31,7 +31,10 @@ export interface MethodDefinition<Of extends ParameterTypes, Answer extends obje
 export function createMethodDefiner<From>() {
   return <Of extends ParameterTypes, Answer extends object>(
     kinds: Of,
-    answer: (params: Parameters<Of> & Pick<MethodCallContext, 'signal'>, context: From) => Promise<Answer>,
+    answer: (
+      params: Parameters<Of> & Pick<MethodCallContext, 'signal'>,
+      context: From,
+    ) => Promise<Answer>,
   ): MethodDefinition<Of, Answer, From> => ({
     kinds,
     answer: async (params, context, { signal }) =>

@@ -3,7 +3,15 @@
 import { groupEntries, memberRights } from '../../library/helpers.js'
 import { conversationToJson, joinRequestData } from '../answers/message-data.js'
 import { defineMethod } from './define-method.js'
-import { listParameter, enumParameter, optionalParameter, text, texts, timeoutMs, yesOrNo } from './parameters.js'
+import {
+  enumParameter,
+  listParameter,
+  optionalParameter,
+  text,
+  texts,
+  timeoutMs,
+  yesOrNo,
+} from './parameters.js'
 
 export const entryChoices = [...groupEntries, 'nobody'] as const
 const group = text
@@ -25,7 +33,11 @@ export const groupLinkRequests = {
     link: await rookery.groups.link(group),
   })),
   'groups.changeLink': defineMethod(
-    { group, entry: optionalParameter(enumParameter(entryChoices)), isNew: optionalParameter(yesOrNo) },
+    {
+      group,
+      entry: optionalParameter(enumParameter(entryChoices)),
+      isNew: optionalParameter(yesOrNo),
+    },
     async ({ group, entry, isNew }, { rookery }) => ({
       link: await rookery.groups.changeLink(group, {
         ...(entry && { entry }),

@@ -33,7 +33,10 @@ export const homeEventKinds: Readonly<Record<HomeEvent['kind'], true>> = {
 /**
  * Converts a library event to a notification. Returns undefined for an event that reports the progress of a request.
  */
-export function toHomeNotification(event: RookeryEvent, messenger: Pick<Messenger, 'conversation'>) {
+export function toHomeNotification(
+  event: RookeryEvent,
+  messenger: Pick<Messenger, 'conversation'>,
+) {
   switch (event.kind) {
     case 'message':
     case 'state-change':

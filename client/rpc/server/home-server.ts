@@ -39,7 +39,10 @@ export async function startHomeServer(
   const { folder } = shared.opened.home
   const connections = new Set<RpcConnection>()
   const answer = (streams: RpcStreams) => {
-    const connection = openRpcConnection(streams, { lineBytesMax: requestLineBytesMax, errorOf: toJsonRpcError })
+    const connection = openRpcConnection(streams, {
+      lineBytesMax: requestLineBytesMax,
+      errorOf: toJsonRpcError,
+    })
     connections.add(connection)
     connection.signal.addEventListener('abort', () => connections.delete(connection))
     programs.serve(connection)

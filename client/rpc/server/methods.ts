@@ -36,16 +36,21 @@ import {
   yesOrNo,
 } from './parameters.js'
 import { pollRequests } from './poll-requests.js'
-import { changeProfile, loadProfileLookup, ownProfileData, readProfilePictureAsBase64 } from './profiles.js'
+import {
+  changeProfile,
+  loadProfileLookup,
+  ownProfileData,
+  readProfilePictureAsBase64,
+} from './profiles.js'
 import {
   addDevice,
   addHomeNodes,
-  runDeviceChangeAndSummarise,
   moveHomeNode,
   removeDevice,
   removeHomeNode,
   requireClient,
   resolveOwnDevice,
+  runDeviceChangeAndSummarise,
 } from './registration-changes.js'
 import { trafficRequests } from './traffic-requests.js'
 
@@ -239,7 +244,11 @@ export const requests = {
     conversationToJson(await rookery.unarchive(conversation)),
   ),
   mark: defineMethod(
-    { conversation: text, isMuted: optionalParameter(yesOrNo), isPinned: optionalParameter(yesOrNo) },
+    {
+      conversation: text,
+      isMuted: optionalParameter(yesOrNo),
+      isPinned: optionalParameter(yesOrNo),
+    },
     async ({ conversation, signal: _, ...marks }, { rookery }) =>
       conversationToJson(await rookery.mark(conversation, marks)),
   ),
@@ -308,7 +317,9 @@ export const requests = {
     { group, ...attachmentParameters },
     async (params, { rookery }) => {
       const { group, ...file } = params
-      return sentMessageToJson(await rookery.groups.sendFile(group, ...(await prepareAttachment(file))))
+      return sentMessageToJson(
+        await rookery.groups.sendFile(group, ...(await prepareAttachment(file))),
+      )
     },
   ),
   'groups.invite': defineMethod({ group, names: texts, timeoutMs }, async (params, { rookery }) => {

@@ -3,15 +3,19 @@ import {
   assurances,
   ClientError,
   describeNameFault,
-  isTemporaryError,
   fetchFederationNodes,
+  isTemporaryError,
   newestManifestOf,
   normaliseName,
 } from '../../library/helpers.js'
 import type { CallOptions, Rookery } from '../../library/index.js'
 import { settledHomeData } from '../answers/json-results.js'
 import { certificateToJson, lookupResultToJson } from '../answers/name-data.js'
-import { membersWithoutPresence, missingMemberData, listedNodeToJson } from '../answers/node-data.js'
+import {
+  listedNodeToJson,
+  membersWithoutPresence,
+  missingMemberData,
+} from '../answers/node-data.js'
 import { defineMethod } from './define-method.js'
 import { enumParameter, optionalParameter, text, timeoutMs, yesOrNo } from './parameters.js'
 import { requireClient } from './registration-changes.js'
@@ -57,17 +61,20 @@ export const nameRequests = {
       return { ...lookupResultToJson(found, manifests), nameFault: fault }
     },
   ),
-  nodes: defineMethod({ ask: optionalParameter(yesOrNo), timeoutMs }, async (params, { rookery }) => {
-    const { ask = false, ...options } = params
-    const client = requireClient(rookery)
-    rookery.traffic?.noteActivity()
-    const nodes = await fetchFederationNodes(client, { ...options, ping: ask })
-    const found = nodes.map(({ presence }) => presence)
-    return {
-      nodes: nodes.map(listedNodeToJson),
-      missing: membersWithoutPresence(found, client.manifests).map(missingMemberData),
-    }
-  }),
+  nodes: defineMethod(
+    { ask: optionalParameter(yesOrNo), timeoutMs },
+    async (params, { rookery }) => {
+      const { ask = false, ...options } = params
+      const client = requireClient(rookery)
+      rookery.traffic?.noteActivity()
+      const nodes = await fetchFederationNodes(client, { ...options, ping: ask })
+      const found = nodes.map(({ presence }) => presence)
+      return {
+        nodes: nodes.map(listedNodeToJson),
+        missing: membersWithoutPresence(found, client.manifests).map(missingMemberData),
+      }
+    },
+  ),
 }
 
 async function registerRotateOrRetireName(

@@ -2,7 +2,7 @@
  * Selects which of the home's names a command acts as, and explains what to do if that name does not list this device.
  */
 import { ClientError, normaliseName } from '../../library/helpers.js'
-import { type Home, listNamesWithKeys, findRequestedDeviceCode } from '../../library/home.js'
+import { findRequestedDeviceCode, type Home, listNamesWithKeys } from '../../library/home.js'
 import { UsageError } from '../failures.js'
 
 /**

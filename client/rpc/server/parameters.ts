@@ -27,13 +27,13 @@ export type ParameterTypes = Readonly<Record<string, ParameterType<unknown>>>
 type ValueOf<One> = One extends ParameterType<infer Value> ? Value : never
 
 export type Parameters<Of extends ParameterTypes> = {
-  readonly [Name in keyof Of as Of[Name] extends OptionalParameterType<unknown> ? never : Name]: ValueOf<
-    Of[Name]
-  >
+  readonly [Name in keyof Of as Of[Name] extends OptionalParameterType<unknown>
+    ? never
+    : Name]: ValueOf<Of[Name]>
 } & {
-  readonly [Name in keyof Of as Of[Name] extends OptionalParameterType<unknown> ? Name : never]?: ValueOf<
-    Of[Name]
-  >
+  readonly [Name in keyof Of as Of[Name] extends OptionalParameterType<unknown>
+    ? Name
+    : never]?: ValueOf<Of[Name]>
 }
 
 /**

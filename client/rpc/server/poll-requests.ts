@@ -1,6 +1,6 @@
 /** The methods for polls and for service passes. */
 import { resolve } from 'node:path'
-import { utcDayNumberOf, formatDayAsIsoDate } from '../../../proto/basics/days.js'
+import { formatDayAsIsoDate, utcDayNumberOf } from '../../../proto/basics/days.js'
 import { ageDaysMax, choicesMax, passDaysMax } from '../../library/helpers.js'
 import { verifyPass } from '../../library/offline-polls.js'
 import { expandTilde } from '../../platform/files/folders.js'
@@ -49,7 +49,12 @@ export const pollRequests = {
     polls: (await rookery.polls.list()).map(pollToJson),
   })),
   'polls.vote': defineMethod(
-    { link: text, choice: wholeNumberParameter(0, choicesMax - 1), isNow: optionalParameter(yesOrNo), timeoutMs },
+    {
+      link: text,
+      choice: wholeNumberParameter(0, choicesMax - 1),
+      isNow: optionalParameter(yesOrNo),
+      timeoutMs,
+    },
     async ({ link, choice, ...options }, { rookery }) =>
       pollToJson(await rookery.polls.vote(link, choice, options)),
   ),
@@ -65,7 +70,12 @@ export const pollRequests = {
     },
   ),
   'passes.create': defineMethod(
-    { what: text, days: optionalParameter(wholeNumberParameter(1, passDaysMax)), ageDays, timeoutMs },
+    {
+      what: text,
+      days: optionalParameter(wholeNumberParameter(1, passDaysMax)),
+      ageDays,
+      timeoutMs,
+    },
     async ({ what, ...options }, { rookery }) => ({
       service: await rookery.passes.create(what, options),
     }),

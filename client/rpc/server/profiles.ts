@@ -14,7 +14,8 @@ export async function changeProfile(
   { displayName, picture: path }: ProfileChangeRequest,
 ) {
   const { smallPicture } = await import('../../library/index.js')
-  const picture = path === '' ? new Uint8Array() : path && (await smallPicture(streamFileLazily(path)))
+  const picture =
+    path === '' ? new Uint8Array() : path && (await smallPicture(streamFileLazily(path)))
   const before = await rookery.profiles.own()
   const after = await rookery.profiles.set({
     ...(displayName !== undefined && { displayName }),

@@ -60,8 +60,11 @@ export function registerMethod(
 ): void {
   const { signal } = connection
   const quiet = { signal, tell: () => {} }
-  const reporting = { signal, tell: (update: ProgressUpdate) => connection.notify('progress', update) }
-  connection.method(method, (params) => {
+  const reporting = {
+    signal,
+    tell: (update: ProgressUpdate) => connection.notify('progress', update),
+  }
+  connection.registerMethod(method, (params) => {
     if (!isObject(params) || params.progress === undefined) return answer(params, quiet)
     const { progress, ...rest } = params
     const wantsProgress = parseParameters({ progress }, progressParameters).progress

@@ -58,7 +58,9 @@ async function changeHomeNodes(
  */
 export async function addDevice(rookery: Rookery, code: string, call: CallOptions) {
   const { key } = parseDeviceCode(code, hexToBytes(rookery.federationId))
-  const added = await runDeviceChangeAndSummarise((told) => rookery.devices.add(code, { ...call, ...told }))
+  const added = await runDeviceChangeAndSummarise((told) =>
+    rookery.devices.add(code, { ...call, ...told }),
+  )
   return { ...added, device: bytesToHex(key) }
 }
 
@@ -75,7 +77,9 @@ export async function removeDevice(rookery: Rookery, input: string, call: CallOp
     device = new Uint8Array(resolveDeviceKey(keys, selector, rookery.name ?? ''))
     return device
   }
-  const removed = await runDeviceChangeAndSummarise((told) => rookery.devices.remove(pick, { ...call, ...told }))
+  const removed = await runDeviceChangeAndSummarise((told) =>
+    rookery.devices.remove(pick, { ...call, ...told }),
+  )
   return { ...removed, device: bytesToHex(device) }
 }
 
@@ -124,7 +128,11 @@ interface HomeNodeMove {
  * Replaces one home node with another.
  * @throws UsageError; ClientError from the library
  */
-export async function moveHomeNode(rookery: Rookery, { from, to }: HomeNodeMove, call: LeavingOptions) {
+export async function moveHomeNode(
+  rookery: Rookery,
+  { from, to }: HomeNodeMove,
+  call: LeavingOptions,
+) {
   const client = requireClient(rookery)
   const next = to === undefined ? {} : { to: await resolveMemberNodeKey(client, to, call) }
   const pick = (homes: readonly Uint8Array[]) => resolveOwnHomeNode(client, homes, from)

@@ -1,6 +1,6 @@
 /** Serves all JSON-RPC methods to programs and commands, with the home that is open in this process. */
 import { resolve } from 'node:path'
-import { storedInviteAndMixnetOf, listNamesWithKeys, type OpenedHome } from '../../library/home.js'
+import { listNamesWithKeys, type OpenedHome, storedInviteAndMixnetOf } from '../../library/home.js'
 import type { Rookery } from '../../library/index.js'
 import { expandTilde } from '../../platform/files/folders.js'
 import type { RpcConnection } from '../connection/rpc-connection.js'
@@ -59,7 +59,7 @@ export function createRpcService(shared: SharedHome): RpcService {
         subscribed = undefined
       }
       connection.signal.addEventListener('abort', () => stopFollowing())
-      connection.method('subscribe', async (params) => {
+      connection.registerMethod('subscribe', async (params) => {
         const { as, markRead = true } = parseParameters(params, processRequests.subscribe)
         const { rookery } = await open(as)
         // This throws if there is no active name, in which case there would be no events.
@@ -75,7 +75,7 @@ export function createRpcService(shared: SharedHome): RpcService {
         }
         return {}
       })
-      connection.method('unsubscribe', () => {
+      connection.registerMethod('unsubscribe', () => {
         unsubscribe()
         return {}
       })

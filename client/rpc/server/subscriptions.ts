@@ -31,7 +31,8 @@ export function createSubscriptions(rookery: MessageSource): EventSubscriptions 
   async function streamMessagesToSubscribers(signal: AbortSignal): Promise<void> {
     for await (const message of rookery.messages({ notes: true, signal })) {
       // Leaving the loop keeps this message unread for the next subscriber.
-      if (signal.aborted || !(await sendMessageToSubscribers(messageDataWithPosition(message)))) return
+      if (signal.aborted || !(await sendMessageToSubscribers(messageDataWithPosition(message))))
+        return
     }
   }
 
@@ -46,7 +47,7 @@ export function createSubscriptions(rookery: MessageSource): EventSubscriptions 
       if (others.length === 0) return false
       for (const one of others) told.add(one)
       try {
-        await Promise.any(others.map((one) => one.tell('message', message)))
+        await Promise.any(others.map((one) => one.notifyAndAwaitWrite('message', message)))
         return true
       } catch {
         // All of these connections have closed.

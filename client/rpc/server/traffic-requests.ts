@@ -12,16 +12,19 @@ export interface TrafficData {
 
 export const trafficRequests = {
   'traffic.show': defineMethod({}, async (_, { rookery }) => trafficToJson(rookery.traffic)),
-  'traffic.set': defineMethod({ mode: enumParameter(trafficModes) }, async ({ mode }, { rookery }) => {
-    const { traffic, client } = rookery
-    if (traffic === undefined) {
-      throw client === undefined
-        ? new ClientError('unreachable', 'This home is not connected to its federation.')
-        : new ClientError('invalid-input', 'A nym-client has no traffic modes.')
-    }
-    traffic.setMode(mode)
-    return trafficToJson(traffic)
-  }),
+  'traffic.set': defineMethod(
+    { mode: enumParameter(trafficModes) },
+    async ({ mode }, { rookery }) => {
+      const { traffic, client } = rookery
+      if (traffic === undefined) {
+        throw client === undefined
+          ? new ClientError('unreachable', 'This home is not connected to its federation.')
+          : new ClientError('invalid-input', 'A nym-client has no traffic modes.')
+      }
+      traffic.setMode(mode)
+      return trafficToJson(traffic)
+    },
+  ),
   'traffic.noteActivity': defineMethod({}, async (_, { rookery }) => {
     rookery.traffic?.noteActivity()
     return {}

@@ -1,6 +1,6 @@
 /** Parses calendar days in the parameters of requests and commands. */
 
-import { utcDayNumberOf, formatDayAsIsoDate } from '../../../proto/basics/days.js'
+import { formatDayAsIsoDate, utcDayNumberOf } from '../../../proto/basics/days.js'
 import { truncateMiddle } from '../../../proto/basics/truncate.js'
 import { UsageError } from '../failures.js'
 
@@ -20,5 +20,7 @@ export function parseDayMs(typed: string): number {
 export function tryParseDayMs(text: string): number | undefined {
   const timeMs = /^\d{4}-\d\d-\d\d$/.test(text) ? Date.parse(`${text}T00:00:00Z`) : Number.NaN
   // `Date.parse` may roll a date such as 31 February over into the next month, so check the round trip.
-  return !Number.isNaN(timeMs) && formatDayAsIsoDate(utcDayNumberOf(timeMs)) === text ? timeMs : undefined
+  return !Number.isNaN(timeMs) && formatDayAsIsoDate(utcDayNumberOf(timeMs)) === text
+    ? timeMs
+    : undefined
 }

@@ -46,7 +46,9 @@ export function applyEditingKey(editor: EditorState, key: Key): EditorState | un
     case 'word-right':
       return withCursor(editor, nextWordEndOffset(editor))
     case 'line-up':
-      return lineStartOffset(editor) === 0 ? undefined : withCursor(editor, cursorOffsetOneLineUp(editor))
+      return lineStartOffset(editor) === 0
+        ? undefined
+        : withCursor(editor, cursorOffsetOneLineUp(editor))
     case 'line-down':
       return lineEndOffset(editor) === editor.text.length
         ? undefined

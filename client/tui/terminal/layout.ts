@@ -1,7 +1,7 @@
 /** Lays out a conversation as lines of a given width. Each message is laid out when it first becomes visible. */
 
 import type { ChatItem } from './chat-port.js'
-import { toSafeLine, toSafeText, truncateToWidth, textWidthInColumns } from './width.js'
+import { textWidthInColumns, toSafeLine, toSafeText, truncateToWidth } from './width.js'
 import { type StyledSpan, truncateRow, wrapSpansIntoLines } from './wrap.js'
 
 /** The style of a span of text. `painter.ts` maps the styles to colours. */
@@ -72,7 +72,11 @@ export function createLayoutCache(): (
   }
 }
 
-function layOutChatItem(item: ChatItem, { columns }: LayoutOptions, time: string): readonly ChatScreenLine[] {
+function layOutChatItem(
+  item: ChatItem,
+  { columns }: LayoutOptions,
+  time: string,
+): readonly ChatScreenLine[] {
   const textColumns = Math.max(1, columns - indent)
   const rows = wrapSpansIntoLines(styledSpansOfChatItem(item), textColumns)
   return rows.map((row, i) => {
@@ -85,7 +89,14 @@ function layOutChatItem(item: ChatItem, { columns }: LayoutOptions, time: string
   })
 }
 
-function styledSpansOfChatItem({ kind, isOwn, sender, text, state, isAlarming }: ChatItem): StyledSpan<TextStyle>[] {
+function styledSpansOfChatItem({
+  kind,
+  isOwn,
+  sender,
+  text,
+  state,
+  isAlarming,
+}: ChatItem): StyledSpan<TextStyle>[] {
   if (kind !== 'text') return [{ text: toSafeText(text), look: isAlarming ? 'alarm' : 'quiet' }]
   const senderStyle = isOwn ? 'own' : colourStyleForName(sender)
   // If the text has indented lines, start it on a new line, so that its first line aligns with the others.

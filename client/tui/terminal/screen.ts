@@ -1,14 +1,14 @@
 /** The chat screen: a title bar, the messages and the input editor. It handles keys and draws each frame. */
 
 import type { ChatPort, ChatView, SubmissionTarget, SubmitResult } from './chat-port.js'
-import { type EditorState, applyEditingKey, editorWithCursorAtEnd, emptyEditor } from './editor.js'
+import { applyEditingKey, type EditorState, editorWithCursorAtEnd, emptyEditor } from './editor.js'
 import { renderEditorRows } from './editor-rows.js'
 import type { Key, Keyboard } from './keyboard.js'
-import { type ConversationLayout, createLayoutCache, type ChatScreenLine } from './layout.js'
-import type { ScreenPainter, Row } from './painter.js'
+import { type ChatScreenLine, type ConversationLayout, createLayoutCache } from './layout.js'
+import type { Row, ScreenPainter } from './painter.js'
 import { type Anchor, computeViewport, scrollBy } from './scrolling.js'
-import { scrollAnchorShowingItem, markSelectedLine, moveSelection } from './selection.js'
-import { toSafeLine, truncateToWidth, textWidthInColumns } from './width.js'
+import { markSelectedLine, moveSelection, scrollAnchorShowingItem } from './selection.js'
+import { textWidthInColumns, toSafeLine, truncateToWidth } from './width.js'
 import { wrapSpansIntoLines } from './wrap.js'
 
 export interface TerminalSizeSource {
@@ -73,7 +73,11 @@ const alarmRowsMax = 3
 /** Starts the chat screen, which runs until it calls `onEnd`. */
 export function startChatScreen(props: ScreenProps): void {
   const { port, keyboard, terminal, timeZone, signal, painter, onEnd } = props
-  let state: ChatScreenState = { editor: editorWithCursorAtEnd(props.firstText ?? ''), anchor: undefined, alarm: '' }
+  let state: ChatScreenState = {
+    editor: editorWithCursorAtEnd(props.firstText ?? ''),
+    anchor: undefined,
+    alarm: '',
+  }
   /** The submissions that are not yet known to be saved, oldest first. */
   const unsent: SubmittedInput[] = []
   let isRedrawScheduled = false
@@ -92,7 +96,10 @@ export function startChatScreen(props: ScreenProps): void {
     for (const stop of stops) stop()
     // An unfinished edit is not returned as a draft, because its message was already sent.
     const typed = state.edited === undefined ? state.editor.text : ''
-    onEnd(joinNonEmptyTextsAsLines([...unsent.filter(({ about }) => !about.edited), { text: typed }]), bug)
+    onEnd(
+      joinNonEmptyTextsAsLines([...unsent.filter(({ about }) => !about.edited), { text: typed }]),
+      bug,
+    )
   }
   /**
    * Ends the chat once the pending submissions are done, since a failed one returns to the editor. A second call ends
@@ -162,7 +169,10 @@ export function startChatScreen(props: ScreenProps): void {
 }
 
 /** Empties the editor if the message that is being edited was deleted or has expired. */
-function cancelEditIfRemoved({ edited }: ChatScreenState, port: ChatPort): Partial<ChatScreenState> {
+function cancelEditIfRemoved(
+  { edited }: ChatScreenState,
+  port: ChatPort,
+): Partial<ChatScreenState> {
   if (edited === undefined) return {}
   if (port.view().items.some(({ key, kind }) => key === edited && kind === 'text')) return {}
   return { edited: undefined, editor: emptyEditor, alarm: 'The message you were editing is gone.' }
@@ -191,7 +201,8 @@ function renderFrame(
   laidOut: ConversationLayout,
 ): RenderedFrame {
   const typed = renderEditorRows(editor, columns)
-  const alarms = alarm === '' ? [] : wrapSpansIntoLines([{ text: alarm, look: 'alarm' as const }], columns)
+  const alarms =
+    alarm === '' ? [] : wrapSpansIntoLines([{ text: alarm, look: 'alarm' as const }], columns)
   const shownAlarms = alarms.slice(0, alarmRowsMax)
   const height = Math.max(1, rows - 2 - typed.length - shownAlarms.length)
   const { lines, below, isAtTop } = computeViewport(laidOut, anchor, height)
@@ -217,8 +228,13 @@ function renderFrame(
 
 function headerRow({ title, status }: ChatView, columns: number): Row {
   const right = truncateToWidth(toSafeLine(status), Math.max(0, columns - 10))
-  const left = truncateToWidth(toSafeLine(title), Math.max(0, columns - textWidthInColumns(right) - 2))
-  const gap = ' '.repeat(Math.max(1, columns - textWidthInColumns(left) - textWidthInColumns(right)))
+  const left = truncateToWidth(
+    toSafeLine(title),
+    Math.max(0, columns - textWidthInColumns(right) - 2),
+  )
+  const gap = ' '.repeat(
+    Math.max(1, columns - textWidthInColumns(left) - textWidthInColumns(right)),
+  )
   return [
     { text: left, look: 'title' },
     { text: gap + right, look: 'quiet' },
@@ -239,7 +255,9 @@ function statusLineHint(
 function separatorRowWithHint(below: number, columns: number, hint: string): Row {
   const label = hint === '' && below > 0 ? `${below} more below (Esc)` : toSafeLine(hint)
   const text = label === '' ? '' : truncateToWidth(`── ${label} `, columns)
-  return [{ text: text + '─'.repeat(Math.max(0, columns - textWidthInColumns(text))), look: 'quiet' }]
+  return [
+    { text: text + '─'.repeat(Math.max(0, columns - textWidthInColumns(text))), look: 'quiet' },
+  ]
 }
 
 interface KeyHandlerContext {
@@ -292,7 +310,10 @@ function createKeyHandler(
   const choose = (chosen: string | undefined) => {
     const { anchor } = state()
     const isNone = chosen === undefined
-    change({ chosen, anchor: isNone ? anchor : scrollAnchorShowingItem(frame().lines, chosen, anchor) })
+    change({
+      chosen,
+      anchor: isNone ? anchor : scrollAnchorShowingItem(frame().lines, chosen, anchor),
+    })
   }
   const applyResult = (result: SubmitResult) => {
     if (result === 'quit') end()

@@ -2,7 +2,7 @@
  * Determines which lines of a conversation are visible. New messages do not move the lines that the user is reading.
  * Only the items near the visible area are examined, so the others need no layout.
  */
-import type { ConversationLayout, ChatScreenLine } from './layout.js'
+import type { ChatScreenLine, ConversationLayout } from './layout.js'
 
 /** The scroll position, as the lowest visible line. Undefined means that the view follows the newest message. */
 export type Anchor = { readonly item: string; readonly line: string } | undefined

@@ -29,7 +29,11 @@ export function belongsToItem(line: ChatScreenLine, item: string): boolean {
  * Returns a scroll anchor at which an item is visible: the current anchor if it already is, and otherwise one with the
  * item at the bottom.
  */
-export function scrollAnchorShowingItem(lines: readonly ChatScreenLine[], item: string, anchor: Anchor): Anchor {
+export function scrollAnchorShowingItem(
+  lines: readonly ChatScreenLine[],
+  item: string,
+  anchor: Anchor,
+): Anchor {
   return lines.some((line) => belongsToItem(line, item)) ? anchor : { item, line: '' }
 }
 

@@ -18,7 +18,8 @@ export function graphemesOf(text: string): string[] {
   const found: string[] = []
   for (const { segment } of segmenter.segment(text)) {
     const last = found.at(-1)
-    if (last !== undefined && attachesToPreviousGrapheme(last, segment)) found[found.length - 1] = last + segment
+    if (last !== undefined && attachesToPreviousGrapheme(last, segment))
+      found[found.length - 1] = last + segment
     else found.push(segment)
   }
   return found

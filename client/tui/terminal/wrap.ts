@@ -61,8 +61,13 @@ export function wrapSpansIntoLines<Look>(
  * Measures a grapheme, and expands a tab to spaces.
  * @param before The width of the line so far.
  */
-function measureGrapheme<Look>(grapheme: string, look: Look, before: number): MeasuredGrapheme<Look> {
-  if (!grapheme.startsWith('\t')) return { text: grapheme, look, width: textWidthInColumns(grapheme) }
+function measureGrapheme<Look>(
+  grapheme: string,
+  look: Look,
+  before: number,
+): MeasuredGrapheme<Look> {
+  if (!grapheme.startsWith('\t'))
+    return { text: grapheme, look, width: textWidthInColumns(grapheme) }
   const width = tabColumns - (before % tabColumns)
   return { text: ' '.repeat(width), look, width }
 }
@@ -76,7 +81,10 @@ function isSpace<Look>({ text }: MeasuredGrapheme<Look>): boolean {
  * Removes the last word and the space before it from a line, and returns the word. It removes nothing if the word is
  * wider than `columnsMax`, as in scripts without spaces.
  */
-function detachLastWord<Look>(line: MeasuredGrapheme<Look>[], columnsMax: number): MeasuredGrapheme<Look>[] {
+function detachLastWord<Look>(
+  line: MeasuredGrapheme<Look>[],
+  columnsMax: number,
+): MeasuredGrapheme<Look>[] {
   const last = line.findLastIndex((cell) => isSpace(cell) || cell.text.endsWith(zeroWidthSpace))
   const end = line[last]
   if (end === undefined || last === 0) return []

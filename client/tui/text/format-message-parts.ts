@@ -35,7 +35,8 @@ export function formatMessageBody(message: WithFile): string {
 
 /** Formats the kind of a file and the name under which it would be saved, such as `picture tea.jpg`. */
 export function formatFileLabel({ name, type }: DescribedFile): string {
-  const kind = type.startsWith('audio/') && name === '' ? 'voice message' : mediaKindOfMimeType(type)
+  const kind =
+    type.startsWith('audio/') && name === '' ? 'voice message' : mediaKindOfMimeType(type)
   return `${kind} ${sanitiseFileName(name)}`.trimEnd()
 }
 

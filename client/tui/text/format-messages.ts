@@ -1,5 +1,10 @@
 /** Messages and conversations as lines for people. */
-import { type DeliveryProgress, shownAtMs, showTime, displayTitleOf } from '../../library/helpers.js'
+import {
+  type DeliveryProgress,
+  displayTitleOf,
+  shownAtMs,
+  showTime,
+} from '../../library/helpers.js'
 import type {
   Contact,
   Conversation,
@@ -210,7 +215,9 @@ export function formatDeliveryState({
 }
 
 /** Formats the delivery state of a message for each recipient, one per line. */
-export function formatDeliveryPerRecipient(deliveries: Readonly<Record<string, Delivery>>): string[] {
+export function formatDeliveryPerRecipient(
+  deliveries: Readonly<Record<string, Delivery>>,
+): string[] {
   return Object.entries(deliveries).map(([name, { state, reason }]) => {
     return `${name}: ${state}${reason === undefined ? '' : ` (${reason})`}`
   })

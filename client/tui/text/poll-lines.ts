@@ -1,7 +1,7 @@
 /** Shows a secret vote as lines of text, and reads the choice that a user types. */
 
 import { countWithNoun } from '../../../proto/basics/count-with-noun.js'
-import { utcDayNumberOf, formatDayAsIsoDate } from '../../../proto/basics/days.js'
+import { formatDayAsIsoDate, utcDayNumberOf } from '../../../proto/basics/days.js'
 import { truncateMiddle } from '../../../proto/basics/truncate.js'
 import { UsageError } from '../../rpc/failures.js'
 import type { ResultOf } from '../../rpc/server/methods.js'

@@ -33,7 +33,10 @@ export function parseInvitationCodeOrFault(
  * Returns `invite` with the link's invitation code added, if the link is for the same federation. A truncated link is
  * ignored, so that it does not lock out a user who already has a name.
  */
-export function withInvitationCode(link: string | undefined, invite: FederationInvite): FederationInvite {
+export function withInvitationCode(
+  link: string | undefined,
+  invite: FederationInvite,
+): FederationInvite {
   const { code } = parseInvitationCodeOrFault(link, invite)
   return invite.code === undefined && code !== undefined ? { ...invite, code } : invite
 }

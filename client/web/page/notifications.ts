@@ -61,7 +61,10 @@ export async function closeReadNotifications(chats: ChatListStore): Promise<void
 }
 
 /** Closes the notification of a conversation, unless it is known to quote a message that remains. */
-export async function closeRemovedMessageNotification({ conversation, key }: RemovedMessages): Promise<void> {
+export async function closeRemovedMessageNotification({
+  conversation,
+  key,
+}: RemovedMessages): Promise<void> {
   const quoted = quotedKeys.get(conversation)
   if (key !== undefined && quoted !== undefined && quoted !== key) return
   const registration = await navigator.serviceWorker?.getRegistration()

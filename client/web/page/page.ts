@@ -6,13 +6,13 @@ import { type Signal, signal } from '@preact/signals'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import {
   type BrowserHomeOptions,
+  extractInviteFromText,
+  type FederationInvite,
   formatInvite,
   HomeError,
   homeLockName,
-  type FederationInvite,
   openBrowserHome,
   type PageMixnet,
-  extractInviteFromText,
   parseNewInvite,
   removeHome,
   restoreHome,
@@ -29,11 +29,11 @@ import { cleanUpHomes } from './account/home-cleanup.js'
 import type { HomeCredentials } from './account/home-lock.js'
 import { replaceCurrentHome } from './account/home-restore.js'
 import {
+  decryptHomeSecret,
+  encryptHomeSecret,
   isPassphraseProtected,
   loadOrCreateSecret,
-  encryptHomeSecret,
   secretScryptCost,
-  decryptHomeSecret,
   wasSecretStoredPlain,
 } from './account/home-secret.js'
 import { LazyPushNotifications } from './account/lazy-push.js'
@@ -48,7 +48,7 @@ import { UnsavedEdits } from './account/unsaved-edits.js'
 import { UnsentFiles } from './account/unsent-files.js'
 import { UnsentMessages } from './account/unsent-messages.js'
 import { syncOnVisibilityChange } from './account/visibility-sync.js'
-import { type PageConfiguration, fetchPageConfiguration } from './configuration.js'
+import { fetchPageConfiguration, type PageConfiguration } from './configuration.js'
 import { errorDisplayText, translations } from './i18n/translations.js'
 import { withInvitationCode } from './invitation-link.js'
 import { tabResponseTimeoutMs } from './limits.js'
@@ -239,7 +239,8 @@ export class PageController {
     const text = home.invite
     await home.close()
     const { id } = this.#federationInviteAndId()
-    if (text === undefined || bytesToHex(extractInviteFromText(text).federationId).startsWith(id)) return
+    if (text === undefined || bytesToHex(extractInviteFromText(text).federationId).startsWith(id))
+      return
     throw new Error(translations.value.restoring.elsewhere)
   }
 
@@ -261,10 +262,15 @@ export class PageController {
       outcome = { kind: 'failed', problem: errorDisplayText(error) }
     }
     this.lockOutcome.value = outcome
-    await this.#startSession(opened, session.invite).catch((error: unknown) => this.#showOpenError(error))
+    await this.#startSession(opened, session.invite).catch((error: unknown) =>
+      this.#showOpenError(error),
+    )
   }
 
-  async #reencryptHomeWithPassphrase(opened: HomeCredentials, passphrase: string): Promise<HomeCredentials> {
+  async #reencryptHomeWithPassphrase(
+    opened: HomeCredentials,
+    passphrase: string,
+  ): Promise<HomeCredentials> {
     const { lockWithPassphrase: lockHome } = await import('./account/home-lock.js')
     return lockHome(
       this.#federationInviteAndId().id,
@@ -384,7 +390,7 @@ export class PageController {
       files: new MessageFiles(account),
       transfers: new HistoryTransfers(account),
       edits: new UnsavedEdits(account, localEntries, (conversation, text) =>
-        drafts.of(conversation).append(text),
+        drafts.of(conversation).appendLine(text),
       ),
       reminders: new BackupReminders(account, home),
       waking: new LazyPushNotifications(account, home),

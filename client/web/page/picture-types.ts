@@ -29,7 +29,9 @@ export function sendablePictureTypeOf(head: Uint8Array): string | undefined {
 }
 
 /** Returns the picture in a received file, or undefined if the file is none that the page may decode. */
-export function decodablePictureBlobOf(parts: readonly Uint8Array<ArrayBuffer>[]): Blob | undefined {
+export function decodablePictureBlobOf(
+  parts: readonly Uint8Array<ArrayBuffer>[],
+): Blob | undefined {
   const content = concatBytes(...parts)
   const isSmall = content.length <= pictureLimits.bytesMax
   return pictureBlobIfWithinLimit(content, isSmall ? smallFilePixelsMax : largeFilePixelsMax)

@@ -49,8 +49,15 @@ async function drawWithinLimits(bitmap: ImageBitmap, limits: PictureLimits): Pro
   throw new DOMException('This picture does not get small enough.', 'EncodingError')
 }
 
-async function drawScaledAndEncode(bitmap: ImageBitmap, length: number, quality: number): Promise<DrawnPicture> {
-  const canvas = Object.assign(document.createElement('canvas'), scaleDownToLongestSide(bitmap, length))
+async function drawScaledAndEncode(
+  bitmap: ImageBitmap,
+  length: number,
+  quality: number,
+): Promise<DrawnPicture> {
+  const canvas = Object.assign(
+    document.createElement('canvas'),
+    scaleDownToLongestSide(bitmap, length),
+  )
   const { width, height } = canvas
   const context = canvas.getContext('2d')
   if (context === null) throw new DOMException('There is no room to draw.', 'EncodingError')

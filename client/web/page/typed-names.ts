@@ -3,9 +3,9 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import {
   cleanTypedName,
   defaultNameGrammar,
+  extractInviteFromText,
   findNameFault,
   type NameGrammar,
-  extractInviteFromText,
   widestNameGrammar,
 } from '../../library/browser.js'
 import { translations } from './i18n/translations.js'

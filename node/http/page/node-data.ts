@@ -30,7 +30,10 @@ const hourMs = 3_600_000
 const spacingMs = 10_000
 const reconnectMs = 3_000
 
-async function fetchJsonIntoSignal<Value>(path: string, into: Signal<Value | undefined>): Promise<void> {
+async function fetchJsonIntoSignal<Value>(
+  path: string,
+  into: Signal<Value | undefined>,
+): Promise<void> {
   const response = await fetch(`api/${path}`, { signal: AbortSignal.timeout(requestTimeoutMs) })
   if (!response.ok) throw new Error(`${path}: status ${response.status}`)
   into.value = (await response.json()) as Value
@@ -55,7 +58,10 @@ async function fetchAllDashboardData(): Promise<void> {
 /** Starts polling the node and receiving its live figures, for as long as the page is open. */
 export function startFollowingNode(): void {
   void fetchAllDashboardData()
-  setInterval(() => document.visibilityState === 'visible' && void fetchAllDashboardData(), pollIntervalMs)
+  setInterval(
+    () => document.visibilityState === 'visible' && void fetchAllDashboardData(),
+    pollIntervalMs,
+  )
   document.addEventListener('visibilitychange', () => {
     if (document.visibilityState === 'visible') void fetchAllDashboardData()
   })
@@ -69,8 +75,12 @@ async function loadHistoryAndStreamFigures(): Promise<void> {
   const url = new URL('api/live', location.href)
   url.protocol = url.protocol.replace('http', 'ws')
   const socket = new WebSocket(url)
-  socket.addEventListener('message', ({ data }) => appendOrReplaceLatestSample(JSON.parse(String(data)) as Figures))
-  socket.addEventListener('close', () => setTimeout(() => void loadHistoryAndStreamFigures(), reconnectMs))
+  socket.addEventListener('message', ({ data }) =>
+    appendOrReplaceLatestSample(JSON.parse(String(data)) as Figures),
+  )
+  socket.addEventListener('close', () =>
+    setTimeout(() => void loadHistoryAndStreamFigures(), reconnectMs),
+  )
 }
 
 /**

@@ -7,7 +7,10 @@ export type CounterName = 'certificates' | 'stored' | 'requests' | 'cpuMs'
  * Returns the rate per second between each sample and the previous one. It is null for the first sample and after a
  * restart of the node.
  */
-export function perSecondRateSeries(samples: readonly Figures[], counter: CounterName): (number | null)[] {
+export function perSecondRateSeries(
+  samples: readonly Figures[],
+  counter: CounterName,
+): (number | null)[] {
   return samples.map((one, i) => {
     const before = samples[i - 1]
     return before === undefined ? null : perSecondRateBetween(before, one, counter)
@@ -29,7 +32,11 @@ export function perSecondRateOverLastSpan(
   return first === undefined ? undefined : (perSecondRateBetween(first, last, counter) ?? undefined)
 }
 
-function perSecondRateBetween(before: Figures, after: Figures, counter: CounterName): number | null {
+function perSecondRateBetween(
+  before: Figures,
+  after: Figures,
+  counter: CounterName,
+): number | null {
   const seconds = (after.atMs - before.atMs) / 1_000
   const increase = after[counter] - before[counter]
   return seconds <= 0 || increase < 0 ? null : increase / seconds

@@ -1,7 +1,10 @@
 /** Tests that a receiver checks who may send which content, whatever the sender's client does. */
 import t from 'tap'
 import type { Content } from '../../../client/messaging/content/content.js'
-import { encodeJoinRequest, hashLinkSecret } from '../../../client/messaging/content/join-request.js'
+import {
+  encodeJoinRequest,
+  hashLinkSecret,
+} from '../../../client/messaging/content/join-request.js'
 import { openPollText } from '../../../client/messaging/conversations/open-poll.js'
 import { removalGraceMs } from '../../../client/messaging/runtime/timings.js'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
@@ -368,7 +371,11 @@ t.test(
       sentAtMs: clock.nowMs(),
     }
     const signed = (by: Device, changed: object = {}) =>
-      encodeJoinRequest(federationId, by.signer, { ...claim, link: hashLinkSecret(secret), ...changed })
+      encodeJoinRequest(federationId, by.signer, {
+        ...claim,
+        link: hashLinkSecret(secret),
+        ...changed,
+      })
     const forgeries = [
       signed(carol),
       signed(carol, { deviceKey: carol.signer.publicKey }),

@@ -8,7 +8,10 @@ import { type MessengerOptions, openMessenger } from '../../../client/messaging/
 import { createDeviceMlsEngine } from '../../../client/messaging/mls/engine.js'
 import { decodeGroup, type MlsGroupHandle } from '../../../client/messaging/mls/group.js'
 import { joinGroup } from '../../../client/messaging/mls/joining.js'
-import { readMessageHeader, decryptAndVerifyMessage } from '../../../client/messaging/mls/messages.js'
+import {
+  decryptAndVerifyMessage,
+  readMessageHeader,
+} from '../../../client/messaging/mls/messages.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { createWorld, Device, federationId, openUser, register, type World } from './people.js'
 
@@ -38,7 +41,13 @@ async function stealHome(
   const [packages, states] = [await memory.all('packages'), await memory.all('states')]
   const { signer, opener } = options.device
   const { signatures } = options
-  const engine = await createDeviceMlsEngine({ name, signer, signatures, random, isCertified: () => true })
+  const engine = await createDeviceMlsEngine({
+    name,
+    signer,
+    signatures,
+    random,
+    isCertified: () => true,
+  })
   return async (): Promise<string[]> => {
     const groups: MlsGroupHandle[] = states.map(({ state }) => decodeGroup(engine, state))
     const texts = new Set<string>()

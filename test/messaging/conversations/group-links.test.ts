@@ -4,7 +4,10 @@
 import t from 'tap'
 import { deadlineIn } from '../../../client/core/deadlines.js'
 import { encodeInner } from '../../../client/messaging/content/inner-message.js'
-import { encodeJoinRequest, hashLinkSecret } from '../../../client/messaging/content/join-request.js'
+import {
+  encodeJoinRequest,
+  hashLinkSecret,
+} from '../../../client/messaging/content/join-request.js'
 import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
 import { joinRequestsMax } from '../../../client/messaging/runtime/limits.js'
 import { formatSystemMessage } from '../../../client/tui/text/format-messages.js'

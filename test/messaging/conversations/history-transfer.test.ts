@@ -3,8 +3,8 @@ import t from 'tap'
 import { packNextHistoryPart } from '../../../client/library/history/pack-part.js'
 import {
   decompressAndDecodePart,
-  encodeMessageLine,
   encodeAndCompressPart,
+  encodeMessageLine,
 } from '../../../client/library/history/part-format.js'
 import type { TransferredHistory } from '../../../client/messaging/conversations/import-history.js'
 import { transferKey } from '../../../client/messaging/conversations/transfer-rows.js'

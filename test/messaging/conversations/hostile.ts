@@ -3,7 +3,10 @@ import { type Content, encodeContent } from '../../../client/messaging/content/c
 import { encodeInner } from '../../../client/messaging/content/inner-message.js'
 import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
 import { createPendingMlsCommit } from '../../../client/messaging/mls/committing.js'
-import { type DeviceMlsEngine, createDeviceMlsEngine } from '../../../client/messaging/mls/engine.js'
+import {
+  createDeviceMlsEngine,
+  type DeviceMlsEngine,
+} from '../../../client/messaging/mls/engine.js'
 import {
   createGroup,
   decodeGroup,
@@ -91,13 +94,17 @@ export async function forgeGroup(
     { ...facts, sequencerNodeKey, title: '' },
     sender.world.clock.nowMs(),
   )
-  for (let epoch = 0; epoch < 30; epoch++) group = (await createPendingMlsCommit(engine, group, {})).next
+  for (let epoch = 0; epoch < 30; epoch++)
+    group = (await createPendingMlsCommit(engine, group, {})).next
   const packages = await victim.memory.all('packages')
   const add = packages
     .filter(({ isLastResort }) => isLastResort)
     .slice(0, 1)
     .map((row) => row.package)
-  const { next, welcome = new Uint8Array() } = await createPendingMlsCommit(engine, group, { add, claim })
+  const { next, welcome = new Uint8Array() } = await createPendingMlsCommit(engine, group, {
+    add,
+    claim,
+  })
   // The first Welcome makes a member ask whether its state is current. The second one is meant to replace that state.
   for (let times = 0; times < 2; times++) await deliver(victim, welcome, sender.world.clock.nowMs())
   return forgerOf(engine, next)

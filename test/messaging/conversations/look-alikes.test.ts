@@ -1,5 +1,8 @@
 import t from 'tap'
-import { isLookAlike, findLookAlikeContacts } from '../../../client/messaging/contacts/look-alikes.js'
+import {
+  findLookAlikeContacts,
+  isLookAlike,
+} from '../../../client/messaging/contacts/look-alikes.js'
 import type { Contact, Conversation } from '../../../client/messaging/events.js'
 
 t.test('tells look-alike names from distinct ones', async (t) => {
@@ -57,7 +60,9 @@ t.test('finds the contacts that an unfamiliar name resembles', async (t) => {
   const known = [contact('annabell'), contact('bob')]
   t.strictSame(findLookAlikeContacts(knowing(known, {}), 'annabe11'), ['annabell'])
   t.strictSame(findLookAlikeContacts(knowing(known, {}), 'annabell'), [], 'the contact itself')
-  t.strictSame(findLookAlikeContacts(knowing(known, { '@annabe11': 'request' }), 'annabe11'), ['annabell'])
+  t.strictSame(findLookAlikeContacts(knowing(known, { '@annabe11': 'request' }), 'annabe11'), [
+    'annabell',
+  ])
   t.strictSame(
     findLookAlikeContacts(knowing(known, { '@annabe11': 'open' }), 'annabe11'),
     [],
@@ -68,5 +73,9 @@ t.test('finds the contacts that an unfamiliar name resembles', async (t) => {
     [],
     'a stranger',
   )
-  t.strictSame(findLookAlikeContacts(knowing([contact('annabell', true)], {}), 'annabe11'), [], 'blocked')
+  t.strictSame(
+    findLookAlikeContacts(knowing([contact('annabell', true)], {}), 'annabe11'),
+    [],
+    'blocked',
+  )
 })

@@ -214,7 +214,8 @@ function edges(name: string, make: (t: Test) => Promise<MessageStore>): void {
       await memory.commit([...same, put({ key: 'i', shelf: 's', place: 3 })])
       t.strictSame(await memory.page('seen', 's', 8, 3), await memory.page('seen', 's', 8, 3))
       const found: string[] = []
-      for await (const { key } of iteratePartitionDescending(memory, 'seen', 's', 2)) found.push(key)
+      for await (const { key } of iteratePartitionDescending(memory, 'seen', 's', 2))
+        found.push(key)
       t.strictSame([found.slice(0, 5).sort(), found.slice(5)], [['d', 'e', 'f', 'g', 'h'], ['i']])
       await memory.commit([put({ key: 'd', place: 7 })])
       t.equal((await memory.page('seen', 's', 8, 9)).length, 5, 'it has left the shelf')

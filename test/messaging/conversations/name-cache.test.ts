@@ -22,7 +22,7 @@ function rig() {
   const place = { truth: alice(0, [phone]), lookups: 0, followed: [] as number[] }
   const lookUp = () => {
     place.lookups += 1
-    return remembered.keep(place.truth)
+    return remembered.cacheAndGetNewest(place.truth)
   }
   const cache = new NameCache({
     mail: {
@@ -35,7 +35,8 @@ function rig() {
       place.followed.push(sequence)
     },
   })
-  const ask = (isFresh: boolean) => cache.ask('alice', deadlineIn(clock, 1_000), { isFresh })
+  const ask = (isFresh: boolean) =>
+    cache.lookUpAndNotify('alice', deadlineIn(clock, 1_000), { isFresh })
   const pass = (ms: number) => {
     nowMs += ms
   }
@@ -44,49 +45,62 @@ function rig() {
 
 t.test('reuses a lookup made for an envelope, but updates the contacts first', async (t) => {
   const { place, cache, lookUp, ask, pass } = rig()
-  t.throws(() => cache.known('alice'), LookupNeeded)
+  t.throws(() => cache.cachedRegistrationOf('alice'), LookupNeeded)
   lookUp()
-  t.throws(() => cache.known('alice'), LookupNeeded, 'contacts do not know it yet')
+  t.throws(() => cache.cachedRegistrationOf('alice'), LookupNeeded, 'contacts do not know it yet')
   await ask(false)
-  t.equal(cache.known('alice')?.sequence, 0)
+  t.equal(cache.cachedRegistrationOf('alice')?.sequence, 0)
   t.strictSame(place, { truth: alice(0, [phone]), lookups: 1, followed: [0] })
 
   place.truth = alice(1, [phone, laptop])
   lookUp()
-  t.throws(() => cache.isListed('alice', laptop), LookupNeeded, 'it would be put out of its groups')
+  t.throws(
+    () => cache.isDeviceListed('alice', laptop),
+    LookupNeeded,
+    'it would be put out of its groups',
+  )
   await ask(false)
-  t.ok(cache.isListed('alice', laptop))
+  t.ok(cache.isDeviceListed('alice', laptop))
   t.strictSame([place.lookups, place.followed], [2, [0, 1]])
 
   pass(10 * 60_000)
   lookUp()
   pass(10 * 60_000)
-  t.equal(cache.known('alice')?.sequence, 1, 'the same registration, seen again')
+  t.equal(cache.cachedRegistrationOf('alice')?.sequence, 1, 'the same registration, seen again')
   pass(6 * 60_000)
-  t.throws(() => cache.known('alice'), LookupNeeded, 'too old')
+  t.throws(() => cache.cachedRegistrationOf('alice'), LookupNeeded, 'too old')
 })
 
 t.test('finds a device that was added seconds ago', async (t) => {
   const { place, cache, ask, pass } = rig()
   await ask(false)
   place.truth = alice(1, [phone, laptop])
-  t.throws(() => cache.isListed('alice', laptop), new LookupNeeded('alice', { isFresh: true }))
+  t.throws(
+    () => cache.isDeviceListed('alice', laptop),
+    new LookupNeeded('alice', { isFresh: true }),
+  )
   await ask(true)
-  t.ok(cache.isListed('alice', laptop))
+  t.ok(cache.isDeviceListed('alice', laptop))
   const unknown = new Uint8Array(33).fill(3)
-  t.notOk(cache.isListed('alice', unknown), 'nodes were asked just now')
+  t.notOk(cache.isDeviceListed('alice', unknown), 'nodes were asked just now')
   pass(61_000)
-  t.throws(() => cache.isListed('alice', unknown), new LookupNeeded('alice', { isFresh: true }))
+  t.throws(
+    () => cache.isDeviceListed('alice', unknown),
+    new LookupNeeded('alice', { isFresh: true }),
+  )
 })
 
 t.test('finds a device that is added right after the first message to its name', async (t) => {
   const { place, cache, ask } = rig()
   await ask(true)
-  t.notOk(cache.isListed('alice', laptop))
+  t.notOk(cache.isDeviceListed('alice', laptop))
   place.truth = alice(1, [phone, laptop])
   await ask(false)
   t.equal(place.lookups, 1, 'the next text asks nobody')
-  t.throws(() => cache.isListed('alice', laptop), new LookupNeeded('alice', { isFresh: true }))
+  t.throws(
+    () => cache.isDeviceListed('alice', laptop),
+    new LookupNeeded('alice', { isFresh: true }),
+  )
   await ask(true)
-  t.ok(cache.isListed('alice', laptop))
+  t.ok(cache.isDeviceListed('alice', laptop))
 })

@@ -183,7 +183,7 @@ export class PostOffice {
       addressee: (name) => {
         this.#lookups.set(name, this.lookups(name) + 1)
         return asked(() => this.#names.get(name)).then((addressee) => {
-          if (addressee !== undefined) return remembered.keep(addressee)
+          if (addressee !== undefined) return remembered.cacheAndGetNewest(addressee)
           remembered.cacheAsUnregistered(name)
           return this.registered(name)
         })
@@ -233,7 +233,7 @@ export class PostOffice {
     const key = queueOf(name, device.publicKey)
     await this.#supply(key, keyPackages)
     const left = new PublishedContactTokens(options.words, new Uint8Array(32), 0)
-    await left.leave(0, (given) => this.#leaveWords(name, given))
+    await left.syncWithNode(0, (given) => this.#leaveWords(name, given))
     const line: Line = { take, isOpen: true, wake: () => undefined, onRead: options.onRead }
     this.#lines.set(key, line)
     const supplyDaily = () =>
@@ -242,7 +242,7 @@ export class PostOffice {
         line.wake()
         const supplied = this.#supply(key, keyPackages)
         void supplied
-          .then(() => left.leave(0, (given) => this.#leaveWords(name, given)))
+          .then(() => left.syncWithNode(0, (given) => this.#leaveWords(name, given)))
           .then(supplyDaily, () => undefined)
       })
     supplyDaily()

@@ -210,6 +210,10 @@ t.test('a member who is no admin cannot name a successor in its answer', async (
   await bob.memory.commit([{ table: 'doubts', put: { ...doubt, dueAtMs: nowMs + hourMs } }])
   await bob.open()
   t.teardown(() => closeAll([bob]))
-  await forge(bob, { kind: 'receipt', ids: [groupReplacedReceiptIdOf(request)], knowsReactions: true })
+  await forge(bob, {
+    kind: 'receipt',
+    ids: [groupReplacedReceiptIdOf(request)],
+    knowsReactions: true,
+  })
   t.equal(bob.messenger.currentGroup(key), key)
 })

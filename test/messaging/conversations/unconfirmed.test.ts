@@ -182,7 +182,11 @@ t.test('the sender learns that the recipient cannot show a message', async (t) =
   const state = (await alice.memory.get('states', said.key))?.state ?? new Uint8Array()
   const text = { id, text: 'bell\u0007', sentAtMs: clock.nowMs() }
   const content = wire.Content.encode({ text }).finish()
-  const { group, message } = await encryptApplicationMessage(engine, decodeGroup(engine, state), content)
+  const { group, message } = await encryptApplicationMessage(
+    engine,
+    decodeGroup(engine, state),
+    content,
+  )
   const key = messageKeyOf('@bob', 'alice', id)
   const put = { ...row, key, id, text: 'bell', deliveries: { bob: { state: 'sent' } } } as const
   await alice.memory.commit([

@@ -21,15 +21,15 @@ t.test('a failed queue pauses by elapsed time, however the clock is set', async 
       if (runs === 1) throw new Error('Broken.')
     },
   )
-  queues.wake()
+  queues.startDueQueues()
   await clock.settle()
   t.equal(faults.length, 1)
   clock.shift(86_400_000)
-  queues.wake()
+  queues.startDueQueues()
   await clock.settle()
   t.equal(runs, 1, 'a clock that is set forward ends no pause')
   clock.shift(-2 * 86_400_000)
-  queues.wake()
+  queues.startDueQueues()
   await clock.pass(59_000)
   t.equal(runs, 1)
   await clock.pass(2_000)
@@ -47,7 +47,7 @@ t.test('becomes idle when no queue is due', async (t) => {
     },
   )
   await queues.idle()
-  queues.wake()
+  queues.startDueQueues()
   let isIdle = false
   void queues.idle().then(() => {
     isIdle = true
@@ -72,7 +72,7 @@ t.test('a queue that is always due does not starve timers', async (t) => {
     run,
     onFault,
   })
-  queues.wake()
+  queues.startDueQueues()
   await new Promise((resolve) => setTimeout(resolve, 20))
   t.ok(runs >= 256, 'it goes on')
   t.notOk(queues.isIdle)

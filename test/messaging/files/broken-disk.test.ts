@@ -27,12 +27,12 @@ t.test('a file that cannot be removed or saved does not crash the program', asyn
     fetchesPictures: false,
   })
   const given = { name: 'note.txt', content: new Uint8Array(5) }
-  const { options } = await files.prepare('@bob', given)
+  const { options } = await files.encryptAndStageUpload('@bob', given)
   const { key } = await alice.messenger.send('bob', '', options)
   isBroken = true
   await alice.messenger.deleteForAll(key)
   await clock.pass(1_000)
-  await t.rejects(files.prepare('@bob', given), { code: 'memory' })
+  await t.rejects(files.encryptAndStageUpload('@bob', given), { code: 'memory' })
   await files.close()
   for (const device of [alice, bob]) await device.messenger.close()
 })

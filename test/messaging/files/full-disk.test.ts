@@ -28,7 +28,7 @@ async function unsentFile(t: Parameters<typeof closeAtEnd>[0]) {
   const homesOf = async () => [home.key]
   const parts = { name: 'alice', messenger, memory, homesOf, clock, random, fetchesPictures: false }
   const offline = await FileTransfers.open({ ...parts, context: undefined })
-  const { options } = await offline.prepare('@bob', {
+  const { options } = await offline.encryptAndStageUpload('@bob', {
     name: 'note.txt',
     content: new Uint8Array(5),
   })

@@ -35,7 +35,8 @@ function taking(file: ReturnType<typeof fileOf>, ...shelves: readonly FakeBlobSt
 
 async function taken(taker: ChunkFetcher, count: number): Promise<Buffer> {
   const parts: Uint8Array[] = []
-  for (let number = 0; number < count; number++) parts.push((await taker.take(number)).content)
+  for (let number = 0; number < count; number++)
+    parts.push((await taker.fetchAndDecryptChunk(number)).content)
   return Buffer.concat(parts)
 }
 
@@ -175,7 +176,7 @@ t.test('times out with a reason if chunks do not appear', async (t) => {
   home.pieces.push(pieces[0], undefined)
   const taker = taking(file, home)
   t.equal((await taken(taker, 1)).length, chunkBytes)
-  await t.rejects(taker.take(1), { code: 'timeout', message: /still uploading it/ })
+  await t.rejects(taker.fetchAndDecryptChunk(1), { code: 'timeout', message: /still uploading it/ })
   home.isGone = true
   await t.rejects(taken(taking(file, home), 1), { code: 'timeout' })
 })

@@ -3,7 +3,10 @@ import { join } from 'node:path'
 import { createMemoryNetwork, type MemoryNetwork } from '../../../client/mixnet/memory-carrier.js'
 import type { ListenAddress } from '../../../client/platform/files/listen-address.js'
 import type { HttpConfig } from '../../../node/http/config.js'
-import { type FoundingResult, foundFederationIfMissing } from '../../../node/membership/found-locally.js'
+import {
+  type FoundingResult,
+  foundFederationIfMissing,
+} from '../../../node/membership/found-locally.js'
 import { buildInitialPolicy } from '../../../node/membership/new-data-directory.js'
 import type { NodeSettings } from '../../../node/settings.js'
 import { type NodeOptions, type RunningNode, startNode } from '../../../node/start-node.js'

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import type { MemoryNetwork } from '../../../client/mixnet/memory-carrier.js'
 import type { ServerTransport } from '../../../client/mixnet/transport.js'
 import { generateMessageSecrets } from '../../../client/nymchat/client.js'
-import { verifyAndDecryptBody, encryptAndSignBody } from '../../../proto/nymchat/encryption.js'
+import { encryptAndSignBody, verifyAndDecryptBody } from '../../../proto/nymchat/encryption.js'
 import {
   clientFrames,
   parseNonce,
@@ -23,7 +23,8 @@ import type { Signer } from '../../../proto/signatures/signatures.js'
 import { until } from '../../support/until.js'
 import type { CleanUp } from './directory.js'
 
-export const randomSecrets = () => generateMessageSecrets((length) => new Uint8Array(randomBytes(length)))
+export const randomSecrets = () =>
+  generateMessageSecrets((length) => new Uint8Array(randomBytes(length)))
 
 export class NymchatUser {
   readonly name: string
@@ -117,7 +118,12 @@ export class NymchatUser {
 
   /** Builds a `send` frame with an encrypted text. */
   sending(recipient: string, recipientKey: Uint8Array, text: string): string {
-    const body = encryptAndSignBody({ kind: 'chat', text }, this.signer, recipientKey, randomSecrets())
+    const body = encryptAndSignBody(
+      { kind: 'chat', text },
+      this.signer,
+      recipientKey,
+      randomSecrets(),
+    )
     return this.buildSendFrameWithBody(recipient, body)
   }
 
@@ -136,7 +142,12 @@ export class NymchatUser {
       const sender = String(fields.get('sender'))
       const key = keys[sender]
       if (key === undefined) throw new Error(`${sender} is not expected to write`)
-      const said = verifyAndDecryptBody(fields.get('body'), key, this.privateKey, portableSignatures)
+      const said = verifyAndDecryptBody(
+        fields.get('body'),
+        key,
+        this.privateKey,
+        portableSignatures,
+      )
       return `${sender}: ${said.kind === 'chat' ? said.text : said.address}`
     })
   }

@@ -4,8 +4,17 @@ import { randomBytes } from 'node:crypto'
 import { nodeEd25519Signer } from '../../../node/keys/signatures.js'
 import type { RunningNode } from '../../../node/start-node.js'
 import { utcDayNumberOf } from '../../../proto/basics/days.js'
-import { type Ballot, signBallot, type PollTicket, ticketBytesToBlindSign } from '../../../proto/polls/ballot.js'
-import { type BlindedMessage, blind, combineAndUnblindSignatures } from '../../../proto/polls/blind-signatures.js'
+import {
+  type Ballot,
+  type PollTicket,
+  signBallot,
+  ticketBytesToBlindSign,
+} from '../../../proto/polls/ballot.js'
+import {
+  type BlindedMessage,
+  blind,
+  combineAndUnblindSignatures,
+} from '../../../proto/polls/blind-signatures.js'
 import {
   encodePollFile,
   encodePollHead,

@@ -10,7 +10,7 @@ import type { RegistrationContent } from '../../../proto/names/registration.js'
 import type { RelayedMessage, RelayOutcome } from '../../../proto/requests/relay.js'
 import type { Refusal } from '../../../proto/requests/responses.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
-import { type RandomStream, createRandomStream } from '../../../tools/simulator/random-streams.js'
+import { createRandomStream, type RandomStream } from '../../../tools/simulator/random-streams.js'
 import { createVirtualTime } from '../../../tools/simulator/virtual-time.js'
 import {
   certify,

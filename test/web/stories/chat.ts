@@ -191,7 +191,9 @@ export async function chat(
     ])
   })
 
-  const again = await serveSite(loadSiteFiles({ invite, mixnet }), { port: Number(new URL(url).port) })
+  const again = await serveSite(loadSiteFiles({ invite, mixnet }), {
+    port: Number(new URL(url).port),
+  })
   t.teardown(() => again.close())
   await t.test('restores from a backup after the browser has deleted all data', async (t) => {
     await bob.button('Settings')

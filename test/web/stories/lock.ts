@@ -6,7 +6,10 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type BrowserContext, chromium } from 'playwright-core'
 import type { Test } from 'tap'
-import { encryptHomeSecret, secretScryptCost } from '../../../client/web/page/account/home-secret.js'
+import {
+  encryptHomeSecret,
+  secretScryptCost,
+} from '../../../client/web/page/account/home-secret.js'
 import { readDatabases, type StoredDatabase } from '../../support/page-storage.js'
 import { ChatUser } from '../chat-user.js'
 import { launchOptions } from '../launch-options.js'

@@ -19,7 +19,9 @@ async function serveAlone(t: Test) {
   await once(api.listen(0, '127.0.0.1'), 'listening')
   t.teardown(() => api.close())
   const apiUrl = `http://127.0.0.1:${(api.address() as AddressInfo).port}/api`
-  const site = await serveSite(loadSiteFiles({ invite, mixnet: { kind: 'local', apiUrl } }), { port: 0 })
+  const site = await serveSite(loadSiteFiles({ invite, mixnet: { kind: 'local', apiUrl } }), {
+    port: 0,
+  })
   t.teardown(() => site.close())
   return site
 }

@@ -15,9 +15,14 @@ import { encodeRequest } from '../../../proto/requests/requests.js'
 import { importFrom } from '../../release/installed-release.js'
 import { nextRequestId } from '../in-process-node.js'
 import type { Row } from '../measure.js'
-import { type BenchSetup, type CurrentAndRelease, measureCurrentAndRelease, createComparisonRowFactory } from './comparison.js'
+import {
+  type BenchSetup,
+  type CurrentAndRelease,
+  createComparisonRowFactory,
+  measureCurrentAndRelease,
+} from './comparison.js'
 import type { ConversationFigures } from './conversation.js'
-import { gateways, type Network, type InstalledBuild } from './network.js'
+import { gateways, type InstalledBuild, type Network } from './network.js'
 
 const clientCount = 2
 const openRequestsEach = 48

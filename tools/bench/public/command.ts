@@ -2,17 +2,28 @@
 import { join } from 'node:path'
 import { initCommandLineUser } from '../../people/newcomer.js'
 import { quantile, type Row } from '../measure.js'
-import { type BenchSetup, measureCurrentAndRelease, createComparisonRowFactory } from './comparison.js'
-import { gateways, type Network, type InstalledBuild } from './network.js'
+import {
+  type BenchSetup,
+  createComparisonRowFactory,
+  measureCurrentAndRelease,
+} from './comparison.js'
+import { gateways, type InstalledBuild, type Network } from './network.js'
 import { startRegisteredUserProcess } from './user.js'
 
 const runs = 3
 
 export async function benchCommand(setting: BenchSetup): Promise<Row[]> {
-  const contact = await startRegisteredUserProcess(setting.network, setting.current, gateways.shared, 'save-data')
+  const contact = await startRegisteredUserProcess(
+    setting.network,
+    setting.current,
+    gateways.shared,
+    'save-data',
+  )
   await contact.close()
   const row = createComparisonRowFactory(
-    await measureCurrentAndRelease(setting, (network, version) => measureSendCommand(network, version, contact.name)),
+    await measureCurrentAndRelease(setting, (network, version) =>
+      measureSendCommand(network, version, contact.name),
+    ),
   )
   return [
     row('One `rookery send` to a contact', 'requests', 'requests', 8),

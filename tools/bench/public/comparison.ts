@@ -1,5 +1,5 @@
-import { type Row, createResultRow } from '../measure.js'
-import type { Network, InstalledBuild } from './network.js'
+import { createResultRow, type Row } from '../measure.js'
+import type { InstalledBuild, Network } from './network.js'
 
 export interface BenchSetup {
   readonly network: Network
@@ -22,7 +22,10 @@ export async function measureCurrentAndRelease<Figures>(
 }
 
 /** Returns a function that creates the row for one figure, with the release's figure as its reference. */
-export function createComparisonRowFactory<Key extends string>({ current, release }: CurrentAndRelease<Record<Key, number>>) {
+export function createComparisonRowFactory<Key extends string>({
+  current,
+  release,
+}: CurrentAndRelease<Record<Key, number>>) {
   return (what: string, key: Key, unit: string, atMost?: number): Row =>
     createResultRow(what, current[key], unit, {
       beside: { what: 'with f24a687', value: release[key] },

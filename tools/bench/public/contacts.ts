@@ -1,7 +1,11 @@
 /** Measures the memory of a client that has just sent a message to each of 30 contacts. */
 import { openRookery } from '../../../client/library/index.js'
 import { type Row, runAndTimeConcurrentJobs, timed } from '../measure.js'
-import { type BenchSetup, measureCurrentAndRelease, createComparisonRowFactory } from './comparison.js'
+import {
+  type BenchSetup,
+  createComparisonRowFactory,
+  measureCurrentAndRelease,
+} from './comparison.js'
 import { connectionsMin, gateways, type Network } from './network.js'
 import { startRegisteredUserProcess } from './user.js'
 
@@ -11,7 +15,9 @@ const sendingMsMax = 60_000
 
 export async function benchContacts(setting: BenchSetup): Promise<Row[]> {
   const names = Array.from({ length: contacts }, setting.network.newName)
-  await runAndTimeConcurrentJobs(contacts, registeredAtOnce, (i) => registerContact(setting.network, names[i] ?? ''))
+  await runAndTimeConcurrentJobs(contacts, registeredAtOnce, (i) =>
+    registerContact(setting.network, names[i] ?? ''),
+  )
   const figures = await measureCurrentAndRelease(setting, async (network, version) => {
     const user = await startRegisteredUserProcess(network, version, gateways.user)
     const { ms, value: stored } = await timed(user.call('sendToEach', names, sendingMsMax))

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { quantile, type Row, timed } from '../measure.js'
 import { type CurrentAndRelease, createComparisonRowFactory } from './comparison.js'
-import { connectionsMin, gateways, type Network, type InstalledBuild } from './network.js'
+import { connectionsMin, gateways, type InstalledBuild, type Network } from './network.js'
 import { startRegisteredUserProcess, type User } from './user.js'
 
 const laterMessages = 3

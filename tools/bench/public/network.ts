@@ -52,7 +52,11 @@ export async function startMixnetAndNodes(folder: string) {
     })
   const addresses = (await findFreePorts(members)).map((port) => [`/ip4/127.0.0.1/tcp/${port}`])
   const directories = addresses.map((_, i) => join(folder, `node-${i + 1}`))
-  foundFederationIfMissing({ directories, addresses, policy: { ...defaultPolicy, admissionBits: 0 } })
+  foundFederationIfMissing({
+    directories,
+    addresses,
+    policy: { ...defaultPolicy, admissionBits: 0 },
+  })
   const nodes = await Promise.all(
     directories.map((data, i) => startNode(data, ['--listen', `${addresses[i]}`])),
   )

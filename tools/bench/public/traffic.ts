@@ -33,7 +33,9 @@ export async function benchTrafficModes({
   await Promise.all(users.map((user) => user.call('send', contact.name)))
   const idleAfterMs = new TrafficControl('balanced').pace?.idle?.afterMs ?? 0
   const measure = async (user: User, waitMs: number, sampleMs: number) => {
-    const used = await measureUsageRatesDuring(user, () => sendMessagesAtIntervals(user, contact.name))
+    const used = await measureUsageRatesDuring(user, () =>
+      sendMessagesAtIntervals(user, contact.name),
+    )
     await sleep(waitMs)
     const untouched = await measureUsageRatesDuring(user, () => sleep(sampleMs))
     await user.close()

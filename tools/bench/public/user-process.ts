@@ -51,7 +51,8 @@ const calls = {
     const { upload } = await rookery.sendFile(to, randomBytes(bytes), { timeoutMs })
     if (upload !== undefined) throw new Error(upload.reason ?? 'The upload has not finished.')
   },
-  awaitFile: (): Promise<void> => pollUntil(async () => fileKey !== undefined, { msMax: timeoutMs }),
+  awaitFile: (): Promise<void> =>
+    pollUntil(async () => fileKey !== undefined, { msMax: timeoutMs }),
   async download(): Promise<void> {
     control.noteActivity()
     for await (const _ of rookery.fileOf(fileKey ?? '', { timeoutMs }));
@@ -108,7 +109,9 @@ async function openCountingClient(options: UserOptions): Promise<Rookery> {
   const openSeparate = carriers.openSeparateCarrier(mixnet)
   const ways = {
     openCarrier: async (events: TransportEvents) =>
-      withRequestCounting(await carriers.openCarrier(mixnet, withAnswerCounting(events), undefined, control)),
+      withRequestCounting(
+        await carriers.openCarrier(mixnet, withAnswerCounting(events), undefined, control),
+      ),
     openSeparateCarrier:
       openSeparate &&
       (async (events: TransportEvents, address: string) =>

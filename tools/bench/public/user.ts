@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { fileURLToPath } from 'node:url'
 import type { TrafficMode } from '../../../client/mixnet/traffic-modes.js'
 import { timed } from '../measure.js'
-import type { Network, InstalledBuild } from './network.js'
+import type { InstalledBuild, Network } from './network.js'
 import type { UserCalls } from './user-process.js'
 
 const program = fileURLToPath(new URL('user-process.js', import.meta.url))

@@ -52,7 +52,8 @@ export function createNymApiServer(deps: ApiDeps): DocumentServer {
     isAway: (path) => deps.isAway() && path.startsWith('/api'),
     answer(request, response, path) {
       if (path === '/faults') deps.handleFaultRequest(request, response)
-      else answerDocumentRequest(request, response, path, deps).catch(() => request.socket.destroy())
+      else
+        answerDocumentRequest(request, response, path, deps).catch(() => request.socket.destroy())
     },
   })
 }

@@ -15,7 +15,8 @@ type Action = (faults: LocalnetFaults, fields: Fields, controls: NetworkControls
 /** The fault actions, keyed by their names on the command line. */
 const actions: Readonly<Record<string, Action>> = Object.assign(Object.create(null), {
   'end-bandwidth': (faults, fields) => faults.endBandwidth(readGatewayIndexField(fields)),
-  charge: (faults, fields) => faults.charge(readGatewayIndexField(fields), readOnFieldDefaultTrue(fields)),
+  charge: (faults, fields) =>
+    faults.charge(readGatewayIndexField(fields), readOnFieldDefaultTrue(fields)),
   'forget-clients': (faults, fields) => faults.forgetClients(readGatewayIndexField(fields)),
   'set-clock': (faults, fields) =>
     faults.setClock(readGatewayIndexField(fields), requireNumberField(fields, 'aheadSeconds')),
@@ -23,9 +24,13 @@ const actions: Readonly<Record<string, Action>> = Object.assign(Object.create(nu
     const port = fields.port === undefined ? undefined : requireNumberField(fields, 'port')
     return { url: await faults.moveGateway(readGatewayIndexField(fields), port) }
   },
-  'hide-gateway': (faults, fields) => faults.hideGateway(readGatewayIndexField(fields), readOnFieldDefaultTrue(fields)),
+  'hide-gateway': (faults, fields) =>
+    faults.hideGateway(readGatewayIndexField(fields), readOnFieldDefaultTrue(fields)),
   'rate-performance': (faults, fields) =>
-    faults.ratePerformance(readGatewayIndexField(fields), requireNumberField(fields, 'performance')),
+    faults.ratePerformance(
+      readGatewayIndexField(fields),
+      requireNumberField(fields, 'performance'),
+    ),
   'rotate-keys': (faults) => faults.rotateKeys(),
   'keep-epochs': (faults) => faults.keepEpochs(),
   'lose-packets': (faults, fields) => faults.losePackets(requireNumberField(fields, 'part')),
@@ -33,8 +38,10 @@ const actions: Readonly<Record<string, Action>> = Object.assign(Object.create(nu
   'start-mix': (faults, fields) => faults.powerMix(requireNumberField(fields, 'mix'), true),
   'stop-api': (faults) => faults.stopApi(),
   'start-api': (faults) => faults.startApi(),
-  'stop-gateway': (_faults, fields, controls) => controls.stopGateway(readGatewayIndexField(fields)),
-  'start-gateway': (_faults, fields, controls) => controls.startGateway(readGatewayIndexField(fields)),
+  'stop-gateway': (_faults, fields, controls) =>
+    controls.stopGateway(readGatewayIndexField(fields)),
+  'start-gateway': (_faults, fields, controls) =>
+    controls.startGateway(readGatewayIndexField(fields)),
 } satisfies Record<string, Action>)
 
 /**

@@ -52,15 +52,16 @@ export class ActiveClients {
    * stays and the new one is refused.
    * @throws RefusedError
    */
-  async replace(id: string, startsAtMs: number): Promise<void> {
+  async evictUnresponsiveConnection(id: string, startsAtMs: number): Promise<void> {
     const older = this.get(id)
     if (older === undefined) return
     if (startsAtMs <= older.startedAtMs) {
       const reason = 'attempted to overwrite client session with a stale authentication'
       throw authenticationRefusedError(reason)
     }
-    if (await older.connection.pingAndAwaitPong()) throw authenticationRefusedError(alreadyConnected)
+    if (await older.connection.pingAndAwaitPong())
+      throw authenticationRefusedError(alreadyConnected)
     this.remove(older)
-    older.connection.cut()
+    older.connection.closeImmediately()
   }
 }

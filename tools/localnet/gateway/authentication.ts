@@ -39,12 +39,12 @@ export async function authenticate(
   const startedAtMs = timestampSeconds * 1000
   const id = request.identity.toString('hex')
   const { key } = verifyAndGetRegistration(request, id, deps)
-  await clients.replace(id, startedAtMs)
+  await clients.evictUnresponsiveConnection(id, startedAtMs)
   await store.setAuthenticated(id, timestampSeconds).catch(() => {
     throw authenticationRefusedError(storageFailed)
   })
   await pushQueuedMessages({ id, key, connection }, deps)
-  return { id, key, startedAtMs, answer: authenticated(protocol, bandwidth.available(id)) }
+  return { id, key, startedAtMs, answer: authenticated(protocol, bandwidth.availableBytes(id)) }
 }
 
 /**
@@ -68,7 +68,8 @@ function verifyAndGetRegistration(
       `the provided request timestamp is excessively skewed. got ${formatGatewayTime(timestampSeconds * 1000)} whilst the server time is ${formatGatewayTime(nowMs)}`,
     )
   }
-  if (!hasValidSignature(request)) throw authenticationRefusedError('failed to verify request signature')
+  if (!hasValidSignature(request))
+    throw authenticationRefusedError('failed to verify request signature')
   const registration = store.registration(id)
   if (registration === undefined) throw authenticationRefusedError('the client is not registered')
   if (nonce.length !== nonceBytes) {

@@ -21,7 +21,7 @@ export class BandwidthMeter {
   }
 
   /** Returns the number of bytes that the client may still send. */
-  available(client: string): number {
+  availableBytes(client: string): number {
     return this.#unexpiredBandwidth(client).bytes
   }
 
@@ -29,7 +29,7 @@ export class BandwidthMeter {
    * Grants free bandwidth.
    * @returns the client's new balance in bytes, or undefined if bandwidth must be paid for
    */
-  claim(client: string): number | undefined {
+  grantFreeBandwidth(client: string): number | undefined {
     if (this.isCharging) return undefined
     const bytes = this.#unexpiredBandwidth(client).bytes + claimedBytes
     this.#store.setBandwidth(client, { bytes, endsAtMs: this.#claimEndsAtMs() })
@@ -40,7 +40,10 @@ export class BandwidthMeter {
    * Deducts `bytes` if the client has enough bandwidth.
    * @returns whether it had enough, and the remaining bytes
    */
-  use(client: string, bytes: number): { readonly isEnough: boolean; readonly left: number } {
+  deductIfEnough(
+    client: string,
+    bytes: number,
+  ): { readonly isEnough: boolean; readonly left: number } {
     const { bytes: available, endsAtMs } = this.#unexpiredBandwidth(client)
     if (available < bytes) return { isEnough: false, left: available }
     const left = available - bytes

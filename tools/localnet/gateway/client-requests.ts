@@ -22,7 +22,7 @@ export function handleClientRequest(
     case 'supportedProtocol':
       return responses.supportedProtocol()
     case 'bandwidthClaim': {
-      const bytes = deps.bandwidth.claim(client.id)
+      const bytes = deps.bandwidth.grantFreeBandwidth(client.id)
       if (bytes !== undefined) return responses.bandwidth(bytes)
       throw new WrongRequestError(
         'This gateway is only accepting coconut credentials for bandwidth',

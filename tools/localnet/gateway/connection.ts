@@ -86,12 +86,12 @@ export class Connection {
   }
 
   /** Resolves with the next frame in order of arrival, or with `silence` after `withinMs`. */
-  next(withinMs: number): Promise<Frame> {
+  nextFrame(withinMs: number): Promise<Frame> {
     this.#sendPendingPong()
     const waiting = this.#queuedFrames.shift()
     if (waiting !== undefined) return Promise.resolve(waiting)
     if (this.#isClosed) return Promise.resolve({ type: 'end' })
-    this.release('unheard')
+    this.resumeReading('unheard')
     return new Promise((resolve) => {
       const handler = (frame: Frame): void => {
         clearTimeout(timer)
@@ -106,16 +106,16 @@ export class Connection {
   }
 
   /** Passes each frame to `handler` as soon as it arrives, starting with those that are queued. */
-  listen(handler: (frame: Frame) => void): void {
+  setFrameHandler(handler: (frame: Frame) => void): void {
     this.#isListening = true
     this.#sendPendingPong()
     this.#handler = handler
     for (const frame of this.#queuedFrames.splice(0)) this.#handler(frame)
     if (this.#isClosed) this.#handler({ type: 'end' })
-    this.release('unheard')
+    this.resumeReading('unheard')
   }
 
-  say(text: string): void {
+  sendText(text: string): void {
     this.#webSocket.send(text, this.#onWritten)
     this.#pauseIfBackedUp()
     this.#sendPendingPong()
@@ -128,7 +128,7 @@ export class Connection {
     return messages < unconfirmedMessagesMax && bytes < unconfirmedBytesMax
   }
 
-  push(frame: Buffer): void {
+  pushMessageFrame(frame: Buffer): void {
     const unwritten = this.#unwritten
     if (unwritten.messages === 0) unwritten.sinceMs = performance.now()
     unwritten.messages++
@@ -142,7 +142,7 @@ export class Connection {
   }
 
   /** Resolves with true once all frames are written to the socket, or with false if it closed first. */
-  async write(frames: readonly Buffer[]): Promise<boolean> {
+  async writeFramesAndWait(frames: readonly Buffer[]): Promise<boolean> {
     const written = frames.map(
       (frame) =>
         new Promise<boolean>((resolve) => {
@@ -179,12 +179,12 @@ export class Connection {
     return messages > 0 && performance.now() - sinceMs > this.#limits.confirmMsMax
   }
 
-  hold(reason: PauseReason): void {
+  pauseReading(reason: PauseReason): void {
     this.#pauseReasons.add(reason)
     if (!this.#webSocket.isPaused) this.#webSocket.pause()
   }
 
-  release(reason: PauseReason): void {
+  resumeReading(reason: PauseReason): void {
     if (this.#pauseReasons.delete(reason) && this.#pauseReasons.size === 0) this.#webSocket.resume()
   }
 
@@ -195,11 +195,11 @@ export class Connection {
       if (frame.type === 'end') handler?.(frame)
     }
     this.#socket.destroySoon()
-    setTimeout(() => this.cut(), closeTimeoutMs).unref()
+    setTimeout(() => this.closeImmediately(), closeTimeoutMs).unref()
   }
 
   /** Closes the connection immediately. */
-  cut(): void {
+  closeImmediately(): void {
     this.#socket.destroy()
   }
 
@@ -210,7 +210,7 @@ export class Connection {
     }
     this.#queuedFrames.push(frame)
     // Pause reading, so that a client that sends faster than its frames are handled cannot fill our memory.
-    this.hold('unheard')
+    this.pauseReading('unheard')
   }
 
   /** Sends the pending pong, if any. Real gateways send it after their own response to the ping. */
@@ -222,12 +222,12 @@ export class Connection {
   }
 
   #pauseIfBackedUp(): void {
-    if (this.#webSocket.bufferedAmount > this.#limits.bufferedBytesMax) this.hold('unread')
+    if (this.#webSocket.bufferedAmount > this.#limits.bufferedBytesMax) this.pauseReading('unread')
   }
 
   readonly #onWritten = (): void => {
     const isRead = this.#webSocket.bufferedAmount * 2 <= this.#limits.bufferedBytesMax
-    if (isRead) this.release('unread')
+    if (isRead) this.resumeReading('unread')
   }
 }
 

@@ -98,7 +98,7 @@ export class Gateway {
    * @returns the actual ports
    * @throws ListenError
    */
-  async move(ports: GatewayPorts): Promise<GatewayPorts> {
+  async moveToPorts(ports: GatewayPorts): Promise<GatewayPorts> {
     const before = this.#server
     const actual = await this.#listen(ports)
     await before?.close()
@@ -110,7 +110,7 @@ export class Gateway {
     this.#deps.bandwidth.expireAllBandwidth()
   }
 
-  charge(isOn: boolean): void {
+  setPaymentRequired(isOn: boolean): void {
     this.#deps.bandwidth.isCharging = isOn
   }
 
@@ -132,7 +132,7 @@ export class Gateway {
     const { message, ack } = parsed
     const acknowledge = (): void => {
       if (ack === undefined) return
-      router.acknowledge(counters, ack.firstHop.port, { ...transit, packet: ack.packet })
+      router.sendAckToFirstHop(counters, ack.firstHop.port, { ...transit, packet: ack.packet })
     }
     const id = final.destination.toString('hex')
     publishGatewayEvent({ kind: 'received', client: id, version: final.version, message })
@@ -145,7 +145,7 @@ export class Gateway {
       counters.dropped('queue-full')
       return
     }
-    client.connection.push(sealFrame(client.key, pushedMessageKind, message))
+    client.connection.pushMessageFrame(sealFrame(client.key, pushedMessageKind, message))
     counters.sent()
     acknowledge()
   }
@@ -161,7 +161,7 @@ export class Gateway {
         counters,
         openingMs: openingRoundTrips * this.#accessMs,
         onConnection: (webSocket, socket, onAdmitted) => {
-          this.traffic.add(socket)
+          this.traffic.trackSocket(socket)
           webSocket.on('error', () => counters.dropped('bad-frame'))
           const connection = new Connection(webSocket, socket, limits, this.#accessMs)
           void serveSession(connection, deps, onAdmitted)
@@ -181,7 +181,7 @@ export class Gateway {
     for (const { connection } of clients.all()) {
       if (!connection.arePushesStalled()) continue
       counters.dropped('slow-client')
-      connection.cut()
+      connection.closeImmediately()
     }
     const expired = store.expire()
     for (let i = 0; i < expired; i++) counters.dropped('queue-expired')

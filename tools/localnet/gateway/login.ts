@@ -21,13 +21,13 @@ export async function handleLogin(
   const { counters, limits } = deps
   let failures = 0
   while (failures < limits.failuresMax) {
-    const frame = await connection.next(limits.strangerMsMax)
+    const frame = await connection.nextFrame(limits.strangerMsMax)
     if (frame.type === 'end') return undefined
     let errorCopies = 1
     try {
       const request = parseInitialRequest(frame)
       if (request.type === 'supportedProtocol') {
-        connection.say(responses.supportedProtocol())
+        connection.sendText(responses.supportedProtocol())
         continue
       }
       errorCopies = 2
@@ -38,7 +38,7 @@ export async function handleLogin(
     } catch (error) {
       if (!(error instanceof RefusedError)) throw error
       counters.dropped(error.reason)
-      for (let i = 0; i < errorCopies; i++) connection.say(responses.error(error.message))
+      for (let i = 0; i < errorCopies; i++) connection.sendText(responses.error(error.message))
       failures++
     }
   }

@@ -20,7 +20,7 @@ export async function pushQueuedMessages(
     const last = batch.at(-1)
     if (last === undefined) return
     const frames = batch.map(({ message }) => sealFrame(key, pushedMessageKind, message))
-    if (!(await connection.write(frames))) {
+    if (!(await connection.writeFramesAndWait(frames))) {
       throw authenticationRefusedError('the connection has unexpectedly closed')
     }
     for (const _ of batch) counters.sent()

@@ -34,7 +34,7 @@ export async function registerClientByHandshake(
   const version = Math.min(protocol, responses.gatewayProtocol)
   const key = await negotiateSharedKey(version, init, connection, deps).catch((error: unknown) => {
     if (!(error instanceof HandshakeError)) throw error
-    connection.say(responses.handshakeError(error.message))
+    connection.sendText(responses.handshakeError(error.message))
     throw handshakeFailedError(error.message)
   })
   const isOffline = (client: string): boolean => clients.get(client) === undefined
@@ -61,9 +61,12 @@ async function negotiateSharedKey(
   { identity, limits }: SessionDeps,
 ): Promise<Buffer> {
   const { pending, answer } = answerHandshake(init, identity, generateEncryptionKeyPair())
-  connection.say(responses.handshakePayload(version, answer))
-  verifyFinalHandshakeMessage(pending, await waitForHandshakePayload(connection, limits.handshakeMsMax))
-  connection.say(responses.handshakePayload(version, Buffer.from([1])))
+  connection.sendText(responses.handshakePayload(version, answer))
+  verifyFinalHandshakeMessage(
+    pending,
+    await waitForHandshakePayload(connection, limits.handshakeMsMax),
+  )
+  connection.sendText(responses.handshakePayload(version, Buffer.from([1])))
   return pending.sharedKey
 }
 
@@ -74,7 +77,7 @@ async function negotiateSharedKey(
 async function waitForHandshakePayload(connection: Connection, withinMs: number): Promise<Buffer> {
   const endMs = performance.now() + withinMs
   for (;;) {
-    const frame = await connection.next(Math.max(0, endMs - performance.now()))
+    const frame = await connection.nextFrame(Math.max(0, endMs - performance.now()))
     if (frame.type === 'end') throw new HandshakeError('encountered network error')
     if (frame.type === 'silence') {
       throw new HandshakeError('timed out waiting for a handshake message')

@@ -27,7 +27,7 @@ export async function serveSession(
   }
   const { answer, ...identity } = login
   const client = { ...identity, connection }
-  connection.say(answer)
+  connection.sendText(answer)
   if (!deps.clients.add(client)) {
     connection.closeGracefully()
     return
@@ -46,11 +46,11 @@ function serveLoggedInClient(client: ActiveClient, deps: SessionDeps): void {
    * that.
    */
   const refuse = (message: string): void => {
-    connection.say(responses.error(message))
+    connection.sendText(responses.error(message))
     failures++
     if (failures >= deps.limits.clientFailuresMax) connection.closeGracefully()
   }
-  connection.listen((frame: Frame) => {
+  connection.setFrameHandler((frame: Frame) => {
     if (frame.type === 'binary') chargeAndInjectPacket(client, frame.data, origin, deps, refuse)
     else if (frame.type === 'text')
       handleTextRequest(client, frame.data.toString('utf8'), deps, refuse)
@@ -70,15 +70,15 @@ function chargeAndInjectPacket(
   try {
     const { kind, plaintext } = parseAndDecryptFrame(key, frame)
     const { firstHop, keyRotation, packet } = decodeMixPacket(kind, plaintext)
-    const { isEnough, left } = bandwidth.use(id, packet.length)
+    const { isEnough, left } = bandwidth.deductIfEnough(id, packet.length)
     if (!isEnough) {
       counters.dropped('out-of-bandwidth')
-      connection.say(responses.outOfBandwidth(packet.length, left))
+      connection.sendText(responses.outOfBandwidth(packet.length, left))
       return
     }
     publishGatewayEvent({ kind: 'sent', client: id, bytes: frame.length })
     router.sendClientPacketToFirstHop(counters, firstHop.port, { packet, keyRotation, origin })
-    connection.say(responses.sent(left))
+    connection.sendText(responses.sent(left))
   } catch (error) {
     const prefix = 'Provided binary request was malformed -'
     if (error instanceof SealError) {
@@ -108,7 +108,7 @@ function handleTextRequest(
     refuse(`${prefix}${error.message}`)
     return
   }
-  client.connection.say(answer)
+  client.connection.sendText(answer)
 }
 
 /**
@@ -123,14 +123,14 @@ function createInTransitLimiter(connection: Connection, limits: SessionLimits): 
       packets++
       bytes += length
       const isFull = packets >= limits.underwayPacketsMax || bytes >= limits.underwayBytesMax
-      if (isFull) connection.hold('underway')
+      if (isFull) connection.pauseReading('underway')
     },
     left(length) {
       packets--
       bytes -= length
       const hasDrained =
         packets * 2 <= limits.underwayPacketsMax && bytes * 2 <= limits.underwayBytesMax
-      if (hasDrained) connection.release('underway')
+      if (hasDrained) connection.resumeReading('underway')
     },
   }
 }

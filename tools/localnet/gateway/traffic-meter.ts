@@ -11,7 +11,7 @@ export class TrafficMeter {
   readonly #open = new Set<Socket>()
   #closed: GatewayTraffic = { connections: 0, receivedBytes: 0, sentBytes: 0 }
 
-  add(socket: Socket): void {
+  trackSocket(socket: Socket): void {
     this.#open.add(socket)
     socket.once('close', () => {
       this.#open.delete(socket)

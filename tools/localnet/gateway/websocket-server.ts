@@ -91,10 +91,12 @@ export async function startGatewayServer(
   const wss =
     secure === undefined
       ? 0
-      : await listenAndGetPort(secure, host, ports.wss, 'a gateway').catch(async (error: unknown) => {
-          await close()
-          throw error
-        })
+      : await listenAndGetPort(secure, host, ports.wss, 'a gateway').catch(
+          async (error: unknown) => {
+            await close()
+            throw error
+          },
+        )
   return { ports: { ws, wss }, endConnections: guard.closeAll, close }
 }
 

@@ -1,4 +1,4 @@
-import { type NymEpoch, type EpochOrigin, epochAt } from '../../../proto/nym-api/epochs.js'
+import { type EpochOrigin, epochAt, type NymEpoch } from '../../../proto/nym-api/epochs.js'
 import type { Clock } from './counters.js'
 
 export interface EpochLengths {
@@ -30,7 +30,8 @@ export class EpochSchedule {
    */
   constructor(clock: Clock, lengths: EpochLengths, saved: EpochOrigin | undefined) {
     this.#clock = clock
-    this.#origin = saved ?? scheduleOriginForRotation(firstRotationId, firstEpochId, clock(), lengths)
+    this.#origin =
+      saved ?? scheduleOriginForRotation(firstRotationId, firstEpochId, clock(), lengths)
     this.#current = epochAt(this.#origin, clock())
     const { epochMs, rotationEpochs } = this.#origin
     const hasSameLengths = epochMs === lengths.epochMs && rotationEpochs === lengths.rotationEpochs

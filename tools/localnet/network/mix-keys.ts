@@ -41,7 +41,7 @@ export class MixKeys {
    * expired.
    * @param keyRotation From the packet's frame: 1 for odd rotations, 2 for even ones, 0 if unknown.
    */
-  openers(keyRotation: number): readonly KeyObject[] {
+  candidatePrivateKeys(keyRotation: number): readonly KeyObject[] {
     const { any, odd, even } = this.#currentActiveKeys()
     if (keyRotation === 0) return any
     return keyRotation === 1 ? odd : even
@@ -58,7 +58,8 @@ export class MixKeys {
     const primary = this.#deriveRotationKeyPair(rotationId)
     const secondaryId = isFirst ? rotationId - 1 : isLast ? rotationId + 1 : undefined
     const first = [primary.privateKey]
-    const second = secondaryId === undefined ? [] : [this.#deriveRotationKeyPair(secondaryId).privateKey]
+    const second =
+      secondaryId === undefined ? [] : [this.#deriveRotationKeyPair(secondaryId).privateKey]
     const isOdd = rotationId % 2 === 1
     return {
       epoch,

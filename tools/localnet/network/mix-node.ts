@@ -2,10 +2,10 @@ import type { KeyObject } from 'node:crypto'
 import { decodeNodeAddress } from '../protocol/node-address.js'
 import { SphinxError } from '../sphinx/errors.js'
 import {
+  deriveSecretsAndVerifyMac,
   type FinalHop,
   type Hop,
   type OpenedPacket,
-  deriveSecretsAndVerifyMac,
   removeEncryptionLayer,
 } from '../sphinx/hop.js'
 import type { NodeCounters } from './counters.js'

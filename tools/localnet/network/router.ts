@@ -1,5 +1,5 @@
 import type { NodeCounters } from './counters.js'
-import { sampleExponential, type Random } from './seeded-random.js'
+import { type Random, sampleExponential } from './seeded-random.js'
 
 /** A packet in transit between two nodes, or from a client to its first hop. */
 export interface PacketInTransit {
@@ -82,7 +82,7 @@ export class Router {
    * Registers a node at its mix port.
    * @returns false if the port is taken
    */
-  attach(port: number, receiver: PacketReceiver): boolean {
+  registerReceiver(port: number, receiver: PacketReceiver): boolean {
     if (this.#receivers.has(port)) return false
     this.#receivers.set(port, receiver)
     return true
@@ -94,11 +94,11 @@ export class Router {
    */
   sendClientPacketToFirstHop(from: NodeCounters, port: number, transit: PacketInTransit): void {
     if (this.#wouldExceedTransitLimits(transit)) from.dropped('overload')
-    else this.acknowledge(from, port, transit)
+    else this.sendAckToFirstHop(from, port, transit)
   }
 
   /** Sends an ack from the gateway that unpacked it to its first hop. This link loses nothing. */
-  acknowledge(from: NodeCounters, port: number, transit: PacketInTransit): void {
+  sendAckToFirstHop(from: NodeCounters, port: number, transit: PacketInTransit): void {
     const receiver = this.#admitAndFindReceiver(from, port, transit)
     if (receiver !== undefined) this.#deliverAfterDelay({ station: receiver, transit }, 0)
   }
@@ -114,7 +114,7 @@ export class Router {
       this.#deliverAfterDelay({ station: receiver, transit }, this.#delayMs(delayNs))
   }
 
-  inTransit(): { readonly packets: number; readonly bytes: number } {
+  inTransitTotals(): { readonly packets: number; readonly bytes: number } {
     return { packets: this.#packets, bytes: this.#bytes }
   }
 
@@ -145,7 +145,11 @@ export class Router {
    * Counts a packet as in transit, and returns its destination.
    * @returns undefined if no node has this port
    */
-  #admitAndFindReceiver(from: NodeCounters, port: number, transit: PacketInTransit): PacketReceiver | undefined {
+  #admitAndFindReceiver(
+    from: NodeCounters,
+    port: number,
+    transit: PacketInTransit,
+  ): PacketReceiver | undefined {
     const receiver = this.#receivers.get(port)
     if (receiver === undefined) {
       from.dropped('unknown-next-hop')

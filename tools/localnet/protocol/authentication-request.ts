@@ -1,9 +1,9 @@
 import {
   decodeBase64Field,
-  readUint8Field,
-  readByteArrayField,
   RequestError,
   type RequestFields,
+  readByteArrayField,
+  readUint8Field,
   requireFields,
 } from './request-fields.js'
 import { seal } from './sealed-frame.js'

@@ -1,9 +1,9 @@
 import { type AuthenticationRequest, parseAuthentication } from './authentication-request.js'
 import {
-  readUint8Field,
-  readByteArrayField,
   RequestError,
   type RequestFields,
+  readByteArrayField,
+  readUint8Field,
   requireFields,
 } from './request-fields.js'
 

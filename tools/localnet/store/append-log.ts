@@ -124,7 +124,10 @@ export class AppendLog {
 
   async #writeBatch(): Promise<void> {
     const batch = [...this.#pending]
-    await writeAll(this.#file, Buffer.concat(batch.map(({ body }) => prependLengthAndChecksum(body))))
+    await writeAll(
+      this.#file,
+      Buffer.concat(batch.map(({ body }) => prependLengthAndChecksum(body))),
+    )
     await this.#file.datasync()
     this.#pending.splice(0, batch.length)
     for (const { body, durable } of batch) {
@@ -169,7 +172,10 @@ export class AppendLog {
 /**
  * Reads all records in order, and truncates the file at the first incomplete or corrupt one. Returns the file's size.
  */
-async function replayAndTruncateCorruptTail(file: FileHandle, { path, onRecord }: AppendLogDeps): Promise<number> {
+async function replayAndTruncateCorruptTail(
+  file: FileHandle,
+  { path, onRecord }: AppendLogDeps,
+): Promise<number> {
   const { size } = await file.stat()
   if (size === 0) {
     await writeAll(file, magic)
@@ -196,7 +202,11 @@ async function replayAndTruncateCorruptTail(file: FileHandle, { path, onRecord }
  * Passes the records in `chunk` to `onRecord`.
  * @returns the number of bytes that held complete, valid records
  */
-function replayRecordsInChunk(chunk: Buffer, base: number, onRecord: AppendLogDeps['onRecord']): number {
+function replayRecordsInChunk(
+  chunk: Buffer,
+  base: number,
+  onRecord: AppendLogDeps['onRecord'],
+): number {
   let at = 0
   while (chunk.length - at >= headBytes) {
     const length = chunk.readUInt32BE(at)

@@ -98,7 +98,9 @@ export async function openLogStore(
       const before = clients.get(client)?.bandwidth
       if (before === undefined) return
       clients.setBandwidth(client, next)
-      const isMinorChange = before.endsAtMs === next.endsAtMs && wholeBandwidthStepsOf(before) === wholeBandwidthStepsOf(next)
+      const isMinorChange =
+        before.endsAtMs === next.endsAtMs &&
+        wholeBandwidthStepsOf(before) === wholeBandwidthStepsOf(next)
       if (!isMinorChange) log.append(encodeBandwidth(client, next), () => {})
     },
     forget,
@@ -163,7 +165,10 @@ function applyRecordToState(state: LogState, body: Buffer, offset: number): void
   }
 }
 
-function* recordsToKeepOnCompaction({ clients, index }: LogState, log: AppendLog): Generator<LiveRecord> {
+function* recordsToKeepOnCompaction(
+  { clients, index }: LogState,
+  log: AppendLog,
+): Generator<LiveRecord> {
   for (const [client, registration] of clients.all()) {
     for (const body of encodeRegistration(client, registration)) {
       yield { body: () => body, moved: () => {} }

@@ -110,7 +110,9 @@ export function decodeState(text: string): NetworkState {
     }
   }
   const epochs =
-    value.epochs === undefined ? undefined : decodeEpochOrigin(value.epochs as Record<string, unknown>)
+    value.epochs === undefined
+      ? undefined
+      : decodeEpochOrigin(value.epochs as Record<string, unknown>)
   return { apiPort: integerField(value, 'apiPort', 0, 65_535), epochs, nodes }
 }
 

@@ -31,7 +31,10 @@ export function aggregateSignatures(answers: readonly Uint8Array[]): Uint8Array 
 }
 
 export const isSignedCheaply: CheckSigners = (keys, message, signature) => {
-  return (sumModuloOrder(keys) * decodeNumber(hashToFakePoint(message))) % order === decodeNumber(signature)
+  return (
+    (sumModuloOrder(keys) * decodeNumber(hashToFakePoint(message))) % order ===
+    decodeNumber(signature)
+  )
 }
 
 function sumModuloOrder(all: readonly Uint8Array[]): bigint {

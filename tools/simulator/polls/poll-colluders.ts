@@ -2,9 +2,9 @@
  * Colluding voters (`friends` in a scenario), who try to get more ballots than they have names. They pool their names
  * and unsigned tickets, and lying members help them.
  */
-import { signBallot, type PollTicket } from '../../../proto/polls/ballot.js'
+import { type PollTicket, signBallot } from '../../../proto/polls/ballot.js'
 import type { TicketAck, TicketRequest } from '../../../proto/polls/ticket-request.js'
-import { type RandomStream, createRandomStream } from '../random-streams.js'
+import { createRandomStream, type RandomStream } from '../random-streams.js'
 import { choices, endMs, slackMs, type Trick } from './poll-scenario.js'
 import type { PollWorld } from './poll-world.js'
 import {

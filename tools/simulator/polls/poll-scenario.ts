@@ -3,7 +3,7 @@
  * shrinking.
  */
 import { faultsTolerated } from '../../../proto/decisions/quorum.js'
-import { type RandomStream, createRandomStream } from '../random-streams.js'
+import { createRandomStream, type RandomStream } from '../random-streams.js'
 
 /**
  * The lies of a Byzantine member. In addition, every liar acknowledges and signs whatever the colluding voters request.

@@ -46,7 +46,10 @@ export function findPollFault(
 }
 
 /** Shrinks a failing scenario by removing everything that the failure does not depend on. */
-export function shrinkFailingPollScenario(failing: PollResult, planted: PollFault | undefined): PollScenario {
+export function shrinkFailingPollScenario(
+  failing: PollResult,
+  planted: PollFault | undefined,
+): PollScenario {
   const stillFails = (one: PollScenario) =>
     runPollScenario(one, { planted }).broken?.promise === failing.broken?.promise
   let smallest = failing.scenario

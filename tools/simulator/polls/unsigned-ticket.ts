@@ -3,7 +3,12 @@ import { type PollTicket, ticketBytesToBlindSign } from '../../../proto/polls/ba
 import type { TicketRequest } from '../../../proto/polls/ticket-request.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
 import { fakeEd25519Signer } from '../signatures.js'
-import { aggregateSignatures, fakeKeyFromSecret, isSignedCheaply, hashToFakePoint } from './cheap-tickets.js'
+import {
+  aggregateSignatures,
+  fakeKeyFromSecret,
+  hashToFakePoint,
+  isSignedCheaply,
+} from './cheap-tickets.js'
 import type { PollWorld } from './poll-world.js'
 
 export interface UnsignedTicket {

@@ -86,9 +86,11 @@ function zeroMetadataAndFindEnd(content: Uint8Array): number | undefined {
   const described = lists
     .filter(({ type }) => type === 'ipco')
     .flatMap(({ from, to }) => boxesIn(view, from, to))
-  for (const box of described) if (metadataProperties.has(box.type)) convertToZeroedFreeBox(content, box)
+  for (const box of described)
+    if (metadataProperties.has(box.type)) convertToZeroedFreeBox(content, box)
   for (const box of inside) if (!keptInMeta.has(box.type)) convertToZeroedFreeBox(content, box)
-  for (const box of outside) if (!keptTopLevelBoxes.has(box.type)) convertToZeroedFreeBox(content, box)
+  for (const box of outside)
+    if (!keptTopLevelBoxes.has(box.type)) convertToZeroedFreeBox(content, box)
   return outside.findLast(({ type }) => keptTopLevelBoxes.has(type))?.to
 }
 
@@ -130,7 +132,11 @@ function itemTypesById(view: DataView, { from, to }: Box): Map<number, string> |
  * Returns the byte ranges of all items, or undefined if one is in another file, is in another item, or has no stated
  * length.
  */
-function itemByteRangesIn(view: DataView, { from }: Box, data: Box | undefined): ItemByteRange[] | undefined {
+function itemByteRangesIn(
+  view: DataView,
+  { from }: Box,
+  data: Box | undefined,
+): ItemByteRange[] | undefined {
   let at = from + 4
   const next = (bytes: number): number => {
     let value = 0
@@ -163,7 +169,11 @@ function itemByteRangesIn(view: DataView, { from }: Box, data: Box | undefined):
   return extents
 }
 
-function zeroBytesOutsideRanges(content: Uint8Array, store: Box, needed: readonly ItemByteRange[]): void {
+function zeroBytesOutsideRanges(
+  content: Uint8Array,
+  store: Box,
+  needed: readonly ItemByteRange[],
+): void {
   let at = store.from
   const inOrder = needed.filter(({ from, to }) => from >= store.from && to <= store.to)
   for (const { from, to } of inOrder.sort((a, b) => a.from - b.from)) {

@@ -1,5 +1,5 @@
 /** Removes the metadata that reveals where, when and with which camera a picture was taken. No pixel changes. */
-import { concatBytes, asPlainUint8Array } from '../../../../proto/basics/bytes.js'
+import { asPlainUint8Array, concatBytes } from '../../../../proto/basics/bytes.js'
 import { ClientError } from '../../../core/errors.js'
 import { mediaTypeOf, unknownMediaType } from '../media-type.js'
 import { stripHeifMetadata } from './strip-heif.js'

@@ -14,7 +14,7 @@ import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import type { GroupRow, PendingCommitRow, UnprovenCommitRow } from '../../store/rows/group-rows.js'
 import { isUnconfirmedAfterAbsence } from '../resync/stale-groups.js'
-import { isCommitAllowed, isAdminTakeoverCommit } from '../roles/permissions.js'
+import { isAdminTakeoverCommit, isCommitAllowed } from '../roles/permissions.js'
 import { commitSlotOf, openWinningCommit } from './commit-order.js'
 import { postToSequencer } from './sequencer-failover.js'
 
@@ -49,7 +49,9 @@ export async function claimSlot(
     const isOther =
       ordered.outcome === 'conflict' && !equalBytes(ordered.messageId, commit.messageId)
     const verdict =
-      isOther && group.roles ? await judgeSlotCommitAgainstRoles(deps, group, commit, ordered.envelope) : 'counts'
+      isOther && group.roles
+        ? await judgeSlotCommitAgainstRoles(deps, group, commit, ordered.envelope)
+        : 'counts'
     if (verdict !== 'forbidden')
       return { ...ordered, isLater: slot > 0, isDisputed: verdict === 'disputed' }
     order = nextSlot(order)

@@ -7,7 +7,7 @@
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import type { OrderedPostResult } from '../../mail/mail.js'
 import { decodeGroup, describeGroup } from '../../mls/group.js'
-import { type ReceivedCommit, decryptAndVerifyMessage } from '../../mls/messages.js'
+import { decryptAndVerifyMessage, type ReceivedCommit } from '../../mls/messages.js'
 import { commitTriesMax } from '../../runtime/limits.js'
 import {
   clampDueTime,
@@ -33,7 +33,11 @@ import { markStateStale } from '../resync/stale-groups.js'
 import { isSlotForgotten, openWinningCommit } from './commit-order.js'
 import { claimSlot } from './commit-slots.js'
 import { applyCommit, retryWaitingMessages } from './incoming-commits.js'
-import { needsCommitsFromMembers, recreateIfSequencerGone, silentSinceMs } from './sequencer-failover.js'
+import {
+  needsCommitsFromMembers,
+  recreateIfSequencerGone,
+  silentSinceMs,
+} from './sequencer-failover.js'
 
 export function commitConfirmationDueTimes(deps: MessengerDeps): WorkQueue[] {
   const delayMsMax = longestRetryDelayMs(deps.timings)
@@ -96,7 +100,8 @@ async function handleSequencerAnswer(
   if (winner !== undefined && equalBytes(winner, row.commit))
     return confirmAndApplyCommit(deps, transaction, row)
   const received = winner && (await decryptAndVerifyMessage(deps.engine, before, winner))
-  if (received?.kind === 'commit') return replaceLostCommitWithWinner(deps, transaction, row, group, received)
+  if (received?.kind === 'commit')
+    return replaceLostCommitWithWinner(deps, transaction, row, group, received)
   transaction.remove('unproven', row.key)
   // The winning commit belongs to another branch. A member on that branch can add this device again.
   markStateStale(deps, transaction, row.key)
@@ -118,7 +123,7 @@ async function replaceLostCommitWithWinner(
   if (!row.isHeld) {
     const sentence = `The last change of this group was replaced by another one (number ${row.epoch}).`
     const { conversation } = group
-    transaction.tell({ kind: 'warning', code: 'change-undone', sentence, conversation })
+    transaction.emitAfterCommit({ kind: 'warning', code: 'change-undone', sentence, conversation })
   }
   const { members, roles } = describeGroup(decodeGroup(deps.engine, row.before))
   const { roles: _, ...rest } = group
@@ -248,7 +253,7 @@ async function postponeConfirmation(
     // After the first failure, the next commit no longer waits for this confirmation.
     if (attempts === 1) retryWaitingMessages(transaction, row.key)
     if (isQuiet || (isWorthRepeating && attempts !== commitTriesMax)) return
-    transaction.tell({
+    transaction.emitAfterCommit({
       kind: 'warning',
       code: 'group-stuck',
       conversation: group.conversation,

@@ -9,7 +9,7 @@ import { conversationOf } from '../../conversations/conversation-view.js'
 import { addSystemMessage } from '../../conversations/history.js'
 import { sendLifetimeToNewDevices } from '../../conversations/set-lifetime.js'
 import type { MlsGroupHandle } from '../../mls/group.js'
-import { type ReceivedCommit, decryptAndVerifyMessage } from '../../mls/messages.js'
+import { decryptAndVerifyMessage, type ReceivedCommit } from '../../mls/messages.js'
 import { commitTriesMax } from '../../runtime/limits.js'
 import { type MessengerDeps, retryAtMs } from '../../runtime/messenger-deps.js'
 import { dropObsoleteWelcomes } from '../../send/invitations.js'
@@ -19,7 +19,13 @@ import type { GroupRow, PendingCommitRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { repeatAnnouncements } from '../announced-removals.js'
 import { deviceRemovalReasonOf, handleNamesWithoutDevices } from '../departures.js'
-import { dropUnsettledCommitRows, removeMlsGroupRows, loadMlsState, memberNamesOf, saveMlsStateAndRow } from '../group-states.js'
+import {
+  dropUnsettledCommitRows,
+  loadMlsState,
+  memberNamesOf,
+  removeMlsGroupRows,
+  saveMlsStateAndRow,
+} from '../group-states.js'
 import type { Admission } from '../join-links/admissions.js'
 import { sendLinkState } from '../join-links/group-link.js'
 import { settleJoinRequests } from '../join-links/incoming-join-requests.js'
@@ -67,7 +73,7 @@ export async function applyCommit(
   for (const { name } of received.added) pinOwnerKeyIfNewContact(deps, transaction, name)
   const isConfirmed = before.isConfirmed || received.committer.name !== deps.name
   const unlisted = received.added.filter(
-    ({ name, deviceKey }) => !deps.nameCache.isListed(name, deviceKey),
+    ({ name, deviceKey }) => !deps.nameCache.isDeviceListed(name, deviceKey),
   )
   const unchecked = [...(before.unchecked ?? []), ...unlisted.map(({ deviceKey }) => deviceKey)]
   const after = saveMlsStateAndRow(transaction, withVerifiedRoles(deps, before, received), {
@@ -79,7 +85,7 @@ export async function applyCommit(
     // A direct conversation must not have a third name, so this MLS group is no longer read or written.
     removeMlsGroupRows(transaction, after.key)
     const sentence = `'${received.committer.name}' added people to a one-to-one conversation.`
-    transaction.tell({
+    transaction.emitAfterCommit({
       kind: 'warning',
       code: 'group-stuck',
       sentence,
@@ -129,7 +135,7 @@ function withVerifiedRoles(
 ): MlsGroupHandle {
   if (before.roles !== undefined || group.mls.roles === undefined) return group
   const isPair = before.conversation.startsWith('@')
-  const isValid = !isPair && deps.nameCache.isListed(committer.name, committer.deviceKey)
+  const isValid = !isPair && deps.nameCache.isDeviceListed(committer.name, committer.deviceKey)
   return isValid ? group : { mls: { ...group.mls, roles: undefined } }
 }
 
@@ -189,15 +195,23 @@ export function recordMembershipChanges(
   }
   const unexplained = removed.filter((name) => !explained.includes(name))
   if (unexplained.length > 0) {
-    addSystemMessage(deps, transaction, { conversation: key, note: 'removed', sender, names: unexplained })
+    addSystemMessage(deps, transaction, {
+      conversation: key,
+      note: 'removed',
+      sender,
+      names: unexplained,
+    })
   }
-  transaction.tell({
+  transaction.emitAfterCommit({
     kind: 'group-changed',
     conversation: conversationOf(transaction, conversation, deps.name),
   })
 }
 
-function addedAndRemovedNames(before: GroupRow, after: GroupRow): { added: string[]; removed: string[] } {
+function addedAndRemovedNames(
+  before: GroupRow,
+  after: GroupRow,
+): { added: string[]; removed: string[] } {
   const [had, has] = [memberNamesOf(before), memberNamesOf(after)]
   return {
     added: has.filter((name) => !had.includes(name)),

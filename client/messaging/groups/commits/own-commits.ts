@@ -10,21 +10,25 @@ import { groupDevicesMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import { pinOwnerKeyIfNewContact } from '../../contacts/contacts.js'
 import { sendLifetimeToNewDevices } from '../../conversations/set-lifetime.js'
-import { createPendingMlsCommit, describeDuplicateKey, type MembershipChange } from '../../mls/committing.js'
+import {
+  createPendingMlsCommit,
+  describeDuplicateKey,
+  type MembershipChange,
+} from '../../mls/committing.js'
 import { decodeGroup, describeGroup, encodeGroup, wipeGroupSecrets } from '../../mls/group.js'
 import { commitTriesMax } from '../../runtime/limits.js'
 import {
-  newRequestDeadline,
   clampDueTime,
   errorMessageOf,
   isRetryable,
   type MessengerDeps,
+  newRequestDeadline,
   retryAtMs,
 } from '../../runtime/messenger-deps.js'
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import { earliestPerQueue, type WorkQueue } from '../../runtime/work-queues.js'
 import { dropObsoleteWelcomes } from '../../send/invitations.js'
-import { sealAndQueueEnvelopes, queueRedundantCopy } from '../../send/outgoing-envelopes.js'
+import { queueRedundantCopy, sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
 import { syncNewOwnDevices } from '../../send/own-devices.js'
 import { resendToRejoined } from '../../send/resend.js'
 import type {
@@ -37,7 +41,7 @@ import type { RowReader, Transaction } from '../../store/transactions.js'
 import { repeatAnnouncements } from '../announced-removals.js'
 import { handleNamesWithoutDevices, isOnlyUnlisted } from '../departures.js'
 import { hasKey, loadMlsState, saveMlsStateAndRow } from '../group-states.js'
-import { fulfilledJoinRequestsOf, announceAdmissions } from '../join-links/admissions.js'
+import { announceAdmissions, fulfilledJoinRequestsOf } from '../join-links/admissions.js'
 import { sendLinkState } from '../join-links/group-link.js'
 import { hasUncommittedRemoval } from '../membership.js'
 import { type AddableDevice, deviceKeysByName, fetchKeyPackagesOf } from '../new-group.js'
@@ -49,16 +53,16 @@ import { keepLeafUpdate, pruneLeafUpdates } from '../resync/missed-leaf-updates.
 import { markRejoinRequestsDone } from '../resync/rejoin-requests.js'
 import {
   askAboutAbsence,
-  removeAbsenceRecord,
   markStateStale,
   mayCommit,
+  removeAbsenceRecord,
 } from '../resync/stale-groups.js'
 import { isCommitAllowed } from '../roles/permissions.js'
 import {
-  roleClaimForNextCommit,
   filterAllowedChanges,
   isRoleChange,
   isRoleChangeDone,
+  roleClaimForNextCommit,
 } from '../roles/role-changes.js'
 import {
   hasUnconfirmedCommit,
@@ -208,7 +212,8 @@ async function createPendingCommit(
   const changes = filterAllowedChanges(deps, transaction, row, wanted)
   const addable = gathered.filter((one) =>
     changes.some(
-      (change) => doesChangeTargetLeaf('add', change, one) || doesChangeTargetLeaf('renew', change, one),
+      (change) =>
+        doesChangeTargetLeaf('add', change, one) || doesChangeTargetLeaf('renew', change, one),
     ),
   )
   // A device that is re-added has its old leaf removed in the same commit.
@@ -218,7 +223,8 @@ async function createPendingCommit(
   const remove = row.members
     .filter((leaf) => leaf.leafIndex !== row.ownLeaf)
     .filter(
-      (leaf) => isRenewed(leaf) || changes.some((change) => doesChangeTargetLeaf('remove', change, leaf)),
+      (leaf) =>
+        isRenewed(leaf) || changes.some((change) => doesChangeTargetLeaf('remove', change, leaf)),
     )
   const removed = remove.map(({ leafIndex }) => leafIndex)
   const staying = row.members.filter((leaf) => !isRenewed(leaf))
@@ -463,7 +469,7 @@ async function postponePendingCommit(
     transaction.put('pendings', { ...current, attempts, dueAtMs, silentSinceMs: sinceMs })
     if (isQuiet || (isWorthRepeating && attempts !== commitTriesMax)) return
     const conversation = transaction.find('groups', pending.key)?.conversation
-    transaction.tell({
+    transaction.emitAfterCommit({
       kind: 'warning',
       code: 'group-stuck',
       sentence: isSequencerGone(deps, sinceMs)

@@ -11,7 +11,11 @@ import { ClientError } from '../../../core/errors.js'
 import { isNodeUnresponsive } from '../../../core/requests/failures.js'
 import type { OrderedPostResult } from '../../mail/mail.js'
 import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
-import { newRequestDeadline, isAnyHomeNodeOnline, type MessengerDeps } from '../../runtime/messenger-deps.js'
+import {
+  isAnyHomeNodeOnline,
+  type MessengerDeps,
+  newRequestDeadline,
+} from '../../runtime/messenger-deps.js'
 import { recreateTurnMs } from '../../runtime/timings.js'
 import { outgoingEnvelopeOf } from '../../send/outgoing-envelopes.js'
 import type { GroupRow, PendingCommitRow, UnprovenCommitRow } from '../../store/rows/group-rows.js'
@@ -32,7 +36,9 @@ export function silentSinceMs(
   error: unknown,
   beforeMs: number | undefined,
 ): number | undefined {
-  return isNodeUnresponsive(error) && isAnyHomeNodeOnline(deps) ? (beforeMs ?? deps.timeMs()) : undefined
+  return isNodeUnresponsive(error) && isAnyHomeNodeOnline(deps)
+    ? (beforeMs ?? deps.timeMs())
+    : undefined
 }
 
 /**
@@ -66,7 +72,7 @@ async function replacementSequencerAfterError(
   const isRefused = isNotHome(error)
   const { transactions } = deps
   if (!(isRefused || isNodeUnresponsive(error))) return undefined
-  const { homeNodes } = await deps.nameCache.ask(creator, newRequestDeadline(deps), {
+  const { homeNodes } = await deps.nameCache.lookUpAndNotify(creator, newRequestDeadline(deps), {
     isFresh: isRefused,
   })
   if (hasKey(homeNodes, sequencer)) return undefined
@@ -82,7 +88,10 @@ async function replacementSequencerAfterError(
  * Picks the replacement sequencer by rendezvous hashing. All members get the same node, which stays chosen when other
  * nodes leave the list.
  */
-function sequencerByRendezvousHash(nodes: readonly Uint8Array[], group: string): Uint8Array | undefined {
+function sequencerByRendezvousHash(
+  nodes: readonly Uint8Array[],
+  group: string,
+): Uint8Array | undefined {
   const rank = (node: Uint8Array) => bytesToHex(sha256(concatBytes(hexToBytes(group), node)))
   return [...nodes].sort((a, b) => (rank(a) < rank(b) ? -1 : 1))[0]
 }
@@ -133,7 +142,9 @@ export async function recreateIfSequencerGone(
     if (failure instanceof ClientError) return false
     throw failure
   }
-  await deps.transactions.step(async (transaction) => dropPendingChangesAndCommits(transaction, key))
+  await deps.transactions.step(async (transaction) =>
+    dropPendingChangesAndCommits(transaction, key),
+  )
   return true
 }
 
@@ -162,9 +173,13 @@ async function mustRecreateDirect(
   const isRefused = isNotHome(error)
   if (!(isRefused || isNodeUnresponsive(error))) return false
   const turnMs = ownTurnIndex(group, '', []) * recreateTurnMs
-  const { homeNodes } = await deps.nameCache.ask(group.creator, newRequestDeadline(deps), {
-    isFresh: isRefused,
-  })
+  const { homeNodes } = await deps.nameCache.lookUpAndNotify(
+    group.creator,
+    newRequestDeadline(deps),
+    {
+      isFresh: isRefused,
+    },
+  )
   return (
     !hasKey(homeNodes, group.sequencer) ||
     isSequencerGone(deps, sinceMs === undefined ? undefined : sinceMs + turnMs)
@@ -181,9 +196,13 @@ async function mustRecreateGroup(
   if (!hasCurrentMemberList(deps, group)) return false
   if (isNotHome(error) || isUnknownName(error)) {
     try {
-      const { homeNodes } = await nameCache.ask(group.creator, newRequestDeadline(deps), {
-        isFresh: true,
-      })
+      const { homeNodes } = await nameCache.lookUpAndNotify(
+        group.creator,
+        newRequestDeadline(deps),
+        {
+          isFresh: true,
+        },
+      )
       return !hasKey(homeNodes, group.sequencer)
     } catch (failure) {
       if (isUnknownName(failure)) return true
@@ -208,7 +227,10 @@ function isUnknownName(error: unknown): boolean {
  * Whether this device knows the membership well enough to create a successor. One that has missed a commit would bring
  * removed members back, and one that is being removed must not decide.
  */
-function hasCurrentMemberList({ transactions }: MessengerDeps, { key, conversation }: GroupRow): boolean {
+function hasCurrentMemberList(
+  { transactions }: MessengerDeps,
+  { key, conversation }: GroupRow,
+): boolean {
   const unproven = transactions.find('unproven', key)
   return (
     transactions.find('conversations', conversation)?.standing === 'open' &&

@@ -10,14 +10,26 @@ import { hasKeyChanged } from '../../contacts/contacts.js'
 import { conversationOf } from '../../conversations/conversation-view.js'
 import { addSystemMessage } from '../../conversations/history.js'
 import { changesPerGroupMax } from '../../runtime/limits.js'
-import { newRequestDeadline, isRetryable, type MessengerDeps } from '../../runtime/messenger-deps.js'
+import {
+  isRetryable,
+  type MessengerDeps,
+  newRequestDeadline,
+} from '../../runtime/messenger-deps.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { encryptAndQueueContent } from '../../send/outgoing-messages.js'
 import type { SuccessorOffer } from '../../store/rows/conversation-rows.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
-import { recordAnnouncedRemoval, notifyNameOfRemoval, announceAndQueueRemoval } from '../announced-removals.js'
-import { recipientNamesWithOwn, latestSuccessorKeyOf, hasUncommittedRemoval } from '../membership.js'
+import {
+  announceAndQueueRemoval,
+  notifyNameOfRemoval,
+  recordAnnouncedRemoval,
+} from '../announced-removals.js'
+import {
+  hasUncommittedRemoval,
+  latestSuccessorKeyOf,
+  recipientNamesWithOwn,
+} from '../membership.js'
 import { type AddableDevice, fetchKeyPackagesOf, gatherKeyPackages } from '../new-group.js'
 import {
   isRemovalQueued,
@@ -82,7 +94,11 @@ export async function gatherSuccessorMembers(
 }
 
 /** Records that a member has created a successor of the group `key`. Its Welcome may arrive before or after this. */
-export function recordSuccessorOffer(transaction: Transaction, key: string, offer: SuccessorOffer): void {
+export function recordSuccessorOffer(
+  transaction: Transaction,
+  key: string,
+  offer: SuccessorOffer,
+): void {
   const row = transaction.find('conversations', key)
   if (row?.kind !== 'group') return
   const others = (row.successorOffers ?? []).filter(({ by }) => by !== offer.by)
@@ -157,9 +173,10 @@ async function switchToSuccessorGroup(
   const replaced = { ...row, successor: next.key, continuedIn: next.key }
   transaction.put('conversations', replaced)
   const note = { note: 'recreated', sender: next.creator, text: sequencerGoneReason } as const
-  for (const { key } of [old, next]) addSystemMessage(deps, transaction, { ...note, conversation: key })
+  for (const { key } of [old, next])
+    addSystemMessage(deps, transaction, { ...note, conversation: key })
   const conversation = conversationOf(transaction, replaced, deps.name)
-  transaction.tell({ kind: 'group-changed', conversation })
+  transaction.emitAfterCommit({ kind: 'group-changed', conversation })
 }
 
 /** Moves the changes that waited for the old sequencer to the successor. */
@@ -176,8 +193,10 @@ async function moveChangesToSuccessor(
   for (const { name, by } of old.removals ?? []) {
     if (by === deps.name) await notifyNameOfRemoval(deps, transaction, old.key, name)
     if (!recipientNamesWithOwn(next).includes(name)) continue
-    if (by === deps.name && canQueueMore()) await announceAndQueueRemoval(deps, transaction, next, name)
-    else await recordAnnouncedRemoval(deps, transaction, key, { name, by, epoch, atMs: deps.timeMs() })
+    if (by === deps.name && canQueueMore())
+      await announceAndQueueRemoval(deps, transaction, next, name)
+    else
+      await recordAnnouncedRemoval(deps, transaction, key, { name, by, epoch, atMs: deps.timeMs() })
   }
   // Only its creator can turn admins on in the successor.
   const mayChangeRoles = next.roles !== undefined || next.creator === deps.name

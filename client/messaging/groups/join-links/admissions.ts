@@ -61,7 +61,11 @@ export async function addAdmissionRuleToNote(
   name: string,
   admitted: GroupEntry,
 ): Promise<void> {
-  const rows = await transaction.page(conversation.key, Number.MAX_SAFE_INTEGER, rowsSearched)
+  const rows = await transaction.readHistoryPage(
+    conversation.key,
+    Number.MAX_SAFE_INTEGER,
+    rowsSearched,
+  )
   const note = rows.find(
     (row) => row.note === 'added' && row.sender === sender.name && `${row.names}` === name,
   )

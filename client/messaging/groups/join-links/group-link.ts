@@ -3,7 +3,11 @@
  * group has no admins. `door` is the stored name of the link's state.
  */
 import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
-import { formatGroupLink, groupFingerprintOf, linkNamesMax } from '../../../../proto/invites/group-link.js'
+import {
+  formatGroupLink,
+  groupFingerprintOf,
+  linkNamesMax,
+} from '../../../../proto/invites/group-link.js'
 import { linkSecretBytes, messageIdBytes } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import { namesSupportingUpdates } from '../../contacts/update-support.js'
@@ -123,7 +127,8 @@ function applyLinkChange(
   const before = row.door
   const replacesFutureSetting =
     before && isFromFuture(deps, before.setAtMs) && !isFromFuture(deps, setAtMs)
-  const isLater = before === undefined || replacesFutureSetting || isNewerLinkState({ id, setAtMs }, before)
+  const isLater =
+    before === undefined || replacesFutureSetting || isNewerLinkState({ id, setAtMs }, before)
   const present = isLater ? link : before.link
   const isSame = before?.link && present && equalBytes(before.link.secret, present.secret)
   const knocks = before?.knocks ?? []
@@ -139,7 +144,7 @@ function applyLinkChange(
   transaction.put('conversations', changed)
   if (!isLater) return
   const conversation = conversationOf(transaction, changed, deps.name)
-  transaction.tell({ kind: 'group-changed', conversation })
+  transaction.emitAfterCommit({ kind: 'group-changed', conversation })
 }
 
 function isNewerLinkState(

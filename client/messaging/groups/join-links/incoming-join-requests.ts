@@ -22,11 +22,11 @@ import { acceptsSignedRequests } from '../../mls/leaf-capabilities.js'
 import type { MessageContext } from '../../receive/message-context.js'
 import { joinRequestsMax, joinRequestsPerDayMax } from '../../runtime/limits.js'
 import {
-  newRequestDeadline,
   clampDueTime,
   directConversationKey,
   isRetryable,
   type MessengerDeps,
+  newRequestDeadline,
   retryAtMs,
 } from '../../runtime/messenger-deps.js'
 import { lookUpIfRegistered, stepWithLookups } from '../../runtime/step-with-lookups.js'
@@ -175,10 +175,14 @@ function storeJoinRequest(
   return after
 }
 
-function putConversationAndEmit(deps: MessengerDeps, transaction: Transaction, row: ConversationRow): void {
+function putConversationAndEmit(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: ConversationRow,
+): void {
   transaction.put('conversations', row)
   const conversation = conversationOf(transaction, row, deps.name)
-  transaction.tell({ kind: 'group-changed', conversation })
+  transaction.emitAfterCommit({ kind: 'group-changed', conversation })
 }
 
 /** Updates the stored join request of a name, or removes it if `change` is undefined. */
@@ -276,13 +280,16 @@ async function decideJoinRequest(
   const { row, knock } = findJoinRequest(transaction, key, name)
   if (row === undefined || knock?.state !== 'unchecked') return
   const group = activeGroupOf(transaction, row)
-  const isListedDevice = deps.nameCache.isListed(name, knock.deviceKey)
+  const isListedDevice = deps.nameCache.isDeviceListed(name, knock.deviceKey)
   const isPossible = row.standing === 'open' && group && !memberNamesOf(group).includes(name)
   if (!isListedDevice || !isPossible)
     return updateJoinRequest(deps, transaction, row, name, undefined)
   if (hasPermission(group, deps.name, 'invite') && isAutoApproved(transaction, row, knock)) {
     queueGroupChange(deps, transaction, group.key, { want: 'add', name })
-    return updateJoinRequest(deps, transaction, row, name, { state: 'waiting', ...admissionRuleFieldOf(row) })
+    return updateJoinRequest(deps, transaction, row, name, {
+      state: 'waiting',
+      ...admissionRuleFieldOf(row),
+    })
   }
   updateJoinRequest(deps, transaction, row, name, { state: 'waiting' })
   await forwardJoinRequest(deps, transaction, group, knock)
@@ -340,7 +347,7 @@ export function handleForwardedJoinRequest(
     !isAutoApproved(transaction, conversation, content)
   )
     return
-  if (!deps.nameCache.isListed(name, content.deviceKey)) return
+  if (!deps.nameCache.isDeviceListed(name, content.deviceKey)) return
   // Several members may know the requester, and one commit is enough, so each waits a random time.
   const delayMs = randomBelow(deps.timings.spreadMs, deps.random)
   queueGroupChange(deps, transaction, group.key, { want: 'add', name, delayMs })
@@ -355,7 +362,8 @@ function isSignedBy(
   request: Uint8Array,
 ): boolean {
   const knock = verifyJoinRequest(deps, request)
-  if (knock === undefined || link === undefined || !provesLinkSecret(knock, link.secret)) return false
+  if (knock === undefined || link === undefined || !provesLinkSecret(knock, link.secret))
+    return false
   return knock.name === name && hasKey([knock.deviceKey], deviceKey)
 }
 

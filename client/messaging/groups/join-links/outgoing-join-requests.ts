@@ -11,14 +11,14 @@ import { ClientError } from '../../../core/errors.js'
 import {
   decodeJoinRefusal,
   encodeJoinRequest,
-  type JoinRefusal,
   hashLinkSecret,
+  type JoinRefusal,
 } from '../../content/join-request.js'
 import { parseShowableGroupLink } from '../../content/showable-group-link.js'
 import type { Joining } from '../../events.js'
 import type { RecipientInfo } from '../../mail/mail.js'
 import { ownJoinRequestsMax } from '../../runtime/limits.js'
-import { newRequestDeadline, type MessengerDeps } from '../../runtime/messenger-deps.js'
+import { type MessengerDeps, newRequestDeadline } from '../../runtime/messenger-deps.js'
 import { joinRequestSpacingMs, joinRequestUnansweredAfterMs } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
@@ -104,7 +104,7 @@ async function lookUpApprovers(
   for (const name of names) {
     if (name === deps.name) continue
     try {
-      const addressee = await deps.nameCache.ask(name, deadline)
+      const addressee = await deps.nameCache.lookUpAndNotify(name, deadline)
       if (addressee.devices.length > 0) found.push(addressee)
     } catch (error) {
       if (!(error instanceof ClientError && error.code === 'unknown-name')) throw error
@@ -132,7 +132,13 @@ function evictOldestRequests(transaction: Transaction, key: string): void {
   for (const row of oldest) dropOwnJoinRequest(transaction, row.key)
 }
 
-export function ownJoinRequestFromRow({ key, title, askedAtMs, asked, isUnanswered }: JoiningRow): Joining {
+export function ownJoinRequestFromRow({
+  key,
+  title,
+  askedAtMs,
+  asked,
+  isUnanswered,
+}: JoiningRow): Joining {
   const isWithdrawn = asked.some(({ refusal }) => refusal === 'withdrawn')
   const isNoApproverLeft = asked.every(({ refusal }) => refusal === 'not-in-group')
   const waiting = isUnanswered ? 'unanswered' : 'asked'
@@ -145,7 +151,9 @@ export function joinTimeoutDueTimes({
   clock,
   earliestTimeMs,
 }: MessengerDeps): WorkQueue[] {
-  const waiting = transactions.list('joining').filter((row) => ownJoinRequestFromRow(row).state === 'asked')
+  const waiting = transactions
+    .list('joining')
+    .filter((row) => ownJoinRequestFromRow(row).state === 'asked')
   return waiting.map(({ key, askedAtMs }) => ({
     queue: key,
     dueAtMs: askedAtMs + joinRequestUnansweredAfterMs + clock.nowMs() - earliestTimeMs(),
@@ -160,7 +168,7 @@ export async function runJoinTimeout(deps: MessengerDeps, key: string): Promise<
       return
     const after = { ...row, isUnanswered: true }
     transaction.put('joining', after)
-    transaction.tell({ kind: 'joining-changed', joining: ownJoinRequestFromRow(after) })
+    transaction.emitAfterCommit({ kind: 'joining-changed', joining: ownJoinRequestFromRow(after) })
   })
 }
 
@@ -223,6 +231,6 @@ export async function handleJoinRefusal(deps: MessengerDeps, message: Uint8Array
     if (joining.state === ownJoinRequestFromRow(row).state) return transaction.put('joining', after)
     dropQueuedRequests(transaction, row.key)
     transaction.put('joining', after)
-    transaction.tell({ kind: 'joining-changed', joining })
+    transaction.emitAfterCommit({ kind: 'joining-changed', joining })
   })
 }

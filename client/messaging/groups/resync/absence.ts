@@ -65,7 +65,10 @@ export async function recordMailboxRead(
     if (awayMs <= deps.timings.awayMs) return
     const sinceMs = Math.min(atMs, deps.timeMs())
     // A leave note that was written during the absence may be unreadable for the others.
-    const groups = [...joinedUnreplacedGroups(transaction), ...groupsLeftSince(transaction, sinceMs - awayMs)]
+    const groups = [
+      ...joinedUnreplacedGroups(transaction),
+      ...groupsLeftSince(transaction, sinceMs - awayMs),
+    ]
     for (const group of groups)
       startResync(deps, transaction, group.key, sinceMs, { isAfterAbsence: true })
   })

@@ -20,7 +20,7 @@ import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
 import type { GroupRow, RejoinRow, UnprovenCommitRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { memberDevicesOf } from '../group-states.js'
-import { recipientNamesWithOwn, hasUncommittedRemoval } from '../membership.js'
+import { hasUncommittedRemoval, recipientNamesWithOwn } from '../membership.js'
 
 type KeptUpdate = RejoinRow & Required<Pick<RejoinRow, 'commit' | 'committer'>>
 
@@ -28,7 +28,11 @@ type KeptUpdate = RejoinRow & Required<Pick<RejoinRow, 'commit' | 'committer'>>
 const prefixOf = (group: string): string => `${group}/update/`
 
 /** Returns the kept commit that ended `epoch`, if any. */
-function findKeptUpdateEndingEpoch(reading: RowReader, group: string, epoch: number): KeptUpdate | undefined {
+function findKeptUpdateEndingEpoch(
+  reading: RowReader,
+  group: string,
+  epoch: number,
+): KeptUpdate | undefined {
   const row = reading.find('returns', prefixOf(group) + epoch)
   return row?.commit && row.committer && { ...row, commit: row.commit, committer: row.committer }
 }

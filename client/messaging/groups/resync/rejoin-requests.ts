@@ -33,7 +33,7 @@ export async function handleRejoinRequest(deps: MessengerDeps, message: Uint8Arr
     if (!(error instanceof RefusedError)) throw error
     const sentence = `A message cannot be used: ${error.message}`
     return transactions.step(async (transaction) =>
-      transaction.tell({ kind: 'warning', code: 'unreadable', sentence }),
+      transaction.emitAfterCommit({ kind: 'warning', code: 'unreadable', sentence }),
     )
   }
   await transactions.step((transaction) => answerRejoinRequest(deps, transaction, request, message))

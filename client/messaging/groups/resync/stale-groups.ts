@@ -27,7 +27,7 @@ import { jitteredBackoffMs } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { behindSinceMs, resendOutdatedSettings } from '../../send/outdated-messages.js'
 import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
-import { queueHistoryRow, encryptAndQueueMessage } from '../../send/outgoing-messages.js'
+import { encryptAndQueueMessage, queueHistoryRow } from '../../send/outgoing-messages.js'
 import { restartDirectConversation } from '../../send/resend.js'
 import type { GroupRow, LeafRow, ResyncRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
@@ -37,7 +37,11 @@ import { dropPendingChangesAndCommits } from '../commits/commit-order.js'
 import { loadMlsState } from '../group-states.js'
 import { groupsLeftSince } from '../leave-notes.js'
 import { deviceKeysByName } from '../new-group.js'
-import { joinedUnreplacedGroups, dropPendingAdditions, queueGroupChange } from '../pending-changes.js'
+import {
+  dropPendingAdditions,
+  joinedUnreplacedGroups,
+  queueGroupChange,
+} from '../pending-changes.js'
 import { isMissingCommits, recordFalseAlarm } from './missed-commits.js'
 
 /**
@@ -173,7 +177,7 @@ export async function completeRejoin(
   dropWaitingMessages(deps, transaction, key, conversation, epoch)
   const newest = await Promise.all(
     [updatesPartitionOf(conversation), conversation].map((shelf) =>
-      transaction.page(shelf, Number.MAX_SAFE_INTEGER, historyPageMax),
+      transaction.readHistoryPage(shelf, Number.MAX_SAFE_INTEGER, historyPageMax),
     ),
   )
   const own = newest.flat().filter(({ deliveries, sentAtMs }) => deliveries && sentAtMs >= sinceMs)
@@ -350,7 +354,7 @@ async function askMembersIfStateIsCurrent(
   if (able.length > 0) return sendRejoinRequests(deps, transaction, row, resync, able)
   if (!resync.isForgotten) return probeWithLastMessage(deps, transaction, row)
   if (resync.attempts > 1) return
-  transaction.tell({
+  transaction.emitAfterCommit({
     kind: 'warning',
     code: 'group-stuck',
     sentence:
@@ -412,7 +416,11 @@ async function probeWithLastMessage(
   transaction: Transaction,
   row: GroupRow,
 ): Promise<void> {
-  const newest = await transaction.page(row.conversation, Number.MAX_SAFE_INTEGER, historyPageMax)
+  const newest = await transaction.readHistoryPage(
+    row.conversation,
+    Number.MAX_SAFE_INTEGER,
+    historyPageMax,
+  )
   const lastMessage = newest.find(({ kind, sender, isDeleted }) => {
     return kind === 'text' && sender === deps.name && !isDeleted
   })

@@ -120,7 +120,9 @@ export function isCommitAllowed(
   }
   // Re-adding a device needs its signed rejoin request. Otherwise a member could lock the device out by withholding the
   // Welcome.
-  const requesters = (claim?.requests ?? []).flatMap((bytes) => rejoinRequestSignerOf(deps, group, bytes))
+  const requesters = (claim?.requests ?? []).flatMap((bytes) =>
+    rejoinRequestSignerOf(deps, group, bytes),
+  )
   const isRenewed = (device: Device): boolean =>
     [added, removed, requesters].every((devices) => includesDevice(devices, device))
   // A device under the name of another member could be a fake, and would have that member's role.
@@ -169,7 +171,7 @@ function isAdminSuccessor(
   // A device records that others have left, but not that its own name has.
   const hasLeft = reading.find('conversations', group.conversation)?.standing === 'left'
   const isGone = (leaf: Device): boolean =>
-    (hasLeft && leaf.name === ownName) || !nameCache.isListed(leaf.name, leaf.deviceKey)
+    (hasLeft && leaf.name === ownName) || !nameCache.isDeviceListed(leaf.name, leaf.deviceKey)
   return adminSuccessorOf(reading, group, isGone) === name
 }
 

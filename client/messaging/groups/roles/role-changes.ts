@@ -22,10 +22,10 @@ import type { GroupChangeRow, GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { hasKey, memberNamesOf, requireGroupConversation } from '../group-states.js'
 import {
-  joinedUnreplacedGroups,
-  pendingChangeRowKey,
   type GroupChange,
   giveUpChange,
+  joinedUnreplacedGroups,
+  pendingChangeRowKey,
   queueGroupChange,
 } from '../pending-changes.js'
 import {
@@ -90,14 +90,17 @@ export async function queueRoleChange(
     // Any member can invite a name with a device that it does not list. That device must not get an admin's powers.
     const newAdmins = group.roles === undefined ? [deps.name, ...promote] : promote
     for (const { name, deviceKey } of group.members) {
-      if (!newAdmins.includes(name) || deps.nameCache.isListed(name, deviceKey)) continue
+      if (!newAdmins.includes(name) || deps.nameCache.isDeviceListed(name, deviceKey)) continue
       throw new ClientError('refused', { code: 'device-being-removed', name })
     }
     const wanted = Object.entries({ promote: newAdmins, demote, allow, restrict }).flatMap(
       ([want, names]) => names.map((name) => ({ want: want as keyof typeof opposites, name })),
     )
     for (const one of wanted) {
-      transaction.remove('wishes', pendingChangeRowKey(group.key, { ...one, want: opposites[one.want] }))
+      transaction.remove(
+        'wishes',
+        pendingChangeRowKey(group.key, { ...one, want: opposites[one.want] }),
+      )
       queueGroupChange(deps, transaction, group.key, one)
     }
     const waiting = transaction.list('wishes').filter((row) => row.group === group.key)
@@ -165,7 +168,11 @@ export function roleClaimForNextCommit(
 ): RoleClaim | undefined {
   if (group.roles === undefined && !changes.some(isRoleChange)) return undefined
   const requests = isAdmin(group, ownName) ? [] : changes.flatMap(({ request }) => request ?? [])
-  return { ...roleSettingsAfterChanges(group, ownName, changes), isFirst: group.roles === undefined, requests }
+  return {
+    ...roleSettingsAfterChanges(group, ownName, changes),
+    isFirst: group.roles === undefined,
+    requests,
+  }
 }
 
 /**
@@ -211,7 +218,12 @@ function isOwnChangePermitted(
   const { name: sender } = deps
   const { want, name, request } = change
   if (want === 'succeed') {
-    const commit = { sender, added: [], removed: [], claim: roleClaimForNextCommit(group, sender, [change]) }
+    const commit = {
+      sender,
+      added: [],
+      removed: [],
+      claim: roleClaimForNextCommit(group, sender, [change]),
+    }
     return !hasPermission(group, sender, 'manage') && isCommitAllowed(deps, reading, group, commit)
   }
   if (hasPermission(group, sender, 'manage')) return true
@@ -237,8 +249,10 @@ export function adminSuccessionDueTimes({
     .filter((group) => !hasPermission(group, ownName, 'manage'))
     .filter(
       ({ key }) =>
-        transactions.find('wishes', pendingChangeRowKey(key, { want: 'succeed', name: ownName })) ===
-        undefined,
+        transactions.find(
+          'wishes',
+          pendingChangeRowKey(key, { want: 'succeed', name: ownName }),
+        ) === undefined,
     )
     .filter((group) => adminSuccessorOf(transactions, group, isUnlisted) === ownName)
     .map(({ key }) => ({ queue: key, dueAtMs: 0 }))

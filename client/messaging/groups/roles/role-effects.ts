@@ -74,7 +74,7 @@ export function handleRefusedCommit(
 ): void {
   const { conversation, olderDevices = [] } = group
   const sentence = describeReason({ code: 'change-needs-admin', name: committer.name })
-  transaction.tell({ kind: 'warning', code: 'change-undone', sentence, conversation })
+  transaction.emitAfterCommit({ kind: 'warning', code: 'change-undone', sentence, conversation })
   const unaware = [...olderDevices, ...(summary.claim === undefined ? [committer.deviceKey] : [])]
   if (unaware.length === 0 || !isAdmin(group, deps.name)) return
   queueGroupChange(deps, transaction, group.key, { want: 'refresh', name: deps.name })

@@ -148,7 +148,7 @@ export class Account {
    * Returns a Rookery instance that may send messages and make changes for the name. After a restore from a backup,
    * this waits until the name lists this browser as a device.
    */
-  speaking(): Promise<Rookery> {
+  waitForSendableRookery(): Promise<Rookery> {
     return this.#isRestoredFromBackup(this.name.value) ? this.#listed.rookery : this.#current
   }
 
@@ -156,7 +156,7 @@ export class Account {
    * Returns a connected Rookery instance, waiting until nodes are reachable. It also resolves if the name does not list
    * this browser.
    */
-  online(): Promise<Rookery> {
+  waitForOnlineRookery(): Promise<Rookery> {
     return this.#online.rookery
   }
 
@@ -169,8 +169,8 @@ export class Account {
    * Makes this browser a device of the name again, using the owner key that it still has.
    * @throws ClientError as `replaceDevices` does.
    */
-  async comeBack(): Promise<void> {
-    await (await this.online()).replaceDevices()
+  async readdThisDeviceToName(): Promise<void> {
+    await (await this.waitForOnlineRookery()).replaceDevices()
     this.hurry()
   }
 
@@ -179,12 +179,15 @@ export class Account {
    * @throws ClientError as `Rookery.register` does.
    */
   async register(typed: string, invitation?: string): Promise<void> {
-    const { name } = await (await this.online()).register(typed, invitation ? { invitation } : {})
-    this.spoken(name)
+    const { name } = await (await this.waitForOnlineRookery()).register(
+      typed,
+      invitation ? { invitation } : {},
+    )
+    this.setActiveName(name)
   }
 
   /** Records the active name, after this browser has registered it, recovered it or been added to it. */
-  spoken(name: string): void {
+  setActiveName(name: string): void {
     this.name.value = name
     this.turn.value += 1
   }
@@ -231,14 +234,14 @@ export class Account {
   async #runReconnectLoop(): Promise<void> {
     const { signal: closed } = this.#closing
     for (let attempt = 0; !closed.aborted; attempt++) {
-      this.#monitor.begin()
+      this.#monitor.recordAttemptStarted()
       try {
         await this.#connectAndRunUntilLost(() => {
           attempt = 0
         })
       } catch (error) {
         if (closed.aborted) return
-        this.#monitor.failed((error as Error).message)
+        this.#monitor.recordConnectionFailed((error as Error).message)
       }
       await this.#waitBeforeRetry(retryDelayMs(attempt, reconnectDelays))
     }
@@ -257,11 +260,14 @@ export class Account {
       if (state === 'failed' || state === 'closed') onFailed(reason)
       else this.#monitor.handleTransportState(state, reason)
     }
-    const online = await this.#openRookery({ trafficControl: this.#options.traffic.control, onState })
+    const online = await this.#openRookery({
+      trafficControl: this.#options.traffic.control,
+      onState,
+    })
     const isListed = await this.#replaceRookeryInstance(online)
     onOnline()
     this.isDeviceRemoved.value = !isListed
-    this.#monitor.opened()
+    this.#monitor.recordConnectionOpened()
     this.#online.tell(online)
     if (isListed) this.#listed.tell(online)
     else void this.#pollUntilDeviceListed(online)

@@ -62,7 +62,9 @@ export class BackupReminders {
     this.#account = account
     this.#home = home
     // Updates on each new day too, because some reminders become due later.
-    const stops = [account.turn, today].map((one) => one.subscribe(() => void this.#tryRefreshReminder()))
+    const stops = [account.turn, today].map((one) =>
+      one.subscribe(() => void this.#tryRefreshReminder()),
+    )
     stops.push(
       account.keysFinished.subscribe((count) => void (count > 0 && this.recordKeyReplaced())),
     )
@@ -119,8 +121,8 @@ export class BackupReminders {
     })()
   }
 
-  async later(): Promise<void> {
-    if (this.reminder.value === 'check') return this.written()
+  async postponeReminder(): Promise<void> {
+    if (this.reminder.value === 'check') return this.recordPhraseWrittenDown()
     const later: ReminderPostponement = {
       untilMs: Date.now() + backupPostponeMs,
       ...keyField(await this.ownerKeyFingerprint()),
@@ -132,7 +134,7 @@ export class BackupReminders {
    * Records that a backup was saved.
    * @param key The fingerprint of the owner key in the backup, as read when the backup began.
    */
-  async backupMade(key: string | undefined): Promise<void> {
+  async recordBackupMade(key: string | undefined): Promise<void> {
     await this.#saveAndUpdate(this.#saveBackupRecord(Date.now(), key))
   }
 
@@ -147,7 +149,7 @@ export class BackupReminders {
     return savePageValue(backupRecordKey(this.#home), backup)
   }
 
-  async written(): Promise<void> {
+  async recordPhraseWrittenDown(): Promise<void> {
     await this.#savePhraseRecord({ askAtMs: Date.now() + backupCheckAfterMs })
   }
 

@@ -26,7 +26,9 @@ export class ChatListStore {
   readonly isRead = signal(false)
   /** The chats, with the most recent message first. */
   readonly ordered: ReadonlySignal<readonly ChatListEntry[]> = computed(() =>
-    [...this.byKey.value.values()].sort((a, b) => lastMessagePositionOf(b) - lastMessagePositionOf(a)),
+    [...this.byKey.value.values()].sort(
+      (a, b) => lastMessagePositionOf(b) - lastMessagePositionOf(a),
+    ),
   )
   /**
    * The total number of unread messages in accepted chats. Muted chats are left out, so that they do not disturb the
@@ -201,7 +203,10 @@ export class ChatListStore {
   }
 }
 
-async function loadChatListEntry(rookery: Rookery, conversation: Conversation): Promise<ChatListEntry> {
+async function loadChatListEntry(
+  rookery: Rookery,
+  conversation: Conversation,
+): Promise<ChatListEntry> {
   const [[last], unread] = await Promise.all([
     rookery.history(conversation.key, { limit: 1 }),
     rookery.unread(conversation.key),

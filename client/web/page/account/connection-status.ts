@@ -39,21 +39,21 @@ export class ConnectionMonitor {
   }
 
   /** Records that a connection attempt has started. */
-  begin(): void {
+  recordAttemptStarted(): void {
     this.#isOpen = false
     this.#homes = []
     this.#statusWhileClosed = { ...this.#statusWhileClosed, state: 'connecting', isPausing: false }
     this.#publishStatusIfChanged()
   }
 
-  failed(reason: string): void {
+  recordConnectionFailed(reason: string): void {
     this.#isOpen = false
     this.#statusWhileClosed = { state: 'offline', reason, isPausing: true }
     this.#publishStatusIfChanged()
   }
 
   /** Records that the connection is open, because a node has responded. */
-  opened(): void {
+  recordConnectionOpened(): void {
     this.#isOpen = true
     this.#isUnconfirmed = false
     this.#statusWhileClosed = { state: 'connecting' }

@@ -90,12 +90,12 @@ export class Draft {
   }
 
   /** Appends text to the draft, on a new line. */
-  append(text: string): void {
+  appendLine(text: string): void {
     this.text.value = [this.text.peek(), text].filter(Boolean).join('\n')
   }
 
   /** Clears the whole draft, because its conversation was deleted. */
-  forgetAll(): void {
+  clearWholeDraft(): void {
     this.text.value = ''
     this.answered.value = undefined
     this.edited.value = undefined
@@ -114,11 +114,11 @@ export class Draft {
    * Drops references to a deleted message, so that none of it is shown. An unsaved edit is appended to the draft, so
    * that the user's input is not lost.
    */
-  forget({ id, key }: Message): void {
+  dropDeletedMessageRefs({ id, key }: Message): void {
     if (this.answered.peek()?.id === id) this.answered.value = undefined
     const edited = this.edited.peek()
     if (edited?.key !== key) return
-    if (this.words.peek() !== edited.text) this.append(this.words.peek())
+    if (this.words.peek() !== edited.text) this.appendLine(this.words.peek())
     this.edited.value = undefined
     this.words.value = ''
   }
@@ -141,10 +141,10 @@ export class DraftsByConversation {
   }
 
   handleEvent(event: RookeryEvent): void {
-    if (event.kind === 'conversation-deleted') this.of(event.conversation).forgetAll()
+    if (event.kind === 'conversation-deleted') this.of(event.conversation).clearWholeDraft()
     if (event.kind === 'message-removed') this.of(event.conversation).dropExpiredMessageRefs(event)
     if (event.kind !== 'message-changed' || event.message.note !== 'deleted') return
-    this.of(event.conversation).forget(event.message)
+    this.of(event.conversation).dropDeletedMessageRefs(event.message)
   }
 }
 

@@ -45,10 +45,10 @@ export class EncryptedLocalStorage {
   }
 
   /** Encrypts and stores an entry. Returns false if local storage is full. */
-  write(name: string, text: string, number?: number): boolean {
+  tryWrite(name: string, text: string, number?: number): boolean {
     if (name !== indexEntryName && !this.#names.has(name)) {
       const names = [...this.#names, name]
-      if (this.write(indexEntryName, JSON.stringify(names))) this.#names.add(name)
+      if (this.tryWrite(indexEntryName, JSON.stringify(names))) this.#names.add(name)
     }
     const sealed = this.#vault.seal(new TextEncoder().encode(text), sealingLabelOf(name))
     try {
@@ -64,7 +64,7 @@ export class EncryptedLocalStorage {
   }
 
   /** Returns the numbers of all entries with this name, in ascending order. */
-  numbers(name: string): readonly number[] {
+  listEntryNumbers(name: string): readonly number[] {
     const baseKey = this.blindedStorageKeyOf(name, undefined)
     return Object.keys(this.#storage)
       .filter((key) => key.startsWith(`${baseKey} `))
@@ -76,10 +76,10 @@ export class EncryptedLocalStorage {
    * Lists all stored entries.
    * @param others Further names to look for, because older versions kept no list of names.
    */
-  all(others: readonly string[]): readonly LocalEntry[] {
+  listStoredEntries(others: readonly string[]): readonly LocalEntry[] {
     const names = new Set([...this.#names, ...others, indexEntryName])
     return [...names].flatMap((name) =>
-      [undefined, ...this.numbers(name)]
+      [undefined, ...this.listEntryNumbers(name)]
         .map((number) => ({ name, number, key: this.blindedStorageKeyOf(name, number) }))
         .filter(({ key }) => this.#storage.getItem(key) !== null),
     )

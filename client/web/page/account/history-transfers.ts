@@ -28,7 +28,7 @@ export class HistoryTransfers {
   }
 
   /** Returns the transfer from this browser to `device`, or undefined if there has never been one. */
-  to(device: Uint8Array): HistoryProgress | undefined {
+  findTransferTo(device: Uint8Array): HistoryProgress | undefined {
     const key = bytesToHex(device)
     return this.transfers.value.find((transfer) => {
       return transfer.direction === 'out' && bytesToHex(transfer.device) === key

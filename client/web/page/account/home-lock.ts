@@ -10,7 +10,12 @@ import { currentHomeKey, newHomeName } from './current-home.js'
 import { draftEntryNames, migrateDraftsToLocalStorage } from './drafts.js'
 import { EncryptedLocalStorage, indexEntryName } from './encrypted-local-storage.js'
 import { markStrayHomes, removalMarkKey, removeMarkedHomes, withHomesLock } from './home-cleanup.js'
-import { homeSecretKey, generateHomeSecret, type SealedSecret, secretScryptCost } from './home-secret.js'
+import {
+  generateHomeSecret,
+  homeSecretKey,
+  type SealedSecret,
+  secretScryptCost,
+} from './home-secret.js'
 import { moveToNewPageStore, savePageValue } from './page-store.js'
 import { unsentEntryName } from './unsent-messages.js'
 
@@ -84,7 +89,7 @@ async function copyLocalEntries(
 ): Promise<readonly string[]> {
   const from = new EncryptedLocalStorage(fromVault)
   const to = new EncryptedLocalStorage(toVault)
-  const all = from.all([unsentEntryName, ...conversations.flatMap(draftEntryNames)])
+  const all = from.listStoredEntries([unsentEntryName, ...conversations.flatMap(draftEntryNames)])
   await savePageValue(
     removalMarkKey(home),
     all.map(({ name, number }) => to.blindedStorageKeyOf(name, number)),
@@ -92,7 +97,7 @@ async function copyLocalEntries(
   for (const { name, number } of all) {
     if (name === indexEntryName) continue
     const text = from.read(name, number)
-    if (text !== undefined && !to.write(name, text, number)) {
+    if (text !== undefined && !to.tryWrite(name, text, number)) {
       throw new DOMException('There is no room for what is not sent yet.', 'QuotaExceededError')
     }
   }

@@ -2,7 +2,7 @@
  * Replaces the current home database with one restored from a backup. If the page closes midway, exactly one of the two
  * remains.
  */
-import { loadCurrentHomeName, currentHomeKey, newHomeName } from './current-home.js'
+import { currentHomeKey, loadCurrentHomeName, newHomeName } from './current-home.js'
 import { removalMarkKey, removeMarkedHomes, withHomesLock } from './home-cleanup.js'
 import type { HomeCredentials } from './home-lock.js'
 import { loadOrCreateSecret } from './home-secret.js'

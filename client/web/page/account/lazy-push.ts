@@ -19,7 +19,7 @@ export class LazyPushNotifications {
    * Loads the push notification module, once.
    * @throws TypeError if its script cannot be fetched.
    */
-  open(): Promise<PushNotifications> {
+  loadOnce(): Promise<PushNotifications> {
     this.#loading ??= this.#importAndCreate().catch((error: unknown) => {
       this.#loading = undefined
       throw error
@@ -42,7 +42,7 @@ export class LazyPushNotifications {
    */
   async #resumeIfEnabled(): Promise<void> {
     const isEnabled = (await loadPageValue(pushRegistrationKey(this.#home))) !== undefined
-    if (isEnabled && !this.#isClosed) await this.open()
+    if (isEnabled && !this.#isClosed) await this.loadOnce()
   }
 
   async #importAndCreate(): Promise<PushNotifications> {

@@ -47,8 +47,11 @@ export class MessageFiles {
   /**
    * Reads a file from local storage without contacting a node. Returns undefined if the file is missing or incomplete.
    */
-  async here(key: string): Promise<FileChunks | undefined> {
-    if (this.#getOrCreateProgressSignal(key).peek()?.direction === 'down' || this.#localReads.has(key))
+  async readIfStoredLocally(key: string): Promise<FileChunks | undefined> {
+    if (
+      this.#getOrCreateProgressSignal(key).peek()?.direction === 'down' ||
+      this.#localReads.has(key)
+    )
       return undefined
     this.#localReads.add(key)
     try {
@@ -77,17 +80,19 @@ export class MessageFiles {
    * Returns a file from local storage, or downloads it once nodes are reachable.
    * @throws ClientError, also if the download was stopped.
    */
-  fetch(key: string): Promise<FileChunks> {
+  readOrDownload(key: string): Promise<FileChunks> {
     const known = this.#downloads.get(key)
     if (known !== undefined) return known.content
     const stopping = new AbortController()
-    const content = this.#downloadWhenOnline(key, stopping.signal).finally(() => this.#downloads.delete(key))
+    const content = this.#downloadWhenOnline(key, stopping.signal).finally(() =>
+      this.#downloads.delete(key),
+    )
     this.#downloads.set(key, { content, stopping })
     return content
   }
 
   /** Stops the download or upload of a message's file. */
-  async stop(key: string): Promise<void> {
+  async stopTransfer(key: string): Promise<void> {
     const download = this.#downloads.get(key)
     if (download !== undefined) download.stopping.abort()
     else await (await this.#account.rookery()).stopFile(key)
@@ -97,8 +102,8 @@ export class MessageFiles {
    * Uploads the file of one of the user's messages again.
    * @throws ClientError `refused` if the file is no longer on this device.
    */
-  async retry(key: string): Promise<void> {
-    await (await this.#account.speaking()).retryFile(key)
+  async retryUpload(key: string): Promise<void> {
+    await (await this.#account.waitForSendableRookery()).retryFile(key)
   }
 
   async #downloadWhenOnline(key: string, signal: AbortSignal): Promise<FileChunks> {
@@ -106,12 +111,12 @@ export class MessageFiles {
       signal.addEventListener('abort', () => reject(signal.reason), { once: true })
     })
     for (;;) {
-      const instance = this.#account.online()
+      const instance = this.#account.waitForOnlineRookery()
       const rookery = await Promise.race([instance, stopped])
       try {
         return await collectChunks(rookery.fileOf(key, { signal }))
       } catch (error) {
-        if (signal.aborted || instance === this.#account.online()) throw error
+        if (signal.aborted || instance === this.#account.waitForOnlineRookery()) throw error
       }
     }
   }

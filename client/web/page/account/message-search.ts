@@ -170,7 +170,11 @@ export class MessageSearch {
   }
 
   /** Removes a message from the cache, then lets `putAgain` insert its current version. */
-  #replaceCachedMessage(conversation: string, key: string, putAgain: (chat: CachedChat) => void): void {
+  #replaceCachedMessage(
+    conversation: string,
+    key: string,
+    putAgain: (chat: CachedChat) => void,
+  ): void {
     const chat = this.#chats.get(conversation)
     if (chat === undefined) return
     const change = () => {

@@ -36,7 +36,9 @@ export class OpenChat {
     const unsubscribeEvents = account.onEvent((event) => this.#handleEvent(event))
     const unsubscribeReload = account.turn.subscribe(() => {
       this.#enqueueLoad(() =>
-        at === undefined || this.isRead.peek() ? this.#loadNewest() : this.#loadPageAroundPosition(at),
+        at === undefined || this.isRead.peek()
+          ? this.#loadNewest()
+          : this.#loadPageAroundPosition(at),
       )
     })
     this.#stop = () => {
@@ -51,7 +53,7 @@ export class OpenChat {
     this.#stop()
   }
 
-  older(): Promise<void> {
+  loadOlderMessages(): Promise<void> {
     return this.#enqueueLoad(async () => {
       const [oldest] = this.messages.value
       if (oldest === undefined) return
@@ -70,7 +72,7 @@ export class OpenChat {
     this.hasOlder.value = true
   }
 
-  newest(): Promise<void> {
+  jumpToNewestPage(): Promise<void> {
     return this.#enqueueLoad(async () => {
       this.messages.value = []
       this.hasNewer.value = false
@@ -82,7 +84,7 @@ export class OpenChat {
    * Inserts a message, or replaces the one with the same key. It may be called before the event that reports the
    * message.
    */
-  add(message: Message): void {
+  upsertMessage(message: Message): void {
     if (message.conversation !== this.key || this.hasNewer.value) return
     const others = this.messages.value.filter(({ key }) => key !== message.key)
     this.messages.value = [...others, message].sort((a, b) => a.place - b.place)
@@ -151,13 +153,13 @@ export class OpenChat {
   }
 
   #handleEvent(event: RookeryEvent): void {
-    if (event.kind === 'message') this.add(event.message)
+    if (event.kind === 'message') this.upsertMessage(event.message)
     else if (event.kind === 'message-removed') {
       const { key } = event
       if (event.conversation !== this.key) return
       this.messages.value = this.messages.value.filter((one) => one.key !== key)
     } else if (event.kind === 'conversation-deleted' && event.conversation === this.key) {
-      void this.newest()
+      void this.jumpToNewestPage()
     } else if (
       (event.kind === 'state-change' || event.kind === 'message-changed') &&
       event.conversation === this.key

@@ -66,7 +66,9 @@ export async function loadPageValue<Content>(name: string): Promise<Content | un
 export async function pageValuesWithPrefix(
   prefix: string,
 ): Promise<readonly { readonly name: string; readonly content: unknown }[]> {
-  const values = await withStoreLock('shared', () => withCurrentDatabase((store) => store.entries(prefix)))
+  const values = await withStoreLock('shared', () =>
+    withCurrentDatabase((store) => store.entries(prefix)),
+  )
   return [...values].map(([name, content]) => ({ name, content }))
 }
 
@@ -118,7 +120,8 @@ export async function removeOldPageStores(): Promise<void> {
   await withStoreLock('exclusive', async () => {
     const former = (await listDatabaseNumbers()).slice(0, -1)
     const isRepeat = former.length === 0
-    if (isRepeat && (await withCurrentDatabase((store) => store.get(movedMarkerKey))) === undefined) return
+    if (isRepeat && (await withCurrentDatabase((store) => store.get(movedMarkerKey))) === undefined)
+      return
     // Once this write is on disk, so is everything that was written before it.
     await withCurrentDatabase((store) =>
       isRepeat ? store.update({}, [movedMarkerKey]) : store.update({ [movedMarkerKey]: true }),

@@ -25,7 +25,7 @@ export function createPersistedSignal<Value>(
     if (current === persisted) return
     persisted = current
     if (current === none) localEntries.remove(name)
-    else localEntries.write(name, format(current))
+    else localEntries.tryWrite(name, format(current))
   })
   return value
 }

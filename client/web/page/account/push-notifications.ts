@@ -95,7 +95,9 @@ export class PushNotifications {
   }
 
   async #unsubscribeAndRevoke(): Promise<void> {
-    const registration = await loadPageValue<StoredPushRegistration>(pushRegistrationKey(this.#home))
+    const registration = await loadPageValue<StoredPushRegistration>(
+      pushRegistrationKey(this.#home),
+    )
     if (registration !== undefined)
       await savePageValue(pushRegistrationKey(this.#home), { ...registration, isOver: true })
     await (await currentSubscription())?.unsubscribe()
@@ -112,7 +114,9 @@ export class PushNotifications {
 
   /** Applies the stored choice to the current connection: it revokes, replaces or renews the registration as needed. */
   async #reconcileRegistration(): Promise<void> {
-    const registration = await loadPageValue<StoredPushRegistration>(pushRegistrationKey(this.#home))
+    const registration = await loadPageValue<StoredPushRegistration>(
+      pushRegistrationKey(this.#home),
+    )
     this.isOn.value = registration !== undefined && registration.isOver !== true
     if (registration === undefined) return
     const rookery = await this.#requireOnlineRookery()
@@ -165,7 +169,9 @@ export class PushNotifications {
   }
 
   async #renewRegistration(): Promise<void> {
-    const registration = await loadPageValue<StoredPushRegistration>(pushRegistrationKey(this.#home))
+    const registration = await loadPageValue<StoredPushRegistration>(
+      pushRegistrationKey(this.#home),
+    )
     if (registration === undefined || registration.isOver || this.#closing.signal.aborted) return
     const rookery = await this.#requireOnlineRookery()
     if (await renewPush(rookery, registration, this.#callOptions())) {

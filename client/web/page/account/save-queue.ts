@@ -30,7 +30,7 @@ export class SaveQueue<Item extends { readonly number: number }> {
     clearTimeout(this.#retryTimer)
   }
 
-  retry(): void {
+  startSavingIfIdle(): void {
     if (this.#isSaving || this.#deps.left().length === 0) return
     this.#isSaving = true
     clearTimeout(this.#retryTimer)
@@ -50,6 +50,9 @@ export class SaveQueue<Item extends { readonly number: number }> {
     if (this.#isClosed) return
     if (left().length === 0) this.#failures = 0
     else
-      this.#retryTimer = setTimeout(() => this.retry(), retryDelayMs(this.#failures++, tryDelays))
+      this.#retryTimer = setTimeout(
+        () => this.startSavingIfIdle(),
+        retryDelayMs(this.#failures++, tryDelays),
+      )
   }
 }

@@ -52,6 +52,8 @@ export function applyEventToResults(
   }
   if (event.kind !== 'message-changed') return results
   const { message } = event
-  const isMatch = splitQueryIntoWords(query).every((word) => foldForSearch(message.text).includes(word))
+  const isMatch = splitQueryIntoWords(query).every((word) =>
+    foldForSearch(message.text).includes(word),
+  )
   return results.flatMap((one) => (one.key !== message.key ? [one] : isMatch ? [message] : []))
 }

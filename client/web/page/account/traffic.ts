@@ -9,7 +9,7 @@ import {
   TrafficControl,
   type TrafficMode,
 } from '../../../library/browser.js'
-import { isSameDay, today, refreshTodaySignal } from '../today.js'
+import { isSameDay, refreshTodaySignal, today } from '../today.js'
 import { trySaveLocally } from './disk-full.js'
 import { settings } from './settings.js'
 

@@ -26,7 +26,7 @@ const tryDelays = { firstMs: 1_000, longestMs: 60_000 }
 export class UnsavedEdits {
   /** The pending edits in order, at most one per message. */
   readonly all: Signal<readonly UnsavedEdit[]>
-  readonly #account: { speaking(): Promise<Rookery> }
+  readonly #account: { waitForSendableRookery(): Promise<Rookery> }
   readonly #localEntries: EncryptedLocalStorage
   readonly #onMessageDeleted: (conversation: string, text: string) => void
   readonly #queue = new SaveQueue<UnsavedEdit>({
@@ -37,19 +37,19 @@ export class UnsavedEdits {
 
   /** @param onMessageDeleted Receives the text of an edit whose message was deleted in the meantime. */
   constructor(
-    account: { speaking(): Promise<Rookery> },
+    account: { waitForSendableRookery(): Promise<Rookery> },
     localEntries: EncryptedLocalStorage,
     onMessageDeleted: (conversation: string, text: string) => void,
   ) {
     this.#account = account
     this.#localEntries = localEntries
     this.#onMessageDeleted = onMessageDeleted
-    const found = localEntries.numbers(editsEntryName).flatMap((number) => {
+    const found = localEntries.listEntryNumbers(editsEntryName).flatMap((number) => {
       const note = localEntries.read(editsEntryName, number)
       return note === undefined ? [] : [JSON.parse(note) as UnsavedEdit]
     })
     this.all = signal(found)
-    this.retry()
+    this.retrySaving()
   }
 
   /** Stops saving. Pending edits stay in local storage. */
@@ -57,37 +57,37 @@ export class UnsavedEdits {
     this.#queue.close()
   }
 
-  add(conversation: string, key: string, text: string): void {
-    const former = this.of(key)
+  queueEdit(conversation: string, key: string, text: string): void {
+    const former = this.pendingEditOf(key)
     const last = Math.max(
       0,
-      ...this.#localEntries.numbers(editsEntryName),
+      ...this.#localEntries.listEntryNumbers(editsEntryName),
       this.all.peek().at(-1)?.number ?? 0,
     )
     const edit = { number: Math.max(Date.now(), last + 1), conversation, key, text }
-    this.#localEntries.write(editsEntryName, JSON.stringify(edit), edit.number)
+    this.#localEntries.tryWrite(editsEntryName, JSON.stringify(edit), edit.number)
     this.all.value = [...this.all.peek(), edit]
     if (former !== undefined) this.#remove(former)
-    this.retry()
+    this.retrySaving()
   }
 
   /** Returns the pending edit of the message with this key, if any. */
-  of(key: string): UnsavedEdit | undefined {
+  pendingEditOf(key: string): UnsavedEdit | undefined {
     return this.all.value.find((edit) => edit.key === key)
   }
 
-  retry(): void {
-    this.#queue.retry()
+  retrySaving(): void {
+    this.#queue.startSavingIfIdle()
   }
 
   async #submitEditToLibrary(edit: UnsavedEdit): Promise<void> {
     const { number, conversation, key, text } = edit
-    const instance = this.#account.speaking()
+    const instance = this.#account.waitForSendableRookery()
     try {
       await (await instance).edit(key, text)
     } catch (problem) {
       // If the Rookery instance was replaced meanwhile, the error is ignored and the edit is retried with the new one.
-      if (this.#queue.isClosed || instance !== this.#account.speaking()) return
+      if (this.#queue.isClosed || instance !== this.#account.waitForSendableRookery()) return
       if (errorCodeOf(problem) !== 'unknown-name') {
         this.all.value = this.all
           .peek()

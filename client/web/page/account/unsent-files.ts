@@ -72,7 +72,7 @@ export class UnsentFiles {
   readonly all: Signal<readonly UnsentFile[]>
   /** The error of each file that could not be saved, by its number. */
   readonly problems: Signal<ReadonlyMap<number, unknown>> = signal(new Map())
-  readonly #account: { speaking(): Promise<Rookery> }
+  readonly #account: { waitForSendableRookery(): Promise<Rookery> }
   readonly #localEntries: EncryptedLocalStorage
   readonly #home: string
   readonly #onSaved: (conversation: string) => void
@@ -87,7 +87,7 @@ export class UnsentFiles {
   })
 
   constructor(
-    account: { speaking(): Promise<Rookery> },
+    account: { waitForSendableRookery(): Promise<Rookery> },
     localEntries: EncryptedLocalStorage,
     home: string,
     onSaved: (conversation: string) => void,
@@ -96,13 +96,13 @@ export class UnsentFiles {
     this.#localEntries = localEntries
     this.#home = home
     this.#onSaved = onSaved
-    const found = localEntries.numbers(entryName).flatMap((number) => {
+    const found = localEntries.listEntryNumbers(entryName).flatMap((number) => {
       const entry = this.#readEntry(number)
       return entry === undefined ? [] : [unsentFileFromEntry(entry)]
     })
     this.all = signal(found)
     void this.#removeOrphanedContents(Date.now()).catch(() => {})
-    this.retry()
+    this.retrySending()
   }
 
   /** Stops saving. Pending files stay stored for the next page. */
@@ -114,10 +114,17 @@ export class UnsentFiles {
    * Queues a file for sending. Resolves once the file is stored durably.
    * @throws DOMException `QuotaExceededError` if storage is full. Nothing of the file is kept then.
    */
-  async add(conversation: string, content: Uint8Array, metadata: FileMetadata): Promise<void> {
+  async queueForSending(
+    conversation: string,
+    content: Uint8Array,
+    metadata: FileMetadata,
+  ): Promise<void> {
     const number = this.#nextEntryNumber()
-    await this.#encryptAndStoreFile({ ...metadata, number, conversation, size: content.length }, content)
-    this.retry()
+    await this.#encryptAndStoreFile(
+      { ...metadata, number, conversation, size: content.length },
+      content,
+    )
+    this.retrySending()
   }
 
   /**
@@ -126,7 +133,7 @@ export class UnsentFiles {
    * @returns The number of the recording.
    * @throws DOMException as `add` does.
    */
-  async hold(
+  async storeWithoutSending(
     conversation: string,
     content: Uint8Array,
     metadata: FileMetadata,
@@ -134,21 +141,26 @@ export class UnsentFiles {
   ): Promise<number> {
     const number = former ?? this.#nextEntryNumber()
     const size = content.length
-    await this.#encryptAndStoreFile({ ...metadata, number, conversation, size, isHeld: true }, content)
+    await this.#encryptAndStoreFile(
+      { ...metadata, number, conversation, size, isHeld: true },
+      content,
+    )
     return number
   }
 
   /** Sends a recording that was stored by `hold`. */
-  release({ isHeld: _, ...file }: UnsentFile): void {
+  sendHeldRecording({ isHeld: _, ...file }: UnsentFile): void {
     const entry = this.#readEntry(file.number)
     if (entry === undefined) return
     this.#writeEntry(file, entry.key)
     this.all.value = this.all.peek().map((one) => (one.number === file.number ? file : one))
-    this.retry()
+    this.retrySending()
   }
 
   /** Returns the decrypted content of a file, or undefined if it is missing or damaged. */
-  async loadDecryptedContent({ number }: Pick<UnsentFile, 'number'>): Promise<Uint8Array | undefined> {
+  async loadDecryptedContent({
+    number,
+  }: Pick<UnsentFile, 'number'>): Promise<Uint8Array | undefined> {
     const entry = this.#readEntry(number)
     const sealed = await loadPageValue<Uint8Array>(contentKeyOf(number, this.#home))
     return entry && sealed && unsealWithKey(hexToBytes(entry.key), sealed, label)
@@ -157,7 +169,7 @@ export class UnsentFiles {
   #nextEntryNumber(): number {
     const last = Math.max(
       0,
-      ...this.#localEntries.numbers(entryName),
+      ...this.#localEntries.listEntryNumbers(entryName),
       this.all.peek().at(-1)?.number ?? 0,
     )
     return Math.max(Date.now(), last + 1)
@@ -178,8 +190,8 @@ export class UnsentFiles {
     this.all.value = [...others, file].sort((a, b) => a.number - b.number)
   }
 
-  retry(): void {
-    this.#queue.retry()
+  retrySending(): void {
+    this.#queue.startSavingIfIdle()
   }
 
   /**
@@ -198,12 +210,12 @@ export class UnsentFiles {
 
   async #submitFileToLibrary(file: UnsentFile): Promise<void> {
     const { number, conversation } = file
-    const instance = this.#account.speaking()
+    const instance = this.#account.waitForSendableRookery()
     try {
       await this.#sendUnlessAlreadySent(await instance, file)
     } catch (problem) {
       // If the Rookery instance was replaced meanwhile, the error is ignored and the file is retried with the new one.
-      if (this.#queue.isClosed || instance !== this.#account.speaking()) return
+      if (this.#queue.isClosed || instance !== this.#account.waitForSendableRookery()) return
       this.problems.value = new Map(this.problems.peek()).set(number, problem)
       return
     }
@@ -250,7 +262,7 @@ export class UnsentFiles {
     for (const { name } of await pageValuesWithPrefix(contentKeyPrefix)) {
       const number = Number.parseInt(name.slice(contentKeyPrefix.length), 10)
       const isOurs = name === contentKeyOf(number, this.#home)
-      const hasEntry = this.#localEntries.numbers(entryName).includes(number)
+      const hasEntry = this.#localEntries.listEntryNumbers(entryName).includes(number)
       if (isOurs && !hasEntry && number < beforeMs) await deletePageValue(name)
     }
   }
@@ -261,7 +273,7 @@ export class UnsentFiles {
       key,
       ...(preview && { preview: base64.encode(preview) }),
     }
-    return this.#localEntries.write(entryName, JSON.stringify(entry), file.number)
+    return this.#localEntries.tryWrite(entryName, JSON.stringify(entry), file.number)
   }
 
   #readEntry(number: number): StoredFileEntry | undefined {

@@ -25,7 +25,7 @@ export interface UnsentMessage {
 
 /** The part of `Account` that `UnsentMessages` uses. */
 export interface SavingAccount {
-  speaking(): Promise<Rookery>
+  waitForSendableRookery(): Promise<Rookery>
   readonly onEvent: (listener: (event: RookeryEvent) => void) => () => void
 }
 
@@ -79,10 +79,10 @@ export class UnsentMessages {
     removeEventListener('storage', this.#loadStored)
   }
 
-  add(conversation: string, text: string, replyTo: string | undefined): void {
+  queueForSending(conversation: string, text: string, replyTo: string | undefined): void {
     const last = Math.max(
       0,
-      ...this.#localEntries.numbers(unsentEntryName),
+      ...this.#localEntries.listEntryNumbers(unsentEntryName),
       this.all.value.at(-1)?.number ?? 0,
     )
     const unsent: UnsentMessage = {
@@ -95,7 +95,7 @@ export class UnsentMessages {
       writtenAtMs: Date.now(),
     }
     // If local storage is full, the message exists only in memory until the home database has saved it.
-    this.#localEntries.write(unsentEntryName, JSON.stringify(unsent), unsent.number)
+    this.#localEntries.tryWrite(unsentEntryName, JSON.stringify(unsent), unsent.number)
     this.all.value = [...this.all.value, unsent]
     this.#startSubmittingIfIdle()
   }
@@ -132,7 +132,7 @@ export class UnsentMessages {
   readonly #loadStored = (): void => {
     const known = new Set(this.all.value.map(({ number }) => number))
     const found = this.#localEntries
-      .numbers(unsentEntryName)
+      .listEntryNumbers(unsentEntryName)
       .filter((number) => !known.has(number))
       .flatMap((number) => {
         const note = this.#localEntries.read(unsentEntryName, number)
@@ -199,7 +199,7 @@ export class UnsentMessages {
 
   async #submitMessageToLibrary(unsent: UnsentMessage): Promise<void> {
     const { conversation } = unsent
-    const instance = this.#account.speaking()
+    const instance = this.#account.waitForSendableRookery()
     try {
       const rookery = await instance
       // The message may have been discarded while no Rookery instance was available.
@@ -208,7 +208,7 @@ export class UnsentMessages {
     } catch (problem) {
       // If the Rookery instance was replaced meanwhile, the error is ignored and the message is retried with the new
       // one.
-      const isStale = this.#isClosed || instance !== this.#account.speaking()
+      const isStale = this.#isClosed || instance !== this.#account.waitForSendableRookery()
       if (!isStale) this.problems.value = new Map(this.problems.value).set(conversation, problem)
       return
     }

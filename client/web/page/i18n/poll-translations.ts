@@ -1,7 +1,7 @@
 /** Translations for polls and secret votes. They are loaded with the dialogs and cards that show them. */
 import { computed, type ReadonlySignal } from '@preact/signals'
 import { type BallotWarning, ClientError, type NoBallotCode } from '../../../library/browser.js'
-import { language, errorDisplayText } from './translations.js'
+import { errorDisplayText, language } from './translations.js'
 
 const english = {
   /** The items of the attachment menu. */

@@ -2,7 +2,7 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals'
 import { describeReason, reasonOf } from '../../../library/browser.js'
 import { isQuotaExceeded } from '../../../library/browser-storage.js'
-import { updateAndSaveSettings, settings } from '../account/settings.js'
+import { settings, updateAndSaveSettings } from '../account/settings.js'
 import { english, type Translations } from './english.js'
 
 interface Language {

@@ -7,8 +7,8 @@ import { RegistrationScreen } from './registration-screen.js'
 import {
   DataLostScreen,
   EnterInviteScreen,
-  ReencryptionProgressScreen,
   OtherTabScreen,
+  ReencryptionProgressScreen,
   UnlockScreen,
 } from './startup-screens.js'
 

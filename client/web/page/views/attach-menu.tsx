@@ -21,7 +21,12 @@ export function AttachMenu({ spot, onFile, onPoll, onClose }: AttachMenuProps) {
     action()
   }
   return (
-    <PopupMenuSheet dialog={dialog} label={translations.value.files.attach} spot={spot} onClose={onClose}>
+    <PopupMenuSheet
+      dialog={dialog}
+      label={translations.value.files.attach}
+      spot={spot}
+      onClose={onClose}
+    >
       <button type="button" class="item" onClick={() => closeAndRun(onFile)}>
         <Icon name="file" /> {labels.file}
       </button>

@@ -7,10 +7,10 @@ import type { FileChunks, MessageFiles } from '../account/message-files.js'
 import { playableAudioBlobOf } from '../audio-types.js'
 import { translations } from '../i18n/translations.js'
 import { autoLoadBytesMax } from '../limits.js'
-import { pictureFileName, decodablePictureBlobOf } from '../picture-types.js'
+import { decodablePictureBlobOf, pictureFileName } from '../picture-types.js'
 import { saveBlobAsDownload } from '../save-blob.js'
 import { AudioPlayer } from './audio-player.js'
-import { formatPercentDone, formatFileSize } from './format-sizes.js'
+import { formatFileSize, formatPercentDone } from './format-sizes.js'
 import { Icon } from './icon.js'
 import { ErrorAlert } from './problem.js'
 import { useContentWhenNear, useFileLoading } from './use-file-content.js'
@@ -45,7 +45,8 @@ export function PictureAttachment({
   const { value: content } = fileChunks
   const picture = useMemo(() => content && decodablePictureBlobOf(content), [content])
   const url = useObjectUrl(picture)
-  const isTransferring = isComing.value || files.transferProgressSignalOf(message.key).value !== undefined
+  const isTransferring =
+    isComing.value || files.transferProgressSignalOf(message.key).value !== undefined
   const fetch = async () => {
     fileChunks.value = await load()
   }
@@ -62,7 +63,12 @@ export function PictureAttachment({
         </button>
       )}
       {content === undefined && !isTransferring && (
-        <button type="button" class="open" aria-label={labels.load(formatFileSize(size))} onClick={fetch}>
+        <button
+          type="button"
+          class="open"
+          aria-label={labels.load(formatFileSize(size))}
+          onClick={fetch}
+        >
           <span class="chip">
             <Icon name="save" /> {formatFileSize(size)}
           </span>
@@ -86,7 +92,8 @@ export function PictureAttachment({
 export function SaveFileButton({ message, file, files }: FileButtonProps) {
   const { save } = translations.value.files
   const { isComing, problem, load } = useFileLoading(message, files)
-  const isTransferring = isComing.value || files.transferProgressSignalOf(message.key).value !== undefined
+  const isTransferring =
+    isComing.value || files.transferProgressSignalOf(message.key).value !== undefined
   if (isTransferring || message.upload?.state === 'waiting') {
     return <TransferProgressStopButton message={message} isComing={isComing.value} files={files} />
   }
@@ -149,7 +156,9 @@ function TransferProgressStopButton({ message: { key, upload }, isComing, files 
   const isUploading = upload?.state === 'waiting'
   if (progress === undefined && !isComing && !isUploading) return null
   const share =
-    progress?.state === 'going' ? formatPercentDone(progress.doneBytes, progress.bytes) : labels.waiting
+    progress?.state === 'going'
+      ? formatPercentDone(progress.doneBytes, progress.bytes)
+      : labels.waiting
   // The upload has not started yet. It starts as soon as a node is reachable.
   if (progress === undefined && !isComing) return <span class="chip">{share}</span>
   const stop = isUploading ? labels.stopSending : labels.stopLoading
@@ -159,7 +168,7 @@ function TransferProgressStopButton({ message: { key, upload }, isComing, files 
       class="chip"
       title={stop}
       aria-label={`${share}. ${stop}`}
-      onClick={() => void files.stop(key).catch(() => {})}
+      onClick={() => void files.stopTransfer(key).catch(() => {})}
     >
       {share} <Icon name="close" />
     </button>

@@ -5,7 +5,11 @@ import type { AccountSession } from '../page.js'
 import { ErrorAlert } from './problem.js'
 import { useAsyncTaskState } from './use-task.js'
 
-export function BlockedContactsList({ session: { account, chats } }: { readonly session: AccountSession }) {
+export function BlockedContactsList({
+  session: { account, chats },
+}: {
+  readonly session: AccountSession
+}) {
   const labels = translations.value.blocked
   const task = useAsyncTaskState()
   const names = [...chats.contacts.value.values()]
@@ -24,7 +28,9 @@ export function BlockedContactsList({ session: { account, chats } }: { readonly 
               aria-label={labels.unblockOne(name)}
               disabled={task.isRunning}
               onClick={() =>
-                task.run(async () => (await account.speaking()).contacts.unblock(name))
+                task.run(async () =>
+                  (await account.waitForSendableRookery()).contacts.unblock(name),
+                )
               }
             >
               {labels.unblock}
@@ -59,7 +65,7 @@ export function BlockToggleButton({ session: { account, chats }, name }: BlockCo
           disabled={task.isRunning}
           onClick={() =>
             task.run(async () => {
-              const { contacts } = await account.speaking()
+              const { contacts } = await account.waitForSendableRookery()
               await (isBlocked ? contacts.unblock(name) : contacts.block(name))
               await chats.refresh(`@${name}`)
             })

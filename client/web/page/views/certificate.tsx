@@ -23,7 +23,7 @@ export function NameCertificateView({
   const contact = session.chats.contacts.value.get(name)
   useEffect(() => {
     const lookUp = async () => {
-      const rookery = await session.account.online()
+      const rookery = await session.account.waitForOnlineRookery()
       const found = await rookery.lookup(name)
       const { client } = rookery
       if (found.status === 'held' && client !== undefined) {

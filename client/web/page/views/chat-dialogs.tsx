@@ -1,5 +1,5 @@
 /** Renders the open dialog of the chat screen. This module is loaded when the user first opens a dialog. */
-import type { PageController, AccountSession } from '../page.js'
+import type { AccountSession, PageController } from '../page.js'
 import { BackupDialog } from './backup-dialog.js'
 import { ChatMenu } from './chat-menu.js'
 import { ContactDetailsDialog } from './contact-details.js'
@@ -62,7 +62,9 @@ export function ActiveChatDialog(props: ChatDialogsProps) {
     case 'person':
       return <ContactDetailsDialog session={session} name={dialog.name} onClose={onClose} />
     case 'join':
-      return <JoinGroupDialog session={session} link={dialog.link} onClose={onClose} onOpen={onOpen} />
+      return (
+        <JoinGroupDialog session={session} link={dialog.link} onClose={onClose} onOpen={onOpen} />
+      )
     case 'chat-menu': {
       const { conversation, title, spot } = dialog
       return (
@@ -78,10 +80,16 @@ export function ActiveChatDialog(props: ChatDialogsProps) {
     }
     case 'lifetime':
       return (
-        <DisappearingMessagesDialog session={session} conversation={dialog.conversation} onClose={onClose} />
+        <DisappearingMessagesDialog
+          session={session}
+          conversation={dialog.conversation}
+          onClose={onClose}
+        />
       )
     case 'delete-chat':
-      return <DeleteChatDialog session={session} conversation={dialog.conversation} onClose={onClose} />
+      return (
+        <DeleteChatDialog session={session} conversation={dialog.conversation} onClose={onClose} />
+      )
     case 'group': {
       const { conversation } = dialog
       return (

@@ -24,7 +24,12 @@ interface ChatFilesProps {
   readonly isWritable: boolean
 }
 
-export function FileDropAndVoiceRecorder({ session, conversation, writing, isWritable }: ChatFilesProps) {
+export function FileDropAndVoiceRecorder({
+  session,
+  conversation,
+  writing,
+  isWritable,
+}: ChatFilesProps) {
   const { unsentFiles } = session
   const held = unsentFiles.all.value.find((file) => {
     return file.isHeld && file.conversation === conversation

@@ -2,15 +2,19 @@
 import { useSignal } from '@preact/signals'
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks'
 import {
+  displayTitleOf,
   isAllowedTo,
   type Message,
   type RookeryEvent,
   shownAtMs,
-  displayTitleOf,
 } from '../../../library/browser.js'
 import type { ChatListEntry } from '../account/chats.js'
 import { isTransferActive } from '../account/history-transfers.js'
-import { applyEventToResults, foldForSearch, isQueryLongEnough } from '../account/search-matching.js'
+import {
+  applyEventToResults,
+  foldForSearch,
+  isQueryLongEnough,
+} from '../account/search-matching.js'
 import { translations } from '../i18n/translations.js'
 import { searchDelayMs, searchResultsMax } from '../limits.js'
 import { conversationHrefOf } from '../links.js'
@@ -120,7 +124,12 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
         }}
       />
       {isQueryLongEnough(query.value) ? (
-        <MessageSearchResults session={session} typed={query.value} opened={opened} onFound={onFound} />
+        <MessageSearchResults
+          session={session}
+          typed={query.value}
+          opened={opened}
+          onFound={onFound}
+        />
       ) : isInArchive.value && !isArchiveEmpty ? (
         <div class="chats">
           <button
@@ -202,7 +211,12 @@ function ChatListRow({
   // The open chat's draft is already visible in the composer.
   const draft = isOpen ? '' : drafts.of(key).text.value.trim()
   return (
-    <a href={conversationHrefOf(key)} id={`chat-${key}`} class="row" aria-current={isOpen ? 'page' : undefined}>
+    <a
+      href={conversationHrefOf(key)}
+      id={`chat-${key}`}
+      class="row"
+      aria-current={isOpen ? 'page' : undefined}
+    >
       {isGroup ? <Avatar name={title} isGroup /> : <PersonAvatar session={session} name={title} />}
       <span class="title">{isGroup ? title : <PersonName session={session} name={title} />}</span>
       {last !== undefined && <time>{shortTimeText(shownAtMs(last))}</time>}
@@ -231,7 +245,13 @@ function ChatListRow({
   )
 }
 
-function MutedOrPinnedIcon({ name, text }: { readonly name: 'muted' | 'pin'; readonly text: string }) {
+function MutedOrPinnedIcon({
+  name,
+  text,
+}: {
+  readonly name: 'muted' | 'pin'
+  readonly text: string
+}) {
   return (
     <span title={text}>
       <Icon name={name} />

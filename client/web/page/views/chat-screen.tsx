@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import { translations } from '../i18n/translations.js'
-import type { PageController, AccountSession } from '../page.js'
+import type { AccountSession, PageController } from '../page.js'
 import { navigateToConversation, route } from '../route.js'
 import { ChatList } from './chat-list.js'
 import { ConversationView } from './conversation.js'
@@ -14,7 +14,13 @@ import { NewNameWelcomePanel } from './welcome.js'
 
 const ChatDialogs = lazyComponent(async () => (await import('./chat-dialogs.js')).ActiveChatDialog)
 
-export function ChatScreen({ page, session }: { readonly page: PageController; readonly session: AccountSession }) {
+export function ChatScreen({
+  page,
+  session,
+}: {
+  readonly page: PageController
+  readonly session: AccountSession
+}) {
   const dialog = useSignal<Dialog | undefined>(
     // Setting a passphrase reopens the account, so the settings open again to show the result.
     page.lockOutcome.peek() && { kind: 'settings' },
@@ -59,7 +65,11 @@ export function ChatScreen({ page, session }: { readonly page: PageController; r
       />
       {conversation === undefined ? (
         <main class="nothing">
-          {hasNoChats ? <NewNameWelcomePanel session={session} /> : <p>{translations.value.chats.pick}</p>}
+          {hasNoChats ? (
+            <NewNameWelcomePanel session={session} />
+          ) : (
+            <p>{translations.value.chats.pick}</p>
+          )}
         </main>
       ) : (
         <ConversationView

@@ -26,17 +26,17 @@ export class ComposerState {
     this.draft = session.drafts.of(open.key)
   }
 
-  send(typed: string): void {
+  sendOrSaveEdit(typed: string): void {
     const { unsent, edits } = this.#session
     const { text, answered, edited } = this.draft
     const { key } = this.#open
     const former = edited.peek()
     if (former !== undefined && !former.isLeft) {
-      if (typed !== former.text) edits.add(key, former.key, typed)
+      if (typed !== former.text) edits.queueEdit(key, former.key, typed)
       this.discardEdit()
       return
     }
-    unsent.add(key, typed, answered.peek()?.id)
+    unsent.queueForSending(key, typed, answered.peek()?.id)
     text.value = ''
     answered.value = undefined
     this.#updateViewAfterSend()
@@ -44,7 +44,7 @@ export class ComposerState {
 
   /** Sends a message that was composed elsewhere, such as a poll, and leaves the draft unchanged. */
   sendKeepingDraft(text: string): void {
-    this.#session.unsent.add(this.#open.key, text, undefined)
+    this.#session.unsent.queueForSending(this.#open.key, text, undefined)
     this.#updateViewAfterSend()
   }
 
@@ -52,7 +52,7 @@ export class ComposerState {
    * Sends a file with the draft as its caption. Resolves once the file is stored durably.
    * @throws DOMException `QuotaExceededError` if storage is full. Nothing has changed in that case.
    */
-  async sendFile(
+  async sendFileWithDraftCaption(
     content: Uint8Array,
     metadata: Omit<FileMetadata, 'text' | 'replyTo'>,
   ): Promise<void> {
@@ -61,7 +61,7 @@ export class ComposerState {
     const { key } = this.#open
     const typed = text.peek()
     const replyTo = answered.peek()?.id
-    await unsentFiles.add(key, content, {
+    await unsentFiles.queueForSending(key, content, {
       ...metadata,
       text: typed.trim(),
       ...(replyTo !== undefined && { replyTo }),
@@ -73,7 +73,10 @@ export class ComposerState {
   /** Sends a voice recording that the user has confirmed. */
   sendRecording(file: UnsentFile): void {
     const replyTo = this.draft.answered.peek()?.id
-    this.#session.unsentFiles.release({ ...file, ...(replyTo !== undefined && { replyTo }) })
+    this.#session.unsentFiles.sendHeldRecording({
+      ...file,
+      ...(replyTo !== undefined && { replyTo }),
+    })
     this.#afterSendFile()
   }
 
@@ -86,7 +89,7 @@ export class ComposerState {
     // The chat is shown as accepted at once, although the message is saved only a moment later.
     this.#session.chats.answered(this.#open.key)
     this.written.value += 1
-    if (this.#open.hasNewer.value) void this.#open.newest()
+    if (this.#open.hasNewer.value) void this.#open.jumpToNewestPage()
   }
 
   /**
@@ -94,11 +97,11 @@ export class ComposerState {
    * @param answered The message that it replied to, if any.
    */
   restoreToDraft(text: string, answered: ReplyTarget | undefined): void {
-    this.draft.append(text)
+    this.draft.appendLine(text)
     if (answered !== undefined) this.draft.answered.value = answered
   }
 
-  edit({ key, text }: Message): void {
+  startEditing({ key, text }: Message): void {
     const { edited, words } = this.draft
     const former = edited.peek()
     // An unsaved edit is resumed instead, even that of another message, so that one click cannot discard it.
@@ -106,7 +109,7 @@ export class ComposerState {
       edited.value = { ...former, isLeft: false }
       return
     }
-    const shown = this.#session.edits.of(key)?.text ?? text
+    const shown = this.#session.edits.pendingEditOf(key)?.text ?? text
     words.value = shown
     edited.value = { key, text: shown, isLeft: false }
   }
@@ -117,7 +120,7 @@ export class ComposerState {
     if (this.#session.unsent.all.peek().some(({ conversation }) => conversation === key)) return
     const isOwnText = ({ kind, direction }: Message) => kind === 'text' && direction === 'out'
     const last = messages.peek().findLast(isOwnText)
-    if (last !== undefined) this.edit(last)
+    if (last !== undefined) this.startEditing(last)
   }
 
   /** Leaves edit mode. Any changes are kept, so that the user can resume them. */

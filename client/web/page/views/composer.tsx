@@ -55,7 +55,7 @@ export function Composer(props: ComposerProps) {
     // Reads the current input, because the last render may be out of date.
     const currentText = typed.peek()
     if (currentText.trim() === '' || currentText.length > inputLimits.textLengthMax) return
-    writing.send(currentText)
+    writing.sendOrSaveEdit(currentText)
     field.current?.focus()
   }
   const insert = (emoji: string) => {

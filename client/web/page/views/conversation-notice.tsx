@@ -37,18 +37,18 @@ export function ConversationNotice({ session, conversation, facts, onDialog }: N
       await chats.refresh(conversation)
     })
   const accept = async () => {
-    const rookery = await account.speaking()
+    const rookery = await account.waitForSendableRookery()
     if (isGroup) await rookery.groups.accept(conversation)
     else await rookery.acceptRequest(conversation)
   }
   const dismiss = async () => {
-    const rookery = await account.speaking()
+    const rookery = await account.waitForSendableRookery()
     if (isGroup) await rookery.groups.dismiss(conversation)
     else await rookery.contacts.dismiss(conversation.slice(1))
     navigateToConversation(undefined)
   }
   const block = async () => {
-    await (await account.speaking()).contacts.block(initiator)
+    await (await account.waitForSendableRookery()).contacts.block(initiator)
     navigateToConversation(undefined)
   }
   if (!isGroup && chats.contacts.value.get(initiator)?.isBlocked) {
@@ -59,7 +59,9 @@ export function ConversationNotice({ session, conversation, facts, onDialog }: N
           type="button"
           disabled={task.isRunning}
           onClick={() =>
-            task.run(async () => (await account.speaking()).contacts.unblock(initiator))
+            task.run(async () =>
+              (await account.waitForSendableRookery()).contacts.unblock(initiator),
+            )
           }
         >
           {blocked.unblock}
@@ -88,7 +90,7 @@ export function ConversationNotice({ session, conversation, facts, onDialog }: N
           disabled={task.isRunning}
           onClick={() =>
             runAndRefresh(async () =>
-              (await account.speaking()).contacts.accept(memberWithChangedKey),
+              (await account.waitForSendableRookery()).contacts.accept(memberWithChangedKey),
             )
           }
         >
@@ -98,7 +100,9 @@ export function ConversationNotice({ session, conversation, facts, onDialog }: N
       </section>
     )
   }
-  const [similarContact] = isGroup ? [] : findLookAlikeContacts(contactLookupFromChats(chats), initiator)
+  const [similarContact] = isGroup
+    ? []
+    : findLookAlikeContacts(contactLookupFromChats(chats), initiator)
   const lookAlikeWarning = similarContact !== undefined && (
     <>
       <p>{request.lookAlike(initiator, similarContact)}</p>

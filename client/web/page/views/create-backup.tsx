@@ -26,7 +26,7 @@ export function CreateBackupForm({ session }: { readonly session: AccountSession
     const file = `${rookery.name}-${day}.rookery-backup`
     saveBlobAsDownload(new Blob(parts), file)
     saved.value = file
-    await session.reminders.backupMade(key)
+    await session.reminders.recordBackupMade(key)
     backupsMade.value += 1
   }
   return (

@@ -1,5 +1,5 @@
 /** The dialog that explains the consequences of deleting a chat, and asks for confirmation. */
-import { needsSuccessorAdminOnLeave, displayTitleOf } from '../../../library/browser.js'
+import { displayTitleOf, needsSuccessorAdminOnLeave } from '../../../library/browser.js'
 import { groupAdminTranslations } from '../i18n/group-admin-translations.js'
 import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
@@ -36,9 +36,10 @@ export function DeleteChatDialog({ session, conversation: key, onClose }: Delete
   return (
     <Modal title={isGroup ? deleting.groupTitle(title) : deleting.title(title)} onClose={onClose}>
       {isGroup && standing === 'open' && <p>{deleting.leaving}</p>}
-      {standing === 'open' && needsSuccessorAdminOnLeave(info, session.account.name.value ?? '') && (
-        <p>{groupAdminTranslations.value.succession}</p>
-      )}
+      {standing === 'open' &&
+        needsSuccessorAdminOnLeave(info, session.account.name.value ?? '') && (
+          <p>{groupAdminTranslations.value.succession}</p>
+        )}
       <p>{deleting.text}</p>
       <p>{isGroup ? deleting.groupLater : deleting.later(title)}</p>
       <ErrorAlert text={task.problem} />

@@ -29,7 +29,9 @@ export function DeviceList({ session }: { readonly session: AccountSession }) {
   const change = useCallback(
     (work: (devices: Rookery['devices']) => Promise<readonly Device[]>) =>
       run(async () =>
-        setDevices(await runAsOwner(async () => work((await account.online()).devices))),
+        setDevices(
+          await runAsOwner(async () => work((await account.waitForOnlineRookery()).devices)),
+        ),
       ),
     [account, run],
   )
@@ -40,7 +42,9 @@ export function DeviceList({ session }: { readonly session: AccountSession }) {
     setPendingCode(undefined)
     void run(async () => {
       const key = publicKeyFromDeviceCode(code, session)
-      setDevices(await runAsOwner(async () => (await account.online()).devices.add(code)))
+      setDevices(
+        await runAsOwner(async () => (await account.waitForOnlineRookery()).devices.add(code)),
+      )
       setOffered(key)
     })
   }
@@ -57,7 +61,7 @@ export function DeviceList({ session }: { readonly session: AccountSession }) {
     <>
       <ul class="members">
         {devices?.map(({ key, fingerprint, isHere }) => {
-          const progress = isHere ? undefined : oldMessages.to(key)
+          const progress = isHere ? undefined : oldMessages.findTransferTo(key)
           const isOffered = offered !== undefined && equalBytes(offered, key)
           return (
             <li key={fingerprint}>

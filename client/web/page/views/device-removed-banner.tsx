@@ -39,7 +39,7 @@ export function DeviceRemovedBanner({ account }: { readonly account: Account }) 
         <button
           type="button"
           disabled={task.isRunning}
-          onClick={() => task.run(() => account.comeBack())}
+          onClick={() => task.run(() => account.readdThisDeviceToName())}
         >
           {dropped.comeBack}
         </button>

@@ -59,9 +59,9 @@ function DeviceCodeView({
     const controller = new AbortController()
     const { signal } = controller
     const wait = async () => {
-      const rookery = await account.online()
+      const rookery = await account.waitForOnlineRookery()
       await rookery.devices.joined(name, { signal })
-      account.spoken(rookery.name ?? name)
+      account.setActiveName(rookery.name ?? name)
       await rookery.login()
     }
     wait().catch((error: unknown) => {

@@ -2,7 +2,7 @@
  * The options for a user who already has a name: enter the recovery phrase, restore a backup, or add this browser as a
  * device.
  */
-import type { PageController, AccountSession } from '../page.js'
+import type { AccountSession, PageController } from '../page.js'
 import { AddThisDeviceSection } from './device-request.js'
 import { RecoverNameForm } from './recover-name.js'
 import { RestoreBackupForm } from './restore-backup.js'

@@ -3,7 +3,13 @@ import { formatFileSize } from './format-sizes.js'
 import { Icon } from './icon.js'
 
 /** Shows a file's icon, name and size. An empty name is replaced with a generic label. */
-export function FileIconNameAndSize({ name, size }: { readonly name: string; readonly size: number }) {
+export function FileIconNameAndSize({
+  name,
+  size,
+}: {
+  readonly name: string
+  readonly size: number
+}) {
   return (
     <>
       <Icon name="file" />

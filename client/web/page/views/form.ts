@@ -2,7 +2,9 @@
 type FormValues = Readonly<Record<string, string | undefined>>
 
 /** Returns an `onSubmit` handler that prevents navigation and passes the form's values to `work`. */
-export function createSubmitHandler(work: (values: FormValues) => unknown): (event: SubmitEvent) => void {
+export function createSubmitHandler(
+  work: (values: FormValues) => unknown,
+): (event: SubmitEvent) => void {
   return (event) => {
     event.preventDefault()
     const form = event.currentTarget as HTMLFormElement

@@ -1,6 +1,6 @@
 /** Formats times, durations and system messages in the active language. */
 import { computed, type ReadonlySignal } from '@preact/signals'
-import { toLargestWholeUnit, type KeyChange, type Message } from '../../../library/browser.js'
+import { type KeyChange, type Message, toLargestWholeUnit } from '../../../library/browser.js'
 import { locale, translations } from '../i18n/translations.js'
 import { isSameDay, today } from '../today.js'
 

@@ -14,8 +14,11 @@ import { ErrorAlert } from './problem.js'
 import { useAsyncTaskState } from './use-task.js'
 
 /** Requests `count` invitations. A count of 0 only asks how many are left. */
-async function requestFriendInvitations(account: Account, count: number): Promise<FriendInvites | undefined> {
-  const { client, name = '' } = await account.online()
+async function requestFriendInvitations(
+  account: Account,
+  count: number,
+): Promise<FriendInvites | undefined> {
+  const { client, name = '' } = await account.waitForOnlineRookery()
   return client?.inviteFriends(name, { count })
 }
 

@@ -1,11 +1,11 @@
 /** The details of a group: its members, and everything that the user's role allows changing. */
 import {
   ClientError,
+  displayTitleOf,
   isAllowedTo,
   needsSuccessorAdminOnLeave,
   type RoleChange,
   type Rookery,
-  displayTitleOf,
 } from '../../../library/browser.js'
 import { groupAdminTranslations } from '../i18n/group-admin-translations.js'
 import { translations } from '../i18n/translations.js'
@@ -30,7 +30,12 @@ interface GroupDetailsProps {
   readonly onOpen: (conversation: string) => void
 }
 
-export function GroupDetailsDialog({ session, conversation: key, onClose, onOpen }: GroupDetailsProps) {
+export function GroupDetailsDialog({
+  session,
+  conversation: key,
+  onClose,
+  onOpen,
+}: GroupDetailsProps) {
   const { group } = translations.value
   const { account, chats } = session
   const task = useAsyncTaskState()
@@ -39,13 +44,14 @@ export function GroupDetailsDialog({ session, conversation: key, onClose, onOpen
   if (info === undefined) return null
   const change = (work: (groups: Rookery['groups']) => Promise<unknown>) =>
     task.run(async () => {
-      await work((await account.online()).groups)
+      await work((await account.waitForOnlineRookery()).groups)
       await chats.refresh(key)
     })
   const invite = (typed: readonly string[]) =>
     change(async (groups) => {
       const names = typed.map(requirePossibleName)
-      if (lookAlikes.confirmNames(names)) await groups.invite(key, names).catch(rethrowUnlessTimeout)
+      if (lookAlikes.confirmNames(names))
+        await groups.invite(key, names).catch(rethrowUnlessTimeout)
     })
   const changeRoles = (wanted: RoleChange) =>
     change((groups) => groups.changeRoles(key, wanted).catch(rethrowUnlessTimeout))
@@ -64,7 +70,9 @@ export function GroupDetailsDialog({ session, conversation: key, onClose, onOpen
         session={session}
         group={info}
         isBusy={task.isRunning}
-        onRemove={(name) => change((groups) => groups.remove(key, name).catch(rethrowUnlessTimeout))}
+        onRemove={(name) =>
+          change((groups) => groups.remove(key, name).catch(rethrowUnlessTimeout))
+        }
         onChangeRoles={changeRoles}
       />
       {(task.isRunning || info.changesWaiting > 0) && <p role="status">{group.waiting}</p>}

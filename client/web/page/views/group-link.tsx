@@ -29,13 +29,13 @@ export function GroupJoinLinkSection({ session, facts }: GroupLinkProps) {
   const [link, setLink] = useState<string | undefined>(undefined)
   /** The option that the user has selected, shown until the change has been applied. */
   const [chosen, setChosen] = useState<GroupEntry | undefined>(undefined)
-  const read = async () => setLink(await (await account.speaking()).groups.link(key))
+  const read = async () => setLink(await (await account.waitForSendableRookery()).groups.link(key))
   useEffect(() => {
     if (entry !== undefined) void task.run(read)
   }, [key, entry])
   const change = (wanted: LinkChange) =>
     task.run(async () => {
-      setLink(await (await account.speaking()).groups.changeLink(key, wanted))
+      setLink(await (await account.waitForSendableRookery()).groups.changeLink(key, wanted))
       await chats.refresh(key)
     })
   const shownLink = link !== undefined && (

@@ -9,7 +9,7 @@ import {
 } from '../../../library/browser.js'
 import { groupAdminTranslations } from '../i18n/group-admin-translations.js'
 import { ConfirmButton } from './confirm-button.js'
-import { formatListWithAnd, adminOnlyActionLabels } from './format-text.js'
+import { adminOnlyActionLabels, formatListWithAnd } from './format-text.js'
 
 interface GroupPermissionsProps {
   readonly group: Conversation
@@ -37,7 +37,9 @@ export function GroupPermissions(props: GroupPermissionsProps) {
           )}
         </p>
       )}
-      {older.length > 0 && <p class="older-clients">{labels.olderClients(formatListWithAnd(older))}</p>}
+      {older.length > 0 && (
+        <p class="older-clients">{labels.olderClients(formatListWithAnd(older))}</p>
+      )}
       {roles?.olderClients.includes(ownName) && (
         <p class="older-clients">{labels.ownOlderClient}</p>
       )}
@@ -65,7 +67,9 @@ function GroupWithoutAdminsNotice({ group, ownName, isBusy, onChange }: GroupPer
   )
 }
 
-function MemberRightsCheckboxes(props: GroupPermissionsProps & { readonly rights: readonly MemberRight[] }) {
+function MemberRightsCheckboxes(
+  props: GroupPermissionsProps & { readonly rights: readonly MemberRight[] },
+) {
   const { rights, isBusy, onChange } = props
   const labels = groupAdminTranslations.value
   // The checkboxes show the user's choice until the group has accepted or refused it.

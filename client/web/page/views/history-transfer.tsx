@@ -24,7 +24,7 @@ export function HistoryTransferOffer({ session: { account }, device, onAnswer }:
   const task = useAsyncTaskState()
   useEffect(() => {
     void account
-      .speaking()
+      .waitForSendableRookery()
       .then(({ devices }) => devices.toBring())
       // If the Rookery instance closes meanwhile, the offer is dismissed. The next click asks the new instance.
       .then(setSize, onAnswer)
@@ -38,7 +38,8 @@ export function HistoryTransferOffer({ session: { account }, device, onAnswer }:
     )
   }
   const startTransfer = async () => {
-    if (await task.run(async () => (await account.online()).devices.bring(device))) onAnswer()
+    if (await task.run(async () => (await account.waitForOnlineRookery()).devices.bring(device)))
+      onAnswer()
   }
   return (
     <section class="banner" aria-label={labels.question}>
@@ -67,7 +68,8 @@ export function HistoryTransferProgress({ session: { account }, progress }: Prog
   const { direction, state, doneMessages, messages, remainingMs, reason, trouble } = progress
   const task = useAsyncTaskState()
   const title = labels[direction]
-  const why = trouble === undefined ? reason && translateStateReason(reason) : labels.troubles[trouble]
+  const why =
+    trouble === undefined ? reason && translateStateReason(reason) : labels.troubles[trouble]
   if (!isTransferActive(progress)) {
     const count = formatLocalizedCount(doneMessages)
     return (
@@ -92,7 +94,9 @@ export function HistoryTransferProgress({ session: { account }, progress }: Prog
           class="link"
           disabled={task.isRunning}
           onClick={() =>
-            task.run(async () => (await account.speaking()).devices.stopBringing(progress.device))
+            task.run(async () =>
+              (await account.waitForSendableRookery()).devices.stopBringing(progress.device),
+            )
           }
         >
           {labels.stop}

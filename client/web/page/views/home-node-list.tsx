@@ -16,7 +16,7 @@ export function HomeNodeList({ session: { account } }: { readonly session: Accou
   const change = useCallback(
     (work: (nodes: Rookery['homeNodes']) => Promise<unknown>) =>
       run(async () => {
-        const { homeNodes } = await account.online()
+        const { homeNodes } = await account.waitForOnlineRookery()
         await runAsOwner(() => work(homeNodes))
         setNodes(await homeNodes.list())
       }),

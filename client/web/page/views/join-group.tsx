@@ -43,7 +43,7 @@ export function JoinGroupDialog({ session, link, onClose, onOpen }: JoinGroupPro
     if (group !== undefined) onOpen(group.conversation.key)
   }, [group?.conversation.key])
   const ask = async () => {
-    const { groups } = await account.online()
+    const { groups } = await account.waitForOnlineRookery()
     const { joining: asked } = await groups.join(link).catch((error: unknown) => {
       // None of the members named in the link is registered any more.
       const isLinkDead = error instanceof ClientError && error.code === 'unknown-name'
@@ -95,7 +95,7 @@ export function OwnJoinRequests({ session }: { readonly session: AccountSession 
   if (all.length === 0) return null
   const forget = (key: string) =>
     task.run(async () => {
-      await (await account.speaking()).groups.forgetJoining(key)
+      await (await account.waitForSendableRookery()).groups.forgetJoining(key)
       await read()
     })
   return (

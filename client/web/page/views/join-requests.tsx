@@ -41,9 +41,10 @@ function JoinRequestRow({ session, group, knocking: { name, isComing } }: JoinRe
   const task = useAsyncTaskState()
   const lookAlikes = useLookAlikeWarnings(chats)
   const approve = async () => {
-    if (lookAlikes.confirmNames([name])) await (await account.online()).groups.letIn(group, name)
+    if (lookAlikes.confirmNames([name]))
+      await (await account.waitForOnlineRookery()).groups.letIn(group, name)
   }
-  const ignore = async () => (await account.speaking()).groups.turnAway(group, name)
+  const ignore = async () => (await account.waitForSendableRookery()).groups.turnAway(group, name)
   if (isComing) {
     return (
       <p class="notice" role="status">

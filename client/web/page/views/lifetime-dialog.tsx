@@ -22,7 +22,11 @@ interface LifetimeDialogProps {
   readonly onClose: () => void
 }
 
-export function DisappearingMessagesDialog({ session, conversation: key, onClose }: LifetimeDialogProps) {
+export function DisappearingMessagesDialog({
+  session,
+  conversation: key,
+  onClose,
+}: LifetimeDialogProps) {
   const { lifetime, notes, talk } = translations.value
   const { account, chats } = session
   const task = useAsyncTaskState()
@@ -40,7 +44,7 @@ export function DisappearingMessagesDialog({ session, conversation: key, onClose
   const all = [...new Set([...choicesMs, info.lifetimeMs])].sort((a, b) => a - b)
   const save = async (chosen = '0') => {
     const isDone = await task.run(async () => {
-      await (await account.speaking()).setLifetime(key, Number(chosen))
+      await (await account.waitForSendableRookery()).setLifetime(key, Number(chosen))
     })
     if (isDone) onClose()
   }

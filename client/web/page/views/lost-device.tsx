@@ -24,7 +24,7 @@ export function RemoveLostDevicesForm({ session, onDropped }: LostDeviceProps) {
   }, [keeping])
   const removeOtherDevices = (options: LossOptions) =>
     task.run(async () => {
-      onDropped(await (await account.online()).devices.lost(options))
+      onDropped(await (await account.waitForOnlineRookery()).devices.lost(options))
       await keeping.recordKeyReplaced()
       setOwner(true)
       setDone(true)

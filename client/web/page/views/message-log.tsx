@@ -73,7 +73,7 @@ export function MessageLog(props: MessageLogProps) {
   const loadOlder = async () => {
     if (isLoadingOlder.current) return
     isLoadingOlder.current = true
-    await open.older()
+    await open.loadOlderMessages()
     isLoadingOlder.current = false
   }
   const onScroll = () => {
@@ -146,7 +146,7 @@ export function MessageLog(props: MessageLogProps) {
                 isLast={!hasMoreBelow && i === messages.length - 1}
                 isGroup={!open.key.startsWith('@')}
                 isFound={message.place === at}
-                edit={edits.of(message.key)}
+                edit={edits.pendingEditOf(message.key)}
                 isSaved={i < saved.length}
                 isWritable={isWritable}
                 isChangeable={isAccepted && i < saved.length}
@@ -165,7 +165,7 @@ export function MessageLog(props: MessageLogProps) {
             aria-label={hasJumpLabel ? undefined : talk.newest}
             title={hasJumpLabel ? undefined : talk.newest}
             onClick={async () => {
-              if (open.hasNewer.value) await open.newest()
+              if (open.hasNewer.value) await open.jumpToNewestPage()
               rows.toEnd()
               view.toEnd()
             }}

@@ -54,7 +54,13 @@ export function MessageMenu(props: MessageMenuProps) {
   const react = (emoji: string) =>
     closeAndRun(() => actions.react(message, emoji === ownReaction ? '' : emoji))
   return (
-    <PopupMenuSheet dialog={dialog} label={talk.tools} spot={spot} view={view.value} onClose={onClose}>
+    <PopupMenuSheet
+      dialog={dialog}
+      label={talk.tools}
+      spot={spot}
+      view={view.value}
+      onClose={onClose}
+    >
       {view.value === 'emoji' && (
         <div class="all-emoji">
           <EmojiButtons onPick={react} />

@@ -12,10 +12,15 @@ import type { UnsavedEdit } from '../account/unsaved-edits.js'
 import { translations } from '../i18n/translations.js'
 import { findPollLink } from '../links.js'
 import { DisplayAndRegisteredName } from './avatar.js'
-import { dateTimeText, systemMessageText, formatTimeOfDay } from './format-text.js'
+import { dateTimeText, formatTimeOfDay, systemMessageText } from './format-text.js'
 import { Icon } from './icon.js'
 import { MessageAttachment } from './message-file.js'
-import { RecipientDeliveryList, shownTextDeliveryProgress, stateIcons, overallDeliveryText } from './message-state.js'
+import {
+  overallDeliveryText,
+  RecipientDeliveryList,
+  shownTextDeliveryProgress,
+  stateIcons,
+} from './message-state.js'
 import { messagePreviewText } from './message-summary.js'
 import { CollapsibleMessageText } from './message-text.js'
 import { MessageToolbar } from './message-toolbar.js'
@@ -171,7 +176,13 @@ export function MessageRow(props: MessageRowProps) {
   )
 }
 
-function RepliedMessageQuote({ answered, ownName }: { readonly answered: Message; readonly ownName: string }) {
+function RepliedMessageQuote({
+  answered,
+  ownName,
+}: {
+  readonly answered: Message
+  readonly ownName: string
+}) {
   const { direction, sender, kind } = answered
   // The quoted message was deleted, and a system message has replaced it.
   if (kind === 'note') return <blockquote>{systemMessageText(answered, ownName)}</blockquote>

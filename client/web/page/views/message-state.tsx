@@ -2,7 +2,11 @@
 
 import { type Delivery, type Message, reasonOf } from '../../../library/browser.js'
 import type { UnsavedEdit } from '../account/unsaved-edits.js'
-import { translateStateReason, errorToMarkedDeliveryReason, translations } from '../i18n/translations.js'
+import {
+  errorToMarkedDeliveryReason,
+  translateStateReason,
+  translations,
+} from '../i18n/translations.js'
 
 export type DeliveryProgress = Pick<Message, 'state' | 'deliveries'>
 

@@ -24,7 +24,7 @@ export function NewGroupDialog({ session, onClose, onOpen }: NewGroupProps) {
   const lookAlikes = useLookAlikeWarnings(session.chats)
   const createGroup = async (title: string, names: readonly string[]) => {
     if (!lookAlikes.confirmNames(names.map(requirePossibleName))) return
-    const rookery = await session.account.online()
+    const rookery = await session.account.waitForOnlineRookery()
     const { key } = await rookery.groups.create(title, names, { hasAdmins: true })
     await session.chats.refresh(key)
     onOpen(key)

@@ -26,7 +26,9 @@ export function NewPassphraseForm({
   }
   return (
     <form
-      onSubmit={createSubmitHandler(({ first = '', second }) => check.run(() => choose(first, second)))}
+      onSubmit={createSubmitHandler(({ first = '', second }) =>
+        check.run(() => choose(first, second)),
+      )}
     >
       <label>
         {labels.passphrase}

@@ -55,7 +55,7 @@ export function NewPollDialog({ session, conversation, writing, onClose }: NewPo
     const duplicate = choices.find((choice, i) => choices.indexOf(choice) < i)
     if (duplicate !== undefined) throw new Error(labels.twice(duplicate))
     if (isSecret) {
-      const { polls } = await session.account.online()
+      const { polls } = await session.account.waitForOnlineRookery()
       // The first attempt stops at a warning. The second one, with the same age, creates the vote.
       if (ageWarning.value === undefined) {
         ageWarning.value = await withPollErrorText(() => polls.checkAge({ ageDays }))
@@ -67,7 +67,7 @@ export function NewPollDialog({ session, conversation, writing, onClose }: NewPo
         refused: labels.notOpened,
         'invalid-input': labels.unfit,
       })
-      writing.draft.append(`${question.trim()}\n${link}`)
+      writing.draft.appendLine(`${question.trim()}\n${link}`)
     } else writing.sendKeepingDraft(openPollText(question, choices))
     savedDraft.value = undefined
     onClose()

@@ -18,7 +18,11 @@ import { ErrorAlert } from './problem.js'
 import { useObjectUrl } from './use-object-url.js'
 import { useAsyncTaskState } from './use-task.js'
 
-export function OwnProfileEditor({ session: { account, chats } }: { readonly session: AccountSession }) {
+export function OwnProfileEditor({
+  session: { account, chats },
+}: {
+  readonly session: AccountSession
+}) {
   const labels = profileTranslations.value
   const name = account.name.value ?? ''
   const task = useAsyncTaskState()
@@ -48,7 +52,9 @@ export function OwnProfileEditor({ session: { account, chats } }: { readonly ses
     }
   }, [account, name])
   const change = (wanted: () => ProfileChange | Promise<ProfileChange>) =>
-    task.run(async () => show(await (await account.speaking()).profiles.set(await wanted())))
+    task.run(async () =>
+      show(await (await account.waitForSendableRookery()).profiles.set(await wanted())),
+    )
   const displayNameChangeFor = (typed = ''): ProfileChange => {
     const displayName = normalizeDisplayName(typed)
     if (displayName === '' || displayName === name) return { displayName: '' }

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks'
 import { savePlainSecret } from '../account/home-secret.js'
 import { translations } from '../i18n/translations.js'
-import type { PageController, AccountSession } from '../page.js'
+import type { AccountSession, PageController } from '../page.js'
 import { NewPassphraseForm } from './new-passphrase.js'
 import { ErrorAlert } from './problem.js'
 import { useAsyncTaskState } from './use-task.js'

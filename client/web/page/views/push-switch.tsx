@@ -25,7 +25,7 @@ export function PushNotificationSwitch({
   const [push, setPush] = useState<PushNotifications | undefined>(undefined)
   const task = useAsyncTaskState()
   useEffect(() => {
-    void task.run(async () => setPush(await session.waking.open()))
+    void task.run(async () => setPush(await session.waking.loadOnce()))
   }, [session, task.run])
   const isOn = push?.isOn.value
   useEffect(() => {

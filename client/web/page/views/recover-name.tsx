@@ -29,7 +29,7 @@ export function RecoverNameForm({
     )
     const fault = findWordsFault(text.value)
     if (fault !== undefined) throw new Error(recovering.fault(fault))
-    const rookery = await account.online()
+    const rookery = await account.waitForOnlineRookery()
     try {
       await rookery.recover(text.value, { name })
     } catch (error) {
@@ -39,7 +39,7 @@ export function RecoverNameForm({
       throw error
     }
     await keeping.recordKeyReplaced()
-    account.spoken(name)
+    account.setActiveName(name)
   }
   return (
     <form onSubmit={createSubmitHandler(({ name }) => task.run(() => recover(name ?? '')))}>

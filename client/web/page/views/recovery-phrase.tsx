@@ -52,7 +52,7 @@ export function RecoveryPhraseDialog({ session, onClose }: PhraseDialogProps) {
         type="button"
         class="primary"
         disabled={phrase === undefined}
-        onClick={() => session.reminders.written().then(onClose)}
+        onClick={() => session.reminders.recordPhraseWrittenDown().then(onClose)}
       >
         {paper.written}
       </button>

@@ -4,7 +4,7 @@ import { ClientError, type NameGrammar, type RookeryEvent } from '../../../libra
 import { errorDisplayText, translations } from '../i18n/translations.js'
 import { parseInvitationCodeOrFault } from '../invitation-link.js'
 import { nameLookupDelayMs } from '../limits.js'
-import type { PageController, AccountSession } from '../page.js'
+import type { AccountSession, PageController } from '../page.js'
 import { route } from '../route.js'
 import { nameErrorText, parseTypedName, partialNameErrorText } from '../typed-names.js'
 import { AboutRookeryIntro } from './about.js'
@@ -65,7 +65,10 @@ export function RegistrationScreen({
     } catch (error) {
       const isUninvited = error instanceof ClientError && error.code === 'not-invited'
       const fault = isUninvited ? link.fault : undefined
-      setAnswer({ kind: 'fault', sentence: fault ? begin.invitation[fault] : errorDisplayText(error) })
+      setAnswer({
+        kind: 'fault',
+        sentence: fault ? begin.invitation[fault] : errorDisplayText(error),
+      })
       setRegistering(false)
     }
   }
@@ -120,7 +123,7 @@ async function checkNameAvailability(
   const sentence = nameErrorText(name, grammar)
   if (sentence !== undefined) return { kind: 'fault', sentence }
   try {
-    const { status } = await (await account.online()).lookup(name)
+    const { status } = await (await account.waitForOnlineRookery()).lookup(name)
     if (status === 'absent' || status === 'retired') return { kind: 'free', name }
     return { kind: 'taken', name }
   } catch {
@@ -160,7 +163,10 @@ function RegistrationProgress({
   const { registering } = translations.value
   const [step, setStep] = useState<Step>('connecting')
   useEffect(
-    () => session.account.onEvent((event) => setStep((current) => nextRegistrationStep(current, event))),
+    () =>
+      session.account.onEvent((event) =>
+        setStep((current) => nextRegistrationStep(current, event)),
+      ),
     [session],
   )
   return (

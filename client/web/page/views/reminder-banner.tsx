@@ -46,7 +46,10 @@ export function DiskFullBanner({
   )
 }
 
-export function BackupOrDiskFullBanner({ session: { chats, reminders: keeping }, onDialog }: BannerProps) {
+export function BackupOrDiskFullBanner({
+  session: { chats, reminders: keeping },
+  onDialog,
+}: BannerProps) {
   const { reminders } = translations.value
   // A separate component has its own button, so a click that began on a reminder cannot end on this banner's button.
   if (isDiskFull.value) return <DiskFullBanner onDialog={onDialog} />
@@ -66,7 +69,7 @@ export function BackupOrDiskFullBanner({ session: { chats, reminders: keeping },
             {reminders[kind]}
           </button>
         ))}
-        <button type="button" class="link" onClick={() => keeping.later()}>
+        <button type="button" class="link" onClick={() => keeping.postponeReminder()}>
           {reminders.later}
         </button>
       </p>

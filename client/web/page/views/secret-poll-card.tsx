@@ -100,7 +100,9 @@ function SecretPollBody({ poll, secret }: { readonly poll: Poll; readonly secret
           {counted === undefined ? ballotAndPollStatusText(poll) : null}
         </p>
       )}
-      {own.warning !== undefined && !isOver && <p class="doubtful">{ballotWarningText(own.warning)}</p>}
+      {own.warning !== undefined && !isOver && (
+        <p class="doubtful">{ballotWarningText(own.warning)}</p>
+      )}
       {!isOver && canRetryBallot(own) && (
         <button type="button" class="link" disabled={task.isRunning} onClick={secret.open}>
           {labels.again}
@@ -196,7 +198,10 @@ function PollCountResult({ count, file }: { readonly count: PollCount; readonly 
       <button
         type="button"
         onClick={() =>
-          saveBlobAsDownload(new Blob([file], { type: 'application/json' }), resultFileName(question))
+          saveBlobAsDownload(
+            new Blob([file], { type: 'application/json' }),
+            resultFileName(question),
+          )
         }
       >
         {labels.save}

@@ -65,11 +65,13 @@ export function SendFileDialog({ file, writing, onClose }: SendFileDialogProps) 
   const mayLeakMetadata = isUnscaled && plain === undefined
   const problem =
     inspection.value &&
-    reasonFileCannotBeSent(inspection.value, sent.size, text.value.length, { isTelling: mayLeakMetadata })
+    reasonFileCannotBeSent(inspection.value, sent.size, text.value.length, {
+      isTelling: mayLeakMetadata,
+    })
   const send = async () => {
     const content = new Uint8Array(await sent.arrayBuffer())
     const { width, height } = (isOriginal.value ? picture?.original : picture) ?? {}
-    await writing.sendFile(content, {
+    await writing.sendFileWithDraftCaption(content, {
       // A scaled-down picture is sent without its name, because cameras put the time into file names.
       name: isUnscaled ? file.name : '',
       ...(picture && { preview: picture.preview }),

@@ -1,9 +1,9 @@
 /** The settings dialog, with the user's preferences and the state of the account. Most sections have their own file. */
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { formatInvite } from '../../../library/browser.js'
-import { updateAndSaveSettings, settings } from '../account/settings.js'
-import { saveAndActivateLanguage, language, languages, translations } from '../i18n/translations.js'
-import type { PageController, AccountSession } from '../page.js'
+import { settings, updateAndSaveSettings } from '../account/settings.js'
+import { language, languages, saveAndActivateLanguage, translations } from '../i18n/translations.js'
+import type { AccountSession, PageController } from '../page.js'
 import { BackupSection } from './backup-dialog.js'
 import { BlockedContactsList } from './blocked-people.js'
 import { DeviceList } from './device-list.js'

@@ -46,7 +46,10 @@ export function PopupMenuSheet({ dialog, label, spot, view, onClose, children }:
   )
 }
 
-function positionBesideAnchor(element: HTMLElement, { left, right, top, bottom }: AnchorRect): void {
+function positionBesideAnchor(
+  element: HTMLElement,
+  { left, right, top, bottom }: AnchorRect,
+): void {
   const { offsetWidth: width, offsetHeight: height, style } = element
   const middle = (left + right - width) / 2
   const x = Math.max(gapPixels, Math.min(middle, innerWidth - width - gapPixels))

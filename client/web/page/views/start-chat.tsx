@@ -47,7 +47,7 @@ export function StartChatDialog({ session, onClose, onOpen, onGroup, onJoin }: S
     // The name cannot be looked up while offline. A message to it then waits, and its state later shows whether the
     // name exists.
     if (!chats.byKey.value.has(key) && account.reach.value.state === 'online') {
-      const { status } = await (await account.online()).lookup(name)
+      const { status } = await (await account.waitForOnlineRookery()).lookup(name)
       if (status === 'absent' || status === 'retired') throw new Error(start.nobody(name))
     }
     onOpen(key)

@@ -70,7 +70,9 @@ export function UnlockScreen({
     <main class="card">
       <h1>{locked.title}</h1>
       <form
-        onSubmit={createSubmitHandler(({ passphrase }) => task.run(() => page.unlock(passphrase ?? '')))}
+        onSubmit={createSubmitHandler(({ passphrase }) =>
+          task.run(() => page.unlock(passphrase ?? '')),
+        )}
       >
         <label>
           {locked.passphrase}
@@ -106,7 +108,13 @@ export function ReencryptionProgressScreen({ share }: { readonly share: number }
   )
 }
 
-export function DataLostScreen({ page, name }: { readonly page: PageController; readonly name: string }) {
+export function DataLostScreen({
+  page,
+  name,
+}: {
+  readonly page: PageController
+  readonly name: string
+}) {
   const { lost } = translations.value
   return (
     <main class="card">

@@ -28,7 +28,11 @@ export function unsavedMessagesIn(
       const sender = account.name.value ?? ''
       return {
         text,
-        message: placeholderMessageOf(text, sender, hasFailed ? errorToMarkedDeliveryReason(problem) : undefined),
+        message: placeholderMessageOf(
+          text,
+          sender,
+          hasFailed ? errorToMarkedDeliveryReason(problem) : undefined,
+        ),
       }
     })
 }

@@ -63,7 +63,7 @@ function UnsentFileRow({
       {problem !== undefined && (
         <>
           <ErrorAlert text={errorDisplayText(problem)} />
-          <button type="button" class="link" onClick={() => unsentFiles.retry()}>
+          <button type="button" class="link" onClick={() => unsentFiles.retrySending()}>
             {talk.again}
           </button>
           <button type="button" class="link" onClick={() => void unsentFiles.discard(file)}>

@@ -25,7 +25,7 @@ export function useFileLoading({ key }: Message, files: MessageFiles): FileLoadi
     isDownloading.value = true
     problem.value = undefined
     try {
-      return await files.fetch(key)
+      return await files.readOrDownload(key)
     } catch (error) {
       if (!isAbortError(error)) problem.value = errorDisplayText(error)
       return undefined
@@ -73,7 +73,7 @@ export function useContentWhenNear(
       fileChunks.value = await load()
     }
     const loadLocalOrSchedule = async () => {
-      const found = await files.here(key)
+      const found = await files.readIfStoredLocally(key)
       if (isCancelled) return
       if (found !== undefined) fileChunks.value = found
       else if (autoDownload && problem.peek() === undefined) {

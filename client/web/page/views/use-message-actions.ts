@@ -56,7 +56,7 @@ export function useMessageActions(
   const attempt = async (work: (rookery: Rookery) => Promise<unknown>) => {
     problem.value = undefined
     try {
-      await work(await account.speaking())
+      await work(await account.waitForSendableRookery())
     } catch (error) {
       problem.value = errorDisplayText(error)
     }
@@ -77,7 +77,7 @@ export function useMessageActions(
       writing.draft.answered.value = { ...message, text: messagePreviewText(message) }
     },
     react: ({ key }, emoji) => void attempt((rookery) => rookery.react(key, emoji)),
-    edit: (message) => writing.edit(message),
+    edit: (message) => writing.startEditing(message),
     deleteForAll: ({ key }) => {
       // The message's buttons had the focus and are about to disappear, so focus moves to the log.
       log.current?.focus({ preventScroll: true })
@@ -86,13 +86,13 @@ export function useMessageActions(
     retry: (message) => {
       const text = unsavedOf(message)
       if (text !== undefined) unsent.retry(text.conversation)
-      else if (edits.of(message.key) !== undefined) edits.retry()
-      else if (hasUploadFailed(message)) void attempt(() => files.retry(message.key))
+      else if (edits.pendingEditOf(message.key) !== undefined) edits.retrySaving()
+      else if (hasUploadFailed(message)) void attempt(() => files.retryUpload(message.key))
       else void attempt((rookery) => rookery.retry(message.key))
     },
     takeBack: async (message) => {
       const text = unsavedOf(message)
-      if (text === undefined) writing.edit(message)
+      if (text === undefined) writing.startEditing(message)
       else if (await unsent.tryWithdraw(text))
         writing.restoreToDraft(message.text, replyTargetOf(message))
     },

@@ -2,7 +2,11 @@ import { useEffect } from 'preact/hooks'
 import type { Message } from '../../../library/browser.js'
 import type { ChatListEntry } from '../account/chats.js'
 import { messagesRemovedBy } from '../account/removed-messages.js'
-import { closeRemovedMessageNotification, closeReadNotifications, notifyOfMessageIfHidden } from '../notifications.js'
+import {
+  closeReadNotifications,
+  closeRemovedMessageNotification,
+  notifyOfMessageIfHidden,
+} from '../notifications.js'
 import type { AccountSession } from '../page.js'
 import { navigateToConversation } from '../route.js'
 import type { NotificationClick } from '../service-worker.js'

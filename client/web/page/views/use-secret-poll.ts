@@ -46,7 +46,7 @@ export function useSecretPoll(
   }
   const open = () =>
     run(async (account) => {
-      poll.value = await (await account.online()).polls.open(link)
+      poll.value = await (await account.waitForOnlineRookery()).polls.open(link)
     })
   const turn = account?.turn.value
   useEffect(() => {
@@ -74,11 +74,11 @@ export function useSecretPoll(
     open,
     vote: (choice) =>
       run(async (account) => {
-        poll.value = await (await account.speaking()).polls.vote(link, choice)
+        poll.value = await (await account.waitForSendableRookery()).polls.vote(link, choice)
       }, pollTranslations.value.noVote),
     count: () =>
       run(async (account) => {
-        const counted = await (await account.online()).polls.count(link)
+        const counted = await (await account.waitForOnlineRookery()).polls.count(link)
         results.value = new Map([...results.peek(), [link, counted]])
       }, pollTranslations.value.notOver),
   }

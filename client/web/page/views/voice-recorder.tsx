@@ -47,7 +47,12 @@ function ActiveRecordingControls({ writing, unsentFiles, conversation }: VoiceRe
     let isUnmounted = false
     const save = async (content: Uint8Array, durationMs: number) => {
       const metadata = { name: '', text: '', durationMs }
-      number.current = await unsentFiles.hold(conversation, content, metadata, number.current)
+      number.current = await unsentFiles.storeWithoutSending(
+        conversation,
+        content,
+        metadata,
+        number.current,
+      )
     }
     const begin = async () => {
       try {

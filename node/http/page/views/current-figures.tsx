@@ -28,8 +28,14 @@ export function CurrentFigures() {
           name="Requests per second"
           value={formatNumber(perSecondRateOverLastSpan(all, 'requests', requestRateSpanMs))}
         />
-        <LabelledFigure name="Mailbox space used" value={`${formatNumber(last?.mailboxesPercentFull)} %`} />
-        <LabelledFigure name="Outbox space used" value={`${formatNumber(last?.outboxPercentFull)} %`} />
+        <LabelledFigure
+          name="Mailbox space used"
+          value={`${formatNumber(last?.mailboxesPercentFull)} %`}
+        />
+        <LabelledFigure
+          name="Outbox space used"
+          value={`${formatNumber(last?.outboxPercentFull)} %`}
+        />
         <LabelledFigure
           name="Round trip through the mixnet"
           value={last?.roundTripMs == null ? '–' : `${formatNumber(last.roundTripMs)} ms`}

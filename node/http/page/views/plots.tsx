@@ -19,7 +19,11 @@ const plots: readonly PlotSpec[] = [
     unit: 'a minute',
     values: (all) => perSecondRateSeries(all, 'certificates').map(times(60)),
   },
-  { title: 'Messages', unit: 'a minute', values: (all) => perSecondRateSeries(all, 'stored').map(times(60)) },
+  {
+    title: 'Messages',
+    unit: 'a minute',
+    values: (all) => perSecondRateSeries(all, 'stored').map(times(60)),
+  },
   { title: 'Requests', unit: 'a second', values: (all) => perSecondRateSeries(all, 'requests') },
   {
     title: 'Packets through the mixnet',
@@ -31,7 +35,11 @@ const plots: readonly PlotSpec[] = [
     unit: 'ms',
     values: (all) => all.map(({ roundTripMs }) => roundTripMs),
   },
-  { title: 'Processor', unit: '%', values: (all) => perSecondRateSeries(all, 'cpuMs').map(times(0.1)) },
+  {
+    title: 'Processor',
+    unit: '%',
+    values: (all) => perSecondRateSeries(all, 'cpuMs').map(times(0.1)),
+  },
   {
     title: 'Memory',
     unit: 'MB',

@@ -40,7 +40,10 @@ export function QualityMatrix() {
                 <code>{shortKey(from)}</code>
               </th>
               {keys.map((to) => (
-                <PathQualityCell key={to} way={ways.find((way) => way.from === from && way.to === to)} />
+                <PathQualityCell
+                  key={to}
+                  way={ways.find((way) => way.from === from && way.to === to)}
+                />
               ))}
             </tr>
           ))}
