@@ -327,6 +327,9 @@ export const ballotBytesMax = 320
 export const ballotsReadMax = 600
 export const ballotIdsReadMax = 6_000
 
+/** The number of recovery words, which encode the 32 bytes of an owner key and a checksum. */
+export const recoveryPhraseLength = 24
+
 // ---- nymCHAT
 /** The largest frame that Python's websockets library accepts (docs/protocol/nym.md, "The websocket of nym-client"). */
 export const nymchatFrameBytesMax = 1_048_576

@@ -279,7 +279,7 @@ t.test('the chat page uses only the public interface of the library', async (t) 
     import type { Message } from '../../messaging/events.js'
     export { dayMs } from '../../../proto/basics/days.js'
     export { textLengthMax } from '../../../proto/limits.js'
-    await import('../../library/browser-words.js')
+    await import('../../library/browser-storage.js')
     await import('../../library/devices/recovery-phrase.js')
     await rookery.messenger()`
   t.strictSame(privateUsesByPage('client/web/page/sample.ts', sample), [

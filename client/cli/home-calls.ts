@@ -10,7 +10,6 @@ import {
   type HomeWithRookery,
   listNamesWithKeys,
   openForCommand,
-  savedMixnetConfigOf,
 } from '../library/home.js'
 import type { RookeryEvent } from '../library/index.js'
 import {
@@ -27,7 +26,7 @@ import { deviceNotListedError, selectOwnName } from '../rpc/server/own-names.js'
 import { createContextOpener } from '../rpc/server/register-methods.js'
 import { keyChangeWarningOf, urgentWarningOfEvent } from '../tui/text/format-messages.js'
 import type { CommandContext } from './command-context.js'
-import { mergeMixnetConfiguration } from './mixnet.js'
+import { mergeMixnetConfiguration, savedMixnetConfigOf } from './mixnet.js'
 import { createInviteErrors, recordErrorForProblemReport } from './open-home.js'
 
 export interface HomeCallsOptions {

@@ -2,7 +2,7 @@
  * Chooses the mixnet configuration of a command from its options, or else from the settings that the home was created
  * with.
  */
-import { checkCarrierConfiguration } from '../library/home.js'
+import { checkCarrierConfiguration, type Home, parseStoredMixnet } from '../library/home.js'
 import type { CarrierConfiguration } from '../library/index.js'
 import { UsageError } from '../rpc/failures.js'
 import type { MixnetOptions } from './mixnet-options.js'
@@ -52,4 +52,10 @@ export function mergeMixnetConfiguration(
   }
   checkCarrierConfiguration(configuration)
   return configuration
+}
+
+/** Returns the mixnet configuration that the home has saved, if any. @throws CarrierError `configuration` */
+export function savedMixnetConfigOf(home: Home): CarrierConfiguration | undefined {
+  const stored = home.setting('mixnet')
+  return stored === undefined ? undefined : parseStoredMixnet(stored)
 }

@@ -10,18 +10,17 @@ import {
   type OpenedHome,
   openHomeForCommand,
   recordProblem,
-  savedMixnetConfigOf,
-  storedInviteAndMixnetOf,
 } from '../library/home.js'
 import type { Client } from '../library/index.js'
 import { withDiskErrors } from '../platform/files/disk-errors.js'
 import { openWhenUnlocked, runLocallyOrRemotely } from '../rpc/connection/locked-home.js'
 import { UsageError } from '../rpc/failures.js'
+import { storedInviteAndMixnetOf } from '../rpc/home-settings.js'
 import { reportProgressToCaller } from '../rpc/server/current-caller.js'
 import { urgentWarningOfEvent } from '../tui/text/format-messages.js'
 import type { CommandContext } from './command-context.js'
 import { exitCodeOf, exitCodes } from './exit-codes.js'
-import { mergeMixnetConfiguration } from './mixnet.js'
+import { mergeMixnetConfiguration, savedMixnetConfigOf } from './mixnet.js'
 
 /**
  * Opens the home without connecting, runs `work`, and closes the home.

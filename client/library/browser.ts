@@ -23,9 +23,16 @@ import {
 import type { CommonOptions, Rookery } from './rookery.js'
 import { validateArgument, validateOptions } from './validate-calls.js'
 
-export type { ManifestChain, Member } from '../../proto/members/manifest.js'
 export type { FriendInvites } from '../core/names/invite-friends.js'
-export { isTrafficMode, TrafficControl, trafficModes } from '../mixnet/traffic-modes.js'
+export {
+  type DisplayNameFault,
+  displayNameFault,
+  findLookAlike,
+  normalizeDisplayName,
+} from '../messaging/contacts/display-names.js'
+export { type ContactLookup, findLookAlikeContacts } from '../messaging/contacts/look-alikes.js'
+export { type PictureSize, pictureSizeOf } from '../messaging/files/picture-size.js'
+export { TrafficControl } from '../mixnet/traffic-modes.js'
 export type { TransportState } from '../mixnet/transport.js'
 export type { Vault } from '../store/vault.js'
 export * from './common.js'
@@ -47,14 +54,21 @@ export {
   unsealWithPassphrase,
 } from './page/client-secrets.js'
 export { type CopiedHome, type CopyHomeOptions, copyHomeUnderNewKey } from './page/copy-home.js'
+export { shrinkPicture, withoutMetadata } from './page/pictures.js'
+export {
+  type PushRegistration,
+  registerPush,
+  renewPush,
+  setPushRegistration,
+  unregisterPush,
+} from './page/push.js'
 export { type RestorePageOptions, restoreHome } from './page/restore-home.js'
-
+export type { ShrunkPicture } from './page/shrink-picture.js'
 export { smallPicture } from './page/small-picture.js'
-
 export { type PageMixnet, pageTrafficMode } from './page/transports.js'
-
 export { countPollFile } from './polls/count-poll-file.js'
 export { recordProblem } from './report/problems.js'
+export { currentNameGrammarOf, type GroupLinkPreview, previewGroupLink } from './typed-input.js'
 export * from './user-interface.js'
 
 /** The options of `openRookery` in a browser: where it stores keys and messages, and how it connects to the mixnet. */

@@ -9,25 +9,26 @@ import type {
   StoredNymchatAccount,
 } from './nymchat/online-account.js'
 
-// Its settings.
 export { checkCarrierConfiguration } from '../mixnet/open-carrier.js'
-// Finding and opening a home.
 export { assertNoHome, defaultHome, type Home, hasHome } from '../store/home.js'
-// Its accounts at nymCHAT servers.
 export type {
   NymchatAccount,
   NymchatContact,
   NymchatMemory,
   NymchatText,
 } from '../store/nymchat-store.js'
-// Its passphrase.
 export {
   type PassphraseReadings,
   passphraseForEncryption,
   tryEachPassphraseReading,
 } from '../store/passphrase.js'
+export {
+  describeNodesFromCache,
+  fetchFederationNodes,
+  type KnownNode,
+  type ListedNode,
+} from './home-nodes/federation-nodes.js'
 export { givenOrStoredInvite, type InviteErrors } from './homes/choose-invite.js'
-// Backups and problem reports.
 export {
   type BackupSummary,
   createBackup,
@@ -37,7 +38,6 @@ export {
   replaceFormerDevices,
   type UnlockedBackup,
 } from './homes/home-backups.js'
-// Its names and devices.
 export {
   devicesFromLookup,
   findRequestedDeviceCode,
@@ -46,7 +46,6 @@ export {
   loginPublicKeyOf,
   type NameState,
 } from './homes/home-names.js'
-export { savedMixnetConfigOf, storedInviteAndMixnetOf } from './homes/home-settings.js'
 export { parseStoredMixnet, type TransportFactories } from './homes/mixnet.js'
 export {
   type HomeUse,

@@ -1,24 +1,32 @@
 import {
+  ageDaysMax,
   captionLengthMax,
   choiceLengthMax,
   choicesMax,
   choicesMin,
   displayNameLengthMax,
   homeNodesMax,
+  nymchatFrameBytesMax,
+  passDaysMax,
   pollDaysMax,
   questionLengthMax,
+  recoveryPhraseLength,
   textLengthMax,
 } from '../../proto/limits.js'
+import { historyPageMax } from '../messaging/runtime/limits.js'
+import { pictureLimits } from './chats/picture-limits.js'
 
 /** The limits that calls enforce, so that a form can show them beforehand. Lengths count UTF-16 units, as `String.length` does. */
 export const inputLimits = {
   /** The length of a text message. */
   textLengthMax,
   /** The length of the text that accompanies a file. */
-  fileWordsLengthMax: captionLengthMax,
+  captionLengthMax,
   displayNameLengthMax,
   /** The number of home nodes of a name. */
   homeNodesMax,
+  /** The number of recovery words. */
+  recoveryPhraseLength,
   /** The length of a poll's question. */
   questionLengthMax,
   /** The length of one choice in a poll. */
@@ -27,4 +35,14 @@ export const inputLimits = {
   choicesMax,
   /** The number of days for which a poll can stay open. */
   pollDaysMax,
+  /** The value of `ageDays` for a poll or a service. */
+  ageDaysMax,
+  /** The number of days for which a service can accept passes. */
+  passDaysMax,
+  /** The number of messages that one call of `history` or `newMessages` returns. */
+  historyPageMax,
+  /** The size of a picture that recipients download without being asked. */
+  smallPictureBytesMax: pictureLimits.bytesMax,
+  /** The size of a text that is sent through a nymCHAT server, whose frames have two characters for each byte. */
+  nymchatTextBytesMax: nymchatFrameBytesMax / 2,
 } as const

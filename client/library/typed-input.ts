@@ -1,24 +1,11 @@
-/** Reads invites, links and names that a user has typed or pasted, without asking a node. */
+/** Reads links and names that a user has typed or pasted, without asking a node. */
 import { bytesToHex, equalBytes, hexToBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { groupFingerprintOf } from '../../proto/invites/group-link.js'
-import type { FederationInvite } from '../../proto/invites/invite.js'
 import { newestManifestOf } from '../../proto/members/manifest.js'
 import type { NameGrammar } from '../../proto/names/names.js'
 import type { Client } from '../core/connect.js'
 import { parseShowableGroupLink } from '../messaging/content/showable-group-link.js'
-import { parseEnteredInvite } from './homes/entered-invite.js'
-import { readInvite } from './homes/open-in-place.js'
-
-/** Finds an invite in a text, which may have line breaks, quotes or other words around it. @throws ClientError `invalid-input` */
-export function extractInviteFromText(text: string): FederationInvite {
-  return readInvite(text)
-}
-
-/** Reads an invite as `parseInvite` does, and also checks that it has only Nym addresses. @throws ClientError `invalid-input` */
-export function parseNewInvite(text: string): FederationInvite {
-  return readInvite(text, parseEnteredInvite)
-}
 
 /** The content of a group's link, for display before `groups.join`. The author of the link chose it, and nothing has verified it. */
 export interface GroupLinkPreview {

@@ -1,6 +1,10 @@
-/** The part of `rookery/browser` with which a user interface checks input and presents conversations. None of it asks a node. */
-
-export { type FederationInvite, formatInvite } from '../../proto/invites/invite.js'
+/**
+ * The exports with which any user interface checks input and presents conversations. `rookery/helpers` and `rookery/browser` both
+ * offer them. None of them asks a node. Commands and pages load this file at their start, so large modules stay behind `import()`.
+ */
+export { RefusedError } from '../../proto/errors.js'
+export { type FederationInvite, formatInvite, parseInvite } from '../../proto/invites/invite.js'
+export type { ManifestChain, Member } from '../../proto/members/manifest.js'
 export {
   cleanTypedName,
   defaultNameGrammar,
@@ -9,24 +13,16 @@ export {
   type NameGrammar,
   widestNameGrammar,
 } from '../../proto/names/names.js'
+export { ClientError } from '../core/errors.js'
+export { fingerprintOf } from '../core/fingerprint.js'
 export { normaliseName } from '../core/names/lookup.js'
-export {
-  type DisplayNameFault,
-  displayNameFault,
-  findLookAlike,
-  normalizeDisplayName,
-} from '../messaging/contacts/display-names.js'
-export { type ContactLookup, findLookAlikeContacts } from '../messaging/contacts/look-alikes.js'
 export { groupEntries } from '../messaging/content/group-link-content.js'
-export {
-  isWithinPixelLimit,
-  type PictureSize,
-  pictureSizeOf,
-} from '../messaging/files/picture-size.js'
+export { mediaTypeOf } from '../messaging/files/media-type.js'
 export type { Action } from '../messaging/groups/roles/permissions.js'
 export { memberRights } from '../messaging/mls/roles.js'
-export { displayTitleOf, shownAtMs, toLargestWholeUnit } from './chats/display.js'
-export { type PictureLimits, pictureLimits } from './chats/picture-limits.js'
+export { isTrafficMode, trafficModes } from '../mixnet/traffic-modes.js'
+export { HomeError } from '../store/errors.js'
+export { displayTitleOf, shownAtMs } from './chats/display.js'
 export {
   isAdminOf,
   isAllowedTo,
@@ -35,11 +31,7 @@ export {
   type WithRoles,
 } from './chats/roles.js'
 export { type DeviceCode, parseDeviceCode } from './devices/device-code.js'
+export type { RecoveryPhraseProblem } from './devices/recovery-phrase.js'
+export { type CheckedRecoveryPhrase, checkRecoveryPhrase } from './devices/typed-recovery-phrase.js'
+export { parseEnteredInvite } from './homes/entered-invite.js'
 export { inputLimits } from './input-limits.js'
-export {
-  currentNameGrammarOf,
-  extractInviteFromText,
-  type GroupLinkPreview,
-  parseNewInvite,
-  previewGroupLink,
-} from './typed-input.js'

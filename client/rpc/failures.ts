@@ -2,6 +2,7 @@
 
 import type { Socket } from 'node:net'
 import { bytesToHex } from '../../proto/basics/bytes.js'
+import { showTime } from '../../proto/basics/show-time.js'
 import { truncateErrorMessage } from '../../proto/basics/truncate.js'
 import {
   CarrierError,
@@ -11,7 +12,6 @@ import {
   type NymchatErrorCode,
   RefusedError,
   registrationErrors,
-  showTime,
 } from '../library/helpers.js'
 import { FileError } from '../platform/files/errors.js'
 import { OutputError } from '../platform/files/stdout.js'

@@ -1,5 +1,7 @@
 /** Progress reports of a running request, and how events of the library become such reports. */
-import { type Stage, shortAddress, showDuration } from '../library/helpers.js'
+
+import { showDuration } from '../../proto/basics/show-time.js'
+import { type Stage, shortAddress } from '../library/helpers.js'
 import type { RookeryEvent } from '../library/index.js'
 
 /** A progress update of a running command. It is also the payload of the JSON-RPC notification `progress`. */

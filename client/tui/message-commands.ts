@@ -1,7 +1,7 @@
 /** The chat's slash commands for messages: send, save and show files, react, edit, delete and vote. */
 import { readFile } from 'node:fs/promises'
 import { setTimeout as pause } from 'node:timers/promises'
-import { historyPageMax } from '../library/helpers.js'
+import { inputLimits } from '../library/helpers.js'
 import type { FileProgress } from '../library/index.js'
 import { withTemporaryFile } from '../platform/files/piped-file.js'
 import { toReportableFailure, UsageError } from '../rpc/failures.js'
@@ -140,7 +140,7 @@ export function createMessageCommands(
       throw new UsageError('This message has no file.')
     }
     const read = async (before: number) =>
-      (await ask('history', { conversation, before, limit: historyPageMax })).messages
+      (await ask('history', { conversation, before, limit: inputLimits.historyPageMax })).messages
     return findMessageWithFile(read, input === '' ? undefined : input, {
       ...newest,
       includesOwn: true,

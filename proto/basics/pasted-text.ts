@@ -10,3 +10,11 @@ export function normalisePastedText(text: string): string {
     .replace(/\r\n?|[\u0085\u2028\u2029]/g, '\n')
     .replace(/\n[ \t]*(?:[>|][ \t]*)+/g, '\n')
 }
+
+/** Removes the surrounding spaces, invisible characters and leading `@` that come along when a name is copied. */
+export function trimCopiedName(text: string): string {
+  return text
+    .replace(/\p{Cf}/gu, '')
+    .trim()
+    .replace(/^@/, '')
+}

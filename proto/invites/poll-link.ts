@@ -5,15 +5,7 @@
  * A client fetches the file from any member. The hash assures it that all other voters read the same file.
  */
 import { hashBytes } from '../limits.js'
-import {
-  extractVerifiedLinkContent,
-  formatLink,
-  linkChecksumBytes,
-  linkSchemeOf,
-} from './checksummed-link.js'
-
-/** The text with which the link of a poll begins. */
-export const pollScheme = linkSchemeOf('poll')
+import { extractVerifiedLinkContent, formatLink, linkChecksumBytes } from './checksummed-link.js'
 
 /**
  * Formats the link to a poll.

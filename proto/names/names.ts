@@ -2,6 +2,7 @@
  * Usernames. Their normalisation is fixed, and their grammar is set by the policy. See docs/protocol/names.md, "Normal
  * form and grammar".
  */
+import { trimCopiedName } from '../basics/pasted-text.js'
 import { RefusedError } from '../errors.js'
 import { nameLengthLimit } from '../limits.js'
 
@@ -24,14 +25,6 @@ export const widestNameGrammar: NameGrammar = {
   lengthMin: 1,
   lengthMax: nameLengthLimit,
   separators: '-._',
-}
-
-/** Removes the surrounding spaces, invisible characters and leading `@` that come along when a name is copied. */
-export function trimCopiedName(text: string): string {
-  return text
-    .replace(/\p{Cf}/gu, '')
-    .trim()
-    .replace(/^@/, '')
 }
 
 /** Cleans up and lower-cases typed input, so that `@Bob` becomes `bob`. The result need not be a valid name. */

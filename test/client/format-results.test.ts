@@ -11,7 +11,6 @@ import {
   type MemberAnswer,
   type MemberView,
 } from '../../client/core/names/quorum-view.js'
-import { showDuration, showTime } from '../../client/core/show-time.js'
 import { quorumViewToJson } from '../../client/rpc/answers/name-data.js'
 import { listedNodeToJson } from '../../client/rpc/answers/node-data.js'
 import { toTerminalSafeJson } from '../../client/rpc/connection/plain-json.js'
@@ -19,6 +18,7 @@ import { toReportableFailure } from '../../client/rpc/failures.js'
 import { parseChatInput } from '../../client/tui/terminal/parse-input.js'
 import { sanitiseLine } from '../../client/tui/text/plain-text.js'
 import { formatLabelValueTable } from '../../client/tui/text/table.js'
+import { showDuration, showTime } from '../../proto/basics/show-time.js'
 import { verifyPresenceSignature } from '../../proto/members/presence.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { matches } from '../support/matches.js'

@@ -6,7 +6,7 @@ import {
   listHomes,
   newMessageId,
   openBrowserHome,
-  parseNewInvite,
+  parseEnteredInvite,
 } from '../../client/library/browser.js'
 import { openKeyValueStore } from '../../client/library/browser-storage.js'
 import { scryptCost } from '../support/cheap-home.js'
@@ -53,7 +53,7 @@ t.test('a browser home stays open when its Rookery closes', async (t) => {
 })
 
 t.test('an invite that is cut off is invalid input', async (t) => {
-  t.throws(() => parseNewInvite('rookery:12'), { code: 'invalid-input' })
+  t.throws(() => parseEnteredInvite('rookery:12'), { code: 'malformed' })
 })
 
 t.test('a key-value store takes its initial content only when it is created', async (t) => {

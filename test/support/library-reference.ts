@@ -22,19 +22,18 @@ export function makeLibraryReference(types: PackageTypes = packageTypes()): stri
     return types.exportsOf(found.source).filter(({ symbol }) => isOurs(symbol))
   }
   const [inNode, inPages] = [exportsOf('.'), exportsOf('./browser')]
+  const inHelpers = exportsOf('./helpers')
   const isIn = (all: readonly Export[]) => (one: Export) =>
     all.some(({ name, symbol }) => name === one.name && symbol === one.symbol)
   const inBoth = inNode.filter(isIn(inPages))
   const sections = [
     ['`rookery` and `rookery/browser`', inBoth],
     ['`rookery`', inNode.filter((one) => !isIn(inBoth)(one))],
+    ['`rookery/helpers` and `rookery/browser`', inHelpers.filter(isIn(inPages))],
     ['`rookery/browser`', inPages.filter((one) => !isIn(inBoth)(one))],
-    ['`rookery/helpers`', exportsOf('./helpers')],
+    ['`rookery/helpers`', inHelpers],
     ['`rookery/home`', exportsOf('./home')],
-    ['`rookery/polls`', exportsOf('./polls')],
-    ...['pictures', 'push', 'storage', 'words'].map(
-      (part) => [`\`rookery/browser/${part}\``, exportsOf(`./browser/${part}`)] as const,
-    ),
+    ['`rookery/browser/storage`', exportsOf('./browser/storage')],
     ['`rookery/testing`', exportsOf('./testing')],
     ['`rookery/node`', exportsOf('./node')],
   ] as const
@@ -118,12 +117,19 @@ function codeBlock(declaration: ts.Declaration): string {
 
 /** Returns the doc comment of a symbol, with its tags, as one paragraph. */
 function commentText(symbol: ts.Symbol, checker: ts.TypeChecker): string {
-  const tags = symbol.getJsDocTags(checker).map(({ name, text }) => {
-    const said = ts.displayPartsToString(text)
-    if (name === 'param') return `\`${said.replace(/^\S+/, (parameter) => `${parameter}\``)}`
-    return `${name === 'throws' ? 'Throws' : 'Returns'} ${said}`
-  })
+  const tags = symbol
+    .getJsDocTags(checker)
+    .map(({ name, text }) => tagText(name, ts.displayPartsToString(text)))
   const whole = [ts.displayPartsToString(symbol.getDocumentationComment(checker)), ...tags]
   const sentences = whole.map((one) => one.replace(/\s+/g, ' ').trim()).filter((one) => one !== '')
   return sentences.map((one) => (/[.:!?]$/.test(one) ? one : `${one}.`)).join(' ')
+}
+
+/** Returns a tag of a doc comment as a sentence. @throws Error for a tag that the reference cannot show */
+export function tagText(name: string, text: string): string {
+  if (name === 'param') return text.replace(/^\S+/, (parameter) => `\`${parameter}\``)
+  if (name === 'returns') return `Returns ${text}`
+  if (name === 'throws') return `Throws ${text}`
+  if (name === 'deprecated') return `**Deprecated.** ${text}`.replace(/\.\*\* $/, '**')
+  throw new Error(`The library reference cannot show the tag @${name}`)
 }

@@ -1,7 +1,9 @@
 /**
  * The `devices bring` command: transfers the message history to another device, and shows the progress on both devices.
  */
-import { ClientError, showDuration } from '../../library/helpers.js'
+
+import { showDuration } from '../../../proto/basics/show-time.js'
+import { ClientError } from '../../library/helpers.js'
 import { withUsageErrors } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'

@@ -6,7 +6,8 @@ import { createReadStream, type ReadStream } from 'node:fs'
 import { resolve } from 'node:path'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { countWithNoun } from '../../../proto/basics/count-with-noun.js'
-import { fingerprintOf, HomeError, showTime } from '../../library/helpers.js'
+import { showTime } from '../../../proto/basics/show-time.js'
+import { fingerprintOf, HomeError } from '../../library/helpers.js'
 import {
   assertNoHome,
   defaultHome,

@@ -1,5 +1,5 @@
 /** The `inbox` command: fetches messages, and shows the unread ones or the recent history. */
-import { ClientError, historyPageMax, normaliseName } from '../../library/helpers.js'
+import { ClientError, inputLimits, normaliseName } from '../../library/helpers.js'
 import { toReportableFailure, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
@@ -225,7 +225,7 @@ async function readLatestMessages(
   const found: Message[] = []
   let before = Number.MAX_SAFE_INTEGER
   while (found.length < wanted) {
-    const limit = Math.min(historyPageMax, wanted - found.length)
+    const limit = Math.min(inputLimits.historyPageMax, wanted - found.length)
     const { messages } = await ask('history', { conversation, before, limit })
     found.unshift(...messages)
     const [oldest] = messages
@@ -243,7 +243,7 @@ async function readUnreadMessages(
 ): Promise<readonly Message[]> {
   const found: Message[] = []
   while (found.length < wanted) {
-    const limit = Math.min(historyPageMax, wanted - found.length)
+    const limit = Math.min(inputLimits.historyPageMax, wanted - found.length)
     const last = found.at(-1)
     const after = last === undefined ? {} : { after: last.place }
     const { messages } = await ask('newMessages', { conversation, limit, ...after })

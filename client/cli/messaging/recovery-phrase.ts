@@ -1,5 +1,10 @@
 /** The `words` and `recover` commands: show the 24-word recovery phrase of a name, and recover a name from it. */
-import { HomeError, loadRecoveryWords, normaliseName } from '../../library/helpers.js'
+import {
+  checkRecoveryPhrase,
+  HomeError,
+  inputLimits,
+  normaliseName,
+} from '../../library/helpers.js'
 import { tryEachPassphraseReading } from '../../library/home.js'
 import { toReportableFailure, UsageError, withUsageErrors } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
@@ -143,20 +148,19 @@ async function readRecoveryInput(context: CommandContext): Promise<RecoveryInput
 
 /** Prompts for the phrase, any number of words per line. A line with an unknown word must be typed again. */
 async function promptForPhrase(context: CommandContext): Promise<string> {
-  const { findRecoveryPhraseProblem, recoveryPhraseLength, splitRecoveryPhrase } =
-    await loadRecoveryWords()
+  const { recoveryPhraseLength } = inputLimits
   context.feedback.show(`Type your ${recoveryPhraseLength} recovery words, on one or more lines.`)
-  let text = ''
-  for (let count = 0; count < recoveryPhraseLength; count = splitRecoveryPhrase(text).length) {
-    const longer = `${text} ${await askPerson(context, `From word ${count + 1}: `)}`
-    const fault = findRecoveryPhraseProblem(longer)
-    if (fault?.kind !== 'unknown') text = longer
+  let accepted: readonly string[] = []
+  while (accepted.length < recoveryPhraseLength) {
+    const line = await askPerson(context, `From word ${accepted.length + 1}: `)
+    const { words, problem } = await checkRecoveryPhrase([...accepted, line].join(' '))
+    if (problem?.kind !== 'unknown') accepted = words
     else
       context.feedback.show(
-        `'${fault.word}' is not a recovery word. Did you mean '${fault.nearest}'?`,
+        `'${problem.word}' is not a recovery word. Did you mean '${problem.nearest}'?`,
       )
   }
-  return text
+  return accepted.join(' ')
 }
 
 /**

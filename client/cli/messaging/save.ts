@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { renameSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { HomeError, historyPageMax, normaliseName } from '../../library/helpers.js'
+import { HomeError, inputLimits, normaliseName } from '../../library/helpers.js'
 import { UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
@@ -91,7 +91,8 @@ function resolveSaveDestination(
 }
 
 async function readHistoryPage({ ask }: HomeCalls, conversation: string, before: number) {
-  return (await ask('history', { conversation, before, limit: historyPageMax })).messages
+  return (await ask('history', { conversation, before, limit: inputLimits.historyPageMax }))
+    .messages
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Implements `send --file`. Each file is a message of its own, and the caption goes with the first. */
 import { existsSync } from 'node:fs'
 import { basename, resolve } from 'node:path'
-import { ClientError, captionLengthMax } from '../../library/helpers.js'
+import { ClientError, inputLimits } from '../../library/helpers.js'
 import { expandTilde } from '../../platform/files/folders.js'
 import { UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
@@ -40,8 +40,8 @@ export function resolveFilesToSend(
  * @throws ClientError `invalid-input`
  */
 export function assertCaptionLength(text: string): void {
-  if (text.length <= captionLengthMax) return
-  const errorMessage = `The caption is too long: ${text.length.toLocaleString('en')} characters, the limit with a file is ${captionLengthMax.toLocaleString('en')}.`
+  if (text.length <= inputLimits.captionLengthMax) return
+  const errorMessage = `The caption is too long: ${text.length.toLocaleString('en')} characters, the limit with a file is ${inputLimits.captionLengthMax.toLocaleString('en')}.`
   throw new ClientError('invalid-input', errorMessage)
 }
 

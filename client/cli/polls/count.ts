@@ -2,7 +2,6 @@
 import { resolve } from 'node:path'
 import { countWithNoun } from '../../../proto/basics/count-with-noun.js'
 import type { PollCount } from '../../library/index.js'
-import { mergePollFiles, pollScheme } from '../../library/offline-polls.js'
 import { expandTilde } from '../../platform/files/folders.js'
 import { readTextFile } from '../../platform/files/text-file.js'
 import { UsageError, withUsageErrors } from '../../rpc/failures.js'
@@ -35,7 +34,7 @@ export function countPollVotes(
   const target = save === undefined ? undefined : { path: pathOf(save), replace: force }
   if (target !== undefined) assertWritableTarget(target)
   const [link = '', ...others] = polls
-  if (!polls.some((one) => one.toLowerCase().includes(pollScheme))) {
+  if (!polls.some((one) => one.toLowerCase().includes('rookery-poll:'))) {
     return countVotesFromResultFiles(context, polls.map(pathOf), target)
   }
   if (others.length > 0) throw new UsageError('Give one link, or result files.')
@@ -55,6 +54,7 @@ async function countVotesFromResultFiles(
     readTextFile(path, { what: `The result file ${path}`, bytesMax: countFileBytesMax }),
   )
   context.feedback.doing('Verifying the ballots')
+  const { mergePollFiles } = await import('../../library/index.js')
   const merged = await withUsageErrors(() => mergePollFiles(texts)).finally(context.feedback.done)
   if (target !== undefined) await writeTextFile(target, merged.fileText())
   return printPollCount(context, merged.count, target?.path)

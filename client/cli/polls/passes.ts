@@ -1,6 +1,5 @@
 /** The `pass` commands. Each member can obtain one anonymous pass per day for a service, which learns no names. */
 import { resolve } from 'node:path'
-import { verifyPass } from '../../library/offline-polls.js'
 import { expandTilde } from '../../platform/files/folders.js'
 import { readTextFile } from '../../platform/files/text-file.js'
 import { withUsageErrors } from '../../rpc/failures.js'
@@ -75,6 +74,7 @@ export async function verifyPassOffline(
   { service, pass }: CheckPassOptions,
 ): Promise<ExitCode> {
   const text = readServiceFile(context, service)
+  const { verifyPass } = await import('../../library/index.js')
   const id = await withUsageErrors(() => verifyPass(text, pass))
   context.print({ ok: true, id }, [id])
   context.feedback.show(

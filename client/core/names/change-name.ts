@@ -4,6 +4,7 @@
  */
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
+import { showDuration, showTime } from '../../../proto/basics/show-time.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
 import { describeNameFault } from '../../../proto/names/names.js'
 import type { Registration } from '../../../proto/names/registration.js'
@@ -16,7 +17,6 @@ import { clockSkewMs, issuedAheadMsMax, signingAttemptsMax } from '../limits.js'
 import { timeAtNodeMs } from '../nodes/clock-skew.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import { isRefusedFor } from '../requests/failures.js'
-import { showDuration, showTime } from '../show-time.js'
 import {
   assertHasInvitation,
   deleteInvitationIfUsed,

@@ -2,10 +2,11 @@
  * Converts the local time to a node's time, so that timestamps which nodes check are right even if this computer's
  * clock is wrong.
  */
+
+import { showTime } from '../../../proto/basics/show-time.js'
 import { ClientError, shortAddress } from '../errors.js'
 import { clockSkewMaxMs } from '../limits.js'
 import type { Clock } from '../ports.js'
-import { showTime } from '../show-time.js'
 
 /** A node's address, and the offset that converts the local time to that node's time. */
 interface NodeClock {

@@ -1,4 +1,4 @@
-/** Display helpers: the title of a conversation, a duration in whole units, and the time to show for a message. */
+/** Display helpers: the title of a conversation and the time to show for a message. */
 import type { Conversation, Message } from '../../messaging/events.js'
 
 /** Returns the title under which a conversation is shown. */
@@ -8,26 +8,6 @@ export function displayTitleOf({
   key,
 }: Pick<Conversation, 'kind' | 'title' | 'key'>): string {
   return kind === 'pair' ? key.slice(1) : title
-}
-
-const units = [
-  ['week', 604_800_000],
-  ['day', 86_400_000],
-  ['hour', 3_600_000],
-  ['minute', 60_000],
-  ['second', 1_000],
-] as const
-
-/** Expresses a duration in the largest unit that divides it evenly. */
-export function toLargestWholeUnit(ms: number): {
-  readonly count: number
-  readonly unit: (typeof units)[number][0]
-} {
-  const [unit, unitMs] = units.find(([, length]) => ms >= length && ms % length === 0) ?? [
-    'second',
-    1_000,
-  ]
-  return { count: Math.round(ms / unitMs), unit }
 }
 
 /**

@@ -3,12 +3,12 @@
  * devices except this one.
  */
 import { bytesToHex, equalBytes, hexToBytes } from '../../../proto/basics/bytes.js'
+import { showTime } from '../../../proto/basics/show-time.js'
 import { isRotationBy, type Registration } from '../../../proto/names/registration.js'
 import { p256Signer, portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import type { CallOptions, Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import { hasPrivateKey } from '../../core/names/own-keys.js'
-import { showTime } from '../../core/show-time.js'
 import { saveFormerDevices } from '../../store/former-devices.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 import { lostDeviceAttemptsMax } from '../limits.js'

@@ -3,14 +3,13 @@
  * with the English word list of BIP39, and its last word includes a checksum. The key is not derived from the phrase,
  * so every name has a phrase, however old the name is.
  */
+
 import { entropyToMnemonic, mnemonicToEntropy } from '@scure/bip39'
 import { wordlist } from '@scure/bip39/wordlists/english.js'
 import { distance } from 'fastest-levenshtein'
+import { recoveryPhraseLength } from '../../../proto/limits.js'
 import { p256Signer } from '../../../proto/signatures/portable-signatures.js'
 import { ClientError } from '../../core/errors.js'
-
-/** The number of recovery words. */
-export const recoveryPhraseLength = 24
 
 /** The number of letters that identify a word. No two words of the list begin with the same four letters. */
 const uniquePrefixLength = 4

@@ -52,15 +52,6 @@ export function pictureSizeOf(content: Uint8Array): PictureSize | undefined {
   return pixels > 0 ? { type, pixels, frames: Math.max(1, found.frames) } : undefined
 }
 
-/**
- * Whether a picture may be decoded under a limit. An animation may have a quarter of the pixels, because a decoder holds several
- * frames at once, and 16 times the limit in all its frames together.
- */
-export function isWithinPixelLimit({ pixels, frames }: PictureSize, pixelsMax: number): boolean {
-  if (frames === 1) return pixels <= pixelsMax
-  return pixels <= pixelsMax / 4 && pixels * frames <= pixelsMax * 16
-}
-
 function growMeasurementToFit(found: Measurement, width: number, height: number): void {
   found.width = Math.max(found.width, width)
   found.height = Math.max(found.height, height)

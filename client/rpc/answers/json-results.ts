@@ -3,7 +3,7 @@
  * have the same fields.
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { showTime } from '../../library/helpers.js'
+import { showTime } from '../../../proto/basics/show-time.js'
 import type {
   Contact,
   Device,

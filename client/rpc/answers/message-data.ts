@@ -1,6 +1,6 @@
 /** Messages, conversations and join requests in the JSON form that programs receive. */
 import { base64 } from '@scure/base'
-import { showTime } from '../../library/helpers.js'
+import { showTime } from '../../../proto/basics/show-time.js'
 import type { Conversation, Joining, Message } from '../../library/index.js'
 
 export function messageToJson(message: Message) {

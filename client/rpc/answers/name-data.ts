@@ -1,11 +1,7 @@
 /** Certificates and lookup results in the JSON form that programs receive. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import {
-  fingerprintOf,
-  type ManifestChain,
-  type QuorumView,
-  showTime,
-} from '../../library/helpers.js'
+import { showTime } from '../../../proto/basics/show-time.js'
+import { fingerprintOf, type ManifestChain, type QuorumView } from '../../library/helpers.js'
 import type { Certificate, LookupResult, Verified } from '../../library/index.js'
 
 export function quorumViewToJson({ epoch, needed, agreeing, members }: QuorumView) {

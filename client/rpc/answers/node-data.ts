@@ -1,13 +1,13 @@
 /** The nodes of a federation in the JSON form that programs receive. */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
+import { showTime } from '../../../proto/basics/show-time.js'
 import {
-  type ListedNode,
   type ManifestChain,
   type Member,
   newestManifestOf,
   type Presence,
-  showTime,
 } from '../../library/helpers.js'
+import type { ListedNode } from '../../library/home.js'
 import type { Verified } from '../../library/index.js'
 
 export function presenceToJson(presence: Verified<Presence>) {

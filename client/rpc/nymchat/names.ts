@@ -2,7 +2,9 @@
  * Validates names at a nymCHAT server. Its rule is wider than Rookery's, and it is case-sensitive: `Bob` and `bob` are
  * two names.
  */
-import { nymchatFrameBytesMax, trimCopiedName } from '../../library/helpers.js'
+
+import { trimCopiedName } from '../../../proto/basics/pasted-text.js'
+import { inputLimits } from '../../library/helpers.js'
 import { UsageError } from '../failures.js'
 
 const nymchatNamePattern = /^[A-Za-z0-9_-]{1,64}$/
@@ -28,11 +30,11 @@ export function matchKnownName(typed: string, known: readonly string[]): string 
 }
 
 /**
- * Checks that a text fits into a nymCHAT frame, in which each byte is encoded as two characters.
+ * Checks that a text fits into a nymCHAT frame.
  * @throws UsageError
  */
 export function assertNymchatTextLength(text: string): void {
-  const bytesMax = nymchatFrameBytesMax / 2
+  const bytesMax = inputLimits.nymchatTextBytesMax
   if (Buffer.byteLength(text) <= bytesMax) return
   const [characters, most] = [[...text].length, bytesMax].map((n) => n.toLocaleString('en'))
   throw new UsageError(

@@ -1,7 +1,8 @@
 /** The JSON-RPC methods for an account at a nymCHAT server. docs/serve.md lists them. */
 import { setTimeout as pause } from 'node:timers/promises'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import { NymchatError, registrationErrors, showTime, toShowable } from '../../library/helpers.js'
+import { showTime } from '../../../proto/basics/show-time.js'
+import { NymchatError, registrationErrors, toShowable } from '../../library/helpers.js'
 import type {
   NymchatAccount,
   NymchatContact,

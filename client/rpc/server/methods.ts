@@ -3,7 +3,7 @@ import { bytesToHex, hexToBytes } from '../../../proto/basics/bytes.js'
 import {
   ClientError,
   fingerprintOf,
-  historyPageMax,
+  inputLimits,
   normaliseName,
   parseDeviceCode,
 } from '../../library/helpers.js'
@@ -268,7 +268,7 @@ export const requests = {
     {
       conversation: text,
       before: optionalParameter(position),
-      limit: optionalParameter(wholeNumberParameter(1, historyPageMax)),
+      limit: optionalParameter(wholeNumberParameter(1, inputLimits.historyPageMax)),
     },
     async ({ conversation, ...page }, { rookery }) => ({
       messages: (await rookery.history(conversation, page)).map(messageDataWithPosition),
@@ -279,7 +279,7 @@ export const requests = {
     {
       conversation: text,
       after: optionalParameter(position),
-      limit: optionalParameter(wholeNumberParameter(1, historyPageMax)),
+      limit: optionalParameter(wholeNumberParameter(1, inputLimits.historyPageMax)),
     },
     async ({ conversation, ...page }, { rookery }) => ({
       messages: (await rookery.newMessages(conversation, page)).map(messageDataWithPosition),

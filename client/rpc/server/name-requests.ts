@@ -3,11 +3,11 @@ import {
   assurances,
   ClientError,
   describeNameFault,
-  fetchFederationNodes,
   isTemporaryError,
   newestManifestOf,
   normaliseName,
 } from '../../library/helpers.js'
+import { fetchFederationNodes } from '../../library/home.js'
 import type { CallOptions, Rookery } from '../../library/index.js'
 import { settledHomeData } from '../answers/json-results.js'
 import { certificateToJson, lookupResultToJson } from '../answers/name-data.js'

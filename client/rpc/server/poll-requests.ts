@@ -1,8 +1,7 @@
 /** The methods for polls and for service passes. */
 import { resolve } from 'node:path'
 import { formatDayAsIsoDate, utcDayNumberOf } from '../../../proto/basics/days.js'
-import { ageDaysMax, choicesMax, passDaysMax } from '../../library/helpers.js'
-import { verifyPass } from '../../library/offline-polls.js'
+import { inputLimits } from '../../library/helpers.js'
 import { expandTilde } from '../../platform/files/folders.js'
 import { pollToJson } from '../answers/json-results.js'
 import { defineMethod } from './define-method.js'
@@ -23,7 +22,7 @@ const day: ParameterType<string> = {
   schema: { type: 'string', format: 'date' },
   take: (value) => (typeof value === 'string' && tryParseDayMs(value) ? value : undefined),
 }
-const ageDays = optionalParameter(wholeNumberParameter(0, ageDaysMax))
+const ageDays = optionalParameter(wholeNumberParameter(0, inputLimits.ageDaysMax))
 
 export const pollRequests = {
   'polls.checkAge': defineMethod({ ageDays, timeoutMs }, async (options, { rookery }) => {
@@ -51,7 +50,7 @@ export const pollRequests = {
   'polls.vote': defineMethod(
     {
       link: text,
-      choice: wholeNumberParameter(0, choicesMax - 1),
+      choice: wholeNumberParameter(0, inputLimits.choicesMax - 1),
       isNow: optionalParameter(yesOrNo),
       timeoutMs,
     },
@@ -72,7 +71,7 @@ export const pollRequests = {
   'passes.create': defineMethod(
     {
       what: text,
-      days: optionalParameter(wholeNumberParameter(1, passDaysMax)),
+      days: optionalParameter(wholeNumberParameter(1, inputLimits.passDaysMax)),
       ageDays,
       timeoutMs,
     },
@@ -89,7 +88,8 @@ export const pollRequests = {
       }),
     }),
   ),
-  'passes.check': defineMethod({ service: text, pass: text }, async ({ service, pass }) => ({
-    id: await verifyPass(service, pass),
-  })),
+  'passes.check': defineMethod({ service: text, pass: text }, async ({ service, pass }) => {
+    const { verifyPass } = await import('../../library/index.js')
+    return { id: await verifyPass(service, pass) }
+  }),
 }

@@ -2,7 +2,8 @@
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { truncateMiddle } from '../../../proto/basics/truncate.js'
-import { describeNodesFromCache, type KnownNode, newestManifestOf } from '../../library/helpers.js'
+import { newestManifestOf } from '../../library/helpers.js'
+import { describeNodesFromCache, type KnownNode } from '../../library/home.js'
 import type { CallOptions, Client } from '../../library/index.js'
 import { UsageError } from '../failures.js'
 import { nodeKeyDigitsMin } from '../limits.js'

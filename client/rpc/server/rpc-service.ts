@@ -1,9 +1,10 @@
 /** Serves all JSON-RPC methods to programs and commands, with the home that is open in this process. */
 import { resolve } from 'node:path'
-import { listNamesWithKeys, type OpenedHome, storedInviteAndMixnetOf } from '../../library/home.js'
+import { listNamesWithKeys, type OpenedHome } from '../../library/home.js'
 import type { Rookery } from '../../library/index.js'
 import { expandTilde } from '../../platform/files/folders.js'
 import type { RpcConnection } from '../connection/rpc-connection.js'
+import { storedInviteAndMixnetOf } from '../home-settings.js'
 import { type ConnectedNymchatAccount, registerNymchatMethods } from '../nymchat/service.js'
 import { processRequests } from './common-parameters.js'
 import { type HomeEvent, subscribeToHome } from './home-events.js'

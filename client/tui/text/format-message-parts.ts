@@ -1,6 +1,7 @@
 /** Formats the files, reactions and upload states of messages, for command output and for the terminal chat. */
 
-import { sanitiseFileName, showDuration } from '../../library/helpers.js'
+import { showDuration } from '../../../proto/basics/show-time.js'
+import { sanitiseFileName } from '../../library/helpers.js'
 import type { AttachedFile, FileProgress, Message, Reaction, Upload } from '../../library/index.js'
 
 /** The metadata of an attached file, whether it comes from the library or from a JSON-RPC result. */

@@ -1,10 +1,7 @@
 /** Messages and conversations as lines for people. */
-import {
-  type DeliveryProgress,
-  displayTitleOf,
-  shownAtMs,
-  showTime,
-} from '../../library/helpers.js'
+
+import { showTime } from '../../../proto/basics/show-time.js'
+import { type DeliveryProgress, displayTitleOf, shownAtMs } from '../../library/helpers.js'
 import type {
   Contact,
   Conversation,

@@ -1,6 +1,7 @@
 /** Parses and formats the lifetime of disappearing messages. */
+
+import { toLargestWholeUnit } from '../../../proto/basics/show-time.js'
 import { truncateMiddle } from '../../../proto/basics/truncate.js'
-import { toLargestWholeUnit } from '../../library/helpers.js'
 import { UsageError } from '../../rpc/failures.js'
 
 const hourMs = 3_600_000

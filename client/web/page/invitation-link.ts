@@ -3,7 +3,7 @@
  * invitation.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { ClientError, type FederationInvite, parseNewInvite } from '../../library/browser.js'
+import { type FederationInvite, parseEnteredInvite, RefusedError } from '../../library/browser.js'
 
 /** The reason why a link provides no code: it is truncated (`cut`) or belongs to another federation (`foreign`). */
 export type InvitationFault = 'cut' | 'foreign'
@@ -19,9 +19,9 @@ export function parseInvitationCodeOrFault(
   if (link === undefined) return {}
   let parsed: FederationInvite
   try {
-    parsed = parseNewInvite(link)
+    parsed = parseEnteredInvite(link)
   } catch (error) {
-    if (error instanceof ClientError) return { fault: 'cut' }
+    if (error instanceof RefusedError) return { fault: 'cut' }
     throw error
   }
   return equalBytes(parsed.federationId, federationId)

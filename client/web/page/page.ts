@@ -6,14 +6,14 @@ import { type Signal, signal } from '@preact/signals'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import {
   type BrowserHomeOptions,
-  extractInviteFromText,
   type FederationInvite,
   formatInvite,
   HomeError,
   homeLockName,
   openBrowserHome,
   type PageMixnet,
-  parseNewInvite,
+  parseEnteredInvite,
+  parseInvite,
   removeHome,
   restoreHome,
 } from '../../library/browser.js'
@@ -145,7 +145,7 @@ export class PageController {
    */
   async join(typed: string): Promise<void> {
     try {
-      this.#invite = withInvitationCode(route.value.invite, parseNewInvite(typed))
+      this.#invite = withInvitationCode(route.value.invite, parseEnteredInvite(typed))
     } catch {
       this.screen.value = { kind: 'uninvited', problem: translations.value.uninvited.wrong }
       return
@@ -239,8 +239,7 @@ export class PageController {
     const text = home.invite
     await home.close()
     const { id } = this.#federationInviteAndId()
-    if (text === undefined || bytesToHex(extractInviteFromText(text).federationId).startsWith(id))
-      return
+    if (text === undefined || bytesToHex(parseInvite(text).federationId).startsWith(id)) return
     throw new Error(translations.value.restoring.elsewhere)
   }
 

@@ -3,12 +3,7 @@
  * saved.
  */
 import { concatBytes } from '../../../proto/basics/bytes.js'
-import {
-  isWithinPixelLimit,
-  mediaTypeOf,
-  pictureLimits,
-  pictureSizeOf,
-} from '../../library/browser.js'
+import { inputLimits, mediaTypeOf, type PictureSize, pictureSizeOf } from '../../library/browser.js'
 import { largeFilePixelsMax, previewPixelsMax, smallFilePixelsMax } from './limits.js'
 
 const extensions: Readonly<Record<string, string>> = {
@@ -33,7 +28,7 @@ export function decodablePictureBlobOf(
   parts: readonly Uint8Array<ArrayBuffer>[],
 ): Blob | undefined {
   const content = concatBytes(...parts)
-  const isSmall = content.length <= pictureLimits.bytesMax
+  const isSmall = content.length <= inputLimits.smallPictureBytesMax
   return pictureBlobIfWithinLimit(content, isSmall ? smallFilePixelsMax : largeFilePixelsMax)
 }
 
@@ -46,6 +41,15 @@ function pictureBlobIfWithinLimit(content: Uint8Array, pixelsMax: number): Blob 
   const size = pictureSizeOf(content)
   if (size === undefined || !isWithinPixelLimit(size, pixelsMax)) return undefined
   return new Blob([new Uint8Array(content)], { type: size.type })
+}
+
+/**
+ * Whether a picture may be decoded under a limit. An animation may have a quarter of the pixels, because a decoder holds several
+ * frames at once, and 16 times the limit in all its frames together.
+ */
+function isWithinPixelLimit({ pixels, frames }: PictureSize, pixelsMax: number): boolean {
+  if (frames === 1) return pixels <= pixelsMax
+  return pixels <= pixelsMax / 4 && pixels * frames <= pixelsMax * 16
 }
 
 /**

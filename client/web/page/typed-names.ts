@@ -3,9 +3,9 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import {
   cleanTypedName,
   defaultNameGrammar,
-  extractInviteFromText,
   findNameFault,
   type NameGrammar,
+  parseInvite,
   widestNameGrammar,
 } from '../../library/browser.js'
 import { translations } from './i18n/translations.js'
@@ -61,7 +61,7 @@ export function isLinkToOtherFederation(typed: string, federationId: Uint8Array)
   const invite = findChatLink(typed)?.invite
   if (invite === undefined) return false
   try {
-    return !equalBytes(extractInviteFromText(invite).federationId, federationId)
+    return !equalBytes(parseInvite(invite).federationId, federationId)
   } catch {
     // The invite is truncated, so only the name in the link is used.
     return false

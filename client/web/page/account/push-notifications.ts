@@ -5,14 +5,16 @@
  */
 import { type Signal, signal } from '@preact/signals'
 import { equalBytes } from '../../../../proto/basics/bytes.js'
-import { type CallOptions, ClientError, type Rookery } from '../../../library/browser.js'
 import {
+  type CallOptions,
+  ClientError,
   type PushRegistration,
+  type Rookery,
   registerPush,
   renewPush,
   setPushRegistration,
   unregisterPush,
-} from '../../../library/browser-push.js'
+} from '../../../library/browser.js'
 import {
   pushHomeNodeTimeoutMs,
   pushRenewDelayMsMax,

@@ -1,3 +1,4 @@
+import type { RecoveryPhraseProblem } from '../../../library/browser.js'
 import {
   describeReason,
   type HistoryTrouble,
@@ -7,7 +8,6 @@ import {
   type Reason,
   type ReasonTranslations,
 } from '../../../library/browser.js'
-import type { RecoveryPhraseProblem } from '../../../library/browser-words.js'
 import type { Reminder } from '../account/backup-reminders.js'
 
 /** The name of the person who acted, or undefined for the user. */

@@ -1,6 +1,7 @@
 /** Formats times, durations and system messages in the active language. */
 import { computed, type ReadonlySignal } from '@preact/signals'
-import { type KeyChange, type Message, toLargestWholeUnit } from '../../../library/browser.js'
+import { toLargestWholeUnit } from '../../../../proto/basics/show-time.js'
+import type { KeyChange, Message } from '../../../library/browser.js'
 import { locale, translations } from '../i18n/translations.js'
 import { isSameDay, today } from '../today.js'
 

@@ -1,6 +1,7 @@
 /** The form that recovers a name from its recovery phrase, and makes this browser its only device. */
+
 import { useSignal } from '@preact/signals'
-import { ClientError } from '../../../library/browser.js'
+import { ClientError, checkRecoveryPhrase } from '../../../library/browser.js'
 import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
 import { parseTypedName, requirePossibleName } from '../typed-names.js'
@@ -24,11 +25,8 @@ export function RecoverNameForm({
   const text = useSignal('')
   const recover = async (typed: string) => {
     const name = requirePossibleName(parseTypedName(typed))
-    const { findRecoveryPhraseProblem: findWordsFault } = await import(
-      '../../../library/browser-words.js'
-    )
-    const fault = findWordsFault(text.value)
-    if (fault !== undefined) throw new Error(recovering.fault(fault))
+    const { problem } = await checkRecoveryPhrase(text.value)
+    if (problem !== undefined) throw new Error(recovering.fault(problem))
     const rookery = await account.waitForOnlineRookery()
     try {
       await rookery.recover(text.value, { name })

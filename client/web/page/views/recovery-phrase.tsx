@@ -1,6 +1,6 @@
 /** The dialogs that show the recovery phrase for writing down, and that ask for three of its words some days later. */
 import { useEffect, useState } from 'preact/hooks'
-import { recoveryPhraseLength, splitRecoveryPhrase } from '../../../library/browser-words.js'
+import { checkRecoveryPhrase, inputLimits } from '../../../library/browser.js'
 import { translations as said } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
 import { createSubmitHandler } from './form.js'
@@ -79,12 +79,14 @@ export function RecoveryPhraseCheck({
 }) {
   const { paper } = said.value
   const phrase = useRecoveryPhrase(session)
-  const [positions] = useState(() => pickRandomWordPositions(recoveryPhraseLength))
+  const [positions] = useState(() => pickRandomWordPositions(inputLimits.recoveryPhraseLength))
   const [wrong, setWrong] = useState<readonly number[]>([])
   const check = async (typed: Readonly<Record<string, string | undefined>>) => {
-    const isWrong = (position: number) =>
-      splitRecoveryPhrase(typed[position] ?? '')[0] !== phrase?.[position - 1]
-    const mismatches = positions.filter(isWrong)
+    const mismatches: number[] = []
+    for (const position of positions) {
+      const { words } = await checkRecoveryPhrase(typed[position] ?? '')
+      if (words[0] !== phrase?.[position - 1]) mismatches.push(position)
+    }
     setWrong(mismatches)
     if (mismatches.length > 0) return
     await session.reminders.recordPhraseCheckPassed()

@@ -4,12 +4,17 @@
  */
 import { useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
-import { ClientError, fileSizeMax, inputLimits } from '../../../library/browser.js'
-import { stripMetadata } from '../../../library/browser-pictures.js'
+import {
+  ClientError,
+  fileSizeMax,
+  inputLimits,
+  type ShrunkPicture,
+  shrinkPicture,
+  withoutMetadata,
+} from '../../../library/browser.js'
 import { isDiskFull } from '../account/disk-full.js'
 import { translations } from '../i18n/translations.js'
 import { sendablePictureTypeOf } from '../picture-types.js'
-import { type SmallerPicture, shrinkPictureWithPreview } from '../shrink-picture.js'
 import type { ComposerState } from './composer-state.js'
 import { FileIconNameAndSize } from './file-name.js'
 import { formatFileSize } from './format-sizes.js'
@@ -36,7 +41,7 @@ interface SendFileDialogProps {
 interface FileInspection {
   readonly isReadable: boolean
   /** The scaled-down picture. Undefined if the file is not a picture that the page can show. */
-  readonly picture: SmallerPicture | undefined
+  readonly picture: ShrunkPicture | undefined
   /** The file without its location, time and camera metadata. Undefined if the metadata cannot be removed. */
   readonly plain: Blob | undefined
   readonly type: string | undefined
@@ -144,7 +149,7 @@ async function inspectFile(file: File): Promise<FileInspection> {
   try {
     const type = sendablePictureTypeOf(new Uint8Array(await file.slice(0, headBytes).arrayBuffer()))
     // A file that looks like a picture but cannot be decoded is sent as an ordinary file.
-    const picture = type && (await shrinkPictureWithPreview(file).catch(() => undefined))
+    const picture = type && (await shrinkPicture(file).catch(() => undefined))
     const plain = await tryStripFileMetadata(file)
     return { isReadable: true, picture: picture || undefined, plain, type, freeBytes }
   } catch {
@@ -158,7 +163,7 @@ async function tryStripFileMetadata(file: File): Promise<Blob | undefined> {
   if (file.size > fileSizeMax) return file
   const content = new Uint8Array(await file.arrayBuffer())
   try {
-    return new Blob([new Uint8Array(stripMetadata(content))], { type: file.type })
+    return new Blob([new Uint8Array(await withoutMetadata(content))], { type: file.type })
   } catch (error) {
     if (error instanceof ClientError) return undefined
     throw error
@@ -184,7 +189,7 @@ function reasonFileCannotBeSent(
   if (mayLeakMetadata) return labels.mayTell
   if (size > fileSizeMax) return labels.tooLarge(formatFileSize(size), formatFileSize(fileSizeMax))
   if (spaceNeededFor(size) > freeBytes) return labels.noRoom
-  if (length > inputLimits.fileWordsLengthMax)
-    return talk.tooLong(length, inputLimits.fileWordsLengthMax)
+  if (length > inputLimits.captionLengthMax)
+    return talk.tooLong(length, inputLimits.captionLengthMax)
   return undefined
 }

@@ -2,33 +2,34 @@
  * Scales pictures down so that they arrive quickly. Redrawing also drops their metadata, such as location and camera.
  */
 
-import { type PictureLimits, pictureLimits } from '../../library/browser.js'
 import {
-  decodePicture,
+  type PictureLimits,
+  pictureLimits,
   previewLimits,
   renderWithinLimits,
   scaleDownToLongestSide,
-} from '../../library/browser-pictures.js'
+} from '../chats/picture-limits.js'
+import { decodePicture } from './decode-picture.js'
 
-export interface DrawnPicture {
+/** The result of `shrinkPicture`. */
+export interface ShrunkPicture {
   readonly content: Blob
   /** The width in pixels, after the picture's orientation has been applied. */
   readonly width: number
   readonly height: number
-}
-
-export interface SmallerPicture extends DrawnPicture {
-  /** A thumbnail that is small enough to be embedded in the message. */
+  /** A thumbnail that is small enough for the `preview` of `sendFile`. */
   readonly preview: Uint8Array
   /** The dimensions of the original picture. */
-  readonly original: Pick<DrawnPicture, 'width' | 'height'>
+  readonly original: { readonly width: number; readonly height: number }
 }
+
+type DrawnPicture = Pick<ShrunkPicture, 'content' | 'width' | 'height'>
 
 /**
  * Returns a scaled-down copy of a picture, with a preview.
  * @throws DOMException if the browser cannot decode the file as a picture.
  */
-export async function shrinkPictureWithPreview(file: Blob): Promise<SmallerPicture> {
+export async function shrinkPictureWithPreview(file: Blob): Promise<ShrunkPicture> {
   const bitmap = await decodePicture(file)
   try {
     const drawn = await drawWithinLimits(bitmap, pictureLimits)

@@ -1,20 +1,17 @@
 /**
- * The entry `rookery/browser/push`: Web Push for a closed page. One node stores the push address without learning whose it is, and the
+ * Web Push for a closed page. One node stores the push address without learning whose it is, and the
  * home nodes get only a number with which they ask that node to notify the browser.
  */
-import { type CallOptions, contextOf } from '../core/connect.js'
-import type { Context } from '../core/context.js'
-import { type Deadline, deadlineIn } from '../core/deadlines.js'
-import { timeoutMsDefault } from '../core/default-timeouts.js'
-import { ClientError } from '../core/errors.js'
-import { systemClock } from '../core/ports.js'
-import {
-  pushTargetOf,
-  registerPushAddress,
-  renewPushAddress,
-  withdrawPushAddress,
-} from '../messaging/mail/push-address.js'
-import type { Rookery } from './rookery.js'
+import { type CallOptions, contextOf } from '../../core/connect.js'
+import type { Context } from '../../core/context.js'
+import { type Deadline, deadlineIn } from '../../core/deadlines.js'
+import { timeoutMsDefault } from '../../core/default-timeouts.js'
+import { ClientError } from '../../core/errors.js'
+import { systemClock } from '../../core/ports.js'
+import type { Rookery } from '../rookery.js'
+
+/** Few users turn on push notifications, so the requests are loaded on first use. */
+const loadRequests = () => import('../../messaging/mail/push-address.js')
 
 /** A push address that a node has stored. The client keeps this record to use, renew and remove the address. */
 export interface PushRegistration {
@@ -41,6 +38,7 @@ export async function registerPush(
 ): Promise<PushRegistration | undefined> {
   const context = requireConnectedContext(rookery)
   const homes = (await rookery.login()).map(({ node }) => node)
+  const { registerPushAddress } = await loadRequests()
   return registerPushAddress(context, homes, subscribe, deadlineFromCallOptions(options))
 }
 
@@ -52,6 +50,7 @@ export async function setPushRegistration(
   rookery: Rookery,
   registration: PushRegistration | undefined,
 ): Promise<void> {
+  const { pushTargetOf } = await loadRequests()
   const messenger = await rookery.messenger()
   messenger.ringAt(registration && pushTargetOf(registration))
 }
@@ -67,6 +66,7 @@ export async function renewPush(
   registration: PushRegistration,
   options: CallOptions = {},
 ): Promise<boolean> {
+  const { renewPushAddress } = await loadRequests()
   return renewPushAddress(
     requireConnectedContext(rookery),
     registration,
@@ -80,6 +80,7 @@ export async function unregisterPush(
   registration: PushRegistration,
   options: CallOptions = {},
 ): Promise<void> {
+  const { withdrawPushAddress } = await loadRequests()
   await withdrawPushAddress(
     requireConnectedContext(rookery),
     registration,

@@ -1,0 +1,20 @@
+/** The public calls that prepare pictures for `sendFile` in a page. Each loads its code on first use. */
+import type { ShrunkPicture } from './shrink-picture.js'
+
+/**
+ * Scales a picture down so that recipients download it without being asked, and makes its preview. The result has no metadata.
+ * @throws DOMException if the browser cannot decode the file as a picture
+ */
+export async function shrinkPicture(file: Blob): Promise<ShrunkPicture> {
+  const { shrinkPictureWithPreview } = await import('./shrink-picture.js')
+  return shrinkPictureWithPreview(file)
+}
+
+/**
+ * Returns a file as `sendFile` would send it: a picture loses its metadata, such as the location, and other files are unchanged.
+ * @throws ClientError `invalid-input` if the metadata of a picture cannot be removed
+ */
+export async function withoutMetadata(content: Uint8Array): Promise<Uint8Array> {
+  const { stripMetadata } = await import('../../messaging/files/picture-details/strip-metadata.js')
+  return stripMetadata(content)
+}
