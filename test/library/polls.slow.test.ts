@@ -10,8 +10,8 @@ import {
   createInMemoryStorage,
   type HomeStorage,
 } from '../../client/library/homes/storage-location.js'
+import { copyHomeUnderNewKey } from '../../client/library/page/copy-home.js'
 import { openPageHome } from '../../client/library/page/home.js'
-import { copyPageHome } from '../../client/library/page/home-copy.js'
 import { countPollFile } from '../../client/library/polls/count-poll-file.js'
 import type { Poll, PollEvent } from '../../client/library/polls/polls.js'
 import { openHome } from '../../client/store/home.js'
@@ -364,7 +364,11 @@ t.test("a copy of a page's storage keeps its ballots", async (t) => {
   await ann.rookery.polls.vote(link, 1)
   await ann.rookery.close()
   await first.close()
-  await copyPageHome({ from, to, adopt: async () => {} })
+  await copyHomeUnderNewKey({
+    from: { home: from.name, passphrase },
+    to: { home: to.name, passphrase: to.passphrase, scryptCost },
+    onCopied: async () => {},
+  })
   const second = await openPageHome(to)
   const again = await open(second)
   matches(t, await again.rookery.polls.list(), [{ link, own: { state: 'waiting', choice: 1 } }])
