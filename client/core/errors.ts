@@ -98,7 +98,7 @@ export class ClientError extends Error {
   }
 
   /** The specific code and the parameters of `message`, for translating it. Rare errors have none. */
-  get reason(): Reason | undefined {
+  get translatable(): Reason | undefined {
     // An error that passes on a node's refusal or a stored reason was made from the text alone.
     return this.#reason ?? reasonFromEnglishText(this.message)
   }
@@ -109,7 +109,7 @@ export class ClientError extends Error {
  * `sentence` of a warning. Returns undefined if it has no code.
  */
 export function reasonOf(source: unknown): Reason | undefined {
-  if (source instanceof ClientError) return source.reason
+  if (source instanceof ClientError) return source.translatable
   const text = source instanceof Error ? source.message : source
   return typeof text === 'string' ? reasonFromEnglishText(text) : undefined
 }

@@ -53,7 +53,7 @@ t.test('an error carries its reason beside its code and its English message', as
 t.test('the reason of an error that was made from a text is recovered', async (t) => {
   const text = "'bob' is not registered."
   const reason = { code: 'name-not-registered', name: 'bob' }
-  t.strictSame(new ClientError('unknown-name', text).reason, reason)
+  t.strictSame(new ClientError('unknown-name', text).translatable, reason)
   t.strictSame(reasonOf(new RefusedError('unknown-name', text)), reason)
   t.equal(reasonOf(new ClientError('refused', 'The shelf is full.')), undefined)
   t.equal(reasonOf(undefined), undefined)

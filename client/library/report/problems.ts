@@ -68,10 +68,7 @@ function causeChainOf(error: unknown): readonly ErrorFields[] {
     if (typeof one !== 'object' || one === null) break
     const fields = one as ErrorFields
     chain.push(fields)
-    // The `reason` of a ClientError restates the error, and is no cause of it.
-    one =
-      fields.cause ??
-      (fields instanceof Error && fields.name === 'ClientError' ? undefined : fields.reason)
+    one = fields.cause ?? fields.reason
   }
   return chain
 }
