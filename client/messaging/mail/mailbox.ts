@@ -13,9 +13,10 @@ import {
 import { ClientError } from '../../core/errors.js'
 import { mostInformativeError } from '../../core/requests/failures.js'
 import { readDirectEnvelope } from './direct-envelope.js'
-import { HomeMailbox, type HomeMailboxDeps, type PushSetting } from './home-mailbox.js'
+import { HomeMailbox, type HomeMailboxDeps } from './home-mailbox.js'
 import { createIncomingEnvelopes, type EnvelopeOutcome } from './incoming-envelopes.js'
 import type { Mailbox, MailboxOptions, RecipientInfo } from './mail.js'
+import type { PushSetting } from './published-push-token.js'
 import {
   createRecipientDirectory,
   expectHomeNodes,

@@ -1,0 +1,269 @@
+/** Keeps this device logged in at one home node: logs in, renews the session, and backs off after failures. */
+import { retryDelayMs } from '../../../proto/basics/exponential-delay.js'
+import type { Signer } from '../../../proto/signatures/signatures.js'
+import type { Context } from '../../core/context.js'
+import {
+  backgroundDeadline,
+  type Deadline,
+  remainingMs,
+  resultWithinTimeout,
+} from '../../core/deadlines.js'
+import { ClientError } from '../../core/errors.js'
+import { findNewAddress } from '../../core/nodes/discover-members.js'
+import { isNodeUnresponsive, isRefusedFor } from '../../core/requests/failures.js'
+import { loginAtNode } from '../../core/requests/sessions.js'
+import type { FetchWaiters } from './fetch-waiters.js'
+import type { HomeState } from './mail.js'
+import {
+  type MailboxTimings,
+  sessionMsMax,
+  sessionMsMin,
+  sessionRenewalFraction,
+} from './timings.js'
+
+export interface HomeSessionDeps {
+  readonly context: Context
+  readonly name: string
+  readonly device: Signer
+  readonly timings: MailboxTimings
+  /** The calls that wait for a fetch. They shorten timeouts and pauses, and are rejected when the session fails. */
+  readonly waiters: FetchWaiters
+  readonly onChange: () => void
+}
+
+/** The work that runs in a session. */
+export interface SessionWork {
+  /** Called before each login request. */
+  onLoginAttempt(attempt: { readonly isAfterFailure: boolean }): void
+  /** @param waiting The number of envelopes that wait in the mailbox. */
+  onLoggedIn(waiting: number | undefined): void
+  /** Resolves when `renewAtMs` has come. A ClientError ends the session, which logs in again after a pause. */
+  runUntilRenewal(): Promise<void>
+  /** Called when a login or a session has failed. */
+  onFailure(): void
+  /** Called once after `close`, while the node still knows the session. */
+  onClosed(): Promise<void>
+}
+
+const never = Number.POSITIVE_INFINITY
+
+export class HomeSession {
+  readonly #node: Uint8Array
+  readonly #deps: HomeSessionDeps
+  readonly #work: SessionWork
+  readonly #stop = new AbortController()
+  #ended: Promise<void> | undefined
+  #state: HomeState
+  #renewAtMs = 0
+  #wake = () => {}
+  #failures = 0
+  /** When the home node stopped answering. */
+  #silentSinceMs: number | undefined
+  #addressLookupAtMs = -never
+
+  constructor(node: Uint8Array, deps: HomeSessionDeps, work: SessionWork) {
+    this.#node = node
+    this.#deps = deps
+    this.#work = work
+    this.#state = { node, state: 'connecting', reason: undefined }
+  }
+
+  get state(): HomeState {
+    return this.#state
+  }
+
+  /** The time of the next login, by the monotonic clock. */
+  get renewAtMs(): number {
+    return this.#renewAtMs
+  }
+
+  start(): void {
+    this.#ended = this.#runSessionsUntilClosed()
+    // `close` rethrows the error.
+    this.#ended.catch(() => {})
+  }
+
+  /**
+   * Ends the session and waits for its loop to stop.
+   * @throws any error that ended the loop, unless it is a ClientError
+   */
+  async close(): Promise<void> {
+    this.#stop.abort()
+    await this.#ended
+  }
+
+  /** @throws ClientError `closed` if `close` has been called */
+  assertOpen(): void {
+    if (this.#stop.signal.aborted) throw closedError()
+  }
+
+  /** Ends the current `sleepUnlessWoken`. */
+  wake(): void {
+    this.#wake()
+  }
+
+  /** Resets the backoff, because a request has shown that the session works. */
+  noteWorking(): void {
+    this.#failures = 0
+    this.#silentSinceMs = undefined
+  }
+
+  /**
+   * Records the remaining time that the node reports, which may be less than it promised at the login.
+   * @throws ClientError `refused` if the node has forgotten the session
+   */
+  noteRemainingSeconds(sessionSeconds: number): void {
+    if (sessionSeconds === 0) throw noSessionError()
+    const leftMs = Math.min(sessionMsMax, sessionSeconds * 1_000)
+    this.#renewAtMs = Math.min(this.#renewAtMs, this.#nowMs + leftMs * sessionRenewalFraction)
+  }
+
+  requestDeadline(timeoutMs = this.#deps.timings.requestMs): Deadline {
+    return backgroundDeadline(this.#deps.context.clock, timeoutMs, this.#stop.signal)
+  }
+
+  /**
+   * Returns a short deadline for a request that a live node answers at once, since a caller may be waiting and other
+   * home nodes may work. The timeout doubles with each failure, because the network may be slow.
+   */
+  shortDeadline(): Deadline {
+    const { context, timings } = this.#deps
+    const soonMs = remainingMs(context.federation.quickRequestDeadline(this.requestDeadline()))
+    return this.requestDeadline(Math.min(timings.requestMs, soonMs * 2 ** this.#failures))
+  }
+
+  /**
+   * Sleeps for `delayMs`, or until `wake` is called.
+   * @throws ClientError `aborted`
+   */
+  async sleepUnlessWoken(delayMs: number): Promise<void> {
+    const woken = new Promise<true>((resolve) => {
+      this.#wake = () => resolve(true)
+    })
+    const { clock } = this.#deps.context
+    await resultWithinTimeout(woken, delayMs, { clock, signal: this.#stop.signal })
+  }
+
+  get #nowMs(): number {
+    return this.#deps.context.clock.elapsedMs()
+  }
+
+  #setState(state: HomeState['state'], reason?: string): void {
+    if (this.#state.state === state && this.#state.reason === reason) return
+    this.#state = { node: this.#node, state, reason }
+    this.#deps.onChange()
+  }
+
+  async #runSessionsUntilClosed(): Promise<void> {
+    try {
+      for (;;) {
+        const failure = await this.#runSession()
+        if (failure !== undefined) await this.#backOff(failure)
+      }
+    } catch (error) {
+      this.#deps.waiters.failAll(error instanceof ClientError ? closedError() : error)
+      if (!(error instanceof ClientError)) {
+        this.#setState('refused', 'Something failed on this device.')
+        throw error
+      }
+    }
+    await this.#work.onClosed()
+  }
+
+  /** Logs in and works until the session is due for renewal. Returns the error that ended the session early, if any. */
+  async #runSession(): Promise<ClientError | undefined> {
+    try {
+      await this.#login()
+      await this.#work.runUntilRenewal()
+      return undefined
+    } catch (error) {
+      if (error instanceof ClientError && !isAbortedOrClosed(error)) return error
+      throw error
+    }
+  }
+
+  async #login(): Promise<void> {
+    const { context, name, device } = this.#deps
+    // The node may just be slower than the others. While no caller waits, a long timeout can find that out.
+    const isPatient = this.#failures > 0 && this.#deps.waiters.isEmpty
+    this.#deps.waiters.onLoginStarted(this.#nowMs, isPatient)
+    const { federation } = context
+    const deadline = this.shortDeadline()
+    if (federation.addressOf(this.#node) === undefined) {
+      await findNewAddress(federation, this.#node, deadline)
+    }
+    const { sessionSeconds, waiting } = await federation.withMemberNode(
+      { nodeKey: this.#node },
+      deadline,
+      (node, share) => {
+        this.#work.onLoginAttempt({ isAfterFailure: this.#failures > 0 })
+        return loginAtNode(context, node, name, device, share)
+      },
+      { isPatient },
+    )
+    const sessionMs = Math.min(sessionMsMax, sessionSeconds * 1_000)
+    this.#renewAtMs = this.#nowMs + Math.max(sessionMsMin, sessionMs * sessionRenewalFraction)
+    this.#work.onLoggedIn(waiting)
+    this.#deps.waiters.onLoginSucceeded()
+    this.#setState('live')
+  }
+
+  /** Waits before the next login, with exponential backoff. A call of `fetch` ends the wait. */
+  async #backOff(failure: ClientError): Promise<void> {
+    const { context, timings } = this.#deps
+    this.#work.onFailure()
+    const isForgotten = isRefusedFor(failure, 'no-session')
+    // The node has restarted, so the login is repeated at once. If it keeps forgetting the session, that counts as an
+    // ordinary failure.
+    if (isForgotten && this.#failures === 0) {
+      this.#failures += 1
+      this.#setState('connecting', failure.message)
+      return
+    }
+    const isRefused = failure.code === 'refused' || failure.code === 'misbehaviour'
+    this.#setState(isRefused ? 'refused' : 'unreachable', failure.message)
+    this.#deps.waiters.rejectAffectedWaiters(failure, this.#nowMs)
+    this.#silentSinceMs = isNodeUnresponsive(failure)
+      ? (this.#silentSinceMs ?? this.#nowMs)
+      : undefined
+    const isBrief = this.#nowMs < (this.#silentSinceMs ?? -never) + timings.briefMs
+    const longestMs = isBrief ? timings.briefBackoffMsMax : timings.backoffMsMax
+    const delayMs = retryDelayMs(this.#failures, { firstMs: timings.backoffMs, longestMs })
+    this.#failures += 1
+    if (
+      isNodeUnresponsive(failure) &&
+      this.#nowMs >= this.#addressLookupAtMs + timings.backoffMsMax
+    ) {
+      this.#addressLookupAtMs = this.#nowMs
+      await this.#refreshHomeNodeAddress()
+    }
+    const untilMs = this.#nowMs + delayMs * (0.8 + (0.4 * (context.random(1)[0] ?? 0)) / 255)
+    while (this.#nowMs < untilMs && this.#deps.waiters.isEmpty) {
+      await this.sleepUnlessWoken(untilMs - this.#nowMs)
+    }
+  }
+
+  /** Looks up the home node's address again, since it may have come back at another one. */
+  async #refreshHomeNodeAddress(): Promise<void> {
+    const { federation } = this.#deps.context
+    await findNewAddress(
+      federation,
+      this.#node,
+      federation.deadlineShareForNode(this.requestDeadline()),
+    )
+  }
+}
+
+function isAbortedOrClosed({ code }: ClientError): boolean {
+  return code === 'aborted' || code === 'closed'
+}
+
+function closedError(): ClientError {
+  return new ClientError('closed', 'The mailbox is closed.')
+}
+
+function noSessionError(): ClientError {
+  const sentence = 'The node has forgotten this session.'
+  const refusal = { code: 'no-session', sentence, retry: false, retryAfterMs: 0 } as const
+  return new ClientError('refused', sentence, { refusal })
+}
