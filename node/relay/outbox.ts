@@ -152,7 +152,6 @@ export class Outbox {
       // The new home node does not know that a device has fetched the message before, so keep that trace longer.
       const keptMs = row.was === 'fetched' ? this.#limits.expiredKeptMs : 0
       this.#replaceWithTrace(row, 'stored', row.expires_at_ms + keptMs)
-      this.#database.countWrittenOver(row.bytes)
       if (row.state === 'queued') this.#subtractFromQueuedCounters(row)
       this.#total.delivered += 1
     })
@@ -308,6 +307,7 @@ export class Outbox {
       until: roundUpToHour(expiresAtMs),
       key: row.state === 'queued' ? messageTraceKey(recipient, messageId) : messageId,
     })
+    this.#database.countWrittenOver(row.bytes)
   }
 
   #expire(row: FinishingRow, nowMs: number): void {

@@ -232,3 +232,22 @@ t.test('the outbox forgets the recipient once a home node has stored the message
   )
   t.equal(outbox.counts().queued, 0)
 })
+
+t.test('the outbox counts each envelope that it deletes against its transaction', async (t) => {
+  const { database } = openTestMailboxes(t)
+  const outbox = openOutbox(database, defaultOutboxLimits)
+  const counted = t.capture(database, 'countWrittenOver')
+  const position = () => outbox.nextUnexpiredMessage('bob', 0, startMs)?.place ?? 0
+  const endings = {
+    stored: () => outbox.stored(position()),
+    refused: () => outbox.giveUpOne(position(), startMs),
+    retired: () => outbox.expireAllForRecipient('bob', startMs),
+    overdue: () => outbox.expireOverdueAndPruneTraces(startMs + retentionMs),
+  }
+  for (const [name, end] of Object.entries(endings)) {
+    await outbox.enqueue(messageTo('bob'), startMs + retentionMs)
+    const { bytes } = outbox.counts()
+    await end()
+    t.strictSame(counted.args(), [[bytes]], name)
+  }
+})
