@@ -1,5 +1,7 @@
 /** Sanitises a transport's error reasons for logs and terminals, because a gateway may have written part of them. */
+
 import { senderTagToBytes } from '../../client/mixnet/address.js'
+import { truncateEnd } from '../../proto/basics/truncate.js'
 
 const reasonLengthMax = 300
 /** Matches base58 text, which may be a sender tag. Sender tags must never be logged, whatever a transport reports. */
@@ -15,5 +17,5 @@ export function sanitizeReason(reason: string): string {
     .trim()
     .replace(/\.$/, '')
   const untagged = line.replace(tagLike, (word) => (senderTagToBytes(word) ? '…' : word))
-  return untagged.length > reasonLengthMax ? `${untagged.slice(0, reasonLengthMax)}…` : untagged
+  return untagged.length > reasonLengthMax ? `${truncateEnd(untagged, reasonLengthMax)}…` : untagged
 }

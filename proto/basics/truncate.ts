@@ -1,4 +1,4 @@
-/** Shortens user input for error messages, keeping enough for the user to recognise it. */
+/** Shortens texts for previews and error messages. Lengths count UTF-16 units, and no character is cut in half. */
 
 const quotedLengthMax = 80
 const messageLengthMax = 2_000
@@ -21,4 +21,10 @@ export function truncateMiddle(text: string, lengthMax = quotedLengthMax): strin
   const endLength = Math.floor(lengthMax / 4)
   const begin = text.slice(0, lengthMax - endLength - 1)
   return `${begin}…${text.slice(-endLength)}`.replace(/\p{Surrogate}/gu, '')
+}
+
+/** Returns the beginning of a text. It is one unit shorter than `lengthMax` if the cut would split a surrogate pair. */
+export function truncateEnd(text: string, lengthMax: number): string {
+  const isInsidePair = (text.codePointAt(lengthMax - 1) ?? 0) > 0xffff
+  return text.slice(0, isInsidePair ? lengthMax - 1 : lengthMax)
 }

@@ -1,5 +1,6 @@
 /** The responses that nodes send to clients, including unsolicited pushes. See docs/protocol/requests.md, "Frames". */
 
+import { truncateEnd } from '../basics/truncate.js'
 import {
   decodeCanonical,
   encode,
@@ -396,5 +397,5 @@ export function toSendableRefusal(error: RefusedError): Refusal {
 function sanitiseRefusalMessage(sentence: string): string {
   const plain = sentence.replace(new RegExp(unsafeCharacters, 'gu'), '?')
   // Drop a trailing half of a surrogate pair. It is not valid text, so the receiver would refuse it.
-  return plain.slice(0, refusalMessageLengthMax).replace(/[\ud800-\udbff]$/, '')
+  return truncateEnd(plain, refusalMessageLengthMax)
 }

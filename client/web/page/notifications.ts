@@ -2,6 +2,7 @@
  * Shows browser notifications for messages that arrive while the page is hidden, and closes them once the messages are
  * read.
  */
+import { truncateEnd } from '../../../proto/basics/truncate.js'
 import type { Message } from '../../library/browser.js'
 import type { ChatListStore } from './account/chats.js'
 import { genericNotificationTag } from './account/push-to-pages.js'
@@ -37,7 +38,7 @@ export async function notifyOfMessageIfHidden(
   // The old notification is closed first. A replacement would be silent, because Safari does not support `renotify`.
   for (const former of (await registration?.getNotifications({ tag })) ?? []) former.close()
   const options: NotificationOptions = {
-    body: showsDetails ? messagePreviewText(message).slice(0, 200) : notification.text,
+    body: showsDetails ? truncateEnd(messagePreviewText(message), 200) : notification.text,
     icon: 'icon.svg',
     tag,
     data: showsDetails ? conversationHrefOf(conversation) : undefined,

@@ -5,6 +5,7 @@
 
 import type { Signal } from '@preact/signals'
 import { base64 } from '@scure/base'
+import { truncateEnd } from '../../../../proto/basics/truncate.js'
 import type { Message, RookeryEvent } from '../../../library/browser.js'
 import { type EncryptedLocalStorage, localStorageKeyOf } from './encrypted-local-storage.js'
 import { deletePageValue, pageValuesWithPrefix } from './page-store.js'
@@ -34,7 +35,7 @@ const replyTargetCodec: ValueCodec<ReplyTarget | undefined> = {
   format: (answered) => {
     if (answered === undefined) return ''
     const { id, direction, sender, text } = answered
-    return JSON.stringify({ id, direction, sender, text: text.slice(0, excerptLengthMax) })
+    return JSON.stringify({ id, direction, sender, text: truncateEnd(text, excerptLengthMax) })
   },
 }
 

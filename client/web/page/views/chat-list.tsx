@@ -1,6 +1,8 @@
 /** The sidebar: the list of conversations, the search, and the button for the settings. */
+
 import { useSignal } from '@preact/signals'
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks'
+import { truncateEnd } from '../../../../proto/basics/truncate.js'
 import {
   displayTitleOf,
   isAllowedTo,
@@ -228,7 +230,7 @@ function ChatListRow({
         </span>
       ) : (
         <span class="last">
-          <strong>{text.draft}</strong> {draft.slice(0, previewLength)}
+          <strong>{text.draft}</strong> {truncateEnd(draft, previewLength)}
         </span>
       )}
       <span class="signs">

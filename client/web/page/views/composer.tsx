@@ -1,6 +1,8 @@
 /** The input area for messages. Its draft survives a reload. */
+
 import { useSignal } from '@preact/signals'
 import { useLayoutEffect, useRef } from 'preact/hooks'
+import { truncateEnd } from '../../../../proto/basics/truncate.js'
 import { inputLimits } from '../../../library/browser.js'
 import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
@@ -151,7 +153,7 @@ function ReplyOrEditBar({ writing }: { readonly writing: ComposerState }) {
       <p class="answering" id="subject">
         <Icon name="edit" />
         <span>
-          <strong>{talk.editing}</strong> {changed.text.slice(0, excerptLength)}
+          <strong>{talk.editing}</strong> {truncateEnd(changed.text, excerptLength)}
         </span>
         <button
           type="button"
@@ -188,7 +190,7 @@ function ReplyOrEditBar({ writing }: { readonly writing: ComposerState }) {
         <p class="answering" id="subject">
           <span>
             {talk.replying(repliedTo.direction === 'out' ? undefined : repliedTo.sender)}:{' '}
-            {repliedTo.text.slice(0, excerptLength)}
+            {truncateEnd(repliedTo.text, excerptLength)}
           </span>
           <button
             type="button"

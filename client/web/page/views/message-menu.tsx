@@ -1,6 +1,8 @@
 /** The menu with all actions on a message. It is loaded when the user first opens it. */
+
 import { useSignal } from '@preact/signals'
 import { useRef } from 'preact/hooks'
+import { truncateEnd } from '../../../../proto/basics/truncate.js'
 import { type Message, readOpenPoll } from '../../../library/browser.js'
 import { translations } from '../i18n/translations.js'
 import { EmojiButtons } from './emoji-picker.js'
@@ -69,7 +71,7 @@ export function MessageMenu(props: MessageMenuProps) {
       {view.value === 'delete' && (
         <div class="question">
           <h2>{talk.deleteTitle}</h2>
-          <p class="reacted">{messagePreviewText(message).slice(0, excerptLength)}</p>
+          <p class="reacted">{truncateEnd(messagePreviewText(message), excerptLength)}</p>
           <p>{isOwn ? talk.deleteText : talk.deleteAsAdminText(message.sender)}</p>
           <p class="buttons">
             <button type="button" onClick={() => dialog.current?.close()}>

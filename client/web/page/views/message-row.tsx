@@ -1,6 +1,8 @@
 /** Renders one message, with its delivery state, edits and reactions. */
+
 import { useSignal } from '@preact/signals'
 import type { RefObject } from 'preact'
+import { truncateEnd } from '../../../../proto/basics/truncate.js'
 import {
   type EditedText,
   type Message,
@@ -189,7 +191,7 @@ function RepliedMessageQuote({
   return (
     <blockquote>
       <strong>{direction === 'out' ? translations.value.chats.you : sender}</strong>{' '}
-      {messagePreviewText(answered).slice(0, 200)}
+      {truncateEnd(messagePreviewText(answered), 200)}
     </blockquote>
   )
 }

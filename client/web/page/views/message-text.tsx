@@ -1,6 +1,8 @@
 /** Renders the text of a message: URLs become links, and a long text is collapsed. */
+
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import { truncateEnd } from '../../../../proto/basics/truncate.js'
 import { translations } from '../i18n/translations.js'
 import { findChatLink } from '../links.js'
 
@@ -37,9 +39,10 @@ function truncateForCollapsedView(text: string): string {
   const lines = text.split('\n')
   const few = lines.length > collapsedLines ? lines.slice(0, collapsedLines).join('\n') : text
   if (few.length <= collapsedLength) return few
-  // Drops the last character, which may be half of a surrogate pair, and then prefers to cut at a space.
-  const cut = [...few.slice(0, collapsedLength)].slice(0, -1).join('')
-  return cut.slice(0, Math.max(cut.lastIndexOf(' '), collapsedLength / 2))
+  // The text is cut at a space if its second half has one.
+  const cut = truncateEnd(few, collapsedLength)
+  const space = cut.lastIndexOf(' ')
+  return space < collapsedLength / 2 ? cut : cut.slice(0, space)
 }
 
 export function linkify(text: string): (string | JSX.Element)[] {

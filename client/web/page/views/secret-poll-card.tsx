@@ -1,6 +1,8 @@
 /** Renders a secret vote whose link is in a message: the question, the user's ballot, and finally the result. */
+
 import { useSignal } from '@preact/signals'
 import { useLayoutEffect, useRef } from 'preact/hooks'
+import { truncateEnd } from '../../../../proto/basics/truncate.js'
 import type { BallotWarning, OwnBallot, Poll, PollCount } from '../../../library/browser.js'
 import { pollTranslations } from '../i18n/poll-translations.js'
 import { translations } from '../i18n/translations.js'
@@ -213,5 +215,5 @@ function PollCountResult({ count, file }: { readonly count: PollCount; readonly 
 /** Derives a file name from the question, in any script, such as `where-shall-we-walk.json`. */
 function resultFileName(question: string): string {
   const letters = question.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['poll']
-  return `${letters.join('-').slice(0, 60)}.json`
+  return `${truncateEnd(letters.join('-'), 60)}.json`
 }
