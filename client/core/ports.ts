@@ -93,7 +93,7 @@ export interface Memory {
   dropDraft(name: string): Promise<void>
   /**
    * Returns the invitation that is stored until a name is registered with it. This applies only to federations that
-   * require invitations. If a store omits this method, the client cannot register with an invitation.
+   * require invitations. If a store omits this method or `saveInvitation`, the invitation is kept only until the program ends.
    */
   loadInvitation?(): Promise<KeptInvitation | undefined>
   /**

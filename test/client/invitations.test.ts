@@ -54,7 +54,9 @@ t.test('an invitation link registers exactly one name', async (t) => {
     message: /You need an invitation .* Ask a member/,
   })
   const link = await linkOf(0)
-  const ann = await enter(0, { invite: link })
+  // A program's own store need not have the methods for invitations.
+  const { loadInvitation: _load, saveInvitation: _save, ...memory } = createInMemoryStore()
+  const ann = await enter(0, { invite: link, memory })
   t.equal(await registered(ann, 'ann'), 'ann')
   await t.rejects(ann.register('second'), { code: 'not-invited' }, 'it is used up')
   const bob = await enter(1, { invite: link })

@@ -18,7 +18,7 @@ import type { Context } from '../context.js'
 import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
-import type { Memory } from '../ports.js'
+import type { KeptInvitation, Memory } from '../ports.js'
 import { isUnreachableError } from '../requests/failures.js'
 
 /**
@@ -27,6 +27,19 @@ import { isUnreachableError } from '../requests/failures.js'
  */
 const presentedMax = 2
 
+type InvitationStore = Required<Pick<Memory, 'loadInvitation' | 'saveInvitation'>>
+
+const inMemoryInvitations = new WeakMap<Memory, KeptInvitation | undefined>()
+
+/** Returns the store itself, or an in-memory substitute if a program's own store omits the optional methods. */
+function invitationStoreOf(memory: Memory): InvitationStore {
+  if (memory.loadInvitation && memory.saveInvitation) return memory as InvitationStore
+  return {
+    loadInvitation: async () => inMemoryInvitations.get(memory),
+    saveInvitation: async (invitation) => void inMemoryInvitations.set(memory, invitation),
+  }
+}
+
 /**
  * Stores an invitation code until a name is registered with it.
  * @param input The code, or a link that ends with it.
@@ -34,8 +47,8 @@ const presentedMax = 2
  */
 export async function storeInvitation(memory: Memory, input: string): Promise<void> {
   const code = extractInvitationCode(input)
-  const stored = await memory.loadInvitation?.()
-  if (stored?.code !== code) await memory.saveInvitation?.({ code, shown: [] })
+  const stored = await invitationStoreOf(memory).loadInvitation()
+  if (stored?.code !== code) await invitationStoreOf(memory).saveInvitation({ code, shown: [] })
 }
 
 function extractInvitationCode(input: string): string {
@@ -68,7 +81,7 @@ export function needsInvitation(
  * @throws ClientError `not-invited`
  */
 export async function assertHasInvitation({ memory }: Pick<Context, 'memory'>): Promise<void> {
-  if ((await memory.loadInvitation?.()) === undefined) throw notInvitedError()
+  if ((await invitationStoreOf(memory).loadInvitation()) === undefined) throw notInvitedError()
 }
 
 function notInvitedError(): ClientError {
@@ -90,7 +103,7 @@ export async function obtainVoucher(
   deadline: Deadline,
 ): Promise<Voucher> {
   const { memory, federation } = context
-  const stored = await memory.loadInvitation?.()
+  const stored = await invitationStoreOf(memory).loadInvitation()
   const parsed = stored && parseInvitationCode(stored.code)
   if (stored === undefined || parsed === undefined) throw notInvitedError()
   // Mirrors issue no vouchers, and older mirrors do not understand them.
@@ -103,7 +116,7 @@ export async function obtainVoucher(
     throw new ClientError('not-invited', { code: 'invitation-of-other-federation' })
   }
   const before = stored.shown.filter(({ id }) => !equalBytes(id, draft.id))
-  await memory.saveInvitation?.({
+  await invitationStoreOf(memory).saveInvitation({
     code: stored.code,
     shown: [draft, ...before].slice(0, presentedMax),
   })
@@ -159,7 +172,7 @@ export async function deleteInvitationIfUsed(
   { memory }: Context,
   { registration }: Certificate,
 ): Promise<void> {
-  const stored = await memory.loadInvitation?.()
+  const stored = await invitationStoreOf(memory).loadInvitation()
   const isUsed = stored?.shown.some(({ id }) => equalBytes(id, registration.id))
-  if (isUsed) await memory.saveInvitation?.(undefined)
+  if (isUsed) await invitationStoreOf(memory).saveInvitation(undefined)
 }
