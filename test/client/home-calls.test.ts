@@ -124,6 +124,7 @@ t.test('device commands work locally and through another process', async (t) => 
 
       const listed = await phone.run('devices', 'list', 'ann', '--json')
       matches(t, JSON.parse(listed.stdout).devices, [{ isHere: false }, { key, isHere: true }])
+      matches(t, await phone.run('whoami'), { stdout: /ann: held/ })
       // On a busy machine a second node is asked as well.
       const asked = new Set(listed.asked.map(({ kind }) => kind))
       t.strictSame([...asked], ['hello', 'lookup'], 'it only looks the name up')
@@ -137,6 +138,7 @@ t.test('device commands work locally and through another process', async (t) => 
       matches(t, await run('devices', 'remove', '2'), { exitCode: 0, stdout: /Device removed/ })
       matches(t, await run('devices', 'remove', code), { exitCode: 2, stderr: /no such device/ })
       matches(t, await phone.run('devices', 'lost'), { exitCode: 4, stderr: /backup/ })
+      matches(t, await phone.run('whoami'), { stdout: /ann: lost/ })
       const lost = await run('devices', 'lost', '--json')
       matches(t, JSON.parse(lost.stdout), { name: 'ann', changed: true, devices: { length: 1 } })
       t.match(lost.stderr, /'ann' can receive messages now/)

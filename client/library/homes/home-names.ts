@@ -26,9 +26,9 @@ export async function findRequestedDeviceCode(
 
 /**
  * The status of a name, according to the newest certificate that this home has seen:
- * - `held`: a key of this home owns the name.
- * - `lost`: another key owns it.
- * - `retired`: this home has given it up.
+ * - `held`: a key of this home owns the name, or is one of its devices.
+ * - `lost`: another key owns it, and it lists no device of this home.
+ * - `retired`: its user has given it up.
  * - `under way`: a registration was signed, and its outcome is unknown.
  * - `unused`: a key was created, but nothing was signed with it.
  */
@@ -37,7 +37,7 @@ type NameStatus = 'held' | 'lost' | 'retired' | 'under way' | 'unused'
 /** The state of one name of a home. */
 export interface NameState {
   readonly name: string
-  /** `held` by a key of this home, `lost` to another key, `retired`, `under way` (signed, with unknown outcome) or `unused`. */
+  /** `held` by this home as its owner or as one of its devices, `lost` to another key, `retired`, `under way` (signed, with unknown outcome) or `unused`. */
   readonly status: NameStatus
   /** The fingerprint of the owner key. */
   readonly fingerprint: string | undefined
@@ -69,8 +69,11 @@ async function loadNameState(
 
   function deriveNameStatus(): NameStatus {
     if (registration === undefined) return draft === undefined ? 'unused' : 'under way'
-    if (!isHere(registration.ownerKey)) return 'lost'
-    return registration.action === 'retire' ? 'retired' : 'held'
+    const isOwner = isHere(registration.ownerKey)
+    if (registration.action !== 'retire') return isOwner || device !== undefined ? 'held' : 'lost'
+    const wasOwner = keys.some((key) => key.name === name && key.purpose === 'owner')
+    // A linked device never had the owner key, so its absence does not mean that the name was taken over.
+    return isOwner || !wasOwner ? 'retired' : 'lost'
   }
 }
 
