@@ -110,8 +110,20 @@ export interface HistoryOptions {
 export function createSendMethods(deps: MessengerDeps, retryHomeNodes: () => void) {
   const findAlreadySent = async (conversation: string, { id }: MessageInput) => {
     if (id === undefined) return undefined
-    const key = messageKeyOf(conversation, deps.name, id)
-    return deps.transactions.step((transaction) => transaction.get('history', key))
+    return deps.transactions.step(async (transaction) => {
+      // A successor may have replaced the group since the first call, so the groups that it continues are searched too.
+      const predecessors = transaction
+        .list('conversations')
+        .filter(
+          ({ key, continuedIn }) =>
+            continuedIn && latestSuccessorKeyOf(transaction, key) === conversation,
+        )
+      for (const key of [conversation, ...predecessors.map((row) => row.key)]) {
+        const row = await transaction.get('history', messageKeyOf(key, deps.name, id))
+        if (row !== undefined) return row
+      }
+      return undefined
+    })
   }
   return {
     async send(to: string, text: string, options: WriteOptions = {}): Promise<Message> {

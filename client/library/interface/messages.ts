@@ -15,8 +15,9 @@ export interface SendOptions extends CallOptions {
   /** The `id` of the message that this one replies to. */
   readonly replyTo?: string
   /**
-   * The `id` of the new message, from `newMessageId`. A second call with the same id in the same conversation sends nothing more, so
-   * a program can repeat a call whose outcome it does not know. The id is random when absent.
+   * The `id` of the new message, from `newMessageId`. A second call with the same id in the same conversation, or in a group that has
+   * replaced it, sends nothing more, so a program can repeat a call whose outcome it does not know.
+   * The id is random when absent.
    */
   readonly id?: string
 }

@@ -54,6 +54,21 @@ t.test('a group outlives the name of its creator', async (t) => {
   t.strictSame(membersAt(carol), ['bob', 'dave'])
 })
 
+t.test('a send that is repeated after the group has moved writes no second message', async (t) => {
+  const { clock, office, alice, bob, carol, key, current } = await walks(t, 5032)
+  const options = { id: 'ab'.repeat(16) }
+  const first = await bob.messenger.sendGroup(key, 'Once', options)
+  alice.kill()
+  office.forget('alice')
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(120_000)
+  t.not(current(bob), key)
+  t.equal((await bob.messenger.sendGroup(current(bob), 'Once', options)).key, first.key)
+  await clock.pass(120_000)
+  const texts = [...(await carol.texts(key)), ...(await carol.texts(current(carol)))]
+  t.equal(texts.filter((text) => text === 'Once').length, 1)
+})
+
 t.test('recreate leaves out a retired name', async (t) => {
   const { office, alice, bob, key } = await walks(t, 5033)
   alice.kill()
