@@ -2,6 +2,7 @@
  * Assembles a Rookery from its storage and its client, both in Node.js and in browsers. rookery.ts documents the
  * methods.
  */
+
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { CallOptions } from '../core/connect.js'
 import { ClientError } from '../core/errors.js'
@@ -23,6 +24,7 @@ import { createHomeNodesApi } from './home-nodes/home-nodes.js'
 import { isTemporaryError, waitForHomeNodes } from './home-nodes/wait-for-home-nodes.js'
 import type { IncomingMessage } from './interface/messages.js'
 import { ActiveName, type ActiveNameDeps } from './messenger/active-name.js'
+import { withMessengerWithin } from './messenger/call-limits.js'
 import { fetchAllWaiting } from './messenger/fetch-all.js'
 import type { YieldedMessage } from './messenger/incoming-queue.js'
 import { listNamesWithUsableKey } from './messenger/own-names.js'
@@ -84,17 +86,19 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     get homes() {
       return activeName.openMessenger?.homes ?? []
     },
-    async login(call) {
-      return waitForHomeNodes(await messenger(), activeName.waitLimitsFor(call))
-    },
+    login: (call) =>
+      withMessengerWithin(messenger, { signal: call?.signal }, (opened) =>
+        waitForHomeNodes(opened, activeName.waitLimitsFor(call)),
+      ),
     async start() {
       await messenger()
     },
     requestCopies: async () => (await messenger()).attend(),
     flush: async () => (await messenger()).hurry(0),
-    async fetch({ signal = activeName.signal } = {}) {
-      return fetchAllWaiting(await messenger(), { signal, onProgress: () => {} })
-    },
+    fetch: ({ signal } = {}) =>
+      withMessengerWithin(messenger, { signal }, (opened) =>
+        fetchAllWaiting(opened, { signal: signal ?? activeName.signal, onProgress: () => {} }),
+      ),
     unsent: async () => (await activeName.getOrOpenMessaging()).pending.untried,
     async register(text, call = {}) {
       const name = normaliseName(text)

@@ -1,5 +1,6 @@
 /** Implements the methods of a `Messenger`, which `messenger.ts` documents. */
 
+import { backgroundDeadline } from '../core/deadlines.js'
 import { ClientError } from '../core/errors.js'
 import {
   acceptContactKeyChange,
@@ -240,9 +241,11 @@ export function createContactMethods(deps: MessengerDeps) {
   return {
     accept: (name: string) => acceptContactKeyChange(deps, name),
     safetyNumber: (name: string) => safetyNumberWith(deps, name),
-    async checkContact(typed: string) {
+    async checkContact(typed: string, timeoutMs = 0) {
       const name = normaliseTypedName(typed)
-      await deps.nameCache.lookUpAndNotify(name, newRequestDeadline(deps), { isFresh: true })
+      const { clock, timings, signal } = deps
+      const deadline = backgroundDeadline(clock, Math.max(timeoutMs, timings.callTimeoutMs), signal)
+      await deps.nameCache.lookUpAndNotify(name, deadline, { isFresh: true })
       const row = deps.transactions.find('contacts', name)
       return row && contactFromRow(row)
     },

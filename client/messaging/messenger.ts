@@ -188,9 +188,10 @@ export interface Messenger extends HasTransfers {
   hurry(withinMs?: number): Promise<void>
   /**
    * Looks up the newest registration of a contact, and returns the updated contact.
+   * @param timeoutMs Gives the lookup more time than the messenger's other requests have.
    * @throws ClientError the errors of node requests
    */
-  checkContact(name: string): Promise<Contact | undefined>
+  checkContact(name: string, timeoutMs?: number): Promise<Contact | undefined>
   /** Accepts a message request: a conversation that a stranger has started. */
   acceptRequest(conversation: string): Promise<void>
   /** Deletes a message request and its messages. If the stranger writes again, that is a new request. */

@@ -1,10 +1,12 @@
 /** Implements `rookery.contacts`. */
+
 import { ClientError } from '../../core/errors.js'
 import { normaliseName } from '../../core/names/lookup.js'
 import { findLookAlikeContacts } from '../../messaging/contacts/look-alikes.js'
 import type { Contact } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
 import type { Contacts } from '../interface/contacts.js'
+import { withMessengerWithin } from '../messenger/call-limits.js'
 
 /**
  * @param readOnlyMessenger Returns a messenger for read-only calls, which works even if the name does not list this
@@ -16,9 +18,12 @@ export function createContactsApi(
 ): Contacts {
   return {
     list: async () => (await readOnlyMessenger()).contacts(),
-    async check(text) {
+    async check(text, call = {}) {
       const name = normaliseName(text)
-      return (await (await messenger()).checkContact(name)) ?? throwUnknownContact(name)
+      const contact = await withMessengerWithin(messenger, call, (opened) =>
+        opened.checkContact(name, call.timeoutMs),
+      )
+      return contact ?? throwUnknownContact(name)
     },
     lookAlikes: async (name) =>
       findLookAlikeContacts(await readOnlyMessenger(), normaliseName(name)),

@@ -1,4 +1,5 @@
 /** Implements `rookery.groups`. */
+
 import type { CallOptions } from '../../core/connect.js'
 import { throwIfAborted } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
@@ -6,6 +7,7 @@ import { normaliseName } from '../../core/names/lookup.js'
 import type { Conversation } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
 import type { Groups } from '../interface/groups.js'
+import { withMessengerWithin } from '../messenger/call-limits.js'
 import type { WaitLimits } from '../messenger/wait-for-condition.js'
 import { changeGroupAndWait } from './group-changes.js'
 import { createGroupLinksApi } from './group-links.js'
@@ -31,13 +33,14 @@ export function createGroupsApi({
     call: CallOptions | undefined,
     change: (activeMessenger: Messenger) => Promise<(group: Conversation) => boolean>,
   ): Promise<Conversation> {
-    const activeMessenger = await messenger()
-    if (
-      await changeGroupAndWait(activeMessenger, key, untilOf(call), () => change(activeMessenger))
-    )
-      return requireGroup(activeMessenger, activeMessenger.currentGroup(key))
-    throwIfAborted(call?.signal)
-    throw new ClientError('timeout', 'The change is not confirmed yet. Rookery keeps trying.')
+    // The timeout limits only the wait for the confirmation, because its error promises that the change continues.
+    return withMessengerWithin(messenger, { signal: call?.signal }, async (activeMessenger) => {
+      const request = () => change(activeMessenger)
+      if (await changeGroupAndWait(activeMessenger, key, untilOf(call), request))
+        return requireGroup(activeMessenger, activeMessenger.currentGroup(key))
+      throwIfAborted(call?.signal)
+      throw new ClientError('timeout', 'The change is not confirmed yet. Rookery keeps trying.')
+    })
   }
 
   return {
@@ -97,11 +100,11 @@ export function createGroupsApi({
     },
     // Unlike the other changes, this one is not redirected to a group that has replaced this one: the user may be
     // leaving the old group only to tidy up.
-    async leave(key) {
-      const activeMessenger = await messenger()
-      await activeMessenger.leave(key)
-      return requireGroup(activeMessenger, key)
-    },
+    leave: (key, call = {}) =>
+      withMessengerWithin(messenger, call, async (activeMessenger) => {
+        await activeMessenger.leave(key)
+        return requireGroup(activeMessenger, key)
+      }),
     async accept(key) {
       const activeMessenger = await messenger()
       await activeMessenger.acceptRequest(key)

@@ -118,7 +118,7 @@ export class MessageSender {
     const { timeoutMs } = this.#activeName.waitLimitsFor(call)
     const waitOptions = { clock: systemClock, signal: call.signal }
     try {
-      await resultWithinTimeout(messenger.checkContact(name), timeoutMs, waitOptions)
+      await resultWithinTimeout(messenger.checkContact(name, timeoutMs), timeoutMs, waitOptions)
     } catch (error) {
       const isPending = error instanceof ClientError && error.code === 'pending'
       if (!isPending && !isUnreachableError(error)) throw error

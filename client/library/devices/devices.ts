@@ -1,6 +1,7 @@
 /**
  * Implements `rookery.devices`: lists, adds and removes the devices of a name, and lets this home become one of them.
  */
+
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { keysAllowedToLogIn, type Registration } from '../../../proto/names/registration.js'
 import { sleep, throwIfAborted } from '../../core/deadlines.js'
@@ -13,6 +14,7 @@ import type { ChangeOptions, Device, Devices } from '../interface/devices.js'
 import { deviceCheckDelayMsMax, deviceCheckDelayMsMin } from '../limits.js'
 import type { EventListenerSet } from '../listeners.js'
 import type { ActiveName } from '../messenger/active-name.js'
+import { withMessengerWithin } from '../messenger/call-limits.js'
 import { parseDeviceCode } from './device-code.js'
 import {
   ensureDeviceKeyAndGetCode,
@@ -57,12 +59,15 @@ export function createDevicesApi({
     const updated = await activeName.requireClient().update(name, { ...call, devices })
     const { registration } = updated.certificate
     onRegistered?.(registration, updated.changed)
-    return syncAndListDevices(registration)
+    return syncAndListDevices(registration, call.signal)
   }
 
-  async function syncAndListDevices(registration: Registration): Promise<readonly Device[]> {
+  async function syncAndListDevices(
+    registration: Registration,
+    signal: AbortSignal | undefined,
+  ): Promise<readonly Device[]> {
     // The conversations of another name are updated when that name is active.
-    if (activeName.name === registration.name) await syncDevicesInConversations()
+    if (activeName.name === registration.name) await syncDevicesInConversations(signal)
     return devicesInRegistration(registration, await keys.list())
   }
 
@@ -70,11 +75,11 @@ export function createDevicesApi({
    * Updates the conversations to the new list of devices. A failure is only a warning, because the registration has
    * already changed.
    */
-  async function syncDevicesInConversations(): Promise<void> {
+  async function syncDevicesInConversations(signal: AbortSignal | undefined): Promise<void> {
     try {
-      const messenger = await activeName.getOrOpenMessenger()
+      const open = () => activeName.getOrOpenMessenger()
       // Needed without conversations, too: the next one would start from the cached list of devices.
-      await messenger.syncDevices()
+      await withMessengerWithin(open, { signal }, (messenger) => messenger.syncDevices())
     } catch (error) {
       if (!(error instanceof ClientError)) throw error
       const sentence = `Your conversations were not updated yet: ${error.message}`
@@ -174,7 +179,7 @@ export function createDevicesApi({
       const registration = await dropOtherDevices(storage, client, name, call, current)
       activeName.activateIfNoneActive(name)
       onRegistered?.(registration, true)
-      return syncAndListDevices(registration)
+      return syncAndListDevices(registration, call.signal)
     },
     toBring: async () =>
       (await (await activeName.messagingForReading()).history()).estimateTransferSize(),

@@ -9,6 +9,7 @@ import type { HomeState } from '../../messaging/mail/mail.js'
 import { lookUpOwnedRegistration, lookUpRegistration } from '../devices/registrations.js'
 import type { HomeNodeChoice, HomeNodes, LeavingOptions } from '../interface/home-nodes.js'
 import type { ActiveName } from '../messenger/active-name.js'
+import { withMessengerWithin } from '../messenger/call-limits.js'
 import { fetchAllWaiting } from '../messenger/fetch-all.js'
 import {
   assertCanAddHomeNodes,
@@ -78,10 +79,12 @@ export function createHomeNodesApi(activeName: ActiveName, keys: Keys): HomeNode
     call: CallOptions,
   ): Promise<readonly HomeState[]> {
     try {
-      const messenger = await activeName.getOrOpenMessenger()
-      const isKnown = messenger.homes.every(({ node }) => includesNodeKey(nodes, node))
-      if (!isKnown || messenger.homes.length !== nodes.length) await messenger.syncHomes()
-      return await waitForHomeNodes(messenger, activeName.waitLimitsFor(call))
+      const open = () => activeName.getOrOpenMessenger()
+      return await withMessengerWithin(open, { signal: call.signal }, async (messenger) => {
+        const isKnown = messenger.homes.every(({ node }) => includesNodeKey(nodes, node))
+        if (!isKnown || messenger.homes.length !== nodes.length) await messenger.syncHomes()
+        return waitForHomeNodes(messenger, activeName.waitLimitsFor(call))
+      })
     } catch (error) {
       if (isTemporaryError(error)) return activeName.openMessenger?.homes ?? []
       throw error

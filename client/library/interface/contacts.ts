@@ -11,7 +11,7 @@ export interface Contacts {
   list(): Promise<readonly Contact[]>
   /**
    * Looks up the current registration of a contact, and returns the updated contact.
-   * @throws ClientError `unknown-name`
+   * @throws ClientError `unknown-name`, `timeout`, `aborted`
    */
   check(name: string, options?: CallOptions): Promise<Contact>
   /**

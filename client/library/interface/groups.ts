@@ -52,6 +52,10 @@ export interface Groups {
    */
   changeRoles(group: string, change?: RoleChange, options?: CallOptions): Promise<Conversation>
   rename(group: string, title: string, options?: CallOptions): Promise<Conversation>
+  /**
+   * Leaves a group. It resolves when this device has saved that, and the other members are told in the background.
+   * @throws ClientError `unknown-name`, `timeout`, `aborted`
+   */
   leave(group: string, options?: CallOptions): Promise<Conversation>
   /** Accepts a stranger's invitation to a group. Sending a message to the group also accepts it. */
   accept(group: string): Promise<Conversation>

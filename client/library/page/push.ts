@@ -37,7 +37,7 @@ export async function registerPush(
   options: CallOptions = {},
 ): Promise<PushRegistration | undefined> {
   const context = requireConnectedContext(rookery)
-  const homes = (await rookery.login()).map(({ node }) => node)
+  const homes = (await rookery.login(options)).map(({ node }) => node)
   const { registerPushAddress } = await loadRequests()
   return registerPushAddress(context, homes, subscribe, deadlineFromCallOptions(options))
 }

@@ -2,7 +2,7 @@
 
 import { contextOf } from '../../core/client-context.js'
 import type { CallOptions } from '../../core/connect.js'
-import { type Deadline, deadlineIn } from '../../core/deadlines.js'
+import { type Deadline, deadlineIn, unlessAborted } from '../../core/deadlines.js'
 import { createKeyedMutex } from '../../core/keyed-mutex.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 import type { ActiveName } from '../messenger/active-name.js'
@@ -33,7 +33,7 @@ export function createPassesApi({ activeName, place: storage, whileOpen }: Passe
       const rows = await openPollRows(storage, name)
       return work({ context, name, rows, keys: storage.keys }, deadline)
     })
-    return whileOpen(result)
+    return unlessAborted(whileOpen(result), call.signal)
   }
   return {
     async create(what, call = {}) {
