@@ -2,6 +2,7 @@
  * The list of mix nodes and gateways that a member contributes to the federation's own mixnet, signed with its node
  * key. See docs/protocol/nym.md, "The federation's own mixnet".
  */
+
 import {
   decodeCanonical,
   encode,
@@ -21,12 +22,8 @@ import {
   signedNymNodeListBytesMax,
 } from '../limits.js'
 import { domainSeparatedBytes } from '../signatures/domains.js'
-import {
-  markAsVerified,
-  type SignatureVerifier,
-  type Signer,
-  type Verified,
-} from '../signatures/signatures.js'
+import { verifyNodeSignature } from '../signatures/node-signature.js'
+import type { SignatureVerifier, Signer, Verified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 
 /** The identity key and HTTP address of a nym-node. */
@@ -115,14 +112,10 @@ export function verifyNymNodeList(
   one: NymNodeList,
   signatures: SignatureVerifier,
 ): Verified<NymNodeList> {
-  if (
-    !signatures.verifyEd25519(
-      one.nodeKey,
-      domainSeparatedBytes('nym-nodes', one.bytes),
-      one.signature,
-    )
-  ) {
-    throw new RefusedError('bad-signature', 'The list of nym-nodes is not signed by its member.')
-  }
-  return markAsVerified(one)
+  return verifyNodeSignature(
+    one,
+    'nym-nodes',
+    signatures,
+    'The list of nym-nodes is not signed by its member.',
+  )
 }

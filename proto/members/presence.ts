@@ -2,6 +2,7 @@
  * Presence: a node's announcement of its addresses and state, signed with its node key. See docs/protocol/requests.md,
  * "Getting to know the federation".
  */
+
 import {
   decodeCanonical,
   encode,
@@ -23,12 +24,8 @@ import {
   versionLengthMax,
 } from '../limits.js'
 import { domainSeparatedBytes } from '../signatures/domains.js'
-import {
-  markAsVerified,
-  type SignatureVerifier,
-  type Signer,
-  type Verified,
-} from '../signatures/signatures.js'
+import { verifyNodeSignature } from '../signatures/node-signature.js'
+import type { SignatureVerifier, Signer, Verified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 
 export type Role = 'member' | 'mirror'
@@ -146,14 +143,5 @@ export function verifyPresenceSignature(
   one: Presence,
   signatures: SignatureVerifier,
 ): Verified<Presence> {
-  if (
-    !signatures.verifyEd25519(
-      one.nodeKey,
-      domainSeparatedBytes('presence', one.bytes),
-      one.signature,
-    )
-  ) {
-    throw new RefusedError('bad-signature', 'The presence is not signed by its node.')
-  }
-  return markAsVerified(one)
+  return verifyNodeSignature(one, 'presence', signatures, 'The presence is not signed by its node.')
 }

@@ -2,6 +2,7 @@
  * Quality reports: a node's measurements of how well its requests reach other nodes through the mixnet, signed with its
  * node key. See docs/protocol/peer-wire.md, "Quality of service".
  */
+
 import {
   decodeCanonical,
   encode,
@@ -21,12 +22,8 @@ import {
   signedQualityReportBytesMax,
 } from '../limits.js'
 import { domainSeparatedBytes } from '../signatures/domains.js'
-import {
-  markAsVerified,
-  type SignatureVerifier,
-  type Signer,
-  type Verified,
-} from '../signatures/signatures.js'
+import { verifyNodeSignature } from '../signatures/node-signature.js'
+import type { SignatureVerifier, Signer, Verified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 
 /**
@@ -123,14 +120,10 @@ export function verifyQualityReport(
   one: QualityReport,
   signatures: SignatureVerifier,
 ): Verified<QualityReport> {
-  if (
-    !signatures.verifyEd25519(
-      one.nodeKey,
-      domainSeparatedBytes('quality', one.bytes),
-      one.signature,
-    )
-  ) {
-    throw new RefusedError('bad-signature', 'The quality report is not signed by its node.')
-  }
-  return markAsVerified(one)
+  return verifyNodeSignature(
+    one,
+    'quality',
+    signatures,
+    'The quality report is not signed by its node.',
+  )
 }

@@ -2,6 +2,7 @@
  * Vouchers. Where names are by invitation, a member signs one to allow a particular registration as the first claim of
  * its name. See docs/protocol/names.md, "Vouchers".
  */
+
 import { decodeCanonical, encode, expectLength } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
@@ -13,12 +14,8 @@ import {
   vouchersPerDayMax,
 } from '../limits.js'
 import { domainSeparatedBytes } from '../signatures/domains.js'
-import {
-  markAsVerified,
-  type SignatureVerifier,
-  type Signer,
-  type Verified,
-} from '../signatures/signatures.js'
+import { verifyNodeSignature } from '../signatures/node-signature.js'
+import type { SignatureVerifier, Signer, Verified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 
 export interface VoucherContent {
@@ -84,14 +81,10 @@ export function verifyVoucherSignature(
   one: Voucher,
   signatures: SignatureVerifier,
 ): Verified<Voucher> {
-  if (
-    !signatures.verifyEd25519(
-      one.nodeKey,
-      domainSeparatedBytes('voucher', one.bytes),
-      one.signature,
-    )
-  ) {
-    throw new RefusedError('bad-signature', 'The voucher is not signed by the node that it names.')
-  }
-  return markAsVerified(one)
+  return verifyNodeSignature(
+    one,
+    'voucher',
+    signatures,
+    'The voucher is not signed by the node that it names.',
+  )
 }

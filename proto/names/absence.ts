@@ -1,6 +1,6 @@
 /** A node's signed statement that it knows no registration of a name. See docs/protocol/names.md, "Asking a quorum". */
+
 import { decodeCanonical, encode, expectLength, expectPresent } from '../codec.js'
-import { RefusedError } from '../errors.js'
 import {
   absenceBytesMax,
   hashBytes,
@@ -9,12 +9,8 @@ import {
   signatureBytes,
 } from '../limits.js'
 import { domainSeparatedBytes } from '../signatures/domains.js'
-import {
-  markAsVerified,
-  type SignatureVerifier,
-  type Signer,
-  type Verified,
-} from '../signatures/signatures.js'
+import { verifyNodeSignature } from '../signatures/node-signature.js'
+import type { SignatureVerifier, Signer, Verified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 import { expectNormalName } from './names.js'
 
@@ -70,14 +66,5 @@ export function verifyAbsenceSignature(
   one: SignedNameAbsence,
   signatures: SignatureVerifier,
 ): Verified<SignedNameAbsence> {
-  if (
-    !signatures.verifyEd25519(
-      one.nodeKey,
-      domainSeparatedBytes('absence', one.bytes),
-      one.signature,
-    )
-  ) {
-    throw new RefusedError('bad-signature', 'The absence is not signed by its node.')
-  }
-  return markAsVerified(one)
+  return verifyNodeSignature(one, 'absence', signatures, 'The absence is not signed by its node.')
 }

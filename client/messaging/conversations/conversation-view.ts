@@ -1,4 +1,4 @@
-/** Converts a stored conversation row to the public `Conversation`. */
+/** Converts a stored conversation row to the public `Conversation`, and announces its changes. */
 
 import type { Conversation } from '../events.js'
 import {
@@ -8,7 +8,7 @@ import {
   namesWithOlderClients,
 } from '../groups/group-states.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
-import type { RowReader } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 
 export function conversationOf(
   reading: RowReader,
@@ -51,4 +51,15 @@ export function conversationOf(
       },
     }),
   }
+}
+
+/** Saves a changed conversation, and emits `group-changed` once the transaction is committed. */
+export function putConversationAndEmit(
+  deps: { readonly name: string },
+  transaction: Transaction,
+  row: ConversationRow,
+): void {
+  transaction.put('conversations', row)
+  const conversation = conversationOf(transaction, row, deps.name)
+  transaction.emitAfterCommit({ kind: 'group-changed', conversation })
 }

@@ -23,7 +23,7 @@ import { sendDecisionToOwnDevices } from '../send/own-devices.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { conversationOf } from './conversation-view.js'
+import { putConversationAndEmit } from './conversation-view.js'
 import { rememberDeletedMessages } from './early-message-updates.js'
 import { clearHistory } from './message-removal.js'
 
@@ -79,9 +79,7 @@ function updateConversation(
 ): Promise<void> {
   return deps.transactions.step(async (transaction) => {
     const after = changed(requireConversation(transaction, key))
-    transaction.put('conversations', after)
-    const conversation = conversationOf(transaction, after, deps.name)
-    transaction.emitAfterCommit({ kind: 'group-changed', conversation })
+    putConversationAndEmit(deps, transaction, after)
   })
 }
 

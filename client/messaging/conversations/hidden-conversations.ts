@@ -1,6 +1,6 @@
 /** Handles conversations that the user has archived or deleted. A new message makes them visible again. */
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { conversationOf } from './conversation-view.js'
+import { putConversationAndEmit } from './conversation-view.js'
 
 /**
  * Restores a deleted or archived conversation after a message was received or written in it. One archived with `always`
@@ -11,9 +11,7 @@ export function unhideConversation(transaction: Transaction, key: string, ownNam
   if (row === undefined || !(row.archived === 'until-text' || row.isDeleted)) return
   const { archived, isDeleted: _, ...others } = row
   const after = archived === 'always' ? { ...others, archived } : others
-  transaction.put('conversations', after)
-  const conversation = conversationOf(transaction, after, ownName)
-  transaction.emitAfterCommit({ kind: 'group-changed', conversation })
+  putConversationAndEmit({ name: ownName }, transaction, after)
 }
 
 /**

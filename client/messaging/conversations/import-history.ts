@@ -3,6 +3,7 @@
  * none is announced as new. They never change a message that this device received itself: that one was authenticated,
  * whereas transferred ones rest only on the other device's claim. `isBrought` marks a transferred row.
  */
+
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { contactFromRow, hasKeyChanged, pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
 import { formerNamesMax } from '../content/group-link-content.js'
@@ -18,7 +19,7 @@ import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { Delivery, HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { conversationOf } from './conversation-view.js'
+import { putConversationAndEmit } from './conversation-view.js'
 import { messageTimeMs } from './delete-conversation.js'
 import { deliveryAfterReport } from './delivery-states.js'
 import { consumeEarlyUpdates } from './early-message-updates.js'
@@ -176,16 +177,6 @@ async function removeJoinedLaterNotes(
     if (note !== 'joined-later' || !names?.includes(name)) continue
     for (const table of ['history', 'news'] as const) transaction.remove(table, key)
   }
-}
-
-function putConversationAndEmit(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  row: ConversationRow,
-): void {
-  transaction.put('conversations', row)
-  const conversation = conversationOf(transaction, row, deps.name)
-  transaction.emitAfterCommit({ kind: 'group-changed', conversation })
 }
 
 /** Whether this device has itself seen the group being renamed since it joined. */

@@ -1,8 +1,10 @@
 /** The form for a lost or stolen device: it gives the name a new owner key and removes all other devices. */
+
 import { useEffect, useState } from 'preact/hooks'
 import type { Device, LossOptions } from '../../../library/browser.js'
 import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
+import { BackupFields } from './backup-fields.js'
 import { ErrorAlert } from './problem.js'
 import { RecoverNameForm } from './recover-name.js'
 import { useAsyncTaskState } from './use-task.js'
@@ -14,7 +16,7 @@ interface LostDeviceProps {
 }
 
 export function RemoveLostDevicesForm({ session, onDropped }: LostDeviceProps) {
-  const { loss, restoring } = translations.value
+  const { loss } = translations.value
   const { account, reminders: keeping } = session
   const [isOwner, setOwner] = useState(true)
   const [isDone, setDone] = useState(false)
@@ -50,14 +52,7 @@ export function RemoveLostDevicesForm({ session, onDropped }: LostDeviceProps) {
         {!isOwner && (
           <>
             <p>{loss.elsewhere}</p>
-            <label>
-              {restoring.file}
-              <input type="file" name="file" required />
-            </label>
-            <label>
-              {restoring.passphrase}
-              <input type="password" name="passphrase" required autocomplete="off" />
-            </label>
+            <BackupFields />
           </>
         )}
         <ErrorAlert text={task.problem} />

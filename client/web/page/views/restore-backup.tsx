@@ -4,6 +4,7 @@
 
 import { translations } from '../i18n/translations.js'
 import type { PageController } from '../page.js'
+import { BackupFields } from './backup-fields.js'
 import { ErrorAlert } from './problem.js'
 import { useAsyncTaskState } from './use-task.js'
 
@@ -25,14 +26,7 @@ export function RestoreBackupForm({ page }: { readonly page: PageController }) {
     >
       <h2>{restoring.title}</h2>
       <p>{restoring.text}</p>
-      <label>
-        {restoring.file}
-        <input type="file" name="file" required />
-      </label>
-      <label>
-        {restoring.passphrase}
-        <input type="password" name="passphrase" required autocomplete="off" />
-      </label>
+      <BackupFields />
       <ErrorAlert text={task.problem} />
       {task.isRunning && <p role="status">{restoring.running}</p>}
       <button type="submit" disabled={task.isRunning}>
