@@ -5,6 +5,7 @@
  *
  * `knock` is the wire and stored name of a join request, and `door` is the stored name of the link's state.
  */
+
 import { RefusedError } from '../../../../proto/errors.js'
 import { ClientError } from '../../../core/errors.js'
 import { assertKeysTrusted, hasKeyChanged } from '../../contacts/contacts.js'
@@ -17,7 +18,7 @@ import {
   type JoinRequest,
   provesLinkSecret,
 } from '../../content/join-request.js'
-import { conversationOf } from '../../conversations/conversation-view.js'
+import { putConversationAndEmit } from '../../conversations/conversation-view.js'
 import { acceptsSignedRequests } from '../../mls/leaf-capabilities.js'
 import type { MessageContext } from '../../receive/message-context.js'
 import { joinRequestsMax, joinRequestsPerDayMax } from '../../runtime/limits.js'
@@ -173,16 +174,6 @@ function storeJoinRequest(
   }
   putConversationAndEmit(deps, transaction, after)
   return after
-}
-
-function putConversationAndEmit(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  row: ConversationRow,
-): void {
-  transaction.put('conversations', row)
-  const conversation = conversationOf(transaction, row, deps.name)
-  transaction.emitAfterCommit({ kind: 'group-changed', conversation })
 }
 
 /** Updates the stored join request of a name, or removes it if `change` is undefined. */
