@@ -217,7 +217,7 @@ function openLocalHome(context: CommandContext, needs: HomeCallsOptions): Promis
     folder: options.home,
     passphrase,
     signal,
-    ways,
+    transports: ways,
     timeoutMs: options.timeoutMs,
     ...(options.receiptDelayMs !== undefined && { receiptDelayMs: options.receiptDelayMs }),
     async choose(home: Home) {
@@ -241,7 +241,7 @@ function openLocalHome(context: CommandContext, needs: HomeCallsOptions): Promis
     },
     isWriting,
     isStaying: staysAs !== undefined,
-    unlisted: deviceNotListedError,
+    notListedError: deviceNotListedError,
     ...(isOfflineToo && {
       onOffline: (reason: ClientError) => feedback.show(appendSentLaterHint(reason.message, needs)),
     }),

@@ -68,7 +68,7 @@ function withOpenedHome<T>(
         signal,
         isWriting: false,
         isStaying,
-        async unlisted(home, name) {
+        async notListedError(home, name) {
           const { deviceNotListedError: unlistedError } = await import('../rpc/server/own-names.js')
           return unlistedError(home, name)
         },
@@ -133,9 +133,9 @@ export async function withConnectedClient<T>(
     },
     usesKeys: keys,
     hidesContacts: contacts,
-    isKept: given !== undefined,
+    savesSettings: given !== undefined,
     onConnecting: () => feedback.doing('Connecting to the mixnet'),
-    ways,
+    transports: ways,
   }
   const wanted = { ...opening, create: given !== undefined, connecting }
   return withOpenedHome(running, wanted, ({ client, ...opened }) => {

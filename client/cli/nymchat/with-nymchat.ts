@@ -114,7 +114,7 @@ async function withConnectedAccount<T>(
   const { forgetServerKeys = false, staysAs } = needs
   const warn = needs.onWarning ?? ((one: string) => context.feedback.show(`Warning: ${one}`))
   const { timeoutMs } = context.options
-  const server = { address: context.server, isForgotten: forgetServerKeys, timeoutMs }
+  const server = { address: context.server, ignoresStoredKeys: forgetServerKeys, timeoutMs }
   context.feedback.doing('Connecting to the mixnet')
   const connecting = { mixnet: configuration, signal: context.signal, warn }
   try {
@@ -192,7 +192,7 @@ async function whileSharingHome<T>(
     create: false,
     passphrase,
     options: {},
-    command: { signal, isWriting: false, unlisted: deviceNotListedError },
+    command: { signal, isWriting: false, notListedError: deviceNotListedError },
   })
   const shared = await shareHome(context, { holder, opened, nymchat: { server, online } })
   try {

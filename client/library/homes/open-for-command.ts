@@ -30,9 +30,9 @@ export interface OpenForCommandOptions
     Pick<CommandHomeOptions, 'passphrase'>,
     Pick<
       CommandHomeOptions['command'],
-      'isWriting' | 'isStaying' | 'signal' | 'unlisted' | 'onLeaving'
+      'isWriting' | 'isStaying' | 'signal' | 'notListedError' | 'onLeaving'
     >,
-    Pick<HomeConnectOptions, 'onConnecting' | 'onOffline' | 'ways'> {
+    Pick<HomeConnectOptions, 'onConnecting' | 'onOffline' | 'transports'> {
   /** The home folder. Defaults to `defaultHome()`. */
   readonly folder: string | undefined
   /**
@@ -61,11 +61,11 @@ export async function openForCommand({
   onConnecting,
   onOffline,
   onLeaving,
-  ways,
+  transports,
   isWriting,
   isStaying = false,
   signal,
-  unlisted,
+  notListedError,
   ...options
 }: OpenForCommandOptions): Promise<HomeWithRookery> {
   let chosenName: string | undefined
@@ -79,14 +79,14 @@ export async function openForCommand({
     choose: chooseConnection,
     usesKeys: usesMessages,
     hidesContacts: usesMessages,
-    isKept: false,
+    savesSettings: false,
     onConnecting() {
       onConnecting()
       // The messenger's code loads while this thread waits for the gateway.
       if (usesMessages) setImmediate(() => import('../messenger/messaging.js').catch(() => {}))
     },
     onOffline,
-    ways,
+    transports,
   }
   const opened = await openHomeForCommand({
     home: folder,
@@ -94,7 +94,7 @@ export async function openForCommand({
     passphrase,
     connecting: uses === 'home' ? undefined : connecting,
     options,
-    command: { isWriting, isStaying, signal, unlisted, ...(onLeaving && { onLeaving }) },
+    command: { isWriting, isStaying, signal, notListedError, ...(onLeaving && { onLeaving }) },
   })
   try {
     if (uses === 'home') await chooseConnection(opened.home)

@@ -41,7 +41,7 @@ export interface HomeConnectOptions {
   /** Whether each contact gets a separate mixnet connection, so that nodes cannot see whose contacts they are. */
   readonly hidesContacts: boolean
   /** Whether to save the chosen invite and mixnet in the home, once the connection has succeeded. */
-  readonly isKept: boolean
+  readonly savesSettings: boolean
   /** Called when connecting begins, after the passphrase was entered. */
   readonly onConnecting: () => void
   /**
@@ -49,7 +49,7 @@ export interface HomeConnectOptions {
    */
   readonly onOffline?: ((reason: ClientError) => void) | undefined
   /** Transports to use instead of the chosen mixnet, for a mixnet that runs in this process. */
-  readonly ways?: TransportFactories | undefined
+  readonly transports?: TransportFactories | undefined
 }
 
 /** The options of `openHomeForCommand`. */
@@ -65,8 +65,8 @@ export interface CommandHomeOptions {
   readonly connecting?: HomeConnectOptions | undefined
   /** The options for the Rookery of each active name. */
   readonly options: Omit<CommonOptions, 'name' | 'signal'>
-  readonly command: Omit<CommandOptions, 'unlisted'> & {
-    readonly unlisted: (home: Home, name: string) => Promise<ClientError>
+  readonly command: Omit<CommandOptions, 'notListedError'> & {
+    readonly notListedError: (home: Home, name: string) => Promise<ClientError>
   }
 }
 
@@ -122,7 +122,15 @@ interface FederationConnection {
 /** Connects to the federation. Returns undefined if no node can be reached and the command may continue offline. */
 async function connectHomeToFederation(
   home: Home,
-  { choose, usesKeys, hidesContacts, isKept, onConnecting, onOffline, ways }: HomeConnectOptions,
+  {
+    choose,
+    usesKeys,
+    hidesContacts,
+    savesSettings,
+    onConnecting,
+    onOffline,
+    transports,
+  }: HomeConnectOptions,
   { options, command: { signal } }: CommandHomeOptions,
 ): Promise<FederationConnection | undefined> {
   const { invite, mixnet, invitation } = await choose(home)
@@ -147,11 +155,11 @@ async function connectHomeToFederation(
       ...(timeoutMs !== undefined && { timeoutMs }),
       ...(assurance !== undefined && { assurance }),
       ...(hidesContacts && { openSeparateCarrier }),
-      ...ways,
+      ...transports,
     })
     const connectMs = performance.now() - startedMs
     try {
-      if (isKept) home.saveSettings({ invite, mixnet: JSON.stringify(mixnet) })
+      if (savesSettings) home.saveSettings({ invite, mixnet: JSON.stringify(mixnet) })
     } catch (error) {
       await client.close()
       throw error
@@ -172,7 +180,7 @@ function createOpenedHome(
   closeHome: () => Promise<void>,
 ): OpenedHome {
   let activeNames: Promise<ActiveNames> | undefined
-  const unlisted = (name: string) => command.unlisted(home, name)
+  const notListedError = (name: string) => command.notListedError(home, name)
 
   // Loaded lazily, because most commands send no messages.
   async function loadActiveNames(): Promise<ActiveNames> {
@@ -188,7 +196,7 @@ function createOpenedHome(
       federationId,
       options,
       countChecks: loadNativeChecks,
-      command: { ...command, unlisted },
+      command: { ...command, notListedError },
     })
   }
 

@@ -33,7 +33,7 @@ export interface CommandOptions {
   /** Whether the command keeps running until it is stopped, as a program does. */
   readonly isStaying?: boolean
   /** Creates the error for a name that does not list this device. Its message tells the user which command to run. */
-  readonly unlisted: (name: string) => Promise<ClientError>
+  readonly notListedError: (name: string) => Promise<ClientError>
   /** Called if `close` has to wait for unsent messages. */
   readonly onLeaving?: () => void
 }
@@ -308,7 +308,7 @@ export class ActiveName {
   }
 
   async #deviceNotListedError(name: string): Promise<ClientError> {
-    return (await this.#deps.command?.unlisted(name)) ?? notListedError(name)
+    return (await this.#deps.command?.notListedError(name)) ?? notListedError(name)
   }
 
   #commonMessagingOptions(name: string, device: Uint8Array) {

@@ -56,7 +56,7 @@ export interface NymchatServer {
    * Whether to ignore the stored server keys. The key that signs the next answers is then trusted and stored as the
    * server's.
    */
-  readonly isForgotten: boolean
+  readonly ignoresStoredKeys: boolean
   readonly timeoutMs: number
 }
 
@@ -113,7 +113,7 @@ export async function createAccountClient(
 ): Promise<OnlineAccount> {
   let account = opened
   const { name, publicKey } = account
-  const serverKeys = server.isForgotten ? undefined : account.serverKeys
+  const serverKeys = server.ignoresStoredKeys ? undefined : account.serverKeys
   const privateKey = account.privateKey ?? (await home.keys.privateKey(publicKey))
   if (privateKey === undefined) {
     throw new ClientError(
