@@ -5,7 +5,7 @@ import type { TransportFactories } from '../library/home.js'
 import type { PassphraseSource } from '../library/index.js'
 import { OutputError } from '../platform/files/stdout.js'
 import { toTerminalSafeJson } from '../rpc/connection/plain-json.js'
-import { sanitiseLine } from '../tui/text/plain-text.js'
+import { sanitizeLine } from '../tui/text/plain-text.js'
 import type { ExitCode } from './exit-codes.js'
 import { createFeedback, type Feedback } from './feedback.js'
 import type { Environment } from './global-options.js'
@@ -75,7 +75,7 @@ export function createCommandContext(
     },
     print(data, lines) {
       feedback.done()
-      const text = json ? toTerminalSafeJson(data) : lines.map(sanitiseLine).join('\n')
+      const text = json ? toTerminalSafeJson(data) : lines.map(sanitizeLine).join('\n')
       terminal.write(`${text}\n`)
     },
   }

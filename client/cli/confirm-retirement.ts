@@ -1,5 +1,5 @@
 /** Confirms `retire` by having the user type the name again, because retiring takes effect immediately. */
-import { normaliseName } from '../library/helpers.js'
+import { normalizeName } from '../library/helpers.js'
 import { UsageError } from '../rpc/failures.js'
 import type { CommandContext } from './command-context.js'
 import { promptForLine } from './confirm.js'
@@ -18,6 +18,6 @@ export async function confirmRetirement(context: CommandContext, name: string): 
     `This gives up '${name}'. You will no longer receive messages for it. You can register it again; others can after a waiting period, usually 30 days.`,
   )
   const typed = await promptForLine(context, 'To confirm, type the name: ')
-  if (typed !== '' && normaliseName(typed) === name) return
+  if (typed !== '' && normalizeName(typed) === name) return
   throw new UsageError('The name does not match. Nothing was changed.')
 }

@@ -1,7 +1,7 @@
 /** Prompts the user at the terminal. */
 import { createInterface } from 'node:readline/promises'
 import { ClientError } from '../library/helpers.js'
-import { sanitiseLine } from '../tui/text/plain-text.js'
+import { sanitizeLine } from '../tui/text/plain-text.js'
 import type { CommandContext } from './command-context.js'
 
 type PromptContext = Pick<CommandContext, 'feedback' | 'signal'>
@@ -22,7 +22,7 @@ export async function askYesOrNo(
   question: string,
 ): Promise<boolean> {
   if (!canPrompt(asking)) return false
-  return /^y(es)?$/i.test(await promptForLine(asking, `${sanitiseLine(question)}? [y/N] `))
+  return /^y(es)?$/i.test(await promptForLine(asking, `${sanitizeLine(question)}? [y/N] `))
 }
 
 /**

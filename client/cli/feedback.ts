@@ -4,7 +4,7 @@
 
 import type { RookeryEvent } from '../library/index.js'
 import { type ProgressUpdate, progressUpdateOf } from '../rpc/progress.js'
-import { sanitiseLine } from '../tui/text/plain-text.js'
+import { sanitizeLine } from '../tui/text/plain-text.js'
 import { firstReminderMs, reminderIntervalMs } from './limits.js'
 
 export interface Feedback {
@@ -48,7 +48,7 @@ export function createFeedback({ stream, verbose }: FeedbackOptions): Feedback {
       return
     }
     clearSpinnerLine()
-    stream.write(`${sanitiseLine(line)}\n`)
+    stream.write(`${sanitizeLine(line)}\n`)
   }
 
   function currentActivityText(): string {

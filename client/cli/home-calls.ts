@@ -2,7 +2,7 @@
  * Lets a command make requests to its home. They are the same requests that programs send to `rookery serve`. If
  * another process has the home open, that process answers them.
  */
-import { ClientError, normaliseName, statesEndingWait, unlessAborted } from '../library/helpers.js'
+import { ClientError, normalizeName, statesEndingWait, unlessAborted } from '../library/helpers.js'
 import {
   givenOrStoredInvite,
   type Home,
@@ -58,7 +58,7 @@ export async function withHomeCalls<T>(
   work: (calls: HomeCalls) => Promise<T>,
 ): Promise<T> {
   // Refuse an invalid name before connecting.
-  const as = needs.as === undefined ? undefined : normaliseName(needs.as)
+  const as = needs.as === undefined ? undefined : normalizeName(needs.as)
   const asked = { ...needs, as }
   try {
     return await runLocallyOrRemotely(

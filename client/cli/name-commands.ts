@@ -4,7 +4,7 @@
  */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
-import { ClientError, formatInvite, newestManifestOf, normaliseName } from '../library/helpers.js'
+import { ClientError, formatInvite, newestManifestOf, normalizeName } from '../library/helpers.js'
 import { defaultHome } from '../library/home.js'
 import type { Assurance } from '../library/index.js'
 import { presenceToJson } from '../rpc/answers/node-data.js'
@@ -123,7 +123,7 @@ export function runNameAction(
   nameInput: string,
   invitation?: string,
 ): Promise<ExitCode> {
-  const name = normaliseName(nameInput)
+  const name = normalizeName(nameInput)
   return withHomeCalls(context, { as: name, isNameless: true }, async (calls) => {
     const startedMs = performance.now()
     const done = await requestNameChange(calls, action, name, invitation)
@@ -182,7 +182,7 @@ export async function retireName(
   nameInput: string,
   isConfirmed: boolean,
 ): Promise<ExitCode> {
-  const name = normaliseName(nameInput)
+  const name = normalizeName(nameInput)
   if (!isConfirmed) await confirmRetirement(context, name)
   return runNameAction(context, 'retire', name)
 }
@@ -192,7 +192,7 @@ export function lookUpAndPrintName(
   nameInput: string,
   assurance: Assurance,
 ): Promise<ExitCode> {
-  const name = normaliseName(nameInput)
+  const name = normalizeName(nameInput)
   return withHomeCalls(context, { isNameless: true, uses: 'names' }, async (calls) => {
     context.feedback.doing('Looking up the name')
     const startedMs = performance.now()

@@ -3,7 +3,7 @@
 import { OutputError } from '../platform/files/stdout.js'
 import { toTerminalSafeJson } from '../rpc/connection/plain-json.js'
 import { toReportableFailure } from '../rpc/failures.js'
-import { sanitiseLine } from '../tui/text/plain-text.js'
+import { sanitizeLine } from '../tui/text/plain-text.js'
 import { isExternalStopReason, type ProgramOptions } from './command-context.js'
 import { type ExitCode, exitCodeOf, exitCodes } from './exit-codes.js'
 import { runProgram } from './program.js'
@@ -50,7 +50,7 @@ function printError(
   // The reader closed the pipe, as `head` does, which needs no error message.
   if (error instanceof OutputError && error.isClosed) return exitCodes.failed
   const show = (lines: readonly string[]) =>
-    terminal.feedback.write(`${lines.map(sanitiseLine).join('\n')}\n`)
+    terminal.feedback.write(`${lines.map(sanitizeLine).join('\n')}\n`)
   const print = (errorData: object) => {
     if (isJson) terminal.write(`${toTerminalSafeJson({ ok: false, error: errorData })}\n`)
   }

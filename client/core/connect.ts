@@ -20,7 +20,7 @@ import { createKeyedMutex } from './keyed-mutex.js'
 import type { ClaimWishes, NameChangeResult, ServiceWishes } from './names/change-name.js'
 import { storeInvitation } from './names/invitation.js'
 import { createFriendInviteLinks, type FriendInvites } from './names/invite-friends.js'
-import { type Assurance, type LookupResult, lookup, normaliseName } from './names/lookup.js'
+import { type Assurance, type LookupResult, lookup, normalizeName } from './names/lookup.js'
 import { followPushedCertificates } from './names/pushed-certificates.js'
 import { createMemberDiscovery, followMovedNode } from './nodes/discover-members.js'
 import { Federation } from './nodes/federation.js'
@@ -284,37 +284,37 @@ function createClient(context: Context, { exchange, until, assurance, close }: C
         (call.assurance ?? assurance) === 'quorum'
           ? (await import('./names/quorum.js')).lookupWithQuorum
           : lookup
-      const name = normaliseName(text)
+      const name = normalizeName(text)
       const deadline = until(call)
       return context.about(name, deadline, (about) => lookupName(about, name, deadline))
     },
     register: async (text, call = {}) => {
-      const name = normaliseName(text)
+      const name = normalizeName(text)
       return runExclusive(name, async () =>
         (await loadNameChanges()).registerName(context, name, call, until(call)),
       )
     },
     update: async (text, call) => {
-      const name = normaliseName(text)
+      const name = normalizeName(text)
       return runExclusive(name, async () =>
         (await loadNameChanges()).updateDevicesAndHomeNodes(context, name, call, until(call)),
       )
     },
     rotate: async (text, call = {}) => {
-      const name = normaliseName(text)
+      const name = normalizeName(text)
       return runExclusive(name, async () =>
         (await loadNameChanges()).rotateOwnerKey(context, name, call, until(call)),
       )
     },
     retire: async (text, call) => {
-      const name = normaliseName(text)
+      const name = normalizeName(text)
       return runExclusive(name, async () =>
         (await loadNameChanges()).retireName(context, name, until(call)),
       )
     },
     inviteFriends: async (name, call = {}) =>
-      createFriendInviteLinks(context, normaliseName(name), call.count ?? 1, until(call)),
-    login: async (name, call) => login(context, normaliseName(name), until(call)),
+      createFriendInviteLinks(context, normalizeName(name), call.count ?? 1, until(call)),
+    login: async (name, call) => login(context, normalizeName(name), until(call)),
     logout: (session, call) => logout(context, session, until(call)),
     ping: (call) => ping(context, call?.node, until(call)),
     nodes: (call) =>

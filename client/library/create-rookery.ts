@@ -7,7 +7,7 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { CallOptions } from '../core/connect.js'
 import { ClientError } from '../core/errors.js'
 import { fingerprintOf } from '../core/fingerprint.js'
-import { normaliseName } from '../core/names/lookup.js'
+import { normalizeName } from '../core/names/lookup.js'
 import type { Conversation } from '../messaging/events.js'
 import type { HomeState } from '../messaging/mail/mail.js'
 import type { Messenger } from '../messaging/messenger.js'
@@ -101,7 +101,7 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
       ),
     unsent: async () => (await activeName.getOrOpenMessaging()).pending.untried,
     async register(text, call = {}) {
-      const name = normaliseName(text)
+      const name = normalizeName(text)
       const registering = activeName.requireClient().register(name, { timeoutMs, ...call })
       const { certificate, changed } = await registering
       return {
@@ -206,7 +206,7 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
       const onlineClient = activeName.requireClient()
       const { parseRecoveryPhrase: keyOfWords } = await import('./devices/recovery-phrase.js')
       const privateKey = keyOfWords(words)
-      const name = input === undefined ? await nameOfKey(storage, privateKey) : normaliseName(input)
+      const name = input === undefined ? await nameOfKey(storage, privateKey) : normalizeName(input)
       if (name === undefined)
         throw new ClientError('no-name', 'Missing name: which name do these words belong to?')
       await recoverNameAndRotateKey(
@@ -236,7 +236,7 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
 }
 
 function normalConversationKey(input: string): string {
-  return input.startsWith('@') ? `@${normaliseName(input)}` : input
+  return input.startsWith('@') ? `@${normalizeName(input)}` : input
 }
 
 async function setConversationArchived(

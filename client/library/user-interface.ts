@@ -15,7 +15,7 @@ export {
 } from '../../proto/names/names.js'
 export { ClientError } from '../core/errors.js'
 export { fingerprintOf } from '../core/fingerprint.js'
-export { normaliseName } from '../core/names/lookup.js'
+export { normalizeName } from '../core/names/lookup.js'
 export { groupEntries } from '../messaging/content/group-link-content.js'
 export { mediaTypeOf } from '../messaging/files/media-type.js'
 export type { Action } from '../messaging/groups/roles/permissions.js'

@@ -79,7 +79,7 @@ import {
   expectMessageInput,
   expectRecreationReason,
   expectSingleEmojiOrEmpty,
-  normaliseTypedName,
+  normalizeTypedName,
 } from './user-input.js'
 
 /** Options for sending a message. */
@@ -128,7 +128,7 @@ export function createSendMethods(deps: MessengerDeps, retryHomeNodes: () => voi
   }
   return {
     async send(to: string, text: string, options: WriteOptions = {}): Promise<Message> {
-      const peer = normaliseTypedName(to)
+      const peer = normalizeTypedName(to)
       if (peer === deps.name) {
         throw new ClientError('invalid-input', { code: 'message-to-self' })
       }
@@ -153,7 +153,7 @@ export function createSendMethods(deps: MessengerDeps, retryHomeNodes: () => voi
         await recordUploadState(transaction, key, upload)
         await startExpiryAfterUpload(deps, transaction, key)
       }),
-    isCurrentWith: async (name: string) => hasCurrentDevices(deps, normaliseTypedName(name)),
+    isCurrentWith: async (name: string) => hasCurrentDevices(deps, normalizeTypedName(name)),
     attend: createThrottledCopyRequester(deps),
     hurry: (withinMs = deps.timings.spreadMs) =>
       deps.transactions.step(async (transaction) => {
@@ -242,7 +242,7 @@ export function createContactMethods(deps: MessengerDeps) {
     accept: (name: string) => acceptContactKeyChange(deps, name),
     safetyNumber: (name: string) => safetyNumberWith(deps, name),
     async checkContact(typed: string, timeoutMs = 0) {
-      const name = normaliseTypedName(typed)
+      const name = normalizeTypedName(typed)
       const { clock, timings, signal } = deps
       const deadline = backgroundDeadline(clock, Math.max(timeoutMs, timings.callTimeoutMs), signal)
       await deps.nameCache.lookUpAndNotify(name, deadline, { isFresh: true })
@@ -260,11 +260,11 @@ export function createContactMethods(deps: MessengerDeps) {
     setLifetime: async (conversation: string, lifetimeMs: number) =>
       setLifetime(deps, conversation, validateLifetimeToSeconds(lifetimeMs)),
     noteShown: (keys: readonly string[]) => startExpiryOnRead(deps, keys),
-    block: async (name: string) => blockName(deps, normaliseTypedName(name)),
-    unblock: async (name: string) => unblockName(deps, normaliseTypedName(name)),
+    block: async (name: string) => blockName(deps, normalizeTypedName(name)),
+    unblock: async (name: string) => unblockName(deps, normalizeTypedName(name)),
     profiles: () => listVisibleProfiles(deps.transactions, deps.name),
     async profilePicture(typed: string) {
-      const name = normaliseTypedName(typed)
+      const name = normalizeTypedName(typed)
       return deps.transactions.step((transaction) => readVisiblePicture(deps, transaction, name))
     },
     ownProfile: () => deps.transactions.step((transaction) => readOwnProfile(deps, transaction)),
@@ -286,19 +286,19 @@ export function createGroupMethods(deps: MessengerDeps) {
       grouping.createGroupConversation(
         deps,
         validateGroupTitle(title),
-        members.map(normaliseTypedName),
+        members.map(normalizeTypedName),
         options,
       ),
     changeRoles: async (conversation: string, change: RoleChange) =>
       queueRoleChange(deps, conversation, {
         ...change,
-        promote: change.promote?.map(normaliseTypedName),
-        demote: change.demote?.map(normaliseTypedName),
+        promote: change.promote?.map(normalizeTypedName),
+        demote: change.demote?.map(normalizeTypedName),
       }),
     invite: async (conversation: string, names: readonly string[]) =>
-      grouping.inviteMembers(deps, conversation, names.map(normaliseTypedName)),
+      grouping.inviteMembers(deps, conversation, names.map(normalizeTypedName)),
     remove: async (conversation: string, name: string) =>
-      grouping.removeMember(deps, conversation, normaliseTypedName(name)),
+      grouping.removeMember(deps, conversation, normalizeTypedName(name)),
     leave: (conversation: string) => grouping.leaveGroupByKey(deps, conversation),
     rename: async (conversation: string, title: string) =>
       grouping.setGroupTitle(deps, conversation, validateGroupTitle(title)),
@@ -316,8 +316,8 @@ export function createGroupMethods(deps: MessengerDeps) {
     forgetJoining: (key: string) =>
       deps.transactions.step(async (transaction) => dropOwnJoinRequest(transaction, key)),
     letIn: async (conversation: string, name: string) =>
-      approveJoinRequest(deps, conversation, normaliseTypedName(name)),
+      approveJoinRequest(deps, conversation, normalizeTypedName(name)),
     turnAway: async (conversation: string, name: string) =>
-      declineJoinRequest(deps, conversation, normaliseTypedName(name)),
+      declineJoinRequest(deps, conversation, normalizeTypedName(name)),
   }
 }

@@ -7,7 +7,7 @@ import { ClientError } from '../core/errors.js'
 import type { AttachedFile } from './content/attached-file.js'
 import { encodeContent } from './content/content.js'
 import { isSingleEmoji } from './content/emoji.js'
-import { sanitiseFileName } from './content/safe-file-name.js'
+import { sanitizeFileName } from './content/safe-file-name.js'
 import { expectSendable } from './content/sendable-text.js'
 import { expectShowableText } from './content/showable.js'
 import type { MessageInput } from './send/send-message.js'
@@ -17,7 +17,7 @@ import type { Upload } from './store/rows/history-rows.js'
  * Returns the normal form of a name that the user has typed.
  * @throws ClientError `invalid-name`
  */
-export function normaliseTypedName(name: string): string {
+export function normalizeTypedName(name: string): string {
   return asClientError('invalid-name', () => parseTypedName(name))
 }
 
@@ -47,7 +47,7 @@ export function expectMessageInput(
     text,
     sentAtMs: 0,
     ...(written.replyTo && { replyTo: written.replyTo }),
-    ...(file && { file: { ...file, name: sanitiseFileName(file.name) } }),
+    ...(file && { file: { ...file, name: sanitizeFileName(file.name) } }),
   } as const
   asClientError('invalid-input', () => encodeContent(content))
   return written

@@ -49,7 +49,7 @@ export const sealOverheadBytes = nonceBytes + tagBytes
 export interface Cipher {
   /**
    * Derives a key from a passphrase with scrypt.
-   * @param passphrase It is normalised here (NFKC), so that different keyboards produce the same key.
+   * @param passphrase It is normalized here (NFKC), so that different keyboards produce the same key.
    * @returns The 32-byte key.
    * @throws RangeError if there is not enough memory
    */

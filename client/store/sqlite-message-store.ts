@@ -11,7 +11,7 @@ import {
   type Table,
   type Tables,
 } from '../messaging/store/message-store.js'
-import { normalisePageLimit, positionInPartition } from '../messaging/store/positions.js'
+import { normalizePageLimit, positionInPartition } from '../messaging/store/positions.js'
 import type { Row as MemoryRow } from '../messaging/store/rows/row.js'
 import type { HomeDatabase } from './database.js'
 import { HomeError } from './errors.js'
@@ -66,7 +66,7 @@ export function createSqliteMessageStore(
     },
     async page(table, shelf, before, limit) {
       const range = [spaceOf(table), blinded(table, shelf), before] as const
-      const rows = statements.page.all(...range, normalisePageLimit(limit))
+      const rows = statements.page.all(...range, normalizePageLimit(limit))
       return rows.map((row) => decryptRow(table, row))
     },
     async commit(changes) {

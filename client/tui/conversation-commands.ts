@@ -1,6 +1,6 @@
 /** The chat's slash commands for a whole conversation: block, mute, pin, archive, delete, and answer join requests. */
 
-import { normaliseName } from '../library/helpers.js'
+import { normalizeName } from '../library/helpers.js'
 import { UsageError } from '../rpc/failures.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
 import type { Command } from './message-commands.js'
@@ -27,7 +27,7 @@ export function runConversationCommand(
 ): Promise<CommandOutcome> | undefined {
   const isDirect = conversation.startsWith('@')
   const targetName = () => {
-    if (argument !== undefined) return normaliseName(argument)
+    if (argument !== undefined) return normalizeName(argument)
     if (isDirect) return conversation.slice(1)
     throw new UsageError(`Add a name, for example: ${word} bob`)
   }

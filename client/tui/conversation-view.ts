@@ -5,7 +5,7 @@ import {
   displayTitleOf,
   isAdminOf,
   isAllowedTo,
-  normaliseName,
+  normalizeName,
   shownAtMs,
 } from '../library/helpers.js'
 import { UsageError } from '../rpc/failures.js'
@@ -434,7 +434,7 @@ class ConversationViewModel implements ConversationView {
    * @throws UsageError in a group if no name is given
    */
   #nameArgumentOrPeer(argument: string | undefined): string {
-    if (argument !== undefined) return normaliseName(argument)
+    if (argument !== undefined) return normalizeName(argument)
     if (this.#conversation.startsWith('@')) return this.#conversation.slice(1)
     throw new UsageError('Add a name, for example: /safety bob')
   }

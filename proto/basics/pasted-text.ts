@@ -1,8 +1,8 @@
 /**
- * Normalises text that was copied from an email, a chat or a document. It applies NFKC, removes invisible characters,
+ * Normalizes text that was copied from an email, a chat or a document. It applies NFKC, removes invisible characters,
  * decodes URL escapes such as `%40`, unifies line breaks, and strips email quoting marks.
  */
-export function normalisePastedText(text: string): string {
+export function normalizePastedText(text: string): string {
   return text
     .normalize('NFKC')
     .replace(/\p{Cf}|\u034f|[\ufe00-\ufe0f]/gu, '')

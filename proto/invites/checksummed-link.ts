@@ -4,7 +4,7 @@
  */
 import { base32nopad } from '@scure/base'
 import { asciiBytes, concatBytes, equalBytes } from '../basics/bytes.js'
-import { normalisePastedText } from '../basics/pasted-text.js'
+import { normalizePastedText } from '../basics/pasted-text.js'
 import { RefusedError } from '../errors.js'
 import { sha256OfParts } from '../signatures/sha256.js'
 
@@ -32,7 +32,7 @@ export function extractVerifiedLinkContent(
   text: string,
   lengthOf: (letters: string) => number,
 ): Uint8Array {
-  const joined = normalisePastedText(text).toLowerCase().replace(/\s/g, '')
+  const joined = normalizePastedText(text).toLowerCase().replace(/\s/g, '')
   const scheme = linkSchemeOf(kind)
   const begin = joined.indexOf(scheme)
   if (begin === -1)

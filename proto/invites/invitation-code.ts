@@ -35,7 +35,7 @@ export function formatInvitationCode(secret: Uint8Array, nodeKey: Uint8Array): s
  * @returns Undefined unless the text is a complete code with a valid checksum.
  */
 export function parseInvitationCode(text: string): InvitationCode | undefined {
-  const letters = normaliseInvitationCode(text)
+  const letters = normalizeInvitationCode(text)
   if (letters.length !== invitationCodeLength || !/^[A-Z2-7]+$/.test(letters)) return undefined
   const bytes = base32.decode(letters)
   const content = bytes.subarray(0, bytes.length - checksumBytes)
@@ -47,7 +47,7 @@ export function parseInvitationCode(text: string): InvitationCode | undefined {
 }
 
 /** Converts a typed code to its printed form: upper case, without spaces, hyphens or look-alike digits. */
-export function normaliseInvitationCode(text: string): string {
+export function normalizeInvitationCode(text: string): string {
   const letters = text.replace(/[\s-]/g, '').toUpperCase()
   return letters.replace(/0/g, 'O').replace(/1/g, 'I').replace(/8/g, 'B')
 }

@@ -7,13 +7,13 @@
  */
 
 import { bytesToHex, hexToBytes } from '../basics/bytes.js'
-import { normalisePastedText } from '../basics/pasted-text.js'
+import { normalizePastedText } from '../basics/pasted-text.js'
 import { quoteTruncated } from '../basics/truncate.js'
 import { RefusedError } from '../errors.js'
 import { hashBytes, inviteAddressesMax, mixnetAddressLengthMax } from '../limits.js'
 import {
   invitationCodeLength,
-  normaliseInvitationCode,
+  normalizeInvitationCode,
   parseInvitationCode,
 } from './invitation-code.js'
 import { tryParseMixnetAddress } from './mixnet-address.js'
@@ -58,7 +58,7 @@ export function withInvitationCode(invite: string, code: string): string {
  * @throws RefusedError `malformed`, with a message that says which part is wrong.
  */
 export function parseInvite(text: string): FederationInvite {
-  const plain = normalisePastedText(text)
+  const plain = normalizePastedText(text)
   // The text may mention "Rookery:" before the actual invite, so try each occurrence.
   const schemeMatches = [...plain.matchAll(/rookery:/gi)].slice(0, schemeMatchesMax)
   if (schemeMatches.length === 0) {
@@ -83,7 +83,7 @@ function attachTrailingCode(tail: string, invite: FederationInvite): FederationI
   const [, gap = '', rest] =
     /^[\s/]*[0-9A-Za-z.@,\s]*?[0-9A-Za-z](\s*)-([0-9A-Za-z\s]*)/.exec(tail) ?? []
   if (rest === undefined) return invite
-  const code = normaliseInvitationCode(rest).slice(0, invitationCodeLength)
+  const code = normalizeInvitationCode(rest).slice(0, invitationCodeLength)
   if (parseInvitationCode(code) !== undefined) return { ...invite, code }
   // Whitespace next to the hyphen means that ordinary text follows, not a code.
   if (gap !== '' || (rest !== '' && /^\s/.test(rest))) return invite
@@ -169,7 +169,7 @@ function parseExactInvite(whole: string): FederationInvite {
   return {
     federationId: hexToBytes(id),
     addresses,
-    ...(hasCode && { code: normaliseInvitationCode(code) }),
+    ...(hasCode && { code: normalizeInvitationCode(code) }),
   }
 }
 

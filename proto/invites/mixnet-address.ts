@@ -1,6 +1,6 @@
 /** Nym mixnet addresses as text: `<identity>.<encryption>@<gateway>`. Each part is the base58 of a 32-byte key. */
 import { base58 } from '@scure/base'
-import { normalisePastedText } from '../basics/pasted-text.js'
+import { normalizePastedText } from '../basics/pasted-text.js'
 
 const keyBytes = 32
 const key = '([1-9A-HJ-NP-Za-km-z]{32,44})'
@@ -36,7 +36,7 @@ export function formatMixnetAddress([identity, encryption, gateway]: MixnetKeys)
  * there is no complete address.
  */
 export function parsePastedAddress(text: string): string | undefined {
-  const joined = normalisePastedText(text).replace(/\s/g, '')
+  const joined = normalizePastedText(text).replace(/\s/g, '')
   const [address] = /[0-9A-Za-z].*[0-9A-Za-z]/.exec(joined) ?? []
   return address !== undefined && tryParseMixnetAddress(address) ? address : undefined
 }

@@ -1,5 +1,5 @@
 /**
- * Usernames. Their normalisation is fixed, and their grammar is set by the policy. See docs/protocol/names.md, "Normal
+ * Usernames. Their normalization is fixed, and their grammar is set by the policy. See docs/protocol/names.md, "Normal
  * form and grammar".
  */
 import { trimCopiedName } from '../basics/pasted-text.js'
@@ -51,7 +51,7 @@ export function parseTypedName(text: string): string {
  * sent.
  * @throws RefusedError `invalid-name` for anything but visible ASCII.
  */
-export function normaliseName(text: string): string {
+export function normalizeName(text: string): string {
   for (const character of text) {
     if (character > '\u007e' || character < '\u0021') {
       throw new RefusedError(
@@ -128,7 +128,7 @@ export function expectNameFitsGrammar(name: string, grammar: NameGrammar): strin
  * @throws RefusedError `invalid-name`
  */
 export function expectNormalName(name: string): string {
-  if (name.length === 0 || name.length > nameLengthLimit || normaliseName(name) !== name) {
+  if (name.length === 0 || name.length > nameLengthLimit || normalizeName(name) !== name) {
     throw new RefusedError(
       'invalid-name',
       `A name travels in lower case, with 1 to ${nameLengthLimit} characters.`,

@@ -13,7 +13,7 @@ import {
   parseJsonObject,
   stringifyLikePython,
 } from './json.js'
-import { normaliseToLowS, signatureOfHex } from './signature.js'
+import { normalizeToLowS, signatureOfHex } from './signature.js'
 import { tryDecodeUtf8, tryEncodeUtf8 } from './text.js'
 
 export interface MessageParts {
@@ -103,7 +103,7 @@ export function decodeStoredMessage(envelope: Uint8Array): StoredMessage {
 export function storedMessageId(content: string, signature: string): Uint8Array {
   const bytes = tryEncodeUtf8(content)
   if (bytes === undefined) throw notNymchatMessageError()
-  const low = normaliseToLowS(signatureOfHex(signature))
+  const low = normalizeToLowS(signatureOfHex(signature))
   return domainSeparatedHash('nymchat-message', low, bytes).slice(0, messageIdBytes)
 }
 

@@ -39,8 +39,8 @@ export function signatureOfHex(text: JsonValue | undefined): Uint8Array {
   throw new RefusedError('bad-signature', 'This is no signature: DER in hex is expected.')
 }
 
-/** Normalises a signature to low s. The signatures (r, s) and (r, n - s) are equivalent. */
-export function normaliseToLowS(signature: Uint8Array): Uint8Array {
+/** Normalizes a signature to low s. The signatures (r, s) and (r, n - s) are equivalent. */
+export function normalizeToLowS(signature: Uint8Array): Uint8Array {
   const one = p256.Signature.fromBytes(signature, 'compact')
   if (!one.hasHighS()) return signature
   return new p256.Signature(one.r, p256.Point.Fn.ORDER - one.s).toBytes('compact')

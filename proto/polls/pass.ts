@@ -6,7 +6,7 @@
  */
 import { base64urlnopad } from '@scure/base'
 import { asciiBytes, concatBytes, equalBytes } from '../basics/bytes.js'
-import { normalisePastedText } from '../basics/pasted-text.js'
+import { normalizePastedText } from '../basics/pasted-text.js'
 import { RefusedError } from '../errors.js'
 import { sha256OfParts } from '../signatures/sha256.js'
 import { type PollTicket, readTicket, ticketToWire } from './ballot.js'
@@ -48,7 +48,7 @@ export function formatPass(file: Pick<PollFile, 'hash'>, ticket: PollTicket): st
  * @throws RefusedError `malformed`, with a message that says what is wrong.
  */
 export function parsePass(text: string): ServicePass {
-  const joined = normalisePastedText(text).replace(/\s/g, '')
+  const joined = normalizePastedText(text).replace(/\s/g, '')
   const [, letters] = /rookery-pass:([\w-]*)/i.exec(joined) ?? []
   if (letters === undefined) throw malformedError(`A pass begins with '${scheme}'.`)
   if (letters.length < letterCount) throw malformedError('This pass is cut off. Copy all of it.')

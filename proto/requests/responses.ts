@@ -388,13 +388,13 @@ export function readRefusal(message: wire.Refusal.$Properties): Refusal {
 export function toSendableRefusal(error: RefusedError): Refusal {
   return {
     code: error.code,
-    sentence: sanitiseRefusalMessage(error.message),
+    sentence: sanitizeRefusalMessage(error.message),
     retry: error.retry,
     retryAfterMs: error.retryAfterMs,
   }
 }
 
-function sanitiseRefusalMessage(sentence: string): string {
+function sanitizeRefusalMessage(sentence: string): string {
   const plain = sentence.replace(new RegExp(unsafeCharacters, 'gu'), '?')
   // Drop a trailing half of a surrogate pair. It is not valid text, so the receiver would refuse it.
   return truncateEnd(plain, refusalMessageLengthMax)

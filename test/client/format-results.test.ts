@@ -16,7 +16,7 @@ import { listedNodeToJson } from '../../client/rpc/answers/node-data.js'
 import { toTerminalSafeJson } from '../../client/rpc/connection/plain-json.js'
 import { toReportableFailure } from '../../client/rpc/failures.js'
 import { parseChatInput } from '../../client/tui/terminal/parse-input.js'
-import { sanitiseLine } from '../../client/tui/text/plain-text.js'
+import { sanitizeLine } from '../../client/tui/text/plain-text.js'
 import { formatLabelValueTable } from '../../client/tui/text/table.js'
 import { showDuration, showTime } from '../../proto/basics/show-time.js'
 import { verifyPresenceSignature } from '../../proto/members/presence.js'
@@ -28,10 +28,10 @@ const evil = 'ok\u001b[2K\r\n\u009b1A\u0007\u202egood\u2028x\u{e0041}'
 const harmless = 'ok�[2K���1A��good�x'
 
 t.test('control characters are replaced in plain output, and preserved in JSON', (t) => {
-  t.equal(sanitiseLine(evil), harmless)
-  t.equal(sanitiseLine('Müller – 東京 😀'), 'Müller – 東京 😀')
+  t.equal(sanitizeLine(evil), harmless)
+  t.equal(sanitizeLine('Müller – 東京 😀'), 'Müller – 東京 😀')
   const json = toTerminalSafeJson({ evil })
-  t.equal(sanitiseLine(json), json)
+  t.equal(sanitizeLine(json), json)
   t.strictSame(JSON.parse(json), { evil })
   t.end()
 })
@@ -41,7 +41,7 @@ t.test('a node cannot forge lines in its description or on stderr', (t) => {
   const presence = smallFederation().presence(0, 'somewhere', { version })
   const verified = verifyPresenceSignature(presence, portableSignatures)
   const place = listedNodeToJson({ presence: verified, member: undefined, answer: undefined })
-  const lines = formatNodeTable(place).map(sanitiseLine)
+  const lines = formatNodeTable(place).map(sanitizeLine)
   matches(t, lines, { length: 5 })
   t.equal(lines.at(-1), 'version  1.0�verified  yes')
   let written = ''

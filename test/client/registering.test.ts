@@ -8,7 +8,7 @@ import { hex, leapingClock, registrationsReceived } from './registrations.js'
 import { claim, otherOwner, rig } from './rig.js'
 import { filled } from './small-federation.js'
 
-t.test('a claim has a normalised name, proof of work, a challenge and its own key', async (t) => {
+t.test('a claim has a normalized name, proof of work, a challenge and its own key', async (t) => {
   const made = await rig(t, { federation: { policy: { admissionBits: 8 } } })
   const client = await made.connect()
   const { certificate, changed } = await client.register('Alice')

@@ -10,7 +10,7 @@ import { isSingleEmoji } from '../../client/messaging/content/emoji.js'
 import { toFallbackText } from '../../client/messaging/content/fallback-content.js'
 import { decodeInner, encodeInner } from '../../client/messaging/content/inner-message.js'
 import { stripProfilePicture } from '../../client/messaging/content/profile-picture.js'
-import { sanitiseFileName } from '../../client/messaging/content/safe-file-name.js'
+import { sanitizeFileName } from '../../client/messaging/content/safe-file-name.js'
 import { safetyNumber } from '../../client/messaging/content/safety-number.js'
 import { bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
 import { catchRefusal } from '../../proto/errors.js'
@@ -242,8 +242,8 @@ t.test('sanitises file names', async (t) => {
     ['Ätzend 語.tar.gz', 'Ätzend 語.tar.gz'],
     [`${'x'.repeat(300)}.tar.gz`, `${'x'.repeat(113)}.tar.gz`],
   ] as const) {
-    t.equal(sanitiseFileName(given), name)
-    t.equal(sanitiseFileName(name), name, 'again')
+    t.equal(sanitizeFileName(given), name)
+    t.equal(sanitizeFileName(name), name, 'again')
   }
 })
 

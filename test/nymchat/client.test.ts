@@ -49,7 +49,7 @@ function recordedSecrets(user: User): MessageSecrets[] {
   }))
 }
 
-/** Returns a signer that works like those of the recorded clients: RFC 6979, without normalising s. */
+/** Returns a signer that works like those of the recorded clients: RFC 6979, without normalizing s. */
 function plainSigner(privateKey: Uint8Array): Signer {
   return {
     publicKey: p256.getPublicKey(privateKey, true),

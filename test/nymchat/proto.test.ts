@@ -44,7 +44,7 @@ import { keyOfPem, pemOfKey } from '../../proto/nymchat/public-key.js'
 import {
   hexOfSignature,
   isSignedText,
-  normaliseToLowS,
+  normalizeToLowS,
   signatureOfHex,
   signTextAsDerHex,
 } from '../../proto/nymchat/signature.js'
@@ -86,7 +86,7 @@ t.test('reproduces the recorded ciphertexts byte for byte, and decrypts them', a
     const [ours, theirs] = [
       signTextAsDerHex(sender, vector.signedString),
       vector.payloadSignature,
-    ].map((signature) => normaliseToLowS(signatureOfHex(signature)))
+    ].map((signature) => normalizeToLowS(signatureOfHex(signature)))
     t.strictSame(ours, theirs, 'RFC 6979, but for the sign of s')
   }
 })
@@ -131,13 +131,13 @@ t.test('rejects signatures that are not canonical DER in hex', async (t) => {
   t.throws(() => signTextAsDerHex(sender, '\udfff'), RangeError)
 })
 
-t.test('the high-s and low-s forms of a signature normalise to the same value', async (t) => {
+t.test('the high-s and low-s forms of a signature normalize to the same value', async (t) => {
   const [twin] = vectors.sign
   const [first] = vectors.encrypt
   if (twin === undefined || first === undefined) throw new Error('vectors missing')
   t.not(twin.signature, first.payloadSignature)
   const low = [twin.signature, first.payloadSignature].map((one) =>
-    normaliseToLowS(signatureOfHex(one)),
+    normalizeToLowS(signatureOfHex(one)),
   )
   t.strictSame(low[0], low[1])
   const ids = [twin.signature, first.payloadSignature].map((one) => storedMessageId('text', one))

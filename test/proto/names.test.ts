@@ -5,7 +5,7 @@ import {
   expectNameFitsGrammar,
   expectNormalName,
   type NameGrammar,
-  normaliseName,
+  normalizeName,
   parseTypedName,
 } from '../../proto/names/names.js'
 
@@ -65,9 +65,9 @@ t.test('the policy can make the grammar stricter or wider', async (t) => {
   t.match(describeNameFault('a-b', wide), /not "-"/)
 })
 
-t.test('normalisation only lower-cases ASCII, independent of Unicode versions', async (t) => {
-  t.equal(normaliseName('AlIcE-9_Z.'), 'alice-9_z.')
-  t.equal(normaliseName(''), '')
+t.test('normalization only lower-cases ASCII, independent of Unicode versions', async (t) => {
+  t.equal(normalizeName('AlIcE-9_Z.'), 'alice-9_z.')
+  t.equal(normalizeName(''), '')
   // Unicode rules treat each of these as a letter or map it to one. Names accept none of them.
   for (const text of [
     '\u0130',
@@ -81,7 +81,7 @@ t.test('normalisation only lower-cases ASCII, independent of Unicode versions', 
     'a\n',
     '\u007f',
   ]) {
-    t.throws(() => normaliseName(text), { code: 'invalid-name' }, JSON.stringify(text))
+    t.throws(() => normalizeName(text), { code: 'invalid-name' }, JSON.stringify(text))
   }
 })
 
@@ -107,7 +107,7 @@ t.test('parses names as people type and paste them', async (t) => {
   }
 })
 
-t.test('only normalised names are accepted on the wire', async (t) => {
+t.test('only normalized names are accepted on the wire', async (t) => {
   for (const name of ['a', 'a'.repeat(64), '-.-', '~!']) t.equal(expectNormalName(name), name)
   for (const name of ['', 'A', 'a'.repeat(65), 'a b', '\u00e4']) {
     t.throws(() => expectNormalName(name), { code: 'invalid-name' }, name)

@@ -8,7 +8,7 @@ import { concatBytes, equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { timeMsMax } from '../../proto/limits.js'
-import { defaultNameGrammar, describeNameFault, normaliseName } from '../../proto/names/names.js'
+import { defaultNameGrammar, describeNameFault, normalizeName } from '../../proto/names/names.js'
 import { signRegistration } from '../../proto/names/registration.js'
 import { claimContent, testOwner } from '../support/federation.js'
 import { type Codec, codecs, federation } from './samples.js'
@@ -235,7 +235,7 @@ t.test('parsers of user input either succeed or throw a RefusedError', async (t)
           () => parseInvite(text),
           () => parseInvite(`rookery:${'0'.repeat(64)}@${text}`),
           () => parseInvite(`rookery:${'0'.repeat(64).slice(0, at)}${text}`),
-          () => normaliseName(text),
+          () => normalizeName(text),
           () => describeNameFault(text, defaultNameGrammar),
         ]) {
           try {

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { ClientError } from '../../client/core/errors.js'
-import { normaliseName } from '../../client/core/names/lookup.js'
+import { normalizeName } from '../../client/core/names/lookup.js'
 import { openRookery, type Rookery, type RookeryOptions } from '../../client/library/index.js'
 import { validateArgument, validateOptions } from '../../client/library/validate-calls.js'
 import {
@@ -70,7 +70,7 @@ export async function openTogether<const Name extends string>(
   names: readonly Name[],
 ): Promise<UsersTogether<Name>> {
   const normalNames = validateArgument(namesKind, names, "'names' of openTogether()").map(
-    normaliseName,
+    normalizeName,
   )
   if (normalNames.length === 0 || new Set(normalNames).size < normalNames.length) {
     throw new ClientError('invalid-input', 'openTogether() needs names, each of them once.')
@@ -80,7 +80,7 @@ export async function openTogether<const Name extends string>(
   const close = async () => {
     await Promise.all([...users.values()].map((one) => one.close()))
   }
-  const entries = names.map((name) => [name, users.get(normaliseName(name))])
+  const entries = names.map((name) => [name, users.get(normalizeName(name))])
   return { ...Object.fromEntries(entries), [Symbol.asyncDispose]: close }
 }
 

@@ -1,5 +1,5 @@
 /** The `chat` command: shows one conversation in a full-screen terminal view until the user quits. */
-import { ClientError, HomeError, normaliseName } from '../../library/helpers.js'
+import { ClientError, HomeError, normalizeName } from '../../library/helpers.js'
 import { toReportableFailure, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import { openConversationView } from '../../tui/conversation-view.js'
@@ -33,7 +33,7 @@ export async function runInteractiveChat(
       'The chat does not support --json. In scripts, use rookery send and rookery inbox.',
     )
   }
-  if (options.name !== undefined) normaliseName(options.name)
+  if (options.name !== undefined) normalizeName(options.name)
   const warnings = createWarningBuffer()
   const needs = {
     as: options.as,
@@ -106,7 +106,7 @@ async function resolveConversationKey(
   { name, group }: ChatOptions,
 ): Promise<string> {
   if (group !== undefined) return resolveGroup((await ask('groups.list', {})).groups, group).key
-  const peer = normaliseName(name ?? '')
+  const peer = normalizeName(name ?? '')
   if (peer === own) throw new UsageError('This is your own name.')
   const key = `@${peer}`
   const { conversations } = await ask('conversations', {})

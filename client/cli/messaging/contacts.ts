@@ -1,6 +1,6 @@
 /** The `contacts` commands: list, show, accept and block contacts, and check whether their keys have changed. */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
-import { fingerprintOf, normaliseName } from '../../library/helpers.js'
+import { fingerprintOf, normalizeName } from '../../library/helpers.js'
 import type { contactToJson } from '../../rpc/answers/json-results.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import { keyChangeTexts, splitSafetyNumber } from '../../tui/text/format-messages.js'
@@ -39,7 +39,7 @@ export function showContactSafetyNumber(
   as: As,
   typed: string,
 ): Promise<ExitCode> {
-  const name = normaliseName(typed)
+  const name = normalizeName(typed)
   return withHomeCalls(context, { as, isOfflineToo: true }, async ({ ask, isOnline }) => {
     context.feedback.doing('Checking the current key')
     const contact = await ask(isOnline ? 'contacts.check' : 'contacts.show', { name })
@@ -68,7 +68,7 @@ export function acceptContactKeyAndRequest(
   as: As,
   typed: string,
 ): Promise<ExitCode> {
-  const name = normaliseName(typed)
+  const name = normalizeName(typed)
   return withHomeCalls(context, { as, isOfflineToo: true }, async (calls) => {
     const before = await getContact(calls, name)
     const contact = await calls.ask('contacts.accept', { name })
@@ -87,7 +87,7 @@ export function dismissMessageRequest(
   as: As,
   typed: string,
 ): Promise<ExitCode> {
-  const name = normaliseName(typed)
+  const name = normalizeName(typed)
   return withHomeCalls(context, { as, isOfflineToo: true }, async ({ ask }) => {
     await ask('contacts.dismiss', { name })
     context.print({ ok: true, name }, [`Deleted the message request from '${name}'.`])
@@ -101,7 +101,7 @@ export function setContactBlocked(
   typed: string,
   { isBlocked }: { readonly isBlocked: boolean },
 ): Promise<ExitCode> {
-  const name = normaliseName(typed)
+  const name = normalizeName(typed)
   return withHomeCalls(context, { as, isOfflineToo: true }, async (calls) => {
     const changed = (await getContact(calls, name)).isBlocked !== isBlocked
     const contact = await calls.ask(isBlocked ? 'contacts.block' : 'contacts.unblock', { name })

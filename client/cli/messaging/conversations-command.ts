@@ -2,7 +2,7 @@
  * The `conversations` commands: list, archive, mute, pin and delete conversations, and set the lifetime of their
  * messages.
  */
-import { displayTitleOf, normaliseName } from '../../library/helpers.js'
+import { displayTitleOf, normalizeName } from '../../library/helpers.js'
 import type { ConversationMarks } from '../../library/index.js'
 import { UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
@@ -151,7 +151,7 @@ function changeConversationAndPrint(
   if ((name === undefined) === (group === undefined)) {
     throw new UsageError('Missing conversation. Give a NAME or --group GROUP.')
   }
-  if (name !== undefined) normaliseName(name)
+  if (name !== undefined) normalizeName(name)
   return withHomeCalls(context, { as, isOfflineToo: true }, async (calls) => {
     const [found] = await selectedOrAllConversations(calls, { name, group })
     if (found === undefined) throw new UsageError('Conversation not found.')

@@ -8,7 +8,7 @@ import {
   fingerprintOf,
   isDeviceCode,
   nameInDeviceCode,
-  normaliseName,
+  normalizeName,
 } from '../../library/helpers.js'
 import { withUsageErrors } from '../../rpc/failures.js'
 import { formatLabelValueTable } from '../../tui/text/table.js'
@@ -20,7 +20,7 @@ import { offerHistoryTransfer } from './history-transfer.js'
 
 /** Lists the devices of any name. It needs no passphrase, because device keys are public. */
 export function listDevices(context: CommandContext, nameInput: string): Promise<ExitCode> {
-  const name = normaliseName(nameInput)
+  const name = normalizeName(nameInput)
   const needs = { as: undefined, isNameless: true, uses: 'names' } as const
   return withHomeCalls(context, needs, async ({ ask }) => {
     context.feedback.doing('Looking up the name')
@@ -48,7 +48,7 @@ export function createDeviceKeyAndPrintCode(
   context: CommandContext,
   nameInput: string,
 ): Promise<ExitCode> {
-  const name = normaliseName(nameInput)
+  const name = normalizeName(nameInput)
   const needs = { as: undefined, isNameless: true, uses: 'home' } as const
   return withHomeCalls(context, needs, async ({ ask }) => {
     const requested = await withUsageErrors(() => ask('devices.request', { name }))

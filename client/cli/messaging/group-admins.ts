@@ -1,5 +1,5 @@
 /** `group admins`: shows or changes the admins of a group, and the rights of its other members. */
-import { normaliseName } from '../../library/helpers.js'
+import { normalizeName } from '../../library/helpers.js'
 import type { MemberRight } from '../../library/index.js'
 import { shortKeyOf } from '../../tui/text/format-messages.js'
 import type { CommandContext } from '../command-context.js'
@@ -23,8 +23,8 @@ export function showOrChangeGroupAdmins(
   { as, enable, add = [], remove = [], allow = [], restrict = [] }: AdminOptions,
 ): Promise<ExitCode> {
   const change = {
-    promote: add.map(normaliseName),
-    demote: remove.map(normaliseName),
+    promote: add.map(normalizeName),
+    demote: remove.map(normalizeName),
     allow,
     restrict,
   }

@@ -1,5 +1,5 @@
 /** The commands for a group's join link and join requests: `group link`, `join`, `let-in` and `turn-away`. */
-import { isInvitingRestricted, normaliseName } from '../../library/helpers.js'
+import { isInvitingRestricted, normalizeName } from '../../library/helpers.js'
 import type { GroupEntry } from '../../library/index.js'
 import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
@@ -78,7 +78,7 @@ export function approveJoinRequest(
   groupInput: string,
   typed: string,
 ): Promise<ExitCode> {
-  const name = normaliseName(typed)
+  const name = normalizeName(typed)
   return applyGroupChange(context, as, groupInput, `Added '${name}'.`, async (calls, group) => {
     await warnAboutLookAlikes(context, calls, name, 'invite')
     return calls.ask('groups.letIn', { group, name })
@@ -91,7 +91,7 @@ export function declineJoinRequest(
   groupInput: string,
   typed: string,
 ): Promise<ExitCode> {
-  const name = normaliseName(typed)
+  const name = normalizeName(typed)
   return withHomeCalls(context, { as }, async (calls) => {
     const { key, title } = await findOwnGroupByTitleOrKey(calls, groupInput)
     await calls.ask('groups.turnAway', { group: key, name })

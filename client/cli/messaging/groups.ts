@@ -2,7 +2,7 @@
 import { countWithNoun } from '../../../proto/basics/count-with-noun.js'
 import {
   needsSuccessorAdminOnLeave,
-  normaliseName,
+  normalizeName,
   toShowable,
   validateGroupTitle,
 } from '../../library/helpers.js'
@@ -47,7 +47,7 @@ export function createGroup(
 function parseNames(words: readonly string[]): string[] {
   return words
     .flatMap((word) => word.split(',').filter((one) => one.trim() !== ''))
-    .map(normaliseName)
+    .map(normalizeName)
 }
 
 export function listGroups(context: CommandContext, as: As): Promise<ExitCode> {
@@ -119,7 +119,7 @@ export function removeFromGroup(
   groupInput: string,
   typed: string,
 ): Promise<ExitCode> {
-  const name = normaliseName(typed)
+  const name = normalizeName(typed)
   return applyGroupChange(context, as, groupInput, `Removed '${name}'.`, ({ ask }, group) =>
     ask('groups.remove', { group, name }),
   )

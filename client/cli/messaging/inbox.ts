@@ -1,5 +1,5 @@
 /** The `inbox` command: fetches messages, and shows the unread ones or the recent history. */
-import { ClientError, inputLimits, normaliseName } from '../../library/helpers.js'
+import { ClientError, inputLimits, normalizeName } from '../../library/helpers.js'
 import { toReportableFailure, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
@@ -39,7 +39,7 @@ export function runInboxCommand(context: CommandContext, options: InboxOptions):
   if (options.name !== undefined && options.group !== undefined) {
     throw new UsageError('Give a name or --group, not both.')
   }
-  if (options.name !== undefined) normaliseName(options.name)
+  if (options.name !== undefined) normalizeName(options.name)
   const { as } = options
   if (options.watch) return watchInbox(context, options)
   return withHomeCalls(context, { as, isOfflineToo: true }, async (calls) => {
@@ -116,7 +116,7 @@ export async function selectedOrAllConversations(
     ]
   }
   if (name === undefined) return conversations
-  const other = normaliseName(name)
+  const other = normalizeName(name)
   const conversation = conversations.find(({ key }) => key === `@${other}`)
   if (conversation !== undefined) return [conversation]
   throw new ClientError('unknown-name', `There is no conversation with '${other}' yet.`)

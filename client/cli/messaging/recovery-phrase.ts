@@ -3,7 +3,7 @@ import {
   checkRecoveryPhrase,
   HomeError,
   inputLimits,
-  normaliseName,
+  normalizeName,
 } from '../../library/helpers.js'
 import { tryEachPassphraseReading } from '../../library/home.js'
 import { toReportableFailure, UsageError, withUsageErrors } from '../../rpc/failures.js'
@@ -80,7 +80,7 @@ export function recoverNameFromPhrase(
   context: CommandContext,
   nameInput: string | undefined,
 ): Promise<ExitCode> {
-  const as = nameInput === undefined ? undefined : normaliseName(nameInput)
+  const as = nameInput === undefined ? undefined : normalizeName(nameInput)
   return withHomeCalls(context, { as, isNameless: true }, async (calls) => {
     const recoveryInput = await readRecoveryInput(context)
     const typed = as === undefined ? {} : { name: as }
@@ -143,7 +143,7 @@ async function readRecoveryInput(context: CommandContext): Promise<RecoveryInput
   }
   const text = isInteractive ? await promptForPhrase(context) : await terminal.readAll()
   const name = nameLine.exec(text)?.[1]
-  return { ...(name && { name: normaliseName(name) }), words: text.replace(nameLine, '') }
+  return { ...(name && { name: normalizeName(name) }), words: text.replace(nameLine, '') }
 }
 
 /** Prompts for the phrase, any number of words per line. A line with an unknown word must be typed again. */
@@ -172,5 +172,5 @@ async function promptForName(context: CommandContext): Promise<string> {
   if (context.terminal.screen === undefined) throw new UsageError(errorMessage)
   const typed = await askPerson(context, 'Name: ')
   if (typed === '') throw new UsageError(errorMessage)
-  return normaliseName(typed)
+  return normalizeName(typed)
 }

@@ -22,7 +22,7 @@ export function resolveGroup<Group extends GroupIdentity>(
   input: string,
 ): Group {
   const alike = groups.filter(
-    ({ title }) => normaliseTitleForComparison(title) === normaliseTitleForComparison(input),
+    ({ title }) => normalizeTitleForComparison(title) === normalizeTitleForComparison(input),
   )
   const same = alike.filter(({ title }) => title === input)
   // An exact match counts only if the user has accepted that group. A stranger could otherwise copy the title of one of
@@ -46,8 +46,8 @@ export function resolveGroup<Group extends GroupIdentity>(
   )
 }
 
-/** Normalises a title for a comparison that ignores letter case and invisible differences. */
-function normaliseTitleForComparison(title: string): string {
+/** Normalizes a title for a comparison that ignores letter case and invisible differences. */
+function normalizeTitleForComparison(title: string): string {
   return visualSkeletonOf(title.normalize('NFKC')).toLowerCase()
 }
 

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { renameSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { HomeError, inputLimits, normaliseName } from '../../library/helpers.js'
+import { HomeError, inputLimits, normalizeName } from '../../library/helpers.js'
 import { UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
@@ -36,7 +36,7 @@ export async function saveAttachedFiles(
   if (group === undefined && name === undefined) {
     throw new UsageError('Missing name. Use: rookery save NAME, or --group GROUP')
   }
-  if (name !== undefined) normaliseName(name)
+  if (name !== undefined) normalizeName(name)
   const fileInputs = group === undefined ? words.slice(1) : words
   const target = resolveSaveDestination(context, options, fileInputs.length)
   // The messages are already stored here, so skip the login. That way no home node sees who downloads which file.

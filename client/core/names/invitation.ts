@@ -6,7 +6,7 @@ import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import {
   type InvitationCode,
-  normaliseInvitationCode,
+  normalizeInvitationCode,
   parseInvitationCode,
 } from '../../../proto/invites/invitation-code.js'
 import { parseInvite } from '../../../proto/invites/invite.js'
@@ -52,7 +52,7 @@ export async function storeInvitation(memory: Memory, input: string): Promise<vo
 }
 
 function extractInvitationCode(input: string): string {
-  if (parseInvitationCode(input) !== undefined) return normaliseInvitationCode(input)
+  if (parseInvitationCode(input) !== undefined) return normalizeInvitationCode(input)
   let code: string | undefined
   let fault = 'This invitation code is not complete. It must have 40 letters and digits.'
   try {

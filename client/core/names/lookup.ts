@@ -65,7 +65,7 @@ export interface PendingName extends LookupResultBase {
 export type LookupResult = FoundName | AbsentName | PendingName
 
 /** Returns the normal form of a typed name: `bob` for `@Bob`. @throws ClientError `invalid-name` */
-export function normaliseName(text: string): string {
+export function normalizeName(text: string): string {
   try {
     return parseTypedName(text)
   } catch (error) {

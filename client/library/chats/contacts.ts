@@ -1,7 +1,7 @@
 /** Implements `rookery.contacts`. */
 
 import { ClientError } from '../../core/errors.js'
-import { normaliseName } from '../../core/names/lookup.js'
+import { normalizeName } from '../../core/names/lookup.js'
 import { findLookAlikeContacts } from '../../messaging/contacts/look-alikes.js'
 import type { Contact } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
@@ -19,17 +19,17 @@ export function createContactsApi(
   return {
     list: async () => (await readOnlyMessenger()).contacts(),
     async check(text, call = {}) {
-      const name = normaliseName(text)
+      const name = normalizeName(text)
       const contact = await withMessengerWithin(messenger, call, (opened) =>
         opened.checkContact(name, call.timeoutMs),
       )
       return contact ?? throwUnknownContact(name)
     },
     lookAlikes: async (name) =>
-      findLookAlikeContacts(await readOnlyMessenger(), normaliseName(name)),
-    safetyNumber: async (name) => (await messenger()).safetyNumber(normaliseName(name)),
+      findLookAlikeContacts(await readOnlyMessenger(), normalizeName(name)),
+    safetyNumber: async (name) => (await messenger()).safetyNumber(normalizeName(name)),
     async accept(text) {
-      const name = normaliseName(text)
+      const name = normalizeName(text)
       const activeMessenger = await messenger()
       requireContact(activeMessenger, name)
       await activeMessenger.accept(name)
@@ -37,13 +37,13 @@ export function createContactsApi(
       return requireContact(activeMessenger, name)
     },
     async block(text) {
-      return (await messenger()).block(normaliseName(text))
+      return (await messenger()).block(normalizeName(text))
     },
     async unblock(text) {
-      return (await messenger()).unblock(normaliseName(text))
+      return (await messenger()).unblock(normalizeName(text))
     },
     async dismiss(text) {
-      const name = normaliseName(text)
+      const name = normalizeName(text)
       const activeMessenger = await messenger()
       const conversation = activeMessenger.conversation(`@${name}`)
       if (conversation?.standing === 'request')

@@ -1,7 +1,7 @@
 /** Implements the Rookery's methods for sending and downloading files. rookery.ts documents them. */
 
 import { resultWithinTimeout } from '../../core/deadlines.js'
-import { normaliseName } from '../../core/names/lookup.js'
+import { normalizeName } from '../../core/names/lookup.js'
 import { systemClock } from '../../core/ports.js'
 import type { FileTransfers, PreparedFile } from '../../messaging/files/file-transfers.js'
 import type { Groups } from '../interface/groups.js'
@@ -80,7 +80,7 @@ export function createFileApi(activeName: ActiveName, sender: MessageSender): Fi
 
   return {
     async sendFile(to, file, options = {}) {
-      const name = normaliseName(to)
+      const name = normalizeName(to)
       const { text = '' } = options
       return prepareAndSendFile(`@${name}`, file, options, (prepared) =>
         sender.send(name, text, captionSendOptionsOf(options), prepared.options),

@@ -1,5 +1,5 @@
 /** Implements the methods of `rookery.groups` for join links and join requests. */
-import { normaliseName } from '../../core/names/lookup.js'
+import { normalizeName } from '../../core/names/lookup.js'
 import type { Messenger } from '../../messaging/messenger.js'
 import type { Groups } from '../interface/groups.js'
 
@@ -32,6 +32,6 @@ export function createGroupLinksApi(
     },
     joining: async () => (await readOnlyMessenger()).joining(),
     forgetJoining: async (key) => (await messenger()).forgetJoining(key),
-    turnAway: async (group, name) => (await messenger()).turnAway(group, normaliseName(name)),
+    turnAway: async (group, name) => (await messenger()).turnAway(group, normalizeName(name)),
   }
 }

@@ -3,7 +3,7 @@
 import type { CallOptions } from '../../core/connect.js'
 import { throwIfAborted } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
-import { normaliseName } from '../../core/names/lookup.js'
+import { normalizeName } from '../../core/names/lookup.js'
 import type { Conversation } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
 import type { Groups } from '../interface/groups.js'
@@ -51,21 +51,21 @@ export function createGroupsApi({
       const activeMessenger = await messenger()
       return requireGroup(
         activeMessenger,
-        await activeMessenger.createGroup(title, members.map(normaliseName), options),
+        await activeMessenger.createGroup(title, members.map(normalizeName), options),
       )
     },
     send: sendGroup,
     sendFile,
     invite(key, names, call) {
       return applyGroupChangeAndWait(key, call, async (activeMessenger) => {
-        const invited = names.map(normaliseName)
+        const invited = names.map(normalizeName)
         await activeMessenger.invite(activeMessenger.currentGroup(key), invited)
         return ({ members }) => invited.every((name) => members.includes(name))
       })
     },
     letIn(key, text, call) {
       return applyGroupChangeAndWait(key, call, async (activeMessenger) => {
-        const name = normaliseName(text)
+        const name = normalizeName(text)
         await activeMessenger.letIn(activeMessenger.currentGroup(key), name)
         return ({ members }) => members.includes(name)
       })
@@ -73,7 +73,7 @@ export function createGroupsApi({
     ...createGroupLinksApi(messenger, reading),
     remove(key, text, call) {
       return applyGroupChangeAndWait(key, call, async (activeMessenger) => {
-        const name = normaliseName(text)
+        const name = normalizeName(text)
         await activeMessenger.remove(activeMessenger.currentGroup(key), name)
         return ({ members }) => !members.includes(name)
       })
@@ -81,8 +81,8 @@ export function createGroupsApi({
     changeRoles(key, change, call) {
       return applyGroupChangeAndWait(key, call, async (activeMessenger) => {
         const { allow = [], restrict = [] } = change ?? {}
-        const promote = change?.promote?.map(normaliseName) ?? []
-        const demote = change?.demote?.map(normaliseName) ?? []
+        const promote = change?.promote?.map(normalizeName) ?? []
+        const demote = change?.demote?.map(normalizeName) ?? []
         await activeMessenger.changeRoles(key, { promote, demote, allow, restrict })
         return ({ roles }) =>
           roles !== undefined &&

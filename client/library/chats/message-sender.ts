@@ -6,7 +6,7 @@ import type { CallOptions, Client } from '../../core/connect.js'
 import { resultWithinTimeout } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import { createKeyedMutex } from '../../core/keyed-mutex.js'
-import { normaliseName } from '../../core/names/lookup.js'
+import { normalizeName } from '../../core/names/lookup.js'
 import { systemClock } from '../../core/ports.js'
 import { isUnreachableError } from '../../core/requests/failures.js'
 import { expectSendable } from '../../messaging/content/sendable-text.js'
@@ -40,7 +40,7 @@ export class MessageSender {
     call: SendOptions = {},
     attached?: WriteOptions,
   ): Promise<SentMessage> {
-    const name = normaliseName(to)
+    const name = normalizeName(to)
     if (attached === undefined) expectSendable(text)
     const key = `@${name}`
     return this.#sendInOrder(key, call, name, async (messenger) => {

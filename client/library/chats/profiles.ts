@@ -1,5 +1,5 @@
 /** Implements `rookery.profiles`: display names and profile pictures. */
-import { normaliseName } from '../../core/names/lookup.js'
+import { normalizeName } from '../../core/names/lookup.js'
 import type { Messenger } from '../../messaging/messenger.js'
 import type { Profiles } from '../interface/contacts.js'
 
@@ -15,6 +15,6 @@ export function createProfilesApi(
     own: async () => (await readOnlyMessenger()).ownProfile(),
     set: async (change) => (await messenger()).setProfile(change ?? {}),
     list: async () => (await readOnlyMessenger()).profiles(),
-    picture: async (name) => (await readOnlyMessenger()).profilePicture(normaliseName(name)),
+    picture: async (name) => (await readOnlyMessenger()).profilePicture(normalizeName(name)),
   }
 }

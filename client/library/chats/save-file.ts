@@ -6,7 +6,7 @@ import { join, parse, resolve } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import type { CallOptions } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
-import { sanitiseFileName } from '../../messaging/content/safe-file-name.js'
+import { sanitizeFileName } from '../../messaging/content/safe-file-name.js'
 import type { Message } from '../../messaging/events.js'
 import { duplicateFileNumberMax } from '../limits.js'
 import type { Rookery } from '../rookery.js'
@@ -46,7 +46,7 @@ export async function saveFile(
   if (file === undefined) throw new ClientError('unknown-name', 'This message has no file.')
   const path = resolve(to)
   const isFolder = (await stat(path).catch(() => undefined))?.isDirectory() ?? false
-  const name = sanitiseFileName(file.name) || `file${extensionByMediaType[file.type] ?? ''}`
+  const name = sanitizeFileName(file.name) || `file${extensionByMediaType[file.type] ?? ''}`
   const targetPath = isFolder ? join(path, name) : path
   await assertFreeSpace(parse(targetPath).dir, file.size)
   const temporaryPath = join(parse(targetPath).dir, `.${randomBytes(6).toString('hex')}.part`)

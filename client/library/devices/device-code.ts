@@ -4,7 +4,7 @@
  * federation is rejected.
  */
 import { asciiBytes, bytesToHex, hexToBytes } from '../../../proto/basics/bytes.js'
-import { normalisePastedText } from '../../../proto/basics/pasted-text.js'
+import { normalizePastedText } from '../../../proto/basics/pasted-text.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { ownerKeyBytes } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
@@ -29,7 +29,7 @@ export function formatDeviceCode(code: DeviceCode): string {
 
 /** Whether a text looks like a device code. It does not verify the code. */
 export function isDeviceCode(text: string): boolean {
-  return normalisePastedText(text).toLowerCase().includes(scheme)
+  return normalizePastedText(text).toLowerCase().includes(scheme)
 }
 
 const digits = { key: 2 * ownerKeyBytes, check: checkDigits }
@@ -59,7 +59,7 @@ export function nameInDeviceCode(text: string): string {
 function splitDeviceCode(
   text: string,
 ): Omit<DeviceCode, 'federationId'> & { readonly check: string } {
-  const joined = normalisePastedText(text).toLowerCase().replace(/\s/g, '')
+  const joined = normalizePastedText(text).toLowerCase().replace(/\s/g, '')
   const [, name = '', hex = '', check = ''] = codePattern.exec(joined) ?? []
   if (hex === '') {
     const hasScheme = joined.includes(scheme)

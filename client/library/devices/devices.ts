@@ -6,7 +6,7 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { keysAllowedToLogIn, type Registration } from '../../../proto/names/registration.js'
 import { sleep, throwIfAborted } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
-import { normaliseName } from '../../core/names/lookup.js'
+import { normalizeName } from '../../core/names/lookup.js'
 import { systemClock } from '../../core/ports.js'
 import { isRetryable } from '../../messaging/runtime/messenger-deps.js'
 import type { HomeStorage } from '../homes/storage-location.js'
@@ -121,14 +121,14 @@ export function createDevicesApi({
     },
     async request(text) {
       activeName.assertOpen()
-      const name = normaliseName(text)
+      const name = normalizeName(text)
       const code = lastRequest.then(() => ensureDeviceKeyAndGetCode(requestStorage, name))
       lastRequest = code.catch(() => undefined)
       return code
     },
     requests: () => pendingDeviceRequests(requestStorage),
     async joined(text, { signal } = {}) {
-      const name = normaliseName(text)
+      const name = normalizeName(text)
       if ((await requestedDeviceCode(requestStorage, name)) === undefined) {
         throw new ClientError('invalid-input', `No device was requested here for '${name}'.`)
       }

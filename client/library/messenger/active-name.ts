@@ -6,7 +6,7 @@ import type { SignatureVerifier } from '../../../proto/signatures/signatures.js'
 import type { CallOptions, Client } from '../../core/connect.js'
 import { timeoutMsDefault } from '../../core/default-timeouts.js'
 import { ClientError } from '../../core/errors.js'
-import { normaliseName } from '../../core/names/lookup.js'
+import { normalizeName } from '../../core/names/lookup.js'
 import { deviceKeysOrOwnerKey } from '../../core/names/own-keys.js'
 import type { CountChecks } from '../../core/polls/count-result.js'
 import type { Messenger } from '../../messaging/messenger.js'
@@ -103,7 +103,7 @@ export class ActiveName {
     this.timeoutMs = timeoutMs ?? timeoutMsDefault
     this.#deps = deps
     this.#names = names
-    this.#name = name === undefined ? undefined : normaliseName(name)
+    this.#name = name === undefined ? undefined : normalizeName(name)
   }
 
   /**

@@ -1,5 +1,5 @@
 /** Manages several active names that share one storage and one client. Each has its own Rookery. */
-import { normaliseName } from '../../core/names/lookup.js'
+import { normalizeName } from '../../core/names/lookup.js'
 import { assembleRookeryObject } from '../create-rookery.js'
 import { createListeners } from '../listeners.js'
 import type { Rookery } from '../rookery.js'
@@ -50,7 +50,7 @@ export function createActiveNames(deps: Omit<ActiveNameDeps, 'listeners' | 'othe
     async activeName(requestedName) {
       const names = await listNamesWithUsableKey(storage)
       const only = names.length === 1 ? names[0] : undefined
-      const name = requestedName === undefined ? only : normaliseName(requestedName)
+      const name = requestedName === undefined ? only : normalizeName(requestedName)
       // There must be no `await` from here on, because a concurrent call may ask for the same name.
       const known = [...opened].find(
         (entry) =>

@@ -10,7 +10,7 @@ import {
   type Table,
   type Tables,
 } from '../../messaging/store/message-store.js'
-import { normalisePageLimit, positionInPartition } from '../../messaging/store/positions.js'
+import { normalizePageLimit, positionInPartition } from '../../messaging/store/positions.js'
 import type { Row } from '../../messaging/store/rows/row.js'
 import { decodeBytesJson, encodeBytesJson } from '../../store/bytes-json.js'
 import { HomeError } from '../../store/errors.js'
@@ -147,7 +147,7 @@ export function createPageMessageStore(
       return known
     },
     async page(table, shelf, before, limit) {
-      const count = normalisePageLimit(limit)
+      const count = normalizePageLimit(limit)
       if (!(before > 0) || count === 0) return []
       const rows = await readLastRows(database, partitionOf(table, shelf), 0, before, count)
       return decryptRows(table, rows.slice(0, count))

@@ -32,7 +32,7 @@ export function isLookAlike(one: string, other: string): boolean {
  * first form or in the second.
  */
 export function lookAlikeFormsOf(name: string): readonly [string, string] {
-  return [normaliseConfusables(name), normaliseConfusables(collapseRepeatedLetters(name))]
+  return [normalizeConfusables(name), normalizeConfusables(collapseRepeatedLetters(name))]
 }
 
 /**
@@ -50,7 +50,7 @@ export function findLookAlikeContacts(known: ContactLookup, name: string): reado
     .sort()
 }
 
-function normaliseConfusables(name: string): string {
+function normalizeConfusables(name: string): string {
   return confusables.reduce((shape, [signs, sign]) => shape.replace(signs, sign), name)
 }
 

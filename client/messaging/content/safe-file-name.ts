@@ -7,7 +7,7 @@ const extensionPattern = /(?:\.[\p{L}\p{N}]{1,8}){1,2}$/u
 const windowsDeviceNames = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i
 
 /** Turns a file name from an untrusted source into one that every system accepts. An empty name stays empty. */
-export function sanitiseFileName(name: string): string {
+export function sanitizeFileName(name: string): string {
   if (name === '') return ''
   const last = name.normalize('NFC').split(/[/\\]/).at(-1) ?? ''
   const plain = last

@@ -5,7 +5,7 @@ import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { messageIdBytes, timeMsMax } from '../../../proto/limits.js'
 import type { AttachedFile } from '../content/attached-file.js'
 import type { MessageLifetime } from '../content/message-lifetime.js'
-import { sanitiseFileName } from '../content/safe-file-name.js'
+import { sanitizeFileName } from '../content/safe-file-name.js'
 import type { EditedText, Message } from '../events.js'
 import { historyPageMax } from '../runtime/limits.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
@@ -178,7 +178,7 @@ export async function addMessageToHistory(
     id,
     ...others,
     ...(replyTo && { replyTo }),
-    ...(file && { file: { ...file, name: sanitiseFileName(file.name) } }),
+    ...(file && { file: { ...file, name: sanitizeFileName(file.name) } }),
     ...(upload && { upload }),
     ...(deliveries && { deliveries }),
     ...(isDoubtful && { isDoubtful }),

@@ -1,5 +1,5 @@
 /**
- * Normalises row positions and page sizes for all store implementations, because databases differ in the edge cases.
+ * Normalizes row positions and page sizes for all store implementations, because databases differ in the edge cases.
  */
 import type { Row } from './rows/row.js'
 
@@ -22,6 +22,6 @@ export function positionInPartition({ shelf, place = 0 }: Row): number | undefin
 }
 
 /** Converts a page limit to an integer. Any limit below 1 becomes 0. */
-export function normalisePageLimit(limit: number): number {
+export function normalizePageLimit(limit: number): number {
   return limit >= 1 ? Math.min(Math.floor(limit), positionMax) : 0
 }

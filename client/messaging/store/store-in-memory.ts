@@ -1,6 +1,6 @@
 /** Creates a message store that lasts only as long as the process, for tests and temporary conversations. */
 import type { MessageStore, RowChange, Table, Tables } from './message-store.js'
-import { normalisePageLimit, positionInPartition } from './positions.js'
+import { normalizePageLimit, positionInPartition } from './positions.js'
 import type { Row } from './rows/row.js'
 
 export function createInMemoryMessageStore(): MessageStore {
@@ -23,7 +23,7 @@ export function createInMemoryMessageStore(): MessageStore {
       return [...rowsOf(table).values()]
         .filter((row) => row.shelf === partition && (row.place ?? 0) < before)
         .sort((a, b) => (b.place ?? 0) - (a.place ?? 0))
-        .slice(0, normalisePageLimit(limit))
+        .slice(0, normalizePageLimit(limit))
         .map((row) => copied<T>(row))
     },
     async commit(changes) {

@@ -4,7 +4,7 @@ import {
   ClientError,
   fingerprintOf,
   inputLimits,
-  normaliseName,
+  normalizeName,
   parseDeviceCode,
 } from '../../library/helpers.js'
 import { devicesFromLookup, loginPublicKeyOf } from '../../library/home.js'
@@ -372,7 +372,7 @@ export const requests = {
     },
   ),
   'contacts.show': defineMethod({ name: text }, async ({ name }, { rookery }) => {
-    const contact = (await rookery.contacts.list()).find((one) => one.name === normaliseName(name))
+    const contact = (await rookery.contacts.list()).find((one) => one.name === normalizeName(name))
     if (contact === undefined) {
       throw new ClientError('unknown-name', `'${name}' is not a contact yet. Send a message first.`)
     }

@@ -5,7 +5,7 @@ import {
   describeNameFault,
   isTemporaryError,
   newestManifestOf,
-  normaliseName,
+  normalizeName,
 } from '../../library/helpers.js'
 import { fetchFederationNodes } from '../../library/home.js'
 import type { CallOptions, Rookery } from '../../library/index.js'
@@ -95,7 +95,7 @@ async function registerRotateOrRetireName(
  * previous ones.
  */
 async function syncHomeNodes(rookery: Rookery, nameInput: string): Promise<void> {
-  if (rookery.name !== normaliseName(nameInput) || rookery.homes.length === 0) return
+  if (rookery.name !== normalizeName(nameInput) || rookery.homes.length === 0) return
   try {
     await (await rookery.messenger()).syncHomes()
   } catch (error) {

@@ -1,7 +1,7 @@
 /**
  * Selects which of the home's names a command acts as, and explains what to do if that name does not list this device.
  */
-import { ClientError, normaliseName } from '../../library/helpers.js'
+import { ClientError, normalizeName } from '../../library/helpers.js'
 import { findRequestedDeviceCode, type Home, listNamesWithKeys } from '../../library/home.js'
 import { UsageError } from '../failures.js'
 
@@ -21,7 +21,7 @@ export async function resolveOwnName(home: Home, input: string | undefined): Pro
  */
 export function selectOwnName(names: readonly string[], input: string | undefined): string {
   if (input !== undefined) {
-    const name = normaliseName(input)
+    const name = normalizeName(input)
     if (names.includes(name)) return name
     throw new UsageError(
       `You do not have the name '${name}' on this device. Register it (rookery register ${name}), or add this device to it (rookery devices request ${name}).`,

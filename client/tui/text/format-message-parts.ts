@@ -1,7 +1,7 @@
 /** Formats the files, reactions and upload states of messages, for command output and for the terminal chat. */
 
 import { showDuration } from '../../../proto/basics/show-time.js'
-import { sanitiseFileName } from '../../library/helpers.js'
+import { sanitizeFileName } from '../../library/helpers.js'
 import type { AttachedFile, FileProgress, Message, Reaction, Upload } from '../../library/index.js'
 
 /** The metadata of an attached file, whether it comes from the library or from a JSON-RPC result. */
@@ -38,7 +38,7 @@ export function formatMessageBody(message: WithFile): string {
 export function formatFileLabel({ name, type }: DescribedFile): string {
   const kind =
     type.startsWith('audio/') && name === '' ? 'voice message' : mediaKindOfMimeType(type)
-  return `${kind} ${sanitiseFileName(name)}`.trimEnd()
+  return `${kind} ${sanitizeFileName(name)}`.trimEnd()
 }
 
 function mediaKindOfMimeType(type: string): string {

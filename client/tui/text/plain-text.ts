@@ -9,7 +9,7 @@ const lineEnds = /[\n\v\f\r\u0085\u2028\u2029]/g
 const harmless = /^[\t -~]*$/
 
 /** Sanitises one line for the user. Deceptive characters are replaced with a visible placeholder. */
-export function sanitiseLine(text: string): string {
+export function sanitizeLine(text: string): string {
   // A fast path: most lines are plain ASCII, and one message can have thousands.
   if (harmless.test(text)) return text
   return stripTerminalHazards(toShowable(text.replace(lineEnds, '\ufffd'), 'paragraphs'))

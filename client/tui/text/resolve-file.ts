@@ -1,6 +1,6 @@
 /** Finds the file in a conversation that the user refers to: by its number, by its name, or as the newest one. */
 import { truncateMiddle } from '../../../proto/basics/truncate.js'
-import { ClientError, sanitiseFileName } from '../../library/helpers.js'
+import { ClientError, sanitizeFileName } from '../../library/helpers.js'
 import type { Message } from '../../library/index.js'
 import { UsageError } from '../../rpc/failures.js'
 import { type DescribedFile, formatFileLabel } from './format-message-parts.js'
@@ -49,7 +49,7 @@ export async function findMessageWithFile<Of extends FileMessage>(
       continue
     }
     if (fileNumberPattern.test(name) && message.id.startsWith(name)) numbered.push(message)
-    else if (sanitiseFileName(message.file?.name ?? '').toLowerCase() === name) named ??= message
+    else if (sanitizeFileName(message.file?.name ?? '').toLowerCase() === name) named ??= message
     // For a number, search the whole history: a group member could give a file the same number as another one.
     if (named !== undefined && !fileNumberPattern.test(name)) break
   }

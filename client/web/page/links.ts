@@ -1,5 +1,5 @@
 /** Builds and parses the URL fragments that link to a chat, and finds links to secret votes. */
-import { normaliseName } from '../../library/browser.js'
+import { normalizeName } from '../../library/browser.js'
 
 export interface Route {
   /** The conversation key: `@alice` for `#/alice`, or a hexadecimal group id for `#/group/…`. */
@@ -38,7 +38,7 @@ function conversationKeyFromPath(path: string): string | undefined {
   const name = /^\/([^/?&]+)/.exec(path)?.[1]
   if (name === undefined) return undefined
   try {
-    return `@${normaliseName(name)}`
+    return `@${normalizeName(name)}`
   } catch {
     return undefined
   }

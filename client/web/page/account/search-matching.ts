@@ -1,4 +1,4 @@
-/** The matching rules of message search: the minimum query, text normalisation, and keeping results up to date. */
+/** The matching rules of message search: the minimum query, text normalization, and keeping results up to date. */
 import type { Message, RookeryEvent } from '../../../library/browser.js'
 import { messagesRemovedBy } from './removed-messages.js'
 
@@ -23,7 +23,7 @@ const optionalMarks =
 
 const ascii = /^\p{ASCII}*$/u
 
-/** Normalises text for comparison, so that letter case and accents are ignored. */
+/** Normalizes text for comparison, so that letter case and accents are ignored. */
 export function foldForSearch(text: string): string {
   if (ascii.test(text)) return text.toLowerCase()
   const plain = text.normalize('NFKD').replace(optionalMarks, '')
