@@ -2,7 +2,7 @@
 import {
   deliveryStateReasonOf,
   expectSendable,
-  normaliseName,
+  normalizeName,
   statesEndingWait,
   toShowable,
 } from '../../library/helpers.js'
@@ -45,7 +45,7 @@ export async function runSendCommand(
   if (groupInput === undefined && name === undefined) {
     throw new UsageError('Missing recipient. Use: rookery send NAME TEXT…, or --group GROUP')
   }
-  const to = name === undefined ? undefined : normaliseName(name)
+  const to = name === undefined ? undefined : normalizeName(name)
   const paths = resolveFilesToSend(context, options.file ?? [], rest)
   const text = await readMessageText(context, rest, { isNeeded: paths.length === 0 })
   if (paths.length > 0) assertCaptionLength(text)

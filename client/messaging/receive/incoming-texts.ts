@@ -2,7 +2,7 @@
 
 import { hasKeyChanged } from '../contacts/contacts.js'
 import type { EditContent, TextContent } from '../content/content.js'
-import { sanitiseFileName } from '../content/safe-file-name.js'
+import { sanitizeFileName } from '../content/safe-file-name.js'
 import { findEarlyUpdates, storeEarlyUpdates } from '../conversations/early-message-updates.js'
 import { deliveryFromEarlyReceipt } from '../conversations/early-receipts.js'
 import {
@@ -126,7 +126,7 @@ function withAuthenticatedContent(
     ...others,
     text,
     ...(replyTo && { replyTo }),
-    ...(file && { file: { ...file, name: sanitiseFileName(file.name) } }),
+    ...(file && { file: { ...file, name: sanitizeFileName(file.name) } }),
   }
 }
 
