@@ -37,7 +37,7 @@ export function makeAnswerSchemas(): string {
     const properties = checker.getPropertiesOfType(checker.getDeclaredTypeOfSymbol(type))
     return properties.map((one) => [one.name, checker.getTypeOfSymbol(one)] as const)
   }
-  const objects = schemasOf('Objects').map(
+  const objects = schemasOf('SharedResultObjects').map(
     ([name, type]) => [name, schemas.name(name, type)] as const,
   )
   const sorted = (name: string) =>
