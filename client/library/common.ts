@@ -6,6 +6,7 @@ export {
   type Reason,
   type ReasonCode,
   type ReasonTranslations,
+  reasonTemplates,
 } from '../../proto/reasons.js'
 export type { RingPlace } from '../../proto/requests/push.js'
 export type { Verified } from '../../proto/signatures/signatures.js'
