@@ -3,6 +3,8 @@ import t from 'tap'
 import 'fake-indexeddb/auto'
 import './page-locks.js'
 import {
+  checkRecoveryPhrase,
+  copyHomeUnderNewKey,
   listHomes,
   newMessageId,
   openBrowserHome,
@@ -70,4 +72,36 @@ t.test('a key-value store takes its initial content only when it is created', as
   t.teardown(() => second.close())
   t.equal(await second.get('theme'), 2)
   t.strictSame([...(await second.entries('draft '))], [['draft b', 3]])
+})
+
+t.test('the copy of a home has its keys, and opens only with the new passphrase', async (t) => {
+  const from = { home: 'original', passphrase: 'horse', scryptCost }
+  const to = { home: 'copy', passphrase: 'battery', scryptCost }
+  const session = {
+    invite: { federationId: new Uint8Array(32), addresses: [] },
+    mixnet: { kind: 'local', workerUrl: 'worker.js' },
+  } as const
+  const deviceCodeIn = async (options: typeof from) => {
+    const home = await openBrowserHome(options)
+    const rookery = await home.openRookery(session)
+    const code = await rookery.devices.request('ann')
+    await rookery.close()
+    await home.close()
+    return code
+  }
+  const code = await deviceCodeIn(from)
+  await copyHomeUnderNewKey({
+    from,
+    to,
+    onCopied: async () => void (await t.rejects(openBrowserHome(to), { code: 'locked' })),
+  })
+  await t.rejects(openBrowserHome({ ...to, passphrase: from.passphrase }), { code: 'passphrase' })
+  t.equal(await deviceCodeIn(to), code)
+})
+
+t.test('recovery words are completed and checked while they are typed', async (t) => {
+  t.strictSame(await checkRecoveryPhrase('1. Aban, 2. zoo'), {
+    words: ['abandon', 'zoo'],
+    problem: { kind: 'count', count: 2 },
+  })
 })
