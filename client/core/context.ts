@@ -1,6 +1,7 @@
 import type { ResponseBody } from '../../proto/requests/requests.js'
 import type { Deadline } from './deadlines.js'
 import type { Tell } from './events.js'
+import type { RecentClaims } from './names/recent-claims.js'
 import type { Federation } from './nodes/federation.js'
 import type { Clock, Keys, Memory, RandomBytes } from './ports.js'
 
@@ -18,6 +19,7 @@ export interface Context {
   readonly clock: Clock
   readonly random: RandomBytes
   readonly tell: Tell
+  readonly recentClaims: RecentClaims
   /** This client's mixnet address. All lanes share it, so a request that contained it would link them. */
   readonly address: string
   /**

@@ -6,6 +6,7 @@ import type { Context, DedicatedLane } from './context.js'
 import type { Deadline } from './deadlines.js'
 import { createOnlineNames } from './names/online-names.js'
 import { isOwnName } from './names/own-keys.js'
+import { RecentClaims } from './names/recent-claims.js'
 import type { Federation } from './nodes/federation.js'
 import type { ExchangeOptions, RequestExchange } from './requests/exchange.js'
 import { LanePool } from './requests/lane-pool.js'
@@ -75,6 +76,7 @@ export function createContext(deps: ContextDeps): OpenContext {
     clock,
     random,
     tell,
+    recentClaims: new RecentClaims(clock),
     async about(name, deadline, work) {
       if (await isOwnName(context, name)) return work(context)
       return context.apart(name, deadline, work)

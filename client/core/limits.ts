@@ -11,6 +11,9 @@ export const requestQueuedMsMax = 5 * 60_000
 /** How long a prefetched challenge is used: half of the time for which nodes accept it. */
 export const challengeUsableMs = 60_000
 
+/** How long the certificate of a completed claim counts as the name's newest, without a lookup. */
+export const recentClaimMsMax = 2_000
+
 /** The maximum number of timed-out requests that are remembered in case their responses still arrive. */
 export const lateRequestsMax = 64
 

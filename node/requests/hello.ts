@@ -15,7 +15,7 @@ import {
   type ManifestChain,
 } from '../../proto/members/manifest.js'
 import { encodePresence, type Presence } from '../../proto/members/presence.js'
-import { helloVersions } from '../../proto/requests/requests.js'
+import { helloVersions, type Purpose, quickLoginVersion } from '../../proto/requests/requests.js'
 import type { Handler } from './context.js'
 
 /** The size limit of the manifests in one response: ten reply packets. A single larger manifest is still sent. */
@@ -31,7 +31,8 @@ export const answerHello: Handler<'hello'> = (deps, request, { versions, knownEp
       `This node only supports versions ${helloVersions.join(' and ')} of the protocol.`,
     )
   }
-  const { settings, federation } = deps
+  const { settings, federation, challenges } = deps
+  const issue = (purpose: Purpose) => challenges.issue(request.senderTag, purpose, request.nowMs)
   return {
     kind: 'hello',
     version,
@@ -43,6 +44,9 @@ export const answerHello: Handler<'hello'> = (deps, request, { versions, knownEp
     },
     timeMs: request.nowMs,
     self: request.entrance.presence(),
+    ...(version >= quickLoginVersion && {
+      challenges: { register: issue('register'), login: issue('login') },
+    }),
   }
 }
 

@@ -14,6 +14,7 @@ import { RefusedError } from '../../proto/errors.js'
 import { replyBlocksKept } from '../../proto/limits.js'
 import { keysAllowedToLogIn } from '../../proto/names/registration.js'
 import { type DeviceProof, sessionSigningBytes } from '../../proto/requests/requests.js'
+import { exchangeContactTokens } from './contact-tokens.js'
 import { type Handler, type HandlerDeps, type RequestContext, requireNameInUse } from './context.js'
 
 export const answerLogin: Handler<'login'> = async (deps, request, body) => {
@@ -31,7 +32,18 @@ export const answerLogin: Handler<'login'> = async (deps, request, body) => {
   const { mailboxes, now } = deps.messages
   await mailboxes.recordDeviceActive(name, device, now())
   const waiting = mailboxes.countWaitingMessages(name, device)
-  return { kind: 'login', waiting, sessionSeconds: settings.sessionSeconds }
+  const answer = { kind: 'login', waiting, sessionSeconds: settings.sessionSeconds } as const
+  if (body.contactTokens === undefined) return answer
+  try {
+    return {
+      ...answer,
+      contactTokens: await exchangeContactTokens(deps, request, body.contactTokens),
+    }
+  } catch (error) {
+    // The login stands. The client learns the reason when it sends the tokens in a request of their own.
+    if (error instanceof RefusedError) return answer
+    throw error
+  }
 }
 
 /** Ends a device's session. The device's signature proves the right to do so, whichever sender tag has the session. */

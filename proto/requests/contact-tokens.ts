@@ -106,3 +106,21 @@ export function readContactTokens(
   const message = `At most ${contactTokensMax} different words for contacts come at once, latest first.`
   throw new RefusedError('malformed', message)
 }
+
+export function contactTokensAnswerToWire({
+  words,
+  isFlooded,
+}: ContactTokensAnswer): wire.ContactWordsAnswer.$Properties {
+  return { words: contactTokensToWire(words), flooded: isFlooded }
+}
+
+/**
+ * Converts a node's answer about contact tokens from its wire form.
+ * @throws RefusedError `malformed`
+ */
+export function readContactTokensAnswer({
+  words,
+  flooded,
+}: wire.ContactWordsAnswer.$Properties): ContactTokensAnswer {
+  return { kind: 'contact-words', words: readContactTokens(words), isFlooded: flooded ?? false }
+}

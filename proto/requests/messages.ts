@@ -23,8 +23,10 @@ import type * as wire from '../wire.js'
 import {
   type ContactTokensAnswer,
   type ContactTokensBody,
+  contactTokensAnswerToWire,
   contactTokensToWire,
   readContactTokens,
+  readContactTokensAnswer,
 } from './contact-tokens.js'
 
 /**
@@ -308,10 +310,8 @@ export function messageResponseToWire(body: MessageResponseBody): ResponseFields
           })),
         },
       }
-    case 'contact-words': {
-      const { words, isFlooded } = body
-      return { contactWords: { words: contactTokensToWire(words), flooded: isFlooded } }
-    }
+    case 'contact-words':
+      return { contactWords: contactTokensAnswerToWire(body) }
     case 'arrived': {
       const { message, waiting } = body
       return { arrived: { ...(message && { message }), waiting } }
@@ -351,14 +351,7 @@ export function readMessageResponse(one: wire.Response): MessageResponseBody | u
     return { kind: 'publish-key-packages', available: one.publishKeyPackages.available ?? 0 }
   }
   if (one.takeKeyPackage) return readKeyPackagesAnswer(one.takeKeyPackage)
-  if (one.contactWords) {
-    const { words, flooded } = one.contactWords
-    return {
-      kind: 'contact-words',
-      words: readContactTokens(words),
-      isFlooded: flooded ?? false,
-    }
-  }
+  if (one.contactWords) return readContactTokensAnswer(one.contactWords)
   if (one.arrived) {
     const { message, waiting } = one.arrived
     return {

@@ -20,6 +20,7 @@ import { expectNormalName } from '../names/names.js'
 import { type Registration, readRegistration, registrationToWire } from '../names/registration.js'
 import { domainSeparatedBytes } from '../signatures/domains.js'
 import * as wire from '../wire.js'
+import { type ContactToken, contactTokensToWire, readContactTokens } from './contact-tokens.js'
 import { type FileRequestBody, fileRequestToWire, readFileRequest } from './files.js'
 import { addVersionByte, expectChallengeLength, stripVersionByte } from './framing.js'
 import {
@@ -81,7 +82,11 @@ export type RequestBody =
        */
       readonly more?: readonly string[] | undefined
     }
-  | ({ readonly kind: 'login' } & DeviceProof)
+  | ({
+      readonly kind: 'login'
+      /** Contact tokens to exchange as in a `contact-words` request. The node must support `quickLoginVersion`. */
+      readonly contactTokens?: readonly ContactToken[] | undefined
+    } & DeviceProof)
   | ({ readonly kind: 'logout' } & DeviceProof)
   | { readonly kind: 'ping' }
   | MessageRequestBody
@@ -167,8 +172,10 @@ function requestBodyToWire(body: RequestBody): Omit<wire.Request.$Properties, 'i
     }
     case 'lookup':
       return { lookup: { names: [body.name, ...(body.more ?? [])] } }
-    case 'login':
-      return { login: deviceProofToWire(body) }
+    case 'login': {
+      const contactWords = body.contactTokens && { words: contactTokensToWire(body.contactTokens) }
+      return { login: { ...deviceProofToWire(body), ...(contactWords && { contactWords }) } }
+    }
     case 'logout':
       return { logout: deviceProofToWire(body) }
     case 'ping':
@@ -272,7 +279,14 @@ function readRequestBody(message: wire.Request): RequestBody {
     }
   }
   if (message.lookup) return { kind: 'lookup', ...readLookupNames(message.lookup.names) }
-  if (message.login) return { kind: 'login', ...readDeviceProof(message.login) }
+  if (message.login) {
+    const { contactWords } = message.login
+    return {
+      kind: 'login',
+      ...readDeviceProof(message.login),
+      ...(contactWords && { contactTokens: readContactTokens(contactWords.words) }),
+    }
+  }
   if (message.logout) return { kind: 'logout', ...readDeviceProof(message.logout) }
   if (message.ping) return { kind: 'ping' }
   const body =

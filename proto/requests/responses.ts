@@ -24,6 +24,11 @@ import { type Presence, presenceToWire, readPresence } from '../members/presence
 import { absenceToWire, readAbsence, type SignedNameAbsence } from '../names/absence.js'
 import { type Certificate, certificateToWire, readCertificate } from '../names/certificate.js'
 import * as wire from '../wire.js'
+import {
+  type ContactTokensAnswer,
+  contactTokensAnswerToWire,
+  readContactTokensAnswer,
+} from './contact-tokens.js'
 import { type FileResponseBody, fileResponseToWire, readFileResponse } from './files.js'
 import { addVersionByte, expectChallengeLength, stripVersionByte } from './framing.js'
 import {
@@ -40,6 +45,11 @@ export interface ServiceLimits {
   /** The rate limit for each sender tag. */
   readonly requestsPerMinute: number
   readonly sessionSeconds: number
+}
+
+export interface HelloChallenges {
+  readonly register: Uint8Array
+  readonly login: Uint8Array
 }
 
 export interface Refusal {
@@ -91,6 +101,8 @@ export type ResponseBody =
       readonly limits: ServiceLimits
       readonly timeMs: number
       readonly self: Presence
+      /** Challenges for the sender of the Hello, from `quickLoginVersion` on. */
+      readonly challenges?: HelloChallenges | undefined
     }
   | {
       readonly kind: 'presence'
@@ -114,7 +126,13 @@ export type ResponseBody =
        */
       readonly more?: readonly LookupOutcome[] | undefined
     } & LookupOutcome)
-  | { readonly kind: 'login'; readonly waiting: number; readonly sessionSeconds: number }
+  | {
+      readonly kind: 'login'
+      readonly waiting: number
+      readonly sessionSeconds: number
+      /** The answer to the contact tokens in the login, unless it had none or the node refused them. */
+      readonly contactTokens?: ContactTokensAnswer | undefined
+    }
   | { readonly kind: 'logout' }
   | { readonly kind: 'ping'; readonly timeMs: number; readonly sessionSeconds: number }
   | ({ readonly kind: 'refusal' } & Refusal)
@@ -144,7 +162,7 @@ export function encodeResponse({ requestId, body }: Response): Uint8Array {
 function responseBodyToWire(body: ResponseBody): Omit<wire.Response.$Properties, 'requestId'> {
   switch (body.kind) {
     case 'hello': {
-      const { version, manifests, more, limits, timeMs, self } = body
+      const { version, manifests, more, limits, timeMs, self, challenges } = body
       return {
         hello: {
           version,
@@ -153,6 +171,7 @@ function responseBodyToWire(body: ResponseBody): Omit<wire.Response.$Properties,
           limits,
           timeMs,
           self: presenceToWire(self),
+          ...(challenges && { challenges }),
         },
       }
     }
@@ -171,8 +190,11 @@ function responseBodyToWire(body: ResponseBody): Omit<wire.Response.$Properties,
           ...(body.more && { more: body.more.map(lookupOutcomeToWire) }),
         },
       }
-    case 'login':
-      return { login: { waiting: body.waiting, sessionSeconds: body.sessionSeconds } }
+    case 'login': {
+      const { waiting, sessionSeconds, contactTokens } = body
+      const contactWords = contactTokens && contactTokensAnswerToWire(contactTokens)
+      return { login: { waiting, sessionSeconds, ...(contactWords && { contactWords }) } }
+    }
     case 'logout':
       return { logout: {} }
     case 'ping':
@@ -274,8 +296,13 @@ function readResponseBody(message: wire.Response): ResponseBody {
   if (message.register) return { kind: 'register', ...readRegisterOutcome(message.register) }
   if (message.lookup) return readLookupAnswer(message.lookup)
   if (message.login) {
-    const { waiting, sessionSeconds } = message.login
-    return { kind: 'login', waiting: waiting ?? 0, sessionSeconds: sessionSeconds ?? 0 }
+    const { waiting, sessionSeconds, contactWords } = message.login
+    return {
+      kind: 'login',
+      waiting: waiting ?? 0,
+      sessionSeconds: sessionSeconds ?? 0,
+      ...(contactWords && { contactTokens: readContactTokensAnswer(contactWords) }),
+    }
   }
   if (message.logout) return { kind: 'logout' }
   if (message.ping) {
@@ -316,6 +343,12 @@ function readHelloAnswer(message: wire.HelloAnswer.$Properties): ResponseBody {
     },
     timeMs: expectTimestampMs(message.timeMs, 'Time'),
     self: readPresence(message.self),
+    ...(message.challenges && {
+      challenges: {
+        register: expectChallengeLength(message.challenges.register),
+        login: expectChallengeLength(message.challenges.login),
+      },
+    }),
   }
 }
 

@@ -14,6 +14,8 @@ export const contactTokensVersion = 4
 export const pollVersion = 5
 /** From this version on, the node can sign tickets with its share of an absent member's key. */
 export const keySharesVersion = 6
+/** From this version on, the answer to a Hello carries challenges, and a login can carry contact tokens. */
+export const quickLoginVersion = 7
 /** The versions that a client offers in its Hello. */
 export const helloVersions: readonly number[] = [
   protocolVersion,
@@ -22,4 +24,5 @@ export const helloVersions: readonly number[] = [
   contactTokensVersion,
   pollVersion,
   keySharesVersion,
+  quickLoginVersion,
 ]

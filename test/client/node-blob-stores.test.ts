@@ -77,7 +77,7 @@ t.test('an older node has no blob store, and old and new nodes each need one Hel
     t.equal((await answers.cachedOrFreshIntroduction('earlier', deadline)).hasShelf, false)
     t.equal((await answers.cachedOrFreshIntroduction('present', deadline)).hasShelf, true)
   }
-  matches(t, asked, [{ versions: [1, 2, 3, 4, 5, 6] }, { versions: [1, 2, 3, 4, 5, 6] }])
+  matches(t, asked, [{ versions: [1, 2, 3, 4, 5, 6, 7] }, { versions: [1, 2, 3, 4, 5, 6, 7] }])
   t.equal(asked.length, 2, 'no Hello more than before')
 })
 

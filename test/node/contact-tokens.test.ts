@@ -20,7 +20,7 @@ import {
   type TestMailboxes,
   tablet,
 } from './support/mailboxes.js'
-import { expectKind } from './support/node.js'
+import { Caller, expectKind, newOwner } from './support/node.js'
 
 const wordOf = (number: number): ContactToken => ({
   number,
@@ -235,3 +235,27 @@ t.test(
     matches(t, await leave(two, one), { words: [{ number: 2 }, { number: 1 }], isFlooded: false })
   },
 )
+
+t.test('a login exchanges contact tokens, but only for a device of the name', async (t) => {
+  const { node, clock, phone: device, supersede } = await startHomeNodeOfAda(t)
+  const login = (signer: typeof device, ...contactTokens: ContactToken[]) =>
+    new Caller(node, clock).session('login', 'ada', signer, undefined, { contactTokens })
+  const token = wordOf(1)
+  matches(t, await login(newOwner(), wordOf(2)), { kind: 'refusal', code: 'unknown-device' })
+  t.strictSame(expectKind(await login(device, token), 'login').contactTokens?.words, [token])
+  t.strictSame(expectKind(await login(device), 'login').contactTokens?.words, [token])
+
+  await supersede('update', [device], [Uint8Array.from(randomBytes(32))])
+  const elsewhere = expectKind(await login(device, wordOf(3)), 'login')
+  t.equal(elsewhere.contactTokens, undefined, 'a node that is not a home node takes no tokens')
+})
+
+t.test('a challenge from a Hello is valid only for its sender and purpose', async (t) => {
+  const { node, clock, caller, phone: device } = await startHomeNodeOfAda(t)
+  const { challenges } = expectKind(await caller.ask({ kind: 'hello', versions: [7] }), 'hello')
+  const refusal = { kind: 'refusal', code: 'bad-challenge' }
+  const other = new Caller(node, clock)
+  matches(t, await other.session('login', 'ada', device, challenges?.login), refusal)
+  matches(t, await caller.session('login', 'ada', device, challenges?.register), refusal)
+  matches(t, await caller.session('login', 'ada', device, challenges?.login), { kind: 'login' })
+})

@@ -54,20 +54,22 @@ t.test('answers Hello, Presence and Challenge requests', async (t) => {
   const caller = new Caller(node, clock)
 
   const hello = expectKind(
-    await caller.ask({ kind: 'hello', versions: [1, 2, 3, 4, 5, 6, 7] }),
+    await caller.ask({ kind: 'hello', versions: [1, 2, 3, 4, 5, 6, 7, 8] }),
     'hello',
   )
   matches(t, hello, {
-    version: 6,
+    version: 7,
     more: false,
     timeMs: clock(),
     limits: { requestBytesMax, sessionSeconds: 86_400 },
   })
   t.equal(hello.manifests.length, 1)
+  const earlier = expectKind(await caller.ask({ kind: 'hello', versions: [1, 6] }), 'hello')
+  t.equal(earlier.challenges, undefined, 'a client of version 6 would refuse the challenges')
   const known = await caller.ask({ kind: 'hello', versions: [1], knownEpoch: 0 })
   matches(t, known, { version: 1, manifests: [] }, 'a client of an earlier version')
   t.strictSame(expectKind(known, 'hello').manifests, [])
-  matches(t, refusal(await caller.ask({ kind: 'hello', versions: [7] })), {
+  matches(t, refusal(await caller.ask({ kind: 'hello', versions: [8] })), {
     code: 'unsupported-version',
     retry: false,
   })

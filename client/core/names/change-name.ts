@@ -379,13 +379,10 @@ async function signAndSubmitRegistration(
   const startedMs = context.clock.elapsedMs()
   const draft = await signAndStoreDraft(context, intent, node, deadline)
   // The time for our own proof of work and signing does not count against the node's deadline.
-  return submitDraftResigningIfOld(
-    context,
-    draft,
-    intent.previous,
-    node,
-    extendByOwnTime(deadline, startedMs),
-  )
+  const extended = extendByOwnTime(deadline, startedMs)
+  const result = await submitDraftResigningIfOld(context, draft, intent.previous, node, extended)
+  context.recentClaims.recordChange(result.certificate)
+  return result
 }
 
 /**

@@ -110,6 +110,7 @@ export class Federation {
         signatures,
         clock,
         tell,
+        challenges: this.challenges,
         ask: (address, request, deadline) => this.ask(address, request, deadline),
         onNews,
         onLeft: (node, deadline) => onLeft(node, this.deadlineShareForNode(deadline, 2)),

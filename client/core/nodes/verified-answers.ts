@@ -19,6 +19,7 @@ import {
   keySharesVersion,
   pollVersion,
   pushVersion,
+  quickLoginVersion,
   type RequestBody,
   type ResponseBody,
 } from '../../../proto/requests/requests.js'
@@ -42,6 +43,7 @@ import {
   verifyPresenceInChain,
 } from '../names/verify-responses.js'
 import type { Clock, Memory } from '../ports.js'
+import type { PrefetchedChallenges } from '../requests/challenges.js'
 import type { SharedWork } from '../requests/shared-work.js'
 import type { KnownNodes } from './known-nodes.js'
 import type { NodeClocks } from './node-clocks.js'
@@ -62,6 +64,8 @@ export interface IntroducedNode {
   readonly knowsPolls: boolean
   /** Whether the node signs tickets with its share of an absent member's key. */
   readonly hasKeyShares: boolean
+  /** Whether a login at the node can carry contact tokens. */
+  readonly acceptsTokensInLogin: boolean
 }
 
 type HelloBody = Extract<RequestBody, { kind: 'hello' }>
@@ -91,6 +95,7 @@ export interface VerifiedAnswersDeps {
   readonly signatures: SignatureVerifier
   readonly clock: Clock
   readonly tell: Tell
+  readonly challenges: Pick<PrefetchedChallenges, 'storeFromHello'>
   /**
    * Sends a request to one node.
    * @throws ClientError `refused`, `timeout`, and the other errors of `Federation.ask`
@@ -191,6 +196,7 @@ export class VerifiedAnswers {
       await this.#saveChainIfLonger(chain)
       await this.#storePresences([presence])
       const node = this.#recordIntroduction(address, presence, body, roundTripMs)
+      if (body.challenges) this.#deps.challenges.storeFromHello(address, body.challenges, askedAtMs)
       const hasMoved = body.timeMs - presence.issuedAtMs > presenceAgeMsMax
       const isNewAddressUnknown =
         hasMoved && this.#knowledge.nodes.addressOf(presence.nodeKey) === address
@@ -226,6 +232,7 @@ export class VerifiedAnswers {
       knowsWords: version >= contactTokensVersion,
       knowsPolls: version >= pollVersion,
       hasKeyShares: version >= keySharesVersion,
+      acceptsTokensInLogin: version >= quickLoginVersion,
     }
     this.#knowledge.nodes.markResponsive(address)
     this.#knowledge.clocks.recordClockOffset(address, Math.abs(aheadMs) > roundTripMs ? aheadMs : 0)

@@ -3,6 +3,7 @@
  * docs/protocol/requests.md, "Sessions".
  */
 import { keysAllowedToLogIn } from '../../../proto/names/registration.js'
+import type { ContactToken } from '../../../proto/requests/contact-tokens.js'
 import {
   type DeviceProof,
   type RequestBody,
@@ -53,6 +54,7 @@ export function login(context: Context, name: string, deadline: Deadline): Promi
 
 /**
  * Logs in with a given device key at one node, which must know the name.
+ * @param contactTokens Tokens to exchange in the same request, if the node supports that. The result then has its answer.
  * @throws ClientError The errors of node requests.
  */
 export async function loginAtNode(
@@ -61,16 +63,24 @@ export async function loginAtNode(
   name: string,
   signer: Signer,
   deadline: Deadline,
-): Promise<Session> {
-  const { waiting, sessionSeconds } = await sendWithDeviceProof(
-    context,
-    node,
-    signer,
-    { kind: 'login', name },
-    (proof): LoginBody => ({ kind: 'login', ...proof }),
-    deadline,
-  )
-  return { name, device: signer.publicKey, node: node.address, waiting, sessionSeconds }
+  contactTokens?: readonly ContactToken[],
+): Promise<Session & Pick<AnswerTo<LoginBody>, 'contactTokens'>> {
+  const tokens = node.acceptsTokensInLogin && contactTokens ? { contactTokens } : undefined
+  try {
+    const { kind: _, ...answer } = await sendWithDeviceProof(
+      context,
+      node,
+      signer,
+      { kind: 'login', name },
+      (proof): LoginBody => ({ kind: 'login', ...proof, ...tokens }),
+      deadline,
+    )
+    return { name, device: signer.publicKey, node: node.address, ...answer }
+  } catch (error) {
+    // The node may have returned to an older version since its Hello.
+    if (tokens === undefined || !isRefusedFor(error, 'malformed')) throw error
+    return loginAtNode(context, node, name, signer, deadline)
+  }
 }
 
 /**

@@ -282,13 +282,14 @@ export class HomeMailbox {
     if (federation.addressOf(this.node) === undefined) {
       await findNewAddress(federation, this.node, deadline)
     }
-    const { sessionSeconds, waiting } = await federation.withMemberNode(
+    const tokens = await this.#contactTokens.tokensForLogin(this.#deps.isOnlyDevice)
+    const { sessionSeconds, waiting, contactTokens } = await federation.withMemberNode(
       { nodeKey: this.node },
       deadline,
       (node, share) => {
         // After a failure, only a real fetch shows that the session works.
         this.#isEmpty = this.#failures === 0
-        return loginAtNode(context, node, name, device, share)
+        return loginAtNode(context, node, name, device, share, tokens)
       },
       { isPatient },
     )
@@ -304,7 +305,7 @@ export class HomeMailbox {
     this.#due.pingMs = this.#nowMs + (isFirst ? this.#deps.timings.pingMs : 0)
     // The node may have lost our push token, or may have had it for so long that it is about to expire.
     this.#due.ringMs = this.#nowMs
-    this.#contactTokens.resetPublishedState()
+    await this.#contactTokens.handleLogin(this.#nowMs, contactTokens)
     this.#waiters.onLoginSucceeded()
     this.#setState('live')
   }
@@ -470,9 +471,7 @@ export class HomeMailbox {
           ).body
         },
       )
-    return this.#contactTokens.syncWithNode(this.#nowMs, ask, {
-      isOnlyDevice: this.#deps.isOnlyDevice,
-    })
+    return this.#contactTokens.syncWithNode(this.#nowMs, ask)
   }
 
   /** Fetches the envelopes in the mailbox page by page, and acknowledges them. */

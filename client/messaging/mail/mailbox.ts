@@ -44,7 +44,7 @@ export async function openMailbox(
     const recipients = shared ?? createRecipientDirectory(online.context)
     await prefetchLoginChallenges(online.context, options.name, deadline)
     const own = await withRetries(
-      () => recipients.findNewest(options.name, deadline),
+      () => recipients.findOwn(options.name, deadline),
       retryWhilePending,
       deadline,
     )

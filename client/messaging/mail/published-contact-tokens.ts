@@ -38,11 +38,27 @@ export class PublishedContactTokens {
   }
 
   /**
-   * Forgets what the node was sent. Called after each login, since the node may have been restored from a backup, or
-   * moved.
+   * Returns the tokens to send with a login.
+   * @param isOnlyDevice No other device can have published a token, so this one creates the first without asking.
    */
-  resetPublishedState(): void {
+  async tokensForLogin(isOnlyDevice: boolean): Promise<readonly ContactToken[] | undefined> {
+    const tokens = this.#tokens
+    if (isOnlyDevice && tokens?.present().length === 0)
+      await tokens.take(this.#node, [], { isFlooded: false })
+    return tokens?.present()
+  }
+
+  /**
+   * Forgets what the node was sent before a login, since it may have been restored from a backup, or moved.
+   * @param answer The node's answer to the tokens in the login. Without one, `syncWithNode` is due.
+   */
+  async handleLogin(nowMs: number, answer: ContactTokensAnswer | undefined): Promise<void> {
     this.#published = undefined
+    if (answer === undefined || this.#tokens === undefined) return
+    const own = await this.#tokens.take(this.#node, answer.words, answer)
+    if (!areSameTokens(own, answer.words)) return
+    this.#askedAtMs = nowMs
+    this.#published = own
   }
 
   isSyncDue(nowMs: number): boolean {
@@ -54,21 +70,13 @@ export class PublishedContactTokens {
 
   /**
    * Exchanges tokens with the node until both have the same ones.
-   * @param isOnlyDevice No other device can have published a token, so this one creates the first without asking.
    * @throws any error of `ask`, except refusals that do not concern our session
    */
-  async syncWithNode(
-    nowMs: number,
-    ask: ExchangeTokens,
-    { isOnlyDevice = false } = {},
-  ): Promise<void> {
+  async syncWithNode(nowMs: number, ask: ExchangeTokens): Promise<void> {
     const tokens = this.#tokens
     if (tokens === undefined) return
     this.#askedAtMs = nowMs
     try {
-      if (isOnlyDevice && tokens.present().length === 0) {
-        await tokens.take(this.#node, [], { isFlooded: false })
-      }
       for (let round = 0; round < contactTokenRoundsMax; round++) {
         const answer = await ask(tokens.present())
         if (answer === undefined) break

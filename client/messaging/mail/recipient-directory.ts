@@ -1,5 +1,5 @@
 /** Looks up the devices and home nodes of recipients in their certified registrations, and caches the results. */
-import { keysAllowedToLogIn } from '../../../proto/names/registration.js'
+import { keysAllowedToLogIn, type Registration } from '../../../proto/names/registration.js'
 import type { Context } from '../../core/context.js'
 import type { Deadline } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
@@ -67,6 +67,11 @@ export interface RecipientDirectory {
    * @throws ClientError as `find` does
    */
   findNewest(name: string, deadline: Deadline): Promise<RecipientInfo>
+  /**
+   * Like `findNewest`, but needs no lookup for a name that this client has claimed a moment ago.
+   * @throws ClientError as `find` does
+   */
+  findOwn(name: string, deadline: Deadline): Promise<RecipientInfo>
   readonly remembered: Mail['remembered']
 }
 
@@ -86,8 +91,11 @@ export function createRecipientDirectory(context: Context): RecipientDirectory {
       names.cacheAsUnregistered(name)
       throw new ClientError('unknown-name', { code: 'name-not-registered', name })
     }
-    const { registration } = found.certificate
-    const { sequence, issuedAtMs, ownerKey, homeNodes } = registration
+    return cacheRegistration(found.certificate.registration)
+  }
+
+  function cacheRegistration(registration: Registration): RecipientInfo {
+    const { name, sequence, issuedAtMs, ownerKey, homeNodes } = registration
     const devices = keysAllowedToLogIn(registration)
     return names.cacheAndGetNewest({
       name,
@@ -109,6 +117,12 @@ export function createRecipientDirectory(context: Context): RecipientDirectory {
       return lookups.joinOrStart(name, deadline, (own) => lookUpNewestRegistration(name, own))
     },
     findNewest: lookUpNewestRegistration,
+    async findOwn(name, deadline) {
+      const claim = context.recentClaims.take(name)
+      return claim
+        ? cacheRegistration(claim.registration)
+        : lookUpNewestRegistration(name, deadline)
+    },
     remembered: (name) => names.get(name),
   }
 }

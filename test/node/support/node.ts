@@ -197,6 +197,7 @@ export class Caller {
     name: string,
     device: Signer,
     challenge?: Uint8Array,
+    fields: object = {},
   ): Promise<ResponseBody> {
     const proof = {
       name,
@@ -204,7 +205,7 @@ export class Caller {
       challenge: challenge ?? (await this.challenge(purpose)),
     }
     const message = sessionSigningBytes(purpose, this.node.federationId, this.node.nodeKey, proof)
-    return this.ask({ kind: purpose, ...proof, signature: device.sign(message) })
+    return this.ask({ kind: purpose, ...proof, ...fields, signature: device.sign(message) })
   }
 }
 
