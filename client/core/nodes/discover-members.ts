@@ -88,26 +88,31 @@ export function followMovedNode(
 }
 
 /**
- * Fetches and stores the presences that one node knows, until `isEnough` returns true. Failures of the node are
- * ignored.
+ * Fetches and stores the presences that one node knows, until `isEnough` returns true. Without `isEnough`,
+ * it ends when all members are known, and concurrent calls share their requests. Failures of the node are ignored.
  * @throws ClientError `aborted`, `closed`
  */
 export async function learnPresencesFromNode(
   federation: Federation,
   address: string,
   deadline: Deadline,
-  isEnough: () => boolean = () => !federation.needsDiscovery,
+  isEnough?: () => boolean,
 ): Promise<void> {
+  async function fetchAndStore(nodeDeadline: Deadline): Promise<object> {
+    for await (const nodes of fetchPresences(federation, address, nodeDeadline)) {
+      await federation.answers.verifyAndStorePresences(address, nodes, nodeDeadline)
+      if (isEnough?.() ?? !federation.needsDiscovery) break
+    }
+    return {}
+  }
   try {
     await federation.withNodeAt(
       address,
       federation.deadlineShareForNode(deadline),
-      async (node, nodeDeadline) => {
-        for await (const nodes of fetchPresences(federation, node.address, nodeDeadline)) {
-          await federation.answers.verifyAndStorePresences(address, nodes, nodeDeadline)
-          if (isEnough()) return
-        }
-      },
+      (_node, nodeDeadline) =>
+        isEnough === undefined
+          ? federation.discoveries.joinOrStart(address, nodeDeadline, fetchAndStore)
+          : fetchAndStore(nodeDeadline),
     )
   } catch (error) {
     const isExpected = error instanceof ClientError

@@ -69,6 +69,8 @@ export class Federation {
   /** Verifies the responses of nodes. */
   readonly answers: VerifiedAnswers
   readonly challenges: PrefetchedChallenges
+  /** The running requests for the members' addresses, by the address of the node that is asked. */
+  readonly discoveries = new SharedWork<object>()
   readonly #options: FederationOptions
   readonly #knowledge: NodeKnowledge
   readonly #lookups: LookupBatcher
