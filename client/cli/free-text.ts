@@ -37,10 +37,12 @@ export function splitFreeText(words: readonly string[], options: KnownOptions): 
   const { command, at } = found
   const [begin, rest] = [words.slice(0, at), words.slice(at)]
   const read = (typed: readonly string[], last: readonly string[]) => {
-    const hasOther = [...begin, ...last].some((word) => isLongOptionNamed(word, command.insteadOf))
+    const hasNameOption = [...begin, ...last].some((word) =>
+      isLongOptionNamed(word, command.insteadOf),
+    )
     const { named, given, ...others } = splitNameOptionsAndText(typed, {
       command,
-      hasNameOption: hasOther,
+      hasNameOption,
       options,
     })
     return { words: [...begin, ...named, ...given, ...last], ...others }
@@ -72,11 +74,11 @@ interface SplitContext {
  */
 function splitNameOptionsAndText(
   words: readonly string[],
-  { command, hasNameOption: hasOther, options }: SplitContext,
+  { command, hasNameOption, options }: SplitContext,
 ) {
   const given: string[] = []
   const named: string[] = []
-  let isNamed = hasOther
+  let isNamed = hasNameOption
   let i = 0
   while (i < words.length) {
     const word = words[i] ?? ''

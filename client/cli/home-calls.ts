@@ -119,8 +119,12 @@ async function whileSharingHome<T>(
   await unlessAborted(opened.rookery.messenger(), signal)
   feedback.done()
   // Imported lazily, because most commands do not share the home.
-  const { serveHomeToOtherProcesses: shareHome } = await import('./share-home.js')
-  const shared = await shareHome(context, { holder, opened, activeName: opened.rookery.name })
+  const { serveHomeToOtherProcesses } = await import('./share-home.js')
+  const shared = await serveHomeToOtherProcesses(context, {
+    holder,
+    opened,
+    activeName: opened.rookery.name,
+  })
   try {
     return await work()
   } finally {

@@ -137,10 +137,8 @@ export function runNameAction(
     ])
     if (action === 'register') {
       // Imported lazily, like all messaging code, so that other commands start faster.
-      const { loginAndReportReachability: becomeReachable } = await import(
-        './messaging/reachability.js'
-      )
-      await becomeReachable(context, calls, name)
+      const { loginAndReportReachability } = await import('./messaging/reachability.js')
+      await loginAndReportReachability(context, calls, name)
       suggestFirstChat(context, name, invitation)
     }
     return exitCodes.ok

@@ -70,8 +70,8 @@ function withOpenedHome<T>(
         isWriting: false,
         isStaying,
         async unlisted(home, name) {
-          const { deviceNotListedError: unlistedError } = await import('../rpc/server/own-names.js')
-          return unlistedError(home, name)
+          const { deviceNotListedError } = await import('../rpc/server/own-names.js')
+          return deviceNotListedError(home, name)
         },
         onLeaving: () => feedback.doing('Sending receipts and unsent messages'),
       },

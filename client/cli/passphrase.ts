@@ -75,6 +75,6 @@ async function promptForPassphrase(
   { input, output }: PassphraseOptions,
   question: string,
 ): Promise<string> {
-  const { promptForSecret: readSecret } = await import('./secret-prompt.js')
-  return readSecret({ input, output, question })
+  const { promptForSecret } = await import('./secret-prompt.js')
+  return promptForSecret({ input, output, question })
 }

@@ -55,10 +55,12 @@ export async function runProgram(
       return await runNymchatProgram(line, options)
     } catch (error) {
       if (!(error instanceof HomeElsewhere)) throw error
-      const { runInLegacyProcess: runElsewhere } = await import(
-        './whole-commands/legacy-command-client.js'
+      const { runInLegacyProcess } = await import('./whole-commands/legacy-command-client.js')
+      const exitCode = await runInLegacyProcess(
+        error.socket,
+        moveOptionsBeforeText(argv, line),
+        options,
       )
-      const exitCode = await runElsewhere(error.socket, moveOptionsBeforeText(argv, line), options)
       if (exitCode !== undefined) return exitCode
     }
   }

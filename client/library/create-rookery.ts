@@ -186,8 +186,8 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     async *backup(passphrase) {
       activeName.assertOpen()
       try {
-        const { streamEncryptedBackup: backupFile } = await import('./homes/backup.js')
-        yield* backupFile(storage, passphrase)
+        const { streamEncryptedBackup } = await import('./homes/backup.js')
+        yield* streamEncryptedBackup(storage, passphrase)
       } catch (error) {
         // If the Rookery was closed during the backup, throw `closed` instead of the resulting read error.
         activeName.assertOpen()
@@ -200,8 +200,8 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     },
     async recover(words, { name: input, ...call } = {}) {
       const onlineClient = activeName.requireClient()
-      const { parseRecoveryPhrase: keyOfWords } = await import('./devices/recovery-phrase.js')
-      const privateKey = keyOfWords(words)
+      const { parseRecoveryPhrase } = await import('./devices/recovery-phrase.js')
+      const privateKey = parseRecoveryPhrase(words)
       const name = input === undefined ? await nameOfKey(storage, privateKey) : normaliseName(input)
       if (name === undefined)
         throw new ClientError('no-name', 'Missing name: which name do these words belong to?')
@@ -220,8 +220,8 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
       activeName.activateIfNoneActive(name)
     },
     async report(call) {
-      const { buildProblemReport: makeReport } = await import('./report/make-report.js')
-      return makeReport({ activeName, place: storage, client }, call)
+      const { buildProblemReport } = await import('./report/make-report.js')
+      return buildProblemReport({ activeName, place: storage, client }, call)
     },
     onEvent: listeners.add,
     close: () => activeName.close(),

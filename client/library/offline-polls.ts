@@ -19,7 +19,7 @@ export interface MergedPoll {
 export async function mergePollFiles(files: readonly string[]): Promise<MergedPoll> {
   const { writePollResult } = await import('../../proto/polls/result-file.js')
   const { countResultFiles } = await import('../core/polls/count-result.js')
-  const { toPollCount: resultOf } = await import('./polls/poll-count.js')
+  const { toPollCount } = await import('./polls/poll-count.js')
   const counted = await countResultFiles(files, await loadNativeChecks())
-  return { count: resultOf(counted, undefined), fileText: () => writePollResult(counted.result) }
+  return { count: toPollCount(counted, undefined), fileText: () => writePollResult(counted.result) }
 }

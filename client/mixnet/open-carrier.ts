@@ -120,10 +120,8 @@ export async function openCarrier(
   checkCarrierConfiguration(configuration)
   if (configuration.kind === 'nym-client') {
     // This is loaded on demand, so that commands start without the WebSocket library.
-    const { openNymClientTransport: openNymClientCarrier } = await import(
-      './nym-client-transport.js'
-    )
-    return openNymClientCarrier(
+    const { openNymClientTransport } = await import('./nym-client-transport.js')
+    return openNymClientTransport(
       { ...configuration, url: configuration.url ?? nymClientUrlDefault },
       events,
     )

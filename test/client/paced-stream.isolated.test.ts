@@ -18,28 +18,24 @@ seedGlobalRandomness(1)
 const { runToExitCode } = await import('../../client/cli/run-to-exit-code.js')
 const { createCheapHome } = await import('../support/cheap-home.js')
 const { openInPlace, readInvite } = await import('../../client/library/homes/open-in-place.js')
-const { createInMemoryStorage: forgetfulPlace } = await import(
-  '../../client/library/homes/storage-location.js'
-)
+const { createInMemoryStorage } = await import('../../client/library/homes/storage-location.js')
 const { nativeCipher } = await import('../../client/store/sealing.js')
 const { nodeSignatures } = await import('../../node/keys/signatures.js')
-const { cacheSignatureChecks: rememberSignatures } = await import(
-  '../../tools/year/known-signatures.js'
-)
-const { startSimulatedFederation: buildTown } = await import('../../tools/year/town.js')
+const { cacheSignatureChecks } = await import('../../tools/year/known-signatures.js')
+const { startSimulatedFederation } = await import('../../tools/year/town.js')
 const { temporaryFolder } = await import('./local-federation.js')
 const { openPacedConnection } = await import('./paced-connection.js')
 
-rememberSignatures()
+cacheSignatureChecks()
 const folder = temporaryFolder('rookery-paced-')
 t.teardown(folder.remove)
-const town = await buildTown(folder.path, 4, time)
+const town = await startSimulatedFederation(folder.path, 4, time)
 const publicLoss = 0.015
 
 function open(ways: TransportFactories): Promise<Rookery> {
   return time.outcome(
     openInPlace({
-      place: forgetfulPlace(nativeCipher),
+      place: createInMemoryStorage(nativeCipher),
       invite: readInvite(town.invite),
       ways,
       signatures: nodeSignatures,
@@ -112,14 +108,12 @@ t.test('each step takes the expected requests and packets without loss', async (
   const registering = await runCommand('register', 'eve')
   t.strictSame(withoutHellos(registering), {
     presence: 1,
-    lookup: 2,
-    challenge: 4,
+    lookup: 1,
     register: 1,
     login: 3,
     'publish-key-packages': 3,
-    'contact-words': 3,
   })
-  t.ok(registering.packetsUp <= 55, `${registering.packetsUp} packets`)
+  t.ok(registering.packetsUp <= 47, `${registering.packetsUp} packets`)
 
   await runCommand('send', 'bob', 'First')
   await time.outcome(bob.rookery.send('eve', 'Reply'))

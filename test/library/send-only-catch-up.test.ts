@@ -24,9 +24,9 @@ async function callsWhenLastRead(hoursAgo: number): Promise<string[]> {
   const activeName = {
     isWriting: true,
     signal,
-    messenger: async () => messenger,
-    messaging: async () => ({ readAtMs: Date.now() - hoursAgo * hourMs }),
-    untilOf: () => ({ signals: [signal], timeoutMs: hourMs }),
+    getOrOpenMessenger: async () => messenger,
+    getOrOpenMessaging: async () => ({ readAtMs: Date.now() - hoursAgo * hourMs }),
+    waitLimitsFor: () => ({ signals: [signal], timeoutMs: hourMs }),
   }
   await new MessageSender(activeName as unknown as ActiveName, {} as Client).send('bob', 'Hello')
   return calls

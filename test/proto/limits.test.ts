@@ -342,10 +342,15 @@ t.test('messages between nodes fit their frames', async (t) => {
   const pairs = many(limits.partCertifiedMax, () => ({ slot: hash, id: hash }))
   const lock = { registration, epoch: uint32Max, round: uint32Max, prevotes: proofs }
   const locks = many(limits.partLocksMax, () => lock)
-  const { closeContentPartBytesMax: closingPartBytesMax } = limits
-  within(t, 'pairs', encodeCloseContentPart({ certified: pairs, locks: [] }), closingPartBytesMax)
-  within(t, 'locks', encodeCloseContentPart({ certified: [], locks }), closingPartBytesMax)
-  t.ok(closingPartBytesMax + 2 * limits.epochCloseBytesMax + 64 <= limits.peerMessageBytesMax)
+  const { closeContentPartBytesMax } = limits
+  within(
+    t,
+    'pairs',
+    encodeCloseContentPart({ certified: pairs, locks: [] }),
+    closeContentPartBytesMax,
+  )
+  within(t, 'locks', encodeCloseContentPart({ certified: [], locks }), closeContentPartBytesMax)
+  t.ok(closeContentPartBytesMax + 2 * limits.epochCloseBytesMax + 64 <= limits.peerMessageBytesMax)
   const beside = limits.frameBytesTarget + 1_024
   t.ok(limits.peerMessageBytesMax + beside <= limits.streamFrameBytesMax)
   t.ok(limits.certifiedManifestBytesMax + beside <= limits.gossipFrameBytesMax)

@@ -29,12 +29,9 @@ const earlier = await earlierVersion('f24a687')
  * @returns Its URL.
  */
 async function servePage(t: Test, version: Version, configuration: siteFiles.SiteConfiguration) {
-  const { loadSiteFiles: readSite } = await importFrom<typeof siteFiles>(
-    version,
-    'client/web/site-files.js',
-  )
+  const { loadSiteFiles } = await importFrom<typeof siteFiles>(version, 'client/web/site-files.js')
   const { serveSite } = await importFrom<typeof siteServer>(version, 'client/web/serve-site.js')
-  const site = await serveSite(readSite(configuration), { port: 0 })
+  const site = await serveSite(loadSiteFiles(configuration), { port: 0 })
   t.teardown(() => site.close())
   return site.url
 }

@@ -21,7 +21,7 @@ export async function runNodeCommand(
   args: readonly string[],
   { stopRequested = new Promise(() => {}), onOutput }: NodeCommandOptions = {},
 ): Promise<CommandResult> {
-  const { runCommandLine: run } = await importFrom<typeof program>(version, 'node/cli/program.js')
+  const { runCommandLine } = await importFrom<typeof program>(version, 'node/cli/program.js')
   const stdout: string[] = []
   const stderr: string[] = []
   const notice = (line: string) => void stderr.push(line)
@@ -38,6 +38,6 @@ export async function runNodeCommand(
     // `start` returns the result of this call, so the exit code reaches the caller and the process continues.
     abandon: (exitCode) => exitCode as never,
   }
-  const exitCode = await run(args, terminal)
+  const exitCode = await runCommandLine(args, terminal)
   return { exitCode, stdout: stdout.join('\n'), stderr: stderr.join('\n') }
 }

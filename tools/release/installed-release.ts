@@ -18,8 +18,14 @@ export async function importFrom<Module>(
   path: string,
 ): Promise<Module> {
   const module = await import(pathToFileURL(join(folder, 'dist', path)).href)
-  // Released versions export this internal function under another name.
-  return { createInMemoryStorage: module.forgetfulPlace, ...module }
+  // Released versions export these internal functions under other names.
+  const { forgetfulPlace, readSite, run } = module
+  return {
+    createInMemoryStorage: forgetfulPlace,
+    loadSiteFiles: readSite,
+    runCommandLine: run,
+    ...module,
+  }
 }
 
 /** Installs a version with its own dependencies, and caches it for later runs. Returns the folder that contains its `dist`. */

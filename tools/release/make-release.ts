@@ -132,13 +132,14 @@ async function buildImagesAndListOmitted(
  */
 async function exportChatPage(source: string): Promise<string> {
   const importBuilt = (file: string) => import(pathToFileURL(join(source, 'dist', file)).href)
-  const { loadSiteFiles: readSite }: typeof import('../../client/web/site-files.js') =
-    await importBuilt('client/web/site-files.js')
+  const { loadSiteFiles }: typeof import('../../client/web/site-files.js') = await importBuilt(
+    'client/web/site-files.js',
+  )
   const { exportSite }: typeof import('../../client/web/export-site.js') = await importBuilt(
     'client/web/export-site.js',
   )
   const folder = join(source, 'site')
-  exportSite(readSite({ mixnet: { kind: 'nym' } }), folder)
+  exportSite(loadSiteFiles({ mixnet: { kind: 'nym' } }), folder)
   return folder
 }
 

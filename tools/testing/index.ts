@@ -75,8 +75,8 @@ export async function openTogether<const Name extends string>(
   if (normalNames.length === 0 || new Set(normalNames).size < normalNames.length) {
     throw new ClientError('invalid-input', 'openTogether() needs names, each of them once.')
   }
-  const { openRegisteredUsers: openUsers } = await import('./open-together.js')
-  const users = await openUsers(normalNames, receiptDelayMs)
+  const { openRegisteredUsers } = await import('./open-together.js')
+  const users = await openRegisteredUsers(normalNames, receiptDelayMs)
   const close = async () => {
     await Promise.all([...users.values()].map((one) => one.close()))
   }

@@ -186,7 +186,7 @@ async function whileSharingHome<T>(
 ): Promise<T> {
   const { server, passphrase, signal } = context
   // Imported lazily, because most commands do not share the home.
-  const { serveHomeToOtherProcesses: shareHome } = await import('../share-home.js')
+  const { serveHomeToOtherProcesses } = await import('../share-home.js')
   const opened = await openHomeForCommand({
     home,
     create: false,
@@ -194,7 +194,11 @@ async function whileSharingHome<T>(
     options: {},
     command: { signal, isWriting: false, unlisted: deviceNotListedError },
   })
-  const shared = await shareHome(context, { holder, opened, nymchat: { server, online } })
+  const shared = await serveHomeToOtherProcesses(context, {
+    holder,
+    opened,
+    nymchat: { server, online },
+  })
   try {
     return await work()
   } finally {

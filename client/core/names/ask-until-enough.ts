@@ -24,7 +24,7 @@ export interface AskUntilEnoughOptions<Candidate> {
 export function askUntilEnough<Candidate>(
   options: AskUntilEnoughOptions<Candidate>,
 ): Promise<void> {
-  const { candidates, needed, ask, hedgeDelayMs: spareMs, clock } = options
+  const { candidates, needed, ask, hedgeDelayMs, clock } = options
   const waiting = [...candidates]
   const stop = new AbortController()
   const timers = new Set<() => void>()
@@ -52,7 +52,7 @@ export function askUntilEnough<Candidate>(
     function askCandidate(candidate: Candidate): void {
       inFlight += 1
       unhedged += 1
-      const cancel = clock.startTimer(spareMs, () => {
+      const cancel = clock.startTimer(hedgeDelayMs, () => {
         timers.delete(cancel)
         unhedged -= 1
         askMoreOrFinish()

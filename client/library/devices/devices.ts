@@ -166,8 +166,8 @@ export function createDevicesApi({
       const call = withDefaultTimeout(given)
       let current: Registration | undefined
       if (backup !== undefined) {
-        const { readOwnerKeys: ownerKeysIn } = await import('../homes/read-backup.js')
-        const found = await ownerKeysIn(storage.cipher, backup, passphrase, name)
+        const { readOwnerKeys } = await import('../homes/read-backup.js')
+        const found = await readOwnerKeys(storage.cipher, backup, passphrase, name)
         current = await lookUpRegistration(client, name, call)
         await importOwnerKey(storage, current, found, 'backup')
       }

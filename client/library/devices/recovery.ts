@@ -41,8 +41,8 @@ export async function recoveryPhraseOf(
   const key = await localOwnerKey(storage, name)
   if (key !== undefined) {
     // Imported lazily, because the word list is large and few calls need it.
-    const { formatRecoveryPhrase: wordsOfKey } = await import('./recovery-phrase.js')
-    return wordsOfKey(key.privateKey)
+    const { formatRecoveryPhrase } = await import('./recovery-phrase.js')
+    return formatRecoveryPhrase(key.privateKey)
   }
   const errorMessage = `This device does not have the owner key of '${name}'. Show the words on the device that has it.`
   throw new ClientError('not-owner', errorMessage)

@@ -40,15 +40,15 @@ export async function createBackup(
     readonly onProgress?: (messages: number) => void
   } = {},
 ): Promise<NewBackup> {
-  const { streamBackupParts: backupParts } = await import('./backup.js')
+  const { streamBackupParts } = await import('./backup.js')
   const { encodeBackup } = await import('../../store/backup-content.js')
-  const { encryptBackupStream: sealBackup } = await import('../../store/backup-file.js')
-  const { parts, told } = trackBackupSummary(backupParts(home), (messages) => {
+  const { encryptBackupStream } = await import('../../store/backup-file.js')
+  const { parts, told } = trackBackupSummary(streamBackupParts(home), (messages) => {
     throwIfAborted(signal)
     onProgress?.(messages)
   })
   return {
-    content: sealBackup(encodeBackup(parts), passphrase, undefined, signal),
+    content: encryptBackupStream(encodeBackup(parts), passphrase, undefined, signal),
     summary() {
       const { facts, messages } = told()
       const { ownerKeys, formerDevices, accounts, nymchat } = facts
@@ -108,9 +108,13 @@ export async function openLockedBackup(
   signal: AbortSignal,
 ): Promise<LockedBackup> {
   const { decodeBackup } = await import('../../store/backup-content.js')
-  const { readSealedBackupHeader: readBackup } = await import('../../store/backup-file.js')
+  const { readSealedBackupHeader } = await import('../../store/backup-file.js')
   const { makeRestoredHome } = await import('./restore-home.js')
-  const backup = await readBackup(streamUntilAborted(content, signal), description, signal)
+  const backup = await readSealedBackupHeader(
+    streamUntilAborted(content, signal),
+    description,
+    signal,
+  )
   return {
     async unlock(given) {
       const opened = await tryEachPassphraseReading(given, (text) => backup.open(text))
@@ -149,6 +153,6 @@ export async function replaceFormerDevices(
   name: string,
   options: CallOptions,
 ): Promise<void> {
-  const { replaceBackedUpDevices: replaceDevices } = await import('../devices/replace-devices.js')
-  await replaceDevices(home, client, name, options)
+  const { replaceBackedUpDevices } = await import('../devices/replace-devices.js')
+  await replaceBackedUpDevices(home, client, name, options)
 }

@@ -20,8 +20,8 @@ export async function findRequestedDeviceCode(
   name: string,
 ): Promise<string | undefined> {
   const federationId = federationIdOf(home)
-  const { requestedDeviceCode: codeOf } = await import('../devices/device-requests.js')
-  return federationId && codeOf({ keys: home.keys, federationId }, name)
+  const { requestedDeviceCode } = await import('../devices/device-requests.js')
+  return federationId && requestedDeviceCode({ keys: home.keys, federationId }, name)
 }
 
 /**
@@ -82,8 +82,8 @@ export async function loadAllNameStates(home: Home): Promise<NameState[]> {
 
 /** Returns the public key with which this home logs in for the name, or undefined if the name lists no device of this home. */
 export async function loginPublicKeyOf(home: Home, name: string): Promise<Uint8Array | undefined> {
-  const { findDeviceKey: deviceOf } = await import('../messenger/own-names.js')
-  return deviceOf(home, name, undefined, {})
+  const { findDeviceKey } = await import('../messenger/own-names.js')
+  return findDeviceKey(home, name, undefined, {})
 }
 
 /**
@@ -94,9 +94,9 @@ export async function devicesFromLookup(
   home: Home,
   found: LookupResult,
 ): Promise<{ name: string; sequence: number; devices: readonly Device[] }> {
-  const { requireRegistration: heldIn } = await import('../devices/registrations.js')
-  const { devicesInRegistration: devicesIn } = await import('../devices/listed-devices.js')
-  const registration = heldIn(found)
+  const { requireRegistration } = await import('../devices/registrations.js')
+  const { devicesInRegistration } = await import('../devices/listed-devices.js')
+  const registration = requireRegistration(found)
   const { name, sequence } = registration
-  return { name, sequence, devices: devicesIn(registration, await home.keys.list()) }
+  return { name, sequence, devices: devicesInRegistration(registration, await home.keys.list()) }
 }

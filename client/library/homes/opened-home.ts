@@ -180,8 +180,8 @@ function createOpenedHome(
     if (federationId === undefined) {
       throw new ClientError('invalid-input', 'This home has not joined a federation yet.')
     }
-    const { createActiveNames: activeNamesIn } = await import('../messenger/active-names.js')
-    return activeNamesIn({
+    const { createActiveNames } = await import('../messenger/active-names.js')
+    return createActiveNames({
       place: home,
       client,
       trafficControl,

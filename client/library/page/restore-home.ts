@@ -36,10 +36,12 @@ export async function restoreHome(
   validateArgument(text, passphrase, 'The passphrase of the new home')
   validateArgument(text, backupPassphrase, 'The passphrase of the backup')
   // Few visits restore a backup, so a page's first load leaves this code out.
-  const [{ restoreFromBackup: restoredFrom }, { restoreHomeFromBackup: restore }] =
-    await Promise.all([import('../homes/read-backup.js'), import('../../store/restore.js')])
-  return restoredFrom(portableCipher, file, backupPassphrase, (parts) => {
+  const [{ restoreFromBackup }, { restoreHomeFromBackup }] = await Promise.all([
+    import('../homes/read-backup.js'),
+    import('../../store/restore.js'),
+  ])
+  return restoreFromBackup(portableCipher, file, backupPassphrase, (parts) => {
     const options = { name: home, passphrase, scryptCost }
-    return createPageHomeAtomically(options, (storage) => restore(storage, parts))
+    return createPageHomeAtomically(options, (storage) => restoreHomeFromBackup(storage, parts))
   })
 }

@@ -5,8 +5,8 @@ import type { PollCount } from './polls.js'
 
 /** Loads the native signature check. It is called for the first count. */
 export async function loadNativeChecks(): Promise<CountChecks> {
-  const { loadBlsVerifier: loadSignerCheck } = await import('../../platform/native/bls-verifier.js')
-  return { check: loadSignerCheck().check }
+  const { loadBlsVerifier } = await import('../../platform/native/bls-verifier.js')
+  return { check: loadBlsVerifier().check }
 }
 
 /**

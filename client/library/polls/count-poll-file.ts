@@ -27,7 +27,7 @@ export async function countPollFile(
   options: CountOptions = {},
 ): Promise<PollCount> {
   const { countResultFiles } = await import('../../core/polls/count-result.js')
-  const { toPollCount: resultOf } = await import('./poll-count.js')
+  const { toPollCount } = await import('./poll-count.js')
   const texts = typeof files === 'string' ? [files] : files
-  return resultOf(await countResultFiles(texts, options), undefined)
+  return toPollCount(await countResultFiles(texts, options), undefined)
 }

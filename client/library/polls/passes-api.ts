@@ -37,12 +37,16 @@ export function createPassesApi({ activeName, place: storage, whileOpen }: Passe
   }
   return {
     async create(what, call = {}) {
-      const { createPassServiceFile: createService } = await import('./pass-service.js')
-      return runInTurn(call, (parts, deadline) => createService(parts, what, call, deadline))
+      const { createPassServiceFile } = await import('./pass-service.js')
+      return runInTurn(call, (parts, deadline) =>
+        createPassServiceFile(parts, what, call, deadline),
+      )
     },
     async draw(serviceFile, call = {}) {
-      const { getOrObtainDailyPass: drawPass } = await import('./pass-service.js')
-      return runInTurn(call, (parts, deadline) => drawPass(parts, serviceFile, call, deadline))
+      const { getOrObtainDailyPass } = await import('./pass-service.js')
+      return runInTurn(call, (parts, deadline) =>
+        getOrObtainDailyPass(parts, serviceFile, call, deadline),
+      )
     },
   }
 }

@@ -45,14 +45,14 @@ export function createPollsApi(deps: PollsDeps): PollsApi {
   let resuming: Promise<void> | undefined
 
   async function openPollService(name: string | undefined): Promise<PollService> {
-    const { PollService: PollDesk } = await import('./poll-service.js')
+    const { PollService } = await import('./poll-service.js')
     const manifests: readonly CertifiedManifest[] =
       context === undefined ? await storage.memory.loadManifests() : []
     const { federationId, tell, checks } = deps
     const { keys } = storage
     const { signal, isStaying } = activeName
     const rows = await openPollRows(storage, name)
-    return PollDesk.open({
+    return PollService.open({
       name,
       rows,
       keys,

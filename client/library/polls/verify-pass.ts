@@ -70,8 +70,8 @@ export async function verifyPass(
     throw new PassError('other-day', sentence)
   }
   // Imported lazily, because the BLS code takes a moment to load, and programs without passes do not need it.
-  const { isValidTicket: isTicketOf } = await import('../../../proto/polls/poll-checks.js')
-  if (!isTicketOf(passes, ticket, quorum)) {
+  const { isValidTicket } = await import('../../../proto/polls/poll-checks.js')
+  if (!isValidTicket(passes, ticket, quorum)) {
     throw new PassError('forged', 'Too few members signed this pass.')
   }
   return `${formatDayAsIsoDate(day)}-${bytesToHex(ticket.key)}`

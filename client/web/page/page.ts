@@ -271,8 +271,8 @@ export class PageController {
     opened: HomeCredentials,
     passphrase: string,
   ): Promise<HomeCredentials> {
-    const { lockWithPassphrase: lockHome } = await import('./account/home-lock.js')
-    return lockHome(
+    const { lockWithPassphrase } = await import('./account/home-lock.js')
+    return lockWithPassphrase(
       this.#federationInviteAndId().id,
       opened,
       (secret) => encryptHomeSecret(secret, passphrase),

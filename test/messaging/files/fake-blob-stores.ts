@@ -66,9 +66,9 @@ export function clientOf(...shelves: readonly FakeBlobStore[]): DedicatedLane {
   const federation = {
     addresses: [],
     addressOf: bytesToHex,
-    share: (deadline: unknown) => deadline,
-    soon: (deadline: unknown) => deadline,
-    async withMember(
+    deadlineShareForNode: (deadline: unknown) => deadline,
+    quickRequestDeadline: (deadline: unknown) => deadline,
+    async withMemberNode(
       { nodeKey }: { nodeKey: Uint8Array },
       deadline: unknown,
       work: (...given: unknown[]) => unknown,

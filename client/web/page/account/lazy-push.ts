@@ -46,8 +46,8 @@ export class LazyPushNotifications {
   }
 
   async #importAndCreate(): Promise<PushNotifications> {
-    const { PushNotifications: Waking } = await import('./push-notifications.js')
-    const push = new Waking(this.#account, this.#home)
+    const { PushNotifications } = await import('./push-notifications.js')
+    const push = new PushNotifications(this.#account, this.#home)
     if (this.#isClosed) push.close()
     return push
   }

@@ -14,7 +14,7 @@ interface AudioPlayerProps {
   readonly onLoadRequest?: () => Promise<unknown>
 }
 
-export function AudioPlayer({ content, durationMs, onLoadRequest: onWanted }: AudioPlayerProps) {
+export function AudioPlayer({ content, durationMs, onLoadRequest }: AudioPlayerProps) {
   const labels = translations.value.files
   const audio = useRef<HTMLAudioElement>(null)
   const isPlaying = useSignal(false)
@@ -34,7 +34,7 @@ export function AudioPlayer({ content, durationMs, onLoadRequest: onWanted }: Au
     else if (url !== undefined) play()
     else {
       playsWhenLoaded.value = true
-      await onWanted?.()
+      await onLoadRequest?.()
     }
   }
   const label = isPlaying.value ? labels.pause : labels.play

@@ -12,7 +12,7 @@ interface BackupProps {
   readonly onShowPhrase: () => void
 }
 
-export function BackupSection({ session, onShowPhrase: onWords }: BackupProps) {
+export function BackupSection({ session, onShowPhrase }: BackupProps) {
   const labels = translations.value.settings
   return (
     <>
@@ -20,7 +20,7 @@ export function BackupSection({ session, onShowPhrase: onWords }: BackupProps) {
       <CreateBackupForm session={session} />
       <p>
         {labels.wordsText}{' '}
-        <button type="button" class="link" onClick={onWords}>
+        <button type="button" class="link" onClick={onShowPhrase}>
           {labels.showWords}
         </button>
       </p>

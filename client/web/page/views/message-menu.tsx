@@ -31,16 +31,8 @@ export interface MessageMenuProps {
 }
 
 export function MessageMenu(props: MessageMenuProps) {
-  const {
-    message,
-    ownName,
-    spot,
-    isReactionsOnly: isShort,
-    isWritable,
-    isChangeable,
-    actions,
-    onClose,
-  } = props
+  const { message, ownName, spot, isReactionsOnly, isWritable, isChangeable, actions, onClose } =
+    props
   const { talk } = translations.value
   const dialog = useRef<HTMLDialogElement>(null)
   const view = useSignal<'actions' | 'emoji' | 'delete'>('actions')
@@ -110,7 +102,7 @@ export function MessageMenu(props: MessageMenuProps) {
           </button>
         </div>
       )}
-      {view.value === 'actions' && !isShort && (
+      {view.value === 'actions' && !isReactionsOnly && (
         <>
           <WhoReactedList message={message} ownName={ownName} />
           {/* On a phone, this is the only place where part of the text can be selected. */}

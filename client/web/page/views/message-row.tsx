@@ -53,17 +53,8 @@ interface MessageRowProps {
 }
 
 export function MessageRow(props: MessageRowProps) {
-  const {
-    message,
-    ownName,
-    called,
-    answered,
-    edit,
-    isContinuation: isNext,
-    isLast,
-    isGroup,
-    isFound,
-  } = props
+  const { message, ownName, called, answered, edit, isContinuation, isLast, isGroup, isFound } =
+    props
   const { isSaved, isWritable, isChangeable, actions } = props
   const { talk, chats } = translations.value
   const isDetailed = useSignal(false)
@@ -81,14 +72,16 @@ export function MessageRow(props: MessageRowProps) {
   const hasFailed = state === 'failed' || state === 'expired'
   // If the last message is withheld, the reason is shown automatically, because the sender is waiting for a reply.
   const showsDeliveries = hasFailed || isDetailed.value || (state === 'held' && isLast)
-  const classes = ['message', direction, isNext && 'next', isFound && 'found'].filter(Boolean)
+  const classes = ['message', direction, isContinuation && 'next', isFound && 'found'].filter(
+    Boolean,
+  )
   const atMs = shownAtMs(message)
   const isBeingSaved = !(isSaved && edit === undefined) && !hasFailed
   const stateShown = isBeingSaved ? talk.saving : overallDeliveryText(progress)
   return (
     <li class={classes.join(' ')} id={`message-${message.key}`} tabIndex={-1}>
       <article aria-label={`${isOwn ? chats.you : sender}, ${formatTimeOfDay(atMs)}`}>
-        {isGroup && !isOwn && !isNext && (
+        {isGroup && !isOwn && !isContinuation && (
           <p class="sender">
             <DisplayAndRegisteredName name={sender} called={called} />
           </p>

@@ -24,10 +24,8 @@ export function RecoverNameForm({
   const text = useSignal('')
   const recover = async (typed: string) => {
     const name = requirePossibleName(parseTypedName(typed))
-    const { findRecoveryPhraseProblem: findWordsFault } = await import(
-      '../../../library/browser-words.js'
-    )
-    const fault = findWordsFault(text.value)
+    const { findRecoveryPhraseProblem } = await import('../../../library/browser-words.js')
+    const fault = findRecoveryPhraseProblem(text.value)
     if (fault !== undefined) throw new Error(recovering.fault(fault))
     const rookery = await account.waitForOnlineRookery()
     try {

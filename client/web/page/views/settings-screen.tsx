@@ -24,7 +24,7 @@ interface SettingsProps {
   readonly onShowPhrase: () => void
 }
 
-export function SettingsScreen({ page, session, onClose, onShowPhrase: onWords }: SettingsProps) {
+export function SettingsScreen({ page, session, onClose, onShowPhrase }: SettingsProps) {
   const labels = translations.value.settings
   const languageTask = useAsyncTaskState()
   return (
@@ -55,7 +55,7 @@ export function SettingsScreen({ page, session, onClose, onShowPhrase: onWords }
       </section>
       <section aria-label={labels.backup}>
         <h3>{labels.backup}</h3>
-        <BackupSection session={session} onShowPhrase={onWords} />
+        <BackupSection session={session} onShowPhrase={onShowPhrase} />
       </section>
       <PassphraseLockSettings page={page} session={session} />
       <BlockedContactsList session={session} />
