@@ -31,7 +31,7 @@ async function written(lifetimeMs = dayMs) {
   const life = {
     town: { time },
     ledger: new DeliveryLedger(() => {}),
-    fault: ({ kind }: { readonly kind: string }) => faults.push(kind),
+    reportFault: ({ kind }: { readonly kind: string }) => faults.push(kind),
   }
   const lifetimes = new LifetimeChecker(life as unknown as SimulationContext)
   lifetimes.recordLifetimeSetting(device, '@bob', lifetimeMs)
