@@ -17,6 +17,7 @@ import type { RowReader, Transaction } from '../store/transactions.js'
 import { hasKey, memberDevicesOf, memberNamesOf } from './group-states.js'
 import { isRemovalQueued, syncGroupsWithRegistration, unseenSequence } from './pending-changes.js'
 import { removedAtMs } from './removed-senders.js'
+import { isUnconfirmedAfterAbsence } from './resync/unconfirmed-absence.js'
 
 /** The reason why a commit removed devices. */
 export interface DeviceRemovalReason {
@@ -103,9 +104,28 @@ export function handleNamesWithoutDevices(
     addSystemMessage(deps, transaction, { ...note, names: [name] })
     // Any member can add a leaf under another name, so an unchecked leaf proves no membership.
     const wasMember = leaves.some(({ deviceKey }) => !hasKey(before.unchecked ?? [], deviceKey))
-    if (mayReturn && wasMember) keepAsMemberWithoutDevice(deps, transaction, after.key, name)
+    // The commit may be weeks old, and the announcement of a later removal may have expired in our mailbox.
+    if (isUnconfirmedAfterAbsence(transaction, after.key))
+      dropDeviceAdditions(transaction, after.key, name)
+    else if (mayReturn && wasMember) keepAsMemberWithoutDevice(deps, transaction, after.key, name)
   }
   return explained
+}
+
+/**
+ * Stops adding the devices of names that a Welcome no longer lists, before it replaces the state `known`. Those names
+ * may have left or been removed in the commits that this device has missed. Invitations by the user stay.
+ */
+export function forgetDepartedNames(
+  transaction: Transaction,
+  { awaited, ...known }: GroupRow,
+  welcome: Pick<GroupRow, 'members'>,
+): void {
+  if (awaited !== undefined) transaction.put('groups', known)
+  for (const { group, name } of transaction.list('wishes')) {
+    if (group === known.key && memberDevicesOf(welcome, name).length === 0)
+      dropDeviceAdditions(transaction, group, name)
+  }
 }
 
 /** Drops the pending additions of a removed name's devices, so that it does not come back with a new device. */

@@ -23,6 +23,7 @@ import type { RowReader, Transaction } from '../store/transactions.js'
 import { retryWaitingMessages } from './commits/incoming-commits.js'
 import { firstLeafUpdate } from './commits/leaf-updates.js'
 import { declineInvitation } from './decline-invitation.js'
+import { forgetDepartedNames } from './departures.js'
 import {
   dropUnsettledCommitRows,
   hasKey,
@@ -162,8 +163,10 @@ async function acceptWelcome(
   )
   transaction.put('conversations', conversation)
   if (conversation.standing === 'open') requestResendOfWithheld(deps, transaction, conversation.key)
-  if (known !== undefined) dropUnsettledCommitRows(transaction, key)
-  else if (conversation.kind === 'pair')
+  if (known !== undefined) {
+    dropUnsettledCommitRows(transaction, key)
+    forgetDepartedNames(transaction, known, description)
+  } else if (conversation.kind === 'pair')
     await supersedeFormerGroups(deps, transaction, conversation, key, description.creatorName)
   const group = saveMlsStateAndRow(transaction, joined.group, {
     ...fresh,

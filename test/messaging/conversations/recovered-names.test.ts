@@ -100,6 +100,27 @@ t.test(
   },
 )
 
+for (const source of ['a Welcome', 'the sequencer'] as const) {
+  t.test(`a member who catches up from ${source} adds no name that was removed`, async (t) => {
+    const { place, clock, alice, bob, carol, key } = await walks(t, 5034)
+    const isAliceAway = source === 'the sequencer'
+    if (isAliceAway) place.office.placesKnownMs = 400 * dayMs
+    await bob.messenger.close()
+    const fresh = await recover(t, place, carol)
+    await clock.pass(dayMs)
+    await alice.messenger.remove(key, 'carol')
+    await clock.pass(hourMs)
+    if (isAliceAway) await alice.messenger.close()
+    await clock.pass(15 * dayMs)
+    await bob.open()
+    await bob.messenger.checkContact('carol')
+    await bob.messenger.accept('carol')
+    await clock.pass(3 * dayMs)
+    t.strictSame(bob.messenger.conversation(key)?.members, ['alice'])
+    t.equal(fresh.messenger.conversation(key), undefined)
+  })
+}
+
 t.test('a name that is removed after it has recovered stays out', async (t) => {
   const { place, clock, alice, bob, carol, key } = await walks(t, 5015)
   const fresh = await recover(t, place, carol)

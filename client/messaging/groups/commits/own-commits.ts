@@ -51,12 +51,8 @@ import { isUpToDate } from '../resync/absence.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
 import { keepLeafUpdate, pruneLeafUpdates } from '../resync/missed-leaf-updates.js'
 import { markRejoinRequestsDone } from '../resync/rejoin-requests.js'
-import {
-  askAboutAbsence,
-  markStateStale,
-  mayCommit,
-  removeAbsenceRecord,
-} from '../resync/stale-groups.js'
+import { askAboutAbsence, markStateStale, mayCommit } from '../resync/stale-groups.js'
+import { removeAbsenceRecord } from '../resync/unconfirmed-absence.js'
 import { isCommitAllowed } from '../roles/permissions.js'
 import {
   filterAllowedChanges,

@@ -30,7 +30,7 @@ import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
 import { encryptAndQueueMessage, queueHistoryRow } from '../../send/outgoing-messages.js'
 import { restartDirectConversation } from '../../send/resend.js'
 import type { GroupRow, LeafRow, ResyncRow } from '../../store/rows/group-rows.js'
-import type { RowReader, Transaction } from '../../store/transactions.js'
+import type { Transaction } from '../../store/transactions.js'
 import { updatesPartitionOf } from '../../store/update-rows.js'
 import { continueInNewMlsGroup } from '../change-group.js'
 import { dropPendingChangesAndCommits } from '../commits/commit-order.js'
@@ -43,6 +43,7 @@ import {
   queueGroupChange,
 } from '../pending-changes.js'
 import { isMissingCommits, recordFalseAlarm } from './missed-commits.js'
+import { recordUnansweredAbsence, removeAbsenceRecord } from './unconfirmed-absence.js'
 
 /**
  * Marks the state of a group as possibly stale, which starts a resync.
@@ -95,19 +96,6 @@ export function markStateStale(deps: MessengerDeps, transaction: Transaction, ke
   const dueAtMs = deps.clock.nowMs()
   const forgottenEpoch = transaction.find('groups', key)?.epoch
   transaction.put('doubts', { ...resync, isForgotten: true, forgottenEpoch, attempts: 0, dueAtMs })
-}
-
-// The row is in the table `returns`, and is deleted with its group.
-const absenceKey = (group: string): string => `${group}/unconfirmed-absence`
-
-/** Whether neither a member nor the sequencer has confirmed our state since a long absence. */
-export function isUnconfirmedAfterAbsence(reading: RowReader, key: string): boolean {
-  const hasTimedOut = reading.find('returns', absenceKey(key)) !== undefined
-  return hasTimedOut || reading.find('doubts', key)?.isAfterAbsence === true
-}
-
-export function removeAbsenceRecord(transaction: Transaction, key: string): void {
-  if (transaction.find('returns', absenceKey(key))) transaction.remove('returns', absenceKey(key))
 }
 
 /** Stops our changes until a member answers, also if we had stopped waiting for an answer after our absence. */
@@ -307,8 +295,7 @@ async function advanceResync(
     // No member has answered and nothing shows that commits are missing. The resync ends, so that our changes do not
     // wait for ever.
     finishResync(deps, transaction, key)
-    if (resync.isAfterAbsence && group.roles)
-      transaction.put('returns', { key: absenceKey(key), shelf: key, atMs: timeMs() })
+    if (resync.isAfterAbsence) recordUnansweredAbsence(transaction, key, timeMs())
     return undefined
   }
   await askMembersIfStateIsCurrent(deps, transaction, group, next)
