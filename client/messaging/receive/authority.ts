@@ -108,13 +108,13 @@ function authorityEndMs(
 function isAllowedByContentRule(
   deps: MessengerDeps,
   reading: RowReader,
-  { group, sender, content }: ReceivedContent,
+  { group, sender, content, arrivedAtMs }: ReceivedContent,
 ): boolean {
   const rule = rules[content.kind]
   const isPair = group.conversation.startsWith('@')
   if (rule.in === (isPair ? 'group' : 'pair')) return false
   if (content.kind === 'group-note' && content.note === 'recreated') {
-    return mayRecreateGroup(deps, reading, group, sender.name)
+    return mayRecreateGroup(deps, reading, group, sender.name, arrivedAtMs)
   }
   const action = requiredPermissionOf(content)
   if (action !== undefined && !hasPermission(group, sender.name, action)) return false

@@ -1,7 +1,8 @@
-/** Tests the last admin's own device after she has left the group. */
+/** Tests a group whose last admin has left, or has lost her device. */
 import t from 'tap'
-import { closeAtEnd } from './hostile.js'
-import { createWorld, openUser } from './people.js'
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { closeAtEnd, takeOver } from './hostile.js'
+import { createWorld, Device, openUser, register } from './people.js'
 import { closeAll, createGroupOfThree } from './three-members.js'
 
 const hourMs = 3_600_000
@@ -45,3 +46,30 @@ t.test('a member who has missed that the admin left does not split the group', a
   for (const each of [bob, carol, dave])
     t.strictSame(each.messenger.conversation(key)?.roles?.admins, ['bob'], each.name)
 })
+
+for (const [when, isAccepted] of [
+  ['before', false],
+  ['after', true],
+] as const) {
+  t.test(`a late reader judges a recreation from ${when} the admin lost her device`, async (t) => {
+    const place = createWorld(5062)
+    const { clock, random } = place
+    const { alice, bob, carol } = await createGroupOfThree(place)
+    closeAtEnd(t, carol)
+    const key = await alice.messenger.createGroup('Club', ['bob', 'carol'], { hasAdmins: true })
+    await clock.pass(hourMs)
+    await carol.messenger.acceptRequest(key)
+    const hostile = await takeOver(bob, key)
+    await alice.messenger.close()
+    await clock.pass(hourMs)
+    const lostAtMs = clock.nowMs()
+    register(place, 'alice', [new Device(place, 'alice')], 2)
+    await clock.pass(60_000)
+    await carol.messenger.checkContact('alice')
+    const groupId = random(32)
+    const note = { kind: 'group-note', note: 'recreated', text: '', groupId } as const
+    await hostile(carol, note, isAccepted ? lostAtMs : lostAtMs - 1)
+    const { successor } = (await carol.memory.get('conversations', key)) ?? {}
+    t.equal(successor, isAccepted ? bytesToHex(groupId) : undefined)
+  })
+}

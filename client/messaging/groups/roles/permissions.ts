@@ -147,6 +147,7 @@ export function isAdminTakeoverCommit(
 /**
  * Whether a member may recreate a group. The successor of the admins may too, because the sequencer that would confirm
  * the takeover may be gone.
+ * @param atMs The time at which the member needed the right. An admin whose devices were unlisted later still counts.
  * @throws LookupNeeded
  */
 export function mayRecreateGroup(
@@ -154,8 +155,9 @@ export function mayRecreateGroup(
   reading: RowReader,
   group: GroupRow,
   name: string,
+  atMs?: number,
 ): boolean {
-  return hasPermission(group, name, 'manage') || isAdminSuccessor(deps, reading, group, name)
+  return hasPermission(group, name, 'manage') || isAdminSuccessor(deps, reading, group, name, atMs)
 }
 
 /**
@@ -167,11 +169,15 @@ function isAdminSuccessor(
   reading: RowReader,
   group: GroupRow,
   name: string,
+  atMs = Number.POSITIVE_INFINITY,
 ): boolean {
   // A device records that others have left, but not that its own name has.
   const hasLeft = reading.find('conversations', group.conversation)?.standing === 'left'
-  const isGone = (leaf: Device): boolean =>
-    (hasLeft && leaf.name === ownName) || !nameCache.isDeviceListed(leaf.name, leaf.deviceKey)
+  // A retired name has no registration that would give the time.
+  const wasUnlisted = (leaf: Device): boolean =>
+    !nameCache.isDeviceListed(leaf.name, leaf.deviceKey) &&
+    (reading.find('contacts', leaf.name)?.unlistedAtMs?.[bytesToHex(leaf.deviceKey)] ?? 0) <= atMs
+  const isGone = (leaf: Device): boolean => (hasLeft && leaf.name === ownName) || wasUnlisted(leaf)
   return adminSuccessorOf(reading, group, isGone) === name
 }
 
