@@ -16,6 +16,7 @@ import {
   type SimulationFault,
 } from '../../tools/year/ledger.js'
 import {
+  contactSubject,
   type DeviceMoment,
   deviceSubject,
   lossNoticeMs,
@@ -435,4 +436,22 @@ t.test('an unconfirmed change must eventually be applied or refused', async (t) 
   request()
   changes.recordChangeGivenUp('alice-1', 'walks')
   t.equal(await faultsAfter([]), 0, 'alice was told')
+})
+
+t.test('only the new devices of a recovered name may accept a blocked sender', async (t) => {
+  const { rights, kinds } = afterRemoval()
+  const accept = (person: string, device: string) => {
+    const subject = contactSubject(person, 'pest')
+    rights.trackForgery({ description: 'a text', traces: [device], sentAtMs: removedAtMs, subject })
+    rights.observe(device, witness(device, 4 * dayMs))
+    return kinds()
+  }
+  for (const person of ['bob', 'bobby']) rights.revoke(contactSubject(person, 'pest'), removedAtMs)
+  rights.notice(contactSubject('bob', 'pest'), 'bob-1')
+  const fault = ['forgery accepted']
+  t.strictSame(accept('bob', 'bob-2'), fault, 'a further device must learn of the block')
+  rights.recordBlocksLost('bob')
+  t.strictSame(accept('bob', 'bob-3'), [])
+  t.strictSame(accept('bob', 'bob-1'), fault, 'the old device knows of the block')
+  t.strictSame(accept('bobby', 'bobby-1'), fault, 'another user')
 })

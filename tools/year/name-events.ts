@@ -96,6 +96,7 @@ export async function recoverNameOnNewDevice(
   // Groups invite the name again only after a member has accepted its new key, so allow a day.
   person.add(device, simulation.town.time.elapsedMs + dayMs)
   simulation.decisions.forgetAllDecisionsOf(name)
+  simulation.ledger.rights.recordBlocksLost(name)
   simulation.ledger.recordAllDevicesLost(name)
   acceptKeyLater(simulation, name)
   simulation.scheduleAfterDays(1, () => expectRejoin(simulation, name, groups))

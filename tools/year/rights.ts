@@ -141,6 +141,18 @@ export class RightsLedger {
     }
   }
 
+  /**
+   * Records that a user has recovered their name, so that their new devices cannot know whom they had blocked:
+   * docs/messages.md, "24 words": "The new device does not know whom you had blocked, so block them again."
+   * Devices that have learned of a block are still checked.
+   */
+  recordBlocksLost(person: string): void {
+    for (const [subject, revocation] of this.#revocations) {
+      if (subject.startsWith(contactSubject(person, '')))
+        this.#revocations.set(subject, { ...revocation, noticeMs: Number.POSITIVE_INFINITY })
+    }
+  }
+
   isRevoked(subject: RevocableRight): boolean {
     return this.#revocations.has(subject)
   }
