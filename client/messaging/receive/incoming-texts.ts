@@ -16,7 +16,7 @@ import {
   startExpiryOnReply,
 } from '../conversations/message-expiry.js'
 import { withVersionIfNew } from '../conversations/message-versions.js'
-import { isNeitherTextAPoll } from '../conversations/open-poll.js'
+import { isNeitherTextAPoll, readOpenPoll } from '../conversations/open-poll.js'
 import { handleStatedLifetime } from '../conversations/set-lifetime.js'
 import { hasPermission } from '../groups/roles/permissions.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
@@ -52,6 +52,10 @@ export async function handleText(
   const edited = before && withVersionIfNew(before, version)
   if (edited && !isNeitherTextAPoll(before.text, text)) {
     return handleEditedPoll(deps, transaction, context, before, content)
+  }
+  // An edit that has overtaken its original must not be shown as a poll: the original would take over its votes.
+  if (isEdit && before === undefined && readOpenPoll(text) !== undefined) {
+    return handleEditedPoll(deps, transaction, context, undefined, content)
   }
   // The receipt for an edit also confirms the original, which is no longer needed.
   const receiptTargets = (isEdit ? [textId, id] : [id]).map((one) =>
@@ -103,10 +107,13 @@ function handleEditedPoll(
   deps: MessengerDeps,
   transaction: Transaction,
   context: MessageContext,
-  { versions: _, ...before }: HistoryRow,
+  before: HistoryRow | undefined,
   content: TextContent | EditContent,
 ): void {
-  if (content.kind === 'text') putChangedMessage(transaction, { ...before, text: content.text })
+  if (before !== undefined && content.kind === 'text') {
+    const { versions: _, ...original } = before
+    putChangedMessage(transaction, { ...original, text: content.text })
+  }
   if (context.sender.name === deps.name) return
   const answer = content.kind === 'text' ? scheduleReceipt : scheduleRefusedReceipt
   answer(deps, transaction, receiptTargetOf(context.conversation.key, context, content.id))

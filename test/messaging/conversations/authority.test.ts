@@ -423,6 +423,7 @@ t.test('a poll cannot be edited', async (t) => {
       editedAtMs: clock.nowMs(),
     })
   }
+  t.strictSame(await bob.texts(key), [original, 'React with 1️⃣'], 'the edit alone is no poll')
   await hostile(bob, late)
   t.strictSame(await bob.texts(key), [original, 'React with 1️⃣', original])
 })
