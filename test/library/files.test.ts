@@ -302,3 +302,21 @@ t.test('files can still be sent to a group after its creator has retired her nam
   await bob.rookery.groups.sendFile(key, new File([content], 'map.bin'), { wait: 'written' })
   t.ok(content.equals(await contentOf(carol.rookery, (await nextOf(carol)).key)))
 })
+
+t.test('a missing file of a retired sender is reported as unavailable', async (t) => {
+  const network = createMemoryNetwork()
+  const shelf = { ...defaultSettings.shelf, bytesPerName: 60_000 }
+  const node = await startTestNode(t, { network, clock: Date.now, settings: { shelf } })
+  const alice = await enter({ network, node }, 'alice')
+  const bob = await enter({ network, node }, 'bob')
+  const { key } = await alice.rookery.groups.create('Walks', ['bob'])
+  await alice.rookery.groups.sendFile(key, new File([randomBytes(100_000)], 'map.bin'))
+  const heard = await nextOf(bob)
+  await alice.rookery.client.retire('alice')
+  await t.rejects(bob.rookery.contacts.check('alice'), { code: 'unknown-name' })
+  // The second search for the file looks up the sender's other home nodes.
+  await t.rejects(Array.fromAsync(bob.rookery.fileOf(heard.key, { timeoutMs: 1_000 })), {
+    code: 'timeout',
+    message: /^The file is not available/,
+  })
+})
