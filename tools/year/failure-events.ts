@@ -1,6 +1,8 @@
 /** Events in which machines fail: wrong clocks, full or broken disks, and full mailboxes. */
 import { ClientError } from '../../client/core/errors.js'
+import { textLengthMax } from '../../proto/limits.js'
 import type { Device } from './device.js'
+import { countTextsToOverflow } from './mailbox-quota.js'
 import { pickOnlineUser, randomBetween } from './pick-users.js'
 import { dayMs, hourMs, minuteMs } from './simulated-time.js'
 import type { Simulation, SimulationEvent } from './simulation.js'
@@ -125,13 +127,12 @@ export const failureEvents: readonly SimulationEvent[] = [
       const away = simulation.people.filter(({ isHere, isStranger }) => !isHere && !isStranger)
       const to = simulation.chance.pick(away)
       if (from === undefined || to === undefined) return undefined
-      // The long messages take about half of the mailbox's byte quota. The short ones count against its limit on the
-      // number of messages.
-      for (let i = 1; i <= 120; i++) {
-        await simulation.sendAndTrackMessage(from, to.name, i % 2 === 0 ? 16_000 : 0)
+      const count = countTextsToOverflow(textLengthMax)
+      for (let i = 1; i <= count; i++) {
+        await simulation.sendAndTrackMessage(from, to.name, textLengthMax)
         if (i % 20 === 0) await simulation.town.time.pass(minuteMs)
       }
-      return `${from.name} writes 120 texts to ${to.name}`
+      return `${from.name} writes ${count} long texts to ${to.name}`
     },
   },
 ]

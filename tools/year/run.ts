@@ -6,6 +6,7 @@ import { storeKinds } from './device.js'
 import { allEvents } from './events.js'
 import { openRowChangeJournal } from './journal.js'
 import { cacheSignatureChecks } from './known-signatures.js'
+import { mailboxQuota } from './mailbox-quota.js'
 import type { YearOptions } from './options.js'
 import type { ScenarioName } from './scenario-options.js'
 import { scenarios } from './scenarios.js'
@@ -15,8 +16,6 @@ import { runScenarioAndListFaults } from './stage.js'
 import { startSimulatedFederation } from './town.js'
 
 const printedFaultsMax = 30
-/** The mailbox quota of each name. It is small enough for a bot to fill it while the user is offline. */
-const mailboxQuota = { messagesPerName: 300, bytesPerName: 2 * 2 ** 20 }
 
 const log = (line: string) => void process.stderr.write(`${line}\n`)
 

@@ -2,6 +2,7 @@
  * Short scripted scenarios. In each, a user, device or node is offline for a time, and fixed expectations must hold
  * afterwards.
  */
+import { countTextsToOverflow } from './mailbox-quota.js'
 import { missedChange } from './missed-change-scenario.js'
 import type { ScenarioName } from './scenario-options.js'
 import { minuteMs } from './simulated-time.js'
@@ -367,10 +368,14 @@ const fullMailbox: ScriptedScenario = {
     await bob.runInSimulatedTime((rookery) => rookery.send('alice', 'yes'))
     await stage.hours(1)
     await bob.close()
-    const texts = Array.from({ length: 100 }, (_, i) => `text ${i + 1}\n`.padEnd(16_000, '.'))
+    // A euro sign takes three bytes, so that all messages fit on one page of the history.
+    const length = countTextsToOverflow(3 * 16_000)
+    const texts = Array.from({ length }, (_, i) => `text ${i + 1}\n`.padEnd(16_000, '€'))
     for (const text of texts)
       await alice.runInSimulatedTime((rookery) => rookery.send('bob', text, { wait: 'written' }))
     await stage.days(stage.away)
+    const last = await deliveryStatesOf(alice, '@bob', texts.at(-1) ?? '')
+    stage.expect('the last message waits for space', last.bob === 'waiting', last)
     await bringOnline(bob, stage)
     await stage.days(2)
     const shown = await bob.texts('@alice')
