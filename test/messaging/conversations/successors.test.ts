@@ -165,6 +165,24 @@ t.test('a member who never joined the old group learns which successor counts', 
   t.equal(dave.messenger.currentGroup(loser ?? ''), winner)
 })
 
+t.test(
+  'a member who is added to a group that was just replaced learns of its successor',
+  async (t) => {
+    const { clock, office, bob, carol, dave, key, current } = await walks(t, 5043)
+    // Carol adds dave before she hears that bob has replaced the group.
+    office.relayed.add('carol')
+    const next = await bob.messenger.recreate(key, sequencerGoneReason)
+    await bob.messenger.invite(next, ['dave'])
+    await carol.messenger.invite(key, ['dave'])
+    await clock.pass(60_000)
+    office.relayed.clear()
+    office.relay()
+    await clock.pass(hourMs)
+    t.equal(dave.messenger.conversation(key)?.successor, next)
+    for (const each of [bob, carol, dave]) t.equal(current(each), next, each.name)
+  },
+)
+
 t.test('a member who leaves a successor also leaves the group that it replaced', async (t) => {
   const { clock, alice, bob, carol, key } = await walks(t, 5040)
   const next = await bob.messenger.recreate(key, sequencerGoneReason)

@@ -39,6 +39,7 @@ import { markStateStale, postponeResync } from '../resync/stale-groups.js'
 import { hasPermission, isAdmin } from '../roles/permissions.js'
 import { applyRoleEffects, sendMissedRoles } from '../roles/role-effects.js'
 import { openWinningCommit } from './commit-order.js'
+import { announceSuccessorToNewDevices } from './successors.js'
 
 interface CommitContext {
   /** The commit's bytes, which are kept for absent members if it changes no membership. */
@@ -115,6 +116,7 @@ export async function applyCommit(
   await resendToRejoined(deps, transaction, before, received.added)
   markRejoinRequestsDone(deps, transaction, before, received.added)
   await repeatAnnouncements(deps, transaction, after.key)
+  await announceSuccessorToNewDevices(deps, transaction, after.key, received.added)
   for (const { name } of unlisted) {
     const contact = transaction.find('contacts', name)
     if (contact !== undefined) syncGroupsWithRegistration(deps, transaction, contact)

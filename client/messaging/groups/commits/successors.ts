@@ -9,6 +9,7 @@ import { ClientError } from '../../../core/errors.js'
 import { hasKeyChanged } from '../../contacts/contacts.js'
 import { conversationOf } from '../../conversations/conversation-view.js'
 import { addSystemMessage } from '../../conversations/history.js'
+import type { Member } from '../../mls/group.js'
 import { changesPerGroupMax } from '../../runtime/limits.js'
 import {
   isRetryable,
@@ -16,7 +17,7 @@ import {
   newRequestDeadline,
 } from '../../runtime/messenger-deps.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
-import { encryptAndQueueContent } from '../../send/outgoing-messages.js'
+import { type ContentSendOptions, encryptAndQueueContent } from '../../send/outgoing-messages.js'
 import type { SuccessorOffer } from '../../store/rows/conversation-rows.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
@@ -150,15 +151,42 @@ export async function acceptSuccessor(
   if (winner.creator === deps.name) await announceSuccessor(deps, transaction, loser, winner)
 }
 
+/**
+ * Announces our successor to the devices that a commit has added to a replaced group. That commit has crossed the first
+ * announcement, which they cannot decrypt. They would keep writing in a group whose membership is no longer maintained.
+ */
+export async function announceSuccessorToNewDevices(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  added: readonly Pick<Member, 'name' | 'deviceKey'>[],
+): Promise<void> {
+  const old = transaction.find('groups', key)
+  const next = transaction.find('groups', latestSuccessorKeyOf(transaction, key))
+  if (added.length === 0 || old === undefined || next?.creator !== deps.name || next.key === key)
+    return
+  await announceSuccessor(deps, transaction, old, next, {
+    names: [...new Set(added.map(({ name }) => name))],
+    devices: added.map(({ deviceKey }) => deviceKey),
+  })
+}
+
 async function announceSuccessor(
   deps: MessengerDeps,
   transaction: Transaction,
   old: GroupRow,
   next: GroupRow,
+  addressing: ContentSendOptions = {},
 ): Promise<void> {
   if (transaction.find('conversations', old.key)?.standing !== 'open') return
   const note = { kind: 'group-note', note: 'recreated', text: sequencerGoneReason } as const
-  await encryptAndQueueContent(deps, transaction, old, { ...note, groupId: hexToBytes(next.key) })
+  await encryptAndQueueContent(
+    deps,
+    transaction,
+    old,
+    { ...note, groupId: hexToBytes(next.key) },
+    addressing,
+  )
 }
 
 async function switchToSuccessorGroup(
