@@ -11,6 +11,7 @@ import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hasKey, memberDevicesOf } from './group-states.js'
+import { recipientNamesWithOwn } from './membership.js'
 import { unseenSequence } from './pending-changes.js'
 
 type Device = Pick<Member, 'deviceKey'>
@@ -34,6 +35,19 @@ export function recordRemovedDevices(
     const earlierMs = transaction.find('returns', key)?.atMs ?? atMs
     transaction.put('returns', { key, shelf: group, atMs: Math.min(atMs, earlierMs) })
   }
+}
+
+/** Whether a name has left the group, and no commit has removed its devices yet. That can take weeks if no admin is online. */
+export function hasLeftWithoutCommit(reading: RowReader, group: GroupRow, name: string): boolean {
+  const leaves = group.members.filter((leaf) => leaf.name === name)
+  return (
+    leaves.length > 0 && leaves.every((leaf) => reading.find('returns', keyOf(group.key, leaf)))
+  )
+}
+
+/** Returns the sorted names that get the user's messages in a group, including our own. Names that have left get none. */
+export function readerNamesOf(reading: RowReader, group: GroupRow): string[] {
+  return recipientNamesWithOwn(group).filter((name) => !hasLeftWithoutCommit(reading, group, name))
 }
 
 /**

@@ -61,6 +61,7 @@ import { stopTrackingDeviceWelcome } from '../send/invitations.js'
 import { outboxKeyOf } from '../send/outgoing-envelopes.js'
 import { makeOwnCopiesDueWithin } from '../send/own-copies.js'
 import { announceUpdateSupport } from '../send/own-devices.js'
+import { failMessagesToLeaver } from '../send/resend.js'
 import {
   handleResendRequest,
   handleWithheldOrRefused,
@@ -423,6 +424,7 @@ async function handleGroupNote(
     conversation: conversationOf(transaction, changed, deps.name),
   })
   if (content.note !== 'left' || sender.name === deps.name) return
+  await failMessagesToLeaver(transaction, group.key, sender.name)
   // In MLS a member cannot commit its own removal, so the remaining devices take turns until one has done it.
   const gone = memberDevicesOf(group, sender.name)
   const devices = gone.map((deviceKey) => ({ deviceKey }))

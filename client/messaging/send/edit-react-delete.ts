@@ -9,7 +9,7 @@ import { tombstoneOf, versionsOf, withVersionIfNew } from '../conversations/mess
 import { isNeitherTextAPoll } from '../conversations/open-poll.js'
 import { mergeReactionIfNewer } from '../conversations/reactions.js'
 import { activeGroupOf } from '../groups/group-states.js'
-import { recipientNamesWithOwn } from '../groups/membership.js'
+import { readerNamesOf } from '../groups/removed-senders.js'
 import { isAdmin } from '../groups/roles/permissions.js'
 import { assertNotBlocked } from '../receive/requests-and-blocking.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -47,7 +47,7 @@ export function requireRecipients(
   const isPair = conversation.startsWith('@')
   const group = activeGroupOf(transaction, transaction.find('conversations', conversation))
   const members =
-    group === undefined ? [] : recipientNamesWithOwn(group).filter((one) => one !== name)
+    group === undefined ? [] : readerNamesOf(transaction, group).filter((one) => one !== name)
   const names = isPair ? [conversation.slice(1)] : members
   assertKeysTrusted(transaction, names)
   if (isPair) assertNotBlocked(transaction, conversation.slice(1))

@@ -23,6 +23,7 @@ import {
 } from '../groups/group-states.js'
 import { hasUncommittedRemoval } from '../groups/membership.js'
 import { queueGroupChange } from '../groups/pending-changes.js'
+import { hasLeftWithoutCommit } from '../groups/removed-senders.js'
 import { repeatOwnLeafUpdates } from '../groups/resync/missed-leaf-updates.js'
 import { recordSentSetting } from '../groups/sent-settings.js'
 import type { MlsGroupHandle } from '../mls/group.js'
@@ -94,16 +95,20 @@ export async function encryptAndQueueContent(
     await repeatOwnLeafUpdates(deps, transaction, transaction.find('groups', group.key) ?? group)
 }
 
-/** Returns the recipients without names whose removal is announced. A message that still waited for one of them fails. */
+/**
+ * Returns the recipients without names whose removal is announced. Names that have left get no messages either, but still get
+ * the notes that they need to follow the group until their removal. A message that still waited for such a name fails.
+ */
 async function dropAndFailRemovedRecipients(
   transaction: Transaction,
   group: GroupRow,
   { names = memberNamesOf(group), text, includesRemoved }: ContentSendOptions,
 ): Promise<string[]> {
   const current = transaction.find('groups', group.key) ?? group
-  const removed = includesRemoved
-    ? []
-    : names.filter((name) => hasUncommittedRemoval(current, name))
+  const isOut = (name: string) =>
+    hasUncommittedRemoval(current, name) ||
+    (text !== undefined && hasLeftWithoutCommit(transaction, current, name))
+  const removed = includesRemoved ? [] : names.filter(isOut)
   if (text !== undefined) {
     for (const name of removed) {
       const reason = describeReason({ code: 'recipient-left', name })

@@ -8,7 +8,7 @@ import { describeReason } from '../../../proto/reasons.js'
 import type { Reporter } from '../conversations/delivery-states.js'
 import { recordDeliveryReport } from '../conversations/history.js'
 import { activeGroupOf, hasKey, loadMlsState, memberDevicesOf } from '../groups/group-states.js'
-import { recipientNamesWithOwn } from '../groups/membership.js'
+import { readerNamesOf } from '../groups/removed-senders.js'
 import type { Member } from '../mls/group.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { resendsMax } from '../runtime/limits.js'
@@ -55,7 +55,7 @@ export async function resendMessage(
     return queueForLaterEncryption(deps, transaction, text, timesAgain)
   }
   if (group === undefined) return
-  const isMember = recipientNamesWithOwn(group).includes(row.recipient)
+  const isMember = readerNamesOf(transaction, group).includes(row.recipient)
   if (isMember)
     return encryptAndQueueMessage(deps, transaction, group, text, [row.recipient], timesAgain)
   if (await wasFetched(transaction, row)) return failAsUnreadable(transaction, row)
@@ -187,6 +187,21 @@ export async function failAsUnreadable(transaction: Transaction, row: OutboxRow)
     { state: 'failed', reason },
     'recipient',
   )
+}
+
+/**
+ * Fails the unconfirmed messages to a name that has left a group. Its client sends its receipts before the leave note, and shows
+ * nothing afterwards. A receipt that arrives late still corrects the state.
+ */
+export async function failMessagesToLeaver(
+  transaction: Transaction,
+  group: string,
+  name: string,
+): Promise<void> {
+  for (const row of transaction.list('outbox')) {
+    if (row.group === group && row.recipient === name && row.text !== undefined)
+      await failAsUnreadable(transaction, row)
+  }
 }
 
 /**

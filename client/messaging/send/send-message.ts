@@ -12,8 +12,8 @@ import {
 } from '../conversations/history.js'
 import { lastEdit } from '../conversations/message-versions.js'
 import { activeGroupOf } from '../groups/group-states.js'
-import { recipientNamesWithOwn } from '../groups/membership.js'
 import { newDirectConversation } from '../groups/new-direct-conversation.js'
+import { readerNamesOf } from '../groups/removed-senders.js'
 import { acceptRowAndRequestWithheld, assertNotBlocked } from '../receive/requests-and-blocking.js'
 import { unsentMax } from '../runtime/limits.js'
 import {
@@ -115,7 +115,7 @@ export function sendGroupMessage(
       throw new ClientError('unknown-name', 'Group not found.')
     }
     const group = requireWritableGroup(transaction, conversation)
-    const names = recipientNamesWithOwn(group).filter((name) => name !== deps.name)
+    const names = readerNamesOf(transaction, group).filter((name) => name !== deps.name)
     assertKeysTrusted(transaction, names)
     const row = await putOwnMessage(deps, transaction, key, names, input)
     if (mustQueueAsDraft(transaction, group)) queueForLaterEncryption(deps, transaction, row)
@@ -156,7 +156,7 @@ export async function retryFailedMessage(deps: MessengerDeps, key: string): Prom
       return queueForLaterEncryption(deps, transaction, row)
     }
     const group = requireWritableGroup(transaction, conversation)
-    const members = recipientNamesWithOwn(group)
+    const members = readerNamesOf(transaction, group)
     const names = lost.filter((name) => members.includes(name))
     if (names.length === 0) throw new ClientError('refused', { code: 'recipients-left' })
     assertKeysTrusted(transaction, names)

@@ -1,8 +1,8 @@
-/** Checks that a member who has left is not also shown as removed. */
+/** Tests what the other members show of a member who has left, and what they still send. */
 import t from 'tap'
 import { closeAtEnd } from './hostile.js'
 import { createWorld, openUser } from './people.js'
-import { notesOf } from './three-members.js'
+import { createGroupOfThree, notesOf } from './three-members.js'
 
 const hourMs = 3_600_000
 
@@ -34,3 +34,42 @@ for (const hasAdmins of [false, true]) {
     await expectDepartures(['carol left carol', 'bob removed carol'])
   })
 }
+
+t.test('a member who has left gets no messages while no admin is online', async (t) => {
+  const place = createWorld(812)
+  const { clock, office } = place
+  const { alice, bob, carol } = await createGroupOfThree(place)
+  closeAtEnd(t, bob, carol)
+  const key = await alice.messenger.createGroup('Club', ['bob', 'carol'], { hasAdmins: true })
+  await clock.pass(hourMs)
+  for (const each of [bob, carol]) await each.messenger.acceptRequest(key)
+  await alice.messenger.close()
+  const stateAtCarol = async (text: string) =>
+    (await bob.messenger.history(key, { limit: 50 })).find((one) => one.text === text)?.deliveries
+      ?.carol
+
+  await bob.messenger.sendGroup(key, 'Before')
+  await clock.pass(20_000)
+  office.relayed.add('bob')
+  await carol.messenger.leave(key)
+  await bob.messenger.sendGroup(key, 'Crossing')
+  await clock.pass(20_000)
+  office.relayed.clear()
+  office.relay()
+  await clock.pass(hourMs)
+  t.strictSame(await stateAtCarol('Before'), { state: 'delivered' })
+  t.strictSame(await stateAtCarol('Crossing'), {
+    state: 'failed',
+    reason: "'carol' did not read it and is no longer in the group.",
+  })
+
+  const sentBefore = office.accepted.length
+  const message = await bob.messenger.sendGroup(key, 'After')
+  await clock.pass(60_000)
+  t.strictSame(bob.messenger.conversation(key)?.members, ['alice', 'carol'])
+  t.strictSame(Object.keys(message.deliveries ?? {}), ['alice'])
+  t.strictSame(
+    office.accepted.slice(sentBefore).filter(({ recipient }) => recipient === 'carol'),
+    [],
+  )
+})
