@@ -89,6 +89,7 @@ export const reasonTemplates = {
   'received-not-yet-confirmed':
     "A device of '{name}' received it, but has not confirmed that it can read it.",
   'recipient-cannot-show': "The version of Rookery that '{name}' uses cannot show it.",
+  'recipient-awaits-device': "'{name}' has a new device that has not been added to the group yet.",
   'recipient-left': "'{name}' is no longer in the group.",
   'recipient-left-unread': "'{name}' did not read it and is no longer in the group.",
   'own-leave': 'You are no longer in this group.',

@@ -5,6 +5,7 @@
 import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
+import { hasKey, memberDevicesOf } from './group-states.js'
 
 /** Whether a member has announced the removal of `name`, and no commit has made it yet. */
 export function hasUncommittedRemoval({ removals = [] }: GroupRow, name: string): boolean {
@@ -14,6 +15,12 @@ export function hasUncommittedRemoval({ removals = [] }: GroupRow, name: string)
 /** Whether `name` is a member that has no device in the group for now. */
 export function isMemberWithoutDevice({ awaited = [] }: GroupRow, name: string): boolean {
   return awaited.includes(name)
+}
+
+/** Whether a name has devices in the group, but its registration lists only other ones. */
+export function hasOnlyUnlistedDevices(group: GroupRow, { key, devices }: ContactRow): boolean {
+  const leaves = memberDevicesOf(group, key)
+  return leaves.length > 0 && devices.length > 0 && !leaves.some((leaf) => hasKey(devices, leaf))
 }
 
 /**

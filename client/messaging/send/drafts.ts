@@ -16,6 +16,7 @@ import type { DraftRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { encryptAndQueueMessage } from './outgoing-messages.js'
 import { isWaitingCopy } from './own-copies.js'
+import { hasOwnQueue } from './unreachable-names.js'
 
 /**
  * Queues a stored message to be encrypted later.
@@ -55,6 +56,8 @@ export function mustQueueAsDraft(reading: RowReader, group: GroupRow): boolean {
 export function isOutboxFull(reading: RowReader, group: string): boolean {
   let count = 0
   for (const row of reading.list('outbox')) {
+    // Envelopes that wait for one member must not stop the messages to the others.
+    if (hasOwnQueue(row)) continue
     if (row.group === group && row.stage === 'waiting' && !isWaitingCopy(row)) count += 1
   }
   return count >= envelopesPerGroupMax

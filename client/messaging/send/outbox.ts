@@ -27,6 +27,7 @@ import type { WorkQueue } from '../runtime/work-queues.js'
 import type { Delivery, HistoryRow } from '../store/rows/history-rows.js'
 import type { OutboxRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
+import { awaitsNewDevice, waitForNewDevice } from './awaited-devices.js'
 import { directAddressOf } from './direct-mode.js'
 import {
   hasHeardFrom,
@@ -50,6 +51,7 @@ import {
 } from './resend.js'
 import {
   assertHasMailbox,
+  hasOwnQueue,
   isNoMailboxOrDeviceError,
   nextUnreachableRetry,
   retryDueAtOf,
@@ -178,9 +180,17 @@ async function sendEnvelope(deps: MessengerDeps, row: OutboxRow): Promise<void> 
     }
   }
   if (row.text !== undefined) {
-    // No message is sent to a name that has no mailbox or an unaccepted key.
-    assertHasMailbox(await nameCache.lookUpAndNotify(row.recipient, newRequestDeadline(deps)))
-    assertKeysTrusted(deps.transactions, [row.recipient])
+    // An envelope that waits for a commit needs no further lookups, which would cost a request for each message and retry.
+    if (!(hasOwnQueue(row) && awaitsNewDevice(deps.transactions, row))) {
+      // No message is sent to a name that has no mailbox or an unaccepted key.
+      assertHasMailbox(await nameCache.lookUpAndNotify(row.recipient, newRequestDeadline(deps)))
+      assertKeysTrusted(deps.transactions, [row.recipient])
+    }
+    if (awaitsNewDevice(deps.transactions, row)) {
+      return withCurrentRowIfPresent(deps, row, (transaction, current) =>
+        waitForNewDevice(deps, transaction, current),
+      )
+    }
   }
   if (row.attempts === 0 && row.text !== undefined && row.stage === 'waiting') {
     await withCurrentRowIfPresent(deps, row, (transaction, current) =>

@@ -7,7 +7,7 @@ import type { RecipientInfo } from '../mail/mail.js'
 import { clampDueTime, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { jitteredBackoffMs } from '../runtime/timings.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
-import type { AwaitsRecipient } from '../store/rows/queue-rows.js'
+import type { AwaitsRecipient, OutboxRow } from '../store/rows/queue-rows.js'
 
 interface RetryState extends AwaitsRecipient {
   readonly attempts: number
@@ -21,6 +21,11 @@ interface RetryState extends AwaitsRecipient {
 export function assertHasMailbox({ name, homeNodes }: RecipientInfo): void {
   if (homeNodes.length > 0) return
   throw new ClientError('no-mailbox', `'${name}' has no home node and cannot receive messages.`)
+}
+
+/** Whether an envelope was moved out of its conversation's queue, because it waits for a person to act. */
+export function hasOwnQueue({ key, lane }: OutboxRow): boolean {
+  return lane === key
 }
 
 export function isNoMailboxOrDeviceError(error: unknown): boolean {

@@ -2,6 +2,7 @@
 import t, { type Test } from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
 import type { RecipientInfo } from '../../../client/messaging/mail/mail.js'
+import { envelopesPerGroupMax } from '../../../client/messaging/runtime/limits.js'
 import { shouldWaitForUser } from '../../../client/messaging/send/unreachable-names.js'
 import type { DeliveryState } from '../../../client/messaging/store/rows/history-rows.js'
 import { createWorld, Device, openUser, register, type World } from './people.js'
@@ -271,4 +272,67 @@ t.test('the owner cannot edit a marked message of her lost device', async (t) =>
   await alice.memory.commit([{ table: 'history', put: { ...row, isAfterRemoval: true } }])
   await alice.open()
   await t.rejects(alice.messenger.edit(sent.key, 'Do not pay'), { code: 'refused' })
+})
+
+/** Returns a group whose only admin, alice, is offline, and in which carol has recovered her name. */
+async function recoveredWithoutAdmin(t: Test) {
+  const place = createWorld(5029)
+  const { alice, bob, carol } = await createGroupOfThree(place)
+  t.teardown(() => closeAll([alice, bob]))
+  const key = await alice.messenger.createGroup('Club', ['bob', 'carol'], { hasAdmins: true })
+  await place.clock.pass(hourMs)
+  await bob.messenger.acceptRequest(key)
+  await alice.messenger.close()
+  const fresh = await recover(t, place, carol)
+  await bob.messenger.checkContact('carol')
+  await bob.messenger.accept('carol')
+  const stateAtCarol = async () =>
+    (await bob.messenger.history(key, { limit: 1 }))[0]?.deliveries?.carol
+  return { clock: place.clock, alice, bob, fresh, key, stateAtCarol }
+}
+
+const awaitsDevice = "'carol' has a new device that has not been added to the group yet."
+
+t.test('a message to a recovered name waits until an admin has added its device', async (t) => {
+  const { clock, alice, bob, fresh, key, stateAtCarol } = await recoveredWithoutAdmin(t)
+  await bob.messenger.sendGroup(key, 'Are you back?')
+  await clock.pass(hourMs)
+  t.strictSame(await stateAtCarol(), { state: 'waiting', reason: awaitsDevice })
+  await clock.pass(11 * dayMs)
+  await alice.open()
+  await alice.messenger.checkContact('carol')
+  await alice.messenger.accept('carol')
+  await clock.pass(hourMs)
+  t.strictSame(await fresh.texts(key), ['Are you back?'])
+})
+
+t.test('a message to a recovered name expires if no admin adds its device', async (t) => {
+  const { clock, alice, bob, key, stateAtCarol } = await recoveredWithoutAdmin(t)
+  await bob.messenger.sendGroup(key, 'Are you back?')
+  await clock.pass(14 * dayMs + 2 * hourMs)
+  t.strictSame(await stateAtCarol(), { state: 'expired', reason: awaitsDevice })
+  await alice.open()
+})
+
+t.test('messages that wait for a recovered name do not hold up the others', async (t) => {
+  const { clock, alice, bob, key } = await recoveredWithoutAdmin(t)
+  await bob.messenger.sendGroup(key, 'First')
+  await clock.pass(60_000)
+  await bob.messenger.close()
+  const row = (await bob.memory.all('outbox')).find(
+    ({ text, recipient }) => text && recipient === 'carol',
+  )
+  if (row === undefined) throw new Error('No message waits for carol.')
+  const keys = Array.from({ length: envelopesPerGroupMax }, (_, i) => `${row.key}${i}`)
+  await bob.memory.commit(
+    keys.map((key) => ({
+      table: 'outbox',
+      put: { ...row, key, lane: key, dueAtMs: clock.nowMs() + hourMs },
+    })),
+  )
+  await bob.open()
+  await bob.messenger.sendGroup(key, 'Second')
+  await clock.pass(60_000)
+  t.equal((await bob.messenger.history(key, { limit: 1 }))[0]?.deliveries?.alice?.state, 'stored')
+  await alice.open()
 })

@@ -685,6 +685,7 @@ export const english = {
     'received-never-confirmed': withoutQuotes,
     'received-not-yet-confirmed': withoutQuotes,
     'recipient-cannot-show': withoutQuotes,
+    'recipient-awaits-device': withoutQuotes,
     'recipient-left': withoutQuotes,
     'recipient-left-unread': withoutQuotes,
     'unconfirmed-after-own-leave': withoutQuotes,

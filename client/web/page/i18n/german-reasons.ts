@@ -103,6 +103,8 @@ export const germanReasons: ReasonTranslations = {
     `Ein Gerät von ${name} hat sie empfangen, aber noch nicht bestätigt, dass es sie lesen kann.`,
   'recipient-cannot-show': ({ name }) =>
     `Die Version von Rookery, die ${name} nutzt, kann sie nicht anzeigen.`,
+  'recipient-awaits-device': ({ name }) =>
+    `${name} hat ein neues Gerät, das noch nicht zur Gruppe hinzugefügt wurde.`,
   'recipient-left': ({ name }) => `${name} ist nicht mehr in der Gruppe.`,
   'recipient-left-unread': ({ name }) =>
     `${name} hat sie nicht gelesen und ist nicht mehr in der Gruppe.`,
