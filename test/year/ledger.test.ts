@@ -251,6 +251,25 @@ t.test('the ledger reports each fault once, even for messages that were settled 
   t.end()
 })
 
+t.test('a delivery state counts from the time at which it was first reported', (t) => {
+  const faultsAfter = (...days: readonly number[]) => {
+    const faults: string[] = []
+    const ledger = new DeliveryLedger(({ kind }) => faults.push(kind))
+    ledger.write(
+      { text: 'one', from: 'alice', device: 'alice-1', conversation: '@bob', atMs: 10 * dayMs },
+      ['bob'],
+    )
+    for (const day of days)
+      ledger.tell('one', 'bob', 'alice-1', told('expired', 'away', day * dayMs))
+    ledger.check(() => at(2))
+    return faults
+  }
+  t.strictSame(faultsAfter(28, 30), [], 'it expired before bob was back')
+  t.strictSame(faultsAfter(30), ['was given up'])
+  t.strictSame(faultsAfter(12, 28), ['was given up early'])
+  t.end()
+})
+
 t.test('devices that show a message differently are named', async (t) => {
   t.equal(
     describeDifferingDeviceViews(

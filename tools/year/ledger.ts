@@ -301,7 +301,10 @@ export class DeliveryLedger {
       const sentence = `was ${was} and then ${reported.state} (${reported.reason ?? 'no reason'})`
       this.#reportFault('state went back', message, name, sentence)
     }
-    delivery.told = reported
+    // An event repeats the states of all recipients when anything about the message changes. A state keeps its first time.
+    const isRepeated =
+      delivery.told?.state === reported.state && delivery.told.reason === reported.reason
+    if (!isRepeated) delivery.told = reported
   }
 
   /** Records that a name is no longer in a conversation, and so need not receive the messages that were sent there. */
