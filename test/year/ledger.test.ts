@@ -38,6 +38,10 @@ const unconfirmed = told(
   'stored',
   describeReason({ code: 'received-not-yet-confirmed', name: 'bob' }),
 )
+const awaitingDevice = told(
+  'waiting',
+  describeReason({ code: 'recipient-awaits-device', name: 'bob' }),
+)
 const shownOn = (...devices: readonly string[]) => new Map(devices.map((one) => [one, 1]))
 const at = (days: number, ...devices: readonly string[]) => ({
   nowMs: 30 * dayMs,
@@ -52,6 +56,16 @@ t.test('detects lost messages and false delivery states', (t) => {
     ['all is well', [{ shown: shownOn('a'), told: told('delivered') }, at(2, 'a'), 0], undefined],
     ['it is on its way', [{ shown: shownOn(), told: told('stored') }, at(1), 0], undefined],
     ['lost', [{ shown: shownOn(), told: told('stored') }, at(2), 0], /never came/],
+    [
+      'a new device is being added',
+      [{ shown: shownOn(), told: awaitingDevice }, at(2), 0],
+      undefined,
+    ],
+    [
+      'a new device is never added',
+      [{ shown: shownOn(), told: awaitingDevice }, at(8), 0],
+      /never came/,
+    ],
     ['a lie', [{ shown: shownOn(), told: told('delivered') }, at(0), 0], /called delivered/],
     [
       'a word of the node',

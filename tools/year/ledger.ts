@@ -137,7 +137,10 @@ export function findDeliveryFault(
   const isOverdue = togetherMs > deliveryDeadlineMs
   const state = reported?.state ?? 'waiting'
   const reportedForMs = Math.min(togetherMs, nowMs - (reported?.atMs ?? 0))
-  if (isStoredButUnconfirmed(reported) && reportedForMs < unconfirmedMs) return undefined
+  // docs/messages.md, "24 words": "Each of your groups invites you again when a member accepts the new key."
+  const isUnreadable =
+    isStoredButUnconfirmed(reported) || (shown.size === 0 && awaitsNewDevice(reported))
+  if (isUnreadable && reportedForMs < unconfirmedMs) return undefined
   if (shown.size === 0) {
     if (
       state === 'delivered' &&
@@ -184,6 +187,11 @@ function isStoredButUnconfirmed(reported: ReportedState | undefined): boolean {
     reported?.state === 'stored' &&
     /has not confirmed that it can read it/.test(reported.reason ?? '')
   )
+}
+
+function awaitsNewDevice(reported: ReportedState | undefined): boolean {
+  const hasReason = /has a new device that has not been added/.test(reported?.reason ?? '')
+  return hasReason && (reported?.state === 'waiting' || reported?.state === 'stored')
 }
 
 /**

@@ -4,6 +4,7 @@
  */
 
 import type { ClientError } from '../../client/core/errors.js'
+import type { Roles } from '../../client/messaging/mls/roles.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { ContactDecisions } from './contact-decisions.js'
 import { type Device, type StoreKind, storeKinds } from './device.js'
@@ -111,8 +112,8 @@ export class Simulation {
   readonly #scheduled: { readonly day: number; readonly work: () => Promise<unknown> }[] = []
   /** The name of each group's creator, by group key. */
   readonly #creators = new Map<string, string>()
-  /** By the keys of groups, as the last writer saw them. */
-  readonly #admins = new Map<string, readonly string[] | undefined>()
+  /** The roles of each group with admins, from the latest epoch that a device has saved. */
+  readonly #roles = new Map<string, Roles & { readonly epoch: number }>()
   /** Each entry is a device and the key of a group that it has ever joined. */
   readonly #joined = new Set<string>()
   #markers = 0
@@ -209,9 +210,13 @@ export class Simulation {
     if (followed.length > 0) logEventsOfFollowedMessages(device, followed, { elapsedMs, tell })
     device.onSaved = (changes) => {
       journal?.(elapsedMs(), id, changes)
-      for (const change of changes)
-        if (change.table === 'groups' && 'put' in change)
-          this.#joined.add(`${id} ${change.put.key}`)
+      for (const change of changes) {
+        if (change.table !== 'groups' || !('put' in change)) continue
+        const { key, roles, epoch } = change.put
+        this.#joined.add(`${id} ${key}`)
+        if (roles !== undefined && epoch >= (this.#roles.get(key)?.epoch ?? 0))
+          this.#roles.set(key, { ...roles, epoch })
+      }
       checkRowChangesAgainstRights(
         this.ledger.rights,
         changes,
@@ -279,10 +284,7 @@ export class Simulation {
     const isGroup = /^[0-9a-f]{32,}$/.test(to)
     const group = isGroup ? (await listOpenGroups(device)).find(({ key }) => key === to) : undefined
     if (isGroup && group === undefined) return undefined
-    if (group !== undefined) {
-      this.#creators.set(to, group.creator)
-      this.#admins.set(to, group.roles?.admins)
-    }
+    if (group !== undefined) this.#creators.set(to, group.creator)
     const atMs = this.town.time.elapsedMs
     const conversation = isGroup ? to : `@${to}`
     const facts = { text: head, from: from.name, device: device.id, conversation, atMs }
@@ -524,17 +526,27 @@ export class Simulation {
   }
 
   /**
-   * Returns the devices of a reader who has never joined a group whose admins are all away. docs/messages.md, "Admins": "Only an
-   * admin's client repeats an invitation that has expired after 14 days."
+   * Returns the devices of a reader who has none in a group whose admins are all away. docs/messages.md, "Admins": "Only an
+   * admin's client repeats an invitation that has expired after 14 days", and "A member's new device is added by their other
+   * device, or by an admin." If no admin has a device there, the longest-standing member counts: "Until that member is online,
+   * the group has no admin."
    */
   #devicesAwaitingAdminInvite(
     { conversation }: TrackedMessage,
     recipient: SimulatedUser | undefined,
   ): string[] {
-    const admins = this.#admins.get(conversation)
-    if (admins === undefined || this.here.some(({ name }) => admins.includes(name))) return []
-    const devices = recipient?.owned.map(({ device }) => device.id) ?? []
-    return devices.some((id) => this.#joined.has(`${id} ${conversation}`)) ? [] : devices
+    const roles = this.#roles.get(conversation)
+    if (roles === undefined || recipient === undefined) return []
+    const hasJoined = ({ owned }: SimulatedUser) =>
+      owned.some(({ device }) => this.#joined.has(`${device.id} ${conversation}`))
+    const { rights } = this.ledger
+    const members = roles.seniority
+      .filter((name) => !rights.isRevoked(rights.membershipRightOf(conversation, name)))
+      .flatMap((name) => this.people.filter((one) => one.name === name && hasJoined(one)))
+    const admins = members.filter(({ name }) => roles.admins.includes(name))
+    const inCharge = admins.length > 0 ? admins : members.slice(0, 1)
+    if (hasJoined(recipient) || inCharge.some(({ isHere }) => isHere)) return []
+    return recipient.owned.map(({ device }) => device.id)
   }
 
   /**
