@@ -44,5 +44,11 @@ t.test(
       ['alice'],
       'the removal stands, and her invitation is lost',
     )
+    await dave.messenger.acceptRequest(key)
+    await carol.messenger.invite(key, ['dave'])
+    await clock.pass(hourMs)
+    await alice.messenger.sendGroup(key, 'Welcome')
+    await clock.pass(hourMs)
+    t.strictSame(await dave.texts(key), ['Welcome'])
   },
 )
