@@ -39,6 +39,10 @@ const unconfirmed = told(
   'stored',
   describeReason({ code: 'received-not-yet-confirmed', name: 'bob' }),
 )
+const awaitingDevice = told(
+  'waiting',
+  describeReason({ code: 'recipient-awaits-device', name: 'bob' }),
+)
 const shownOn = (...devices: readonly string[]) => new Map(devices.map((one) => [one, 1]))
 const at = (days: number, ...devices: readonly string[]) => ({
   nowMs: 30 * dayMs,
@@ -53,6 +57,16 @@ t.test('detects lost messages and false delivery states', (t) => {
     ['all is well', [{ shown: shownOn('a'), told: told('delivered') }, at(2, 'a'), 0], undefined],
     ['it is on its way', [{ shown: shownOn(), told: told('stored') }, at(1), 0], undefined],
     ['lost', [{ shown: shownOn(), told: told('stored') }, at(2), 0], /never came/],
+    [
+      'a new device is being added',
+      [{ shown: shownOn(), told: awaitingDevice }, at(2), 0],
+      undefined,
+    ],
+    [
+      'a new device is never added',
+      [{ shown: shownOn(), told: awaitingDevice }, at(8), 0],
+      /never came/,
+    ],
     ['a lie', [{ shown: shownOn(), told: told('delivered') }, at(0), 0], /called delivered/],
     [
       'a word of the node',
@@ -249,6 +263,25 @@ t.test('the ledger reports each fault once, even for messages that were settled 
   t.equal(ledger.countInFlight('alice-1'), 2)
   ledger.forget('alice', 'bob')
   t.equal(ledger.countInFlight('alice-1'), 0, 'bob has deleted what she wrote')
+  t.end()
+})
+
+t.test('a delivery state counts from the time at which it was first reported', (t) => {
+  const faultsAfter = (...days: readonly number[]) => {
+    const faults: string[] = []
+    const ledger = new DeliveryLedger(({ kind }) => faults.push(kind))
+    ledger.write(
+      { text: 'one', from: 'alice', device: 'alice-1', conversation: '@bob', atMs: 10 * dayMs },
+      ['bob'],
+    )
+    for (const day of days)
+      ledger.tell('one', 'bob', 'alice-1', told('expired', 'away', day * dayMs))
+    ledger.check(() => at(2))
+    return faults
+  }
+  t.strictSame(faultsAfter(28, 30), [], 'it expired before bob was back')
+  t.strictSame(faultsAfter(30), ['was given up'])
+  t.strictSame(faultsAfter(12, 28), ['was given up early'])
   t.end()
 })
 
