@@ -16,6 +16,7 @@ import {
   type SimulationFault,
 } from '../../tools/year/ledger.js'
 import {
+  contactSubject,
   type DeviceMoment,
   deviceSubject,
   lossNoticeMs,
@@ -38,6 +39,10 @@ const unconfirmed = told(
   'stored',
   describeReason({ code: 'received-not-yet-confirmed', name: 'bob' }),
 )
+const awaitingDevice = told(
+  'waiting',
+  describeReason({ code: 'recipient-awaits-device', name: 'bob' }),
+)
 const shownOn = (...devices: readonly string[]) => new Map(devices.map((one) => [one, 1]))
 const at = (days: number, ...devices: readonly string[]) => ({
   nowMs: 30 * dayMs,
@@ -52,6 +57,16 @@ t.test('detects lost messages and false delivery states', (t) => {
     ['all is well', [{ shown: shownOn('a'), told: told('delivered') }, at(2, 'a'), 0], undefined],
     ['it is on its way', [{ shown: shownOn(), told: told('stored') }, at(1), 0], undefined],
     ['lost', [{ shown: shownOn(), told: told('stored') }, at(2), 0], /never came/],
+    [
+      'a new device is being added',
+      [{ shown: shownOn(), told: awaitingDevice }, at(2), 0],
+      undefined,
+    ],
+    [
+      'a new device is never added',
+      [{ shown: shownOn(), told: awaitingDevice }, at(8), 0],
+      /never came/,
+    ],
     ['a lie', [{ shown: shownOn(), told: told('delivered') }, at(0), 0], /called delivered/],
     [
       'a word of the node',
@@ -251,6 +266,25 @@ t.test('the ledger reports each fault once, even for messages that were settled 
   t.end()
 })
 
+t.test('a delivery state counts from the time at which it was first reported', (t) => {
+  const faultsAfter = (...days: readonly number[]) => {
+    const faults: string[] = []
+    const ledger = new DeliveryLedger(({ kind }) => faults.push(kind))
+    ledger.write(
+      { text: 'one', from: 'alice', device: 'alice-1', conversation: '@bob', atMs: 10 * dayMs },
+      ['bob'],
+    )
+    for (const day of days)
+      ledger.tell('one', 'bob', 'alice-1', told('expired', 'away', day * dayMs))
+    ledger.check(() => at(2))
+    return faults
+  }
+  t.strictSame(faultsAfter(28, 30), [], 'it expired before bob was back')
+  t.strictSame(faultsAfter(30), ['was given up'])
+  t.strictSame(faultsAfter(12, 28), ['was given up early'])
+  t.end()
+})
+
 t.test('devices that show a message differently are named', async (t) => {
   t.equal(
     describeDifferingDeviceViews(
@@ -435,4 +469,22 @@ t.test('an unconfirmed change must eventually be applied or refused', async (t) 
   request()
   changes.recordChangeGivenUp('alice-1', 'walks')
   t.equal(await faultsAfter([]), 0, 'alice was told')
+})
+
+t.test('only the new devices of a recovered name may accept a blocked sender', async (t) => {
+  const { rights, kinds } = afterRemoval()
+  const accept = (person: string, device: string) => {
+    const subject = contactSubject(person, 'pest')
+    rights.trackForgery({ description: 'a text', traces: [device], sentAtMs: removedAtMs, subject })
+    rights.observe(device, witness(device, 4 * dayMs))
+    return kinds()
+  }
+  for (const person of ['bob', 'bobby']) rights.revoke(contactSubject(person, 'pest'), removedAtMs)
+  rights.notice(contactSubject('bob', 'pest'), 'bob-1')
+  const fault = ['forgery accepted']
+  t.strictSame(accept('bob', 'bob-2'), fault, 'a further device must learn of the block')
+  rights.recordBlocksLost('bob')
+  t.strictSame(accept('bob', 'bob-3'), [])
+  t.strictSame(accept('bob', 'bob-1'), fault, 'the old device knows of the block')
+  t.strictSame(accept('bobby', 'bobby-1'), fault, 'another user')
 })

@@ -137,7 +137,10 @@ export function findDeliveryFault(
   const isOverdue = togetherMs > deliveryDeadlineMs
   const state = reported?.state ?? 'waiting'
   const reportedForMs = Math.min(togetherMs, nowMs - (reported?.atMs ?? 0))
-  if (isStoredButUnconfirmed(reported) && reportedForMs < unconfirmedMs) return undefined
+  // docs/messages.md, "24 words": "Each of your groups invites you again when a member accepts the new key."
+  const isUnreadable =
+    isStoredButUnconfirmed(reported) || (shown.size === 0 && awaitsNewDevice(reported))
+  if (isUnreadable && reportedForMs < unconfirmedMs) return undefined
   if (shown.size === 0) {
     if (
       state === 'delivered' &&
@@ -184,6 +187,11 @@ function isStoredButUnconfirmed(reported: ReportedState | undefined): boolean {
     reported?.state === 'stored' &&
     /has not confirmed that it can read it/.test(reported.reason ?? '')
   )
+}
+
+function awaitsNewDevice(reported: ReportedState | undefined): boolean {
+  const hasReason = /has a new device that has not been added/.test(reported?.reason ?? '')
+  return hasReason && (reported?.state === 'waiting' || reported?.state === 'stored')
 }
 
 /**
@@ -301,7 +309,10 @@ export class DeliveryLedger {
       const sentence = `was ${was} and then ${reported.state} (${reported.reason ?? 'no reason'})`
       this.#reportFault('state went back', message, name, sentence)
     }
-    delivery.told = reported
+    // An event repeats the states of all recipients when anything about the message changes. A state keeps its first time.
+    const isRepeated =
+      delivery.told?.state === reported.state && delivery.told.reason === reported.reason
+    if (!isRepeated) delivery.told = reported
   }
 
   /** Records that a name is no longer in a conversation, and so need not receive the messages that were sent there. */

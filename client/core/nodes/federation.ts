@@ -69,6 +69,8 @@ export class Federation {
   /** Verifies the responses of nodes. */
   readonly answers: VerifiedAnswers
   readonly challenges: PrefetchedChallenges
+  /** The running requests for the members' addresses, by the address of the node that is asked. */
+  readonly discoveries = new SharedWork<object>()
   readonly #options: FederationOptions
   readonly #knowledge: NodeKnowledge
   readonly #lookups: LookupBatcher
@@ -110,6 +112,7 @@ export class Federation {
         signatures,
         clock,
         tell,
+        challenges: this.challenges,
         ask: (address, request, deadline) => this.ask(address, request, deadline),
         onNews,
         onLeft: (node, deadline) => onLeft(node, this.deadlineShareForNode(deadline, 2)),

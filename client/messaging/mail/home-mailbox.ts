@@ -5,7 +5,7 @@ import { type Deadline, deadlineIn } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import type { AnswerTo } from '../../core/nodes/verified-answers.js'
 import { FetchWaiters } from './fetch-waiters.js'
-import { HomeSession, type HomeSessionDeps } from './home-session.js'
+import { HomeSession, type HomeSessionDeps, type LoginAnswer } from './home-session.js'
 import type { IncomingEnvelopes } from './incoming-envelopes.js'
 import type { HomeState, KeyPackageSupply, MailboxOptions } from './mail.js'
 import { MailboxReader } from './mailbox-reader.js'
@@ -98,7 +98,8 @@ export class HomeMailbox {
           // After a failure, only a real fetch shows that the session works.
           this.#isEmpty = !isAfterFailure
         },
-        onLoggedIn: (waiting) => this.#scheduleTasksAfterLogin(waiting),
+        tokensForLogin: () => this.#contactTokens.tokensForLogin(deps.isOnlyDevice),
+        onLoggedIn: (answer) => this.#scheduleTasksAfterLogin(answer),
         runUntilRenewal: () => this.#runDueTasks(),
         onFailure: () => this.#reader.reportMissing(),
         onClosed: () => this.#flushAcknowledgements(),
@@ -206,7 +207,7 @@ export class HomeMailbox {
 
   // ------------------------------------------------------------ the schedule
 
-  #scheduleTasksAfterLogin(waiting: number | undefined): void {
+  async #scheduleTasksAfterLogin({ waiting, contactTokens }: LoginAnswer): Promise<void> {
     this.#isEmpty &&= waiting === 0
     this.#due.fetchMs = 0
     // At the start of a run, the nodes have just reported the time. By a later login the computer may have slept, or
@@ -217,7 +218,7 @@ export class HomeMailbox {
     this.#due.pingMs = this.#nowMs + (isFirst ? this.#deps.timings.pingMs : 0)
     // The node may have lost our push token, or may have had it for so long that it is about to expire.
     this.#due.pushMs = this.#nowMs
-    this.#contactTokens.resetPublishedState()
+    await this.#contactTokens.handleLogin(this.#nowMs, contactTokens)
   }
 
   async #runDueTasks(): Promise<void> {
@@ -307,9 +308,7 @@ export class HomeMailbox {
           ).body
         },
       )
-    return this.#contactTokens.syncWithNode(this.#nowMs, ask, {
-      isOnlyDevice: this.#deps.isOnlyDevice,
-    })
+    return this.#contactTokens.syncWithNode(this.#nowMs, ask)
   }
 
   /** Fetches the envelopes in the mailbox page by page, and acknowledges them. */

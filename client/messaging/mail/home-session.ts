@@ -31,12 +31,16 @@ export interface HomeSessionDeps {
   readonly onChange: () => void
 }
 
+export type LoginAnswer = Awaited<ReturnType<typeof loginAtNode>>
+
 /** The work that runs in a session. */
 export interface SessionWork {
+  /** Returns the contact tokens to send with a login. */
+  tokensForLogin(): Promise<Parameters<typeof loginAtNode>[5]>
   /** Called before each login request. */
   onLoginAttempt(attempt: { readonly isAfterFailure: boolean }): void
-  /** @param waiting The number of envelopes that wait in the mailbox. */
-  onLoggedIn(waiting: number | undefined): void
+  /** Called after each login, before the session is reported as `live`. */
+  onLoggedIn(answer: LoginAnswer): Promise<void>
   /** Resolves when `renewAtMs` has come. A ClientError ends the session, which logs in again after a pause. */
   runUntilRenewal(): Promise<void>
   /** Called when a login or a session has failed. */
@@ -192,18 +196,19 @@ export class HomeSession {
     if (federation.addressOf(this.#node) === undefined) {
       await findNewAddress(federation, this.#node, deadline)
     }
-    const { sessionSeconds, waiting } = await federation.withMemberNode(
+    const tokens = await this.#work.tokensForLogin()
+    const answer = await federation.withMemberNode(
       { nodeKey: this.#node },
       deadline,
       (node, share) => {
         this.#work.onLoginAttempt({ isAfterFailure: this.#failures > 0 })
-        return loginAtNode(context, node, name, device, share)
+        return loginAtNode(context, node, name, device, share, tokens)
       },
       { isPatient },
     )
-    const sessionMs = Math.min(sessionMsMax, sessionSeconds * 1_000)
+    const sessionMs = Math.min(sessionMsMax, answer.sessionSeconds * 1_000)
     this.#renewAtMs = this.#nowMs + Math.max(sessionMsMin, sessionMs * sessionRenewalFraction)
-    this.#work.onLoggedIn(waiting)
+    await this.#work.onLoggedIn(answer)
     this.#deps.waiters.onLoginSucceeded()
     this.#setState('live')
   }
