@@ -57,6 +57,14 @@ export function isAnyHomeNodeOnline({ homes }: Pick<MessengerDeps, 'homes'>): bo
 }
 
 /**
+ * Returns the time to record as `madeAtMs` of an outgoing message. It is never earlier than the nodes' time, or a local
+ * clock that is weeks behind would make the message expire at its first failure.
+ */
+export function queueTimeMs({ clock, timeMs }: MessengerDeps): number {
+  return Math.max(clock.nowMs(), timeMs())
+}
+
+/**
  * Whether an outgoing message has waited longer than `outboxMs`. Only the nodes' time decides that, because a local
  * clock that is ahead for an hour must not cost a message. So while no node is reachable, the message keeps waiting.
  */

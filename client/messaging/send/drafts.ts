@@ -9,7 +9,7 @@ import { queueProfileIfNeeded } from '../contacts/send-profile.js'
 import { recordDeliveryReport } from '../conversations/history.js'
 import { activeGroupOf, memberNamesOf } from '../groups/group-states.js'
 import { draftsAtOnceMax, envelopesPerGroupMax } from '../runtime/limits.js'
-import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { type MessengerDeps, queueTimeMs } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { DraftRow } from '../store/rows/queue-rows.js'
@@ -34,7 +34,7 @@ export function queueForLaterEncryption(
     key,
     place,
     conversation,
-    madeAtMs: nowMs,
+    madeAtMs: queueTimeMs(deps),
     attempts: 0,
     dueAtMs: nowMs,
     ...(timesAgain > 0 && { timesAgain }),

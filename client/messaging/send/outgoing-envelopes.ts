@@ -11,7 +11,7 @@ import { encodeInner, type InnerKind } from '../content/inner-message.js'
 import { sealEnvelope } from '../envelope/envelope.js'
 import { hasKey } from '../groups/group-states.js'
 import type { OutgoingEnvelope } from '../mail/mail.js'
-import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { type MessengerDeps, queueTimeMs } from '../runtime/messenger-deps.js'
 import { randomBelow } from '../runtime/timings.js'
 import type { OutboxRow, StoredEnvelope } from '../store/rows/queue-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -128,7 +128,7 @@ export async function sealAndQueueEnvelopes(
       stage: 'waiting',
       attempts: 0,
       dueAtMs: isCopy ? nextCopyDueAtMs(deps, transaction) : dueAtMs,
-      madeAtMs: nowMs,
+      madeAtMs: queueTimeMs(deps),
     })
     // The first envelope is due at once, and the others at random times within `spreadMs`.
     if (!isCopy) dueAtMs = nowMs + delayMs + randomBelow(deps.timings.spreadMs, deps.random)
@@ -142,7 +142,7 @@ export async function sealAndQueueEnvelopes(
  * @param alreadyAt The home node that already has the envelope.
  */
 export function queueRedundantCopy(
-  { mail, clock }: MessengerDeps,
+  deps: MessengerDeps,
   transaction: Transaction,
   {
     recipient,
@@ -153,8 +153,7 @@ export function queueRedundantCopy(
   }: StoredEnvelope & Pick<OutboxRow, 'recipient' | 'group'>,
   alreadyAt: Uint8Array,
 ): void {
-  if (mail.remembered(recipient)?.addressee?.homeNodes.length === 1) return
-  const nowMs = clock.nowMs()
+  if (deps.mail.remembered(recipient)?.addressee?.homeNodes.length === 1) return
   transaction.put('outbox', {
     key: `${bytesToHex(messageId)}>spare`,
     place: transaction.nextNumber(),
@@ -168,8 +167,8 @@ export function queueRedundantCopy(
     isExpendable: true,
     stage: 'waiting',
     attempts: 0,
-    dueAtMs: nowMs,
-    madeAtMs: nowMs,
+    dueAtMs: deps.clock.nowMs(),
+    madeAtMs: queueTimeMs(deps),
   })
 }
 

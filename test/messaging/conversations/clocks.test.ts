@@ -131,3 +131,18 @@ for (const { what, hoursMax, faults, pauseMs } of [
     }
   })
 }
+
+t.test('a local clock that is weeks behind does not shorten the retries', async (t) => {
+  const place = createWorld(72)
+  const alice = await withClock(place, 'alice', 0)
+  const bob = await withClock(place, 'bob', 0)
+  await talk(place, [alice, bob], (from, to, text) => from.messenger.send(to.name, text))
+  for (const { skew } of [alice, bob]) skew.ms = 20 * day
+  place.office.full.add('bob')
+  await alice.messenger.send('bob', 'later')
+  await place.clock.pass(hour)
+  place.office.full.delete('bob')
+  await place.clock.pass(day)
+  t.equal((await bob.texts('@alice')).at(-1), 'later')
+  for (const each of [alice, bob]) await each.messenger.close()
+})

@@ -82,6 +82,8 @@ export class PostOffice {
   readonly swallowed = new Set<string>()
   /** Names whose home node answers neither requests for a commit slot nor status queries. */
   readonly silent = new Set<string>()
+  /** Names whose mailboxes refuse envelopes because they are full. */
+  readonly full = new Set<string>()
   /** How far the home nodes' clock is ahead when they report that a mailbox has been read. */
   aheadMs = 0
   /**
@@ -364,6 +366,11 @@ export class PostOffice {
     const addressee = this.registered(letter.recipient)
     const [node] = addressee.homeNodes
     if (node === undefined) throw new ClientError('no-mailbox', 'The name lists no home node.')
+    if (this.full.has(letter.recipient)) {
+      const sentence = 'The mailbox is full.'
+      const refusal = { code: 'mailbox-full', sentence, retry: true, retryAfterMs: 0 } as const
+      throw new ClientError('refused', sentence, { refusal })
+    }
     const untilMs = this.nowMs + retentionMs
     if (this.relayed.has(letter.recipient)) {
       this.#relays.set(letterKey(letter), letter)

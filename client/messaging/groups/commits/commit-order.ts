@@ -13,7 +13,7 @@ import { deriveEpochKeyPair } from '../../mls/epoch-key.js'
 import { decodeGroup, type MlsGroupHandle } from '../../mls/group.js'
 import { nextCommitOrder } from '../../mls/order.js'
 import { unprovenCommitsMax } from '../../runtime/limits.js'
-import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import { type MessengerDeps, queueTimeMs } from '../../runtime/messenger-deps.js'
 import { sealEnvelopeFor } from '../../send/outgoing-envelopes.js'
 import type {
   GroupRow,
@@ -108,7 +108,7 @@ export async function unconfirmedCommitOf(
     before,
     isHeld,
     isOwn: false,
-    takenAtMs: nowMs,
+    takenAtMs: queueTimeMs(deps),
     attempts: 0,
     dueAtMs: nowMs,
   }
@@ -136,7 +136,7 @@ export async function ownUnconfirmedCommitOf(
     isOwn: true,
     ...(order && { order }),
     before: await readGroupState(transaction, key),
-    takenAtMs: nowMs,
+    takenAtMs: queueTimeMs(deps),
     attempts: 0,
     dueAtMs: nowMs + deps.timings.catchUpMs,
   }
