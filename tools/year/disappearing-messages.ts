@@ -20,6 +20,10 @@ interface SentMessageLifetime {
   isUncertain: boolean
   /** The time at which a node accepted the message. */
   leftAtMs?: number
+  /** The key of its conversation, from `sharedKey`. */
+  readonly conversation: string
+  /** The wall-clock time of the first timer with a forged time that was sent after the message was written. */
+  forgedTimerAtMs?: number
 }
 
 interface ShownMessage {
@@ -31,6 +35,8 @@ interface ShownMessage {
   /** The time at which the message arrived on the device. `readAtMs` is the time at which the user read it. */
   readonly atMs: number
   readAtMs: number | undefined
+  /** The wall-clock time at which the message reached the mailbox. */
+  readonly arrivedAtMs: number
   /**
    * The time of the user's reply, if they replied on another device before the message arrived on this one. This device
    * may know of that, or show the message as unread.
@@ -69,11 +75,14 @@ export class LifetimeChecker {
   }
 
   /**
-   * Records a timer with a forged time, which may or may not replace the current timer. Earlier messages must keep
-   * their lifetimes.
+   * Records a timer with a forged time, which may or may not replace the current timer. Messages that have arrived
+   * must keep their lifetimes.
    */
   markLifetimeUncertain(name: string, conversation: string): void {
-    this.#currentLifetimes.set(sharedKey({ name }, conversation), Number.NaN)
+    const key = sharedKey({ name }, conversation)
+    this.#currentLifetimes.set(key, Number.NaN)
+    for (const one of this.#lifetimes.values())
+      if (one.conversation === key) one.forgedTimerAtMs ??= Date.now()
   }
 
   /**
@@ -90,6 +99,7 @@ export class LifetimeChecker {
       writtenAtMs,
       device,
       isUncertain,
+      conversation: sharedKey(device, conversation),
     })
     const replies = this.#repliesSentByUserIn(device, conversation)
     replies.push({ device, atMs: writtenAtMs })
@@ -143,6 +153,7 @@ export class LifetimeChecker {
     this.#shown.set(`${device.id} ${key}`, {
       ...facts,
       readAtMs: undefined,
+      arrivedAtMs: message.arrivedAtMs,
       repliedAtMs: answeredAtMs,
     })
   }
@@ -204,8 +215,11 @@ export class LifetimeChecker {
 
   /** Returns the earliest time at which a message may disappear, or Infinity if it must stay. */
   #earliestEndMs(one: ShownMessage): number {
-    const { ms = 0, writtenAtMs = 0, isUncertain = false } = this.#lifetimes.get(one.head) ?? {}
+    const sent = this.#lifetimes.get(one.head)
+    const { ms = 0, writtenAtMs = 0, isUncertain = false, forgedTimerAtMs } = sent ?? {}
     if (isUncertain) return 0
+    // docs/protocol/messages.md, on a lifetime: "It affects only messages that arrived after it."
+    if (forgedTimerAtMs !== undefined && one.arrivedAtMs >= forgedTimerAtMs) return 0
     if (ms === 0) return Number.POSITIVE_INFINITY
     if (one.isOwn) return writtenAtMs + ms
     const readAtMs = this.#firstReadAtMs.get(`${one.device.name} ${one.key}`)

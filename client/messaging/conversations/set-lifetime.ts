@@ -70,7 +70,8 @@ export async function setLifetime(
       await nextSendTimeMs(deps, transaction, key),
       isKnown ? before.setAtMs + 1 : 0,
     )
-    storeLifetimeAndNotify(deps, transaction, row, { seconds, setAtMs }, deps.name, 'set')
+    const { lifetimeSinceMs: _, ...others } = row
+    storeLifetimeAndNotify(deps, transaction, others, { seconds, setAtMs }, deps.name, 'set')
     // Without an MLS group there is no recipient yet. The first message will carry the lifetime.
     if (row.groups.length === 0) return
     const amends = {
@@ -150,9 +151,13 @@ export async function handleStatedLifetime(
   const isImpossible = row.lifetime !== undefined && isFromFuture(deps, row.lifetime.setAtMs)
   const replacesFutureSetting = isImpossible && !isFromFuture(deps, lifetime.setAtMs)
   if (!revealsSetter && !replacesFutureSetting && !isLaterLifetime(lifetime, row.lifetime)) return
-  storeLifetimeAndNotify(deps, transaction, row, lifetime, sender.name, source)
   // Our own devices send their copies late on purpose, and are trusted to give the right time.
   const announcedAtMs = sender.name === deps.name ? lifetime.setAtMs : arrivedAtMs
+  const lifetimeSinceMs = revealsSetter
+    ? Math.min(announcedAtMs, row.lifetimeSinceMs ?? 0)
+    : announcedAtMs
+  const updated = { ...row, lifetimeSinceMs }
+  storeLifetimeAndNotify(deps, transaction, updated, lifetime, sender.name, source)
   await applyLifetimeSince(deps, transaction, key, lifetime, announcedAtMs)
 }
 

@@ -170,10 +170,16 @@ async function putNewText(
 ): Promise<void> {
   const { text, sentAtMs, replyTo, file } = content
   // The conversation's lifetime is the fallback, because older clients and new members state none.
-  const { lifetime: known, isLifetimeUnconfirmed } =
-    transaction.find('conversations', conversation.key) ?? {}
+  const {
+    lifetime: current,
+    lifetimeSinceMs = 0,
+    isLifetimeUnconfirmed,
+  } = transaction.find('conversations', conversation.key) ?? {}
+  // A message can be read after an announcement that arrived later, at another home node.
+  const known = arrivedAtMs >= lifetimeSinceMs ? current : undefined
   // Until an admin has told us the lifetime, each member's messages get the lifetime that they state.
-  const isBelieved = isLifetimeUnconfirmed || hasPermission(group, sender.name, 'timer')
+  const isBelieved =
+    isLifetimeUnconfirmed || known !== current || hasPermission(group, sender.name, 'timer')
   const stated = isBelieved ? content.lifetime : known
   const lifetime = stated ?? applicableLifetime(known, sentAtMs)
   const id = content.kind === 'edit' ? content.of : content.id

@@ -301,6 +301,26 @@ t.test('a backdated timer erases nothing, and its system message names the sende
   }
 })
 
+t.test('a backdated timer spares a waiting message that is read after it', async (t) => {
+  const place = createWorld(5028)
+  const { clock, random } = place
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
+  closeAtEnd(t, bob)
+  const [honest, hostile] = [await takeOver(alice, key), await takeOver(carol, key)]
+  const [waiting, storedAtMs] = [text(place, 'Earlier'), clock.nowMs()]
+  await clock.pass(hourMs)
+  const lifetime = { seconds: 60, setAtMs: 1 }
+  await hostile(bob, { kind: 'lifetime', id: random(16), lifetime, isKnown: false })
+  await honest(bob, waiting, storedAtMs)
+  await honest(bob, text(place, 'Later'))
+  const ending = (await bob.memory.all('history')).filter(({ endsAtMs }) => endsAtMs)
+  t.ok((await bob.texts(key)).includes('Earlier'))
+  t.strictSame(
+    ending.map((row) => row.text),
+    ['Later'],
+  )
+})
+
 t.test('a blocked user', async (t) => {
   const place = createWorld(5009)
   const { clock } = place

@@ -59,6 +59,8 @@ export interface ConversationRow extends Row {
   readonly lifetime?: MessageLifetime
   /** The member who set the lifetime, if known. */
   readonly lifetimeBy?: string
+  /** When the lifetime's first announcement arrived. Messages that arrived earlier do not get it. */
+  readonly lifetimeSinceMs?: number
   /** True if our inviter may not set the lifetime, and no member who may has stated it to us yet. */
   readonly isLifetimeUnconfirmed?: boolean
   /**
