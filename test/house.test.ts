@@ -297,7 +297,7 @@ t.test('the chat page uses only the public interface of the library', async (t) 
 
 /** Matches the calls that open a store, a connection or a messenger. */
 const openers =
-  /\b(openHome|openSqlite|createTransportFactories|openCarrier|openMessenger|openMailbox|createNymchatClient|openNym\w+Carrier)\(|\bconnect\(\{/
+  /\b(openHome|openSqlite|createTransportFactories|openCarrier|openMessenger|openMailbox|createNymchatClient|openNym\w+Transport)\(|\bconnect\(\{/
 
 t.test('commands leave it to the library to open stores, connections and messengers', async (t) => {
   matches(t, 'const home = openHome({ folder })', openers)

@@ -23,7 +23,12 @@ export interface HomeNodeDeps {
   readonly look: (name: string) => NameLookupResult
   readonly mailboxes: Pick<
     Mailboxes,
-    'store' | 'placed' | 'isByStranger' | 'isFullOfContacts' | 'leaveWords' | 'wordsOf'
+    | 'store'
+    | 'placed'
+    | 'isByStranger'
+    | 'isFullOfContacts'
+    | 'storeContactTokens'
+    | 'contactTokensOf'
   >
   readonly rates: Pick<MessageRates, 'ofRecipient' | 'ofStrangers'>
   readonly arrivals: ArrivalHints
@@ -62,13 +67,13 @@ export interface HomeNode {
    * hold the newest one have flooded the name.
    * @throws RefusedError `busy`
    */
-  leaveWords(
+  storeContactTokens(
     name: string,
     device: Uint8Array,
     uploaded: readonly ContactToken[],
   ): Promise<Omit<ContactTokensAnswer, 'kind'>>
   /** Returns the valid contact tokens of a name, latest first. */
-  wordsOf(name: string): readonly ContactToken[]
+  contactTokensOf(name: string): readonly ContactToken[]
   /**
    * Records that holders of the name's contact token have used up a quota. Its devices learn that when they next ask
    * for their tokens.
@@ -144,10 +149,10 @@ export function createHomeNode(deps: HomeNodeDeps): HomeNode {
     isHomeOf: listsThisNodeAsHomeNode,
     keep: storeMessage,
     placed: (message, order) => mailboxes.placed(message, order),
-    wordsOf: (name) => mailboxes.wordsOf(name),
+    contactTokensOf: (name) => mailboxes.contactTokensOf(name),
     markFlooded: markNameAsFlooded,
-    async leaveWords(name, device, uploaded) {
-      const words = await mailboxes.leaveWords(name, device, uploaded)
+    async storeContactTokens(name, device, uploaded) {
+      const words = await mailboxes.storeContactTokens(name, device, uploaded)
       const number = words[0]?.number ?? 0
       const floodedNumber = flooded.get(name)
       if (floodedNumber === 0) flooded.set(name, number)

@@ -178,7 +178,7 @@ export class Mailboxes {
   }
 
   /** Returns the valid contact tokens of a name, latest first. */
-  wordsOf(name: string): readonly ContactToken[] {
+  contactTokensOf(name: string): readonly ContactToken[] {
     return readOrFault(() => this.#contactTokens.validTokensOf(name))
   }
 
@@ -197,7 +197,7 @@ export class Mailboxes {
    * @returns The tokens that are valid afterwards.
    * @throws RefusedError `busy`
    */
-  async leaveWords(
+  async storeContactTokens(
     name: string,
     device: Uint8Array,
     uploaded: readonly ContactToken[],

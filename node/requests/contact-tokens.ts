@@ -22,5 +22,5 @@ export async function exchangeContactTokens(
   const { home } = deps.messages
   if (!home.isHomeOf(home.registration(name)))
     throw notHomeError('This node is not a home node of this name.')
-  return { kind: 'contact-words', ...(await home.leaveWords(name, device, words)) }
+  return { kind: 'contact-words', ...(await home.storeContactTokens(name, device, words)) }
 }

@@ -29,7 +29,7 @@ export const answerShelve: Handler<'shelve'> = async ({ messages, shelf }, _requ
     throw notHomeError('Files for this name are at its home nodes.')
   }
   const { name, fileId } = body
-  const isByStranger = isFileFromStranger(fileId, name, home.wordsOf(name))
+  const isByStranger = isFileFromStranger(fileId, name, home.contactTokensOf(name))
   try {
     return { kind: 'shelve', untilMs: await shelf.put({ ...body, isByStranger }) }
   } catch (error) {

@@ -74,8 +74,8 @@ async function answersOf(versions: Readonly<Record<string, number>>) {
 t.test('an older node has no blob store, and old and new nodes each need one Hello', async (t) => {
   const { asked, answers } = await answersOf({ earlier: 1, present: 2 })
   for (let i = 0; i < 2; i++) {
-    t.equal((await answers.cachedOrFreshIntroduction('earlier', deadline)).hasShelf, false)
-    t.equal((await answers.cachedOrFreshIntroduction('present', deadline)).hasShelf, true)
+    t.equal((await answers.cachedOrFreshIntroduction('earlier', deadline)).hasBlobStore, false)
+    t.equal((await answers.cachedOrFreshIntroduction('present', deadline)).hasBlobStore, true)
   }
   matches(t, asked, [{ versions: [1, 2, 3, 4, 5, 6, 7] }, { versions: [1, 2, 3, 4, 5, 6, 7] }])
   t.equal(asked.length, 2, 'no Hello more than before')
@@ -99,13 +99,16 @@ t.test('a file is uploaded to a real node and downloaded again, despite lost fra
   const pieces = [65_000, 65_000, 7].map((length) => new Uint8Array(randomBytes(length)))
 
   const { federation: shelved, clock: time } = contextOf(sender)
-  await shelved.withNodeFailover(deadlineIn(time, 60_000), async ({ address, hasShelf }, share) => {
-    t.ok(hasShelf)
-    for (const [number, piece] of pieces.entries()) {
-      const body = { name: 'ada', fileId, number, pieces: pieces.length, piece }
-      await shelved.ask(address, { kind: 'shelve', ...body }, share)
-    }
-  })
+  await shelved.withNodeFailover(
+    deadlineIn(time, 60_000),
+    async ({ address, hasBlobStore }, share) => {
+      t.ok(hasBlobStore)
+      for (const [number, piece] of pieces.entries()) {
+        const body = { name: 'ada', fileId, number, pieces: pieces.length, piece }
+        await shelved.ask(address, { kind: 'shelve', ...body }, share)
+      }
+    },
+  )
   const { federation } = contextOf(reader)
   await federation.withNodeFailover(deadlineIn(time, 60_000), async ({ address }, share) => {
     const state = await federation.ask(address, { kind: 'shelf-state', fileId }, share)

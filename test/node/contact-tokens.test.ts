@@ -40,7 +40,7 @@ function store(box: TestMailboxes, message: ReturnType<typeof messageTo>, more =
 t.test('strangers share half of the message quota, and contacts can use all of it', async (t) => {
   const box = openTestMailboxes(t, { settings: { messagesPerName: 6 } })
   const word = wordOf(1)
-  await box.mailboxes.leaveWords('ada', phone, [word])
+  await box.mailboxes.storeContactTokens('ada', phone, [word])
   const strangers = Array.from({ length: 3 }, () => messageTo('ada'))
   for (const one of strangers) await store(box, one)
   t.equal(await codeOf(store(box, messageTo('ada'))), 'mailbox-full')
@@ -65,7 +65,7 @@ t.test('strangers share half of the message quota, and contacts can use all of i
 t.test('the same split applies to the byte quota', async (t) => {
   const box = openTestMailboxes(t, { settings: { bytesPerName: 400 } })
   const word = wordOf(1)
-  await box.mailboxes.leaveWords('ada', phone, [word])
+  await box.mailboxes.storeContactTokens('ada', phone, [word])
   for (let i = 0; i < 2; i++) await store(box, messageTo('ada'))
   t.equal(await codeOf(store(box, messageTo('ada'))), 'mailbox-full')
   for (let i = 0; i < 2; i++) await store(box, fitting(word))
@@ -74,7 +74,7 @@ t.test('the same split applies to the byte quota', async (t) => {
 t.test('a name without a contact token offers its whole quota to all senders', async (t) => {
   const box = openTestMailboxes(t, { settings: { messagesPerName: 4 } })
   for (let i = 0; i < 4; i++) await store(box, messageTo('ada'))
-  await box.mailboxes.leaveWords('ada', phone, [wordOf(1)])
+  await box.mailboxes.storeContactTokens('ada', phone, [wordOf(1)])
   t.notOk(box.mailboxes.isByStranger(messageTo('bob')))
   await box.mailboxes.acknowledge('ada', phone, [
     box.fetch('ada').messages[0]?.messageId ?? randomBytes(16),
@@ -90,7 +90,7 @@ t.test('a name without a contact token offers its whole quota to all senders', a
 t.test('keeps the two newest contact tokens, regardless of arrival order', async (t) => {
   const box = openTestMailboxes(t)
   const [one, two, three] = [wordOf(1), wordOf(2), wordOf(3)]
-  const leave = (...words: ContactToken[]) => box.mailboxes.leaveWords('ada', phone, words)
+  const leave = (...words: ContactToken[]) => box.mailboxes.storeContactTokens('ada', phone, words)
   t.strictSame(await leave(), [], 'a device may only ask')
   t.strictSame(await leave(two), [two])
   t.strictSame(await leave(one), [two, one], 'one that was away brings the one before')
@@ -104,7 +104,9 @@ t.test('keeps the two newest contact tokens, regardless of arrival order', async
     'two devices made one at once',
   )
   t.strictSame(
-    await box.mailboxes.leaveWords('bob', phone, [one, wordOf(1)]).then((all) => all.length),
+    await box.mailboxes
+      .storeContactTokens('bob', phone, [one, wordOf(1)])
+      .then((all) => all.length),
     2,
   )
   box.reopen()
@@ -121,15 +123,19 @@ t.test('removes contact tokens together with the devices that published them', a
   const word = wordOf(1)
   const packages = { packages: [new Uint8Array(9)], lifetimeSeconds: 60, replace: false }
   await box.mailboxes.storeKeyPackages('ada', laptop, packages, startMs)
-  await box.mailboxes.leaveWords('ada', phone, [word])
+  await box.mailboxes.storeContactTokens('ada', phone, [word])
   await box.mailboxes.dropDataOfUnlistedDevices('ada', [laptop, tablet])
   t.strictSame(
-    await box.mailboxes.leaveWords('ada', laptop, []),
+    await box.mailboxes.storeContactTokens('ada', laptop, []),
     [word],
     'another one is still here',
   )
   await box.mailboxes.dropDataOfUnlistedDevices('ada', [tablet])
-  t.strictSame(await box.mailboxes.leaveWords('ada', tablet, []), [], 'it may be somebody else')
+  t.strictSame(
+    await box.mailboxes.storeContactTokens('ada', tablet, []),
+    [],
+    'it may be somebody else',
+  )
 })
 
 t.test(
@@ -137,7 +143,7 @@ t.test(
   async (t) => {
     const box = openTestMailboxes(t, { settings: { messagesPerName: 4, awayMs: 1_000 } })
     const word = wordOf(1)
-    await box.mailboxes.leaveWords('ada', phone, [word])
+    await box.mailboxes.storeContactTokens('ada', phone, [word])
     const devices = [phone, laptop]
     const ofFriend = fitting(word)
     const ofStrangers = [messageTo('ada'), messageTo('ada')]
@@ -157,7 +163,7 @@ t.test(
 t.test('an abandoned device does not block senders while another device fetches', async (t) => {
   const box = openTestMailboxes(t, { settings: { messagesPerName: 200, awayMs: 1_000 } })
   const word = wordOf(1)
-  await box.mailboxes.leaveWords('ada', phone, [word])
+  await box.mailboxes.storeContactTokens('ada', phone, [word])
   const devices = [phone, laptop]
   const nowMs = startMs + 1_000_000_000
   const fetchAll = async () => {
@@ -188,7 +194,7 @@ t.test('a nearly full node reserves some space for the contacts of a flooded nam
   const small = 8 * (100 + messageOverheadBytes)
   const box = openTestMailboxes(t, { settings: { bytesMax: 4_096 * small } })
   const word = wordOf(1)
-  await box.mailboxes.leaveWords('ada', phone, [word])
+  await box.mailboxes.storeContactTokens('ada', phone, [word])
   const large = { envelope: new Uint8Array(60_000) }
   const flood = async () => {
     for (;;) await store(box, messageTo('ada', large))

@@ -55,13 +55,13 @@ export interface IntroducedNode {
   /** The offset that converts the local time to this node's time. It is 0 unless the clocks are far apart. */
   readonly clockOffsetMs: number
   /** Whether the node has a blob store, and supports the requests for files. */
-  readonly hasShelf: boolean
+  readonly hasBlobStore: boolean
   /** Whether the node supports the requests for push notifications. */
-  readonly hasRings: boolean
+  readonly supportsPush: boolean
   /** Whether the node supports contact tokens, which reserve mailbox space for contacts (docs/protocol/messages.md). */
-  readonly knowsWords: boolean
+  readonly supportsContactTokens: boolean
   /** Whether the node supports the requests for polls and passes. */
-  readonly knowsPolls: boolean
+  readonly supportsPolls: boolean
   /** Whether the node signs tickets with its share of an absent member's key. */
   readonly hasKeyShares: boolean
   /** Whether a login at the node can carry contact tokens. */
@@ -227,10 +227,10 @@ export class VerifiedAnswers {
       address,
       presence,
       clockOffsetMs: isSkewed ? -aheadMs : 0,
-      hasShelf: version >= blobStoreVersion,
-      hasRings: version >= pushVersion,
-      knowsWords: version >= contactTokensVersion,
-      knowsPolls: version >= pollVersion,
+      hasBlobStore: version >= blobStoreVersion,
+      supportsPush: version >= pushVersion,
+      supportsContactTokens: version >= contactTokensVersion,
+      supportsPolls: version >= pollVersion,
       hasKeyShares: version >= keySharesVersion,
       acceptsTokensInLogin: version >= quickLoginVersion,
     }

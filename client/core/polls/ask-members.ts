@@ -51,7 +51,7 @@ export async function askMembersInParallel<Answer>(
         entry,
         shareOf(deadline),
         (node, nodeDeadline) => {
-          if (!node.knowsPolls) throw pollsUnsupportedError(node)
+          if (!node.supportsPolls) throw pollsUnsupportedError(node)
           return ask(node, nodeDeadline, member)
         },
       )

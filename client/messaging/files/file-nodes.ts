@@ -87,10 +87,10 @@ export class FileNodes {
       if (context === undefined) return node
       try {
         // This uses the same lane as the envelope to that name, so the node learns nothing new from the request.
-        const { hasShelf } = await context.apart(owner, deadline, (about) =>
+        const { hasBlobStore } = await context.apart(owner, deadline, (about) =>
           withNodeByKey(about, node, deadline, nodes.length, async (one) => one),
         )
-        if (hasShelf) return node
+        if (hasBlobStore) return node
       } catch (error) {
         if (!isTransientError(error)) throw error
         silent ??= node

@@ -41,8 +41,14 @@ export async function findBlobStore(
   { clock, signal }: Cancellation,
 ): Promise<RemoteBlobStore | undefined> {
   const deadline = backgroundDeadline(clock, introductionTimeoutMs, signal)
-  const { address, hasShelf } = await withNodeByKey(client, node, deadline, 1, async (one) => one)
-  return hasShelf ? { client, node, address } : undefined
+  const { address, hasBlobStore } = await withNodeByKey(
+    client,
+    node,
+    deadline,
+    1,
+    async (one) => one,
+  )
+  return hasBlobStore ? { client, node, address } : undefined
 }
 
 /**

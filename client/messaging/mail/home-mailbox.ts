@@ -302,7 +302,7 @@ export class HomeMailbox {
         { nodeKey: this.node },
         this.#session.requestDeadline(),
         async (node, share) => {
-          if (!node.knowsWords) return undefined
+          if (!node.supportsContactTokens) return undefined
           return (
             await federation.ask(node.address, { kind: 'contact-words', words: tokens }, share)
           ).body

@@ -25,8 +25,8 @@ export async function publishPushToken(
     return await federation.withMemberNode(
       { nodeKey },
       deadline,
-      async ({ address, hasRings }, share) => {
-        if (!hasRings) return false
+      async ({ address, supportsPush }, share) => {
+        if (!supportsPush) return false
         await federation.ask(address, { kind: 'leave-ring-number', place }, share)
         return place !== undefined
       },

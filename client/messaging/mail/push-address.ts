@@ -119,7 +119,7 @@ async function fetchVapidKey(
 ): Promise<Uint8Array | undefined> {
   try {
     return await withNodeByKey({ federation }, node, deadline, among, async (introduced, share) => {
-      if (!introduced.hasRings) return undefined
+      if (!introduced.supportsPush) return undefined
       return (await federation.ask(introduced.address, { kind: 'ring-key' }, share)).body.key
     })
   } catch (error) {

@@ -235,7 +235,7 @@ export class PostOffice {
     const key = queueOf(name, device.publicKey)
     await this.#supply(key, keyPackages)
     const left = new PublishedContactTokens(options.words, new Uint8Array(32), 0)
-    await left.syncWithNode(0, (given) => this.#leaveWords(name, given))
+    await left.syncWithNode(0, (given) => this.#storeContactTokens(name, given))
     const line: Line = { take, isOpen: true, wake: () => undefined, onRead: options.onRead }
     this.#lines.set(key, line)
     const supplyDaily = () =>
@@ -244,7 +244,7 @@ export class PostOffice {
         line.wake()
         const supplied = this.#supply(key, keyPackages)
         void supplied
-          .then(() => left.syncWithNode(0, (given) => this.#leaveWords(name, given)))
+          .then(() => left.syncWithNode(0, (given) => this.#storeContactTokens(name, given)))
           .then(supplyDaily, () => undefined)
       })
     supplyDaily()
@@ -277,7 +277,10 @@ export class PostOffice {
     }
   }
 
-  async #leaveWords(name: string, given: readonly ContactToken[]): Promise<ContactTokensAnswer> {
+  async #storeContactTokens(
+    name: string,
+    given: readonly ContactToken[],
+  ): Promise<ContactTokensAnswer> {
     const words = selectValidTokens([...(this.words.get(name) ?? []), ...given])
     this.words.set(name, words)
     return { kind: 'contact-words', words, isFlooded: this.flooded.has(name) }

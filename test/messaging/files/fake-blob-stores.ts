@@ -18,7 +18,7 @@ export interface FakeBlobStore {
   /** All requests that the node has received. */
   readonly heard: FileRequestBody[]
   isGone: boolean
-  hasShelf: boolean
+  hasBlobStore: boolean
   refusal: RefusalCode | undefined
   /** If set, returns the bytes that the node serves instead of a chunk. */
   lie: ((number: number) => Uint8Array | undefined) | undefined
@@ -26,7 +26,7 @@ export interface FakeBlobStore {
 }
 
 export function createFakeBlobStore(content: Partial<FakeBlobStore> = {}): FakeBlobStore {
-  const kind = { isGone: false, hasShelf: true, refusal: undefined, lie: undefined }
+  const kind = { isGone: false, hasBlobStore: true, refusal: undefined, lie: undefined }
   const own = { key: new Uint8Array(randomBytes(32)), pieces: [], heard: [] }
   return { ...kind, ...own, onRequest: () => {}, ...content }
 }
@@ -74,7 +74,7 @@ export function clientOf(...shelves: readonly FakeBlobStore[]): DedicatedLane {
       work: (...given: unknown[]) => unknown,
     ) {
       const address = bytesToHex(nodeKey)
-      return work({ address, hasShelf: at(address).hasShelf }, deadline)
+      return work({ address, hasBlobStore: at(address).hasBlobStore }, deadline)
     },
     async ask(address: string, body: FileRequestBody) {
       const node = at(address)

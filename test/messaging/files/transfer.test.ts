@@ -92,7 +92,7 @@ t.test('uses the next home node if the first is down, is full or has no blob sto
   for (const first of [
     { isGone: true },
     { refusal: 'mailbox-full' },
-    { hasShelf: false },
+    { hasBlobStore: false },
   ] as const) {
     const [away, home] = [createFakeBlobStore(first), createFakeBlobStore()]
     const { pieces, run } = await sending(content, away, home)
@@ -109,7 +109,7 @@ t.test('distinguishes temporary upload failures from permanent ones', async (t) 
       (error: unknown) => error,
     )
   }
-  const noShelf = { hasShelf: false }
+  const noShelf = { hasBlobStore: false }
   t.notOk(isTransientError(await failureOf(createFakeBlobStore(noShelf))))
   t.notOk(
     isTransientError(

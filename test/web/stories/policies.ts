@@ -14,8 +14,8 @@ import type { Test } from 'tap'
 import { exportSite } from '../../../client/web/export-site.js'
 import { type SiteServer, serveSite } from '../../../client/web/serve-site.js'
 import { loadSiteFiles } from '../../../client/web/site-files.js'
-import type { PageApi } from '../../carrier/browser-page.js'
-import { startTestNetwork } from '../../carrier/test-network.js'
+import type { PageApi } from '../../mixnet/browser-page.js'
+import { startTestNetwork } from '../../mixnet/test-network.js'
 import { launchOptions } from '../launch-options.js'
 
 declare const pageApi: PageApi
@@ -46,7 +46,7 @@ async function serveFolder(t: Test, folder: string): Promise<string> {
  * blocks other scripts.
  */
 async function carrierScript(): Promise<string> {
-  const entryPoints = [fileURLToPath(new URL('../../carrier/browser-page.js', import.meta.url))]
+  const entryPoints = [fileURLToPath(new URL('../../mixnet/browser-page.js', import.meta.url))]
   const { outputFiles } = await build({ entryPoints, bundle: true, write: false })
   return outputFiles[0]?.text ?? ''
 }
