@@ -42,6 +42,7 @@ import { syncGroupsWithRegistration, unseenSequence } from './pending-changes.js
 import { clearRemovalsOfMembers } from './removed-senders.js'
 import { resendInNewDirectGroup } from './resend-to-new-devices.js'
 import { pruneLeafUpdates } from './resync/missed-leaf-updates.js'
+import { requestAnotherWelcome } from './resync/refused-welcomes.js'
 import { completeRejoin, finishResync, startResync } from './resync/stale-groups.js'
 import { hasPermission, recordNewAdmins } from './roles/permissions.js'
 import { trustInWelcome } from './welcome-trust.js'
@@ -266,6 +267,7 @@ async function joinAndVerifyInviter(
     const joined = await joinGroup(engine, welcome, own, () => true)
     const { inviter } = joined
     if (!nameCache.isDeviceListed(inviter.name, inviter.deviceKey)) {
+      await requestAnotherWelcome(deps, transaction, joined)
       return 'A Welcome is of a device that its name does not list.'
     }
     const { kind, members } = describeGroup(joined.group)

@@ -127,6 +127,12 @@ export const staleKeyPackagesMax = 32
 /** The number of shared groups that are checked for the capabilities of another device. */
 export const resyncGroupsSearchedMax = 3
 
+/** The number of names that are asked for another Welcome when the inviting device is no longer listed. */
+export const refusedWelcomeNamesAskedMax = 8
+
+/** The number of groups for which that is done in 28 days. It limits what a stolen device can make us send. */
+export const refusedWelcomesFollowedMax = 8
+
 /**
  * The maximum number of cached key conversions. Each takes up to 0.1 ms, and a message in a large group needs a
  * hundred.

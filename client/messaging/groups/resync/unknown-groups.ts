@@ -25,7 +25,7 @@ export async function requestRejoinFromOwnDevices(
   transaction: Transaction,
   group: string,
 ): Promise<void> {
-  const { engine, federationId, random, name, timeMs } = deps
+  const { engine, name } = deps
   const waiting = transaction.list('waiting').filter((row) => row.group === group)
   const attempts = Math.max(...waiting.map((row) => row.attempts))
   if (!askedAfterAttempts.includes(attempts)) return
@@ -34,6 +34,17 @@ export async function requestRejoinFromOwnDevices(
     if (equalBytes(deviceKey, engine.deviceKey)) continue
     if (await supportsRejoinRequests(deps, transaction, deviceKey)) devices.push(deviceKey)
   }
+  await queueRequestWithoutState(deps, transaction, group, { name, devices, turn: 0 })
+}
+
+/** Asks the devices of one name to add this device again to a group of which it has no state. */
+export async function queueRequestWithoutState(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: string,
+  asked: { readonly name: string; readonly devices: readonly Uint8Array[]; readonly turn: number },
+): Promise<void> {
+  const { engine, federationId, random, name, timeMs } = deps
   const message = encodeRejoinRequest(federationId, engine.signer, {
     id: random(messageIdBytes),
     groupId: hexToBytes(group),
@@ -43,14 +54,14 @@ export async function requestRejoinFromOwnDevices(
     name,
     deviceKey: engine.deviceKey,
     sentAtMs: timeMs(),
-    turn: 0,
+    turn: asked.turn,
   })
   await sealAndQueueEnvelopes(deps, transaction, {
     conversation: group,
     group,
     message,
     messageKind: 'rejoin',
-    recipients: new Map([[name, devices]]),
+    recipients: new Map([[asked.name, asked.devices]]),
     isExpendable: true,
   })
 }

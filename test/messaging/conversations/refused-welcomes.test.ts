@@ -1,0 +1,56 @@
+/** Tests invitations that are read only after the inviting device was lost. */
+import t from 'tap'
+import { refusedWelcomesFollowedMax } from '../../../client/messaging/runtime/limits.js'
+import { closeAtEnd } from './hostile.js'
+import { createWorld, Device, openUser, register } from './people.js'
+
+const hourMs = 3_600_000
+
+/** Alice invites Bob, who is offline, and Carol to some groups. Then she loses her device, and Bob comes back. */
+async function inviteAndLoseDevice(relation: 'contact' | 'blocked' | 'stranger', count = 1) {
+  const place = createWorld(5270)
+  const { clock } = place
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
+  const carol = await openUser(place, 'carol')
+  await carol.messenger.send('alice', 'Hello')
+  if (relation !== 'stranger') await bob.messenger.send('alice', 'Hello')
+  await clock.pass(hourMs)
+  if (relation === 'blocked') await bob.messenger.block('alice')
+  await bob.messenger.close()
+  const keys: string[] = []
+  for (let i = 0; i < count; i++)
+    keys.push(await alice.messenger.createGroup('Club', ['bob', 'carol'], { hasAdmins: true }))
+  await clock.pass(hourMs)
+  await alice.messenger.close()
+  register(place, 'alice', [new Device(place, 'alice')], 2)
+  await clock.pass(hourMs)
+  await bob.open()
+  await clock.pass(3 * hourMs)
+  return { clock, bob, carol, keys, key: keys[0] ?? '' }
+}
+
+t.test('another member repeats the invitation, and the group gets an admin', async (t) => {
+  const { clock, bob, carol, key } = await inviteAndLoseDevice('contact')
+  closeAtEnd(t, bob, carol)
+  for (const each of [bob, carol])
+    t.strictSame(each.messenger.conversation(key)?.roles?.admins, ['bob'], each.name)
+  await carol.messenger.sendGroup(key, 'Welcome')
+  await clock.pass(hourMs)
+  t.strictSame(await bob.texts(key), ['Welcome'])
+})
+
+for (const relation of ['blocked', 'stranger'] as const) {
+  t.test(`no member is asked if the inviter is unlisted and ${relation}`, async (t) => {
+    const { bob, carol, key } = await inviteAndLoseDevice(relation)
+    closeAtEnd(t, bob, carol)
+    t.strictSame(await bob.memory.get('groups', key), undefined)
+  })
+}
+
+t.test('a lost device causes requests for a limited number of groups', async (t) => {
+  const { bob, carol, keys } = await inviteAndLoseDevice('contact', refusedWelcomesFollowedMax + 1)
+  closeAtEnd(t, bob, carol)
+  const groups = await Promise.all(keys.map((key) => bob.memory.get('groups', key)))
+  t.equal(groups.filter((group) => group !== undefined).length, refusedWelcomesFollowedMax)
+})
