@@ -73,3 +73,31 @@ for (const [when, isAccepted] of [
     t.equal(successor, isAccepted ? bytesToHex(groupId) : undefined)
   })
 }
+
+t.test('the admin who has left helps those who know no other member', async (t) => {
+  const dayMs = 24 * hourMs
+  const place = createWorld(5271)
+  const { clock } = place
+  const { alice, bob, carol } = await createGroupOfThree(place)
+  const dave = await openUser(place, 'dave')
+  const key = await alice.messenger.createGroup('Club', ['bob', 'carol'], { hasAdmins: true })
+  await clock.pass(2 * hourMs)
+  await closeAll([bob, carol])
+  await alice.messenger.invite(key, ['dave'])
+  await clock.pass(hourMs)
+  await dave.messenger.acceptRequest(key)
+  await alice.messenger.remove(key, 'carol')
+  await clock.pass(hourMs)
+  await alice.messenger.leave(key)
+  await clock.pass(hourMs)
+  await clock.pass(15 * dayMs)
+  for (const each of [bob, carol]) await each.open()
+  t.teardown(() => closeAll([alice, bob, carol, dave]))
+  await clock.pass(4 * dayMs)
+  t.equal(carol.messenger.conversation(key)?.standing, 'removed', 'carol learns of her removal')
+  t.strictSame(bob.messenger.conversation(key)?.members.includes('carol'), false)
+  await bob.messenger.sendGroup(key, 'I am back')
+  await clock.pass(hourMs)
+  t.strictSame(await dave.texts(key), ['I am back'])
+  t.strictSame(dave.messenger.conversation(key)?.roles?.admins, ['bob'])
+})

@@ -11,15 +11,18 @@ import { decodeRejoinRequest, type RejoinRequest } from '../../content/rejoin-re
 import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
 import { scheduleReceipt } from '../../receive/receipts.js'
+import { membersAskedAtOnceMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { rejoinRequestAgeMsMax } from '../../runtime/timings.js'
+import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
-import type { Transaction } from '../../store/transactions.js'
+import type { RowReader, Transaction } from '../../store/transactions.js'
 import { hasKey, loadMlsState, memberDevicesOf } from '../group-states.js'
 import { sendLinkState } from '../join-links/group-link.js'
 import { latestSuccessorKeyOf } from '../membership.js'
 import { queueRemovalNotice } from '../own-removal.js'
 import { joinedUnreplacedGroups, queueGroupChange } from '../pending-changes.js'
+import { readerNamesOf } from '../removed-senders.js'
 import { sendMissedLeafUpdates } from './missed-leaf-updates.js'
 import { answerInSuccessor } from './missed-successors.js'
 import { rejoinRecordKey } from './stale-groups.js'
@@ -49,7 +52,8 @@ async function answerRejoinRequest(
   const key = bytesToHex(request.groupId)
   const isReplaced = latestSuccessorKeyOf(transaction, key) !== key
   const groups = isReplaced ? transaction.list('groups') : joinedUnreplacedGroups(transaction)
-  const row = groups.find((one) => one.key === key)
+  const left = isReplaced ? undefined : leftGroupAheadOf(transaction, request)
+  const row = left ?? groups.find((one) => one.key === key)
   if (row === undefined || equalBytes(deviceKey, deps.engine.deviceKey)) return
   const isOut = memberDevicesOf(row, name).length === 0
   // The request of a device that is not in the group is ignored. If its name lists it, it is added without a request.
@@ -66,6 +70,13 @@ async function answerRejoinRequest(
     if (transaction.find('doubts', key) !== undefined) return
     transaction.put('returns', { key: rejoinRecordKey(key, deviceKey), shelf: key, atMs: sentAtMs })
     return queueRemovalNotice(deps, transaction, row, request)
+  }
+  if (left !== undefined) {
+    // Each forwarded request costs a commit, and the requester refuses an unknown member's Welcome for the first day.
+    if (known !== undefined && deps.timeMs() - known.atMs < deps.timings.doubtMs / 4) return
+    const atMs = Math.max(sentAtMs, deps.timeMs())
+    transaction.put('returns', { key: rejoinRecordKey(key, deviceKey), shelf: key, atMs })
+    return forwardToNewestMembers(deps, transaction, left, name, signed)
   }
   const group = await loadMlsState(deps, transaction, key)
   const isSame = equalBytes(epochAuthenticator(group), request.epochAuthenticator)
@@ -94,6 +105,43 @@ async function answerRejoinRequest(
     deviceKey,
     request: signed,
     delayMs,
+  })
+}
+
+/**
+ * Returns the group of a request if we have left it, still follow its commits, and are in a later epoch. In a group
+ * with admins that can last for long, and we may be the only up-to-date device that the requester knows.
+ */
+function leftGroupAheadOf(
+  reading: RowReader,
+  { groupId, epoch }: RejoinRequest,
+): GroupRow | undefined {
+  const group = reading.find('groups', bytesToHex(groupId))
+  if (group?.roles === undefined || group.epoch <= epoch) return undefined
+  return reading.find('conversations', group.conversation)?.standing === 'left' ? group : undefined
+}
+
+/** Passes a signed request on to the members who joined last, because the requester may not know them. */
+function forwardToNewestMembers(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  requester: string,
+  signed: Uint8Array,
+): Promise<void> {
+  const readers = readerNamesOf(transaction, group)
+  const names = (group.roles?.seniority ?? [])
+    .filter((name) => readers.includes(name) && name !== deps.name && name !== requester)
+    .slice(-membersAskedAtOnceMax)
+  const ableDevicesOf = (name: string) =>
+    memberDevicesOf(group, name).filter((key) => !hasKey(group.olderDevices ?? [], key))
+  return sealAndQueueEnvelopes(deps, transaction, {
+    conversation: group.conversation,
+    group: group.key,
+    message: signed,
+    messageKind: 'rejoin',
+    recipients: new Map(names.map((name) => [name, ableDevicesOf(name)])),
+    isExpendable: true,
   })
 }
 
