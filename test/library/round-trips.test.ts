@@ -66,3 +66,17 @@ t.test('the login is repeated without tokens if the node no longer knows the fie
     'contact-words',
   ])
 })
+
+t.test('the first login is repeated while the home node does not know the new name', async (t) => {
+  let refusals = 2
+  const kinds = await requestsToRegister(t, ({ id, body }) => {
+    const isRefused = body.kind === 'login' && refusals-- > 0
+    return encodeRequest({ id, body: isRefused ? { ...body, name: 'unknown' } : body })
+  })
+  t.strictSame(kinds.filter((kind) => kind !== 'challenge').slice(3), [
+    'login',
+    'login',
+    'login',
+    'publish-key-packages',
+  ])
+})

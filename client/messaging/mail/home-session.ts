@@ -7,6 +7,7 @@ import {
   type Deadline,
   remainingMs,
   resultWithinTimeout,
+  sleep,
 } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import { findNewAddress } from '../../core/nodes/discover-members.js'
@@ -15,6 +16,7 @@ import { loginAtNode } from '../../core/requests/sessions.js'
 import type { FetchWaiters } from './fetch-waiters.js'
 import type { HomeState } from './mail.js'
 import {
+  laggingNodeDelaysMs,
   type MailboxTimings,
   sessionMsMax,
   sessionMsMin,
@@ -26,6 +28,8 @@ export interface HomeSessionDeps {
   readonly name: string
   readonly device: Signer
   readonly timings: MailboxTimings
+  /** Whether the name changed so recently that the home node may not have received the change yet. */
+  readonly isNameChangeRecent: () => boolean
   /** The calls that wait for a fetch. They shorten timeouts and pauses, and are rejected when the session fails. */
   readonly waiters: FetchWaiters
   readonly onChange: () => void
@@ -177,13 +181,27 @@ export class HomeSession {
   /** Logs in and works until the session is due for renewal. Returns the error that ended the session early, if any. */
   async #runSession(): Promise<ClientError | undefined> {
     try {
-      await this.#login()
+      await this.#loginWhenNodeKnowsDevice()
       await this.#work.runUntilRenewal()
       return undefined
     } catch (error) {
       if (error instanceof ClientError && !isAbortedOrClosed(error)) return error
       throw error
     }
+  }
+
+  /** A client can be faster than the gossip that brings its new registration to the home node, so it retries briefly. */
+  async #loginWhenNodeKnowsDevice(): Promise<void> {
+    for (const delayMs of this.#renewAtMs === 0 ? laggingNodeDelaysMs : []) {
+      try {
+        return await this.#login()
+      } catch (error) {
+        const isUnknown = isRefusedFor(error, 'unknown-name', 'unknown-device')
+        if (!isUnknown || !this.#deps.isNameChangeRecent()) throw error
+      }
+      await sleep(delayMs, { clock: this.#deps.context.clock, signal: this.#stop.signal })
+    }
+    return this.#login()
   }
 
   async #login(): Promise<void> {

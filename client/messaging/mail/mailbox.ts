@@ -22,7 +22,7 @@ import {
   expectHomeNodes,
   type RecipientDirectory,
 } from './recipient-directory.js'
-import { type MailboxTimings, mailboxTimings } from './timings.js'
+import { type MailboxTimings, mailboxTimings, recentNameChangeMs } from './timings.js'
 
 /**
  * Opens the mailbox of one device of a name. It resolves once the name's home nodes are known. The logins continue in
@@ -119,7 +119,8 @@ class OpenMailbox implements Mailbox {
     const incoming = createIncomingEnvelopes(take, context.tell)
     const ring = () => this.#pushSetting
     const isOnlyDevice = own.sequence === 0 && own.devices.length === 1
-    const ofDevice = { name, device, keyPackages, words, isOnlyDevice }
+    const isNameChangeRecent = () => context.federation.timeMs - own.issuedAtMs < recentNameChangeMs
+    const ofDevice = { name, device, keyPackages, words, isOnlyDevice, isNameChangeRecent }
     this.#deps = { ...ofDevice, context, incoming, timings, onChange, onRead, ring }
     this.#unsubscribe = [
       context.onPushed('arrived', ({ message }) => {

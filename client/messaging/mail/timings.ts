@@ -67,6 +67,13 @@ export const mailboxTimings: MailboxTimings = {
   closeMs: 3_000,
 }
 
+/**
+ * The pauses between first logins at a home node that does not know the name or the device yet. They apply for
+ * `recentNameChangeMs` after a change of the name was signed, which includes the time for its proof of work.
+ */
+export const laggingNodeDelaysMs: readonly number[] = [250, 500, 1_000, 2_000]
+export const recentNameChangeMs = 120_000
+
 /** The size limit of the first page of a fetch. It fits into ten reply packets, and most mailboxes hold less. */
 export const firstPageBytes = 12_800
 /** The size limit of later pages: one of the largest envelopes, or 46 of the smallest. */
