@@ -17,6 +17,8 @@ import {
 } from './selection.js'
 import { TestProcess } from './test-process.js'
 
+const summaryLinesMax = 20
+
 const options = await yargs(hideBin(process.argv))
   .scriptName('npm test --')
   .usage(
@@ -68,7 +70,12 @@ await Promise.all(
 await runChecksThenQueuedFiles(files.filter(needsWholeMachine))
 
 const failures = results.filter(({ counts }) => counts.fail > 0)
-for (const { name } of failures) print(`Failed: ${name}`)
+// The start of each failure is repeated, because a CI service may show only the end of a long log.
+for (const { name, lines } of failures) {
+  const first = lines.findIndex((line) => /^\s*not ok /.test(line))
+  const summary = lines.slice(Math.max(0, first)).slice(0, summaryLinesMax)
+  print([`Failed: ${name}`, ...summary.map((line) => `  | ${line}`)].join('\n'))
+}
 if (isInterrupted) print(`Interrupted after ${results.length} of ${total} files and checks.`)
 print(`Finished in ${Math.round((performance.now() - startedMs) / 1_000)} s.`)
 print(formatTotals(results))

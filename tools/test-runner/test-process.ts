@@ -15,7 +15,7 @@ export interface Options {
   readonly output: 'inherit' | 'ignore'
 }
 
-const defaultOptions: Options = { fileMs: 900_000, exitMs: 120_000, output: 'inherit' }
+const defaultOptions: Options = { fileMs: 1_500_000, exitMs: 120_000, output: 'inherit' }
 
 /** The time that a timed-out process gets to report what hangs, before it is killed. */
 const reportMs = 5_000

@@ -1,4 +1,5 @@
 import type { Test } from 'tap'
+import { until } from '../../support/until.js'
 import { accessibilityFaults } from '../accessibility.js'
 import { ChatUser } from '../chat-user.js'
 import type { Stage } from '../stage.js'
@@ -9,6 +10,8 @@ export async function historyTransfer(t: Test, { browser, site, register }: Stag
   await desk.register('alice')
   await desk.talkTo('bob')
   for (const text of ['one', 'two', 'three']) await desk.write(text)
+  // The page shows a message before it has left, so an earlier answer could come between them.
+  await until(async () => (await bob.history('@alice')).some(({ text }) => text === 'three'))
   await bob.send('alice', 'four')
   await desk.hears('four')
 
@@ -31,7 +34,7 @@ export async function historyTransfer(t: Test, { browser, site, register }: Stag
 
   await phone.isHere('alice')
   await phone.open('bob')
-  await phone.hears('one')
+  for (const text of ['one', 'four']) await phone.hears(text)
   await desk.see(/^\d messages transferred\./)
   t.strictSame(await phone.texts(), ['one', 'two', 'three', 'four'])
   t.equal(await phone.page.title(), 'Rookery', 'nothing is new')

@@ -6,7 +6,6 @@ import { existsSync, readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { extname, join } from 'node:path'
-import { setTimeout } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import { chromium, type Page } from 'playwright-core'
@@ -162,17 +161,16 @@ export async function securityPolicies(t: Test): Promise<void> {
     t.equal(await page.locator('#app').count(), 1, 'it opens without its server')
     const other = loadSiteFiles({ mixnet: { kind: 'local', apiUrl: otherApiUrl } })
     server = await serveSite(other, { port: Number(port) })
-    await page.reload()
-    const workerPolicy = () =>
-      page
-        .evaluate(
-          async () => (await fetch('worker.js')).headers.get('content-security-policy') ?? '',
-        )
-        .catch(() => '')
-    // The page reloads when the new service worker takes over, so poll until the policy has changed.
-    let policy = ''
-    while (!policy.includes(new URL(otherApiUrl).origin))
-      policy = await setTimeout(50).then(workerPolicy)
+    // The new service worker reloads the page once more. Chromium activates it only while the old one is idle, so the
+    // test must not poll through the old one.
+    let loads = 0
+    const reloaded = page.waitForEvent('load', () => ++loads === 2)
+    await page.evaluate(() => void setTimeout(() => location.reload()))
+    await reloaded
+    const policy = await page.evaluate(
+      async () => (await fetch('worker.js')).headers.get('content-security-policy') ?? '',
+    )
+    t.ok(policy.includes(new URL(otherApiUrl).origin))
     t.notOk(policy.includes(new URL(apiUrl).origin))
     await page.close()
   })
