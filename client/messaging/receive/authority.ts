@@ -72,6 +72,8 @@ export function checkSenderMaySendContent(
 ): Verdict {
   if (!isAllowedByContentRule(deps, reading, arrival) || !isInRange(reading, arrival))
     return 'refused'
+  // Members would disagree for good if some of them followed a stolen device, and others already knew of the theft.
+  if (isIrreversible(arrival.content)) deps.nameCache.requireRecentLookup(arrival.sender.name)
   const endMs = isOpenToFormerMembers(arrival)
     ? (unlistedAtMs(deps, reading, arrival.sender) ?? Number.POSITIVE_INFINITY)
     : authorityEndMs(deps, reading, arrival)
@@ -122,6 +124,12 @@ function isAllowedByContentRule(
     return isAdmin(group, sender.name)
   if (rule.from === 'own-device') return sender.name === deps.name
   return !(rule.from === 'unblocked' && isPair && reading.find('contacts', sender.name)?.isBlocked)
+}
+
+/** Whether the content removes a member, replaces the group, or deletes another member's message. */
+function isIrreversible(content: Content): boolean {
+  if (content.kind === 'deletion') return content.writer !== undefined
+  return content.kind === 'group-note' && ['removed', 'recreated'].includes(content.note)
 }
 
 /** Returns the right that a content needs in a group with admins, if any. */

@@ -76,16 +76,23 @@ export class NameCache {
   }
 
   /**
-   * Whether the name has dropped the device. Unlike `isListed`, it distrusts an older result that still lists the
+   * Whether the name has dropped the device. Unlike `isDeviceListed`, it distrusts an older result that still lists the
    * device.
    * @throws LookupNeeded
    */
   hasDroppedDevice(name: string, deviceKey: Uint8Array): boolean {
     if (!this.cachedRegistrationOf(name)?.devices.some((device) => equalBytes(device, deviceKey)))
       return true
-    const ageMs = this.#deps.mail.remembered(name)?.ageMs ?? 0
-    if (ageMs > unlistedTrustMs) throw new LookupNeeded(name, { isFresh: true })
+    this.requireRecentLookup(name)
     return false
+  }
+
+  /** @throws LookupNeeded unless the name was looked up within `unlistedTrustMs` */
+  requireRecentLookup(name: string): void {
+    const answer = this.#deps.mail.remembered(name)
+    if (answer === undefined || answer.ageMs > unlistedTrustMs)
+      throw new LookupNeeded(name, { isFresh: true })
+    this.cachedRegistrationOf(name)
   }
 
   /** Whether the name was looked up a moment ago, so that another lookup would bring nothing newer. */

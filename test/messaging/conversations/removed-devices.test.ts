@@ -1,7 +1,9 @@
 /** Tests removing a device from its name before the recipients have read its messages. */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
+import { closeAtEnd, takeOver } from './hostile.js'
 import { createWorld, Device, openDevices, openUser, register } from './people.js'
+import { createGroupOfThree, notesOf } from './three-members.js'
 
 const hourMs = 3_600_000
 
@@ -96,3 +98,28 @@ t.test('a device that is removed before it has joined a conversation is not adde
     await device.messenger.close()
   }
 })
+
+for (const content of [
+  { kind: 'group-note', note: 'removed', text: '', name: 'bob' },
+  { kind: 'group-note', note: 'recreated', text: 'Gone', groupId: new Uint8Array(32).fill(9) },
+] as const) {
+  t.test(
+    `a member checks the sender of '${content.note}' before it knows of a theft`,
+    async (t) => {
+      const place = createWorld(5301)
+      const { alice, bob, carol, key } = await createGroupOfThree(place)
+      closeAtEnd(t, bob, carol)
+      await place.clock.pass(hourMs)
+      const forge = await takeOver(alice, key)
+      register(place, 'alice', [new Device(place, 'alice')], 2)
+      await place.clock.pass(120_000)
+      await forge(bob, content)
+      t.equal(bob.messenger.conversation(key)?.standing, 'open')
+      const notes = await notesOf(bob, key)
+      t.strictSame(
+        notes.filter((note) => note.includes(content.note)),
+        [],
+      )
+    },
+  )
+}
