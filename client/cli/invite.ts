@@ -14,12 +14,12 @@ import { readHomeSettings } from './open-home.js'
  */
 const shortAddressesMax = 2
 
-export async function printStoredInvite(context: CommandContext): Promise<ExitCode> {
-  const { invite: stored } = await readHomeSettings(context)
-  if (stored === undefined) {
+export async function printCurrentInvite(context: CommandContext): Promise<ExitCode> {
+  const { invite } = await readHomeSettings(context)
+  if (invite === undefined) {
     throw new HomeError('missing', 'You have not joined a federation yet. Run: rookery init INVITE')
   }
-  const { federationId, addresses } = parseInvite(stored)
+  const { federationId, addresses } = parseInvite(invite)
   const text = formatInvite({ federationId, addresses })
   const few = addresses.slice(0, shortAddressesMax)
   const short = formatShortInvite({ federationId, addresses: few })

@@ -67,7 +67,7 @@ function defineInviteCommands(y: GlobalArgv, { env, running, run }: DefinitionCo
           import('./invite.js').then((m) =>
             friend || page !== undefined
               ? m.printFriendInvitationLink(running(options), name, page)
-              : m.printStoredInvite(running(options)),
+              : m.printCurrentInvite(running(options)),
           ),
         ),
     )

@@ -15,7 +15,7 @@ import type { Client } from '../library/index.js'
 import { withDiskErrors } from '../platform/files/disk-errors.js'
 import { openWhenUnlocked, runLocallyOrRemotely } from '../rpc/connection/locked-home.js'
 import { UsageError } from '../rpc/failures.js'
-import { storedInviteAndMixnetOf } from '../rpc/home-settings.js'
+import { inviteAndMixnetOf } from '../rpc/home-settings.js'
 import { reportProgressToCaller } from '../rpc/server/current-caller.js'
 import { urgentWarningOfEvent } from '../tui/text/format-messages.js'
 import type { CommandContext } from './command-context.js'
@@ -159,15 +159,15 @@ export function createInviteErrors({ folder }: Home): InviteErrors {
 }
 
 /**
- * Reads the stored invite and mixnet configuration, even if another process has the home open. It needs no passphrase.
+ * Reads the current invite and the mixnet configuration, even if another process has the home open. It needs no passphrase.
  */
 export function readHomeSettings(
   running: CommandContext,
-): Promise<ReturnType<typeof storedInviteAndMixnetOf>> {
+): ReturnType<typeof inviteAndMixnetOf> {
   return runLocallyOrRemotely(
     running,
     () =>
-      withOfflineHome(running, { create: false }, async (home) => storedInviteAndMixnetOf(home)),
+      withOfflineHome(running, { create: false }, (home) => inviteAndMixnetOf(home)),
     async (remote) => remote,
   )
 }

@@ -101,6 +101,12 @@ export const skipAfterSilenceMs = 60_000
  */
 export const demoteAfterSilenceMs = 3_600_000
 
+/** The most members in an invite that a client passes on. Each address adds about 135 characters. */
+export const inviteMembersMax = 4
+
+/** The most addresses in an invite with an invitation code. The chat page shows such an invite as a QR code. */
+export const codeInviteAddressesMax = 2
+
 /** The maximum number of stored nodes, which is enough for all members that a manifest can list. */
 export const storedNodesMax = 64
 

@@ -22,6 +22,7 @@ import { nameOfKey, recoverNameAndRotateKey, recoveryPhraseOf } from './devices/
 import { replaceBackedUpDevices } from './devices/replace-devices.js'
 import { createHomeNodesApi } from './home-nodes/home-nodes.js'
 import { isTemporaryError, waitForHomeNodes } from './home-nodes/wait-for-home-nodes.js'
+import { currentInviteOf } from './homes/current-invite.js'
 import type { IncomingMessage } from './interface/messages.js'
 import { ActiveName, type ActiveNameDeps } from './messenger/active-name.js'
 import { withMessengerWithin } from './messenger/call-limits.js'
@@ -222,6 +223,12 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
       const name = activeName.requireName()
       await replaceBackedUpDevices(storage, onlineClient, name, { timeoutMs, ...call })
       activeName.activateIfNoneActive(name)
+    },
+    async invite() {
+      activeName.assertOpen()
+      const invite = await currentInviteOf(storage, client)
+      if (invite !== undefined) return invite
+      throw new ClientError('unreachable', 'This Rookery was opened offline.')
     },
     async report(call) {
       const { buildProblemReport } = await import('./report/make-report.js')

@@ -29,6 +29,7 @@ export {
   type ListedNode,
 } from './home-nodes/federation-nodes.js'
 export { givenOrStoredInvite, type InviteErrors } from './homes/choose-invite.js'
+export { currentInviteOf } from './homes/current-invite.js'
 export {
   type BackupSummary,
   createBackup,

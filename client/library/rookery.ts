@@ -379,6 +379,13 @@ export interface Rookery {
   replaceDevices(options?: CallOptions): Promise<void>
 
   /**
+   * Returns an invite with which others can join the federation. It lists up to four current members, as far as this
+   * device knows them. It sends no request, and also works offline.
+   * @throws ClientError `unreachable` if this home has never connected
+   */
+  invite(): Promise<string>
+
+  /**
    * Returns a problem report for troubleshooting: the current state and recent errors, without names, keys, message
    * texts or addresses. It pings the home nodes, and sends nothing else. Show the report's `text` to the user, who
    * decides whom to give it to.

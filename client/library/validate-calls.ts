@@ -74,6 +74,7 @@ const rookeryMethods: MethodSchemas<Rookery> = {
   words: {},
   recover: { words: text, options: optionsSchemaOf('recovering') },
   replaceDevices: timed,
+  invite: {},
   report: timed,
   onEvent: { listener: callback },
   messenger: {},

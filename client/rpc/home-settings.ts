@@ -1,7 +1,7 @@
-/** Reads the settings that a home has saved about its federation and its mixnet. */
-import type { Home } from '../library/home.js'
+/** Reads what a home has saved about its federation and its mixnet. */
+import { currentInviteOf, type Home, type OpenedHome } from '../library/home.js'
 
-/** Returns the stored invite and mixnet configuration of a home, as texts. */
-export function storedInviteAndMixnetOf(home: Home) {
-  return { invite: home.setting('invite'), mixnet: home.setting('mixnet') }
+/** Returns an invite with current members, and the stored mixnet configuration of a home, as texts. */
+export async function inviteAndMixnetOf(home: Home, client?: OpenedHome['client']) {
+  return { invite: await currentInviteOf(home, client), mixnet: home.setting('mixnet') }
 }

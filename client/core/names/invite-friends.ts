@@ -11,6 +11,7 @@ import { invitationSecretBytes } from '../../../proto/limits.js'
 import type { Context } from '../context.js'
 import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
+import { codeInviteAddressesMax } from '../limits.js'
 import { isUnreachableError } from '../requests/failures.js'
 import { loginAsOwnDevice } from '../requests/sessions.js'
 import { lookup } from './lookup.js'
@@ -39,11 +40,10 @@ export async function createFriendInviteLinks(
   const found = await lookup(context, name, deadline)
   if (found.status !== 'held')
     throw new ClientError('unknown-name', { code: 'name-not-registered', name })
-  const { members, policy } = federation.newest
+  const { policy } = federation.newest
   const federationId = federation.id
   if (!policy.isByInvitation) {
-    const addresses = members.flatMap(({ nodeKey }) => federation.addressOf(nodeKey) ?? [])
-    const invite = formatInvite({ federationId, addresses: addresses.slice(0, 1) })
+    const invite = formatInvite({ federationId, addresses: federation.inviteAddresses })
     return { links: Array.from({ length: count }, () => invite), left: undefined }
   }
   const secrets = Array.from({ length: count }, () => random(invitationSecretBytes))
@@ -55,7 +55,10 @@ export async function createFriendInviteLinks(
         await loginAsOwnDevice(context, node, name, nodeDeadline)
         const request = { kind: 'leave-invitations', hashes } as const
         const { left } = (await federation.ask(node.address, request, nodeDeadline)).body
-        const invite = formatInvite({ federationId, addresses: [node.address] })
+        // The node that vouches for the codes comes first. Another member can tell its new address if it moves.
+        const preferred = new Set([node.address, ...federation.inviteAddresses])
+        const addresses = [...preferred].slice(0, codeInviteAddressesMax)
+        const invite = formatInvite({ federationId, addresses })
         const codes = secrets.map((secret) => formatInvitationCode(secret, nodeKey))
         return { links: codes.map((code) => withInvitationCode(invite, code)), left }
       })

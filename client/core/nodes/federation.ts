@@ -35,6 +35,7 @@ import {
 } from '../requests/failures.js'
 import { SharedWork } from '../requests/shared-work.js'
 import { NodeWaitStopwatch } from '../stopwatch.js'
+import { selectInviteAddresses } from './invite-addresses.js'
 import { KnownNodes } from './known-nodes.js'
 import { NodeClocks } from './node-clocks.js'
 import {
@@ -179,6 +180,11 @@ export class Federation {
   /** The addresses of the known nodes, in the order in which they are tried. */
   get addresses(): readonly string[] {
     return this.#isSeparate ? this.#nodes.shuffledAddresses : this.#nodes.addresses
+  }
+
+  /** The addresses for an invite that this client passes on. */
+  get inviteAddresses(): readonly string[] {
+    return selectInviteAddresses(this.#nodes, this.newest)
   }
 
   addressOf(nodeKey: Uint8Array): string | undefined {

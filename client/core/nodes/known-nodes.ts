@@ -18,7 +18,8 @@ export interface KnownNodesPorts {
 
 /** The known nodes in order of preference. The list is persisted in the client's store. */
 export class KnownNodes {
-  readonly #invited: readonly string[]
+  /** The addresses in the invite with which the client was opened. */
+  readonly invited: readonly string[]
   readonly #memory: Memory
   readonly #ports: KnownNodesPorts
   /** The time of each node's last timeout by the monotonic clock, by address. */
@@ -52,7 +53,7 @@ export class KnownNodes {
       if (atMs <= clock.nowMs()) this.#silentAtMs.set(address, atMs - startedMs)
     }
     this.#memory = memory
-    this.#invited = invited
+    this.invited = invited
     this.#presences = presences
     this.#ports = ports
   }
@@ -64,7 +65,7 @@ export class KnownNodes {
    */
   get addresses(): readonly string[] {
     const preferred = this.#preferred === undefined ? [] : [this.#preferred]
-    const known = [...preferred, ...this.#addressesOfRole('member'), ...this.#invited]
+    const known = [...preferred, ...this.#addressesOfRole('member'), ...this.invited]
     const addresses = [
       ...new Set([...this.#sortUnresponsiveLast(known), ...this.#addressesOfRole('mirror')]),
     ]
@@ -79,6 +80,11 @@ export class KnownNodes {
       ...this.#sortUnresponsiveLast(shuffled(members, this.#ports.random)),
       ...this.addresses.filter((one) => mirrors.includes(one)),
     ]
+  }
+
+  /** The newest known presence of each node. */
+  get presences(): readonly Presence[] {
+    return this.#presences
   }
 
   #addressesOfRole(role: Role): readonly string[] {

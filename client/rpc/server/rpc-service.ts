@@ -4,7 +4,7 @@ import { listNamesWithKeys, type OpenedHome } from '../../library/home.js'
 import type { Rookery } from '../../library/index.js'
 import { expandTilde } from '../../platform/files/folders.js'
 import type { RpcConnection } from '../connection/rpc-connection.js'
-import { storedInviteAndMixnetOf } from '../home-settings.js'
+import { inviteAndMixnetOf } from '../home-settings.js'
 import { type ConnectedNymchatAccount, registerNymchatMethods } from '../nymchat/service.js'
 import { processRequests } from './common-parameters.js'
 import { type HomeEvent, subscribeToHome } from './home-events.js'
@@ -87,7 +87,7 @@ export function createRpcService(shared: SharedHome): RpcService {
 /** Returns the result of `settings`: the home's configuration, and the process that has it open. */
 export async function homeSettingsToJson({ opened, holder, nymchat }: SharedHome) {
   return {
-    ...storedInviteAndMixnetOf(opened.home),
+    ...(await inviteAndMixnetOf(opened.home, opened.client)),
     names: await listNamesWithKeys(opened.home),
     isOnline: opened.client !== undefined,
     holder,

@@ -1,9 +1,10 @@
-import { formatInvite } from '../../../library/browser.js'
+import { type FederationInvite, formatInvite } from '../../../library/browser.js'
 import { translations } from '../i18n/translations.js'
 import { conversationHrefOf, parseRoute } from '../links.js'
 import type { AccountSession } from '../page.js'
 import { CopyButton } from './copy-button.js'
 import { QrImage } from './qr-image.js'
+import { useCurrentInvite } from './use-current-invite.js'
 
 /** Shows the link that opens a chat with the user, as text and as a QR code. */
 export function OwnChatLinkSection({ session }: { readonly session: AccountSession }) {
@@ -21,7 +22,9 @@ interface ShareableLinkProps {
 }
 
 export function ShareableLink({ session, title, text, path }: ShareableLinkProps) {
-  const link = `${location.origin}${location.pathname}${path}${inviteSuffixFor(session, path)}`
+  const invite = useCurrentInvite(session)
+  const suffix = session.isInviteNeeded ? inviteSuffixFor(invite, path) : ''
+  const link = `${location.origin}${location.pathname}${path}${suffix}`
   return (
     <section>
       <h3>{title}</h3>
@@ -38,12 +41,11 @@ export function ShareableLink({ session, title, text, path }: ShareableLinkProps
 }
 
 /**
- * Returns the invite to append to a link, if one is needed. It names only one node, which is enough to connect and
- * keeps the link short.
+ * Returns the invite to append to a link that has none. It names two nodes: one might be down, and more would make the
+ * QR code hard to scan.
  */
-function inviteSuffixFor({ invite, isInviteNeeded }: AccountSession, path: string): string {
-  const { federationId, addresses } = invite
-  return isInviteNeeded && parseRoute(path).invite === undefined
-    ? `${path.includes('?') ? '&' : '?'}${formatInvite({ federationId, addresses: addresses.slice(0, 1) })}`
+function inviteSuffixFor({ federationId, addresses }: FederationInvite, path: string): string {
+  return parseRoute(path).invite === undefined
+    ? `${path.includes('?') ? '&' : '?'}${formatInvite({ federationId, addresses: addresses.slice(0, 2) })}`
     : ''
 }

@@ -15,6 +15,7 @@ import { ErrorAlert } from './problem.js'
 import { ProblemReportSection } from './problem-report.js'
 import { PushNotificationSwitch } from './push-switch.js'
 import { CoverTrafficModeSetting } from './traffic-setting.js'
+import { useCurrentInvite } from './use-current-invite.js'
 import { useAsyncTaskState } from './use-task.js'
 
 interface SettingsProps {
@@ -27,6 +28,7 @@ interface SettingsProps {
 export function SettingsScreen({ page, session, onClose, onShowPhrase }: SettingsProps) {
   const labels = translations.value.settings
   const languageTask = useAsyncTaskState()
+  const invite = useCurrentInvite(session)
   return (
     <Modal title={labels.title} onClose={onClose}>
       <OwnProfileEditor session={session} />
@@ -84,7 +86,7 @@ export function SettingsScreen({ page, session, onClose, onShowPhrase }: Setting
         <p class="code">
           {labels.federation}: {bytesToHex(session.invite.federationId)}
         </p>
-        <p class="code">{formatInvite(session.invite)}</p>
+        <p class="code">{formatInvite(invite)}</p>
       </details>
     </Modal>
   )
