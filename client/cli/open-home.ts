@@ -161,13 +161,10 @@ export function createInviteErrors({ folder }: Home): InviteErrors {
 /**
  * Reads the current invite and the mixnet configuration, even if another process has the home open. It needs no passphrase.
  */
-export function readHomeSettings(
-  running: CommandContext,
-): ReturnType<typeof inviteAndMixnetOf> {
+export function readHomeSettings(running: CommandContext): ReturnType<typeof inviteAndMixnetOf> {
   return runLocallyOrRemotely(
     running,
-    () =>
-      withOfflineHome(running, { create: false }, (home) => inviteAndMixnetOf(home)),
+    () => withOfflineHome(running, { create: false }, (home) => inviteAndMixnetOf(home)),
     async (remote) => remote,
   )
 }

@@ -19,7 +19,7 @@ import type { ClientEvent, Tell } from './events.js'
 import { createKeyedMutex } from './keyed-mutex.js'
 import type { ClaimWishes, NameChangeResult, ServiceWishes } from './names/change-name.js'
 import { storeInvitation } from './names/invitation.js'
-import { createFriendInviteLinks, type FriendInvites } from './names/invite-friends.js'
+import type { FriendInvites } from './names/invite-friends.js'
 import { type Assurance, type LookupResult, lookup, normalizeName } from './names/lookup.js'
 import { followPushedCertificates } from './names/pushed-certificates.js'
 import { createMemberDiscovery, followMovedNode } from './nodes/discover-members.js'
@@ -312,8 +312,10 @@ function createClient(context: Context, { exchange, until, assurance, close }: C
         (await loadNameChanges()).retireName(context, name, until(call)),
       )
     },
-    inviteFriends: async (name, call = {}) =>
-      createFriendInviteLinks(context, normalizeName(name), call.count ?? 1, until(call)),
+    inviteFriends: async (name, call = {}) => {
+      const { createFriendInviteLinks } = await import('./names/invite-friends.js')
+      return createFriendInviteLinks(context, normalizeName(name), call.count ?? 1, until(call))
+    },
     login: async (name, call) => login(context, normalizeName(name), until(call)),
     logout: (session, call) => logout(context, session, until(call)),
     ping: (call) => ping(context, call?.node, until(call)),

@@ -20,9 +20,9 @@ import { createProfilesApi } from './chats/profiles.js'
 import { createDevicesApi } from './devices/devices.js'
 import { nameOfKey, recoverNameAndRotateKey, recoveryPhraseOf } from './devices/recovery.js'
 import { replaceBackedUpDevices } from './devices/replace-devices.js'
+import { createHomeNodeMaintenance } from './home-nodes/home-node-maintenance.js'
 import { createHomeNodesApi } from './home-nodes/home-nodes.js'
 import { isTemporaryError, waitForHomeNodes } from './home-nodes/wait-for-home-nodes.js'
-import { currentInviteOf } from './homes/current-invite.js'
 import type { IncomingMessage } from './interface/messages.js'
 import { ActiveName, type ActiveNameDeps } from './messenger/active-name.js'
 import { withMessengerWithin } from './messenger/call-limits.js'
@@ -76,7 +76,9 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     tell: listeners.tell,
     checks: deps.countChecks,
   })
-  activeName.setBackgroundTask(companion)
+  const homeNodeMaintenance = createHomeNodeMaintenance(activeName, deps)
+  activeName.addBackgroundTask(companion)
+  activeName.addBackgroundTask(homeNodeMaintenance)
   const rookery: Rookery = {
     get name() {
       return activeName.name
@@ -97,9 +99,13 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     requestCopies: async () => (await messenger()).attend(),
     flush: async () => (await messenger()).hurry(0),
     fetch: ({ signal } = {}) =>
-      withMessengerWithin(messenger, { signal }, (opened) =>
-        fetchAllWaiting(opened, { signal: signal ?? activeName.signal, onProgress: () => {} }),
-      ),
+      withMessengerWithin(messenger, { signal }, async (opened) => {
+        await homeNodeMaintenance.check()
+        return fetchAllWaiting(opened, {
+          signal: signal ?? activeName.signal,
+          onProgress: () => {},
+        })
+      }),
     unsent: async () => (await activeName.getOrOpenMessaging()).pending.untried,
     async register(text, call = {}) {
       const name = normalizeName(text)
@@ -226,6 +232,7 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     },
     async invite() {
       activeName.assertOpen()
+      const { currentInviteOf } = await import('./homes/current-invite.js')
       const invite = await currentInviteOf(storage, client)
       if (invite !== undefined) return invite
       throw new ClientError('unreachable', 'This Rookery was opened offline.')

@@ -3,6 +3,17 @@
  * Those of user input are in `input-limits.ts`, and those of pictures in `chats/picture-limits.ts`.
  */
 
+// Home nodes
+
+/** The delay before a running program first checks its list of home nodes. Logging in and fetching come first. */
+export const firstHomeNodeCheckMs = 10_000
+
+/** The interval of later checks. It equals the interval at which a mailbox looks up its own name. */
+export const homeNodeCheckIntervalMs = 600_000
+
+/** The pauses between attempts to complete the list of home nodes. Each attempt waits for the members that are down. */
+export const homeNodeRepairDelays = { firstMs: 3_600_000, longestMs: 86_400_000 }
+
 // Sending and receiving
 
 /** The longest time that the first outgoing message waits for the mailbox to be fetched. */

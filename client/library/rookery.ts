@@ -331,7 +331,7 @@ export interface Rookery {
   flush(): Promise<void>
   /**
    * Fetches all messages that wait at the home nodes, for a program that exits soon. Afterwards they are available from
-   * `messages()` and `history`.
+   * `messages()` and `history`. If the list of home nodes is incomplete, it is repaired first (see `HomeNodes`).
    * @returns the number of envelopes that still wait at the home nodes, normally those that arrived during the call
    * @throws ClientError `timeout` if no home node answers
    */

@@ -295,6 +295,10 @@ export type WarningCode =
   | 'memory'
   /** The name does not currently list this device. Stored messages can be read, but no new ones arrive. */
   | 'not-listed'
+  /** A home node has left the federation, or the name has only one. The warning says what to do. */
+  | 'home-nodes'
+  /** A home node that has left the federation was replaced while it did not answer. Messages may still wait there. */
+  | 'home-node-replaced'
 
 /** An event that a messenger emits. `kind` identifies it. */
 export type MessengerEvent =

@@ -281,7 +281,9 @@ t.test('messaging continues with a dead home node, which its owner can remove', 
     ?.close()
 
   matches(t, await ann.run(say('jon', 'first')), { exitCode: 0, answer: { state: 'stored' } })
-  t.strictSame(textsOf(await jon.run(look)), ['first'])
+  const inbox = await jon.run(look)
+  t.strictSame(textsOf(inbox), ['first'])
+  t.match(inbox.stderr, /1 of 3 home nodes did not answer.*rookery home move NODE/s)
   const shown = await jon.run((running) => showHomeNodes(running, mine))
   matches(t, shown, {
     exitCode: 0,

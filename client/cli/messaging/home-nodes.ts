@@ -38,9 +38,7 @@ export function showHomeNodes(context: CommandContext, { as }: HomeNodeOptions):
         ['name', name],
         ['home nodes', homes.length === 0 ? 'none' : homes.map(formatHomeNode)],
       ]),
-      ...adviceForHomeNodeCount(homes.length).map((one) =>
-        addHomeOption(one, context.options.typedHome),
-      ),
+      ...adviceForHomeNodes(homes).map((one) => addHomeOption(one, context.options.typedHome)),
     ])
     return isReached ? exitCodes.ok : exitCodes.timeout
   })
@@ -48,10 +46,16 @@ export function showHomeNodes(context: CommandContext, { as }: HomeNodeOptions):
 
 function formatHomeNode({ node, ...answer }: ReturnType<typeof homeNodeData>): string {
   const status = answer.answers ? `answers, in ${answer.ms} ms` : `no answer: ${answer.reason}`
-  return `${keyPrefixHex(hexToBytes(node))}  ${status}`
+  const left = answer.hasLeft ? 'has left the federation; ' : ''
+  return `${keyPrefixHex(hexToBytes(node))}  ${left}${status}`
 }
 
-function adviceForHomeNodeCount(count: number): string[] {
+function adviceForHomeNodes(homes: readonly ReturnType<typeof homeNodeData>[]): string[] {
+  const former = homes.find(({ hasLeft }) => hasLeft)
+  if (former !== undefined) {
+    return [`Replace the node that has left: rookery home move ${former.node.slice(0, 16)}`]
+  }
+  const count = homes.length
   if (count === 0) return ['This name cannot receive messages. Add home nodes: rookery home add']
   if (count > 1) return []
   return [

@@ -16,6 +16,7 @@ import { deliveryCheckMsMax, markReadBatchMax } from '../limits.js'
 import { addHomeOption } from '../suggested-commands.js'
 import { waitAtMost } from '../waiting.js'
 import { fetchFromAllHomeNodes } from './fetch-all.js'
+import { replaceHomeNodeAdvice } from './reachability.js'
 import { resolveGroup } from './resolve-group.js'
 import { printUnreadAndArrivingMessages } from './watch-messages.js'
 
@@ -79,6 +80,7 @@ async function tryFetchNewMessages(context: CommandContext, calls: HomeCalls): P
     if (length > 0) {
       const warning = `${length} of ${homes.length} home nodes did not answer. Messages stored there will arrive later.`
       feedback.show(warning)
+      feedback.show(replaceHomeNodeAdvice)
     }
   } catch (error) {
     feedback.done()
@@ -91,6 +93,7 @@ async function tryFetchNewMessages(context: CommandContext, calls: HomeCalls): P
     }
     if (failure === undefined || !['timeout', 'unreachable'].includes(failure.code)) throw error
     feedback.show(`No home node of '${calls.name}' answers. Showing only messages on this device.`)
+    feedback.show(replaceHomeNodeAdvice)
     return false
   }
   // Ask the user's other devices to sync. If that fails, the stored messages can still be shown.

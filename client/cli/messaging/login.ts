@@ -9,6 +9,7 @@ import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { fetchFromAllHomeNodes } from './fetch-all.js'
 import { waitForUploads } from './file-progress.js'
+import { replaceHomeNodeAdvice } from './reachability.js'
 import { printUnreadAndArrivingMessages } from './watch-messages.js'
 
 export interface LoginOptions {
@@ -62,6 +63,8 @@ async function logInFetchAndPrintStatus(
       ['new', unreadLines.length === 0 ? ['nothing'] : unreadLines],
     ]),
   ])
+  if (homes.some(({ state }) => state === 'unreachable'))
+    context.feedback.show(replaceHomeNodeAdvice)
   return isLive ? exitCodes.ok : exitCodes.timeout
 }
 

@@ -12,6 +12,9 @@ import { loginTimeoutMsMax } from '../limits.js'
 /** The fields of a home node's state that show whether it has key packages of this device, and if not, why. */
 type KeyPackageState = Partial<Pick<HomeState, 'isSupplied' | 'reason'>>
 
+export const replaceHomeNodeAdvice =
+  'If a home node stays down, find it with rookery home. Then replace it on the device with the owner key: rookery home move NODE'
+
 /**
  * Logs in as the new name and reports whether it can receive messages.
  * @throws ClientError `aborted`

@@ -17,6 +17,7 @@ import { clockSkewMs, issuedAheadMsMax, signingAttemptsMax } from '../limits.js'
 import { timeAtNodeMs } from '../nodes/clock-skew.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import { isRefusedFor } from '../requests/failures.js'
+import type { HomeNodeMode } from './home-node-mode.js'
 import {
   assertHasInvitation,
   deleteInvitationIfUsed,
@@ -53,9 +54,18 @@ export interface ServiceWishes {
   readonly devices?: readonly Uint8Array[]
   /**
    * The node keys of the home nodes, which host the name's mailboxes: at most three, in order of preference. For a new
-   * name, the default is a random choice among the members that respond.
+   * name, the default is a random choice among the members that respond, which a Rookery keeps complete. A list that is
+   * given here is never changed automatically.
    */
   readonly homeNodes?: readonly Uint8Array[]
+}
+
+/** The options of an update, including those that only the library itself passes. */
+export interface UpdateOptions extends ServiceWishes {
+  /** Defaults to `manual` if the home nodes change. */
+  readonly homeNodeMode?: HomeNodeMode | 'unchanged' | undefined
+  /** If set, the name is changed only while its newest registration has this sequence number. */
+  readonly ifSequence?: number
 }
 
 /** The options for registering a new name. */
@@ -109,7 +119,9 @@ export async function registerName(
     ]
     federation.challenges.prefetch(node.address, 'register', nodeDeadline)
     const homeNodes = options.homeNodes ?? (await chooseHomeNodes(context, node, nodeDeadline))
-    const intent = { action: 'claim', name, previous, owner, devices, homeNodes } as const
+    const homeNodeMode = options.homeNodes === undefined ? 'automatic' : 'manual'
+    const lists = { devices, homeNodes, homeNodeMode } as const
+    const intent = { action: 'claim', name, previous, owner, ...lists } as const
     if (!isReclaim) return signAndSubmitRegistration(context, intent, node, nodeDeadline)
     try {
       return {
@@ -187,7 +199,7 @@ async function findOrCreateKey(
 export function updateDevicesAndHomeNodes(
   context: Context,
   name: string,
-  options: ServiceWishes,
+  options: UpdateOptions,
   deadline: Deadline,
 ): Promise<NameChangeResult> {
   return withNameState(context, name, deadline, async (state, node, nodeDeadline, resumed) => {
@@ -195,19 +207,29 @@ export function updateDevicesAndHomeNodes(
     const { registration } = previous
     const devices = options.devices ?? registration.devices
     const homeNodes = options.homeNodes ?? registration.homeNodes
-    if (
+    const { ifSequence = registration.sequence } = options
+    const isAsRequested =
       areSameKeysInOrder(devices, registration.devices) &&
       areSameKeysInOrder(homeNodes, registration.homeNodes)
-    ) {
+    if (isAsRequested || ifSequence !== registration.sequence) {
       return { name, certificate: previous, changed: resumed === 'update' }
     }
+    const mode = options.homeNodeMode ?? manualIfChanged(homeNodes, registration)
+    const homeNodeMode = mode === 'unchanged' ? undefined : mode
     return signAndSubmitRegistration(
       context,
-      { action: 'update', name, previous, owner, devices, homeNodes },
+      { action: 'update', name, previous, owner, devices, homeNodes, homeNodeMode },
       node,
       nodeDeadline,
     )
   })
+}
+
+function manualIfChanged(
+  homeNodes: readonly Uint8Array[],
+  previous: Registration,
+): HomeNodeMode | undefined {
+  return areSameKeysInOrder(homeNodes, previous.homeNodes) ? undefined : 'manual'
 }
 
 function areSameKeysInOrder(a: readonly Uint8Array[], b: readonly Uint8Array[]): boolean {
@@ -235,7 +257,8 @@ export function rotateOwnerKey(
     if (resumed === 'rotate' && isAsRequested) return { name, certificate: previous, changed: true }
     const owner = await context.keys.create({ name, purpose: 'owner' })
     const intent = { action: 'rotate', name, previous, owner, previousOwner } as const
-    return signAndSubmitRegistration(context, { ...intent, devices, homeNodes }, node, nodeDeadline)
+    const lists = { devices, homeNodes, homeNodeMode: manualIfChanged(homeNodes, registration) }
+    return signAndSubmitRegistration(context, { ...intent, ...lists }, node, nodeDeadline)
   })
 }
 

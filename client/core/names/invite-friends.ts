@@ -12,6 +12,7 @@ import type { Context } from '../context.js'
 import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import { codeInviteAddressesMax } from '../limits.js'
+import { selectInviteAddresses } from '../nodes/invite-addresses.js'
 import { isUnreachableError } from '../requests/failures.js'
 import { loginAsOwnDevice } from '../requests/sessions.js'
 import { lookup } from './lookup.js'
@@ -42,8 +43,9 @@ export async function createFriendInviteLinks(
     throw new ClientError('unknown-name', { code: 'name-not-registered', name })
   const { policy } = federation.newest
   const federationId = federation.id
+  const current = selectInviteAddresses(federation.knownNodes, federation.newest)
   if (!policy.isByInvitation) {
-    const invite = formatInvite({ federationId, addresses: federation.inviteAddresses })
+    const invite = formatInvite({ federationId, addresses: current })
     return { links: Array.from({ length: count }, () => invite), left: undefined }
   }
   const secrets = Array.from({ length: count }, () => random(invitationSecretBytes))
@@ -56,7 +58,7 @@ export async function createFriendInviteLinks(
         const request = { kind: 'leave-invitations', hashes } as const
         const { left } = (await federation.ask(node.address, request, nodeDeadline)).body
         // The node that vouches for the codes comes first. Another member can tell its new address if it moves.
-        const preferred = new Set([node.address, ...federation.inviteAddresses])
+        const preferred = new Set([node.address, ...current])
         const addresses = [...preferred].slice(0, codeInviteAddressesMax)
         const invite = formatInvite({ federationId, addresses })
         const codes = secrets.map((secret) => formatInvitationCode(secret, nodeKey))

@@ -1,6 +1,5 @@
 /** Builds and signs the registrations of a name's owner. See docs/protocol/names.md, "Registrations". */
 
-import { nonceBytes } from '../../../proto/limits.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
 import {
   type Action,
@@ -14,6 +13,7 @@ import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import { signingTimeMs } from '../nodes/clock-skew.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
+import { createNonce, type HomeNodeMode, homeNodeModeOf } from './home-node-mode.js'
 import { holderOf } from './lookup.js'
 import type { Holder } from './quorum-view.js'
 import { solveProofOfWork } from './solve-proof-of-work.js'
@@ -29,6 +29,8 @@ export interface RegistrationIntent {
   readonly previousOwner?: Signer
   readonly devices: readonly Uint8Array[]
   readonly homeNodes: readonly Uint8Array[]
+  /** Defaults to the mode of the previous registration. */
+  readonly homeNodeMode?: HomeNodeMode | undefined
 }
 
 /** Solves the proof of work, signs the registration, and stores it as the name's draft before it can be sent. */
@@ -40,6 +42,8 @@ export async function signAndStoreDraft(
 ): Promise<Registration> {
   const { federation, memory, clock, random, tell } = context
   const { epoch, policy } = federation.newest
+  const previousMode =
+    intent.previous && homeNodeModeOf(intent.previous.registration, federation.chain)
   const content: RegistrationContent = {
     federationId: federation.id,
     epoch,
@@ -52,7 +56,7 @@ export async function signAndStoreDraft(
     devices: intent.devices,
     homeNodes: intent.homeNodes,
     issuedAtMs: signingTimeMs(clock, node),
-    nonce: random(nonceBytes),
+    nonce: createNonce(intent.homeNodeMode ?? previousMode ?? 'automatic', random),
   }
   tell({ kind: 'stage', stage: 'working' })
   const counter = await solveProofOfWork(content, policy.admissionBits, context, deadline.signal)
@@ -63,7 +67,7 @@ export async function signAndStoreDraft(
 
 /** Reconstructs the intent of an earlier draft, so that it can be signed again with the same key. */
 export async function intentFromDraft(
-  { keys }: Context,
+  { keys, federation }: Context,
   draft: Registration,
   previous: Certificate | undefined,
 ): Promise<RegistrationIntent> {
@@ -80,6 +84,7 @@ export async function intentFromDraft(
     ...(previousOwner === undefined ? {} : { previousOwner }),
     devices: draft.devices,
     homeNodes: draft.homeNodes,
+    homeNodeMode: homeNodeModeOf(draft, federation.chain),
   }
 }
 

@@ -35,8 +35,7 @@ import {
 } from '../requests/failures.js'
 import { SharedWork } from '../requests/shared-work.js'
 import { NodeWaitStopwatch } from '../stopwatch.js'
-import { selectInviteAddresses } from './invite-addresses.js'
-import { KnownNodes } from './known-nodes.js'
+import { KnownNodes, type KnownNodesView } from './known-nodes.js'
 import { NodeClocks } from './node-clocks.js'
 import {
   type AnswerTo,
@@ -182,9 +181,9 @@ export class Federation {
     return this.#isSeparate ? this.#nodes.shuffledAddresses : this.#nodes.addresses
   }
 
-  /** The addresses for an invite that this client passes on. */
-  get inviteAddresses(): readonly string[] {
-    return selectInviteAddresses(this.#nodes, this.newest)
+  /** A read-only view of the known nodes, from which invites are built. */
+  get knownNodes(): KnownNodesView {
+    return this.#nodes
   }
 
   addressOf(nodeKey: Uint8Array): string | undefined {

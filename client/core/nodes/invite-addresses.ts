@@ -3,14 +3,14 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { tryParseMixnetAddress } from '../../../proto/invites/mixnet-address.js'
 import type { Manifest } from '../../../proto/members/manifest.js'
 import { inviteMembersMax } from '../limits.js'
-import type { KnownNodes } from './known-nodes.js'
+import type { KnownNodesView } from './known-nodes.js'
 
 /**
  * Returns the addresses of a few current members, beginning with the one that was seen most recently. Members that have
  * timed out within the last hour are left out, unless all have.
  */
 export function selectInviteAddresses(
-  nodes: Pick<KnownNodes, 'presences' | 'invited' | 'timedOutInLastHour'>,
+  nodes: KnownNodesView,
   { members }: Pick<Manifest, 'members'>,
 ): readonly string[] {
   const { presences, invited } = nodes

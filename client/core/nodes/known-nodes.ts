@@ -16,6 +16,8 @@ export interface KnownNodesPorts {
   readonly random: RandomBytes
 }
 
+export type KnownNodesView = Pick<KnownNodes, 'presences' | 'invited' | 'timedOutInLastHour'>
+
 /** The known nodes in order of preference. The list is persisted in the client's store. */
 export class KnownNodes {
   /** The addresses in the invite with which the client was opened. */

@@ -4,6 +4,7 @@ import { contextOf } from '../../core/client-context.js'
 import type { CallOptions, Client } from '../../core/connect.js'
 import { deadlineIn } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
+import type { UpdateOptions } from '../../core/names/change-name.js'
 import type { Keys } from '../../core/ports.js'
 import type { HomeState } from '../../messaging/mail/mail.js'
 import { lookUpOwnedRegistration, lookUpRegistration } from '../devices/registrations.js'
@@ -43,17 +44,24 @@ export function createHomeNodesApi(activeName: ActiveName, keys: Keys): HomeNode
   async function applyHomeNodeChange(
     { leaveSilent, onRegistered, ...given }: LeavingOptions,
     choose: ChooseHomeNodes,
+    { isRandom }: { readonly isRandom: boolean },
   ): Promise<readonly HomeState[]> {
     const client = activeName.requireClient()
     const name = activeName.requireName()
     const call = withDefaultTimeout(given)
     const { homeNodes: before } = await lookUpOwnedRegistration(client, keys, name, call)
     const after = await choose(pingContextOf(client, call), before)
+    const removed = before.find((node) => !includesNodeKey(after, node))
+    let isRemovedSilent = false
     const isChanged = await changeHomeNodes({
       before,
       after,
       async update() {
-        const { certificate, changed } = await client.update(name, { ...call, homeNodes: after })
+        const homeNodeMode = isRandom
+          ? modeAfterRandomChoice(client, removed, { isRemovedSilent })
+          : 'manual'
+        const update: UpdateOptions = { homeNodes: after, homeNodeMode }
+        const { certificate, changed } = await client.update(name, { ...call, ...update })
         onRegistered?.(certificate.registration, changed)
         return changed
       },
@@ -63,6 +71,7 @@ export function createHomeNodesApi(activeName: ActiveName, keys: Keys): HomeNode
         return fetchAllWaiting(messenger, { signal, onProgress: () => {} })
       },
       async confirmRemoval(silent, loss) {
+        isRemovedSilent = true
         if (await leaveSilent?.(silent)) return
         throw new ClientError('timeout', `${loss}.`, { silentNode: silent.node })
       },
@@ -111,22 +120,46 @@ export function createHomeNodesApi(activeName: ActiveName, keys: Keys): HomeNode
       )
     },
     add: ({ nodes = [], ...call } = {}) =>
-      applyHomeNodeChange(call, (pingContext, before) => {
-        assertCanAddHomeNodes(before, nodes.length)
-        assertFederationMembers(pingContext.client, nodes)
-        return withHomeNodesAdded(pingContext, before, nodes)
-      }),
+      applyHomeNodeChange(
+        call,
+        (pingContext, before) => {
+          assertCanAddHomeNodes(before, nodes.length)
+          assertFederationMembers(pingContext.client, nodes)
+          return withHomeNodesAdded(pingContext, before, nodes)
+        },
+        { isRandom: nodes.length === 0 },
+      ),
     remove: (choice, call = {}) =>
-      applyHomeNodeChange(call, (_, before) =>
-        withHomeNodeRemoved(before, resolveHomeNode(before, choice)),
+      applyHomeNodeChange(
+        call,
+        (_, before) => withHomeNodeRemoved(before, resolveHomeNode(before, choice)),
+        { isRandom: false },
       ),
     move: (choice, { to, ...call } = {}) =>
-      applyHomeNodeChange(call, (pingContext, before) => {
-        const from = resolveHomeNode(before, choice)
-        if (to !== undefined) assertFederationMembers(pingContext.client, [to])
-        return withHomeNodeReplaced(pingContext, before, from, to)
-      }),
+      applyHomeNodeChange(
+        call,
+        (pingContext, before) => {
+          const from = resolveHomeNode(before, choice)
+          if (to !== undefined) assertFederationMembers(pingContext.client, [to])
+          return withHomeNodeReplaced(pingContext, before, from, to)
+        },
+        { isRandom: to === undefined },
+      ),
   }
+}
+
+/**
+ * Returns the mode of a list whose new nodes were picked at random. A user who leaves a working member has chosen to
+ * avoid it, and an automatic change could bring it back.
+ */
+function modeAfterRandomChoice(
+  { manifests }: Client,
+  removed: Uint8Array | undefined,
+  { isRemovedSilent }: { readonly isRemovedSilent: boolean },
+): UpdateOptions['homeNodeMode'] {
+  if (removed === undefined) return 'automatic'
+  const isGone = isRemovedSilent || indexInNewestManifest(removed, manifests) === undefined
+  return isGone ? 'unchanged' : 'manual'
 }
 
 /**

@@ -17,8 +17,8 @@ export async function currentInviteOf(
   client?: Client,
 ): Promise<string | undefined> {
   if (client !== undefined) {
-    const { id: federationId, inviteAddresses: addresses } = contextOf(client).federation
-    return formatInvite({ federationId, addresses })
+    const { id: federationId, knownNodes, newest } = contextOf(client).federation
+    return formatInvite({ federationId, addresses: selectInviteAddresses(knownNodes, newest) })
   }
   const stored = storage.setting('invite')
   const newest = (await storage.memory.loadManifests()).at(-1)?.manifest

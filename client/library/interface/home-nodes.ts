@@ -44,6 +44,10 @@ export type HomeNodeChoice = Uint8Array | ((nodes: readonly Uint8Array[]) => Uin
  * Manages the home nodes, which store messages for the active name. A name has up to three, so that it stays reachable
  * while one is down. Changes need the owner key. Each change returns the resulting state of all home nodes, as `login`
  * does. If nothing had to be changed, it returns the last known state without contacting them.
+ *
+ * A device with the owner key also fills up the list by itself, and replaces nodes that have left the federation. That
+ * ends when the caller names a new node, removes one, or moves away from a working member. `add` without `nodes` turns
+ * it on again.
  * @throws ClientError `timeout` (a node to be added or removed does not respond, and nothing was changed;
  *   `details.silentNode` identifies a node to be removed), `invalid-input` (there would be too many home nodes or none,
  *   or the given node is not suitable), `not-owner`

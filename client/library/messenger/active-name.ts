@@ -38,12 +38,12 @@ export interface CommandOptions {
   readonly onLeaving?: () => void
 }
 
-/** A task that runs in the background beside the messenger of an active name. Its one use is to send ballots. */
+/** A task that runs in the background beside the messenger of an active name. One sends ballots, and one maintains the home nodes. */
 export interface BackgroundTask {
   /** Resumes the work that an earlier run has left unfinished. */
   resume(): void
   /** Waits up to `timeoutMs` for the work that is due to be sent. */
-  settle(timeoutMs: number, signal: AbortSignal): Promise<void>
+  settle?(timeoutMs: number, signal: AbortSignal): Promise<void>
   /** Stops the task, and resolves when nothing is in progress any more. */
   close(): Promise<void>
 }
@@ -96,7 +96,7 @@ export class ActiveName {
   #closed: Promise<void> | undefined
   /** An offline messenger for reading the stored messages of a name that does not list this device. */
   #reader: Promise<MessagingServices> | undefined
-  #backgroundTask: BackgroundTask | undefined
+  readonly #backgroundTasks: BackgroundTask[] = []
 
   constructor(deps: ActiveNameDeps, names: readonly string[]) {
     const { name, timeoutMs } = deps.options
@@ -114,9 +114,9 @@ export class ActiveName {
     return this.#name ?? (this.#names.length === 1 ? this.#names[0] : undefined)
   }
 
-  /** Sets the background task, which resumes when the messenger opens and is closed with it. */
-  setBackgroundTask(task: BackgroundTask): void {
-    this.#backgroundTask = task
+  /** Adds a background task, which resumes when the messenger opens and is closed with it. */
+  addBackgroundTask(task: BackgroundTask): void {
+    this.#backgroundTasks.push(task)
   }
 
   /** A signal that is aborted during `close`, to end all remaining waits. */
@@ -294,7 +294,7 @@ export class ActiveName {
     files.onProgress(listeners.tell)
     if (!this.isWriting) files.resumeUploads()
     // A send-only command sends nothing else at the same time, not even ballots.
-    if (!this.isWriting) this.#backgroundTask?.resume()
+    if (!this.isWriting) for (const task of this.#backgroundTasks) task.resume()
     if (!this.isStaying) return
     const resumeHistory = async () => (await history()).resumeUnfinished()
     if (messenger.transfers.list().some(({ state }) => state === 'going')) void resumeHistory()
@@ -351,7 +351,7 @@ export class ActiveName {
       }
       await this.#waitForDueBallots()
       this.#closing.abort()
-      await this.#backgroundTask?.close()
+      for (const task of this.#backgroundTasks) await task.close()
       // Closing the client makes an opening that is still in progress fail.
       if (this.#open === undefined) await closeClient()
       const last = this.#open ?? (await this.#opening?.catch(() => undefined))
@@ -369,7 +369,8 @@ export class ActiveName {
     const { client, reopensSoon: goesOn = false, command } = this.#deps
     if (client === undefined || goesOn) return
     const flushMs = Math.min(flushMsMax, this.timeoutMs)
-    await this.#backgroundTask?.settle(flushMs, command?.signal ?? this.signal)
+    for (const task of this.#backgroundTasks)
+      await task.settle?.(flushMs, command?.signal ?? this.signal)
   }
 
   async #waitForUnsentMessages({ messenger, pending }: MessagingServices): Promise<void> {

@@ -44,7 +44,8 @@ export function homeNodeData({ node, ...answer }: HomeNode) {
   const answerFields = answer.answers
     ? { answers, ms: answer.ms }
     : { answers, reason: answer.reason }
-  return { node: bytesToHex(node), ...answerFields }
+  const left = answer.member === undefined && { hasLeft: true }
+  return { node: bytesToHex(node), ...answerFields, ...left }
 }
 
 export function homeStateData({ node, state, reason }: HomeState) {

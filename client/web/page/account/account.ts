@@ -57,6 +57,8 @@ export class Account {
   readonly reach: Signal<ConnectionStatus>
   /** True if this browser was removed from the name's devices. It can then only read its stored messages. */
   readonly isDeviceRemoved = signal(false)
+  /** True if a home node has left the federation or the name has only one, and this browser could not change that. */
+  readonly needsOtherHomeNodes = signal(false)
   /** The active name, if any. */
   readonly name: Signal<string | undefined> = signal(undefined)
   /** Incremented when an owner key replacement that began in an earlier visit has completed. */
@@ -119,8 +121,14 @@ export class Account {
       ping: async () => (await this.#current).client?.ping(),
     })
     this.reach = this.#monitor.reach
+    let homeNodes = ''
     this.onEvent((event) => {
+      if (event.kind === 'warning' && event.code === 'home-nodes')
+        this.needsOtherHomeNodes.value = true
       if (event.kind !== 'home-state') return
+      const before = homeNodes
+      homeNodes = event.homes.map(({ node }) => node).join()
+      if (homeNodes !== before) this.needsOtherHomeNodes.value = false
       this.#monitor.handleHomeStates(event.homes)
       // Home nodes accept logins only from devices that the name lists, so their state shows whether this one is
       // listed.

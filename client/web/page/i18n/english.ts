@@ -621,6 +621,9 @@ export const english = {
   homes: {
     answers: 'online',
     silent: 'not responding',
+    left: 'has left the community',
+    loss: 'Messages that wait at this node may be lost.',
+    advice: 'Check your home nodes in Settings, on the device where you claimed your name.',
     move: 'Replace',
     remove: 'Stop using',
     add: 'Add a node',

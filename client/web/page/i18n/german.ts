@@ -611,6 +611,10 @@ export const german: Translations = {
   homes: {
     answers: 'online',
     silent: 'antwortet nicht',
+    left: 'hat die Community verlassen',
+    loss: 'Nachrichten, die bei diesem Knoten warten, können verloren gehen.',
+    advice:
+      'Prüfe deine Heimatknoten in den Einstellungen, auf dem Gerät, auf dem du deinen Namen registriert hast.',
     move: 'Ersetzen',
     remove: 'Entfernen',
     add: 'Knoten hinzufügen',

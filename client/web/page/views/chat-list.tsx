@@ -98,6 +98,7 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
         </button>
       </header>
       <ConnectionStatusLine account={account} />
+      {account.needsOtherHomeNodes.value && <p class="banner">{translations.value.homes.advice}</p>}
       {newVersion.value !== undefined && (
         <p class="banner">
           {settings.version}

@@ -4,6 +4,7 @@ import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { type HomeNode, inputLimits, type Rookery } from '../../../library/browser.js'
 import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
+import { ConfirmButton } from './confirm-button.js'
 import { ErrorAlert } from './problem.js'
 import { runAsOwner } from './run-as-owner.js'
 import { useAsyncTaskState } from './use-task.js'
@@ -25,31 +26,39 @@ export function HomeNodeList({ session: { account } }: { readonly session: Accou
   useEffect(() => {
     void change(async () => {})
   }, [change])
+  /** Leaving a node that does not respond may lose messages, so the user must confirm it. */
+  const leaveButton = (
+    action: 'move' | 'remove',
+    { node, answers }: Pick<HomeNode, 'node' | 'answers'>,
+  ) => {
+    const leave = () => change((all) => all[action](node, { leaveSilent: () => !answers }))
+    return answers ? (
+      <button type="button" disabled={task.isRunning} onClick={leave}>
+        {labels[action]}
+      </button>
+    ) : (
+      <ConfirmButton
+        question={labels.loss}
+        action={labels[action]}
+        isDisabled={task.isRunning}
+        onConfirm={leave}
+      >
+        {labels[action]}
+      </ConfirmButton>
+    )
+  }
   return (
     <>
       <ul class="members">
-        {nodes?.map(({ node, answers }) => (
+        {nodes?.map(({ node, member, answers }) => (
           <li key={bytesToHex(node)}>
             <span>
-              {bytesToHex(node.subarray(0, 4))}: {answers ? labels.answers : labels.silent}
+              {bytesToHex(node.subarray(0, 4))}:{' '}
+              {member === undefined ? labels.left : answers ? labels.answers : labels.silent}
             </span>
             <span class="buttons">
-              <button
-                type="button"
-                disabled={task.isRunning}
-                onClick={() => change((all) => all.move(node))}
-              >
-                {labels.move}
-              </button>
-              {nodes.length > 1 && (
-                <button
-                  type="button"
-                  disabled={task.isRunning}
-                  onClick={() => change((all) => all.remove(node))}
-                >
-                  {labels.remove}
-                </button>
-              )}
+              {leaveButton('move', { node, answers })}
+              {nodes.length > 1 && leaveButton('remove', { node, answers })}
             </span>
           </li>
         ))}
