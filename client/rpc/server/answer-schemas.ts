@@ -67,7 +67,7 @@ export const answerSchemas: Schemas = {
   "groups.turnAway": {"type":"object"},
   "history": {"type":"object","properties":{"messages":{"type":"array","items":{"$ref":"#/components/schemas/message"}}},"required":["messages"]},
   "homeNodes.add": {"type":"object","properties":{"name":{"type":"string"},"changed":{"type":"boolean"},"homeNodes":{"type":"array","items":{"type":"string"}},"homes":{"type":"array","items":{"$ref":"#/components/schemas/home"}}},"required":["changed","homeNodes","homes","name"]},
-  "homeNodes.list": {"type":"object","properties":{"name":{"type":"string"},"homes":{"type":"array","items":{"anyOf":[{"type":"object","properties":{"answers":{"type":"boolean"},"ms":{"type":"number"},"node":{"type":"string"}},"required":["answers","ms","node"]},{"type":"object","properties":{"answers":{"type":"boolean"},"reason":{"type":"string"},"node":{"type":"string"}},"required":["answers","node","reason"]}]}}},"required":["homes"]},
+  "homeNodes.list": {"type":"object","properties":{"name":{"type":"string"},"homes":{"type":"array","items":{"anyOf":[{"type":"object","properties":{"hasLeft":{"type":"boolean"},"answers":{"type":"boolean"},"ms":{"type":"number"},"node":{"type":"string"}},"required":["answers","ms","node"]},{"type":"object","properties":{"hasLeft":{"type":"boolean"},"answers":{"type":"boolean"},"reason":{"type":"string"},"node":{"type":"string"}},"required":["answers","node","reason"]}]}}},"required":["homes"]},
   "homeNodes.move": {"type":"object","properties":{"name":{"type":"string"},"changed":{"type":"boolean"},"homeNodes":{"type":"array","items":{"type":"string"}},"homes":{"type":"array","items":{"$ref":"#/components/schemas/home"}}},"required":["changed","homeNodes","homes","name"]},
   "homeNodes.remove": {"type":"object","properties":{"name":{"type":"string"},"changed":{"type":"boolean"},"homeNodes":{"type":"array","items":{"type":"string"}},"homes":{"type":"array","items":{"$ref":"#/components/schemas/home"}}},"required":["changed","homeNodes","homes","name"]},
   "inviteFriend": {"type":"object","properties":{"links":{"type":"array","items":{"type":"string"}},"left":{"type":"number"}},"required":["links"]},
@@ -148,5 +148,5 @@ export const notificationSchemas: Schemas = {
   "progress": {"type":"object","properties":{"doing":{"type":"string"},"progress":{"type":"string"},"line":{"type":"string"},"isMinor":{"type":"boolean"}}},
   "ready": {"type":"object"},
   "state-change": {"$ref":"#/components/schemas/message"},
-  "warning": {"type":"object","properties":{"code":{"enum":["change-undone","given-up","group-stuck","memory","not-changed","not-joined","not-listed","trouble","unreadable"]},"sentence":{"type":"string"},"conversation":{"type":"string"}},"required":["code","sentence"]},
+  "warning": {"type":"object","properties":{"code":{"enum":["change-undone","given-up","group-stuck","home-node-replaced","home-nodes","memory","not-changed","not-joined","not-listed","trouble","unreadable"]},"sentence":{"type":"string"},"conversation":{"type":"string"}},"required":["code","sentence"]},
 }
