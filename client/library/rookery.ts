@@ -331,7 +331,7 @@ export interface Rookery {
   flush(): Promise<void>
   /**
    * Fetches all messages that wait at the home nodes, for a program that exits soon. Afterwards they are available from
-   * `messages()` and `history`.
+   * `messages()` and `history`. If the list of home nodes is incomplete, it is repaired first (see `HomeNodes`).
    * @returns the number of envelopes that still wait at the home nodes, normally those that arrived during the call
    * @throws ClientError `timeout` if no home node answers
    */
@@ -377,6 +377,13 @@ export interface Rookery {
    *   `unknown-name`, `pending`, `timeout`, `unreachable`
    */
   replaceDevices(options?: CallOptions): Promise<void>
+
+  /**
+   * Returns an invite with which others can join the federation. It lists up to four current members, as far as this
+   * device knows them. It sends no request, and also works offline.
+   * @throws ClientError `unreachable` if this home has never connected
+   */
+  invite(): Promise<string>
 
   /**
    * Returns a problem report for troubleshooting: the current state and recent errors, without names, keys, message

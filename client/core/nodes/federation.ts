@@ -35,7 +35,7 @@ import {
 } from '../requests/failures.js'
 import { SharedWork } from '../requests/shared-work.js'
 import { NodeWaitStopwatch } from '../stopwatch.js'
-import { KnownNodes } from './known-nodes.js'
+import { KnownNodes, type KnownNodesView } from './known-nodes.js'
 import { NodeClocks } from './node-clocks.js'
 import {
   type AnswerTo,
@@ -179,6 +179,11 @@ export class Federation {
   /** The addresses of the known nodes, in the order in which they are tried. */
   get addresses(): readonly string[] {
     return this.#isSeparate ? this.#nodes.shuffledAddresses : this.#nodes.addresses
+  }
+
+  /** A read-only view of the known nodes, from which invites are built. */
+  get knownNodes(): KnownNodesView {
+    return this.#nodes
   }
 
   addressOf(nodeKey: Uint8Array): string | undefined {
