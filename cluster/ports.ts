@@ -12,7 +12,7 @@ import type {
 import type { Evidence } from '../proto/decisions/evidence.js'
 import type { ProvenVote } from '../proto/decisions/votes.js'
 import type { RefusedError } from '../proto/errors.js'
-import type { CertifiedManifest, ManifestChain } from '../proto/members/manifest.js'
+import type { CertifiedManifest, Manifest, ManifestChain } from '../proto/members/manifest.js'
 import type { Voucher } from '../proto/members/voucher.js'
 import type { Certificate } from '../proto/names/certificate.js'
 import type { SignatureVerifier, Signer, Verified } from '../proto/signatures/signatures.js'
@@ -215,6 +215,11 @@ export interface DriverDeps {
   /** This node's 32-byte public key, which identifies it among the members of a manifest. */
   readonly nodeKey: Uint8Array
   readonly settings: DriverSettings
+  /**
+   * Whether this node's own operator has approved a manifest. The answer must come from a local record and not from the
+   * manifest's approvals, which anybody with a backup of the node key can sign. By default no manifest is approved.
+   */
+  readonly isApprovedByOperator?: ((manifest: Manifest) => boolean) | undefined
   /** The verifier for fetched certificates. Without one, the driver verifies everything within its turns. */
   readonly verification?: CertificateVerifier | undefined
   /**

@@ -148,6 +148,7 @@ function buildConsensus(
     signatures: nodeSignatures,
     settings: settings.deciding,
     verification,
+    isApprovedByOperator: (manifest) => data.approvals.has(manifest),
     onManifest(chain) {
       epochReport.begin()
       runReportingFault(() => nextVotingKey.enter(chain), onFault)

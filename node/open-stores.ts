@@ -17,6 +17,7 @@ import {
   federationFromVerifiedManifests,
 } from './membership/federation.js'
 import { missingNodeMessage } from './membership/new-data-directory.js'
+import { OperatorApprovals } from './membership/operator-approvals.js'
 import { readNymNodeLists } from './nym-api/nym-node-lists-file.js'
 import { openReplyKey } from './nymchat/reply-key.js'
 import { openPushDatabase } from './push/database.js'
@@ -35,6 +36,7 @@ export interface NodeStores {
   readonly pushDatabase: MailboxDatabase
   readonly federation: Federation
   readonly votingKeys: VotingKeyFiles
+  readonly approvals: OperatorApprovals
   /** The key that signs replies to nymCHAT clients. */
   readonly nymchatKey: Signer
   /** The key for Web Push. Undefined if this node sends no push notifications. */
@@ -76,6 +78,7 @@ export function lockDirectoryAndOpenStores(
   shutdown.add(() => lock.release())
   const addresses = readAddresses(paths)
   const nymNodeLists = readNymNodeLists(paths.nymNodes)
+  const approvals = new OperatorApprovals(paths.approvals)
   const { passphrase, cachedNamesMax, onTakeover, sendsPush = false } = options
   const { signer: nodeKey, seed } = openKeyFileWithSeed(paths.nodeKey, 'node key', passphrase)
   const store = openNameStore(paths.store, { nodeKey: nodeKey.publicKey, cachedNamesMax })
@@ -99,6 +102,7 @@ export function lockDirectoryAndOpenStores(
     pushDatabase,
     federation,
     votingKeys,
+    approvals,
     nymchatKey,
     pushKey,
     nodeSeed: seed,

@@ -302,7 +302,7 @@ interface InspectionContext {
 function buildOperatorHandlers(
   deps: NodeDeps,
   paths: DataPaths,
-  { nodeSeed, store: names }: NodeStores,
+  { nodeSeed, store: names, approvals }: NodeStores,
   { looked, status, steppedClock }: InspectionContext,
 ) {
   const { federation, late } = deps
@@ -320,18 +320,22 @@ function buildOperatorHandlers(
         lifecycle.mixnetAddress || lastMixnetAddress(paths),
       ),
     snapshot: () => streamSnapshot(paths),
-    membership: createMembership(deps),
+    membership: createMembership(deps, approvals),
     faults: steppedClock && { ...deps, clock, overlay: late, steppedClock },
   })
 }
 
-function createMembership(deps: NodeDeps): MembershipChangeService {
+function createMembership(
+  deps: NodeDeps,
+  approvals: NodeStores['approvals'],
+): MembershipChangeService {
   const { federation, driver, timers, presence, presences, late } = deps
   return new MembershipChangeService({
     federation,
     driver,
     timers,
     presence,
+    approvals,
     signatures: nodeSignatures,
     presenceOf: (nodeKey) => presences.of(nodeKey)?.presence,
     nodeKeys: () => federation.current.members.map((member) => member.nodeKey),

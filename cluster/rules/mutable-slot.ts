@@ -1,5 +1,6 @@
 /** The mutable state of a slot during one step of the rules, and the output of that step. */
 
+import { manifestTimeoutRoundsMax } from './round-timeouts.js'
 import type {
   ClaimRequest,
   Hex,
@@ -15,7 +16,11 @@ import type {
   UnsignedVote,
   ValidClaim,
 } from './slot.js'
-import { hasNoViableClaim, isClaimReferencedBySlot } from './slot-opening.js'
+import {
+  hasNoViableClaim,
+  isClaimReferencedBySlot,
+  isManifestApprovedHere,
+} from './slot-opening.js'
 import { selectVotesToKeep } from './tally.js'
 
 /** An equivocation: two statements by one member that no honest member would both make. */
@@ -78,6 +83,11 @@ export class MutableSlot {
     return this.claims ?? this.before.claims
   }
 
+  get isManifestSlot(): boolean {
+    const [claim] = this.known.values()
+    return claim?.kind === 'manifest'
+  }
+
   get now() {
     return { epoch: this.before.epoch, round: this.round }
   }
@@ -92,7 +102,8 @@ export class MutableSlot {
   /** Starts the timeout of a step in the current round. */
   startStepTimeout(step: Step): void {
     const { firstMs, growthMs } = this.context.timeouts
-    const afterMs = firstMs + growthMs * this.round
+    const rounds = this.isManifestSlot ? Math.min(this.round, manifestTimeoutRoundsMax) : this.round
+    const afterMs = firstMs + growthMs * rounds
     this.started.push({ ...this.now, step, afterMs })
   }
 
@@ -131,15 +142,19 @@ export class MutableSlot {
   }
 
   /**
-   * Drops the claims that nothing references any more. The first claim, for which this member voted, is always kept. If
-   * none of the remaining claims can win, one that can is kept too.
+   * Drops the claims that nothing references any more. The first claim, for which this member voted, is always kept, as
+   * are the manifests that its operator approved. If none of the remaining claims can win, one that can is kept too.
    */
   #withoutUnreferencedClaims(slot: Slot): ReadonlyMap<Hex, ValidClaim> {
     const { isTimely } = this.context
     // Keep the claims just proposed: the signed proposal that references them comes back only in a later step.
     const proposed = new Set(this.proposes.map(({ value }) => value))
     const kept = [...slot.claims].filter(
-      ([value], i) => i === 0 || proposed.has(value) || isClaimReferencedBySlot(slot, value),
+      ([value, claim], i) =>
+        i === 0 ||
+        proposed.has(value) ||
+        isClaimReferencedBySlot(slot, value) ||
+        isManifestApprovedHere(claim, isTimely),
     )
     if (kept.length === slot.claims.size) return slot.claims
     const claims = new Map(kept)

@@ -24,6 +24,7 @@ export const plantedFaults = [
   'vouchers-never-expire',
   'former-members-vouch',
   'unchecked-prevotes',
+  'prevotes-unapproved-manifests',
 ] as const
 
 export type PlantedFault = (typeof plantedFaults)[number]

@@ -9,6 +9,7 @@ import type {
   StepContext,
   ValidClaim,
 } from './slot.js'
+import { isManifestApprovedHere } from './slot-opening.js'
 
 /**
  * Returns requests for the claims that votes and proposals reference but the slot lacks. The answers to earlier
@@ -27,7 +28,7 @@ export function missingClaimRequests(slot: Slot): ClaimRequest[] {
 
 export interface Retransmission {
   readonly votes: readonly KnownVote[]
-  /** The claims that the votes or the valid value reference. */
+  /** The claims that the votes or the valid value reference, and the manifests that the operator approved. */
   readonly claims: readonly ValidClaim[]
   /** The prevotes that prove the valid value. */
   readonly polka: Polka | undefined
@@ -39,13 +40,16 @@ export interface Retransmission {
  * of other members. If each member resent only its own latest vote, a slot could hang: B misses A's prevote, A moves on
  * to its precommit, and the prevote is never sent again.
  */
-export function messagesToResend(slot: Slot, { epoch, planted }: StepContext): Retransmission {
+export function messagesToResend(
+  slot: Slot,
+  { epoch, isTimely, planted }: StepContext,
+): Retransmission {
   if (planted === 'resends-own-latest-only') {
     const own = slot.votes.filter((vote) => vote.member === epoch.self)
     const votes = own.slice(-1)
     return {
       votes,
-      claims: claimsToResendWithVotes(slot, votes),
+      claims: claimsToResendWithVotes(slot, votes, isTimely),
       polka: undefined,
       proposal: undefined,
     }
@@ -53,16 +57,22 @@ export function messagesToResend(slot: Slot, { epoch, planted }: StepContext): R
   const votes = slot.votes.filter(({ round }) => round === slot.round || round === slot.round - 1)
   return {
     votes,
-    claims: claimsToResendWithVotes(slot, votes),
+    claims: claimsToResendWithVotes(slot, votes, isTimely),
     polka: slot.valid,
     proposal: slot.proposals.find(({ round }) => round === slot.round),
   }
 }
 
-function claimsToResendWithVotes(slot: Slot, votes: readonly KnownVote[]): ValidClaim[] {
+function claimsToResendWithVotes(
+  slot: Slot,
+  votes: readonly KnownVote[],
+  isTimely: StepContext['isTimely'],
+): ValidClaim[] {
   const referenced = new Set(votes.map(({ value }) => value))
   if (slot.valid !== undefined) referenced.add(slot.valid.value)
-  const claims = [...slot.claims].filter(([value]) => referenced.has(value))
+  const claims = [...slot.claims].filter(
+    ([value, claim]) => referenced.has(value) || isManifestApprovedHere(claim, isTimely),
+  )
   // If all recent votes are nil, still send one claim, so that a peer that is new to the slot can open it.
   if (claims.length === 0) claims.push(...[...slot.claims].slice(0, 1))
   return claims.map(([, claim]) => claim)

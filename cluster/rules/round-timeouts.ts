@@ -10,3 +10,9 @@ export interface RoundTimeouts {
  * for one.
  */
 export const defaultTimeouts: RoundTimeouts = { firstMs: 2_000, growthMs: 1_000 }
+
+/**
+ * The round after which the timeouts of the next manifest's slot stop growing. That slot can go through rounds for weeks
+ * while it waits for an operator, and each round would then take so long that the approved change would wait for hours.
+ */
+export const manifestTimeoutRoundsMax = 10

@@ -127,25 +127,27 @@ function proposeIfProposer(state: MutableSlot): void {
   if (state.proposals.some(({ round }) => round === state.round)) return
   // A quorum of prevotes in this round shows that the round already had a proposal.
   if (state.valid !== undefined && compareRounds(state.valid, state.now) >= 0) return
-  const value = state.valid?.value ?? mostPrevotedClaim(state)
+  const value = state.valid?.value ?? selectClaimToPropose(state)
   const claim = value === undefined ? undefined : state.known.get(value)
   if (value === undefined || claim === undefined) return
   state.proposes.push({ round: state.round, value, claim, polka: state.valid })
   state.durable = true
 }
 
-function mostPrevotedClaim(state: MutableSlot): Hex | undefined {
-  let best: { value: Hex; prevotes: number } | undefined
-  for (const [value, claim] of state.known) {
-    if (!state.context.isTimely(claim)) continue
-    const prevotes = countVotesFor(state.votes, 0, 'prevote', value)
-    const better =
-      best === undefined ||
-      prevotes > best.prevotes ||
-      (prevotes === best.prevotes && value < best.value)
-    if (better) best = { value, prevotes }
-  }
-  return best?.value
+/**
+ * Selects the first claim by prevotes and id. Among manifests, the proposer takes the next one in that order each time
+ * it proposes. Otherwise every proposer could insist on a manifest that too few operators have approved, and block one
+ * that has enough approvals.
+ */
+function selectClaimToPropose(state: MutableSlot): Hex | undefined {
+  const { epoch, isTimely } = state.context
+  const ranked = [...state.known]
+    .filter(([, claim]) => isTimely(claim))
+    .map(([value]) => ({ value, prevotes: countVotesFor(state.votes, 0, 'prevote', value) }))
+    .sort((a, b) => b.prevotes - a.prevotes || (a.value < b.value ? -1 : 1))
+  if (ranked.length === 0) return undefined
+  const earlierTurns = Math.floor((state.round - 1) / epoch.members)
+  return ranked[state.isManifestSlot ? earlierTurns % ranked.length : 0]?.value
 }
 
 /**

@@ -4,7 +4,7 @@
  */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
-import { slotIdOfClaim } from '../../proto/names/claim.js'
+import { type Claim, slotIdOfClaim } from '../../proto/names/claim.js'
 import { type Hex, type Polka, type Slot, type ValidClaim, valueOfClaim } from './slot.js'
 
 /** The maximum number of claims that a member keeps for a slot in which it has not voted yet. */
@@ -39,7 +39,7 @@ export function isClaimWorthVerifying(slot: Slot, value: Hex): boolean {
   return isBeforeOwnFirstVote(slot) && slot.claims.size < unvotedClaimsMax
 }
 
-function isBeforeOwnFirstVote(slot: Slot): boolean {
+export function isBeforeOwnFirstVote(slot: Slot): boolean {
   return slot.round === 0 && slot.step === 'propose'
 }
 
@@ -52,6 +52,17 @@ export function hasNoViableClaim(
   isTimely: (claim: ValidClaim) => boolean,
 ): boolean {
   return locked === undefined && valid === undefined && ![...claims.values()].some(isTimely)
+}
+
+/**
+ * Whether a claim is a manifest that this member's operator has approved. A slot accepts, keeps and resends all such
+ * claims, because the member cannot know which of them enough other operators have approved.
+ */
+export function isManifestApprovedHere<Given extends Claim>(
+  claim: Given,
+  isTimely: (claim: Given) => boolean,
+): boolean {
+  return claim.kind === 'manifest' && isTimely(claim)
 }
 
 /** Whether the slot needs a claim because its lock, its valid value, a vote or a proposal references it. */

@@ -96,7 +96,7 @@ export interface StepContext {
   /**
    * Whether the clock and the current policy allow a first prevote for a claim (docs/protocol/names.md, "What members
    * check"). The claim must name the current or the previous epoch, any quarantine must be over or not apply to its
-   * owner, and it must have a voucher if one is required.
+   * owner, and it must have a voucher if one is required. A manifest must be approved by this member's operator.
    */
   readonly isTimely: (claim: ValidClaim) => boolean
   readonly planted?: PlantedFault | undefined

@@ -1,10 +1,12 @@
 /**
- * Checks a claim against the clock and the current policy (epoch, quarantine, voucher) before a first prevote. See
- * docs/protocol/names.md, "What members check".
+ * Checks a claim against the clock and the current policy (epoch, quarantine, voucher) before a first prevote, and a
+ * manifest against the operator's approvals. See docs/protocol/names.md, "What members check", and epochs.md, "Voting on
+ * a manifest".
  */
 import { assert } from '../../proto/basics/assert.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { catchRefusal, RefusedError } from '../../proto/errors.js'
+import type { Manifest } from '../../proto/members/manifest.js'
 import type { Claim } from '../../proto/names/claim.js'
 import type { DriverDeps, StoredCertificate } from '../ports.js'
 import { expectLiveEpoch, expectQuarantineOver, isFormerOwner } from '../rules/validity.js'
@@ -13,17 +15,19 @@ import type { OwnMembership } from '../state/own-membership.js'
 import type { Turn } from '../state/turn.js'
 import type { Vouchers } from '../state/vouchers.js'
 
+type ClaimTimingDeps = Pick<DriverDeps, 'planted' | 'keepsOutFormerOwners' | 'isApprovedByOperator'>
+
 export class ClaimTiming {
   readonly #membership: OwnMembership
   readonly #certified: CertifiedNames
   readonly #vouchers: Vouchers
-  readonly #deps: Pick<DriverDeps, 'planted' | 'keepsOutFormerOwners'>
+  readonly #deps: ClaimTimingDeps
 
   constructor(
     membership: OwnMembership,
     certified: CertifiedNames,
     vouchers: Vouchers,
-    deps: Pick<DriverDeps, 'planted' | 'keepsOutFormerOwners'>,
+    deps: ClaimTimingDeps,
   ) {
     this.#membership = membership
     this.#certified = certified
@@ -33,13 +37,14 @@ export class ClaimTiming {
 
   /**
    * Throws unless the claim may get a first prevote now.
-   * @throws RefusedError `old-epoch`, `unknown-epoch`, `quarantined`, `not-ready` (without a voucher) or `not-invited`
+   * @throws RefusedError `old-epoch`, `unknown-epoch`, `quarantined`, `not-invited`, or `not-ready` without a voucher
+   *   or the operator's approval
    */
   expectMayPrevoteNow(claim: Claim, turn: Turn): void {
     const { epoch, policy } = this.#membership.current
     if (claim.kind === 'manifest') {
-      if (claim.manifest.epoch === epoch + 1) return
-      throw new RefusedError('old-epoch', `Epoch ${epoch} decides about the next manifest only.`)
+      this.#expectMayPrevoteManifest(claim.manifest, epoch)
+      return
     }
     expectLiveEpoch(claim.registration, epoch)
     const retired = this.#precedingRetirementOf(claim, turn)
@@ -48,6 +53,19 @@ export class ClaimTiming {
     }
     if (this.#needsVoucher(claim, turn))
       this.#vouchers.expectValidVoucherFor(claim.registration, turn.nowMs)
+  }
+
+  /**
+   * Requires the approval of this node's own operator. The approvals in the claim do not suffice: backups contain the
+   * node keys, so a thief of q backups could sign them all and replace every member.
+   */
+  #expectMayPrevoteManifest(manifest: Manifest, epoch: number): void {
+    if (manifest.epoch !== epoch + 1) {
+      throw new RefusedError('old-epoch', `Epoch ${epoch} decides about the next manifest only.`)
+    }
+    const { isApprovedByOperator, planted } = this.#deps
+    if (isApprovedByOperator?.(manifest) || planted === 'prevotes-unapproved-manifests') return
+    throw new RefusedError('not-ready', 'The operator of this node has not approved the change.')
   }
 
   /** Whether a claim needs a voucher that has not arrived yet. Vouchers travel between nodes as separate messages. */

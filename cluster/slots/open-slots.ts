@@ -28,7 +28,13 @@ import {
   type ValidClaim,
   valueOfClaim,
 } from '../rules/slot.js'
-import { hasNoViableClaim, isClaimWorthVerifying, openSlot } from '../rules/slot-opening.js'
+import {
+  hasNoViableClaim,
+  isBeforeOwnFirstVote,
+  isClaimWorthVerifying,
+  isManifestApprovedHere,
+  openSlot,
+} from '../rules/slot-opening.js'
 import { applyInputAndRules } from '../rules/step.js'
 import type { BatchNumbers } from '../state/batch-numbers.js'
 import type { EvidencePool } from '../state/evidence-pool.js'
@@ -160,14 +166,19 @@ export class OpenSlots {
   }
 
   /**
-   * Whether an open slot accepts a rival claim: `isClaimWorthVerifying` allows it, it has a quorum of prevotes, or it is the
-   * only claim that can win.
+   * Whether an open slot accepts a rival claim: `isClaimWorthVerifying` allows it, it has a quorum of prevotes, it is
+   * the only claim that can win, or it is a manifest that the operator has approved.
    */
   acceptsRivalClaim(slot: Slot, claim: Claim, turn: Turn): boolean {
     const value = valueOfClaim(claim)
     if (isClaimWorthVerifying(slot, value)) return true
-    if (slot.claims.has(value)) return false
     const isTimely = (one: Claim) => this.#deps.claimTiming.mayPrevoteNow(one, turn)
+    if (isManifestApprovedHere(claim, isTimely)) {
+      // A manifest that was in the slot before the operator approved it is accepted again, so that it gets a prevote.
+      const awaitsPrevote = isBeforeOwnFirstVote(slot) && this.#deps.membership.voting === true
+      return awaitsPrevote || !slot.claims.has(value)
+    }
+    if (slot.claims.has(value)) return false
     return this.hasBufferedPolka(claim) || (hasNoViableClaim(slot, isTimely) && isTimely(claim))
   }
 

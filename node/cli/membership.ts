@@ -126,7 +126,9 @@ function reportProposalOutcome(
   else terminal.data(file)
   if (outcome === 'undecided') {
     terminal.notice(
-      'Enough approvals. The members are applying the change; to check, run: rookery-node status',
+      `Enough approvals, but the change is not in effect yet; to check, run: rookery-node status. It needs ${needed} ` +
+        'running members that can vote and whose operators have approved it. An operator who has not approved it, or ' +
+        `did so before upgrading the node, runs: rookery-node approve ${quoteForShell(file)}`,
     )
   } else if (outcome === 'incomplete') {
     terminal.notice(

@@ -29,6 +29,8 @@ export interface DataPaths {
    * pass.
    */
   readonly polls: string
+  /** The manifests that this node's operator has approved. Backups leave it out. */
+  readonly approvals: string
   readonly lock: string
   /** The list of mixnet addresses and their identity files, for a node that has moved to another gateway. */
   readonly mixnetAddresses: string
@@ -53,6 +55,7 @@ export function dataPaths(directory: string): DataPaths {
     rings: join(directory, 'rings.sqlite'),
     invitations: join(directory, 'invitations.sqlite'),
     polls: join(directory, 'polls.sqlite'),
+    approvals: join(directory, 'approvals.json'),
     lock: join(directory, 'lock'),
     mixnetAddresses: join(directory, 'mixnet-addresses.json'),
     mixnetAddress: join(directory, 'mixnet-address'),

@@ -11,6 +11,7 @@ import { membershipDecisionTimeoutMs } from '../settings.js'
 import { memberCardToJson } from './card.js'
 import { MembershipError } from './members-count.js'
 import { buildNextManifest } from './next-manifest.js'
+import type { OperatorApprovals } from './operator-approvals.js'
 import {
   assertMembersReachable,
   assertMembersSupportVouchers,
@@ -29,7 +30,8 @@ import {
 import { parseMembershipChange } from './requested-change.js'
 
 export interface MembershipDeps extends CheckDeps {
-  readonly driver: Pick<Driver, 'submit' | 'chain'>
+  readonly driver: Pick<Driver, 'submit' | 'chain' | 'status'>
+  readonly approvals: OperatorApprovals
   readonly timers: Pick<Timers, 'after'>
   readonly signatures: SignatureVerifier
   /** Returns the node keys that the operator may abbreviate by a prefix. */
@@ -70,7 +72,7 @@ export class MembershipChangeService {
    */
   async propose(args: RequestArguments): Promise<MembershipAnswer> {
     const { federation, driver, presence } = this.#deps
-    const member = this.#requireMemberIndex()
+    this.#assertMember()
     const change = parseMembershipChange(args, this.#deps)
     const presenceOf = (nodeKey: Uint8Array) => {
       const isOwn = equalBytes(nodeKey, federation.nodeKey.publicKey)
@@ -79,14 +81,12 @@ export class MembershipChangeService {
     const { bytes, notes } = buildNextManifest({ chain: driver.chain, presenceOf }, change)
     const manifest = decodeManifest(bytes)
     assertMembersReachable(manifest, this.#deps)
-    return await this.#submitIfApproved(
-      this.#withOwnApproval({ manifest, approvals: [] }, member),
-      notes,
-    )
+    return await this.#approveAndSubmit({ manifest, approvals: [] }, notes)
   }
 
   /**
-   * Checks and approves another member's proposal.
+   * Checks and approves another member's proposal. A node that is not a member can only submit one that has enough
+   * approvals.
    * @throws MembershipError
    */
   async approve(args: RequestArguments): Promise<MembershipAnswer> {
@@ -109,28 +109,48 @@ export class MembershipChangeService {
     assertProposalApplies(proposal.manifest, this.#deps)
     assertMembersSupportVouchers(proposal.manifest, this.#deps)
     const notes = checkVotingKeys(proposal.manifest, this.#deps)
-    const isComplete = proposal.approvals.length >= current.quorum
-    const approved = isComplete
-      ? proposal
-      : this.#withOwnApproval(proposal, this.#requireMemberIndex())
-    return await this.#submitIfApproved(approved, notes)
+    if (proposal.approvals.length < current.quorum) this.#assertMember()
+    return await this.#approveAndSubmit(proposal, notes)
   }
 
-  /**
-   * Returns this node's index among the members.
-   * @throws MembershipError if it is not a member
-   */
-  #requireMemberIndex(): number {
+  /** This node's index among the members, or undefined if it is not a member. */
+  get #memberIndex(): number | undefined {
     const { current, nodeKey } = this.#deps.federation
     const index = current.members.findIndex((one) => equalBytes(one.nodeKey, nodeKey.publicKey))
-    if (index !== -1) return index
+    return index === -1 ? undefined : index
+  }
+
+  #assertMember(): void {
+    if (this.#memberIndex !== undefined) return
     throw new MembershipError('This node is not a member and cannot approve changes.')
   }
 
-  #withOwnApproval({ manifest, approvals }: ManifestProposal, member: number): ManifestProposal {
+  /** Records the operator's approval, adds this member's signature, and submits the proposal if it has enough. */
+  async #approveAndSubmit(
+    given: ManifestProposal,
+    notes: readonly string[],
+  ): Promise<MembershipAnswer> {
+    const proposal = this.#withOwnApproval(given)
+    this.#deps.approvals.add(proposal.manifest)
+    return await this.#submitIfApproved(proposal, [...notes, ...this.#notesOnOwnVote()])
+  }
+
+  #withOwnApproval({ manifest, approvals }: ManifestProposal): ManifestProposal {
+    const member = this.#memberIndex
+    if (member === undefined) return { manifest, approvals }
     const { id, nodeKey } = this.#deps.federation
     const own = signManifestApproval(id, manifest.bytes, member, nodeKey)
     return { manifest, approvals: withApproval(approvals, own) }
+  }
+
+  /** Warns the operator of a member that cannot vote in this epoch, such as a restored one, that others must approve. */
+  #notesOnOwnVote(): string[] {
+    const { driver, federation } = this.#deps
+    const { voting } = driver.status
+    if (voting === true || !['unlisted', 'no-key', 'restored'].includes(voting.code)) return []
+    return [
+      `This node cannot vote in this epoch, so the operators of ${federation.current.quorum} other members must approve the change.`,
+    ]
   }
 
   /**

@@ -39,7 +39,10 @@ const strangers = (count: number) =>
 
 /** Starts a member that has reached its limit of open slots. */
 function fullMember(): RigMember {
-  const member = startMember(genesis, { settings: { slotsMax: 3 } })
+  const member = startMember(genesis, {
+    settings: { slotsMax: 3 },
+    parts: { isApprovedByOperator: () => true },
+  })
   for (const name of ['x1', 'x2', 'x3', 'x4']) {
     member.receive(3, claimMessage(registrationOf(genesis, name, 'liar')))
   }

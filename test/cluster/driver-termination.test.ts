@@ -3,6 +3,7 @@
  * docs/protocol/README.md, "Promises".
  */
 import t from 'tap'
+import type { DriverDeps } from '../../cluster/ports.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import {
   claimMessage,
@@ -21,8 +22,10 @@ import {
 const genesis = genesisOf(4)
 const settings = { slotsMax: 2 }
 
-function startAll(count: number): RigMember[] {
-  return Array.from({ length: count }, (_, index) => startMember(genesis, { index, settings }))
+function startAll(count: number, parts: Partial<DriverDeps> = {}): RigMember[] {
+  return Array.from({ length: count }, (_, index) =>
+    startMember(genesis, { index, settings, parts }),
+  )
 }
 
 /**
@@ -56,7 +59,7 @@ t.test('members whose slot tables are full of different names decide them all', 
 })
 
 t.test('members whose slot tables are full decide the next manifest', async (t) => {
-  const members = startAll(4)
+  const members = startAll(4, { isApprovedByOperator: () => true })
   // Each member gets claims that no other member learns of, because its outgoing messages are dropped.
   for (const member of members) {
     for (const letter of ['a', 'b']) {

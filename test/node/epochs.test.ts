@@ -48,6 +48,7 @@ function drive(t: CleanUp, directory: string) {
     keys: openVotingKeyFiles(paths),
     nodeKey: nodeKey.publicKey,
     settings: defaultSettings.deciding,
+    isApprovedByOperator: () => true,
     onFault: (fault) => t.teardown(() => Promise.reject(fault)),
   })
   return {

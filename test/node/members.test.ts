@@ -135,6 +135,7 @@ class RestartingMember {
       },
       nodeKey: this.#self.node.publicKey,
       settings: defaultSettings.deciding,
+      isApprovedByOperator: () => true,
       onFault(fault) {
         throw fault
       },

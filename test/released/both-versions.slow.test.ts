@@ -13,6 +13,7 @@ import { chromiumLaunchOptions, skip as noBrowser } from '../support/chromium.js
 import { until } from '../support/until.js'
 import { ChatUser } from '../web/chat-user.js'
 import { chatAcrossVersions } from './cross-version-chat.js'
+import { changePolicyAcrossVersions } from './cross-version-membership.js'
 import { voteAcross, voteAfterUpgrade } from './cross-version-polls.js'
 import { downgradeHome, downgradeNode, downgradePage } from './downgrade.js'
 import { currentVersion, earlierVersion, importFrom, type Version } from './earlier-version.js'
@@ -85,6 +86,10 @@ t.test('a federation upgrades from f24a687', async (t) => {
     await until(async () => (await ben.message(key))?.reactions !== undefined)
     t.strictSame((await ben.message(key))?.reactions, [{ name: 'dan', emoji: '👍' }])
   })
+
+  await t.test('members of both versions change the policy together', (t) =>
+    changePolicyAcrossVersions(t, federation, earlier),
+  )
 })
 
 t.test(

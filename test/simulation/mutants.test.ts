@@ -19,11 +19,11 @@ const seedOf: Record<PlantedFault, number> = {
   'no-lock-rule': 53,
   'round-zero-ignores-lock': 227,
   'late-quorum-precommits': 12,
-  'epochs-added-up': 8,
+  'epochs-added-up': 9,
   'votes-after-close': 31,
-  'settles-with-too-few': 157,
+  'settles-with-too-few': 227,
   'closes-without-locks': 7,
-  'closes-with-late-locks': 394,
+  'closes-with-late-locks': 556,
   'keeps-closed-key': 7,
   'unsettled-absence': 13,
   'anyone-claims-back': 19,
@@ -35,6 +35,7 @@ const seedOf: Record<PlantedFault, number> = {
   'vouchers-never-expire': 50,
   'former-members-vouch': 50,
   'unchecked-prevotes': 29,
+  'prevotes-unapproved-manifests': 20,
 }
 
 for (const planted of plantedFaults) {

@@ -3,7 +3,7 @@
  * lying.
  */
 
-import type { Hex } from '../../cluster/rules/slot.js'
+import type { Hex, Slot } from '../../cluster/rules/slot.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { isReturningOwner } from './decisions.js'
 import { shortId } from './describe.js'
@@ -39,14 +39,19 @@ export function findUnfinishedWork(
 
 function findUnfinishedMemberWork(
   world: WorldContext,
-  { driver, disk }: MemberNode,
+  { driver, disk, prevotesAnyManifest }: MemberNode,
   epoch: number,
 ): string | undefined {
   if (driver === undefined) return 'is down'
   const { status } = driver
   if (status.epoch !== epoch) return `is in epoch ${status.epoch} of ${epoch}`
   if (!status.settled) return `has not settled in epoch ${epoch}`
-  const open = disk.undecidedSlots().find(({ key }) => !mayStayOpen(world, key))
+  // All planned changes are decided by now, so a manifest can only be a thief's. An older member waits for it in vain.
+  const isWaitingForThief = ({ claims }: Slot) =>
+    prevotesAnyManifest && [...claims.values()].some(({ kind }) => kind === 'manifest')
+  const open = disk
+    .undecidedSlots()
+    .find((slot) => !mayStayOpen(world, slot.key) && !isWaitingForThief(slot))
   if (open !== undefined) {
     return `slot ${shortId(open.slot)} is undecided in round ${open.epoch}/${open.round} (${open.step})`
   }

@@ -5,6 +5,7 @@ import { planMembershipChanges } from './make-changes.js'
 import type { LinkQuality } from './network.js'
 import { createRandomStream, type RandomStream } from './random-streams.js'
 import {
+  type ApprovalPlan,
   type ChangePlan,
   gatheringLies,
   type InvitationPlan,
@@ -81,15 +82,20 @@ export function makeScenario(seed: number, options: ScenarioOptions = {}): Scena
   const invited = createRandomStream(seed, 'invitations')
   const invitations = invitationPlan(invited, owners)
   const changes = plan?.changes ?? restored?.changes ?? []
+  const approvals = approvalPlan(createRandomStream(seed, 'approvals'), parameters)
+  // Older members prevote any manifest. One of them and the liars are still fewer than a quorum.
+  const mayBeOlder = (index: number) =>
+    invitations === undefined && (approvals === undefined || (index === 0 && members > 1))
   return {
     seed,
     family: plan?.label ?? family,
     members,
-    nodes: invitations === undefined ? nodes : nodes.map(withCurrentVersion),
+    nodes: nodes.map((node, index) => (mayBeOlder(index) ? node : withCurrentVersion(node))),
     quality,
     healedAtMs: stormMs,
     quarantineMs,
     invitations,
+    approvals,
     owners,
     changes: invitations === undefined ? changes : withInvitationToggles(changes, invited),
     acts: [
@@ -196,6 +202,18 @@ function invitationPlan(
     isFromStart: chance.happens(0.8),
     uninvited: owners.flatMap(({ label }) => (chance.happens(0.15) ? [label] : [])),
     areNumbersShared: chance.happens(0.5),
+  }
+}
+
+/** In some worlds with membership changes, lets only a quorum of operators approve them, and backups be stolen. */
+function approvalPlan(
+  chance: RandomStream,
+  { family, stormMs }: ScenarioParameters,
+): ApprovalPlan | undefined {
+  if (family !== 'change' || !chance.happens(0.3)) return undefined
+  return {
+    theftsAtMs: Array.from({ length: chance.below(4) }, () => chance.between(10, stormMs)),
+    stalledChanges: chance.below(3),
   }
 }
 

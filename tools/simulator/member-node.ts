@@ -3,6 +3,7 @@ import { createDriver } from '../../cluster/driver.js'
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { Driver, DriverSettings, NodeId, Overlay, Timers } from '../../cluster/ports.js'
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
+import type { Hex } from '../../cluster/rules/slot.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
@@ -52,6 +53,8 @@ class SimulatedNode implements MemberNode {
   readonly keys: VotingKeyRing
   readonly disk: SimulatedDisk
   readonly liar: boolean
+  readonly approved = new Set<Hex>()
+  readonly prevotesAnyManifest: boolean
   restored = false
   slowDisk = false
   #driver: Driver | undefined
@@ -69,6 +72,7 @@ class SimulatedNode implements MemberNode {
     this.key = keyOfNode(index)
     this.id = bytesToHex(this.key.publicKey)
     this.liar = plan.lies !== undefined
+    this.prevotesAnyManifest = this.liar || plan.isOfEarlierVersion
     this.keys = createVotingKeyRing(nameOfNode(index), !this.liar)
     this.disk = createDisk({
       nodeKey: this.key.publicKey,
@@ -115,6 +119,8 @@ class SimulatedNode implements MemberNode {
       signatures: simulatedSignatures,
       nodeKey: this.key.publicKey,
       settings,
+      isApprovedByOperator: ({ id }) =>
+        this.prevotesAnyManifest || this.approved.has(bytesToHex(id)),
       onFault: (fault) =>
         world.promises.reportBrokenPromise('no fault', `${name} gave up: ${describeFault(fault)}`),
       planted: this.liar ? undefined : planted,

@@ -21,7 +21,7 @@ const { from, seeds, threads } = await yargs(hideBin(process.argv))
   .strict()
   .parse()
 
-console.log(`${'fault'.padEnd(26)} seed   tried  promise         what was seen`)
+console.log(`${'fault'.padEnd(30)} seed   tried  promise         what was seen`)
 let missed = 0
 for (const planted of plantedFaults) {
   printResult(planted, await findDetectingWorld(planted))
@@ -61,12 +61,12 @@ interface SeedThatCaughtMutant {
 function printResult(planted: string, found: SeedThatCaughtMutant | undefined): void {
   if (found?.broken === undefined) {
     missed += 1
-    console.log(`${planted.padEnd(26)} none   ${seeds}`)
+    console.log(`${planted.padEnd(30)} none   ${seeds}`)
     return
   }
   const { seed, broken } = found
   const row = [
-    planted.padEnd(26),
+    planted.padEnd(30),
     String(seed).padEnd(6),
     String(seed - from + 1).padEnd(6),
     broken.promise.padEnd(15),

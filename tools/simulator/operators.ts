@@ -11,6 +11,7 @@ import {
 } from '../../proto/members/manifest.js'
 import type { FederationPolicy } from '../../proto/members/policy.js'
 import { defaultNameGrammar } from '../../proto/names/names.js'
+import type { RandomStream } from './random-streams.js'
 import type { Change, ChangePlan } from './scenario.js'
 import type { MemberNode } from './world-context.js'
 import {
@@ -22,6 +23,8 @@ import {
 
 const retryMs = 900
 const changeGapMinMs = 150
+/** The longest time for which a stalled change is alone in its slot, and for which the last operator hesitates. */
+const hesitationMaxMs = 1_500
 /** A stricter grammar. Worlds claim three-character names while a policy change puts it into force. */
 const narrowGrammar = { ...defaultNameGrammar, lengthMin: 4 }
 
@@ -43,24 +46,38 @@ export function startOperators(world: WorldContext): AwaitedActor {
       return
     }
     sinceMs = time.nowMs
-    submitUntilDecided(claims, base.epoch + 1)
+    const epoch = base.epoch + 1
+    if (scenario.approvals === undefined) {
+      for (const claim of claims) approveAt(world.nodes, claim)
+      submitUntilDecided(claims, epoch, () => chance.below(world.nodes.length))
+      return
+    }
+    const stalled = submitStalledChanges(world, chance, base, plan)
+    time.after(stalled === 0 ? 0 : chance.between(0, hesitationMaxMs), () => {
+      const submitters = claims.map((claim) => approveAtQuorum(world, chance, base, claim))
+      submitUntilDecided(claims, epoch, (i) => submitters[i] ?? 0)
+    })
   }
 
   /**
-   * Resubmits the manifests to random nodes until the epoch is decided. No answer is needed, since an operator sees the
-   * decision on their own node.
+   * Resubmits the manifests until the epoch is decided. No answer is needed, since an operator sees the decision on
+   * their own node.
+   * @param nodeFor Returns the index of the node to which the manifest with this index is submitted.
    */
-  function submitUntilDecided(claims: readonly ApprovedManifest[], epoch: number): void {
+  function submitUntilDecided(
+    claims: readonly ApprovedManifest[],
+    epoch: number,
+    nodeFor: (index: number) => number,
+  ): void {
     if (promises.census.newest.epoch >= epoch) {
       sinceMs = undefined
       advanceToNextChange()
       return
     }
-    for (const claim of claims) {
-      const node = chance.below(world.nodes.length)
-      submitClaim(world, chance, node, { kind: 'manifest', ...claim }, () => {})
+    for (const [i, claim] of claims.entries()) {
+      submitClaim(world, chance, nodeFor(i), { kind: 'manifest', ...claim }, () => {})
     }
-    time.after(retryMs, () => submitUntilDecided(claims, epoch))
+    time.after(retryMs, () => submitUntilDecided(claims, epoch, nodeFor))
   }
 
   function advanceToNextChange(): void {
@@ -88,7 +105,59 @@ export function startOperators(world: WorldContext): AwaitedActor {
   }
 }
 
-/** Returns the next manifest with the approvals of q operators, or undefined if the change no longer applies. */
+function approveAt(nodes: readonly MemberNode[], { manifest }: ApprovedManifest): void {
+  for (const node of nodes) node.approved.add(bytesToHex(manifest.id))
+}
+
+/** Returns the honest members that have a voting key. */
+function honestVoters({ nodes }: WorldContext, { members }: Manifest): MemberNode[] {
+  return members.flatMap(({ nodeKey, votingKey }) =>
+    nodes.filter(({ id, liar }) => id === bytesToHex(nodeKey) && votingKey !== undefined && !liar),
+  )
+}
+
+/**
+ * Lets exactly q honest operators approve a manifest. The last one may do so only after it has been submitted.
+ * @returns The index of the node at which it is submitted.
+ */
+function approveAtQuorum(
+  world: WorldContext,
+  chance: RandomStream,
+  base: Manifest,
+  claim: ApprovedManifest,
+): number {
+  const approvers = chance.some(honestVoters(world, base), base.quorum)
+  approveAt(approvers.slice(0, -1), claim)
+  const delayMs = chance.happens(0.5) ? 0 : chance.between(0, hesitationMaxMs)
+  world.time.after(delayMs, () => approveAt(approvers, claim))
+  return approvers[0]?.index ?? 0
+}
+
+/**
+ * Submits changes that have q signatures, but the approval of only q - 1 operators. That happens if a member loses its
+ * record of an approval, or signs and then lies.
+ * @returns The number of changes.
+ */
+function submitStalledChanges(
+  world: WorldContext,
+  chance: RandomStream,
+  base: Manifest,
+  plan: ChangePlan,
+): number {
+  const count = world.scenario.approvals?.stalledChanges ?? 0
+  for (let i = 1; i <= count; i++) {
+    const policy = { ...base.policy, retentionMs: base.policy.retentionMs + i }
+    const claim = approvedManifestForChange(world, { ...base, policy }, { kind: 'none' }, plan)
+    if (claim === undefined) continue
+    const approvers = chance.some(honestVoters(world, base), base.quorum - 1)
+    approveAt(approvers, claim)
+    for (const { index } of approvers)
+      submitClaim(world, chance, index, { kind: 'manifest', ...claim }, () => {})
+  }
+  return count
+}
+
+/** Returns the next manifest with the signatures of q members, or undefined if the change no longer applies. */
 function approvedManifestForChange(
   world: WorldContext,
   base: Manifest,

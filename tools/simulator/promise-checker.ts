@@ -28,6 +28,7 @@ export type PromiseName =
   | 'durability'
   | 'accountability'
   | 'lookup'
+  | 'membership'
   /** The driver threw an error or gave up. That breaks no promise of the protocol, but is still a failure. */
   | 'no fault'
 

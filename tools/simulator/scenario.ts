@@ -129,6 +129,14 @@ export interface InvitationPlan {
   readonly areNumbersShared: boolean
 }
 
+/** The settings of a world in which members do not all have their operator's approval for a manifest. */
+export interface ApprovalPlan {
+  /** The times at which a thief of all backups sends a manifest that replaces every member. */
+  readonly theftsAtMs: readonly number[]
+  /** The number of changes that too few operators approve, and that are submitted before each planned change. */
+  readonly stalledChanges: number
+}
+
 export interface Scenario {
   readonly seed: number
   readonly family: string
@@ -141,6 +149,8 @@ export interface Scenario {
   readonly quarantineMs: number
   /** Undefined if names need no invitation. */
   readonly invitations: InvitationPlan | undefined
+  /** Undefined if all operators approve every change, and no backup is stolen. */
+  readonly approvals: ApprovalPlan | undefined
   readonly owners: readonly OwnerPlan[]
   readonly changes: readonly ChangePlan[]
   readonly acts: readonly ScenarioEvent[]

@@ -40,6 +40,14 @@ function* smallerScenarios(scenario: Scenario): Iterable<Scenario> {
   for (const acts of variantsWithOneRemoved(scenario.acts)) yield { ...scenario, acts }
   for (const owners of variantsWithOneRemoved(scenario.owners)) yield { ...scenario, owners }
   if (scenario.changes.length > 0) yield { ...scenario, changes: scenario.changes.slice(0, -1) }
+  if (scenario.approvals !== undefined) {
+    const { approvals } = scenario
+    for (const theftsAtMs of variantsWithOneRemoved(approvals.theftsAtMs)) {
+      yield { ...scenario, approvals: { ...approvals, theftsAtMs } }
+    }
+    if (approvals.stalledChanges > 0)
+      yield { ...scenario, approvals: { ...approvals, stalledChanges: 0 } }
+  }
   for (const [i, node] of scenario.nodes.entries()) {
     if (node.lies !== undefined) {
       for (const lies of [undefined, ...variantsWithOneRemoved(node.lies)]) {

@@ -1,5 +1,6 @@
 /** The state and helpers that all actors of a world share: owners, operators, clients and liars. */
 import type { ClaimOutcome, Driver, NodeId } from '../../cluster/ports.js'
+import type { Hex } from '../../cluster/rules/slot.js'
 import { validateClaim } from '../../cluster/slots/signature-checks.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Voucher } from '../../proto/members/voucher.js'
@@ -23,6 +24,10 @@ export interface MemberNode {
   readonly keys: VotingKeyRing
   readonly disk: SimulatedDisk
   readonly liar: boolean
+  /** The ids of the manifests that the node's operator has approved. They survive a crash. */
+  readonly approved: Set<Hex>
+  /** Whether the node prevotes a manifest without its operator's approval, as liars and older versions do. */
+  readonly prevotesAnyManifest: boolean
   /** Whether the node was restored from an old backup. It then counts as faulty until it rejoins under a new key. */
   restored: boolean
   slowDisk: boolean

@@ -1,5 +1,8 @@
 /** Plays one scenario with the production rules and driver, and reports the outcome. */
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
+import { bytesToHex } from '../../proto/basics/bytes.js'
+import { manifestSlotId } from '../../proto/members/manifest.js'
+import { checkManifestApproval, scheduleBackupThefts } from './backup-thief.js'
 import { createNodes } from './create-nodes.js'
 import { createDoubleVoteChecker } from './double-vote-checker.js'
 import { findUnfinishedWork } from './final-state.js'
@@ -66,7 +69,10 @@ export function playScenario(
     onDecided(slot, round, epoch) {
       traceLine(() => `slot ${slot.slice(0, 6)} is decided in round ${epoch}/${round}`)
       tally.decided(round)
-      rounds.decided(slot, { epoch, round })
+      const isManifest = slot === bytesToHex(manifestSlotId(federationId, epoch + 1))
+      if (isManifest) checkManifestApproval(world, slot, epoch)
+      // A manifest that waits for operators has no limit on its rounds. It must still be decided in time.
+      if (!isManifest || scenario.approvals === undefined) rounds.decided(slot, { epoch, round })
     },
     onEpoch(manifest) {
       tally.epoch()
@@ -100,6 +106,7 @@ export function playScenario(
     const population = createNodes({ stage: world, nodes, genesis, witness, planted })
     for (const node of nodes) time.after(node.index, () => population.start(node))
     scheduleEvents({ stage: world, ...population, onHealed: () => rounds.healed(nodes) })
+    scheduleBackupThefts(world)
     const owners = scenario.owners.map((plan) => startOwner(world, plan))
     const actors = [...owners, startOperators(world)]
     time.runUntil(scenario.healedAtMs + watchMs)
