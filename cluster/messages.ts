@@ -9,6 +9,7 @@ import type { Evidence } from '../proto/decisions/evidence.js'
 import type { ProposalOffer } from '../proto/decisions/proposal.js'
 import type { RoundId } from '../proto/decisions/rounds.js'
 import type { ProvenVote, VoteBatch, VoteProof } from '../proto/decisions/votes.js'
+import type { ApprovalNotice } from '../proto/members/approval-notice.js'
 import type { CertifiedManifest } from '../proto/members/manifest.js'
 import type { NymNodeList } from '../proto/members/nym-node-list.js'
 import type { Presence } from '../proto/members/presence.js'
@@ -80,6 +81,8 @@ export type PeerMessage =
   | { readonly kind: 'quality'; readonly report: QualityReport }
   /** The Nym nodes that a member lists for the federation's own mixnet. The node handles them, not the driver. */
   | { readonly kind: 'nym-nodes'; readonly list: NymNodeList }
+  /** A member's notice that its operator has approved a proposal. The node handles it, not the driver. */
+  | { readonly kind: 'approval-notice'; readonly notice: ApprovalNotice }
   | EpochStatusMessage
   /** Requests a claim by slot and id. The answer is the claim, or the slot's certificate. */
   | { readonly kind: 'want-claim'; readonly slot: Uint8Array; readonly value: Uint8Array }

@@ -26,6 +26,7 @@ import { createNextVotingKey } from './keys/next-voting-key.js'
 import { nodeSignatures } from './keys/signatures.js'
 import type { Loggers } from './loggers.js'
 import { createLiveFederation, ownMemberEntry } from './membership/federation.js'
+import { ProposalExchange } from './membership/proposal-exchange.js'
 import { createMessageService } from './messages/message-service.js'
 import { ReplyRoutes } from './mixnet/reply-routes.js'
 import { endUnlistedSessions } from './mixnet/session-expiry.js'
@@ -170,7 +171,26 @@ function buildConsensus(
     hasOtherMembers: () => federation.current.members.length > 1,
     askStoredTimes: (slot) => driver.askStoredTimes(slot),
   })
-  return { federation, driver, late, nextVotingKey, verification, epochReport, presences, ages }
+  const proposals = new ProposalExchange({
+    federation,
+    driver,
+    timers,
+    clock,
+    approvals: data.approvals,
+    overlay: late,
+    signatures: nodeSignatures,
+  })
+  return {
+    federation,
+    driver,
+    late,
+    nextVotingKey,
+    verification,
+    epochReport,
+    presences,
+    ages,
+    proposals,
+  }
 }
 
 type ConsensusServices = ReturnType<typeof buildConsensus>

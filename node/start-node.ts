@@ -205,6 +205,7 @@ function registerShutdownSteps(deps: NodeDeps, shutdown: ShutdownSequence): void
   const { quality, ownMixnet } = deps
   shutdown.add(() => ownMixnet.stop())
   shutdown.add(() => quality.stop())
+  shutdown.add(() => deps.proposals.stop())
   shutdown.add(() => epochReport.stop())
   shutdown.add(() => messages.close())
   shutdown.add(() => shelf.close())
@@ -302,7 +303,7 @@ interface InspectionContext {
 function buildOperatorHandlers(
   deps: NodeDeps,
   paths: DataPaths,
-  { nodeSeed, store: names, approvals }: NodeStores,
+  { nodeSeed, store: names }: NodeStores,
   { looked, status, steppedClock }: InspectionContext,
 ) {
   const { federation, late } = deps
@@ -320,22 +321,19 @@ function buildOperatorHandlers(
         lifecycle.mixnetAddress || lastMixnetAddress(paths),
       ),
     snapshot: () => streamSnapshot(paths),
-    membership: createMembership(deps, approvals),
+    membership: createMembership(deps),
     faults: steppedClock && { ...deps, clock, overlay: late, steppedClock },
   })
 }
 
-function createMembership(
-  deps: NodeDeps,
-  approvals: NodeStores['approvals'],
-): MembershipChangeService {
+function createMembership(deps: NodeDeps): MembershipChangeService {
   const { federation, driver, timers, presence, presences, late } = deps
   return new MembershipChangeService({
     federation,
     driver,
     timers,
     presence,
-    approvals,
+    proposals: deps.proposals,
     signatures: nodeSignatures,
     presenceOf: (nodeKey) => presences.of(nodeKey)?.presence,
     nodeKeys: () => federation.current.members.map((member) => member.nodeKey),
@@ -355,9 +353,10 @@ async function connectToPeers(
     rings,
     quality,
     ownMixnet,
+    proposals,
   }: Pick<
     NodeDeps,
-    'driver' | 'presences' | 'late' | 'messages' | 'rings' | 'quality' | 'ownMixnet'
+    'driver' | 'presences' | 'late' | 'messages' | 'rings' | 'quality' | 'ownMixnet' | 'proposals'
   >,
   heartbeat: PresenceHeartbeat,
 ): Promise<void> {
@@ -375,6 +374,7 @@ async function connectToPeers(
     rings,
     quality: quality.table,
     ownMixnet,
+    proposals,
     federationId: federation.id,
     log: loggers.peers,
   })

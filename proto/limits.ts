@@ -83,6 +83,9 @@ export const invitationNodeBytes = 6
 export const invitationsPerMonthMax = 3
 /** Fits the larger kind of claim: a manifest with the approvals of 64 members. */
 export const claimBytesMax = 73_728
+/** Fits content of the size of a claim. */
+export const approvalNoticeBytesMax = 73_856
+export const signedApprovalNoticeBytesMax = 73_984
 /** Fits a proposal with its claim and the prevotes of its valid round. */
 export const proposalBytesMax = 98_304
 export const epochCloseBytesMax = 256

@@ -210,6 +210,7 @@ export class Libp2pOverlay implements OpenOverlay {
 
   send(to: NodeId, message: PeerMessage): void {
     if (message.kind === 'voucher' && !this.#isSubscribed('vouchers', to)) return
+    if (message.kind === 'approval-notice' && !this.#isSubscribed('proposals', to)) return
     if (message.kind === 'want-cover') {
       this.#table.get(to)?.joiner.ask(message.epoch, message.member)
     }

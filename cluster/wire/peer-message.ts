@@ -38,6 +38,7 @@ import {
   votesMax,
   wantedSlotsMax,
 } from '../../proto/limits.js'
+import { decodeApprovalNotice, encodeApprovalNotice } from '../../proto/members/approval-notice.js'
 import { decodeCertifiedManifest, encodeCertifiedManifest } from '../../proto/members/manifest.js'
 import { decodeNymNodeList, encodeNymNodeList } from '../../proto/members/nym-node-list.js'
 import { decodePresence, encodePresence } from '../../proto/members/presence.js'
@@ -108,6 +109,8 @@ function toWire(message: WireMessage): wire.PeerMessage.$Properties {
       return { nymNodes: encodeNymNodeList(message.list) }
     case 'voucher':
       return { voucher: encodeVoucher(message.voucher) }
+    case 'approval-notice':
+      return { approvalNotice: encodeApprovalNotice(message.notice) }
     case 'standing':
       return { standing: { epoch: message.epoch, settled: message.settled } }
     case 'want-claim':
@@ -203,6 +206,10 @@ const readers: Record<Body, (one: wire.PeerMessage) => WireMessage> = {
   voucher: ({ voucher }) => ({
     kind: 'voucher',
     voucher: decodeVoucher(expectBodyPresent(voucher)),
+  }),
+  approvalNotice: ({ approvalNotice }) => ({
+    kind: 'approval-notice',
+    notice: decodeApprovalNotice(expectBodyPresent(approvalNotice)),
   }),
   standing({ standing }) {
     const { epoch, settled } = expectPresent(standing, 'Standing')

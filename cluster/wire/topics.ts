@@ -20,6 +20,7 @@ export const topics = [
   'quality',
   'nym-nodes',
   'vouchers',
+  'proposals',
 ] as const
 
 /**
@@ -40,6 +41,7 @@ const topicOfKind: Readonly<Record<PeerMessage['kind'], Topic | undefined>> = {
   quality: 'quality',
   'nym-nodes': 'nym-nodes',
   voucher: 'vouchers',
+  'approval-notice': 'proposals',
   standing: undefined,
   'want-claim': undefined,
   'want-certificate': undefined,

@@ -310,9 +310,17 @@ function addMembershipCommands(parser: Argv, { terminal, choose, onFile }: Comma
       },
     )
     .command(
+      'proposals',
+      'Show the proposed changes to the members, and who has approved them',
+      commandBuilderWithOptions([]),
+      choose(async (cliOptions, json) =>
+        (await membership()).printOpenProposals(cliOptions, json, terminal),
+      ),
+    )
+    .command(
       'approve <file>',
-      'Approve a proposal, or the genesis of a new federation',
-      commandBuilderWithFileArgument(['passphrase-file']),
+      'Approve a proposal, given by its id or its file, or the genesis of a new federation',
+      commandBuilderWithFileArgument(['passphrase-file', 'out']),
       onFile(
         (file) => async (cliOptions, json) =>
           (await membership()).approveProposalOrGenesis(cliOptions, file, json, terminal),

@@ -1,4 +1,4 @@
-/** The membership commands: `card`, `propose`, `approve`, `join` and `manifest`. See docs/protocol/epochs.md. */
+/** The membership commands: `card`, `propose`, `proposals`, `approve`, `join` and `manifest`. See docs/protocol/epochs.md. */
 import { existsSync } from 'node:fs'
 import { quoteForShell } from '../../client/platform/command-line/shell-commands.js'
 import { dataPaths } from '../keys/data-directory.js'
@@ -15,6 +15,7 @@ import {
 } from '../membership/genesis-file.js'
 import { MembershipError } from '../membership/members-count.js'
 import type { MembershipAnswer } from '../membership/membership.js'
+import type { ProposalSummary } from '../membership/proposal-summary.js'
 import { askOperatorJson } from '../operator/client.js'
 import {
   askRunningNode,
@@ -93,13 +94,48 @@ function parsePolicyOptions(cliOptions: CliOptions): object {
   throw new UsageError('Missing policy change. Use --names, --admission-bits or --quarantine-days.')
 }
 
-/** Adds this node's approval to a proposal, or to the genesis of a federation that is being founded. */
+export async function printOpenProposals(
+  cliOptions: CliOptions,
+  json: boolean,
+  terminal: Terminal,
+): Promise<ExitCode> {
+  const answer = await askRunningNode(requireInitialisedDataPaths(cliOptions), 'proposals')
+  const proposals = answer.proposals as readonly ProposalSummary[]
+  if (json) terminal.data(JSON.stringify({ proposals }))
+  else if (proposals.length === 0) terminal.notice('There are no open proposals.')
+  else {
+    terminal.data(proposals.map(formatProposal).join('\n\n'))
+    if (proposals.some(({ isApprovedHere }) => !isApprovedHere)) {
+      terminal.notice(`To approve one: rookery-node approve ID ${formatDataOption(cliOptions)}`)
+    }
+  }
+  return exitCodes.done
+}
+
+function formatProposal(proposal: ProposalSummary): string {
+  const { id, changes, approvedBy, needed, isApprovedHere, expiresAtMs, notes } = proposal
+  const approvers = approvedBy.map((nodeKey) => nodeKey.slice(0, 8)).join(', ')
+  const lines = [
+    ...changes,
+    `${approvedBy.length} of ${needed} approvals: ${approvers}. You have ${isApprovedHere ? '' : 'not '}approved it.`,
+    `It expires on ${new Date(expiresAtMs).toISOString().slice(0, 10)}.`,
+    ...notes.map((note) => `note: ${note}`),
+  ]
+  return [id, ...lines.map((line) => `  ${line}`)].join('\n')
+}
+
+/**
+ * Adds this node's approval to a proposal, or to the genesis of a federation that is being founded.
+ * @param file The path of a file, or the id of a proposal.
+ */
 export async function approveProposalOrGenesis(
   cliOptions: CliOptions,
   file: string,
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
+  if (/^[0-9a-f]{32}$/.test(file) && !existsSync(file))
+    return approveById(cliOptions, file, json, terminal)
   const parsed = readJsonFile(file)
   if (parsed.rookery === 'genesis') return approveGenesisFile(cliOptions, file, json, terminal)
   const paths = requireInitialisedDataPaths(cliOptions)
@@ -108,32 +144,49 @@ export async function approveProposalOrGenesis(
   return reportProposalOutcome(answer, file, json, terminal)
 }
 
+/** Approves an open proposal. With `--out`, also writes its file, which members of earlier versions need. */
+async function approveById(
+  cliOptions: CliOptions,
+  id: string,
+  json: boolean,
+  terminal: Terminal,
+): Promise<ExitCode> {
+  const paths = requireInitialisedDataPaths(cliOptions)
+  const out = newOutputPath(cliOptions)
+  const answer = (await askRunningNode(paths, 'approve', { id })) as unknown as MembershipAnswer
+  return reportProposalOutcome(answer, out, json, terminal)
+}
+
+/** @param file The file to write while the proposal is open, if any. */
 function reportProposalOutcome(
   answer: MembershipAnswer,
-  file: string,
+  file: string | undefined,
   json: boolean,
   terminal: Terminal,
 ): ExitCode {
-  const { proposal, outcome, epoch, approvals, needed, notes } = answer
-  if (proposal !== undefined) {
+  const { id, proposal, outcome, epoch, approvals, needed, notes } = answer
+  if (proposal !== undefined && file !== undefined) {
     writeDurably(file, `${JSON.stringify(proposal, undefined, 2)}\n`, { replace: true })
   }
   const written = proposal === undefined ? {} : { file }
-  if (json) terminal.data(JSON.stringify({ ...written, outcome, epoch, approvals, needed, notes }))
+  if (json)
+    terminal.data(JSON.stringify({ ...written, id, outcome, epoch, approvals, needed, notes }))
   for (const note of notes) terminal.notice(`note: ${note}`)
   if (json) return exitCodes.done
   if (outcome === 'decided') terminal.data(`The change is in effect (epoch ${epoch}).`)
-  else terminal.data(file)
+  else terminal.data(file ?? id)
+  const command = `rookery-node approve ${file === undefined ? id : quoteForShell(file)}`
   if (outcome === 'undecided') {
     terminal.notice(
       `Enough approvals, but the change is not in effect yet; to check, run: rookery-node status. It needs ${needed} ` +
         'running members that can vote and whose operators have approved it. An operator who has not approved it, or ' +
-        `did so before upgrading the node, runs: rookery-node approve ${quoteForShell(file)}`,
+        `did so before upgrading the node, runs: ${command}`,
     )
   } else if (outcome === 'incomplete') {
-    terminal.notice(
-      `${approvals} of ${needed} approvals. Next operator: rookery-node approve ${quoteForShell(file)}`,
-    )
+    terminal.notice(`${approvals} of ${needed} approvals. Next operator: ${command}`)
+    // A node that still runs an earlier version answers without an id.
+    if (file !== undefined && id !== undefined)
+      terminal.notice(`Or, without the file: rookery-node approve ${id}`)
   }
   return exitCodes.done
 }

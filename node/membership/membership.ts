@@ -1,24 +1,22 @@
 /**
- * Handles the operator's membership requests on a running node: `card`, `propose` and `approve`. See
+ * Handles the operator's membership requests on a running node: `card`, `propose`, `proposals` and `approve`. See
  * docs/protocol/epochs.md.
  */
 import type { ClaimOutcome, Driver, Timers } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { decodeManifest, signManifestApproval } from '../../proto/members/manifest.js'
+import {
+  decodeManifest,
+  manifestAtEpoch,
+  signManifestApproval,
+} from '../../proto/members/manifest.js'
 import { verifyClaimSignatures } from '../../proto/names/claim.js'
 import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import { membershipDecisionTimeoutMs } from '../settings.js'
 import { memberCardToJson } from './card.js'
 import { MembershipError } from './members-count.js'
 import { buildNextManifest } from './next-manifest.js'
-import type { OperatorApprovals } from './operator-approvals.js'
-import {
-  assertMembersReachable,
-  assertMembersSupportVouchers,
-  assertProposalApplies,
-  type CheckDeps,
-  checkVotingKeys,
-} from './proposal-checks.js'
+import { assertMembersReachable, type CheckDeps, checkProposal } from './proposal-checks.js'
+import type { ProposalExchange } from './proposal-exchange.js'
 import {
   epochOfProposal,
   isSameManifest,
@@ -27,11 +25,12 @@ import {
   proposalToJson,
   withApproval,
 } from './proposal-file.js'
+import { type ProposalSummary, proposalIdOf, summariseProposal } from './proposal-summary.js'
 import { parseMembershipChange } from './requested-change.js'
 
 export interface MembershipDeps extends CheckDeps {
   readonly driver: Pick<Driver, 'submit' | 'chain' | 'status'>
-  readonly approvals: OperatorApprovals
+  readonly proposals: ProposalExchange
   readonly timers: Pick<Timers, 'after'>
   readonly signatures: SignatureVerifier
   /** Returns the node keys that the operator may abbreviate by a prefix. */
@@ -39,6 +38,8 @@ export interface MembershipDeps extends CheckDeps {
 }
 
 export interface MembershipAnswer {
+  /** The id by which other operators can approve the proposal. */
+  readonly id: string
   readonly epoch: number
   /** The proposal to pass to the next operator. Undefined once it is decided. */
   readonly proposal: object | undefined
@@ -84,33 +85,59 @@ export class MembershipChangeService {
     return await this.#approveAndSubmit({ manifest, approvals: [] }, notes)
   }
 
+  /** Returns the open proposals of the current epoch. */
+  listProposals(): ProposalSummary[] {
+    const { proposals } = this.#deps
+    return proposals
+      .list()
+      .map((one) =>
+        summariseProposal(one, { isApprovedHere: proposals.isApprovedHere(one) }, this.#deps),
+      )
+  }
+
   /**
-   * Checks and approves another member's proposal. A node that is not a member can only submit one that has enough
-   * approvals.
+   * Checks and approves a proposal, given by its `id` or as the content of its file (`proposal`). A node that is not a
+   * member can only submit one that has enough approvals.
    * @throws MembershipError
    */
   async approve(args: RequestArguments): Promise<MembershipAnswer> {
     const { chain } = this.#deps.driver
     const { current } = this.#deps.federation
-    const epoch = epochOfProposal(args.proposal)
-    const before = chain[epoch - 1]?.manifest
-    if (before === undefined) {
-      throw new MembershipError(
-        `The proposal is for epoch ${epoch}, but this node is still in epoch ${current.epoch}. Try again when it has caught up.`,
-      )
-    }
-    const proposal = parseAndVerifyProposal(args.proposal, before, this.#deps.signatures)
+    const proposal =
+      args.id === undefined ? this.#parseProposalFile(args.proposal) : this.#findProposal(args.id)
+    const { epoch } = proposal.manifest
     if (epoch <= current.epoch) {
       if (!isSameManifest(proposal.manifest, chain[epoch]?.manifest)) throw supersededError(epoch)
       const approvals = proposal.approvals.length
-      const summary = { epoch, approvals, needed: before.quorum, notes: [] }
+      const needed = manifestAtEpoch(chain, epoch - 1).quorum
+      const summary = { id: proposalIdOf(proposal.manifest), epoch, approvals, needed, notes: [] }
       return { ...summary, proposal: undefined, outcome: 'decided' }
     }
-    assertProposalApplies(proposal.manifest, this.#deps)
-    assertMembersSupportVouchers(proposal.manifest, this.#deps)
-    const notes = checkVotingKeys(proposal.manifest, this.#deps)
+    const notes = checkProposal(proposal.manifest, this.#deps)
     if (proposal.approvals.length < current.quorum) this.#assertMember()
     return await this.#approveAndSubmit(proposal, notes)
+  }
+
+  #parseProposalFile(parsed: unknown): ManifestProposal {
+    const { driver, federation, signatures } = this.#deps
+    const epoch = epochOfProposal(parsed)
+    const before = driver.chain[epoch - 1]?.manifest
+    if (before !== undefined) return parseAndVerifyProposal(parsed, before, signatures)
+    throw new MembershipError(
+      `The proposal is for epoch ${epoch}, but this node is still in epoch ${federation.current.epoch}. Try again when it has caught up.`,
+    )
+  }
+
+  /** Returns the open or already decided proposal that has this id. */
+  #findProposal(id: unknown): ManifestProposal {
+    const { proposals, driver } = this.#deps
+    const found = [...proposals.list(), ...driver.chain.slice(1)].find(
+      ({ manifest }) => proposalIdOf(manifest) === id,
+    )
+    if (found !== undefined) return found
+    throw new MembershipError(
+      'No open proposal has this id. It may have expired or not arrived yet, or another change was made first. To list them: rookery-node proposals',
+    )
   }
 
   /** This node's index among the members, or undefined if it is not a member. */
@@ -125,13 +152,20 @@ export class MembershipChangeService {
     throw new MembershipError('This node is not a member and cannot approve changes.')
   }
 
-  /** Records the operator's approval, adds this member's signature, and submits the proposal if it has enough. */
+  /**
+   * Records the operator's approval, adds this member's signature and those that other members have sent, and submits
+   * the proposal if it has enough.
+   */
   async #approveAndSubmit(
     given: ManifestProposal,
     notes: readonly string[],
   ): Promise<MembershipAnswer> {
-    const proposal = this.#withOwnApproval(given)
-    this.#deps.approvals.add(proposal.manifest)
+    const { proposals } = this.#deps
+    const { manifest } = given
+    const known = proposals.list().find((one) => isSameManifest(one.manifest, manifest))
+    const approvals = given.approvals.reduce(withApproval, known?.approvals ?? [])
+    const proposal = this.#withOwnApproval({ manifest, approvals })
+    proposals.recordApproval(proposal)
     return await this.#submitIfApproved(proposal, [...notes, ...this.#notesOnOwnVote()])
   }
 
@@ -164,7 +198,13 @@ export class MembershipChangeService {
     const { current } = this.#deps.federation
     const { epoch } = proposal.manifest
     const approvals = proposal.approvals.length
-    const summary = { epoch, approvals, needed: current.quorum, notes }
+    const summary = {
+      id: proposalIdOf(proposal.manifest),
+      epoch,
+      approvals,
+      needed: current.quorum,
+      notes,
+    }
     if (approvals < current.quorum) {
       return { ...summary, proposal: proposalToJson(proposal, current), outcome: 'incomplete' }
     }

@@ -17,11 +17,22 @@ export interface CheckDeps {
 }
 
 /**
+ * Runs all checks that precede the approval of another member's proposal.
+ * @returns A note for each voting key that could not be checked.
+ * @throws MembershipError
+ */
+export function checkProposal(manifest: Manifest, deps: CheckDeps): string[] {
+  assertProposalApplies(manifest, deps)
+  assertMembersSupportVouchers(manifest, deps)
+  return checkVotingKeys(manifest, deps)
+}
+
+/**
  * Checks that a proposal follows this federation's current manifest, has a valid number of members, and lists no wrong
  * voting key for this node.
  * @throws MembershipError
  */
-export function assertProposalApplies(
+function assertProposalApplies(
   manifest: Manifest,
   { federation, presence }: Pick<CheckDeps, 'federation' | 'presence'>,
 ): void {
@@ -53,7 +64,7 @@ export function assertProposalApplies(
  * @returns A note for each key that could not be checked.
  * @throws MembershipError
  */
-export function checkVotingKeys(
+function checkVotingKeys(
   { members, epoch }: Manifest,
   { federation, presenceOf }: Pick<CheckDeps, 'federation' | 'presenceOf'>,
 ): string[] {
@@ -74,7 +85,7 @@ export function checkVotingKeys(
  * Refuses a policy of names by invitation if a member's presence shows a version that does not support it.
  * @throws MembershipError
  */
-export function assertMembersSupportVouchers(
+function assertMembersSupportVouchers(
   { members, policy }: Manifest,
   { presenceOf }: Pick<CheckDeps, 'presenceOf'>,
 ): void {

@@ -15,6 +15,7 @@ import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import type { Manifest, ManifestChain } from '../../proto/members/manifest.js'
 import type { Presence } from '../../proto/members/presence.js'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
+import type { ProposalExchange } from '../membership/proposal-exchange.js'
 import type { MixnetService } from '../nym-api/mixnet-service.js'
 import type { QualityTable, Verdict } from '../quality/quality-table.js'
 import type { Relay } from '../relay/relay.js'
@@ -123,6 +124,7 @@ export interface PeeringDeps {
   readonly presences: PresenceTable
   readonly quality: Pick<QualityTable, 'take'>
   readonly ownMixnet: Pick<MixnetService, 'take' | 'connected'>
+  readonly proposals: Pick<ProposalExchange, 'receive' | 'connected'>
   readonly heartbeat: Pick<PresenceHeartbeat, 'greet'>
   readonly relay: Pick<Relay, 'takeFromNode' | 'connected'>
   /** Handles other nodes' requests to send a push notification for a push token. */
@@ -154,6 +156,8 @@ export async function openOverlayWithHandlers(deps: PeeringDeps): Promise<void> 
       if (message.kind === 'presence') return handlePresence(deps, from, message.presence)
       if (message.kind === 'quality') return verdictOf(deps.quality.take(message.report))
       if (message.kind === 'nym-nodes') return verdictOf(deps.ownMixnet.take(message.list))
+      if (message.kind === 'approval-notice')
+        return verdictOf(deps.proposals.receive(message.notice))
       return driver.receive(from, message)
     },
     connected: handlePeerConnected,
@@ -173,6 +177,7 @@ export async function openOverlayWithHandlers(deps: PeeringDeps): Promise<void> 
     driver.connected(peer)
     relay.connected(peer)
     deps.ownMixnet.connected()
+    deps.proposals.connected(peer)
   }
 }
 

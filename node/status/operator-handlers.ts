@@ -66,6 +66,7 @@ export function createOperatorHandlers(
     ],
     ['card', json(() => membership.card())],
     ['propose', json((args) => membership.propose(args))],
+    ['proposals', json(() => ({ proposals: membership.listProposals() }))],
     ['approve', json((args) => membership.approve(args))],
     ...createFaultHandlers(deps),
   ])

@@ -376,7 +376,11 @@ function votingKeysHexOf(manifest: Manifest): string[] {
   return manifest.members.flatMap(({ votingKey }) => (votingKey ? [bytesToHex(votingKey)] : []))
 }
 
-function expectEnoughValidApprovals(
+/**
+ * Verifies that a manifest has at least `count` approvals by the members of `approvers`, and that all are valid.
+ * @throws RefusedError `bad-signature`, `malformed`
+ */
+export function expectEnoughValidApprovals(
   one: ApprovedManifest,
   approvers: Manifest,
   count: number,

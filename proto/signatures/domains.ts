@@ -17,6 +17,7 @@ const domains = [
   'vote-batch',
   'proposal',
   'manifest', // the approvals and the id of a manifest
+  'approval-notice', // a member's notice that its operator has approved a proposal
   'closing',
   'certified-leaf', // a certified slot in an epoch close, whose wire name is `closing`
   'lock', // the hash of one lock

@@ -6,6 +6,11 @@ import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
 import { signEpochClose, summariseCloseContent } from '../../proto/decisions/epoch-close.js'
 import { signProposal } from '../../proto/decisions/proposal.js'
 import type { ProvenVote } from '../../proto/decisions/votes.js'
+import {
+  encodeProposedManifest,
+  manifestProposalKind,
+  signApprovalNotice,
+} from '../../proto/members/approval-notice.js'
 import { signNymNodeList } from '../../proto/members/nym-node-list.js'
 import { signQualityReport } from '../../proto/members/quality-report.js'
 import { type Certificate, encodeCertificate } from '../../proto/names/certificate.js'
@@ -73,6 +78,17 @@ const nymNodeList = signNymNodeList(
   },
   first.node,
 )
+const notice = signApprovalNotice(
+  {
+    federationId,
+    epoch: 0,
+    nodeKey: first.node.publicKey,
+    approvedAtMs: testTimeMs,
+    kind: manifestProposalKind,
+    content: encodeProposedManifest(next),
+  },
+  first.node,
+)
 const prefix = bytesToHex(slot).slice(0, 3)
 
 export const messages: Record<string, WireMessage> = {
@@ -100,6 +116,7 @@ export const messages: Record<string, WireMessage> = {
   quality: { kind: 'quality', report },
   voucher: { kind: 'voucher', voucher },
   'nym-nodes': { kind: 'nym-nodes', list: nymNodeList },
+  'approval-notice': { kind: 'approval-notice', notice },
   standing: { kind: 'standing', epoch: 0, settled: false },
   'standing of a later epoch': { kind: 'standing', epoch: 7, settled: true },
   'want-claim': { kind: 'want-claim', slot, value },

@@ -2,6 +2,7 @@
 import { join } from 'node:path'
 import type { Test } from 'tap'
 import { dataPaths } from '../../node/keys/data-directory.js'
+import type { ProposalSummary } from '../../node/membership/proposal-summary.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import type { NodeStatus } from '../../node/status/status.js'
 import { matches } from '../support/matches.js'
@@ -50,7 +51,14 @@ export async function changePolicyAcrossVersions(
     exitCode: 0,
     stderr: /2 of 3 approvals/,
   })
-  matches(t, await run(currentVersion, third, 'approve', file), { exitCode: 0 })
+  // The notice of the second member carries the approval of the older one, which has sent none.
+  let open: readonly ProposalSummary[] = []
+  await until(async () => {
+    open = JSON.parse((await run(currentVersion, third, 'proposals', '--json')).stdout).proposals
+    return open.length > 0
+  })
+  t.equal(open[0]?.approvedBy.length, 2)
+  matches(t, await run(currentVersion, third, 'approve', open[0]?.id ?? ''), { exitCode: 0 })
   await until(async () => {
     const statuses = await Promise.all(federation.nodes.map(statusOf))
     return statuses.every(({ epoch, voting }) => epoch === 1 && voting === true)

@@ -61,6 +61,8 @@ export function describeMessage(message: PeerMessage): string {
       return `quality report of ${shortId(message.report.nodeKey)}`
     case 'nym-nodes':
       return `nym-nodes named by ${shortId(message.list.nodeKey)}`
+    case 'approval-notice':
+      return `approval notice of ${shortId(message.notice.nodeKey)}`
     case 'voucher': {
       const { nodeKey, number, registrationId } = message.voucher
       return `voucher ${number} of ${shortId(nodeKey)} for ${shortId(registrationId)}`
