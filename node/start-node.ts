@@ -129,6 +129,7 @@ async function buildAndStartServices(
   // inspected.
   shutdown.add(await listenOnOperatorSocket(operator))
   const http = await startHttpServerIfConfigured(options, parts, {
+    proposals: () => createMembership(parts).listProposals(),
     looked,
     status: () => runOrStopNodeOnFault(status),
   })

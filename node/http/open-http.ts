@@ -14,6 +14,7 @@ interface HttpOptions extends Pick<ServiceOptions, 'loggers' | 'clock'> {
 interface StatusSources {
   readonly looked: StatusDeps
   readonly status: () => NodeStatus
+  readonly proposals: HttpDataSource['proposals']
 }
 
 /**
@@ -23,7 +24,7 @@ interface StatusSources {
 export async function startHttpServerIfConfigured(
   { http: choice, loggers, clock }: HttpOptions,
   { driver, federation, wayBack, quality, ownMixnet }: NodeDeps,
-  { looked, status }: StatusSources,
+  { looked, status, proposals }: StatusSources,
 ): Promise<HttpServer | undefined> {
   if (choice === undefined) return undefined
   // Import the server lazily, because most nodes need none of its dependencies.
@@ -33,6 +34,7 @@ export async function startHttpServerIfConfigured(
     health: () => checkNodeHealth(looked),
     manifest: () => federation.current,
     contests: (countMax) => driver.contestedNames(countMax),
+    proposals,
     packets: () => wayBack.packets(clock()),
     ways: () => quality.table.ways,
     look: (name) => driver.lookUpName(name),

@@ -2,6 +2,7 @@
 import type { NameContest, NameLookupResult } from '../../cluster/ports.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Manifest } from '../../proto/members/manifest.js'
+import type { ProposalSummary } from '../membership/proposal-summary.js'
 import type { MixnetAnswer } from '../nym-api/mixnet-command.js'
 import { type MeasuredPath, qualityOfNodes } from '../quality/quality-table.js'
 import type { Health } from '../status/health.js'
@@ -19,6 +20,7 @@ export interface HttpDataSource {
   /** Returns the newest manifest. */
   readonly manifest: () => Manifest
   readonly contests: (countMax: number) => readonly NameContest[]
+  readonly proposals: () => readonly ProposalSummary[]
   /** Returns the number of packets sent to and received from the mixnet in the last second. */
   readonly packets: () => { readonly sent: number; readonly received: number }
   /** Returns the measured quality of the mixnet paths between members. */

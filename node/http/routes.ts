@@ -87,6 +87,7 @@ export function addRoutes(app: FastifyInstance, { facts, figures, choice }: Rout
   addGetRoute('/api/contests', schemas.Contests, () => ({
     contests: facts.contests(listedContestsMax),
   }))
+  addGetRoute('/api/proposals', schemas.Proposals, () => ({ proposals: facts.proposals() }))
   addGetRoute('/api/history', schemas.History, figures.history)
   addMetricsRoute(app, facts)
   addLiveFigures(app, figures)

@@ -228,6 +228,23 @@ export const Contests = registerNamedObjectSchema(
   },
 )
 
+const Proposal = Type.Object({
+  id: text('The id for rookery-node approve'),
+  epoch: count('The epoch that the change would begin'),
+  changes: Type.Array(Type.String(), { description: 'What changes, in words' }),
+  approvedBy: Type.Array(key('Node key that has signed the proposal')),
+  needed: count('Number of approvals that are needed'),
+  isApprovedHere: bool("Whether this node's operator has approved it"),
+  expiresAtMs: count('When it expires, in milliseconds since 1970'),
+  notes: Type.Array(Type.String(), { description: 'Warnings to read before approving' }),
+})
+
+export const Proposals = registerNamedObjectSchema(
+  'Proposals',
+  'Proposed changes to the members or the policy',
+  { proposals: Type.Array(Proposal) },
+)
+
 const figures = {
   atMs: count('Milliseconds since 1970'),
   names: count('As in Counts'),

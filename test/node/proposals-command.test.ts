@@ -116,3 +116,17 @@ t.test(
     t.match(summary?.notes.at(-1), /has no record of your approval/)
   },
 )
+
+t.test('the HTTP API lists the same proposals as the command', async (t) => {
+  const cluster = foundTestNodeCluster(t, 3)
+  const [first, second] = await startMembers(cluster)
+  if (!first || !second) throw new RangeError('three nodes')
+  await ask(first, 'propose', { change: 'renew' })
+  await second.close()
+  const node = await cluster.start(second.paths.directory, {
+    http: { host: '127.0.0.1', port: 0, lookups: false },
+  })
+  await until(async () => (await proposalsAt(node))[0]?.notes.length === 0, 'all keys are checked')
+  const served = await (await fetch(`${node.http}api/proposals`)).json()
+  t.strictSame(served, JSON.parse((await run(node, 'proposals', '--json')).stdout))
+})

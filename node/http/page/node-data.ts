@@ -7,6 +7,7 @@ export type Status = ResponseOf<typeof schemas.Status>
 export type MixnetWay = ResponseOf<typeof schemas.MixnetWay>
 export type Presence = ResponseOf<typeof schemas.Presence>
 export type Contests = ResponseOf<typeof schemas.Contests>
+export type Proposals = ResponseOf<typeof schemas.Proposals>
 export type Quality = ResponseOf<typeof schemas.Quality>
 export type MixNodes = ResponseOf<typeof schemas.MixNodes>
 export type Figures = ResponseOf<typeof schemas.Figures>
@@ -16,6 +17,7 @@ export const status = signal<Status | undefined>(undefined)
 export const mixnet = signal<MixnetWay | undefined>(undefined)
 export const presence = signal<Presence | undefined>(undefined)
 export const contests = signal<Contests | undefined>(undefined)
+export const proposals = signal<Proposals | undefined>(undefined)
 export const quality = signal<Quality | undefined>(undefined)
 export const mixNodes = signal<MixNodes | undefined>(undefined)
 /** The samples of the last hour, oldest first. There is one every ten seconds, plus the latest live sample. */
@@ -46,6 +48,7 @@ async function fetchAllDashboardData(): Promise<void> {
       fetchJsonIntoSignal('mixnet', mixnet),
       fetchJsonIntoSignal('presence', presence),
       fetchJsonIntoSignal('contests', contests),
+      fetchJsonIntoSignal('proposals', proposals),
       fetchJsonIntoSignal('quality', quality),
       fetchJsonIntoSignal('mix-nodes', mixNodes),
     ])

@@ -5,6 +5,7 @@ import { formatTime, shortKey } from './format.js'
 import { MembersSection } from './members.js'
 import { MixNodeTable } from './mix-node-table.js'
 import { LastHourPlots } from './plots.js'
+import { ProposalsSection } from './proposals.js'
 import { QualityMatrix } from './quality-matrix.js'
 
 export function Dashboard() {
@@ -49,6 +50,7 @@ export function Dashboard() {
         )}
         <CurrentFigures />
         <MembersSection />
+        <ProposalsSection />
         <ContestedNamesSection />
         <LastHourPlots />
         <QualityMatrix />
