@@ -129,6 +129,7 @@ async function buildAndStartServices(
   // inspected.
   shutdown.add(await listenOnOperatorSocket(operator))
   const http = await startHttpServerIfConfigured(options, parts, {
+    proposals: () => createMembership(parts).listProposals(),
     looked,
     status: () => runOrStopNodeOnFault(status),
   })
@@ -205,6 +206,7 @@ function registerShutdownSteps(deps: NodeDeps, shutdown: ShutdownSequence): void
   const { quality, ownMixnet } = deps
   shutdown.add(() => ownMixnet.stop())
   shutdown.add(() => quality.stop())
+  shutdown.add(() => deps.proposals.stop())
   shutdown.add(() => epochReport.stop())
   shutdown.add(() => messages.close())
   shutdown.add(() => shelf.close())
@@ -332,6 +334,7 @@ function createMembership(deps: NodeDeps): MembershipChangeService {
     driver,
     timers,
     presence,
+    proposals: deps.proposals,
     signatures: nodeSignatures,
     presenceOf: (nodeKey) => presences.of(nodeKey)?.presence,
     nodeKeys: () => federation.current.members.map((member) => member.nodeKey),
@@ -351,9 +354,10 @@ async function connectToPeers(
     rings,
     quality,
     ownMixnet,
+    proposals,
   }: Pick<
     NodeDeps,
-    'driver' | 'presences' | 'late' | 'messages' | 'rings' | 'quality' | 'ownMixnet'
+    'driver' | 'presences' | 'late' | 'messages' | 'rings' | 'quality' | 'ownMixnet' | 'proposals'
   >,
   heartbeat: PresenceHeartbeat,
 ): Promise<void> {
@@ -371,6 +375,7 @@ async function connectToPeers(
     rings,
     quality: quality.table,
     ownMixnet,
+    proposals,
     federationId: federation.id,
     log: loggers.peers,
   })
