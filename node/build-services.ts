@@ -30,6 +30,7 @@ import { createMessageService } from './messages/message-service.js'
 import { ReplyRoutes } from './mixnet/reply-routes.js'
 import { endUnlistedSessions } from './mixnet/session-expiry.js'
 import { NameAges } from './names/name-ages.js'
+import { type RetirementEraser, startRetirementEraser } from './names/retirement-eraser.js'
 import { MixnetService, type MixnetServiceDeps } from './nym-api/mixnet-service.js'
 import { writeNymNodeLists } from './nym-api/nym-node-lists-file.js'
 import { createNymchatService } from './nymchat/nymchat-service.js'
@@ -111,9 +112,11 @@ export function buildServices(
     messaging.messages.onCertified(certificate)
     messaging.rings.onCertified(certificate)
     runReportingFault(() => invitations.onCertified(certificate), onFault)
+    eraser.onCertified(certificate)
   })
   const invitations = buildInvitationCodeStore(shared, names)
   const messaging = buildMessaging(shared, names)
+  const eraser = buildRetirementEraser(shared, messaging, invitations)
   const polls = buildPollService(shared, names, messaging)
   const requests = buildRequestHandling(
     shared,
@@ -122,7 +125,17 @@ export function buildServices(
     () => ownMixnet.measured,
   )
   const ownMixnet = buildOwnMixnet(shared, names, messaging, () => requests.quality)
-  return { ...names, ...messaging, ...requests, invitations, polls, ownMixnet, timers, wayBack }
+  return {
+    ...names,
+    ...messaging,
+    ...requests,
+    invitations,
+    eraser,
+    polls,
+    ownMixnet,
+    timers,
+    wayBack,
+  }
 }
 
 /** Builds the consensus driver that decides names, and the services that track the other nodes. */
@@ -256,6 +269,28 @@ function buildMessaging(
 }
 
 type MessagingServices = ReturnType<typeof buildMessaging>
+
+function buildRetirementEraser(
+  { options, data, timers, onFault }: SharedContext,
+  { routes, messages, shelf, rings, nymchat }: MessagingServices,
+  invitations: InvitationCodeStore,
+): RetirementEraser {
+  return startRetirementEraser({
+    timers,
+    onFault,
+    names: data.store,
+    sweepMs: options.settings.sweepMs,
+    eraseStoredData(name) {
+      invitations.unlinkRetiredName(() => data.store.registrationIdsOf(name))
+      return Promise.all([shelf.expireFilesOf(name), rings.deleteTokensOf(name)])
+    },
+    endSessions(name) {
+      routes.endSessionsOf(name)
+      nymchat.deleteRouteTo(name)
+    },
+    sweep: () => invitations.sweep(messages.date()),
+  })
+}
 
 /** Builds the service for polls, whose ballots cannot be linked to names. */
 function buildPollService(

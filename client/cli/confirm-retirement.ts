@@ -15,7 +15,7 @@ export async function confirmRetirement(context: CommandContext, name: string): 
   // A process that lends its terminal has already asked for confirmation before it sent the command.
   if (terminal.isLent || !isInteractive) return
   feedback.show(
-    `This gives up '${name}'. You will no longer receive messages for it. You can register it again; others can after a waiting period, usually 30 days.`,
+    `This gives up '${name}'. You will no longer receive messages for it, and nodes delete its waiting messages and files, including those in groups that you created. You can register it again; others can after a waiting period, usually 30 days.`,
   )
   const typed = await promptForLine(context, 'To confirm, type the name: ')
   if (typed !== '' && normalizeName(typed) === name) return

@@ -37,6 +37,8 @@ export interface BlobService {
   state(fileId: Uint8Array): StoredFileState | undefined
   /** Whether files from the name's contacts exceed the part of its quota that is reserved for them. */
   isFullOfContacts(name: string): boolean
+  /** Makes all files for a name unavailable. The next sweep removes them from the disk. */
+  expireFilesOf(name: string): Promise<void>
   counts(): BlobCounts
   /** Stops removing expired files, and resolves when all pending writes have finished. */
   close(): Promise<void>
@@ -89,6 +91,7 @@ export function createBlobService(deps: BlobServiceParts): BlobService {
       return file && { ...file, untilMs: file.untilMs + clock.lead() }
     },
     isFullOfContacts: (name) => blobStore.isFullOfContacts(name),
+    expireFilesOf: (name) => blobStore.expireFilesOf(name),
     counts: () => blobStore.counts(),
     async close() {
       await stopSweeping()

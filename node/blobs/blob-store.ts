@@ -138,6 +138,20 @@ export class BlobStore {
     return true
   }
 
+  /**
+   * Lets all files for a name expire now, including those whose chunks are still queued for writing. The sweep then
+   * removes them.
+   */
+  async expireFilesOf(name: string): Promise<void> {
+    const { database } = this.#deps
+    const owners = Object.values(this.#quotaOwnerKeysOf(name))
+    const hasFiles = withReadFaults(() => owners.some((key) => this.#bytesUsedByOwner(key) > 0))
+    if (!hasFiles && !database.isBusy) return
+    await database.write(() => {
+      for (const key of owners) this.#statements.expireOfOwner.run(key)
+    })
+  }
+
   /** Whether files from the name's contacts exceed the part of its quota that strangers cannot use. */
   isFullOfContacts(name: string): boolean {
     const { bytesPerName, strangersPart } = this.#deps.settings
@@ -328,6 +342,7 @@ function prepareStatements(sql: Database.Database) {
       `INSERT INTO owners (owner_key, bytes) VALUES (?, ?)
        ON CONFLICT (owner_key) DO UPDATE SET bytes = bytes + excluded.bytes`,
     ),
+    expireOfOwner: sql.prepare('UPDATE files SET expires_at_ms = 0 WHERE owner_key = ?'),
     removeOwner: sql.prepare('DELETE FROM owners WHERE owner_key = ? AND bytes <= 0'),
     removePieces: sql.prepare(
       'DELETE FROM pieces WHERE piece IN (SELECT piece FROM pieces WHERE file = ? LIMIT ?)',

@@ -14,7 +14,7 @@ const applicationId = 0x52736866
  *
  * - `files`: the files that have at least one chunk stored. The keys for file ids and names come from blob-keys.ts.
  *   `there` is the number of stored chunks, and `bytes` their size. `expires_at_ms` is a whole hour on the clock of
- *   mailboxes/steady-clock.ts.
+ *   mailboxes/steady-clock.ts, or 0 once the name has been retired.
  * - `pieces`: the chunks, as their senders encrypted them.
  * - `owners`: the space used by the files for a name, with one row for its contacts and one for strangers.
  */
@@ -48,6 +48,10 @@ const migrations: readonly string[] = [
  */
 export function openBlobDatabase(path: string): MailboxDatabase {
   return withStoreFault('The file storage cannot be opened', () =>
-    openBatchedWriteDatabase(path, (sql) => migrateToLatestSchema(sql, migrations, applicationId)),
+    openBatchedWriteDatabase(path, (sql) => {
+      migrateToLatestSchema(sql, migrations, applicationId)
+      // This is no migration, because earlier versions can use a database that has the index.
+      sql.exec('CREATE INDEX IF NOT EXISTS files_by_owner ON files (owner_key)')
+    }),
   )
 }

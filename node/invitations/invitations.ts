@@ -77,6 +77,8 @@ export class InvitationCodeStore {
    * The pending registrations from before this start. They may have been certified without this class being notified.
    */
   readonly #pendingBeforeStart = new Set<string>()
+  /** Whether the file may hold copies of erased rows, which `secure_delete` misses. */
+  #needsRewrite = false
 
   constructor(deps: InvitationsDeps) {
     this.#deps = deps
@@ -286,6 +288,43 @@ export class InvitationCodeStore {
       `UPDATE codes SET state = 'used' WHERE last_registration = ?`,
       registration.id,
     )
+  }
+
+  // ---------------------------------------------------------------- erasing
+
+  /**
+   * Erases which code and voucher number a retired name was registered with. Both stay used.
+   *
+   * The name's count for this month stays, and so does an operator's ban. Otherwise its owner could reset both by
+   * retiring the name and claiming it again.
+   * @param registrationIds Returns the ids of all of the name's registrations.
+   */
+  unlinkRetiredName(registrationIds: () => readonly Uint8Array[]): void {
+    const tables = this.#tables
+    if (!tables.exists) return
+    const ids = JSON.stringify(registrationIds().map(bytesToHex))
+    const ofName = 'IN (SELECT unhex(value) FROM json_each(?))'
+    tables.runAndCountChanges(
+      `UPDATE codes SET last_registration = NULL, last_at_ms = NULL,
+         state = iif(state = 'open', 'used', state) WHERE last_registration ${ofName}`,
+      ids,
+    )
+    tables.runAndCountChanges(
+      `UPDATE numbers SET registration = randomblob(32) WHERE registration ${ofName}`,
+      ids,
+    )
+    // This is set even if no row has changed, because the last run may have crashed before its rewrite.
+    this.#needsRewrite = true
+  }
+
+  /** Deletes the counts of past months, and removes the copies of erased rows from the file. */
+  sweep(nowMs: number): void {
+    const tables = this.#tables
+    if (!tables.exists) return
+    const month = utcMonthIndexOf(nowMs)
+    const deleted = tables.runAndCountChanges('DELETE FROM inviters WHERE month < ?', month)
+    if (deleted === 0 && !this.#needsRewrite) return
+    this.#needsRewrite = !(tables.rewriteInKeyOrder() && tables.tryEmptyWriteAheadLog())
   }
 
   // ---------------------------------------------------------------- statistics for the operator

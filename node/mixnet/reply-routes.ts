@@ -188,6 +188,11 @@ export class ReplyRoutes {
     return route !== undefined
   }
 
+  /** Ends the sessions of all devices of a name. It scans the whole table. */
+  endSessionsOf(name: string): void {
+    for (const route of this.#byTag.values()) if (route.name === name) this.#deleteRoute(route)
+  }
+
   /** Removes expired sessions, and returns those that expire soon and have not been reported yet. */
   pruneAndListExpiringSessions(nowMs: number): SessionSweepResult {
     const before = this.#byTag.size

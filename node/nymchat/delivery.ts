@@ -69,6 +69,10 @@ export class NymchatDelivery {
     this.#routes.set(name, ownerKey, senderTag, this.#deps.timers.now())
   }
 
+  deleteRouteTo(name: string): void {
+    this.#routes.deleteRouteTo(name)
+  }
+
   /** Pushes all messages that wait in a name's mailbox, if the name can be reached. */
   pushWaitingMessages(name: string): Promise<void> {
     const known = this.#runs.get(name)

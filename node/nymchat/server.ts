@@ -39,6 +39,8 @@ export interface NymchatServer {
   handle(frame: Uint8Array, senderTag: SenderTag | undefined): Promise<void>
   /** Delivers a name's waiting messages. Call this whenever a message was stored in its mailbox, from any source. */
   arrived(name: string): Promise<void>
+  /** Forgets the sender tag that reaches a name. */
+  deleteRouteTo(name: string): void
   /** Stops the server: further frames are dropped, and newly stored messages are not delivered. */
   stopTaking(): void
   /** Resolves when every accepted frame is answered, and no mailbox is being read any more. */
@@ -103,6 +105,7 @@ export function createNymchatServer(given: NymchatDeps): NymchatServer {
       }
     },
     arrived: (name) => runAndReportFaults(() => delivery.pushWaitingMessages(name)),
+    deleteRouteTo: (name) => delivery.deleteRouteTo(name),
     stopTaking() {
       stopping = true
       delivery.stop()

@@ -69,6 +69,7 @@ export interface PushNotificationService {
   arrived(name: string, arrivals: readonly QueuedMessageArrival[]): void
   /** Deletes the push tokens of devices that a name no longer lists, or all of them if the name has moved away. */
   onCertified(certificate: Certificate): void
+  deleteTokensOf(name: string): Promise<void>
   counts(): RingCounts
   close(): Promise<void>
 }
@@ -130,6 +131,7 @@ export function createPushNotificationService(
         .deleteTokensOfOtherDevices(name, isHere ? keysAllowedToLogIn(newest) : [])
         .catch(onFault)
     },
+    deleteTokensOf: (name) => tokens.deleteTokensOf(name),
     counts: () => ({
       addresses: addresses.count,
       devices: tokens.count,

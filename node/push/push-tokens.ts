@@ -77,6 +77,12 @@ export class PushTokens {
     })
   }
 
+  /** Deletes all push tokens of a name, including those that are still queued for writing. */
+  async deleteTokensOf(name: string): Promise<void> {
+    if (!this.#database.isBusy && !this.hasTokenForName(name)) return
+    await this.#database.write(() => this.#statements.removeOfName.run(name))
+  }
+
   hasExpired(nowMs: number): boolean {
     return this.#readOrFault(({ expired }) => expired.get(nowMs) !== undefined)
   }
@@ -111,6 +117,7 @@ function prepareStatements(sql: Database.Database) {
       `UPDATE ring_numbers SET is_due = ? ${ofOne}`,
     ),
     remove: sql.prepare<[string, Uint8Array]>(`DELETE FROM ring_numbers ${ofOne}`),
+    removeOfName: sql.prepare<[string]>('DELETE FROM ring_numbers WHERE name = ?'),
     expired: sql.prepare<[number], unknown>(
       'SELECT 1 FROM ring_numbers WHERE expires_at_ms <= ? LIMIT 1',
     ),

@@ -53,6 +53,13 @@ export interface StoreOptions {
 export interface NameStore extends MemberStore {
   /** Returns whether a registration with this id is certified, under any name. It scans all certificates. */
   hasCertified(registrationId: Uint8Array): boolean
+  /** Returns the ids of all certified registrations of a name. */
+  registrationIdsOf(name: string): readonly Uint8Array[]
+  /**
+   * Checks up to `namesMax` names in sorted order, starting behind `after`. It bypasses the cache.
+   * @returns Those whose newest certificate is a RETIRE, and the last name checked, which is undefined if none was left.
+   */
+  retiredNamesAfter(after: string, namesMax: number): RetiredNamesPage
   /** Adds the next epoch's manifest, durably. */
   addManifest(manifest: CertifiedManifest): void
   /** Returns the number of names that have a certificate, and the number of certificates. */
@@ -69,6 +76,11 @@ export interface NameStore extends MemberStore {
   /** Yields the encoding of every certificate, sorted by (name, sequence), as of the start of the iteration. */
   certificates(): IterableIterator<Uint8Array>
   close(): void
+}
+
+export interface RetiredNamesPage {
+  readonly retired: readonly string[]
+  readonly last: string | undefined
 }
 
 interface CertificateRow {
@@ -188,6 +200,22 @@ class SqliteStore implements NameStore {
   hasCertified(registrationId: Uint8Array): boolean {
     return withStoreFault('Certificates cannot be read', () => {
       return this.#statements.hasId.get(registrationId) !== undefined
+    })
+  }
+
+  registrationIdsOf(name: string): readonly Uint8Array[] {
+    return withStoreFault('Certificates cannot be read', () => this.#statements.idsOfName.all(name))
+  }
+
+  retiredNamesAfter(after: string, namesMax: number): RetiredNamesPage {
+    return withStoreFault('Certificates cannot be read', () => {
+      const { namesAfter, at } = this.#statements
+      const rows = namesAfter.all(after, namesMax)
+      // Sequence 0 is always a CLAIM, so most certificates need not be decoded.
+      const isRetired = ({ name, sequence }: (typeof rows)[number]) =>
+        sequence > 0 &&
+        decodeCertificateRow(at.get(name, sequence))?.certificate.registration.action === 'retire'
+      return { retired: rows.filter(isRetired).map(({ name }) => name), last: rows.at(-1)?.name }
     })
   }
 
@@ -422,6 +450,13 @@ function prepareStatements(database: Database.Database) {
     ),
     at: database.prepare<[string, number], CertificateRow>(
       'SELECT bytes, stored_at_ms FROM certificates WHERE name = ? AND sequence = ?',
+    ),
+    idsOfName: database
+      .prepare<[string], Buffer>('SELECT id FROM certificates WHERE name = ?')
+      .pluck(),
+    namesAfter: database.prepare<[string, number], { name: string; sequence: number }>(
+      `SELECT name, max(sequence) AS sequence FROM certificates WHERE name > ?
+       GROUP BY name ORDER BY name LIMIT ?`,
     ),
     ofSlot: database.prepare<[Uint8Array], CertificateRow>(
       'SELECT bytes, stored_at_ms FROM certificates WHERE slot = ?',
