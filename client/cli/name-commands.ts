@@ -27,6 +27,7 @@ import {
 } from './inviter.js'
 import { siteTimeoutMsMax } from './limits.js'
 import { withConnectedClient } from './open-home.js'
+import { publicNameNotice } from './public-name-notice.js'
 import { addHomeOption } from './suggested-commands.js'
 
 const roundToTenth = (ms: number) => Math.round(ms * 10) / 10
@@ -70,8 +71,14 @@ function joinFederation(context: CommandContext, newInvite: string): Promise<Exi
       ]),
       addHomeOption('Next: rookery register NAME', context.options.typedHome),
     ])
+    showPublicNameNotice(context)
     return exitCodes.ok
   })
+}
+
+/** Tells the user on stderr that a registration cannot be undone. It asks nothing, so that scripts keep running. */
+function showPublicNameNotice({ options, feedback }: CommandContext): void {
+  if (!options.json) feedback.show(publicNameNotice)
 }
 
 /**
@@ -125,6 +132,7 @@ export function runNameAction(
 ): Promise<ExitCode> {
   const name = normalizeName(nameInput)
   return withHomeCalls(context, { as: name, isNameless: true }, async (calls) => {
+    if (action === 'register') showPublicNameNotice(context)
     const startedMs = performance.now()
     const done = await requestNameChange(calls, action, name, invitation)
     const ms = roundToTenth(performance.now() - startedMs)

@@ -7,6 +7,7 @@ import { UsageError } from '../rpc/failures.js'
 import { withNameArgument } from './command-line.js'
 import type { DefinitionContext } from './definition-context.js'
 import { booleanFlagOption, type GlobalArgv } from './global-options.js'
+import { publicNameNotice } from './public-name-notice.js'
 import { ownNameOption } from './send-options.js'
 
 export function defineNameCommands(y: GlobalArgv, context: DefinitionContext): GlobalArgv {
@@ -82,13 +83,15 @@ function defineOwnershipCommands(
       'register <name>',
       'register a name',
       (y) =>
-        withNameArgument(y).option('invitation', {
-          type: 'string',
-          requiresArg: true,
-          coerce: lastOptionValue<string | undefined>,
-          describe:
-            'invitation code or link, if the federation needs one; not needed if you gave it to init',
-        }),
+        withNameArgument(y)
+          .option('invitation', {
+            type: 'string',
+            requiresArg: true,
+            coerce: lastOptionValue<string | undefined>,
+            describe:
+              'invitation code or link, if the federation needs one; not needed if you gave it to init',
+          })
+          .epilogue(publicNameNotice),
       ({ name, invitation, ...options }) =>
         run(
           importNameCommands().then((m) =>

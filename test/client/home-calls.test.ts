@@ -17,8 +17,13 @@ t.test('a new user is told once who sent the invite link', async (t) => {
   const [ann, eve] = [commandsOf(t, place, 'ann'), commandsOf(t, place, 'eve')]
   t.notMatch((await ann.run('register', 'ann.b')).stderr, /Say hello/)
   const link = (await ann.run('invite', '--friend')).stdout.trim()
-  matches(t, await eve.run('init', link), { exitCode: 0 })
-  matches(t, await eve.run('register', 'eve'), { stderr: /Say hello: rookery send ann\.b Hello/ })
+  const notice = /^A registered name stays public for good/m
+  matches(t, await eve.run('init', link), { exitCode: 0, stderr: notice })
+  const registered = await eve.run('register', 'eve')
+  t.match(registered.stderr, /Say hello: rookery send ann\.b Hello/)
+  matches(t, registered.stderr, notice)
+  t.notMatch(registered.stdout, notice)
+  t.notMatch((await eve.run('register', 'eve', '--json')).stderr, notice)
   t.notMatch((await eve.run('register', 'eve')).stderr, /Say hello/)
   t.equal(parseInviterNameFromLink('Come! https://chat.example/#/ann?rookery:00@x'), 'ann')
   t.equal(parseInviterNameFromLink('Ask me about rookery:00@x'), undefined)

@@ -76,6 +76,7 @@ export const english = {
   begin: {
     title: 'Choose your name',
     text: 'People find you by this name. No phone number or email address needed.',
+    forGood: 'Your name stays public for good, even if you stop using it.',
     name: 'Name',
     looking: 'Checking …',
     free: (name: string) => `${name} is available.`,

@@ -67,6 +67,7 @@ export const german: Translations = {
   begin: {
     title: 'Wähle deinen Namen',
     text: 'Andere finden dich unter diesem Namen. Du brauchst keine Telefonnummer und keine E-Mail-Adresse.',
+    forGood: 'Dein Name bleibt für immer öffentlich, auch wenn du ihn nicht mehr benutzt.',
     name: 'Name',
     looking: 'Wird geprüft …',
     free: (name) => `${name} ist verfügbar.`,

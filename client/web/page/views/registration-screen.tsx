@@ -77,7 +77,9 @@ export function RegistrationScreen({
     <main class="card">
       <AboutRookeryIntro />
       <h1>{begin.title}</h1>
-      <p>{begin.text}</p>
+      <p>
+        {begin.text} {begin.forGood}
+      </p>
       <form onSubmit={createSubmitHandler((typed) => register(parseTypedName(typed.name ?? '')))}>
         <label>
           {begin.name}
