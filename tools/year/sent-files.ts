@@ -38,6 +38,7 @@ interface SentFilesContext {
   readonly chance: SeededRandom
   readonly here: readonly SimulatedUser[]
   readonly people: readonly SimulatedUser[]
+  readonly retired: ReadonlySet<string>
   readonly stableSinceMs: number
   reportFault(fault: SimulationFault): void
   scheduleAfterDays(days: number, work: () => Promise<unknown>): void
@@ -70,6 +71,8 @@ interface SentFile {
   readonly from: SimulatedUser
   /** The recipient's name, or the key of a group. */
   readonly to: string
+  /** The names under which a node may store the file. Retiring such a name deletes it. */
+  readonly owners: readonly string[]
   readonly size: number
   readonly hash: string
   readonly atMs: number
@@ -111,7 +114,8 @@ export class SentFiles {
     if (chance.oneIn(2)) content.set([0xff, 0xd8, 0xff].slice(0, size))
     const head = await this.#simulation.sendAndTrackMessage(from, to, 0, content)
     if (head === undefined) return undefined
-    const file = { head, from, to, size, hash: hashOf(content), atMs: town.time.elapsedMs }
+    const owners = group === undefined ? [to] : [group.creator, from.name]
+    const file = { head, from, to, owners, size, hash: hashOf(content), atMs: town.time.elapsedMs }
     this.#sent.push(file)
     const recipients = group?.members ?? [to]
     for (const name of recipients) {
@@ -166,7 +170,8 @@ export class SentFiles {
     const nowMs = town.time.elapsedMs
     const ageMs = nowMs - file.atMs
     const isTimeout = code === 'timeout'
-    if (isTimeout && ageMs > surelyGoneMs) {
+    const isErased = file.owners.some((name) => this.#simulation.retired.has(name))
+    if (isTimeout && (ageMs > surelyGoneMs || isErased)) {
       this.#counts.expired += 1
       return
     }
