@@ -69,6 +69,8 @@ export interface NodeSettings extends ReachabilitySettings, AddressSettings, Epo
   readonly rings: PushSettings
   /** How long a stopping node waits to finish the requests that it has accepted. */
   readonly stopMs: number
+  /** The name to which users should send reports of abuse. It counts if more than half of the members announce it. */
+  readonly reportsTo?: string | undefined
 }
 
 export const defaultSettings: NodeSettings = {

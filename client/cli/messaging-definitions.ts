@@ -237,8 +237,45 @@ function defineContactsCommand(
           run(
             load().then((m) => m.setContactBlocked(running(o), o.as, o.name, { isBlocked: false })),
           ),
+      )
+      .command(
+        'report <name>',
+        'report a person to the operators',
+        (d) => defineReportOptions(d),
+        (o) => run(import('./messaging/abuse-report.js').then((m) => m.reportAbuse(running(o), o))),
       ),
   )
+}
+
+function defineReportOptions<T>(y: Argv<T>) {
+  const text = (describe: string) =>
+    ({
+      type: 'string',
+      requiresArg: true,
+      coerce: lastOptionValue<string | undefined>,
+      describe,
+    }) as const
+  return withNameArgument(y)
+    .option('group', text('take the messages from this group, not from your chat with the person'))
+    .option('last', {
+      type: 'number',
+      requiresArg: true,
+      coerce: lastOptionValue<number | undefined>,
+      describe: "include this many of the person's latest messages [default: 5]",
+    })
+    .option('message', {
+      type: 'string',
+      requiresArg: true,
+      conflicts: 'last',
+      coerce: (ids: string | readonly string[] | undefined) =>
+        ids === undefined ? undefined : [ids].flat(),
+      describe: 'include the message with this id instead; can be repeated',
+    })
+    .option('comment', text('what happened, in your own words'))
+    .option('yes', booleanFlagOption('do not ask for confirmation'))
+    .epilogue(
+      'Shows the messages with their ids, and the recipient, before it sends anything. A report does not prove who wrote the messages.',
+    )
 }
 
 function defineRecoveryCommands(y: GlobalArgv, { running, run }: DefinitionContext): GlobalArgv {

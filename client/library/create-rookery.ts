@@ -142,7 +142,7 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
       sendFile: sendGroupFile,
       untilOf: (call) => activeName.waitLimitsFor(call),
     }),
-    contacts: createContactsApi(messenger, readOnlyMessenger),
+    contacts: createContactsApi(messenger, readOnlyMessenger, { activeName, sender }),
     profiles: createProfilesApi(messenger, readOnlyMessenger),
     devices: createDevicesApi({ activeName, place: storage, federationId, tell: listeners.tell }),
     homeNodes: createHomeNodesApi(activeName, storage.keys),

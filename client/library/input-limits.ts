@@ -41,6 +41,10 @@ export const inputLimits = {
   passDaysMax,
   /** The number of messages that one call of `history` or `newMessages` returns. */
   historyPageMax,
+  /** The number of messages in a report of abuse. With this many, each still keeps about 700 characters. */
+  reportedMessagesMax: 20,
+  /** The length of the user's own comment in a report of abuse. */
+  reportCommentLengthMax: 1_000,
   /** The size of a picture that recipients download without being asked. */
   smallPictureBytesMax: pictureLimits.bytesMax,
   /** The size of a text that is sent through a nymCHAT server, whose frames have two characters for each byte. */

@@ -50,6 +50,7 @@ const optionsByCall = {
   timed,
   sending: { ...sending, id: text },
   sendingFile,
+  reporting: { ...timed, wait: sending.wait, messages: listValidator(text), comment: text },
   changing,
   leaving,
   registering: {

@@ -111,6 +111,8 @@ const contactsMethods: MethodSchemas<Contacts> = {
   dismiss: { name: text },
   block: { name: text },
   unblock: { name: text },
+  reportRecipient: timed,
+  report: { name: text, to: text, options: optionsSchemaOf('reporting') },
 }
 
 const profilesMethods: MethodSchemas<Profiles> = {
@@ -177,7 +179,14 @@ const userActions = {
     ...(['create', 'send', 'sendFile', 'invite', 'remove', 'changeRoles', 'rename'] as const),
     ...(['leave', 'accept', 'recreate', 'changeLink', 'join', 'letIn'] as const),
   ] satisfies MethodNames<Groups>,
-  contacts: ['check', 'accept', 'block', 'unblock'] satisfies MethodNames<Contacts>,
+  contacts: [
+    'check',
+    'accept',
+    'block',
+    'unblock',
+    'reportRecipient',
+    'report',
+  ] satisfies MethodNames<Contacts>,
   profiles: ['set'] satisfies MethodNames<Profiles>,
   devices: [
     'list',

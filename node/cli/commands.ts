@@ -45,6 +45,7 @@ const startOptions = [
   'serve-nym-api',
   'push',
   'push-service',
+  'reports-to',
   'epoch-seconds',
   'rotation-epochs',
   'log-level',

@@ -207,6 +207,11 @@ export const optionSpecs = {
     describe: 'Additional push service to allow',
     value: urls('https:', 'http:'),
   },
+  'reports-to': {
+    describe:
+      "Name that receives users' reports of abuse; more than half of the members must give the same one",
+    value: text('NAME'),
+  },
   'epoch-seconds': {
     describe: 'Length of an epoch of that mixnet; must be the same at every member',
     value: integer(10, 1_209_600),

@@ -1,11 +1,18 @@
 import { describeDiskError } from '../../client/platform/files/disk-errors.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
+import { cleanTypedName, describeNameFault, widestNameGrammar } from '../../proto/names/names.js'
 import { createLoggers } from '../loggers.js'
 import { defaultSettings, type NodeSettings } from '../settings.js'
 import { type NodeOptions, type RunningNode, startNode } from '../start-node.js'
 import { parseHttpOptions } from './http-options.js'
 import { createMixnetAccess, parseNymApiAddress, parseTransportOptions } from './mixnet-options.js'
-import { type CliOptions, dataDirectoryOf, megabyte, readExistingPassphrase } from './options.js'
+import {
+  type CliOptions,
+  dataDirectoryOf,
+  megabyte,
+  readExistingPassphrase,
+  UsageError,
+} from './options.js'
 import { parseOverlayOptions } from './overlay-options.js'
 import { parsePushOptions } from './push-options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
@@ -105,5 +112,19 @@ function nodeSettingsFromOptions(cliOptions: CliOptions): NodeSettings {
       bytesMax: cliOptions.get('mailboxes-megabytes') * megabyte,
     },
     shelf: { ...defaultSettings.shelf, bytesMax: cliOptions.get('shelf-megabytes') * megabyte },
+    reportsTo: parseReportRecipient(cliOptions),
   }
+}
+
+/**
+ * Returns the name given with `--reports-to`, in normal form.
+ * @throws UsageError
+ */
+function parseReportRecipient(cliOptions: CliOptions): string | undefined {
+  const typed = cliOptions.text('reports-to')
+  if (typed === undefined) return undefined
+  const name = cleanTypedName(typed)
+  const fault = describeNameFault(name, widestNameGrammar)
+  if (fault === undefined) return name
+  throw new UsageError(`--reports-to must be a name. ${fault}`)
 }

@@ -15,8 +15,13 @@ import {
   type ManifestChain,
 } from '../../proto/members/manifest.js'
 import { encodePresence, type Presence } from '../../proto/members/presence.js'
-import { helloVersions, type Purpose, quickLoginVersion } from '../../proto/requests/requests.js'
-import type { Handler } from './context.js'
+import {
+  helloVersions,
+  type Purpose,
+  quickLoginVersion,
+  reportsVersion,
+} from '../../proto/requests/requests.js'
+import type { Handler, HandlerDeps } from './context.js'
 
 /** The size limit of the manifests in one response: ten reply packets. A single larger manifest is still sent. */
 export const manifestPageBytesMax = 16_040
@@ -47,7 +52,15 @@ export const answerHello: Handler<'hello'> = (deps, request, { versions, knownEp
     ...(version >= quickLoginVersion && {
       challenges: { register: issue('register'), login: issue('login') },
     }),
+    ...(version >= reportsVersion && { reportsTo: announcedReportRecipient(deps) }),
   }
+}
+
+/** Returns the name that the operator has chosen for reports of abuse, as long as it is in use. */
+function announcedReportRecipient({ settings, names }: HandlerDeps): string | undefined {
+  const { reportsTo } = settings
+  const newest = reportsTo === undefined ? undefined : names.newest(reportsTo)
+  return newest && newest.certificate.registration.action !== 'retire' ? reportsTo : undefined
 }
 
 /**

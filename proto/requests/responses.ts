@@ -24,6 +24,7 @@ import {
 import { type Presence, presenceToWire, readPresence } from '../members/presence.js'
 import { absenceToWire, readAbsence, type SignedNameAbsence } from '../names/absence.js'
 import { type Certificate, certificateToWire, readCertificate } from '../names/certificate.js'
+import { expectNormalName } from '../names/names.js'
 import * as wire from '../wire.js'
 import {
   type ContactTokensAnswer,
@@ -104,6 +105,8 @@ export type ResponseBody =
       readonly self: Presence
       /** Challenges for the sender of the Hello, from `quickLoginVersion` on. */
       readonly challenges?: HelloChallenges | undefined
+      /** The name that receives reports of abuse, according to this node's operator. From `reportsVersion` on. */
+      readonly reportsTo?: string | undefined
     }
   | {
       readonly kind: 'presence'
@@ -163,7 +166,7 @@ export function encodeResponse({ requestId, body }: Response): Uint8Array {
 function responseBodyToWire(body: ResponseBody): Omit<wire.Response.$Properties, 'requestId'> {
   switch (body.kind) {
     case 'hello': {
-      const { version, manifests, more, limits, timeMs, self, challenges } = body
+      const { version, manifests, more, limits, timeMs, self, challenges, reportsTo } = body
       return {
         hello: {
           version,
@@ -173,6 +176,7 @@ function responseBodyToWire(body: ResponseBody): Omit<wire.Response.$Properties,
           timeMs,
           self: presenceToWire(self),
           ...(challenges && { challenges }),
+          ...(reportsTo && { reportsTo }),
         },
       }
     }
@@ -350,6 +354,7 @@ function readHelloAnswer(message: wire.HelloAnswer.$Properties): ResponseBody {
         login: expectChallengeLength(message.challenges.login),
       },
     }),
+    ...(message.reportsTo && { reportsTo: expectNormalName(message.reportsTo) }),
   }
 }
 

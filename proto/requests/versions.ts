@@ -16,6 +16,8 @@ export const pollVersion = 5
 export const keySharesVersion = 6
 /** From this version on, the answer to a Hello carries challenges, and a login can carry contact tokens. */
 export const quickLoginVersion = 7
+/** From this version on, the answer to a Hello can announce the name that receives reports of abuse. */
+export const reportsVersion = 8
 /** The versions that a client offers in its Hello. */
 export const helloVersions: readonly number[] = [
   protocolVersion,
@@ -25,4 +27,5 @@ export const helloVersions: readonly number[] = [
   pollVersion,
   keySharesVersion,
   quickLoginVersion,
+  reportsVersion,
 ]

@@ -5,6 +5,7 @@ import { createInMemoryKeys, createInMemoryStore } from '../../client/core/store
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { foundFederationIfMissing } from '../../node/membership/found-locally.js'
+import type { NodeSettings } from '../../node/settings.js'
 import { type RunningNode, startNode } from '../../node/start-node.js'
 import { createMemoryOverlay } from '../../tools/year/memory-overlay.js'
 import { memoryIdentity, nodeOptions, unthrottledSettings } from '../node/support/node.js'
@@ -26,8 +27,15 @@ export function untilAllKnowEachOther(nodes: readonly RunningNode[]): Promise<vo
   )
 }
 
-/** @param clock The clock of the nodes. */
-export async function fourMembers(t: { teardown(run: () => unknown): void }, clock = Date.now) {
+/**
+ * @param clock The clock of the nodes.
+ * @param settingsOf Returns the settings in which one node differs from the others.
+ */
+export async function fourMembers(
+  t: { teardown(run: () => unknown): void },
+  clock = Date.now,
+  settingsOf: (index: number) => Partial<NodeSettings> = () => ({}),
+) {
   const folder = temporaryFolder('rookery-four-')
   t.teardown(folder.remove)
   const directories = [0, 1, 2, 3].map((i) => join(folder.path, `n${i}`))
@@ -36,8 +44,8 @@ export async function fourMembers(t: { teardown(run: () => unknown): void }, clo
   const wire = createMemoryOverlay()
   const network = createMemoryNetwork()
   const nodes: RunningNode[] = []
-  for (const directory of directories) {
-    const settings = { ...unthrottledSettings, ...hastyNode }
+  for (const [index, directory] of directories.entries()) {
+    const settings = { ...unthrottledSettings, ...hastyNode, ...settingsOf(index) }
     const options = { network, identity: memoryIdentity(), settings, clock }
     const overlay = { open: wire.open, listen: ['/ip4/127.0.0.1/tcp/1'] }
     const node = await startNode({ ...nodeOptions(directory, options), overlay })

@@ -2,6 +2,7 @@
 import t from 'tap'
 import { skip } from '../support/chromium.js'
 import { runStories } from './stage.js'
+import { abuseReports, reportRecipient } from './stories/abuse-reports.js'
 import { chatList } from './stories/chat-list.js'
 import { groupAdmins } from './stories/group-admins.js'
 import { groupLinks } from './stories/group-links.js'
@@ -11,6 +12,9 @@ import { polls } from './stories/polls.js'
 import { profiles } from './stories/profiles.js'
 import { voiceMessages } from './stories/voice.js'
 import { voteCount } from './stories/vote-count.js'
+
+// The nodes of the stage inherit this.
+process.env.ROOKERY_NODE_REPORTS_TO = reportRecipient
 
 t.test('conversations in Chromium', { skip }, (t) =>
   runStories(
@@ -24,6 +28,7 @@ t.test('conversations in Chromium', { skip }, (t) =>
       'a long chat': longChat,
       'people join a group by its link': groupLinks,
       'admins manage a group': groupAdmins,
+      'a user reports abuse': abuseReports,
       'people vote on the page': polls,
       // This story must be the last, because it moves the node's clock forward.
       'everybody can count a vote on the page': voteCount,

@@ -94,7 +94,7 @@ async function readMessageText(
  * Prints the delivery states and returns the exit code.
  * @param all The one text message, or a message for each file.
  */
-function printDeliveryStates(
+export function printDeliveryStates(
   context: CommandContext,
   all: readonly SentFile[],
   wait: WaitFor,

@@ -66,6 +66,8 @@ export interface IntroducedNode {
   readonly hasKeyShares: boolean
   /** Whether a login at the node can carry contact tokens. */
   readonly acceptsTokensInLogin: boolean
+  /** The name that this node announces for reports of abuse. One node's word is not enough: see report-recipient.ts. */
+  readonly reportsTo?: string | undefined
 }
 
 type HelloBody = Extract<RequestBody, { kind: 'hello' }>
@@ -213,7 +215,7 @@ export class VerifiedAnswers {
   #recordIntroduction(
     address: string,
     presence: Verified<Presence>,
-    { timeMs, version }: AnswerTo<HelloBody>,
+    { timeMs, version, reportsTo }: AnswerTo<HelloBody>,
     roundTripMs: number,
   ): IntroducedNode {
     const { clock, tell } = this.#deps
@@ -233,6 +235,7 @@ export class VerifiedAnswers {
       supportsPolls: version >= pollVersion,
       hasKeyShares: version >= keySharesVersion,
       acceptsTokensInLogin: version >= quickLoginVersion,
+      reportsTo,
     }
     this.#knowledge.nodes.markResponsive(address)
     this.#knowledge.clocks.recordClockOffset(address, Math.abs(aheadMs) > roundTripMs ? aheadMs : 0)

@@ -6,7 +6,9 @@ import { findLookAlikeContacts } from '../../messaging/contacts/look-alikes.js'
 import type { Contact } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
 import type { Contacts } from '../interface/contacts.js'
+import type { ActiveName } from '../messenger/active-name.js'
 import { withMessengerWithin } from '../messenger/call-limits.js'
+import type { MessageSender } from './message-sender.js'
 
 /**
  * @param readOnlyMessenger Returns a messenger for read-only calls, which works even if the name does not list this
@@ -15,7 +17,9 @@ import { withMessengerWithin } from '../messenger/call-limits.js'
 export function createContactsApi(
   messenger: () => Promise<Messenger>,
   readOnlyMessenger: () => Promise<Messenger>,
+  sending: { readonly activeName: ActiveName; readonly sender: MessageSender },
 ): Contacts {
+  const loadReports = () => import('./abuse-reports.js')
   return {
     list: async () => (await readOnlyMessenger()).contacts(),
     async check(text, call = {}) {
@@ -42,6 +46,10 @@ export function createContactsApi(
     async unblock(text) {
       return (await messenger()).unblock(normalizeName(text))
     },
+    reportRecipient: async (call = {}) =>
+      (await loadReports()).askForReportRecipient(sending.activeName, call),
+    report: async (name, to, options = {}) =>
+      (await loadReports()).sendAbuseReport(sending, name, to, options),
     async dismiss(text) {
       const name = normalizeName(text)
       const activeMessenger = await messenger()

@@ -1,6 +1,15 @@
 import type { CallOptions } from '../../core/connect.js'
 import type { ProfileChange } from '../../messaging/contacts/own-profile.js'
 import type { Contact, OwnProfile, Profile } from '../../messaging/events.js'
+import type { SendOptions, SentMessage } from './messages.js'
+
+/** The content of a report of abuse, and how to send it. */
+export interface AbuseReportOptions extends Omit<SendOptions, 'replyTo' | 'id'> {
+  /** The `key` of each message to quote, up to 20. All must be from the reported name. */
+  readonly messages?: readonly string[]
+  /** The user's own description, up to 1,000 characters. */
+  readonly comment?: string
+}
 
 /** The people with whom the user has exchanged messages, and the keys that are trusted for them. */
 export interface Contacts {
@@ -39,6 +48,19 @@ export interface Contacts {
    * @throws ClientError `unknown-name`
    */
   unblock(name: string): Promise<Contact>
+  /**
+   * Asks the members who receives reports of abuse. Returns the name that more than half of them announce, or
+   * undefined if there is none.
+   * @throws ClientError `timeout` if too few members answer, `aborted`
+   */
+  reportRecipient(options?: CallOptions): Promise<string | undefined>
+  /**
+   * Reports a name, by sending an ordinary direct message that quotes the chosen messages with their earlier versions.
+   * Long messages are shortened, and files are only named. A report does not prove who wrote the messages.
+   * @param to The recipient, usually from `reportRecipient`. Show it to the user first.
+   * @throws ClientError `invalid-input`, and the errors of `send`
+   */
+  report(name: string, to: string, options?: AbuseReportOptions): Promise<SentMessage>
 }
 
 /**

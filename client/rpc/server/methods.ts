@@ -397,6 +397,21 @@ export const requests = {
   'contacts.unblock': defineMethod({ name: text }, async ({ name }, { rookery }) =>
     contactToJson(await rookery.messenger(), await rookery.contacts.unblock(name)),
   ),
+  'contacts.reportRecipient': defineMethod({ timeoutMs }, async (options, { rookery }) => ({
+    name: await rookery.contacts.reportRecipient(options),
+  })),
+  'contacts.report': defineMethod(
+    {
+      name: text,
+      to: text,
+      messages: optionalParameter(texts),
+      comment: optionalParameter(text),
+      wait: messageParameters.wait,
+      timeoutMs,
+    },
+    async ({ name, to, ...options }, { rookery }) =>
+      sentMessageToJson(await rookery.contacts.report(name, to, options)),
+  ),
 
   'profile.show': defineMethod({}, async (_, { rookery }) =>
     ownProfileData(rookery, await rookery.profiles.own()),

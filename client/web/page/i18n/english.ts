@@ -317,6 +317,7 @@ export const english = {
     dismissText: (name: string) =>
       `This deletes the chat. If ${name} messages you again, you will get a new request.`,
     declineText: 'You leave the group, and its messages are deleted.',
+    report: 'Report',
     block: 'Block',
     blockText: (name: string) => `You will no longer see messages from ${name}.`,
     blockInviterText: (name: string) =>

@@ -305,6 +305,7 @@ export const german: Translations = {
     dismissText: (name) =>
       `Der Chat wird gelöscht. Schreibt ${name} dir wieder, bekommst du eine neue Anfrage.`,
     declineText: 'Du verlässt die Gruppe, und ihre Nachrichten werden gelöscht.',
+    report: 'Melden',
     block: 'Blockieren',
     blockText: (name) => `Du siehst keine Nachrichten von ${name} mehr.`,
     blockInviterText: (name) =>

@@ -13,6 +13,9 @@ import { NewGroupDialog } from './new-group.js'
 import { SettingsScreen } from './settings-screen.js'
 import { StartChatDialog } from './start-chat.js'
 
+const AbuseReportDialog = lazyComponent(
+  async () => (await import('./abuse-report.js')).AbuseReportDialog,
+)
 const RecoveryPhraseDialog = lazyComponent(
   async () => (await import('./recovery-phrase.js')).RecoveryPhraseDialog,
 )
@@ -60,7 +63,18 @@ export function ActiveChatDialog(props: ChatDialogsProps) {
     case 'check-words':
       return <RecoveryPhraseCheck session={session} onClose={onClose} onWords={showPhrase} />
     case 'person':
-      return <ContactDetailsDialog session={session} name={dialog.name} onClose={onClose} />
+      return (
+        <ContactDetailsDialog
+          session={session}
+          name={dialog.name}
+          onDialog={onDialog}
+          onClose={onClose}
+        />
+      )
+    case 'abuse-report':
+      return (
+        <AbuseReportDialog session={session} subject={dialog} onClose={onClose} onOpen={onOpen} />
+      )
     case 'join':
       return (
         <JoinGroupDialog session={session} link={dialog.link} onClose={onClose} onOpen={onOpen} />

@@ -1,9 +1,10 @@
-/** The details of a contact: the profile, the safety number, the name's certificate, and blocking. */
+/** The details of a contact: the profile, the safety number, the name's certificate, blocking and reporting. */
 import { useCallback, useEffect, useState } from 'preact/hooks'
 import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
 import { BlockToggleButton } from './blocked-people.js'
 import { NameCertificateView } from './certificate.js'
+import type { Dialog } from './dialogs.js'
 import { Modal } from './modal.js'
 import { PersonProfile } from './person-profile.js'
 import { QrImage } from './qr-image.js'
@@ -12,10 +13,11 @@ import { QrScanner } from './qr-scanner.js'
 interface ContactDetailsProps {
   readonly session: AccountSession
   readonly name: string
+  readonly onDialog: (dialog: Dialog) => void
   readonly onClose: () => void
 }
 
-export function ContactDetailsDialog({ session, name, onClose }: ContactDetailsProps) {
+export function ContactDetailsDialog({ session, name, onDialog, onClose }: ContactDetailsProps) {
   const { person } = translations.value
   return (
     <Modal title={person.title(name)} onClose={onClose}>
@@ -23,6 +25,11 @@ export function ContactDetailsDialog({ session, name, onClose }: ContactDetailsP
       <SafetyNumberSection session={session} name={name} />
       <NameCertificateView session={session} name={name} />
       <BlockToggleButton session={session} name={name} />
+      <p class="buttons">
+        <button type="button" onClick={() => onDialog({ kind: 'abuse-report', name })}>
+          {translations.value.request.report}
+        </button>
+      </p>
     </Modal>
   )
 }

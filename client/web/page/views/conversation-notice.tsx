@@ -130,6 +130,11 @@ export function ConversationNotice({ session, conversation, facts, onDialog }: N
         <button type="button" disabled={task.isRunning} onClick={() => runAndRefresh(block)}>
           {request.block}
         </button>
+        {!isGroup && (
+          <button type="button" onClick={() => onDialog({ kind: 'abuse-report', name: initiator })}>
+            {request.report}
+          </button>
+        )}
         <dl>
           <dt>{request.dismiss}</dt>
           <dd>{isGroup ? request.declineText : request.dismissText(initiator)}</dd>

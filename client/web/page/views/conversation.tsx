@@ -99,6 +99,7 @@ export function ConversationView({ session, conversation, at, onDialog }: Conver
         writing={writing}
         isWritable={isWritable}
         isAccepted={isAccepted}
+        onDialog={onDialog}
       />
       {info?.knocks !== undefined && isAllowedTo(info, account.name.value ?? '', 'invite') && (
         <JoinRequests session={session} group={info} />

@@ -12,6 +12,7 @@ import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
 import { isSameDay } from '../today.js'
 import type { ComposerState } from './composer-state.js'
+import type { Dialog } from './dialogs.js'
 import { formatDateWithWeekday } from './format-text.js'
 import { Icon } from './icon.js'
 import { lazyComponent } from './lazy-component.js'
@@ -41,6 +42,7 @@ interface MessageLogProps {
   readonly isWritable: boolean
   /** Whether the user has accepted this conversation, and so can react to messages. */
   readonly isAccepted: boolean
+  readonly onDialog: (dialog: Dialog) => void
 }
 
 export function MessageLog(props: MessageLogProps) {
@@ -188,6 +190,7 @@ export function MessageLog(props: MessageLogProps) {
           isChangeable={isChangeable(menuMessage)}
           isAdmin={isAdminOf(facts, ownName)}
           actions={actions.current}
+          onDialog={props.onDialog}
           onClose={() => {
             menu.value = undefined
           }}

@@ -5,6 +5,7 @@ import { useRef } from 'preact/hooks'
 import { truncateEnd } from '../../../../proto/basics/truncate.js'
 import { type Message, readOpenPoll } from '../../../library/browser.js'
 import { translations } from '../i18n/translations.js'
+import type { Dialog } from './dialogs.js'
 import { EmojiButtons } from './emoji-picker.js'
 import { Icon } from './icon.js'
 import { messagePreviewText } from './message-summary.js'
@@ -29,6 +30,7 @@ export interface MessageMenuProps {
   /** Whether the user is an admin of the group, and so can delete the messages of others. */
   readonly isAdmin: boolean
   readonly actions: MessageActions
+  readonly onDialog: (dialog: Dialog) => void
   readonly onClose: () => void
 }
 
@@ -139,6 +141,19 @@ export function MessageMenu(props: MessageMenuProps) {
               onClick={() => closeAndRun(() => actions.edit(message))}
             >
               <Icon name="edit" /> {talk.edit}
+            </button>
+          )}
+          {!isOwn && (
+            <button
+              type="button"
+              class="item"
+              onClick={() =>
+                closeAndRun(() =>
+                  props.onDialog({ kind: 'abuse-report', name: message.sender, message }),
+                )
+              }
+            >
+              <Icon name="failed" /> {translations.value.request.report}
             </button>
           )}
           {(isOwn || props.isAdmin) && isChangeable && (
