@@ -4,6 +4,7 @@ import { type GatewayCriteria, pollForSuitableGateway } from '../../client/mixne
 import { createOutageWatcher } from '../../client/mixnet/gateway-outage.js'
 import { createGatewayUrlResolver } from '../../client/mixnet/gateway-url.js'
 import { NetworkDirectory } from '../../client/mixnet/network-directory.js'
+import { isMissingWssReason } from '../../client/web/page/account/connection-status.js'
 import { matches } from '../support/matches.js'
 import { type NymApi, startNymApi } from './nym-api.js'
 
@@ -49,6 +50,14 @@ t.test('a client that needs wss leaves a gateway that no longer offers it', asyn
   t.match(await waitsFor(api, { registered: 'old', tls: true }), /does not offer wss at the moment/)
   api.withTls = []
   t.match(await waitsFor(api, wish), /does not offer wss at the moment/)
+})
+
+t.test('the page recognises the reasons that mean that wss is missing', async (t) => {
+  const api = await startNymApi(t, ['plain'])
+  const wish = { mayMove: true, tls: true }
+  t.ok(isMissingWssReason(await choice(api, wish).catch((error: Error) => error.message)))
+  t.ok(isMissingWssReason(await waitsFor(api, { ...wish, registered: 'plain' })))
+  t.notOk(isMissingWssReason(await waitsFor(api, { registered: 'gone', tls: true })))
 })
 
 t.test('an explicitly preferred gateway is used, or else the choice fails', async (t) => {

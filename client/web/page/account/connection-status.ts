@@ -12,6 +12,14 @@ export interface ConnectionStatus {
   readonly isPausing?: boolean
 }
 
+/**
+ * Returns whether a connection failed because no gateway offers wss, which a page on https needs. The reason comes from
+ * client/mixnet/gateway-choice.ts, and crosses a worker boundary as plain text.
+ */
+export function isMissingWssReason(reason: string | undefined): boolean {
+  return /offers? wss/.test(reason ?? '')
+}
+
 export interface ReachDeps {
   /** Returns whether the browser reports the device as offline. */
   readonly isDeviceOffline: () => boolean

@@ -136,6 +136,7 @@ export const english = {
     offline: 'Offline. Your messages will be sent later.',
     /** Shown instead of `offline` before the user has a name. */
     offlineFirst: 'Offline. Check your connection.',
+    noWss: 'Offline. This page uses https, but no gateway offers wss. Tell the operators.',
     retry: 'Try now',
   },
 

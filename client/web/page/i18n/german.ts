@@ -127,6 +127,8 @@ export const german: Translations = {
     online: 'Online',
     offline: 'Offline. Deine Nachrichten werden später gesendet.',
     offlineFirst: 'Offline. Prüfe deine Verbindung.',
+    noWss:
+      'Offline. Diese Seite nutzt https, aber kein Gateway bietet wss an. Sag es den Betreibern.',
     retry: 'Jetzt versuchen',
   },
 
