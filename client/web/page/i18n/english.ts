@@ -76,6 +76,7 @@ export const english = {
   begin: {
     title: 'Choose your name',
     text: 'People find you by this name. No phone number or email address needed.',
+    forGood: 'Your name stays public for good, even if you stop using it.',
     name: 'Name',
     looking: 'Checking …',
     free: (name: string) => `${name} is available.`,
@@ -135,6 +136,7 @@ export const english = {
     offline: 'Offline. Your messages will be sent later.',
     /** Shown instead of `offline` before the user has a name. */
     offlineFirst: 'Offline. Check your connection.',
+    noWss: 'Offline. This page uses https, but no gateway offers wss. Tell the operators.',
     retry: 'Try now',
   },
 
@@ -316,6 +318,7 @@ export const english = {
     dismissText: (name: string) =>
       `This deletes the chat. If ${name} messages you again, you will get a new request.`,
     declineText: 'You leave the group, and its messages are deleted.',
+    report: 'Report',
     block: 'Block',
     blockText: (name: string) => `You will no longer see messages from ${name}.`,
     blockInviterText: (name: string) =>

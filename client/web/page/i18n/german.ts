@@ -67,6 +67,7 @@ export const german: Translations = {
   begin: {
     title: 'Wähle deinen Namen',
     text: 'Andere finden dich unter diesem Namen. Du brauchst keine Telefonnummer und keine E-Mail-Adresse.',
+    forGood: 'Dein Name bleibt für immer öffentlich, auch wenn du ihn nicht mehr benutzt.',
     name: 'Name',
     looking: 'Wird geprüft …',
     free: (name) => `${name} ist verfügbar.`,
@@ -126,6 +127,8 @@ export const german: Translations = {
     online: 'Online',
     offline: 'Offline. Deine Nachrichten werden später gesendet.',
     offlineFirst: 'Offline. Prüfe deine Verbindung.',
+    noWss:
+      'Offline. Diese Seite nutzt https, aber kein Gateway bietet wss an. Sag es den Betreibern.',
     retry: 'Jetzt versuchen',
   },
 
@@ -304,6 +307,7 @@ export const german: Translations = {
     dismissText: (name) =>
       `Der Chat wird gelöscht. Schreibt ${name} dir wieder, bekommst du eine neue Anfrage.`,
     declineText: 'Du verlässt die Gruppe, und ihre Nachrichten werden gelöscht.',
+    report: 'Melden',
     block: 'Blockieren',
     blockText: (name) => `Du siehst keine Nachrichten von ${name} mehr.`,
     blockInviterText: (name) =>
