@@ -49,6 +49,9 @@ export interface EpochStatusMessage {
   readonly settled: boolean
 }
 
+/** Whether a node can vote, or why it cannot. `VotingState` in proto/rookery.proto describes the values. */
+export type VotingState = 'yes' | 'no-key' | 'old-copy' | 'waiting'
+
 export type PeerMessage =
   | {
       readonly kind: 'claim'
@@ -81,6 +84,13 @@ export type PeerMessage =
   /** The Nym nodes that a member lists for the federation's own mixnet. The node handles them, not the driver. */
   | { readonly kind: 'nym-nodes'; readonly list: NymNodeList }
   | EpochStatusMessage
+  /** A node's report about itself, for the operators of its peers. The node handles it, not the driver. */
+  | {
+      readonly kind: 'status-report'
+      readonly epoch: number
+      readonly voting: VotingState
+      readonly names: number
+    }
   /** Requests a claim by slot and id. The answer is the claim, or the slot's certificate. */
   | { readonly kind: 'want-claim'; readonly slot: Uint8Array; readonly value: Uint8Array }
   /** Requests the certificate of a slot. */

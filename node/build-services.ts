@@ -34,6 +34,7 @@ import { MixnetService, type MixnetServiceDeps } from './nym-api/mixnet-service.
 import { writeNymNodeLists } from './nym-api/nym-node-lists-file.js'
 import { createNymchatService } from './nymchat/nymchat-service.js'
 import type { NodeStores } from './open-stores.js'
+import { PeerReports } from './peers/peer-reports.js'
 import { DeferredOverlay } from './peers/peering.js'
 import { PresenceTable } from './peers/presences.js'
 import { PollService } from './polls/polls.js'
@@ -164,12 +165,23 @@ function buildConsensus(
     signatures: nodeSignatures,
     chain: () => driver.chain,
   })
+  const reports = new PeerReports({ connected: () => late.peers(), clock })
   const ages = new NameAges({
     names: store,
     hasOtherMembers: () => federation.current.members.length > 1,
     askStoredTimes: (slot) => driver.askStoredTimes(slot),
   })
-  return { federation, driver, late, nextVotingKey, verification, epochReport, presences, ages }
+  return {
+    federation,
+    driver,
+    late,
+    nextVotingKey,
+    verification,
+    epochReport,
+    presences,
+    reports,
+    ages,
+  }
 }
 
 type ConsensusServices = ReturnType<typeof buildConsensus>

@@ -36,6 +36,7 @@ import {
   collectNodeStatus,
   type NodeLifecycle,
   type NodeStatus,
+  ownStatusReport,
   type StatusDeps,
 } from './status/status.js'
 import { startNamesRootUpdates } from './store/names-root-updates.js'
@@ -139,7 +140,8 @@ async function buildAndStartServices(
   if (keyFault !== undefined) loggers.node.error({ reason: keyFault }, 'this member does not vote')
   if (steppedClock) loggers.node.warn('fault injection is on, for tests only')
   const { presenceToNodes: presence, late: overlay, addresses } = parts
-  const heartbeat = startHeartbeat({ presence, overlay, onFault: stopNodeOnFault })
+  const report = () => ownStatusReport(looked)
+  const heartbeat = startHeartbeat({ presence, report, overlay, onFault: stopNodeOnFault })
   shutdown.add(heartbeat.stop)
   await connectToPeers(options, data, parts, heartbeat)
 
@@ -346,6 +348,7 @@ async function connectToPeers(
   {
     driver,
     presences,
+    reports,
     late,
     messages,
     rings,
@@ -353,7 +356,7 @@ async function connectToPeers(
     ownMixnet,
   }: Pick<
     NodeDeps,
-    'driver' | 'presences' | 'late' | 'messages' | 'rings' | 'quality' | 'ownMixnet'
+    'driver' | 'presences' | 'reports' | 'late' | 'messages' | 'rings' | 'quality' | 'ownMixnet'
   >,
   heartbeat: PresenceHeartbeat,
 ): Promise<void> {
@@ -366,6 +369,7 @@ async function connectToPeers(
     nodeKey,
     driver,
     presences,
+    reports,
     heartbeat,
     relay: messages.relay,
     rings,

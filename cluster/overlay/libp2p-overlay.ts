@@ -192,6 +192,10 @@ export class Libp2pOverlay implements OpenOverlay {
   // ---------------------------------------------------------------- sending
 
   broadcast(message: PeerMessage): void {
+    if (message.kind === 'status-report') {
+      for (const node of this.peers()) this.send(node, message)
+      return
+    }
     const topic = gossipTopicOf(message)
     if (topic === undefined) {
       for (const outbound of this.#splitIntoOutboundMessages(message)) {
@@ -210,6 +214,7 @@ export class Libp2pOverlay implements OpenOverlay {
 
   send(to: NodeId, message: PeerMessage): void {
     if (message.kind === 'voucher' && !this.#isSubscribed('vouchers', to)) return
+    if (message.kind === 'status-report' && !this.#isSubscribed('status', to)) return
     if (message.kind === 'want-cover') {
       this.#table.get(to)?.joiner.ask(message.epoch, message.member)
     }

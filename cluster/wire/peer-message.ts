@@ -8,6 +8,7 @@ import {
   encode,
   expectLength,
   expectPresent,
+  expectSafeInteger,
   expectTimestampMs,
 } from '../../proto/codec.js'
 import {
@@ -75,6 +76,9 @@ export function encodePeerMessage(message: WireMessage): Uint8Array {
   throw new RangeError(`${size} KB, the limit is ${limit} KB`)
 }
 
+/** The voting states, indexed by their numbers on the wire. */
+const votingStates = [undefined, 'yes', 'no-key', 'old-copy', 'waiting'] as const
+
 function toWire(message: WireMessage): wire.PeerMessage.$Properties {
   switch (message.kind) {
     case 'claim':
@@ -110,6 +114,10 @@ function toWire(message: WireMessage): wire.PeerMessage.$Properties {
       return { voucher: encodeVoucher(message.voucher) }
     case 'standing':
       return { standing: { epoch: message.epoch, settled: message.settled } }
+    case 'status-report': {
+      const { epoch, voting, names } = message
+      return { statusReport: { epoch, voting: votingStates.indexOf(voting), names } }
+    }
     case 'want-claim':
       return { wantClaim: { slot: message.slot, value: message.value } }
     case 'want-certificate':
@@ -207,6 +215,17 @@ const readers: Record<Body, (one: wire.PeerMessage) => WireMessage> = {
   standing({ standing }) {
     const { epoch, settled } = expectPresent(standing, 'Standing')
     return { kind: 'standing', epoch: epoch ?? 0, settled: settled ?? false }
+  },
+  statusReport({ statusReport }) {
+    const { epoch, voting: number, names } = expectPresent(statusReport, 'Status report')
+    const voting = votingStates[number ?? 0]
+    if (voting === undefined) throw new RefusedError('malformed', 'Status report: unknown state.')
+    return {
+      kind: 'status-report',
+      epoch: epoch ?? 0,
+      voting,
+      names: expectSafeInteger(names ?? 0, 'Names count'),
+    }
   },
   wantClaim({ wantClaim }) {
     const { slot, value } = expectPresent(wantClaim, 'Wanted claim')

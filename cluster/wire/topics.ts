@@ -17,6 +17,8 @@ export const topics = [
   'closings',
   'presence',
   'evidence',
+  // This topic carries no messages. A subscription shows that the node accepts status reports by stream.
+  'status',
   'quality',
   'nym-nodes',
   'vouchers',
@@ -41,6 +43,7 @@ const topicOfKind: Readonly<Record<PeerMessage['kind'], Topic | undefined>> = {
   'nym-nodes': 'nym-nodes',
   voucher: 'vouchers',
   standing: undefined,
+  'status-report': undefined,
   'want-claim': undefined,
   'want-certificate': undefined,
   'want-cover': undefined,

@@ -149,7 +149,7 @@ function addLifecycleCommands(
     .command(
       'health',
       'Exit with code 0 when the node is healthy, otherwise 1; for containers',
-      commandBuilderWithOptions([]),
+      commandBuilderWithOptions(['require-quorum']),
       (flags: Flags) => {
         onHealthCheck()
         choose(async (cliOptions, json) =>

@@ -106,6 +106,10 @@ export const optionSpecs = {
     describe: 'Overwrite an existing file',
     value: flag,
   },
+  'require-quorum': {
+    describe: 'Also fail unless a quorum of members is known to be able to vote',
+    value: flag,
+  },
   'only-member': {
     describe: 'Confirm that this node is the only member of its federation and runs nowhere else',
     value: flag,

@@ -102,10 +102,12 @@ const peerColumns: readonly (readonly [string, (peer: PeerStatus) => string | nu
   ['connected', ({ connected }) => (connected ? 'yes' : 'no')],
   ['state', ({ state }) => state],
   ['epoch', ({ epoch }) => epoch],
-  ['names', ({ names }) => names],
+  // A running node of an older version has no `certificates`, and counts certificates as names.
+  ['names', ({ names, certificates }) => (certificates === undefined ? null : names)],
   ['same names', ({ agrees }) => (agrees === null ? null : agrees ? 'yes' : 'no')],
   ['root', ({ namesRoot }) => namesRoot?.slice(0, 8) ?? null],
   ['last heard', ({ lagMs }) => (lagMs === null ? null : `${Math.round(lagMs / 1_000)} s ago`)],
+  ['can vote', ({ voting }) => voting],
 ]
 
 export async function runHealthCommand(
@@ -114,22 +116,38 @@ export async function runHealthCommand(
   terminal: Terminal,
 ): Promise<ExitCode> {
   const paths = requireInitialisedDataPaths(cliOptions)
-  const { healthy, reasons } = await queryHealth(paths)
+  const { healthy, reasons } = await queryHealth(paths, {
+    requiresQuorum: cliOptions.flag('require-quorum'),
+  })
   if (json) terminal.data(JSON.stringify({ healthy, reasons }))
   else terminal.data(healthy ? 'healthy' : `unhealthy: ${reasons.join(' ')}`)
   return healthy ? exitCodes.done : exitCodes.failed
 }
 
-async function queryHealth({ operatorSocket, lock }: DataPaths): Promise<Health> {
+async function queryHealth(
+  { operatorSocket, lock }: DataPaths,
+  { requiresQuorum }: { readonly requiresQuorum: boolean },
+): Promise<Health> {
   const unhealthy = (reason: string): Health => ({ healthy: false, reasons: [reason] })
   try {
     const answer = await askOperatorJson(operatorSocket, 'health', {}, undefined, healthTimeoutMs)
     if (answer === undefined)
       return unhealthy(isLockHeld(lock) ? inUseMessage : 'The node is not running.')
-    const { healthy, reasons } = answer
-    return { healthy: healthy === true, reasons: Array.isArray(reasons) ? reasons.map(String) : [] }
+    const reasons = Array.isArray(answer.reasons) ? answer.reasons.map(String) : []
+    const quorumReason = requiresQuorum ? await queryQuorumReason(operatorSocket) : undefined
+    if (quorumReason !== undefined) return { healthy: false, reasons: [...reasons, quorumReason] }
+    return { healthy: answer.healthy === true, reasons }
   } catch (error) {
     if (error instanceof BusyNodeError) return unhealthy(error.message)
     throw error
   }
+}
+
+/** Returns undefined if a quorum can vote, and otherwise the reason why it cannot, or why that is unknown. */
+async function queryQuorumReason(operatorSocket: string): Promise<string | undefined> {
+  const status = await askOperatorJson(operatorSocket, 'status', {}, undefined, healthTimeoutMs)
+  if (status === undefined) return 'The node is not running.'
+  if (status.quorumCanVote === 'yes') return undefined
+  if (typeof status.quorumReason === 'string') return status.quorumReason
+  return 'The running node is of an older version, and does not know whether a quorum can vote. Restart it.'
 }

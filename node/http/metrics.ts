@@ -45,6 +45,23 @@ const metrics: Readonly<Record<string, MetricDefinition>> = {
     measure: ({ epoch }) => epoch,
   },
   rookery_members: { help: 'Number of members', measure: ({ members }) => members },
+  rookery_quorum_can_vote: {
+    help: 'Whether a quorum of the members that this node reaches can vote; missing while unknown',
+    measure: ({ quorumCanVote }) =>
+      quorumCanVote === 'unknown' ? undefined : Number(quorumCanVote === 'yes'),
+  },
+  rookery_member_can_vote: {
+    help: 'Whether a member can vote, including this one; missing while unknown',
+    label: 'member',
+    measure: ({ nodeKey, votingState, peers }) =>
+      Object.fromEntries(
+        [{ nodeKey, voting: votingState }, ...peers].flatMap(({ nodeKey, voting }) =>
+          voting === null || voting === 'unknown'
+            ? []
+            : [[shortKey(nodeKey), Number(voting === 'yes')]],
+        ),
+      ),
+  },
   rookery_names: {
     help: 'Names that were ever registered',
     measure: ({ names }) => names,
@@ -58,7 +75,7 @@ const metrics: Readonly<Record<string, MetricDefinition>> = {
     measure: ({ undecided }) => undecided,
   },
   rookery_names_missing: {
-    help: 'Missing names',
+    help: 'Missing registrations',
     measure: ({ lag }) => lag,
   },
   rookery_synced: {

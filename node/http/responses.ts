@@ -40,7 +40,7 @@ export function statusResponse({
   health,
 }: NodeSnapshot): ResponseOf<typeof schemas.Status> {
   const { summary, state, version, uptimeSeconds, role, voting } = status
-  const { epoch, members, quorum, warnings } = status
+  const { epoch, members, quorum, quorumCanVote, quorumReason, membersVoting, warnings } = status
   return {
     summary,
     healthy: health.healthy,
@@ -52,6 +52,9 @@ export function statusResponse({
     epoch,
     members,
     quorum,
+    quorumCanVote,
+    quorumReason,
+    membersVoting,
     warnings,
   }
 }
@@ -86,6 +89,8 @@ export function presenceResponse({
     version,
     epoch,
     names,
+    certificates: status.certificates,
+    voting: status.votingState,
     role: role === 'mirror' ? ('mirror' as const) : ('member' as const),
     mixnetAddress: mixnetAddress || null,
     connected: true,

@@ -62,6 +62,11 @@ export const Status = registerNamedObjectSchema('Status', 'Status of the node', 
   epoch: count('Number of the current manifest, which lists the members'),
   members: count('Number of members'),
   quorum: count('Number of members needed for a decision'),
+  quorumCanVote: Type.Enum(['yes', 'no', 'unknown'], {
+    description: 'Whether a quorum of the members that this node reaches can vote',
+  }),
+  quorumReason: Type.Optional(text('Why quorumCanVote is not yes, and what to do')),
+  membersVoting: count('Number of members that are known to be able to vote'),
   warnings: Type.Array(Type.String(), { description: 'Problems that the operator should fix' }),
 })
 
@@ -84,7 +89,13 @@ const PresentNode = Type.Object({
   state: orNull(state),
   version: orNull(text('Version of its program')),
   epoch: orNull(count('Its current epoch')),
-  names: orNull(count('Number of names that it has')),
+  names: orNull(count('Number of names that it has; null if unknown')),
+  certificates: orNull(count('Number of decided registrations that it has')),
+  voting: orNull(
+    Type.Enum(['yes', 'no-key', 'old-copy', 'waiting', 'unreachable', 'unknown'], {
+      description: 'Whether it can vote, or why it cannot; null if it is not a member',
+    }),
+  ),
   connected: bool('Whether this node is connected to it'),
   agrees: orNull(bool('Whether it has the same names; null if not compared yet')),
   heardMsAgo: orNull(count('Milliseconds since its last message')),
@@ -133,7 +144,7 @@ export const Sync = registerNamedObjectSchema(
     synced: bool('Whether a quorum, including this node, has the same names'),
     settled: bool('Whether the change to this epoch is finished'),
     change: Type.Optional(text('Progress of the change')),
-    missing: count('Missing names'),
+    missing: count('Missing registrations'),
     namesRoot: orNull(key('Hash of all names; nodes with the same names have the same hash')),
     agreeing: count('Other members with the same names'),
     others: count('Other members'),

@@ -1,27 +1,34 @@
-/** Sends this node's presence to its peers: every few seconds, whenever it changes, and to each peer that connects. */
+/**
+ * Sends this node's presence and status report to its peers: every few seconds, whenever they change, and to each peer
+ * that connects.
+ */
 import type { NodeId, Overlay } from '../../cluster/ports.js'
 import type { Presence } from '../../proto/members/presence.js'
 import type { OwnPresence } from './own-presence.js'
+import type { StatusReport } from './peer-reports.js'
 
 /** The interval at which the presence is checked for changes. */
 const checkIntervalMs = 500
 
 export interface HeartbeatDeps {
   readonly presence: OwnPresence
+  readonly report: () => StatusReport
   readonly overlay: Overlay
   readonly onFault: (fault: unknown) => void
 }
 
 export interface PresenceHeartbeat {
-  /** Sends the presence to one newly connected peer. */
+  /** Sends the presence and the report to one newly connected peer. */
   greet(peer: NodeId): void
-  /** Broadcasts the current presence at once, unless it was already broadcast. */
+  /** Broadcasts the current presence and report at once, unless they were already broadcast. */
   publish(): void
   stop(): void
 }
 
-export function startHeartbeat({ presence, overlay, onFault }: HeartbeatDeps): PresenceHeartbeat {
+export function startHeartbeat(deps: HeartbeatDeps): PresenceHeartbeat {
+  const { presence, report, overlay, onFault } = deps
   let published: Presence | undefined
+  let publishedVoting: StatusReport['voting'] | undefined
 
   /**
    * Calls `send` with the current presence. Building it counts names in the store, which may fail. That fault goes to
@@ -38,9 +45,12 @@ export function startHeartbeat({ presence, overlay, onFault }: HeartbeatDeps): P
 
   function broadcastPresenceIfChanged(): void {
     withCurrentPresence((current) => {
-      if (current === published) return
+      const currentReport = report()
+      if (current === published && currentReport.voting === publishedVoting) return
+      if (current !== published) overlay.broadcast({ kind: 'presence', presence: current })
+      overlay.broadcast(currentReport)
       published = current
-      overlay.broadcast({ kind: 'presence', presence: current })
+      publishedVoting = currentReport.voting
     })
   }
 
@@ -54,7 +64,13 @@ export function startHeartbeat({ presence, overlay, onFault }: HeartbeatDeps): P
     publish: broadcastPresenceIfChanged,
     stop,
     greet(peer) {
-      withCurrentPresence((current) => overlay.send(peer, { kind: 'presence', presence: current }))
+      withCurrentPresence((current) => {
+        const currentReport = report()
+        overlay.send(peer, { kind: 'presence', presence: current })
+        overlay.send(peer, currentReport)
+        // This peer has now seen a state that the others have not, so the next check must broadcast in any case.
+        if (currentReport.voting !== publishedVoting) publishedVoting = undefined
+      })
     },
   }
 }

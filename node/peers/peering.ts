@@ -21,6 +21,7 @@ import type { Relay } from '../relay/relay.js'
 import { defaultListen } from '../settings.js'
 import type { PresenceHeartbeat } from './heartbeat.js'
 import { mergeKnownNodes } from './multiaddrs.js'
+import type { PeerReports } from './peer-reports.js'
 import type { PresenceTable } from './presences.js'
 
 /** The operator's configuration of how this node connects to other nodes. */
@@ -121,6 +122,7 @@ export interface PeeringDeps {
   readonly nodeSeed: Uint8Array
   readonly driver: Pick<Driver, 'chain' | 'receive' | 'connected'>
   readonly presences: PresenceTable
+  readonly reports: Pick<PeerReports, 'record'>
   readonly quality: Pick<QualityTable, 'take'>
   readonly ownMixnet: Pick<MixnetService, 'take' | 'connected'>
   readonly heartbeat: Pick<PresenceHeartbeat, 'greet'>
@@ -152,6 +154,7 @@ export async function openOverlayWithHandlers(deps: PeeringDeps): Promise<void> 
     isMember: createMembershipTest(driver),
     receive: (from, message) => {
       if (message.kind === 'presence') return handlePresence(deps, from, message.presence)
+      if (message.kind === 'status-report') return deps.reports.record(from, message)
       if (message.kind === 'quality') return verdictOf(deps.quality.take(message.report))
       if (message.kind === 'nym-nodes') return verdictOf(deps.ownMixnet.take(message.list))
       return driver.receive(from, message)

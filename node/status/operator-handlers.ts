@@ -18,6 +18,7 @@ import { OperatorError } from '../operator/protocol.js'
 import type { OperatorArguments, OperatorHandler } from '../operator/server.js'
 import type { DeferredOverlay } from '../peers/peering.js'
 import type { Health } from './health.js'
+import type { NodeStatus } from './status.js'
 
 export interface FaultDeps extends LoadDeps {
   readonly overlay: DeferredOverlay
@@ -25,7 +26,7 @@ export interface FaultDeps extends LoadDeps {
 }
 
 export interface OperatorQueriesDeps {
-  readonly status: () => object
+  readonly status: () => NodeStatus
   readonly health: () => Health
   /** Returns the node's invite, or undefined if it has never had a mixnet address. */
   readonly invite: () => string | undefined

@@ -17,6 +17,7 @@ import { type Federation, ownMemberEntry, votingKeyFault } from '../membership/f
 import type { MessageCounts, MessageService } from '../messages/message-service.js'
 import type { ReplyRoutes } from '../mixnet/reply-routes.js'
 import type { MixnetService, MixnetSummary } from '../nym-api/mixnet-service.js'
+import type { PeerReports, StatusReport } from '../peers/peer-reports.js'
 import type { DeferredOverlay } from '../peers/peering.js'
 import type { PresenceTable } from '../peers/presences.js'
 import type { PollCounts, PollService } from '../polls/polls.js'
@@ -28,6 +29,7 @@ import { programVersion } from '../version.js'
 import { describeEpochChange } from './epoch-report.js'
 import { assessHealth, type Health } from './health.js'
 import { type PeerStatus, peerStatuses } from './peer-status.js'
+import { assessQuorum, ownVotingState, type QuorumAssessment } from './quorum.js'
 import { summariseStatus } from './summary.js'
 import { buildWarnings, type MixnetOutage } from './warnings.js'
 
@@ -60,9 +62,20 @@ export interface NodeStatus {
   /** The number of members in this epoch. `quorum` is the number needed for a decision. */
   readonly members: number
   readonly quorum: number
+  /**
+   * Whether a quorum of the members that this node reaches can vote. Without one, no name or member can change. It is
+   * `unknown` if the answer depends on members that send no report, as older versions do not.
+   */
+  readonly quorumCanVote: 'yes' | 'no' | 'unknown'
+  /** The reason why `quorumCanVote` is not `yes`, with advice on what to do. */
+  readonly quorumReason: string | undefined
+  /** The number of members, including this one, that are known to be able to vote. */
+  readonly membersVoting: number
   readonly settled: boolean
   /** `true` if this node can vote now, and otherwise the reason why it cannot. */
   readonly voting: true | string
+  /** The same as a keyword, as in `peers`. Null if this node is not a member. */
+  readonly votingState: PeerStatus['voting']
   /** Whether a quorum of members, including this one, was recently found to hold the same names. */
   readonly synced: boolean
   /**
@@ -70,7 +83,7 @@ export interface NodeStatus {
    * known.
    */
   readonly divergingRange: string | null
-  /** The number of names that this node is known to be missing. */
+  /** The number of certificates that this node is known to be missing. */
   readonly lag: number
   /** The progress of the change to a new epoch, as text. Undefined once the node has settled. */
   readonly epochChange: string | undefined
@@ -171,6 +184,7 @@ export interface StatusDeps {
   readonly polls: Pick<PollService, 'counts'>
   readonly late: DeferredOverlay
   readonly presences: PresenceTable
+  readonly reports: Pick<PeerReports, 'of'>
   readonly votingKeys: VotingKeys
   readonly faultInjection: boolean
   readonly life: NodeLifecycle
@@ -185,23 +199,36 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
   const { epoch, members, quorum } = federation.current
   const namesRoot = store.namesRoot()
   const peers = collectPeerStatuses(deps)
+  const assessment = assessOwnQuorum(deps, peers)
   const state = reportedNodeState(lifecycle, driver)
   const change = describeEpochChange(driverStatus)
   const health = checkNodeHealth(deps)
+  const role = ownRoleInFederation(federation)
   const ownMixnet = deps.ownMixnet.summary
   const polls = deps.polls.counts(deps.clock())
   return {
-    summary: summariseStatus({ state, health, peers, lag: driverStatus.lag, epochChange: change }),
+    summary: summariseStatus({
+      state,
+      health,
+      peers,
+      quorum: assessment,
+      lag: driverStatus.lag,
+      epochChange: change,
+    }),
     state,
     version: programVersion,
     federationId: bytesToHex(federation.id),
     nodeKey: bytesToHex(federation.nodeKey.publicKey),
-    role: ownRoleInFederation(federation),
+    role,
     epoch,
     members: members.length,
     quorum,
+    quorumCanVote: assessment.canVote,
+    quorumReason: assessment.reason,
+    membersVoting: assessment.voters,
     settled,
     voting: driverStatus.voting === true ? true : driverStatus.voting.reason,
+    votingState: role === 'mirror' ? null : ownVotingState(driverStatus),
     synced: driverStatus.synced,
     divergingRange: driverStatus.divergingRange ?? null,
     lag: driverStatus.lag,
@@ -211,7 +238,7 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
     evidence: store.evidence().length,
     multiaddrs: late.opened?.multiaddrs ?? [],
     peers,
-    warnings: collectWarnings(deps, peers, ownMixnet),
+    warnings: collectWarnings(deps, peers, assessment, ownMixnet),
     mixnetAddress: lifecycle.mixnetAddress,
     mixnet: reachability.state,
     mixnetReason: reachability.reason,
@@ -234,6 +261,25 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
     unanswered: deps.wayBack.unanswered,
     uptimeSeconds: Math.round((deps.clock() - lifecycle.startedAtMs) / 1_000),
   }
+}
+
+/** Returns the report that this node sends to its peers. */
+export function ownStatusReport({ driver: { status }, store }: StatusDeps): StatusReport {
+  const { names } = store.counts()
+  return { kind: 'status-report', epoch: status.epoch, voting: ownVotingState(status), names }
+}
+
+function assessOwnQuorum(
+  { federation, driver }: StatusDeps,
+  peers: readonly PeerStatus[],
+): QuorumAssessment {
+  const members = federation.current.members.map((member) => {
+    const nodeKey = bytesToHex(member.nodeKey)
+    // Every member but this node is among the peers.
+    const peer = peers.find((one) => one.nodeKey === nodeKey)
+    return { nodeKey, voting: peer?.voting ?? ownVotingState(driver.status) }
+  })
+  return assessQuorum(members, federation.current)
 }
 
 function invitationAndVoucherCounts({ invitations, driver, clock }: StatusDeps) {
@@ -266,6 +312,8 @@ function collectPeerStatuses({
   driver,
   late,
   presences,
+  reports,
+  store,
   clock,
 }: StatusDeps): PeerStatus[] {
   return peerStatuses({
@@ -273,6 +321,8 @@ function collectPeerStatuses({
     manifest: federation.current,
     self: bytesToHex(federation.nodeKey.publicKey),
     received: presences.all(),
+    reportOf: (node) => reports.of(node),
+    own: { ...store.counts(), root: store.namesRoot() },
     connected: late.peers(),
     nowMs: clock(),
   })
@@ -281,6 +331,7 @@ function collectPeerStatuses({
 function collectWarnings(
   deps: StatusDeps,
   peers: readonly PeerStatus[],
+  quorum: QuorumAssessment,
   ownMixnet: MixnetSummary | undefined,
 ): string[] {
   const { federation, driver, votingKeys, late, faultInjection, messages } = deps
@@ -293,6 +344,7 @@ function collectWarnings(
     hasOverlay: late.opened !== undefined,
     keyFault: votingKeyFault(federation, votingKeys),
     peers,
+    quorum,
     faultInjection,
     mailboxesPercentFull: percentFull,
     outboxPercentFull: outbox.percentFull,

@@ -3,28 +3,38 @@ import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import type { NodeState } from '../../proto/members/presence.js'
 import type { Health } from './health.js'
 import type { PeerStatus } from './peer-status.js'
+import type { QuorumAssessment } from './quorum.js'
 
 export interface SummaryInput {
   readonly state: NodeState
   readonly health: Health
   readonly peers: readonly Pick<PeerStatus, 'member' | 'agrees'>[]
-  /** The number of names that this node is known to be missing. */
+  readonly quorum: QuorumAssessment
+  /** The number of certificates that this node is known to be missing. */
   readonly lag: number
   readonly epochChange: string | undefined
 }
 
-export function summariseStatus({ state, health, peers, lag, epochChange }: SummaryInput): string {
+export function summariseStatus(input: SummaryInput): string {
+  const { state, health, peers, quorum, lag, epochChange } = input
   if (state === 'starting') return 'The node is starting.'
   if (state === 'stopping') return 'The node is stopping.'
   if (!health.healthy) return health.reasons.join(' ')
+  if (quorum.cause === 'lost') return 'The quorum is lost: names and members cannot change.'
   if (epochChange !== undefined) return epochChange
+  if (quorum.cause === 'unreachable') return 'This node reaches no quorum that can vote.'
+  if (quorum.cause === 'waiting') return 'No quorum can vote yet, so registrations wait.'
   if (state === 'synchronising') {
-    const missing = lag === 0 ? '' : `: ${countWithNoun(lag, 'name is', 'names are')} missing here`
+    const missing =
+      lag === 0
+        ? ''
+        : `: ${countWithNoun(lag, 'registration is', 'registrations are')} missing here`
     return `The node is catching up${missing}.`
   }
   const { agreeing, others } = countAgreeingMembers(peers)
   if (others === 0) return 'The node is running.'
-  return `The node is running and has the same names as ${agreeing} of ${countWithNoun(others, 'other member')}.`
+  const doubt = quorum.canVote === 'unknown' ? ' It is unknown whether a quorum can vote.' : ''
+  return `The node is running and has the same names as ${agreeing} of ${countWithNoun(others, 'other member')}.${doubt}`
 }
 
 export function countAgreeingMembers(peers: SummaryInput['peers']) {

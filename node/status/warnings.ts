@@ -11,6 +11,7 @@ import type { FormerAddressStatus } from '../addresses/former-address-status.js'
 import type { ClockDoubt } from '../mailboxes/steady-clock.js'
 import type { MixnetSummary } from '../nym-api/mixnet-service.js'
 import type { PeerStatus } from './peer-status.js'
+import { hasLostVote, type QuorumAssessment } from './quorum.js'
 
 /** A mixnet outage that has lasted longer than a transport needs to reconnect. */
 export interface MixnetOutage {
@@ -32,6 +33,7 @@ export interface WarningInput {
   /** The problem with this member's voting key on disk, if any. */
   readonly keyFault: string | undefined
   readonly peers: readonly PeerStatus[]
+  readonly quorum: QuorumAssessment
   /** Whether this node's overlay for connections to other nodes is open. */
   readonly hasOverlay: boolean
   readonly faultInjection: boolean
@@ -70,6 +72,7 @@ export function buildWarnings(input: WarningInput): string[] {
     cannotVoteWarning(input),
     noOverlayWarning(input),
     noQuorumWarning(input),
+    ...nonVotingPeerWarnings(input),
     laterEpochWarning(input),
     fullMailboxesWarning(input),
     fullOutboxWarning(input),
@@ -207,12 +210,12 @@ function shortMemberKeyOrEmpty({ members }: Manifest, index: number): string[] {
 
 function twoMembersWarning({ manifest }: WarningInput): string | undefined {
   if (manifest.members.length !== 2) return undefined
-  return 'With two members, registrations stop when one is down. Run three members, or one.'
+  return 'With two members, registrations stop when one is down. Run four members, or one.'
 }
 
-function missingVotingKeysWarning({ manifest }: WarningInput): string | undefined {
+function missingVotingKeysWarning({ manifest, quorum }: WarningInput): string | undefined {
   const missing = manifest.members.flatMap(({ votingKey }, i) => (votingKey ? [] : [i]))
-  if (missing.length === 0) return undefined
+  if (missing.length === 0 || quorum.cause === 'lost') return undefined
   return (
     `${missing.length === 1 ? 'Member' : 'Members'} ${missing.join(', ')} ${missing.length === 1 ? 'has' : 'have'} no voting key in ` +
     `epoch ${manifest.epoch}: only ${manifest.members.length - missing.length} of ${manifest.members.length} members can vote, and ` +
@@ -220,8 +223,10 @@ function missingVotingKeysWarning({ manifest }: WarningInput): string | undefine
   )
 }
 
-function cannotVoteWarning({ driver, role, keyFault, nodeKey }: WarningInput): string | undefined {
-  if (role !== 'member') return undefined
+function cannotVoteWarning(input: WarningInput): string | undefined {
+  const { driver, role, keyFault, nodeKey, quorum } = input
+  // Both remedies below need a quorum.
+  if (role !== 'member' || quorum.cause === 'lost') return undefined
   if (driver.voting !== true && driver.voting.code === 'restored') {
     return `This member cannot vote: ${driver.voting.reason} Stop this node, and ${rejoinAdvice(nodeKey)}.`
   }
@@ -248,15 +253,22 @@ function noOverlayWarning({ manifest, hasOverlay }: WarningInput): string | unde
   return 'This node is not connected to other nodes. Restart it with --listen, so that members can reach it.'
 }
 
-function noQuorumWarning({ manifest, peers, role, hasOverlay }: WarningInput): string | undefined {
-  const reached = peers.filter(({ member, connected }) => member !== null && connected).length
-  const together = reached + (role === 'member' ? 1 : 0)
-  const isAlone = role === 'member' && manifest.members.length === 1
-  if (!hasOverlay || isAlone || together >= manifest.quorum) return undefined
-  return (
-    `This node reaches only ${together} of ${manifest.members.length} members (including itself), and ` +
-    `${manifest.quorum} are needed. It cannot register names until it reaches more of them.`
-  )
+/** Warns if no quorum can vote. A wait is normal after every restart and epoch change, so only the summary shows it. */
+function noQuorumWarning({ quorum, hasOverlay }: WarningInput): string | undefined {
+  const isUnreachable = hasOverlay && quorum.cause === 'unreachable'
+  return isUnreachable || quorum.cause === 'lost' ? quorum.reason : undefined
+}
+
+/** Warns of other members that are online and listed with a voting key, but report that they cannot use it. */
+function nonVotingPeerWarnings({ manifest, peers, quorum }: WarningInput): string[] {
+  if (quorum.cause === 'lost') return []
+  return peers.filter(hasLostVote).flatMap(({ nodeKey, member, voting }) => {
+    if (member === null || manifest.members[member]?.votingKey === undefined) return []
+    const key = nodeKey.slice(0, 8)
+    return voting === 'no-key'
+      ? `Member ${key} is online but has lost its voting key. While a quorum can vote, run: rookery-node propose renew.`
+      : `Member ${key} runs from an old copy and cannot vote. While a quorum can vote, run: rookery-node propose replace ${key} CARD.`
+  })
 }
 
 function laterEpochWarning({ manifest, peers }: WarningInput): string | undefined {

@@ -43,6 +43,7 @@ export interface PresenceContent {
   readonly state: NodeState
   readonly epoch: number
   readonly namesRoot?: Uint8Array | undefined
+  /** The number of certificates. A name has one for each change. */
   readonly namesCount: number
   readonly packetsSentLastSecond: number
   readonly packetsReceivedLastSecond: number

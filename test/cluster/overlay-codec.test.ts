@@ -42,7 +42,7 @@ const frameOf = (...said: readonly WireMessage[]) =>
 
 t.test('every message kind survives a round trip', async (t) => {
   const kinds = new Set(Object.values(messages).map(({ kind }) => kind))
-  t.equal(kinds.size, 24, 'there is a sample of every kind')
+  t.equal(kinds.size, 25, 'there is a sample of every kind')
   for (const [name, message] of Object.entries(messages)) {
     const bytes = encodePeerMessage(message)
     const again = decodePeerMessage(bytes)
@@ -243,3 +243,10 @@ t.test(
     t.throws(() => splitCloseContent(closing, { certified: [], locks }), RangeError)
   },
 )
+
+t.test('a status report with an unknown state or too large a count is refused', async (t) => {
+  for (const statusReport of [{ voting: 0 }, { voting: 5 }, { voting: 1, names: 2 ** 60 }]) {
+    const bytes = encode(wire.PeerMessage, { statusReport })
+    t.throws(() => decodePeerMessage(bytes), refusedAs('malformed'))
+  }
+})

@@ -1,6 +1,7 @@
 /** Tests the overlay with real libp2p on loopback: delivery, reconnection and refused peers. */
 import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
+import { topicName } from '../../cluster/overlay/gossip.js'
 import type { KnownNode } from '../../cluster/overlay/open-overlay.js'
 import { encodePeerMessage } from '../../cluster/wire/peer-message.js'
 import { gossipTopicOf } from '../../cluster/wire/topics.js'
@@ -10,6 +11,7 @@ import { labelBytes, testSigner } from '../support/federation.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import { type CleanUp, idOf, knownAs, openNode, type RigNode } from './overlay-rig.js'
+import { openStranger } from './overlay-stranger.js'
 import { federation, messages } from './peer-samples.js'
 
 const { federationId } = federation
@@ -225,4 +227,20 @@ t.test('closing leaves no sockets or timers behind', async (t) => {
   a.overlay.send(b.id, { kind: 'standing', epoch: 0, settled: true })
   await until(() => sockets() <= before)
   t.strictSame(a.overlay.peers(), [])
+})
+
+t.test('a status report goes only to peers that subscribe to its topic', async (t) => {
+  const node = await openNode(t, federationId, 'reporting')
+  const older = await openStranger(t, federationId, 'older version')
+  older.libp2p.services.gossip.unsubscribe(topicName(federationId, 'status'))
+  await older.meet(node)
+  await until(() => node.overlay.peers().includes(older.id))
+  const report = messages['status-report'] as PeerMessage
+  node.overlay.broadcast(report)
+  node.overlay.send(older.id, report)
+  // This message follows the reports on the same stream, so they would be counted by the time that it is.
+  node.overlay.send(older.id, messages.standing as PeerMessage)
+  const sent = () => node.overlay.stats().peers[0]?.messagesSent ?? 0
+  await until(() => sent() > 0)
+  t.equal(sent(), 1)
 })

@@ -102,6 +102,7 @@ export const messages: Record<string, WireMessage> = {
   'nym-nodes': { kind: 'nym-nodes', list: nymNodeList },
   standing: { kind: 'standing', epoch: 0, settled: false },
   'standing of a later epoch': { kind: 'standing', epoch: 7, settled: true },
+  'status-report': { kind: 'status-report', epoch: 2, voting: 'no-key', names: 7 },
   'want-claim': { kind: 'want-claim', slot, value },
   'want-certificate': { kind: 'want-certificate', slot },
   'want-cover': { kind: 'want-cover', epoch: 3, member: 2 },

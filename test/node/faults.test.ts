@@ -89,7 +89,10 @@ t.test('a partitioned node turns unhealthy and recovers', async (t) => {
     healthy: false,
     reasons: [/No other member has answered for 3\d s/],
   })
-  matches(t, first.status().warnings, [/reaches only 1 of 4 members/, /Fault injection/])
+  matches(t, first.status().warnings, [
+    /reaches no quorum .* 1 of 4, and 3 are needed\. Unreachable: /,
+    /Fault injection/,
+  ])
   const [second, third] = others
   if (second === undefined || third === undefined) throw new RangeError('four nodes')
   await until(() => {

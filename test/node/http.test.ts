@@ -239,8 +239,10 @@ t.test('any node reports the whole federation and contested names', async (t) =>
   const get = async (path: string) =>
     JSON.parse((await answerOf(`${running[0]?.http}${path}`)).text)
   while ((await get('api/sync')).agreeing < 3) await setTimeout(20)
+  while ((await get('api/status')).membersVoting < 4) await setTimeout(20)
   matches(t, await get('api/status'), {
     summary: 'The node is running and has the same names as 3 of 3 other members.',
+    quorumCanVote: 'yes',
   })
   const { nodes } = await get('api/presence')
   t.equal(nodes.length, 4)

@@ -73,7 +73,10 @@ t.test('four members and a mirror work together as separate processes', async (t
     (peers as readonly { names?: number }[]).every((one) => one.names === 50),
   )
   const shown = (await runProgram(['status', '--data', mirror])).stdout
-  t.match(shown, /\nnode +role +connected +state +epoch +names +same names +root +last heard\n/)
+  t.match(
+    shown,
+    /\nnode +role +connected +state +epoch +names +same names +root +last heard +can vote\n/,
+  )
   t.match(shown, /\n[0-9a-f]{8} +member 3 +yes +serving +0 +50 /)
 
   const file = join(root, 'proposal.json')

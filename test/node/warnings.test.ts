@@ -17,12 +17,14 @@ function peer(member: number | null, changes: Partial<PeerStatus> = {}): PeerSta
     nodeKey: `${member}`,
     member,
     connected: true,
+    voting: 'yes',
     role: 'member',
     state: 'serving',
     version: '0',
     epoch: 0,
     namesRoot: null,
     names: 0,
+    certificates: 0,
     multiaddrs: [],
     mixnetAddress: null,
     announcesKey: true,
@@ -39,6 +41,7 @@ const good: WarningInput = {
   nodeKey: bytesToHex(four.members[0]?.node.publicKey ?? new Uint8Array()),
   keyFault: undefined,
   peers: [1, 2, 3].map((i) => peer(i)),
+  quorum: { canVote: 'yes', voters: 4, cause: undefined, reason: undefined },
   hasOverlay: true,
   faultInjection: false,
   mailboxesPercentFull: 69,
@@ -68,6 +71,9 @@ const outOfReach = {
   isGatewayListed: true,
   isServedElsewhere: false,
 }
+
+const noQuorum = (cause: 'lost' | 'unreachable') =>
+  ({ canVote: 'no', voters: 2, cause, reason: 'No quorum.' }) as const
 
 const withoutKey = (index: number): Manifest =>
   decodeManifest(
@@ -146,11 +152,22 @@ t.test("warns about each condition that needs the operator's attention", async (
       /It is an old copy. Stop this node, and rejoin with a new key.*propose replace/,
     ],
     [{ hasOverlay: false, peers: [] }, /not connected to other nodes\. Restart it with --listen/],
+    [{ quorum: noQuorum('unreachable') }, /^No quorum\.$/],
     [
-      { peers: [peer(1), peer(2, { connected: false })] },
-      /reaches only 2 of 4 members.*3 are needed/,
+      {
+        quorum: noQuorum('lost'),
+        keyFault: 'It is gone.',
+        manifest: withoutKey(2),
+        peers: [peer(1, { voting: 'no-key' })],
+      },
+      /^No quorum\.$/,
     ],
-    [{ role: 'mirror', peers: [peer(1), peer(2)] }, /reaches only 2 of 4 members/],
+    [{ peers: [peer(1, { voting: 'no-key' })] }, /1 is online but has lost its .*propose renew/],
+    [{ peers: [peer(1, { voting: 'old-copy' })] }, /1 runs from an old copy.*propose replace 1 /],
+    [
+      { manifest: withoutKey(2), peers: [peer(2, { voting: 'no-key' })] },
+      /Member 2 has no voting key in epoch 0/,
+    ],
     [{ peers: [peer(1, { epoch: 3 }), peer(2), peer(3)] }, /1 member is in a later epoch than 0/],
     [{ faultInjection: true }, /Fault injection is on/],
   ]

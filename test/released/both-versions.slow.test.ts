@@ -20,6 +20,7 @@ import { requireInvitations } from './invitation-only.js'
 import { startFederation } from './mixed-federation.js'
 import { replaceNodes } from './replace-nodes.js'
 import { shareHomes } from './shared-home.js'
+import { checkStatusBesideOlderMembers } from './status-beside-older.js'
 import { untilReceived } from './texts.js'
 
 const earlier = await earlierVersion('f24a687')
@@ -60,6 +61,7 @@ t.test('a federation upgrades from f24a687', async (t) => {
   let polls: readonly string[] = []
   await t.test('nothing is lost while the nodes are replaced one by one', (t) =>
     replaceNodes(t, federation, users, async () => {
+      await checkStatusBesideOlderMembers(t, federation)
       polls = await voteAcross(t, federation, earlier)
     }),
   )

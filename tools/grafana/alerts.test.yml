@@ -13,7 +13,27 @@ tests:
       - { series: 'rookery_member_agrees{instance="a", member="b"}', values: "1x40" }
       - { series: 'rookery_member_silence_seconds{instance="a", member="b"}', values: "0 30 stale" }
       - { series: 'rookery_own_mixnet_nodes{instance="a", state="failing"}', values: "0x4 2x40" }
+      - { series: 'rookery_quorum_can_vote{instance="a"}', values: "1 0 0 1x5 0x30" }
+      - { series: 'rookery_quorum_can_vote{instance="unknown"}', values: "0 stale" }
+      - { series: 'rookery_member_can_vote{instance="a", member="a"}', values: "1x40" }
+      - { series: 'rookery_member_can_vote{instance="a", member="c"}', values: "0x40" }
     alert_rule_test:
+      - { eval_time: 7m, alertname: RookeryNoQuorum }
+      - eval_time: 15m
+        alertname: RookeryNoQuorum
+        exp_alerts:
+          - exp_labels: { severity: critical, instance: a }
+            exp_annotations:
+              summary: a reaches no quorum that can vote
+              description: Names and members cannot change. `rookery-node status` says which members cannot vote, and what to do.
+      - { eval_time: 20m, alertname: RookeryMemberCannotVote }
+      - eval_time: 35m
+        alertname: RookeryMemberCannotVote
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: a, member: c }
+            exp_annotations:
+              summary: Member c cannot vote, as seen from a
+              description: Repair or replace it while the others still form a quorum. `rookery-node status` says why it cannot vote.
       - { eval_time: 1m, alertname: RookeryDown }
       - eval_time: 5m
         alertname: RookeryDown

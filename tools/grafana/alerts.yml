@@ -16,6 +16,20 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is not healthy"
           description: "`rookery-node health` says what is wrong."
+      - alert: RookeryNoQuorum
+        expr: rookery_quorum_can_vote == 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} reaches no quorum that can vote"
+          description: Names and members cannot change. `rookery-node status` says which members cannot vote, and what to do.
+      - alert: RookeryMemberCannotVote
+        expr: rookery_member_can_vote == 0
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: "Member {{ $labels.member }} cannot vote, as seen from {{ $labels.instance }}"
+          description: Repair or replace it while the others still form a quorum. `rookery-node status` says why it cannot vote.
       - alert: RookeryOutOfReach
         expr: rookery_mixnet_reachable == 0
         for: 10m

@@ -69,6 +69,8 @@ export function describeMessage(message: PeerMessage): string {
       return `evidence (${message.evidence.kind})`
     case 'standing':
       return `standing in ${message.epoch}, ${message.settled ? 'settled' : 'not settled'}`
+    case 'status-report':
+      return `status report in ${message.epoch}, voting: ${message.voting}`
     case 'want-claim':
       return `want claim ${shortId(message.value)} of ${shortId(message.slot)}`
     case 'want-certificate':

@@ -14,6 +14,8 @@ export async function dashboard(t: Test, { cluster, browser }: Stage): Promise<v
   await page.goto(cluster.dashboard ?? '')
   const see = (text: string | RegExp) => page.getByText(text).first().waitFor()
   await see('The node is running and has the same names as 3 of 3 other members.')
+  await see(/^4 of 4$/)
+  await page.locator('.summary.good').waitFor()
   await see(/^Registrations: /)
   const rowsWith = (hasText: string) => page.getByRole('row').filter({ hasText })
   await rowsWith('serving').nth(3).waitFor()

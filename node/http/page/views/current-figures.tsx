@@ -1,5 +1,5 @@
 /** The dashboard section that shows the current figures. */
-import { figures, mixnet } from '../node-data.js'
+import { figures, mixnet, status } from '../node-data.js'
 import { perSecondRateOverLastSpan } from '../rates.js'
 import { formatNumber, shortKey } from './format.js'
 
@@ -10,11 +10,19 @@ export function CurrentFigures() {
   const all = figures.value
   const last = all.at(-1)
   const connection = mixnet.value
+  const now = status.value
   const perMinute = (rate: number | undefined) => rate && rate * 60
   return (
     <section aria-labelledby="now">
       <h2 id="now">Now</h2>
       <dl class="figures">
+        <LabelledFigure
+          name="Members known to vote"
+          value={now === undefined ? '–' : `${now.membersVoting} of ${now.members}`}
+          more={
+            now === undefined || now.quorumCanVote === 'yes' ? undefined : `${now.quorum} needed`
+          }
+        />
         <LabelledFigure name="Names" value={formatNumber(last?.names)} />
         <LabelledFigure
           name="Registrations per minute"

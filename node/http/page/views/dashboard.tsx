@@ -1,4 +1,4 @@
-import { presence, status, unreachableSinceMs } from '../node-data.js'
+import { presence, type Status, status, unreachableSinceMs } from '../node-data.js'
 import { ContestedNamesSection } from './contested.js'
 import { CurrentFigures } from './current-figures.js'
 import { formatTime, shortKey } from './format.js'
@@ -32,9 +32,7 @@ export function Dashboard() {
         )}
         {now !== undefined && (
           <>
-            <p role="status" class={now.healthy ? 'summary good' : 'summary bad'}>
-              <span aria-hidden="true">{now.healthy ? '✓' : '!'}</span> {now.summary}
-            </p>
+            <Summary now={now} />
             {now.warnings.length > 0 && (
               <section aria-labelledby="warnings">
                 <h2 id="warnings">Warnings</h2>
@@ -57,3 +55,23 @@ export function Dashboard() {
     </>
   )
 }
+
+/** Shows the node's condition. It is green only if the node is healthy and a quorum is known to be able to vote. */
+function Summary({ now }: { readonly now: Status }) {
+  const { mark, style } = summaryStyles[now.healthy ? now.quorumCanVote : 'no']
+  const { quorumReason, warnings } = now
+  return (
+    <>
+      <p role="status" class={style}>
+        <span aria-hidden="true">{mark}</span> {now.summary}
+      </p>
+      {quorumReason !== undefined && !warnings.includes(quorumReason) && <p>{quorumReason}</p>}
+    </>
+  )
+}
+
+const summaryStyles = {
+  yes: { mark: '✓', style: 'summary good' },
+  no: { mark: '!', style: 'summary bad' },
+  unknown: { mark: '?', style: 'summary' },
+} as const

@@ -5,6 +5,15 @@ import { HorizontallyScrollingTable } from './wide-table.js'
 
 type PresentNode = Presence['nodes'][number]
 
+const votingLabels = {
+  yes: 'yes',
+  'no-key': 'no voting key',
+  'old-copy': 'no, old copy',
+  waiting: 'not yet',
+  unreachable: 'no contact',
+  unknown: 'unknown',
+} as const
+
 export function MembersSection() {
   const nodes = presence.value?.nodes
   const isByInvitation = nodes?.[0]?.vouched !== undefined
@@ -17,6 +26,7 @@ export function MembersSection() {
           <tr>
             <th scope="col">Node</th>
             <th scope="col">State</th>
+            <th scope="col">Can vote</th>
             <th scope="col">Names</th>
             <th scope="col">Same names</th>
             <th scope="col">Last heard</th>
@@ -36,7 +46,7 @@ export function MembersSection() {
 }
 
 function NodeTableRow({ node }: { readonly node: PresentNode }) {
-  const { nodeKey, isSelf, member, connected, agrees, heardMsAgo } = node
+  const { nodeKey, isSelf, member, connected, voting, agrees, heardMsAgo } = node
   const state = connected ? (node.state ?? 'silent') : 'unreachable'
   return (
     <tr class={isSelf ? 'self' : undefined}>
@@ -44,6 +54,9 @@ function NodeTableRow({ node }: { readonly node: PresentNode }) {
         <code>{shortKey(nodeKey)}</code> {isSelf ? '(this node)' : member === null && '(mirror)'}
       </th>
       <td class={state === 'serving' ? 'good' : 'bad'}>{state}</td>
+      <td class={voting === null || voting === 'yes' || voting === 'unknown' ? undefined : 'bad'}>
+        {voting === null ? '–' : votingLabels[voting]}
+      </td>
       <td>{formatNumber(node.names)}</td>
       <td class={agrees === false ? 'bad' : undefined}>
         {agrees === null ? '–' : agrees ? 'yes' : 'no'}

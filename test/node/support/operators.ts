@@ -1,0 +1,90 @@
+/** Helpers that act as the operators of a federation of four members in this process. */
+import { join } from 'node:path'
+import { createBackupFile } from '../../../node/backup/make-backup.js'
+import { restoreBackup } from '../../../node/backup/restore-backup.js'
+import { askOperatorJson } from '../../../node/operator/client.js'
+import type { RunningNode } from '../../../node/start-node.js'
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { until } from '../../support/until.js'
+import type { CleanUp } from './directory.js'
+import { Caller, expectKind, newOwner } from './node.js'
+import { foundTestNodeCluster, type TestNodeCluster } from './nodes-in-process.js'
+import { runInProcess } from './program.js'
+
+export const keyOf = (node: RunningNode): string => bytesToHex(node.nodeKey)
+
+/** Runs a command of `rookery-node` for a node's data directory. */
+export function runAt(node: RunningNode, ...args: readonly string[]) {
+  return runInProcess([...args, '--data', node.paths.directory])
+}
+
+/** Starts four members, and waits until the first knows that all can vote. The first serves its dashboard. */
+export async function startFourMembers(t: CleanUp) {
+  const cluster = foundTestNodeCluster(t, 4)
+  const http = { host: '127.0.0.1', port: 0, lookups: false }
+  const nodes = await Promise.all(
+    cluster.directories.map((directory, i) => cluster.start(directory, i === 0 ? { http } : {})),
+  )
+  const [a, b, c, d] = nodes
+  if (!a || !b || !c || !d) throw new RangeError('There are four members.')
+  await until(() => nodes.every((node) => node.status().membersVoting === 4))
+  return { cluster, a, b, c, d }
+}
+
+/** Backs up a node, and restores the backup into a new directory, whose path it returns. */
+export async function restoreElsewhere({ paths }: RunningNode): Promise<string> {
+  const file = `${paths.directory}.backup`
+  const directory = `${paths.directory}-restored`
+  const common = {
+    file,
+    passphrase: undefined,
+    onProgress() {},
+    signal: new AbortController().signal,
+  }
+  await createBackupFile({ ...common, paths, replace: false, nowMs: Date.now(), costLog2: 4 })
+  await restoreBackup({ ...common, directory, onlyMember: false })
+  return directory
+}
+
+/** Creates and starts a node that wants to become a member, as its operator would. */
+export async function startCandidate(cluster: TestNodeCluster, member: RunningNode) {
+  const genesis = join(cluster.root, 'chain.json')
+  const directory = join(cluster.root, 'candidate')
+  await runAt(member, 'manifest', '--out', genesis)
+  await runInProcess(['init', '--member', '--genesis', genesis, '--data', directory])
+  const node = await cluster.start(directory)
+  return { node, card: await askOperatorJson(node.paths.operatorSocket, 'card') }
+}
+
+/** Proposes a change at the first approver, has the others approve it, and waits until all `members` can vote. */
+export async function changeMembers(
+  approvers: readonly RunningNode[],
+  change: object,
+  members: readonly RunningNode[],
+): Promise<void> {
+  const hasHeardFrom = (node: RunningNode, other: RunningNode) => {
+    const { epoch, peers } = node.status()
+    const peer = peers.find(({ nodeKey }) => nodeKey === keyOf(other))
+    return node === other || (peer?.mixnetAddress === other.address && peer.epoch === epoch)
+  }
+  await until(() => approvers.every((node) => members.every((one) => hasHeardFrom(node, one))))
+  let answer: Readonly<Record<string, unknown>> | undefined
+  for (const { paths } of approvers) {
+    answer = await (answer === undefined
+      ? askOperatorJson(paths.operatorSocket, 'propose', change)
+      : askOperatorJson(paths.operatorSocket, 'approve', { proposal: answer.proposal }))
+  }
+  await until(() =>
+    members.every((node) => {
+      const { epoch, membersVoting } = node.status()
+      return epoch === answer?.epoch && membersVoting === members.length
+    }),
+  )
+}
+
+/** Registers a name at a node, and returns the outcome. */
+export async function register(node: RunningNode, name: string): Promise<string> {
+  const { epoch } = node.status()
+  const answer = await new Caller(node, Date.now).claim(name, newOwner(), { epoch })
+  return expectKind(answer, 'register').outcome
+}
