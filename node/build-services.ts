@@ -34,6 +34,7 @@ import { MixnetService, type MixnetServiceDeps } from './nym-api/mixnet-service.
 import { writeNymNodeLists } from './nym-api/nym-node-lists-file.js'
 import { createNymchatService } from './nymchat/nymchat-service.js'
 import type { NodeStores } from './open-stores.js'
+import { MemberAddresses } from './peers/member-addresses.js'
 import { PeerReports } from './peers/peer-reports.js'
 import { DeferredOverlay } from './peers/peering.js'
 import { PresenceTable } from './peers/presences.js'
@@ -166,6 +167,11 @@ function buildConsensus(
     chain: () => driver.chain,
   })
   const reports = new PeerReports({ connected: () => late.peers(), clock })
+  const memberAddresses = new MemberAddresses({
+    path: dataPaths(options.dataDirectory).memberAddresses,
+    manifest: () => federation.current,
+    presenceOf: (member) => presences.of(member)?.presence,
+  })
   const ages = new NameAges({
     names: store,
     hasOtherMembers: () => federation.current.members.length > 1,
@@ -180,6 +186,7 @@ function buildConsensus(
     epochReport,
     presences,
     reports,
+    memberAddresses,
     ages,
   }
 }

@@ -3,7 +3,6 @@
 import type { SenderTag } from '../client/mixnet/transport.js'
 import type { ListenAddress } from '../client/platform/files/listen-address.js'
 import { bytesToHex } from '../proto/basics/bytes.js'
-import { formatInvite } from '../proto/invites/invite.js'
 import type { MixnetAddresses } from './addresses/mixnet-addresses.js'
 import {
   buildServices,
@@ -53,8 +52,9 @@ export interface NodeOptions extends ServiceOptions {
 }
 
 export interface RunningNode {
-  /** The mixnet address for new clients. Both it and `invite` change when the node moves to another gateway. */
+  /** The mixnet address for new clients. It changes when the node moves to another gateway. */
   readonly address: string
+  /** The invite for new clients. It lists `address` and up to three other members, and changes with them. */
   readonly invite: string
   readonly federationId: Uint8Array
   readonly nodeKey: Uint8Array
@@ -224,7 +224,7 @@ function registerShutdownSteps(deps: NodeDeps, shutdown: ShutdownSequence): void
 function startMaintenance(
   { settings, loggers, clock }: NodeOptions,
   { store }: NodeStores,
-  { frameHandler, routes, push, addresses }: NodeDeps,
+  { frameHandler, routes, push, addresses, memberAddresses }: NodeDeps,
   stopNodeOnFault: (fault: unknown) => void,
 ): () => void {
   const floods = createRateLimitReport(frameHandler.counts, loggers.door)
@@ -234,6 +234,7 @@ function startMaintenance(
     for (const { requestLoop } of addresses.all) requestLoop.trafficInLast24Hours()
     runReportingFault(() => {
       addresses.runPeriodicMaintenance()
+      memberAddresses.save()
       store.shrinkWriteAheadLog()
     }, stopNodeOnFault)
   }, settings.sweepMs)
@@ -242,7 +243,7 @@ function startMaintenance(
 }
 
 function createRunningNode(
-  { federation, late, frameHandler }: NodeDeps,
+  { federation, late, frameHandler, memberAddresses }: NodeDeps,
   node: Pick<RunningNode, 'paths' | 'status' | 'close' | 'faulted' | 'http' | 'nymApi'> & {
     readonly life: NodeLifecycle
   },
@@ -262,7 +263,7 @@ function createRunningNode(
       return lifecycle.mixnetAddress
     },
     get invite() {
-      return formatInvite({ federationId: federation.id, addresses: [lifecycle.mixnetAddress] })
+      return memberAddresses.invite(lifecycle.mixnetAddress)
     },
     handle: (bytes, senderTag) => frameHandler.handle(bytes, senderTag),
     close() {
@@ -316,11 +317,10 @@ function buildOperatorHandlers(
     addresses: deps.addresses,
     ownMixnet: deps.ownMixnet,
     invitations: { ...deps, nodeSeed, names, clock },
-    invite: () =>
-      formatInviteIfAddressKnown(
-        federation.id,
-        lifecycle.mixnetAddress || lastMixnetAddress(paths),
-      ),
+    invite() {
+      const address = lifecycle.mixnetAddress || lastMixnetAddress(paths)
+      return address && deps.memberAddresses.invite(address)
+    },
     snapshot: () => streamSnapshot(paths),
     membership: createMembership(deps),
     faults: steppedClock && { ...deps, clock, overlay: late, steppedClock },
@@ -391,13 +391,6 @@ async function drainRequests(
   // Stop waiting for claims that the other members have yet to decide. Their owners can ask any node for the outcome.
   undecided.stopWaiting()
   return settlesWithin(finalRepliesTimeoutMs, answered)
-}
-
-function formatInviteIfAddressKnown(
-  federationId: Uint8Array,
-  address: string | undefined,
-): string | undefined {
-  return address && formatInvite({ federationId, addresses: [address] })
 }
 
 /**

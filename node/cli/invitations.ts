@@ -4,12 +4,13 @@ import { wordlist } from '@scure/bip39/wordlists/english.js'
 import { qrCodeSvg } from '../../client/platform/files/qr-code.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
-import { parseInvite, withInvitationCode } from '../../proto/invites/invite.js'
+import { formatInvite, withInvitationCode } from '../../proto/invites/invite.js'
 import { formatShortInvite } from '../../proto/invites/short-invite.js'
 import type { ReservedName } from '../invitations/reserve-names.js'
 import { writeDurably } from '../keys/durable-file.js'
 import { askRunningNode, requireInitialisedDataPaths } from './node-directory.js'
 import { type CliOptions, UsageError } from './options.js'
+import { inviteForQrCode } from './qr-invite.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
 /**
@@ -116,11 +117,13 @@ function buildInvitationCard(
   page: string | undefined,
 ): InvitationCard {
   const long = withInvitationCode(invite, code)
+  const reduced = inviteForQrCode(invite)
   if (page !== undefined) {
-    const link = `${page.replace(/#.*$/, '')}#/?${long}`
-    return { code, link, shown: link }
+    const prefix = `${page.replace(/#.*$/, '')}#/?`
+    const shown = withInvitationCode(formatInvite(reduced), code)
+    return { code, link: `${prefix}${long}`, shown: `${prefix}${shown}` }
   }
-  const short = formatShortInvite(parseInvite(invite))
+  const short = formatShortInvite(reduced)
   return { code, link: long, shown: short ? withInvitationCode(short, code) : long }
 }
 

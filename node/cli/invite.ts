@@ -7,17 +7,20 @@ import { dirname, join } from 'node:path'
 import { FileError } from '../../client/platform/files/errors.js'
 import { readTextFile } from '../../client/platform/files/text-file.js'
 import { RefusedError } from '../../proto/errors.js'
-import { formatInvite, inviteFilePath, parseInvite } from '../../proto/invites/invite.js'
+import { inviteFilePath, parseInvite } from '../../proto/invites/invite.js'
 import { formatShortInvite } from '../../proto/invites/short-invite.js'
+import { newestManifestOf } from '../../proto/members/manifest.js'
 import { type DataPaths, lastMixnetAddress } from '../keys/data-directory.js'
 import { writeDurably } from '../keys/durable-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import { verifyStoredChain } from '../membership/federation.js'
 import { askOperatorJson } from '../operator/client.js'
 import { OperatorError } from '../operator/protocol.js'
+import { MemberAddresses } from '../peers/member-addresses.js'
 import { invitationFileBytesMax } from './limits.js'
 import { requireInitialisedDataPaths, withReadOnlyStore } from './node-directory.js'
 import { type CliOptions, UsageError } from './options.js'
+import { inviteForQrCode } from './qr-invite.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
 export async function printOrWriteInvite(
@@ -28,7 +31,7 @@ export async function printOrWriteInvite(
   const paths = requireInitialisedDataPaths(cliOptions)
   const running = await askOperatorJson(paths.operatorSocket, 'invite')
   const text = running ? String(running.invite) : buildInviteFromStoredAddress(paths)
-  const short = formatShortInvite(parseInvite(text))
+  const short = formatShortInvite(inviteForQrCode(text))
   const out = cliOptions.text('out')
   const file = out && writeInviteFile(out, text)
   if (json) {
@@ -87,9 +90,13 @@ function buildInviteFromStoredAddress(paths: DataPaths): string {
       'The node has no mixnet address yet. It gets one when you start it for the first time.',
     )
   }
-  const federationId = withReadOnlyStore(paths, (store) => {
-    const [{ manifest }] = verifyStoredChain(store.manifests(), nodeSignatures)
-    return manifest.federationId
+  const { manifest } = withReadOnlyStore(paths, (store) =>
+    newestManifestOf(verifyStoredChain(store.manifests(), nodeSignatures)),
+  )
+  const saved = new MemberAddresses({
+    path: paths.memberAddresses,
+    manifest: () => manifest,
+    presenceOf: () => undefined,
   })
-  return formatInvite({ federationId, addresses: [address] })
+  return saved.invite(address)
 }

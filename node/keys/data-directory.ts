@@ -34,6 +34,8 @@ export interface DataPaths {
   readonly mixnetAddresses: string
   /** The last known mixnet address, so that an invite can be printed while the node is stopped. */
   readonly mixnetAddress: string
+  /** The last known mixnet addresses of the other members, which invites list. */
+  readonly memberAddresses: string
   /** The lists of mix nodes and gateways that members have added to the federation's own mixnet. */
   readonly nymNodes: string
   readonly operatorSocket: string
@@ -56,6 +58,7 @@ export function dataPaths(directory: string): DataPaths {
     lock: join(directory, 'lock'),
     mixnetAddresses: join(directory, 'mixnet-addresses.json'),
     mixnetAddress: join(directory, 'mixnet-address'),
+    memberAddresses: join(directory, 'member-addresses.json'),
     nymNodes: join(directory, 'nym-nodes.json'),
     operatorSocket: join(directory, 'operator.sock'),
   }

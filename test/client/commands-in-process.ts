@@ -1,4 +1,5 @@
 /** Runs `rookery` commands in this process, with their own data directory and the in-memory mixnet. */
+
 import { join } from 'node:path'
 import type { ProgramOptions } from '../../client/cli/command-context.js'
 import type { ExitCode } from '../../client/cli/exit-codes.js'
@@ -6,6 +7,7 @@ import { runToExitCode } from '../../client/cli/run-to-exit-code.js'
 import { untilAborted } from '../../client/cli/waiting.js'
 import type { TransportEvents } from '../../client/mixnet/transport.js'
 import { decodeRequest, type RequestBody } from '../../proto/requests/requests.js'
+import { inviteToOnly } from '../node/support/node.js'
 import { createCheapHome } from '../support/cheap-home.js'
 import type { fourMembers } from './four-members.js'
 import { temporaryFolder } from './local-federation.js'
@@ -40,7 +42,9 @@ export function commandsOf(
   name: string,
 ): Commands {
   const folder = temporaryFolder(`rookery-${name}-`)
-  const created = createCheapHome(join(folder.path, 'home'), name, { invite: place.at(0).invite })
+  const created = createCheapHome(join(folder.path, 'home'), name, {
+    invite: inviteToOnly(place.at(0)),
+  })
   t.teardown(() => created.finally(folder.remove))
   let isLost = (_: RequestBody) => false
 

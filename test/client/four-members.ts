@@ -7,7 +7,12 @@ import { nodeSignatures } from '../../node/keys/signatures.js'
 import { foundFederationIfMissing } from '../../node/membership/found-locally.js'
 import { type RunningNode, startNode } from '../../node/start-node.js'
 import { createMemoryOverlay } from '../../tools/year/memory-overlay.js'
-import { memoryIdentity, nodeOptions, unthrottledSettings } from '../node/support/node.js'
+import {
+  inviteToOnly,
+  memoryIdentity,
+  nodeOptions,
+  unthrottledSettings,
+} from '../node/support/node.js'
 import { freePolicy, inProcessTimings as hastyNode } from '../node/support/nodes-in-process.js'
 import { until } from '../support/until.js'
 import { temporaryFolder } from './local-federation.js'
@@ -53,7 +58,7 @@ export async function fourMembers(t: { teardown(run: () => unknown): void }, clo
   const enter = async (index: number, more: Partial<ConnectOptions> = {}) => {
     const { memory = createInMemoryStore() } = more
     const client = await connect({
-      invite: at(index).invite,
+      invite: inviteToOnly(at(index)),
       openCarrier: (events) => network.open(events),
       keys: createInMemoryKeys(),
       signatures: nodeSignatures,

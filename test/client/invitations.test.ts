@@ -1,4 +1,5 @@
 /** Tests new users with an invitation, against four real members that register names only by invitation. */
+
 import { setTimeout as pause } from 'node:timers/promises'
 import t, { type Test } from 'tap'
 import { type Client, connect } from '../../client/core/connect.js'
@@ -8,7 +9,7 @@ import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import type { RunningNode } from '../../node/start-node.js'
 import { withInvitationCode } from '../../proto/invites/invite.js'
-import { startTestNode, testClock } from '../node/support/node.js'
+import { inviteToOnly, startTestNode, testClock } from '../node/support/node.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import { fourMembers } from './four-members.js'
@@ -38,7 +39,7 @@ async function closedFederation(t: Test) {
     (await ask(at(index), 'invitations', { make: count })).codes as string[]
   const linkOf = async (index: number) => {
     const [code = ''] = await codes(index, 1)
-    return withInvitationCode(at(index).invite, code)
+    return withInvitationCode(inviteToOnly(at(index)), code)
   }
   return { at, enter, codes, linkOf, ...rest }
 }

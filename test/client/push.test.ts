@@ -1,4 +1,5 @@
 /** Tests where a client registers its push address: at a push relay that is not a home node of its name. */
+
 import t from 'tap'
 import { connect, contextOf } from '../../client/core/connect.js'
 import { deadlineIn } from '../../client/core/deadlines.js'
@@ -11,6 +12,7 @@ import {
   withdrawPushAddress,
 } from '../../client/messaging/mail/push-address.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
+import { inviteToOnly } from '../node/support/node.js'
 import { foundTestNodeCluster } from '../node/support/nodes-in-process.js'
 import { until } from '../support/until.js'
 import { untilAllKnowEachOther } from './four-members.js'
@@ -33,7 +35,7 @@ t.test(
     if (!plain || !home || !ringing) throw new Error('four nodes')
     let clients = 0
     const client = await connect({
-      invite: plain.invite,
+      invite: inviteToOnly(plain),
       keys: createInMemoryKeys(),
       memory: createInMemoryStore(),
       signatures: nodeSignatures,

@@ -83,7 +83,7 @@ t.test('the cluster runs in containers', { skip }, async (t) => {
       status: 'held',
       ownerKey: registered.ownerKey,
     })
-    t.ok(invite.includes(lookedUp.node), `${from} answered`)
+    t.ok(invite.split(',')[0].includes(lookedUp.node), `${from} answered`)
   }
 
   try {

@@ -61,7 +61,7 @@ t.test('a federation upgrades from f24a687', async (t) => {
   let polls: readonly string[] = []
   await t.test('nothing is lost while the nodes are replaced one by one', (t) =>
     replaceNodes(t, federation, users, async () => {
-      await checkStatusBesideOlderMembers(t, federation)
+      await checkStatusBesideOlderMembers(t, federation, earlier)
       polls = await voteAcross(t, federation, earlier)
     }),
   )

@@ -12,7 +12,7 @@ json=--json
 homes=$(mktemp -d)
 trap 'rm -rf "$homes"' EXIT
 
-# A node writes its ready line, with its invite, once it is in the mixnet.
+# A node writes its ready line, with its invite, once it is in the mixnet. The first address is its own.
 invite_of() {
   tries=0
   until [ -s "/invites/$1.json" ]; do
@@ -20,7 +20,7 @@ invite_of() {
     [ "$tries" -le 120 ] || { echo "$1 has no invite after two minutes. Is it running?" >&2; exit 5; }
     sleep 1
   done
-  node -p 'JSON.parse(require("fs").readFileSync(process.argv[1], "utf8")).invite' "/invites/$1.json"
+  node -p 'JSON.parse(require("fs").readFileSync(process.argv[1], "utf8")).invite.split(",")[0]' "/invites/$1.json"
 }
 
 as() {

@@ -11,6 +11,7 @@ import { createLoggers } from '../../../node/loggers.js'
 import { foundSingleMemberFederation } from '../../../node/membership/new-data-directory.js'
 import { defaultSettings, type NodeSettings } from '../../../node/settings.js'
 import { type NodeOptions, type RunningNode, startNode } from '../../../node/start-node.js'
+import { formatInvite } from '../../../proto/invites/invite.js'
 import { searchProofOfWorkCounter } from '../../../proto/names/proof-of-work.js'
 import {
   type Registration,
@@ -106,6 +107,11 @@ export function nodeOptions(dataDirectory: string, options: TestNodeOptions = {}
     elapsedMs: options.elapsedMs,
     openCarrier: options.openCarrier ?? ((events) => network.open(events, identity)),
   }
+}
+
+/** Returns an invite that lists only this node. With the node's own invite, a client may first contact any member. */
+export function inviteToOnly({ federationId, address }: RunningNode): string {
+  return formatInvite({ federationId, addresses: [address] })
 }
 
 export function newOwner(): Signer {

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { createBackupFile } from '../../../node/backup/make-backup.js'
 import { restoreBackup } from '../../../node/backup/restore-backup.js'
 import { askOperatorJson } from '../../../node/operator/client.js'
+import type { NodeSettings } from '../../../node/settings.js'
 import type { RunningNode } from '../../../node/start-node.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { until } from '../../support/until.js'
@@ -19,11 +20,13 @@ export function runAt(node: RunningNode, ...args: readonly string[]) {
 }
 
 /** Starts four members, and waits until the first knows that all can vote. The first serves its dashboard. */
-export async function startFourMembers(t: CleanUp) {
+export async function startFourMembers(t: CleanUp, settings: Partial<NodeSettings> = {}) {
   const cluster = foundTestNodeCluster(t, 4)
   const http = { host: '127.0.0.1', port: 0, lookups: false }
   const nodes = await Promise.all(
-    cluster.directories.map((directory, i) => cluster.start(directory, i === 0 ? { http } : {})),
+    cluster.directories.map((directory, i) =>
+      cluster.start(directory, i === 0 ? { http, settings } : { settings }),
+    ),
   )
   const [a, b, c, d] = nodes
   if (!a || !b || !c || !d) throw new RangeError('There are four members.')
