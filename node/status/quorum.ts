@@ -112,8 +112,7 @@ const explanations = {
   lost: {
     problem: 'The quorum is lost: names and members cannot change.',
     advice:
-      'No proposal can repair this. Keep all data directories and backups, and read "The quorum is lost" in ' +
-      'docs/when-things-go-wrong.md.',
+      'No proposal can repair this. Keep all data directories and backups, and see docs/when-things-go-wrong.md.',
   },
   unreachable: {
     problem: 'This node reaches no quorum that can vote, so it cannot register or change names.',

@@ -6,6 +6,7 @@ import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import {
   claimOf,
+  createRigNetwork,
   fastDriverSettings,
   openFederation,
   openMember,
@@ -134,4 +135,18 @@ t.test('a mirror receives certificates and never votes', async (t) => {
     ),
     [],
   )
+})
+
+t.test('two members without an open port dial the others, and their votes count', async (t) => {
+  const meeting = createRigNetwork(4, 'behind NAT')
+  const members: RigMember[] = []
+  for (const [i, member] of meeting.federation.members.entries()) {
+    members.push(await openMember(t, meeting, member, { options: i < 2 ? {} : { listen: [] } }))
+  }
+  const connections = () => members.map(({ overlay }) => overlay.peers().length)
+  await until(() => connections().join() === '3,3,2,2')
+  await until(() => members.every(({ driver }) => driver.status.voting === true))
+  // Without this member, the quorum needs both members that have no port.
+  await members.shift()?.stop()
+  t.strictSame(outcomes(await registerAll(meeting, members, named('nat', 3))), ['certified'])
 })

@@ -72,11 +72,11 @@ export const genesisCommand: CommandModule<object, GenesisArguments> = {
       .options(options)
       .example('$0 genesis --data fed --nodes 4', 'Create four members on this machine')
       .example(
-        '$0 genesis --data fed --nodes 3 --address /dns4/a/tcp/7470 /dns4/b/tcp/7470 /dns4/c/tcp/7470',
-        'Create three members for other machines',
+        '$0 genesis --data fed --nodes 4 --address /dns4/a/tcp/7470 /dns4/b/tcp/7470 /dns4/c/tcp/7470 /dns4/d/tcp/7470',
+        'Create four members for other machines',
       )
       .example(
-        '$0 genesis --member a.json b.json c.json --out genesis.json',
+        '$0 genesis --member a.json b.json c.json d.json --out genesis.json',
         'Use cards that `rookery-node init --member` printed',
       )
       // --address and --member may be repeated. Repeats of other options are refused by the checks below.
