@@ -114,17 +114,23 @@ function reportProposalOutcome(
   json: boolean,
   terminal: Terminal,
 ): ExitCode {
-  const { proposal, outcome, epoch, approvals, needed, notes } = answer
+  const { proposal, outcome, epoch, approvals, needed, notes, quorumReason } = answer
   if (proposal !== undefined) {
     writeDurably(file, `${JSON.stringify(proposal, undefined, 2)}\n`, { replace: true })
   }
   const written = proposal === undefined ? {} : { file }
-  if (json) terminal.data(JSON.stringify({ ...written, outcome, epoch, approvals, needed, notes }))
+  if (json)
+    terminal.data(
+      JSON.stringify({ ...written, outcome, epoch, approvals, needed, notes, quorumReason }),
+    )
   for (const note of notes) terminal.notice(`note: ${note}`)
   if (json) return exitCodes.done
   if (outcome === 'decided') terminal.data(`The change is in effect (epoch ${epoch}).`)
   else terminal.data(file)
-  if (outcome === 'undecided') {
+  if (quorumReason !== undefined) terminal.notice(`warning: ${quorumReason}`)
+  if (outcome === 'undecided' && quorumReason !== undefined) {
+    terminal.notice('The change is approved but not in effect. It needs a quorum that can vote.')
+  } else if (outcome === 'undecided') {
     terminal.notice(
       'Enough approvals. The members are applying the change; to check, run: rookery-node status',
     )

@@ -48,6 +48,8 @@ export interface MembershipAnswer {
    */
   readonly outcome: 'incomplete' | 'decided' | 'undecided'
   readonly notes: readonly string[]
+  /** The reason why the members may be unable to decide the proposal, as in the node's status. */
+  readonly quorumReason?: string
 }
 
 type RequestArguments = Readonly<Record<string, unknown>>

@@ -11,7 +11,7 @@ import {
 import { type ReservingDeps, reserveNames } from '../invitations/reserve-names.js'
 import type { Federation } from '../membership/federation.js'
 import { formatGenesisFile } from '../membership/genesis-file.js'
-import type { MembershipChangeService } from '../membership/membership.js'
+import type { MembershipAnswer, MembershipChangeService } from '../membership/membership.js'
 import { handleMixnetCommand } from '../nym-api/mixnet-command.js'
 import type { MixnetService } from '../nym-api/mixnet-service.js'
 import { OperatorError } from '../operator/protocol.js'
@@ -66,10 +66,19 @@ export function createOperatorHandlers(
       },
     ],
     ['card', json(() => membership.card())],
-    ['propose', json((args) => membership.propose(args))],
-    ['approve', json((args) => membership.approve(args))],
+    ['propose', json(async (args) => withQuorumReason(await membership.propose(args), deps))],
+    ['approve', json(async (args) => withQuorumReason(await membership.approve(args), deps))],
     ...createFaultHandlers(deps),
   ])
+}
+
+/** Adds to the answer about a proposal that is not in effect why no quorum can vote on it, or why that is unknown. */
+function withQuorumReason(answer: MembershipAnswer, deps: OperatorQueriesDeps): MembershipAnswer {
+  if (answer.outcome === 'decided') return answer
+  const { quorumCanVote, quorumReason } = deps.status()
+  // Members of older versions never report, so an unknown quorum matters only once the decision is overdue.
+  const isRelevant = quorumCanVote === 'no' || answer.outcome === 'undecided'
+  return isRelevant && quorumReason !== undefined ? { ...answer, quorumReason } : answer
 }
 
 function handleInviteRequest(deps: OperatorQueriesDeps): object {

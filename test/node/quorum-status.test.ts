@@ -1,4 +1,5 @@
 /** Tests what a node tells its operator about the other members: whether they can vote, and how many names they have. */
+import { join } from 'node:path'
 import t from 'tap'
 import { PeerReports, type StatusReport } from '../../node/peers/peer-reports.js'
 import { peerStatuses } from '../../node/status/peer-status.js'
@@ -157,6 +158,8 @@ t.test('every view shows that the quorum is lost after two of four are restored'
   const metrics = await get('metrics')
   t.match(metrics, /^rookery_quorum_can_vote 0$/m)
   t.match(metrics, new RegExp(`^rookery_member_can_vote{member="${keys[0]}"} 0$`, 'm'))
+  const proposed = await runAt(a, 'propose', 'renew', '--out', join(cluster.root, 'renew.json'))
+  matches(t, proposed, { code: 0, stderr: lost })
   const lookup = await caller.ask({ kind: 'lookup', name: 'ada' })
   matches(t, lookup, { outcome: 'found' })
 
