@@ -15,7 +15,7 @@ export class MembershipError extends OperatorError {
 export function assertMembersCount(count: number): void {
   if (count === 2) {
     throw new MembershipError(
-      'With two members, registrations stop when one is down. Go from 1 member to 3.',
+      'With two members, registrations stop when one is down. Go from 1 member to 4.',
     )
   }
   if (count >= 1 && count <= membersMax) return

@@ -93,7 +93,7 @@ t.test('a federation of one grows to three, and one of three is replaced', async
   matches(t, secondCard, { nodeKey: keyOf(second), votingKeyEpoch: 1 })
 
   await t.rejects(ask(first, 'propose', { change: 'add', cards: [secondCard] }), {
-    message: /With two members, .* Go from 1 member to 3/,
+    message: /With two members, .* Go from 1 member to 4/,
   })
   await t.rejects(ask(second, 'propose', { change: 'renew' }), { message: /not a member/ })
   await t.rejects(ask(first, 'propose', { change: 'add', cards: [secondCard, secondCard] }), {
