@@ -50,6 +50,9 @@ export interface EpochStatusMessage {
   readonly settled: boolean
 }
 
+/** Whether a node can vote, or why it cannot. `VotingState` in proto/rookery.proto describes the values. */
+export type VotingState = 'yes' | 'no-key' | 'old-copy' | 'waiting'
+
 export type PeerMessage =
   | {
       readonly kind: 'claim'
@@ -84,6 +87,13 @@ export type PeerMessage =
   /** A member's notice that its operator has approved a proposal. The node handles it, not the driver. */
   | { readonly kind: 'approval-notice'; readonly notice: ApprovalNotice }
   | EpochStatusMessage
+  /** A node's report about itself, for the operators of its peers. The node handles it, not the driver. */
+  | {
+      readonly kind: 'status-report'
+      readonly epoch: number
+      readonly voting: VotingState
+      readonly names: number
+    }
   /** Requests a claim by slot and id. The answer is the claim, or the slot's certificate. */
   | { readonly kind: 'want-claim'; readonly slot: Uint8Array; readonly value: Uint8Array }
   /** Requests the certificate of a slot. */

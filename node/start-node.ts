@@ -3,7 +3,6 @@
 import type { SenderTag } from '../client/mixnet/transport.js'
 import type { ListenAddress } from '../client/platform/files/listen-address.js'
 import { bytesToHex } from '../proto/basics/bytes.js'
-import { formatInvite } from '../proto/invites/invite.js'
 import type { MixnetAddresses } from './addresses/mixnet-addresses.js'
 import {
   buildServices,
@@ -36,6 +35,7 @@ import {
   collectNodeStatus,
   type NodeLifecycle,
   type NodeStatus,
+  ownStatusReport,
   type StatusDeps,
 } from './status/status.js'
 import { startNamesRootUpdates } from './store/names-root-updates.js'
@@ -52,8 +52,9 @@ export interface NodeOptions extends ServiceOptions {
 }
 
 export interface RunningNode {
-  /** The mixnet address for new clients. Both it and `invite` change when the node moves to another gateway. */
+  /** The mixnet address for new clients. It changes when the node moves to another gateway. */
   readonly address: string
+  /** The invite for new clients. It lists `address` and up to three other members, and changes with them. */
   readonly invite: string
   readonly federationId: Uint8Array
   readonly nodeKey: Uint8Array
@@ -140,7 +141,8 @@ async function buildAndStartServices(
   if (keyFault !== undefined) loggers.node.error({ reason: keyFault }, 'this member does not vote')
   if (steppedClock) loggers.node.warn('fault injection is on, for tests only')
   const { presenceToNodes: presence, late: overlay, addresses } = parts
-  const heartbeat = startHeartbeat({ presence, overlay, onFault: stopNodeOnFault })
+  const report = () => ownStatusReport(looked)
+  const heartbeat = startHeartbeat({ presence, report, overlay, onFault: stopNodeOnFault })
   shutdown.add(heartbeat.stop)
   await connectToPeers(options, data, parts, heartbeat)
 
@@ -225,7 +227,7 @@ function registerShutdownSteps(deps: NodeDeps, shutdown: ShutdownSequence): void
 function startMaintenance(
   { settings, loggers, clock }: NodeOptions,
   { store }: NodeStores,
-  { frameHandler, routes, push, addresses }: NodeDeps,
+  { frameHandler, routes, push, addresses, memberAddresses }: NodeDeps,
   stopNodeOnFault: (fault: unknown) => void,
 ): () => void {
   const floods = createRateLimitReport(frameHandler.counts, loggers.door)
@@ -235,6 +237,7 @@ function startMaintenance(
     for (const { requestLoop } of addresses.all) requestLoop.trafficInLast24Hours()
     runReportingFault(() => {
       addresses.runPeriodicMaintenance()
+      memberAddresses.save()
       store.shrinkWriteAheadLog()
     }, stopNodeOnFault)
   }, settings.sweepMs)
@@ -243,7 +246,7 @@ function startMaintenance(
 }
 
 function createRunningNode(
-  { federation, late, frameHandler }: NodeDeps,
+  { federation, late, frameHandler, memberAddresses }: NodeDeps,
   node: Pick<RunningNode, 'paths' | 'status' | 'close' | 'faulted' | 'http' | 'nymApi'> & {
     readonly life: NodeLifecycle
   },
@@ -263,7 +266,7 @@ function createRunningNode(
       return lifecycle.mixnetAddress
     },
     get invite() {
-      return formatInvite({ federationId: federation.id, addresses: [lifecycle.mixnetAddress] })
+      return memberAddresses.invite(lifecycle.mixnetAddress)
     },
     handle: (bytes, senderTag) => frameHandler.handle(bytes, senderTag),
     close() {
@@ -317,11 +320,10 @@ function buildOperatorHandlers(
     addresses: deps.addresses,
     ownMixnet: deps.ownMixnet,
     invitations: { ...deps, nodeSeed, names, clock },
-    invite: () =>
-      formatInviteIfAddressKnown(
-        federation.id,
-        lifecycle.mixnetAddress || lastMixnetAddress(paths),
-      ),
+    invite() {
+      const address = lifecycle.mixnetAddress || lastMixnetAddress(paths)
+      return address && deps.memberAddresses.invite(address)
+    },
     snapshot: () => streamSnapshot(paths),
     membership: createMembership(deps),
     faults: steppedClock && { ...deps, clock, overlay: late, steppedClock },
@@ -350,6 +352,7 @@ async function connectToPeers(
   {
     driver,
     presences,
+    reports,
     late,
     messages,
     rings,
@@ -358,7 +361,15 @@ async function connectToPeers(
     proposals,
   }: Pick<
     NodeDeps,
-    'driver' | 'presences' | 'late' | 'messages' | 'rings' | 'quality' | 'ownMixnet' | 'proposals'
+    | 'driver'
+    | 'presences'
+    | 'reports'
+    | 'late'
+    | 'messages'
+    | 'rings'
+    | 'quality'
+    | 'ownMixnet'
+    | 'proposals'
   >,
   heartbeat: PresenceHeartbeat,
 ): Promise<void> {
@@ -371,6 +382,7 @@ async function connectToPeers(
     nodeKey,
     driver,
     presences,
+    reports,
     heartbeat,
     relay: messages.relay,
     rings,
@@ -393,13 +405,6 @@ async function drainRequests(
   // Stop waiting for claims that the other members have yet to decide. Their owners can ask any node for the outcome.
   undecided.stopWaiting()
   return settlesWithin(finalRepliesTimeoutMs, answered)
-}
-
-function formatInviteIfAddressKnown(
-  federationId: Uint8Array,
-  address: string | undefined,
-): string | undefined {
-  return address && formatInvite({ federationId, addresses: [address] })
 }
 
 /**

@@ -164,19 +164,24 @@ function reportProposalOutcome(
   json: boolean,
   terminal: Terminal,
 ): ExitCode {
-  const { id, proposal, outcome, epoch, approvals, needed, notes } = answer
+  const { id, proposal, outcome, epoch, approvals, needed, notes, quorumReason } = answer
   if (proposal !== undefined && file !== undefined) {
     writeDurably(file, `${JSON.stringify(proposal, undefined, 2)}\n`, { replace: true })
   }
   const written = proposal === undefined ? {} : { file }
   if (json)
-    terminal.data(JSON.stringify({ ...written, id, outcome, epoch, approvals, needed, notes }))
+    terminal.data(
+      JSON.stringify({ ...written, id, outcome, epoch, approvals, needed, notes, quorumReason }),
+    )
   for (const note of notes) terminal.notice(`note: ${note}`)
   if (json) return exitCodes.done
   if (outcome === 'decided') terminal.data(`The change is in effect (epoch ${epoch}).`)
   else terminal.data(file ?? id)
   const command = `rookery-node approve ${file === undefined ? id : quoteForShell(file)}`
-  if (outcome === 'undecided') {
+  if (quorumReason !== undefined) terminal.notice(`warning: ${quorumReason}`)
+  if (outcome === 'undecided' && quorumReason !== undefined) {
+    terminal.notice('The change is approved but not in effect. It needs a quorum that can vote.')
+  } else if (outcome === 'undecided') {
     terminal.notice(
       `Enough approvals, but the change is not in effect yet; to check, run: rookery-node status. It needs ${needed} ` +
         'running members that can vote and whose operators have approved it. An operator who has not approved it, or ' +

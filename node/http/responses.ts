@@ -42,7 +42,7 @@ export function statusResponse({
   health,
 }: NodeSnapshot): ResponseOf<typeof schemas.Status> {
   const { summary, state, version, uptimeSeconds, role, voting } = status
-  const { epoch, members, quorum, warnings } = status
+  const { epoch, members, quorum, quorumCanVote, quorumReason, membersVoting, warnings } = status
   return {
     summary,
     healthy: health.healthy,
@@ -54,6 +54,9 @@ export function statusResponse({
     epoch,
     members,
     quorum,
+    quorumCanVote,
+    quorumReason,
+    membersVoting,
     warnings,
   }
 }
@@ -88,6 +91,8 @@ export function presenceResponse({
     version,
     epoch,
     names,
+    certificates: status.certificates,
+    voting: status.votingState,
     role: role === 'mirror' ? ('mirror' as const) : ('member' as const),
     mixnetAddress: mixnetAddress || null,
     connected: true,

@@ -51,6 +51,8 @@ export interface MembershipAnswer {
    */
   readonly outcome: 'incomplete' | 'decided' | 'undecided'
   readonly notes: readonly string[]
+  /** The reason why the members may be unable to decide the proposal, as in the node's status. */
+  readonly quorumReason?: string
 }
 
 type RequestArguments = Readonly<Record<string, unknown>>
