@@ -40,3 +40,15 @@ t.test(
     t.strictSame(unfinished(), { devices: [], ownerKey: undefined })
   },
 )
+
+t.test('remembers the key to replace although an update is unfinished', async (t) => {
+  const place = createInMemoryStorage()
+  t.teardown(() => place.close())
+  const held = claimName(testFederation(1), 'ann')
+  await place.keys.keep({ name: 'ann', purpose: 'owner' }, testOwnerKey('owner of ann'))
+  await place.memory.saveDraft({ ...held, action: 'update', sequence: 1 })
+  const failure = new Error('No quorum can vote.')
+  const client = { rotate: () => Promise.reject(failure) } as unknown as Client
+  await t.rejects(dropOtherDevices(place, client, 'ann', {}, held), failure)
+  t.strictSame(keyToReplace(place, 'ann'), held.ownerKey)
+})

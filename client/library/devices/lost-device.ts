@@ -60,9 +60,9 @@ export async function dropOtherDevices(
   call: CallOptions,
   current?: Registration,
 ): Promise<Registration> {
-  // If a registration change is already in progress, `rotate` resumes it first, and its outcome shows the state of the
-  // name.
-  if ((await storage.memory.loadDraft(name)) === undefined) {
+  // If a change of the owner key is already in progress, `rotate` resumes it first, and its outcome shows the state of
+  // the name.
+  if (!(await isKeyChangePending(storage, name))) {
     const registration = current ?? (await lookUpRegistration(client, name, call))
     await assertHasOwnerKey(storage, registration)
     await saveKeyToReplace(storage, name, registration.ownerKey)
@@ -79,6 +79,15 @@ export async function dropOtherDevices(
       if (!isOvertaken || attempt === lostDeviceAttemptsMax) throw error
     }
   }
+}
+
+/** Whether a change other than an update is unfinished. The repair of home nodes can leave an update that nobody asked for. */
+export async function isKeyChangePending(
+  { memory }: KeyReplacementStorage,
+  name: string,
+): Promise<boolean> {
+  const draft = await memory.loadDraft(name)
+  return draft !== undefined && draft.action !== 'update'
 }
 
 /** @throws ClientError `not-owner` unless this device has the registration's owner key */

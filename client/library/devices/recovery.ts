@@ -9,6 +9,7 @@ import type { HomeStorage } from '../homes/storage-location.js'
 import {
   dropOtherDevices,
   importOwnerKey,
+  isKeyChangePending,
   type KeyReplacementStorage,
   keyToReplace,
   saveKeyToReplace,
@@ -80,7 +81,7 @@ export async function recoverNameAndRotateKey(
   call: CallOptions,
 ): Promise<Registration> {
   let current: Registration | undefined
-  if ((await storage.memory.loadDraft(name)) === undefined) {
+  if (!(await isKeyChangePending(storage, name))) {
     const registration = await lookUpOrReclaim(storage, client, { name, privateKey }, call)
     const isReplaced = !equalBytes(registration.ownerKey, p256Signer(privateKey).publicKey)
     if (isReplaced && (await hasPrivateKey(storage.keys, registration.ownerKey))) {
