@@ -99,8 +99,7 @@ export async function printOpenProposals(
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const answer = await askRunningNode(requireInitialisedDataPaths(cliOptions), 'proposals')
-  const proposals = answer.proposals as readonly ProposalSummary[]
+  const proposals = await listOpenProposals(cliOptions)
   if (json) terminal.data(JSON.stringify({ proposals }))
   else if (proposals.length === 0) terminal.notice('There are no open proposals.')
   else {
@@ -112,13 +111,18 @@ export async function printOpenProposals(
   return exitCodes.done
 }
 
+async function listOpenProposals(cliOptions: CliOptions): Promise<readonly ProposalSummary[]> {
+  const answer = await askRunningNode(requireInitialisedDataPaths(cliOptions), 'proposals')
+  return answer.proposals as readonly ProposalSummary[]
+}
+
 function formatProposal(proposal: ProposalSummary): string {
   const { id, changes, approvedBy, needed, isApprovedHere, expiresAtMs, notes } = proposal
   const approvers = approvedBy.map((nodeKey) => nodeKey.slice(0, 8)).join(', ')
   const lines = [
     ...changes,
     `${approvedBy.length} of ${needed} approvals: ${approvers}. You have ${isApprovedHere ? '' : 'not '}approved it.`,
-    `It expires on ${new Date(expiresAtMs).toISOString().slice(0, 10)}.`,
+    `It is listed until ${new Date(expiresAtMs).toISOString().slice(0, 10)}. Approvals stay valid until another change takes effect.`,
     ...notes.map((note) => `note: ${note}`),
   ]
   return [id, ...lines.map((line) => `  ${line}`)].join('\n')
@@ -134,14 +138,21 @@ export async function approveProposalOrGenesis(
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  if (/^[0-9a-f]{32}$/.test(file) && !existsSync(file))
-    return approveById(cliOptions, file, json, terminal)
+  const isId = /^[0-9a-f]{32}$/.test(file)
+  if (isId && !existsSync(file)) return approveById(cliOptions, file, json, terminal)
   const parsed = readJsonFile(file)
   if (parsed.rookery === 'genesis') return approveGenesisFile(cliOptions, file, json, terminal)
   const paths = requireInitialisedDataPaths(cliOptions)
+  // A hostile member could name a file after a harmless proposal, and put another one into it.
+  if (isId && (await listOpenProposals(cliOptions)).some(({ id }) => id === file)) {
+    throw new UsageError(
+      `${file} is both a file and the id of a proposal, and they may differ. Move the file away to approve the listed proposal.`,
+    )
+  }
+  const out = newOutputPath(cliOptions) ?? file
   const request = { proposal: parsed }
   const answer = (await askRunningNode(paths, 'approve', request)) as unknown as MembershipAnswer
-  return reportProposalOutcome(answer, file, json, terminal)
+  return reportProposalOutcome(answer, out, json, terminal)
 }
 
 /** Approves an open proposal. With `--out`, also writes its file, which members of earlier versions need. */

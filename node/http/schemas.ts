@@ -246,7 +246,7 @@ const Proposal = Type.Object({
   approvedBy: Type.Array(key('Node key that has signed the proposal')),
   needed: count('Number of approvals that are needed'),
   isApprovedHere: bool("Whether this node's operator has approved it"),
-  expiresAtMs: count('When it expires, in milliseconds since 1970'),
+  expiresAtMs: count('When it leaves this list, in milliseconds since 1970'),
   notes: Type.Array(Type.String(), { description: 'Warnings to read before approving' }),
 })
 

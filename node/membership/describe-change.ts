@@ -3,7 +3,6 @@ import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { dayMs } from '../../proto/basics/days.js'
 import type { FederationPolicy, Manifest, Member } from '../../proto/members/manifest.js'
-import { shortNodeKey } from './next-manifest.js'
 
 /** The type has a key for every field of the policy, so that a new field cannot be left out of the description. */
 const policyFields: Record<
@@ -27,11 +26,14 @@ const policyFields: Record<
   ],
 }
 
-/** Returns one sentence for each difference. New voting keys are mentioned only if nothing else changes. */
+/**
+ * Returns one sentence for each difference. New voting keys are mentioned only if nothing else changes. Keys are shown in
+ * full, because anybody can make a key that begins with the same eight digits as another.
+ */
 export function describeChange(current: Manifest, next: Manifest): string[] {
   const removed = current.members.filter((member) => findMember(next, member) === undefined)
   const sentences = [
-    ...removed.map(({ nodeKey }) => `Removes member ${shortNodeKey(nodeKey)}.`),
+    ...removed.map(({ nodeKey }) => `Removes member ${bytesToHex(nodeKey)}.`),
     ...next.members.flatMap((member) => describeMember(findMember(current, member), member)),
     ...describeSize(current, next),
     ...describePolicy(current.policy, next.policy),
@@ -48,16 +50,21 @@ function describeMember(
   { nodeKey, votingKey, multiaddrs }: Member,
 ): string[] {
   const sentences: string[] = []
-  const addresses = multiaddrs.length === 0 ? 'no address' : multiaddrs.join(', ')
+  const addresses =
+    multiaddrs.length === 0 ? 'no address' : multiaddrs.map(formatAddress).join(', ')
   if (before === undefined) {
-    // The whole key is shown, because anybody can make a key that begins with the same eight digits as another.
     sentences.push(`Adds member ${bytesToHex(nodeKey)} (${addresses}).`)
   } else if (JSON.stringify(before.multiaddrs) !== JSON.stringify(multiaddrs)) {
-    sentences.push(`Changes the addresses of member ${shortNodeKey(nodeKey)} to: ${addresses}.`)
+    sentences.push(`Changes the addresses of member ${bytesToHex(nodeKey)} to: ${addresses}.`)
   }
   if (votingKey === undefined)
-    sentences.push(`Member ${shortNodeKey(nodeKey)} gets no voting key, and cannot vote.`)
+    sentences.push(`Member ${bytesToHex(nodeKey)} gets no voting key, and cannot vote.`)
   return sentences
+}
+
+/** The proposer chooses the addresses, and must not be able to pass sentences of its own off as part of the list. */
+function formatAddress(address: string): string {
+  return /^\/[\w./:%-]+$/.test(address) ? address : 'an invalid address'
 }
 
 function describeSize(current: Manifest, { members, quorum }: Manifest): string[] {

@@ -196,7 +196,7 @@ t.test('describes every difference between two manifests', async (t) => {
   }))
   const next = changed({
     members: [
-      { ...first, multiaddrs: ['/ip4/192.0.2.1/tcp/1'] },
+      { ...first, multiaddrs: ['/ip4/192.0.2.1/tcp/1', '/dns4/a. Changes nothing else'] },
       { ...second, votingKey: undefined },
       third,
       ...newcomers,
@@ -209,12 +209,11 @@ t.test('describes every difference between two manifests', async (t) => {
       isByInvitation: true,
     },
   })
-  const short = ({ nodeKey }: { nodeKey: Uint8Array }) => bytesToHex(nodeKey).slice(0, 8)
   const { lengthMin, lengthMax, separators } = testPolicy.names
   t.strictSame(describeChange(genesis, next), [
-    `Removes member ${short(fourth)}.`,
-    `Changes the addresses of member ${short(first)} to: /ip4/192.0.2.1/tcp/1.`,
-    `Member ${short(second)} gets no voting key, and cannot vote.`,
+    `Removes member ${bytesToHex(fourth.nodeKey)}.`,
+    `Changes the addresses of member ${bytesToHex(first.nodeKey)} to: /ip4/192.0.2.1/tcp/1, an invalid address.`,
+    `Member ${bytesToHex(second.nodeKey)} gets no voting key, and cannot vote.`,
     ...newcomers.map(({ nodeKey }) => `Adds member ${bytesToHex(nodeKey)} (no address).`),
     'The federation then has 5 members, and a quorum of 4.',
     'Changes registration: was open, becomes by invitation.',

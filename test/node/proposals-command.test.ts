@@ -1,6 +1,7 @@
 /** Tests `rookery-node proposals` and `approve ID` on members that run in this process. */
-import { rmSync } from 'node:fs'
+import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import process from 'node:process'
 import t from 'tap'
 import type { ProposalSummary } from '../../node/membership/proposal-summary.js'
 import type { RunningNode } from '../../node/start-node.js'
@@ -56,14 +57,20 @@ t.test('operators read a proposal and approve it by its id', async (t) => {
     id,
     '  Changes the quarantine of retired names: was 0 days, becomes 7 days.',
     `  1 of 3 approvals: ${bytesToHex(first.nodeKey).slice(0, 8)}. You have not approved it.`,
-    '  It expires on DATE.',
+    '  It is listed until DATE. Approvals stay valid until another change takes effect.',
   ])
+
+  writeFileSync(join(cluster.root, id), JSON.stringify({ rookery: 'proposal' }))
+  const workingDirectory = process.cwd()
+  process.chdir(cluster.root)
+  const ambiguous = await run(second, 'approve', id).finally(() => process.chdir(workingDirectory))
+  matches(t, ambiguous, { exitCode: 2, stderr: /is both a file and the id of a proposal/ })
 
   const file = join(cluster.root, 'second.json')
   matches(t, await run(second, 'approve', id, '--out', file), {
     exitCode: 0,
     stdout: file,
-    stderr: /^2 of 3 approvals/,
+    stderr: /^2 of 3 approvals/m,
   })
   await untilApprovals(fourth, 2)
   matches(t, await run(third, 'approve', file), {
@@ -91,7 +98,8 @@ t.test(
     for (const node of [second, third]) {
       matches(t, await run(node, 'approve', String(id)), {
         stdout: id,
-        stderr: `2 of 3 approvals. Next operator: rookery-node approve ${id}`,
+        // A warning about the quorum comes first once the node has noticed the partition.
+        stderr: new RegExp(`^2 of 3 approvals. Next operator: rookery-node approve ${id}$`, 'm'),
       })
     }
     cluster.wire.partition()
