@@ -345,6 +345,11 @@ async function removeExpired(
 ): Promise<void> {
   await removeFilesAndOwnUpdates(deps, transaction, messages)
   for (const { key } of expiries) removeRowsWithMessageKey(transaction, key)
+  // Asking nodes for the delivery state would be wasted, since the message can neither show it nor be sent again.
+  const expired = new Set(expiries.map(({ key }) => key))
+  for (const { key, stage, text = '' } of transaction.list('outbox')) {
+    if (stage === 'taken' && expired.has(text)) transaction.remove('outbox', key)
+  }
   // The messages are remembered as deleted, so that a resend or an edit does not bring them back.
   for (const { key } of messages) storeEarlyUpdates(transaction, key, { isDeleted: true })
 }

@@ -326,3 +326,20 @@ t.test('an older client keeps disappearing messages', async (t) => {
   t.strictSame(carol.warnings(), [])
   await closeAll(place, alice, bob, carol)
 })
+
+t.test('the sender stops asking for the state of a message that has disappeared', async (t) => {
+  const { place, clock, bob, laptop, phone } = await friends(5381)
+  await bob.messenger.setLifetime('@alice', hourMs)
+  await clock.pass(hourMs)
+  for (const device of [laptop, phone]) await device.messenger.close()
+  await bob.messenger.send('alice', 'soon gone')
+  await clock.pass(minuteMs)
+  const tracked = async () => (await bob.memory.all('outbox')).filter(({ text }) => text).length
+  t.equal(await tracked(), 1)
+  await clock.pass(2 * hourMs)
+  t.equal(await tracked(), 0)
+  await laptop.open()
+  await clock.pass(minuteMs)
+  t.strictSame(await laptop.texts('@bob'), ['one', 'soon gone'], 'the message still arrives')
+  await closeAll(place, bob, laptop)
+})
