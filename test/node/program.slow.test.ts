@@ -254,7 +254,10 @@ t.test('the operator commands work against a running node', async (t) => {
   const shown = (await runProgram(['status', '--data', data])).stdout
   t.match(shown, /^running: true\n/)
   t.match(shown, /\nreachability:\n {2}gateway: [1-9A-Za-z]{40,}\n {2}reachableSince: 20\d\d-/)
-  t.match(shown, /\nsettled: true\nvoting: true\nsynced: true\ndivergingRange: none\n/)
+  t.match(
+    shown,
+    /\nsettled: true\nvoting: true\nvotingState: yes\nsynced: true\ndivergingRange: none\n/,
+  )
   t.equal((await runProgram(['invite', '--data', data])).stdout, `${invite}\n`)
   const second = await runProgram(['start', '--data', data, ...mixnet, ...secret])
   matches(t, second, { code: 1, stderr: /another process uses this data directory/ })
