@@ -148,7 +148,9 @@ export function removedAtMs(
 ): number | undefined {
   const recordedMs = reading.find('returns', keyOf(group.key, sender))?.atMs
   const announcedMs = group.removals?.find(({ name }) => name === sender.name)?.atMs
-  if (recordedMs !== undefined || announcedMs !== undefined) return recordedMs ?? announcedMs
+  // The earlier time counts, or a removed member could postpone it by saying that it has left.
+  const knownMs = [recordedMs, announcedMs].filter((ms) => ms !== undefined)
+  if (knownMs.length > 0) return Math.min(...knownMs)
   if (!hasKey(memberDevicesOf(group, sender.name), sender.deviceKey)) return longAgo
   // A group that was recreated is still read, but later removals are made in its successors only.
   const visited = new Set<string>()

@@ -161,3 +161,14 @@ t.test('a removed member is not told that a dropped message was delivered', asyn
   const sent = (await carol.messenger.history(key)).find(({ text }) => text === 'Too late')
   t.equal(sent?.deliveries?.bob?.state, 'stored')
 })
+
+t.test('a removed member cannot regain its rights by saying later that it has left', async (t) => {
+  const { clock, alice, bob, carol, key } = await duringOutage(t, 5382)
+  const forge = await takeOver(carol, key)
+  await alice.messenger.remove(key, 'carol')
+  await clock.pass(hourMs)
+  const beforeLeavingMs = clock.nowMs() - 60_000
+  await forge(bob, { kind: 'group-note', note: 'left', text: '' })
+  await forge(bob, { kind: 'group-note', note: 'renamed', text: 'Mine' }, beforeLeavingMs)
+  t.equal(bob.messenger.conversation(key)?.title, 'Walks')
+})
