@@ -14,6 +14,7 @@ import type { Transaction } from '../../store/transactions.js'
 import { recordSuccessorOffer } from '../commits/successors.js'
 import { hasKey, memberDevicesOf } from '../group-states.js'
 import { latestSuccessorKeyOf } from '../membership.js'
+import { queueRemovalNotice } from '../own-removal.js'
 import { hasPermission } from '../roles/permissions.js'
 import { sendMissedLeafUpdates } from './missed-leaf-updates.js'
 
@@ -31,12 +32,23 @@ export async function answerInSuccessor(
 ): Promise<void> {
   const { name, deviceKey } = request
   const next = transaction.find('groups', latestSuccessorKeyOf(transaction, old.key))
-  if (next === undefined || !hasKey(memberDevicesOf(next, name), deviceKey)) return
+  if (next === undefined) return
+  // Without a notice, a removed member would take the old group for the current one, and add new devices to it.
+  if (wasRemovedInSuccessor(transaction, next, name))
+    return queueRemovalNotice(deps, transaction, old, request)
+  if (!hasKey(memberDevicesOf(next, name), deviceKey)) return
   await sendMissedLeafUpdates(deps, transaction, old, request)
   if (next.creator !== deps.name) return
   const id = groupReplacedReceiptIdOf(request.id)
   const { conversation } = next
   scheduleReceipt(deps, transaction, { conversation, sender: name, id, isByEarlierVersion: true })
+}
+
+function wasRemovedInSuccessor(transaction: Transaction, next: GroupRow, name: string): boolean {
+  if (memberDevicesOf(next, name).length > 0 || next.awaited?.includes(name)) return false
+  return (
+    transaction.find('conversations', next.conversation)?.formerMembers?.includes(name) ?? false
+  )
 }
 
 /** Handles a receipt in `next`. Its sender needs the same trust as the sender of a Welcome that replaces the old group's state. */
