@@ -105,7 +105,6 @@ export async function startMembers(cluster: TestNodeCluster): Promise<RunningNod
   const knowsKeys = (node: RunningNode) =>
     node.status().peers.filter((peer) => peer.announcesKey).length === nodes.length - 1
   await until(() => nodes.every(knowsKeys), 'all members know the next voting keys')
-  await until(() => nodes.every((node) => node.status().membersVoting === nodes.length))
   return nodes
 }
 
