@@ -139,32 +139,30 @@ export async function approveProposalOrGenesis(
   terminal: Terminal,
 ): Promise<ExitCode> {
   const isId = /^[0-9a-f]{32}$/.test(file)
-  if (isId && !existsSync(file)) return approveById(cliOptions, file, json, terminal)
+  if (isId && !existsSync(file))
+    return approveAtNode(cliOptions, { id: file }, undefined, json, terminal)
   const parsed = readJsonFile(file)
   if (parsed.rookery === 'genesis') return approveGenesisFile(cliOptions, file, json, terminal)
-  const paths = requireInitialisedDataPaths(cliOptions)
   // A hostile member could name a file after a harmless proposal, and put another one into it.
   if (isId && (await listOpenProposals(cliOptions)).some(({ id }) => id === file)) {
     throw new UsageError(
       `${file} is both a file and the id of a proposal, and they may differ. Move the file away to approve the listed proposal.`,
     )
   }
-  const out = newOutputPath(cliOptions) ?? file
-  const request = { proposal: parsed }
-  const answer = (await askRunningNode(paths, 'approve', request)) as unknown as MembershipAnswer
-  return reportProposalOutcome(answer, out, json, terminal)
+  return approveAtNode(cliOptions, { proposal: parsed }, file, json, terminal)
 }
 
-/** Approves an open proposal. With `--out`, also writes its file, which members of earlier versions need. */
-async function approveById(
+/** @param file The file to write unless `--out` names another. Members of earlier versions need a file. */
+async function approveAtNode(
   cliOptions: CliOptions,
-  id: string,
+  request: { readonly id: string } | { readonly proposal: unknown },
+  file: string | undefined,
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
   const paths = requireInitialisedDataPaths(cliOptions)
-  const out = newOutputPath(cliOptions)
-  const answer = (await askRunningNode(paths, 'approve', { id })) as unknown as MembershipAnswer
+  const out = newOutputPath(cliOptions) ?? file
+  const answer = (await askRunningNode(paths, 'approve', request)) as unknown as MembershipAnswer
   return reportProposalOutcome(answer, out, json, terminal)
 }
 
