@@ -8,23 +8,17 @@ import type { TransportEvents } from '../../client/mixnet/transport.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { verifyStoredChain } from '../../node/membership/federation.js'
 import { initialiseFollower } from '../../node/membership/new-data-directory.js'
-import { askOperatorJson } from '../../node/operator/client.js'
 import { defaultSettings } from '../../node/settings.js'
 import type { RunningNode } from '../../node/start-node.js'
 import { openNameStore } from '../../node/store/store.js'
-import { bytesToHex } from '../../proto/basics/bytes.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { fastRetransmission } from '../client/rig.js'
 import type { CleanUp } from '../node/support/directory.js'
 import { foundTestNodeCluster } from '../node/support/nodes-in-process.js'
+import { ask, keyOf } from '../node/support/operators.js'
 import { until } from '../support/until.js'
 
 const settings = { mailboxes: { ...defaultSettings.mailboxes, leftMs: 0, sweepMs: 20 } }
-
-export const keyOf = ({ nodeKey }: RunningNode): string => bytesToHex(nodeKey)
-
-const ask = async (node: RunningNode, what: string, given: object = {}) =>
-  (await askOperatorJson(node.paths.operatorSocket, what, given)) ?? {}
 
 /** Waits until each node has a current presence of all the others, with their addresses and next voting keys. */
 export function untilAcquainted(nodes: readonly RunningNode[]): Promise<void> {

@@ -9,8 +9,9 @@ import type { Rookery } from '../../client/library/rookery.js'
 import type { RunningNode } from '../../node/start-node.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { parseInvite } from '../../proto/invites/invite.js'
+import { keyOf } from '../node/support/operators.js'
 import { until } from '../support/until.js'
-import { changingFederation, keyOf, untilAcquainted } from './changing-federation.js'
+import { changingFederation, untilAcquainted } from './changing-federation.js'
 
 async function stateOf(rookery: Rookery) {
   const found = await rookery.lookup(rookery.name ?? '')
