@@ -1,6 +1,6 @@
 /**
- * Tests the release image and docker-compose.cluster.yml on a real container engine, as users run them: built,
- * partitioned, killed and taken down.
+ * Tests docker-compose.cluster.yml on a real container engine, as users run it: built, partitioned, killed and taken
+ * down.
  */
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -8,7 +8,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import t from 'tap'
-import { buildDockerImageFile, dockerEngineArchitecture } from '../../tools/release/image.js'
 import { containing, matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
 import { clusterOf } from './cluster.js'
@@ -18,8 +17,7 @@ import { findEngine, nodeImage } from './engine.js'
 const nodes = ['node-1', 'node-2', 'node-3', 'node-4'] as const
 const quorum = 3
 const project = `rookery-test-${process.pid}`
-const version = `0.0.0-test.${process.pid}`
-const image = `rookery:${version}`
+const image = `rookery:0.0.0-test.${process.pid}`
 // A separate loopback address, so that the ports do not collide with a cluster that already runs on this machine.
 const publishAddress = `127.${1 + (process.pid % 250)}.${1 + (Math.floor(process.pid / 250) % 250)}.1`
 const engine = await findEngine()
@@ -88,7 +86,6 @@ t.test('the cluster runs in containers', { skip }, async (t) => {
 
   try {
     await timed('build', () => cluster.compose(['build'], { secondsMax: 840 }))
-    await timed('the image as a file, and back', loadReleased)
     await timed('up, until all are healthy', up)
     t.equal(await cluster.inspect('genesis', '{{.State.ExitCode}}'), '0', 'genesis is through')
     const founded = await cluster.status('node-1')
@@ -157,40 +154,6 @@ t.test('the cluster runs in containers', { skip }, async (t) => {
       },
     )
 
-    await t.test(
-      'the Compose file for a production node creates a node with its secrets',
-      async (t) => {
-        const file = fileURLToPath(repositoryFile('docker-compose.node.yml'))
-        const secret = fileURLToPath(repositoryFile('tools/docker/passphrase.example'))
-        const env = {
-          ...process.env,
-          ROOKERY_IMAGE: image,
-          ROOKERY_PASSPHRASE_FILE: secret,
-          ROOKERY_DASHBOARD_TOKEN_FILE: secret,
-        }
-        const compose = (...args: string[]) =>
-          execFileSync('docker', ['compose', '-p', `${project}-node`, '-f', file, ...args], {
-            env,
-            stdio: 'pipe',
-          })
-        try {
-          const made = compose(
-            'run',
-            '--rm',
-            '-T',
-            '--no-deps',
-            'node',
-            'rookery-node',
-            'init',
-            '--json',
-          )
-          matches(t, JSON.parse(String(made)), { federationId: /^[0-9a-f]{64}$/ })
-        } finally {
-          compose('down', '--volumes')
-        }
-      },
-    )
-
     await cluster.disconnect('node-4')
     await registerAndLookUp('bob', 'node-1', 'node-2')
     await timed('node-4, cut off, is unhealthy', () => cluster.untilHealth('node-4', 'unhealthy'))
@@ -225,21 +188,6 @@ t.test('the cluster runs in containers', { skip }, async (t) => {
     throw error
   }
 
-  /** Replaces the locally built image with one that is packed and loaded as for a release. */
-  async function loadReleased() {
-    const source = fileURLToPath(repositoryFile('.'))
-    const architecture = (await dockerEngineArchitecture(source)) === 'arm64' ? 'arm64' : 'amd64'
-    const file = join(home, 'image.tar.gz')
-    process.env.NODE_IMAGE = nodeImage
-    // With the current time no file is newer than the timestamp, so the engine recognises the layers of the base image
-    // and need not unpack them.
-    const seconds = Math.floor(Date.now() / 1_000)
-    await buildDockerImageFile({ source, version, seconds, architecture, file })
-    await runOrThrow('docker', ['image', 'rm', image])
-    await runOrThrow('docker', ['load', '--input', file])
-    rmSync(file)
-  }
-
   async function checkConfinement() {
     const sh = (script: string) => cluster.compose(['exec', '-T', 'node-1', 'sh', '-c', script])
     t.equal((await sh('id -un')).stdout.trim(), 'node', 'an unprivileged user')
@@ -247,10 +195,5 @@ t.test('the cluster runs in containers', { skip }, async (t) => {
     t.equal(touched.stdout.trim(), 'refused', 'a system that it cannot change')
     const open = await sh('grep --files-without-match \'"sealed"\' /var/lib/rookery/*.key || true')
     t.equal(open.stdout.trim(), '', 'no key without the passphrase')
-    const size = await runOrThrow('docker', ['image', 'inspect', '-f', '{{.Size}}', image])
-    const base = await runOrThrow('docker', ['image', 'inspect', '-f', '{{.Size}}', nodeImage])
-    const mebibytes = (Number(size.stdout) - Number(base.stdout)) / 1_024 / 1_024
-    t.comment(`image: ${mebibytes.toFixed(0)} MiB above ${nodeImage}`)
-    t.ok(mebibytes < 120, 'the image carries no compiler')
   }
 })

@@ -42,12 +42,14 @@ export function needsOwnProcess(file: string): boolean {
   return isSlow(file) || file.endsWith('.isolated.test.js')
 }
 
-/**
- * Whether a file runs alone, after all others. The one such file has some thirty Nym clients, which need the whole
- * machine.
- */
+/** Whether a file runs alone, after all others. */
 export function needsWholeMachine(file: string): boolean {
-  return file === 'end-to-end/messages.slow.test.js'
+  return [
+    // Some thirty Nym clients.
+    'end-to-end/messages.slow.test.js',
+    // The kernel can give all containers together the share of one thread, so other tests would starve them.
+    'containers/compose.slow.test.js',
+  ].includes(file)
 }
 
 /**
