@@ -11,6 +11,7 @@ const programs = new Map([
   ['demo', ['dist/tools/demo/messages.js']],
   ['demo-newcomers', ['dist/tools/demo/newcomers.js']],
   ['demo-community', ['dist/tools/demo/community.js']],
+  ['demo-disaster', ['dist/tools/demo/disaster.js']],
   ['demo-nymchat', ['dist/tools/demo/nymchat.js']],
   ['demo-vote', ['dist/tools/demo/vote.js']],
   ['test', ['dist/tools/test-runner/main.js']],

@@ -16,7 +16,7 @@ import {
 import { startFlood } from './flood.js'
 import { runOperatorCommand } from './operator.js'
 import type { StoryOptions } from './run-story.js'
-import { pollUntil, waitForAllNodeStatuses } from './waiting.js'
+import { pollUntil, waitForAllNodeStatuses, waitForMessage } from './waiting.js'
 
 export const storyMembers = 4
 
@@ -233,12 +233,4 @@ async function admitByGroupLink(
     inboxTextsOf(await carl.expect(0, 'inbox')).includes(welcome),
   )
   narrator.tell('carl', `rookery inbox: "${welcome}"`)
-}
-
-function waitForMessage(reader: Rookery, conversation: string, text: string): Promise<void> {
-  return pollUntil(`'${text}' comes`, async () => {
-    const chats = await reader.conversations()
-    if (!chats.some(({ key }) => key === conversation)) return false
-    return (await reader.history(conversation)).some((one) => one.text === text)
-  })
 }

@@ -17,6 +17,7 @@ export interface StoryProgram {
   readonly about: string
   readonly title: string
   readonly members: number
+  readonly mirrors?: number
   /** The default of `--people`. Absent if the demo has a fixed number of users. */
   readonly people?: number
   /** Makes one member cheat in polls. See `ClusterOptions.cheating`. */
@@ -53,7 +54,7 @@ export async function runStoryAndExit(program: StoryProgram): Promise<never> {
   try {
     const cluster = await Cluster.open({
       directory: join(workDirectory.path, 'c'),
-      wishes: { members: program.members },
+      wishes: { members: program.members, mirrors: program.mirrors },
       founding: {},
       meanDelayMs,
       cheating: program.cheating,

@@ -1,5 +1,6 @@
 /** Polling helpers for conditions that no event announces. */
 import { setTimeout as pause } from 'node:timers/promises'
+import type { Rookery } from '../../client/library/index.js'
 import type { StoryOptions } from './run-story.js'
 
 /** The timeout of each wait. It allows for a slow machine; anything that takes longer is not going to happen. */
@@ -33,4 +34,16 @@ export async function pollUntil(what: string, condition: () => Promise<boolean>)
     if (performance.now() > endMs) throw new Error(`Timed out waiting until ${what}.`)
     await pause(pollIntervalMs)
   }
+}
+
+/**
+ * Waits until a conversation has a message with this text.
+ * @throws Error on timeout
+ */
+export function waitForMessage(reader: Rookery, conversation: string, text: string): Promise<void> {
+  return pollUntil(`'${text}' comes`, async () => {
+    const chats = await reader.conversations()
+    if (!chats.some(({ key }) => key === conversation)) return false
+    return (await reader.history(conversation)).some((one) => one.text === text)
+  })
 }
