@@ -86,6 +86,17 @@ export const claimBytesMax = 73_728
 /** Fits content of the size of a claim. */
 export const approvalNoticeBytesMax = 73_856
 export const signedApprovalNoticeBytesMax = 73_984
+export const orderEntriesMax = 256
+export const orderSaltBytes = 16
+/** The maximum lengths of a member's label and contact in UTF-16 units. Each is shown on one line. */
+export const memberLabelLengthMax = 40
+export const memberContactLengthMax = 100
+/** Fits the longest label and contact, at three bytes for each unit. */
+export const orderEntryBytesMax = 512
+/** Fits 256 of the largest entries with the approvals of 64 members. */
+export const orderBytesMax = 131_072
+/** Fits the largest entry with its path and the approvals of 64 members. */
+export const orderProofBytesMax = 5_376
 /** Fits a proposal with its claim and the prevotes of its valid round. */
 export const proposalBytesMax = 98_304
 export const epochCloseBytesMax = 256

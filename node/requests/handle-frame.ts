@@ -50,6 +50,7 @@ const handlers: { readonly [Kind in RequestBody['kind']]: Handler<Kind> } = {
   challenge: answerChallenge,
   register: answerRegister,
   lookup: answerLookup,
+  labels: () => ({ kind: 'labels', labels: [], more: false }),
   login: answerLogin,
   logout: answerLogout,
   ping: answerPing,

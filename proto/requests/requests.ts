@@ -60,6 +60,12 @@ export type RequestBody =
       readonly knownEpoch?: number | undefined
     }
   | {
+      /** Asks for the labels of the members. The node must support `ordersVersion`. */
+      readonly kind: 'labels'
+      /** The last node key of the previous page. Undefined for the first page. */
+      readonly after?: Uint8Array | undefined
+    }
+  | {
       readonly kind: 'presence'
       /** The last node key of the previous page. Undefined for the first page. */
       readonly after?: Uint8Array | undefined
@@ -81,6 +87,8 @@ export type RequestBody =
        * its response.
        */
       readonly more?: readonly string[] | undefined
+      /** Asks for the names' suspensions and lifts. The node must support `ordersVersion`. */
+      readonly withOrders?: boolean | undefined
     }
   | ({
       readonly kind: 'login'
@@ -161,7 +169,8 @@ function requestBodyToWire(body: RequestBody): Omit<wire.Request.$Properties, 'i
       }
     }
     case 'presence':
-      return { presence: { after: body.after ?? new Uint8Array() } }
+    case 'labels':
+      return { [body.kind]: { after: body.after ?? new Uint8Array() } }
     case 'challenge':
       return { challenge: { purpose: purposes.indexOf(body.purpose) } }
     case 'register': {
@@ -171,7 +180,7 @@ function requestBodyToWire(body: RequestBody): Omit<wire.Request.$Properties, 'i
       return { register: { registration, challenge, signature, ...vouched } }
     }
     case 'lookup':
-      return { lookup: { names: [body.name, ...(body.more ?? [])] } }
+      return { lookup: { names: [body.name, ...(body.more ?? [])], withOrders: !!body.withOrders } }
     case 'login': {
       const contactWords = body.contactTokens && { words: contactTokensToWire(body.contactTokens) }
       return { login: { ...deviceProofToWire(body), ...(contactWords && { contactWords }) } }
@@ -254,10 +263,11 @@ function readRequestBody(message: wire.Request): RequestBody {
       knownEpoch: knownEpoch ?? undefined,
     }
   }
-  if (message.presence) {
-    const { after } = message.presence
+  const page = message.presence ?? message.labels
+  if (page) {
+    const { after } = page
     return {
-      kind: 'presence',
+      kind: message.presence ? 'presence' : 'labels',
       after: after?.length ? expectLength(after, nodeKeyBytes, 'Node key') : undefined,
     }
   }
@@ -278,7 +288,10 @@ function readRequestBody(message: wire.Request): RequestBody {
       ...(message.register.voucher?.length && { voucher: decodeVoucher(message.register.voucher) }),
     }
   }
-  if (message.lookup) return { kind: 'lookup', ...readLookupNames(message.lookup.names) }
+  if (message.lookup) {
+    const { names, withOrders } = message.lookup
+    return { kind: 'lookup', ...readLookupNames(names), ...(withOrders && { withOrders }) }
+  }
   if (message.login) {
     const { contactWords } = message.login
     return {

@@ -88,6 +88,11 @@ export type LookupOutcome =
       /** The epoch of the newest manifest that the node knows. */
       readonly epoch: number
       readonly settled: boolean
+      /**
+       * The unverified proof of the name's suspension or of its lifting, which `openNameOrder` opens. Undefined unless
+       * the request has `withOrders` and the node knows an order about the name.
+       */
+      readonly order?: Uint8Array | undefined
     }
   | { readonly outcome: 'absent'; readonly absence: SignedNameAbsence }
   /** The node has precommitted the registration with this id, or is locked on it. */
@@ -113,6 +118,13 @@ export type ResponseBody =
       /** The presences, sorted by node key. */
       readonly nodes: readonly Presence[]
       /** Whether more presences follow. The client then asks again with the last node key that it received. */
+      readonly more: boolean
+    }
+  | {
+      readonly kind: 'labels'
+      /** Unverified proofs, sorted by node key, which `openMemberLabel` opens. */
+      readonly labels: readonly Uint8Array[]
+      /** Whether more labels follow. The client then asks again with the last node key that it received. */
       readonly more: boolean
     }
   | {
@@ -182,6 +194,8 @@ function responseBodyToWire(body: ResponseBody): Omit<wire.Response.$Properties,
     }
     case 'presence':
       return { presence: { nodes: body.nodes.map(presenceToWire), more: body.more } }
+    case 'labels':
+      return { labels: { labels: [...body.labels], more: body.more } }
     case 'challenge': {
       const { challenge, validMs, admissionBits } = body
       return { challenge: { challenge, validMs, admissionBits } }
@@ -247,8 +261,8 @@ function registerOutcomeToWire(body: RegisterOutcome): wire.RegisterAnswer.$Prop
 function lookupOutcomeToWire(body: LookupOutcome): wire.LookupOutcome.$Properties {
   if (body.outcome === 'absent') return { absence: absenceToWire(body.absence) }
   if (body.outcome === 'pending') return { pending: { id: body.id }, epoch: body.epoch }
-  const { certificate, epoch, settled } = body
-  return { certificate: certificateToWire(certificate), epoch, settled }
+  const { certificate, epoch, settled, order } = body
+  return { certificate: certificateToWire(certificate), epoch, settled, ...(order && { order }) }
 }
 
 /** Extracts the request id from a response that may otherwise be malformed. Returns undefined if no id can be read. */
@@ -289,6 +303,10 @@ function readResponseBody(message: wire.Response): ResponseBody {
   if (message.presence) {
     const { nodes, more } = message.presence
     return { kind: 'presence', nodes: (nodes ?? []).map(readPresence), more: more ?? false }
+  }
+  if (message.labels) {
+    const { labels, more } = message.labels
+    return { kind: 'labels', labels: labels ?? [], more: more ?? false }
   }
   if (message.challenge) {
     return {
@@ -378,14 +396,13 @@ function readLookupAnswer(message: wire.LookupAnswer.$Properties): ResponseBody 
 function readLookupOutcome(message: wire.LookupOutcome.$Properties): LookupOutcome {
   const epoch = message.epoch ?? 0
   const settled = message.settled ?? false
+  const order = message.order?.length ? message.order : undefined
   if (message.certificate) {
-    return { outcome: 'found', certificate: readCertificate(message.certificate), epoch, settled }
+    const certificate = readCertificate(message.certificate)
+    return { outcome: 'found', certificate, epoch, settled, ...(order && { order }) }
   }
-  if (settled) {
-    throw new RefusedError(
-      'malformed',
-      'Only beside a certificate a node says that it has settled.',
-    )
+  if (settled || order) {
+    throw new RefusedError('malformed', 'Only a certificate comes with `settled` or an order.')
   }
   if (message.absence && epoch !== 0) {
     throw new RefusedError('malformed', 'An absence names its epoch itself.')

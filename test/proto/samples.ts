@@ -66,6 +66,7 @@ import {
   type Registration,
   signRegistration,
 } from '../../proto/names/registration.js'
+import { decodeOrder, encodeOrder, encodeOrderProof } from '../../proto/orders/order.js'
 import { ballotId } from '../../proto/polls/ballot.js'
 import { decodePushFrame, encodePushFrame } from '../../proto/requests/push.js'
 import { decodeRelayFrame, encodeRelayFrame, type RelayFrame } from '../../proto/requests/relay.js'
@@ -92,6 +93,7 @@ import {
   testProofs,
   testTimeMs,
 } from '../support/federation.js'
+import { testOrder } from '../support/orders.js'
 import { testBallot, testPoll } from '../support/polls.js'
 
 const four = testFederation(4, undefined, 'four')
@@ -260,6 +262,12 @@ const piece = new Uint8Array(1_000).fill(5)
 const words = [2, 1].map((number) => ({ number, word: labelBytes(`word ${number}`, 16) }))
 const proofOfDevice = { name: 'alice', device: device.publicKey, challenge }
 
+const order = testOrder(four, [
+  { kind: 'suspend', name: 'alice', reason: 'spam' },
+  { kind: 'lift', name: 'bob' },
+  { kind: 'label', nodeKey: labelBytes('node'), label: 'Library', contact: 'ops@example.org' },
+])
+
 export const requests: Record<string, RequestBody> = {
   hello: { kind: 'hello', versions: [1], knownEpoch: undefined },
   'hello with an epoch': { kind: 'hello', versions: [1, 2], knownEpoch: 0 },
@@ -339,6 +347,8 @@ export const requests: Record<string, RequestBody> = {
   },
   lookup: { kind: 'lookup', name: 'alice' },
   'lookup of several': { kind: 'lookup', name: 'alice', more: ['bob', 'carol', 'dave'] },
+  'lookup with orders': { kind: 'lookup', name: 'alice', withOrders: true },
+  labels: { kind: 'labels', after: labelBytes('node') },
   login: { kind: 'login', ...proofOfDevice, signature: signed.login },
   logout: { kind: 'logout', ...proofOfDevice, signature: signed.logout },
   ping: { kind: 'ping' },
@@ -434,6 +444,15 @@ export const responses: Record<string, ResponseBody> = {
       { outcome: 'pending', id: alice.id, epoch: 1 },
     ],
   },
+  suspended: {
+    kind: 'lookup',
+    outcome: 'found',
+    certificate,
+    epoch: 0,
+    settled: true,
+    order: encodeOrderProof(order, 0),
+  },
+  labels: { kind: 'labels', labels: [encodeOrderProof(order, 2)], more: true },
   login: { kind: 'login', waiting: 3, sessionSeconds: 86_400 },
   logout: { kind: 'logout' },
   ping: { kind: 'ping', timeMs: testTimeMs, sessionSeconds: 0 },
@@ -576,6 +595,7 @@ export const codecs: Record<string, Codec> = {
     genesis: four.chain[0],
     next: nextManifest,
   }),
+  order: codec(decodeOrder, encodeOrder, { order }),
   voucher: codec(decodeVoucher, encodeVoucher, { voucher }),
   closing: codec(decodeEpochClose, encodeEpochClose, { closing, empty: emptyClosing }),
   closingPart: codec(decodeCloseContentPart, encodeCloseContentPart, { cover }),
